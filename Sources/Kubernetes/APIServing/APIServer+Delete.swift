@@ -56,7 +56,10 @@ extension APIServer {
       metadata.deletionGracePeriodSeconds = grace
       if hasGeneration(request.kind) { metadata.generation += 1 }
     } else if let before = metadata.deletionGracePeriodSeconds, grace < before {
-      let asked = (metadata.deletionTimestamp?.unixSeconds ?? moment.now.unixSeconds) - before
+      let end: Time = metadata.deletionTimestamp ?? Time(moment.now)
+      // A timestamp that saturated no longer tells when the deletion began.
+      let asked: Int64 =
+        end == Time(unixSeconds: .max) ? moment.now.unixSeconds : end.unixSeconds -| before
       metadata.deletionTimestamp = Time(unixSeconds: asked +| grace)
       metadata.deletionGracePeriodSeconds = grace
     }

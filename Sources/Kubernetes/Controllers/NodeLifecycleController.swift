@@ -131,7 +131,7 @@ package struct NodeLifecycleController: Sendable {
   }
 
   private func isTooLongAgo(_ sign: Instant, _ now: Instant) -> Bool {
-    sign.microseconds < now.microseconds - grace.count * 1000
+    sign.microseconds < now.microseconds - grace.microseconds
   }
 
   // MARK: One node

@@ -124,7 +124,7 @@ package enum DockerDaemon {
         if env.status(ofProcess: pid).isRunning { env.respond(to: pid, answer, cause: cause) }
       case .wake(let wake, let delay):
         env.scheduleWake(
-          wake, on: host, afterMicroseconds: delay.count * 1000, cause: cause)
+          wake, on: host, afterMicroseconds: delay.microseconds, cause: cause)
       case .connect(let container, let endpoint):
         DockerNetworking.plug(container, endpoint, on: host, cause: cause, &env)
         refreshFiles(of: container, on: host, &env)

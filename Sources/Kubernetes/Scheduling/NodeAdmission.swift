@@ -1,5 +1,6 @@
 import ClusterAPI
 import Resources
+import Simulation
 
 /// The scheduler's filters that a kubelet repeats before it runs a pod (`AdmissionCheck` in pkg/scheduler/eventhandlers.go,
 /// `generalFilter` in pkg/kubelet/lifecycle/predicate.go).
@@ -53,7 +54,7 @@ package struct NodeAdmission {
     for scalar in asked.scalars where node.status.allocatable[scalar.name] != nil {
       rows.append((scalar.name, scalar.amount, requested[scalar.name], allocatable[scalar.name]))
     }
-    return rows.first { $0.asked > 0 && $0.asked > $0.capacity - $0.used }.map {
+    return rows.first { $0.asked > 0 && $0.asked > $0.capacity -| $0.used }.map {
       (
         "OutOf" + $0.name,
         "Node didn't have enough resource: \($0.name), requested: \($0.asked), used: \($0.used), capacity: \($0.capacity)"

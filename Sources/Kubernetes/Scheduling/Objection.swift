@@ -1,5 +1,6 @@
 import ClusterAPI
 import Resources
+import Simulation
 import Tree
 
 /// One filter's rejection of a pod on a node, with the values behind it.
@@ -26,7 +27,7 @@ struct Objection {
   }
   private var pod: Object<Pod> { cycle.pod }
   private var node: String { info.node.name }
-  private var free: Int64 { amount(info.allocatable) - amount(info.requested) }
+  private var free: Int64 { amount(info.allocatable) -| amount(info.requested) }
   private var labels: StringMap { info.node.metadata.labels }
   private var taint: Taint? { TaintToleration.untolerated(info.node, cycle.demand.tolerations) }
 
@@ -176,7 +177,7 @@ struct Objection {
     } else if limits.contains(pod.requests[name]) {
       fix = Text("Set a lower request; by default it equals the limit", "设置更小的请求；请求值默认等于 limits")
     }
-    let (request, used) = (pod.requests[name]?.text ?? "", text(total - free))
+    let (request, used) = (pod.requests[name]?.text ?? "", text(total -| free))
     let reason = Reason(
       .init(pod), .exceeded(.resource(name), needed: request, limit: text(total)),
       Text(
@@ -194,7 +195,7 @@ struct Objection {
             ?? Evidence.yaml(info.node, shows: "").lacking(name + ":")
           : .describe(info.node, shows: "Allocated resources:"),
       ])
-    guard let top, free + size(top) >= asked else { return reason }
+    guard let top, free +| size(top) >= asked else { return reason }
     return reason.held(by: top.pod, against: pod)
   }
 

@@ -6,6 +6,9 @@ public struct Milliseconds: Hashable, Comparable, Sendable {
   public static func seconds(_ seconds: Int64) -> Milliseconds { Milliseconds(seconds *| 1000) }
   public static let zero = Milliseconds(0)
 
+  /// The span as a timer's delay. It is at most a thousand years, so that sums of delays cannot overflow.
+  public var microseconds: Int64 { min(count, 31_557_600_000_000) *| 1000 }
+
   public static func < (left: Milliseconds, right: Milliseconds) -> Bool {
     left.count < right.count
   }
@@ -22,6 +25,10 @@ public struct Instant: Hashable, Comparable, Sendable {
   public var microseconds: Int64
 
   public init(microseconds: Int64) { self.microseconds = microseconds }
+  public init(unixSeconds: Int64) {
+    microseconds = (unixSeconds -| Self.epochUnixSeconds) *| 1_000_000
+  }
+
   public static let zero = Instant(microseconds: 0)
 
   /// Seconds of Unix time at the world's start: 2026-01-01T00:00:00Z, in every world, so that replays agree.

@@ -18,6 +18,25 @@ extension Quantity {
     }
   }
 
+  /// Like `value`, but a number beyond 64 bits saturates instead of wrapping.
+  public var clampedValue: Int64 { clamped(scale: 0) }
+
+  /// Like `milliValue`, but a number beyond 64 bits saturates instead of wrapping.
+  public var clampedMilliValue: Int64 { clamped(scale: -3) }
+
+  private func clamped(scale: Int) -> Int64 {
+    let largest = Quantity(amount: .small(.max, scale: scale), format: format)
+    if isNegative { return -(-self).clamped(scale: scale) }
+    return self < largest ? scaledValue(scale) : .max
+  }
+
+  /// The number rounded away from zero to thousandths (`RoundUp`); nil if it needs no rounding.
+  public var roundedToMilli: Quantity? {
+    if case .small(_, let scale) = amount, scale >= -3 { return nil }
+    var number: ScaledMagnitude = scaledMagnitude
+    return number.round(toScale: 3) ? nil : Quantity(amount: .large(number), format: format)
+  }
+
   /// Upstream multiplies at once for the usual powers and step by step for others, which matters
   /// for what is left when it overflows.
   static func multiplied(

@@ -123,12 +123,8 @@ enum LimitRanger {
         problems.append(start + ", but no limit is specified or limit is 0")
         continue
       }
-      let millionths = limit.milliValue * 1_000_000 / max(1, request.milliValue)
-      if millionths > ratio.milliValue * 1000 {
-        let digits = String(millionths % 1_000_000)
-        let padding = String(repeating: "0", count: 6 - digits.count)
-        problems.append(
-          "\(start), but provided ratio is \(millionths / 1_000_000).\(padding)\(digits)")
+      if let provided = QuantityRatio(limit, to: request), provided.exceeds(ratio) {
+        problems.append("\(start), but provided ratio is \(provided.text)")
       }
     }
     return problems

@@ -77,7 +77,8 @@ struct CalicoSet: Sendable {
       {
         set.add(
           IPSet.Entry(
-            network, kind: CalicoRule.number(of: port.kind), port: UInt16(own.containerPort)))
+            network, kind: CalicoRule.number(of: port.kind),
+            port: UInt16(clamping: own.containerPort)))
       }
     }
     return set

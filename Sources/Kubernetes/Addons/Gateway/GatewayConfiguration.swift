@@ -1,4 +1,5 @@
 import Resources
+import Simulation
 import Tree
 
 /// The files that NGINX Gateway Fabric gives to the nginx of a Gateway (`internal/controller/nginx/config`).
@@ -130,11 +131,12 @@ struct GatewayConfiguration: Sendable {
 
   /// The shares in hundredths of a percent, rounded down; the last one has what is left.
   private static func writeShares(of backends: [GatewayRoute.Backend], _ text: inout NginxText) {
-    let total = backends.reduce(0) { $0 + $1.weight }
+    let total: Int64 = backends.reduce(0) { $0 +| $1.weight }
     guard total > 0 else { return text.line("100% \(invalid);") }
     var left: Int64 = 10_000
     for (place, backend) in backends.enumerated() {
-      let share = place == backends.count - 1 ? left : backend.weight * 10_000 / total
+      let share =
+        place == backends.count - 1 ? left : backend.weight.multiplied(by: 10_000, dividedBy: total)
       left -= share
       let fraction = String(share % 100 + 100).dropFirst()
       let line = "\(share / 100).\(fraction)% \(backend.isValid ? backend.name : invalid);"

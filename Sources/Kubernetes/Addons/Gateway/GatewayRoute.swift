@@ -146,7 +146,7 @@ struct GatewayRoute: Sendable {
     let key = ObjectKey(
       tree["namespace"]?.string ?? object.namespace, tree["name"]?.string ?? "")
     let port = tree["port"]?.int ?? 0
-    var backend = Backend(service: key, port: port, weight: tree["weight"]?.int ?? 1)
+    var backend = Backend(service: key, port: port, weight: max(0, tree["weight"]?.int ?? 1))
     let kind = tree["kind"]?.string ?? "Service"
     let refusal: (reason: String, message: String)?
     if let group = tree["group"]?.string, !["core", ""].contains(group) {

@@ -57,7 +57,7 @@ enum CgroupFiles {
       return
     }
     for index in entries.indices {
-      let share = entries[index].cpu *| limit / wanted
+      let share = entries[index].cpu.multiplied(by: limit, dividedBy: wanted)
       (entries[index].cpu, entries[index].throttled) = (share, entries[index].cpu - share)
     }
   }
@@ -81,7 +81,7 @@ enum CgroupFiles {
     guard let container = env.container(at: place) else { return Limits() }
     let resources = container.spec.resources
     // The kubelet's `MilliCPUToShares`, then runc 1.2's `ConvertCPUSharesToCgroupV2Value`.
-    let shares = max(2, min(256_000, resources.requests["cpu"]?.milliValue ?? 0) * 1024 / 1000)
+    let shares = max(2, min(256_000, resources.requests["cpu"]?.milliValue ?? 0) *| 1024 / 1000)
     return Limits(
       cpu: container.limit("cpu")?.milliValue ?? 0, memory: container.limit("memory")?.value ?? 0,
       weight: 1 + (shares - 2) * 9999 / 262_142)

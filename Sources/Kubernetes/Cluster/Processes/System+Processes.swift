@@ -86,21 +86,21 @@ extension System {
 extension World {
   /// Memory of the machine that a place is on, which a container sees all of whatever its limit.
   func machineMemory(at place: ProcessContext.Place) -> (total: Int64, used: Int64) {
-    let node = machineObject(at: place)
     let table = processTable(at: Place(machine: place.machineName))
     let used = table.reduce(Int64(180 << 20)) { $0 + $1.memory }
-    return (node?.status.capacity["memory"]?.value ?? 16 << 30, used)
+    return (capacity("memory", at: place) ?? 16 << 30, used)
   }
 
   /// The processors of the machine that a place is on.
   func processors(at place: ProcessContext.Place) -> Int64 {
-    machineObject(at: place)?.status.capacity["cpu"]?.value ?? 4
+    capacity("cpu", at: place) ?? 4
   }
 
-  private func machineObject(at place: ProcessContext.Place) -> Object<Node>? {
+  private func capacity(_ resource: String, at place: ProcessContext.Place) -> Int64? {
     switch place {
     case .workstation: nil
-    case .host(let name), .container(let name, _, _): api.store.get(Node.self, ObjectKey("", name))
+    case .host(let name), .container(let name, _, _):
+      ResourceUsage.capacity(resource, of: name, self)
     }
   }
 

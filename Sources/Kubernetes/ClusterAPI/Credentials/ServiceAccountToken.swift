@@ -107,7 +107,7 @@ public struct ServiceAccountToken: Hashable, Sendable {
     else { return nil }
     let issuedAt = body["iat"]?.int ?? 0
     self.init(
-      namespace, account, from: issuedAt, seconds: (body["exp"]?.int ?? 0) - issuedAt,
+      namespace, account, from: issuedAt, seconds: (body["exp"]?.int ?? 0) -| issuedAt,
       identifier: body["jti"]?.string ?? "")
     audiences = body["aud"]?.array?.compactMap(\.string) ?? []
     accountUID = own["serviceaccount"]?["uid"]?.string ?? ""

@@ -32,8 +32,7 @@ extension Object where K == Pod {
     return ["cpu", "memory"].compactMap { name in
       guard let amount = asked[name], let most = node.status.allocatable[name], most < amount
       else { return nil }
-      return name == "cpu"
-        ? (name, amount.milliValue, most.milliValue) : (name, amount.value, most.value)
+      return (name, amount.units(of: name), most.units(of: name))
     }
   }
 

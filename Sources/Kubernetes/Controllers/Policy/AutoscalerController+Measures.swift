@@ -83,7 +83,7 @@ extension AutoscalerController {
     do throws(ReplicaCalculator.Failure) {
       let found: ReplicaCalculator.Proposal
       if let average {
-        found = try calculator.proposal(average: average.milliValue)
+        found = try calculator.proposal(average: average.clampedMilliValue)
       } else {
         found = try calculator.proposal(utilization: goal?["averageUtilization"]?.int ?? 80)
       }

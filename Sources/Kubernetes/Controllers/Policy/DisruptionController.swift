@@ -50,10 +50,10 @@ enum DisruptionController {
     }
     let total = replicas(of: pods, cache)
     if let most = budget.spec.maxUnavailable {
-      return (total, max(0, total -| DaemonPods.count(most, of: total)))
+      return (total, max(0, total -| most.count(of: total)))
     }
     if let least = budget.spec.minAvailable {
-      return (total, DaemonPods.count(least, of: total))
+      return (total, least.count(of: total))
     }
     return (total, total)
   }

@@ -52,12 +52,15 @@ struct ReplicaCalculator {
       guard wanted > 0 else {
         throw Failure(message: "no metrics returned matched known pods")
       }
-      return list.reduce(0) { $0 +| $1.use } *| 100 / wanted
+      let used: Int64 = list.reduce(0) { $0 +| $1.use }
+      // The status holds a utilization in 32 bits.
+      return min(used.percent(of: wanted), Int64(Int32.max))
     }
     let now = try share(groups.measured)
     let average = groups.measured.reduce(0) { $0 +| $1.use } / Int64(groups.measured.count)
     let replicas = try replicas(
-      groups, now, target, fill: { (requests[$0.key] ?? 0) *| max(100, target) / 100 }, share)
+      groups, now, target,
+      fill: { (requests[$0.key] ?? 0).multiplied(by: max(100, target), dividedBy: 100) }, share)
     return Proposal(replicas: replicas, utilization: now, average: average)
   }
 
@@ -100,7 +103,7 @@ struct ReplicaCalculator {
   }
 
   private static func count(_ use: Int64, _ target: Int64, _ pods: Int) -> Int32 {
-    Int32(clamping: (use *| Int64(pods) +| (target - 1)) / target)
+    Int32(clamping: (use *| Int64(pods)).dividedRoundingUp(by: target))
   }
 
   // MARK: Pods
@@ -135,14 +138,14 @@ struct ReplicaCalculator {
   }
 
   private func usage(in entry: Object<PodMetrics>) throws(Failure) -> Int64 {
-    guard let container else { return entry.body.total(resource).milliValue }
+    guard let container else { return entry.body.total(resource).clampedMilliValue }
     guard let found = entry.body.containers.first(where: { $0.name == container }) else {
       throw Failure(
         message:
           "unable to get metrics for resource \(resource): failed to get container metrics: container \(container) not present in metrics for pod \(entry.namespace)/\(entry.name)"
       )
     }
-    return found.usage[resource]?.milliValue ?? 0
+    return found.usage[resource]?.clampedMilliValue ?? 0
   }
 
   /// True when a pod's CPU usage reflects its work, not its startup.
@@ -167,7 +170,9 @@ struct ReplicaCalculator {
   }
 
   private func request(of pod: Object<Pod>) throws(Failure) -> Int64 {
-    if container == nil, let own = pod.podResources?.requests[resource] { return own.milliValue }
+    if container == nil, let own = pod.podResources?.requests[resource] {
+      return own.clampedMilliValue
+    }
     var sum: Int64 = 0
     for container in pod.spec.containers where container.name == self.container ?? container.name {
       guard let amount = container.resources.requests[resource] else {
@@ -176,7 +181,7 @@ struct ReplicaCalculator {
             "missing request for \(resource) in container \(container.name) of Pod \(pod.name)",
           lack: .request(resource, container: container.name))
       }
-      sum = sum +| amount.milliValue
+      sum = sum +| amount.clampedMilliValue
     }
     return sum
   }

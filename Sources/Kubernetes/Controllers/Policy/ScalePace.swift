@@ -72,8 +72,8 @@ struct ScalePace: Hashable, Sendable {
       let value = Int64(policy.value)
       if policy.type == "Pods" { return Int32(clamping: isUp ? start + value : start - value) }
       // A share is rounded so that something changes at all.
-      return Int32(
-        clamping: isUp ? (start * (100 + value) + 99) / 100 : start * (100 - value) / 100)
+      let hundredths: Int64 = start *| (isUp ? 100 + value : 100 - value)
+      return Int32(clamping: isUp ? hundredths.dividedRoundingUp(by: 100) : hundredths / 100)
     }
     let takesLargest = (rules.selectPolicy == "Max") == isUp
     let chosen = (takesLargest ? limits.max() : limits.min()) ?? current

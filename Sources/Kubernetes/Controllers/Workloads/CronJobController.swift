@@ -48,7 +48,7 @@ enum CronJobController {
       if ended.count >= limit, cron.status.lastScheduleTime != nil {
         look.holds?.limitsHistory(field, to: limit)
       }
-      for job in ended.dropLast(Int(limit)) {
+      for job in ended.dropLast(Int(max(0, limit))) {
         look.delete(job, kind: Catalog.jobs, propagation: .background)
         look.because(
           Text(
@@ -185,14 +185,12 @@ enum CronJobController {
     if let deadline = cron.spec.startingDeadlineSeconds {
       earliest = max(earliest, now -| deadline)
     }
-    var due: Int64?
+    guard let due = schedule.latest(after: earliest, through: now) else { return nil }
     var missed = 0
     var time = earliest
-    while let next = schedule.next(after: time), next <= now {
-      due = next
+    while missed <= 100, time < due, let next = schedule.next(after: time) {
       time = next
       missed += 1
-      if missed > 1000 { break }
     }
     if missed > 100 {
       look.event(

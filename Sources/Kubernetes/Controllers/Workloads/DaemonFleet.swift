@@ -195,7 +195,7 @@ struct DaemonFleet: Sendable {
   mutating func roll(_ set: Object<DaemonSet>, hash: String, _ look: inout Reconciliation) {
     guard set.spec.updateStrategy.type == "RollingUpdate", !toUpdate.isEmpty else { return }
     let most = set.spec.updateStrategy.rollingUpdate?.maxUnavailable
-    let limit = max(1, DaemonPods.count(most, of: tally.desired))
+    let limit = max(1, most?.count(of: tally.desired) ?? 1)
     var budget = limit -| (tally.desired -| tally.available)
     var waiting = Deque<String>()
     let rationale = Rationale(reason: {

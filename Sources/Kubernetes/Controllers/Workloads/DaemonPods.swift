@@ -80,15 +80,4 @@ enum DaemonPods {
     result.nodeAffinity = nodes
     return result
   }
-
-  /// A number or a percentage of nodes, rounded up.
-  static func count(_ value: IntOrString?, of total: Int32) -> Int32 {
-    switch value {
-    case .int(let number)?: return Int32(clamping: number)
-    case .string(let text)?:
-      let percent = Int64(Int32(text.dropLast()) ?? 0)
-      return Int32(clamping: (percent * Int64(total) + 99) / 100)
-    case nil: return 1
-    }
-  }
 }

@@ -33,9 +33,10 @@ enum Revisions {
     _ all: [Object<ControllerRevision>], _ look: inout Reconciliation
   ) -> Object<ControllerRevision>? {
     let data = data(template)
-    let next = (all.last?.body.revision ?? 0) + 1
+    let latest: Int64 = all.last?.body.revision ?? 0
+    let next: Int64 = latest +| 1
     if let known = all.last(where: { $0.body.data == data }) {
-      if known.body.revision == next - 1 { return known }
+      if known.body.revision == latest { return known }
       // Going back makes the old revision the newest.
       var body = known.body
       body.revision = next

@@ -13,7 +13,7 @@ enum StatefulSetController {
     var pods: [(ordinal: Int32, pod: Object<Pod>)]
 
     var first: Int32 { self.set.spec.ordinals?.start ?? 0 }
-    var last: Int32 { first +| (self.set.spec.replicas ?? 1) -| 1 }
+    var last: Int32 { first +| ((self.set.spec.replicas ?? 1) -| 1) }
     var isOrdered: Bool { self.set.spec.podManagementPolicy != "Parallel" }
     var partition: Int32 { self.set.spec.updateStrategy.rollingUpdate?.partition ?? 0 }
 

@@ -12,7 +12,7 @@ extension SwarmManager {
 
   static func scheduleSwarmBeat(_ place: Int, cause: EventID, _ env: inout some DockerEnvironment) {
     env.scheduleWake(
-      .swarm(.beat), on: bell(place, env), afterMicroseconds: Self.beat.count * 1000,
+      .swarm(.beat), on: bell(place, env), afterMicroseconds: Self.beat.microseconds,
       cause: cause)
   }
 
@@ -139,7 +139,7 @@ extension SwarmManager {
     switch effect {
     case .wake(let wake, let delay):
       env.scheduleWake(
-        .swarm(wake), on: bell(place, env), afterMicroseconds: delay.count * 1000,
+        .swarm(wake), on: bell(place, env), afterMicroseconds: delay.microseconds,
         cause: cause)
     case .prepare(let id): prepare(id, place, on: host(id), cause: cause, &env)
     case .run(let id): run(task: id, place, on: host(id), cause: cause, &env)

@@ -33,7 +33,7 @@ enum DownwardAPI {
     map.map { "\($0.key)=\(quoted($0.value))" }.joined(separator: "\n")
   }
 
-  /// An amount in the divisor's unit, rounded up. A missing limit is the node's allocatable amount.
+  /// An amount in the divisor's unit, rounded up. A missing or zero limit is the node's allocatable amount.
   static func resource(_ field: Value, _ view: ContainerView, of pod: PodSpec) -> String? {
     guard let name = field["resource"]?.string else { return nil }
     guard let container = pod.container(field["containerName"]?.string ?? view.spec.name)
@@ -42,13 +42,7 @@ enum DownwardAPI {
     guard parts.count == 2 else { return nil }
     let amounts = parts[0] == "limits" ? container.resources.limits : container.resources.requests
     let fallback = parts[0] == "limits" ? view.nodeObject?.status.allocatable[parts[1]] : nil
-    let quantity = amounts[parts[1]] ?? fallback ?? .zero
-    let divisor = (field["divisor"]?.string).flatMap { try? Quantity(parsing: $0) }
-    let isCPU = parts[1] == "cpu"
-    let amount = isCPU ? quantity.milliValue : quantity.value
-    // A divisor of zero is the API's way to leave it out.
-    let given = divisor.map { isCPU ? $0.milliValue : $0.value } ?? 0
-    let unit = given > 0 ? given : isCPU ? 1000 : 1
-    return String((amount +| (unit - 1)) / unit)
+    let quantity: Quantity = amounts[parts[1]].flatMap { $0.isZero ? nil : $0 } ?? fallback ?? .zero
+    return String(quantity.units(of: parts[1], divisor: field["divisor"]))
   }
 }

@@ -128,7 +128,7 @@ package struct PodVolumes<Environment: VolumeEnvironment>: Sendable {
       point, source: isMemory ? "tmpfs" : "/dev/sda1", type: isMemory ? "tmpfs" : "ext4")
     mount.disk = DiskName.host(container.node)
     mount.folder = NodePaths.emptyFolder(volume, of: pod.uid)
-    if isMemory { mount.size = volume.sizeLimit?.value }
+    if isMemory { mount.size = volume.sizeLimit?.clampedValue }
     mount.root = FileNode(.folder, group: group ?? 0, mode: group == nil ? 0o777 : 0o2777)
     return mount
   }

@@ -80,7 +80,7 @@ extension ContainerView {
     let hook: [Value] = spec.rest["lifecycle"]?["postStart"]?["exec"]?["command"]?.array ?? []
     check.command = probe == nil ? hook.compactMap(\.string) : probe?.exec?.command ?? []
     guard let probe else { return check }
-    let tries: Int64 = Int64(probe.periodSeconds) * Int64(probe.failureThreshold - 1)
+    let tries: Int64 = Int64(probe.periodSeconds) * (Int64(probe.failureThreshold) - 1)
     check.allowance = failure.kind == .readiness ? nil : Int64(probe.initialDelaySeconds) + tries
     check.port = port.map { UInt16(clamping: $0) }
     let host: String = probe.httpGet?.host ?? probe.tcpSocket?.host ?? ""

@@ -82,10 +82,3 @@ extension RuntimeListing {
     }
   }
 }
-
-extension Instant {
-  /// The moment of a second since 1970.
-  package init(unixSeconds: Int64) {
-    self.init(microseconds: (unixSeconds - Self.epochUnixSeconds) * 1_000_000)
-  }
-}

@@ -16,7 +16,7 @@ package enum LocalStorageLimits {
       files.bytes(below: NodePaths.emptyFolder(volume, of: uid), of: DiskName.host(node))
     }
     for volume in pod.spec.volumes {
-      guard let limit = volume.sizeLimit, used(volume) > limit.value else { continue }
+      guard let limit = volume.sizeLimit, used(volume) > limit.clampedValue else { continue }
       return "Usage of EmptyDir volume \(quoted(volume.name)) exceeds the limit \"\(limit)\". "
     }
     let containers = pod.spec.containers
@@ -28,11 +28,11 @@ package enum LocalStorageLimits {
       files.bytes(below: "", of: DiskName.layer(.container(node: node, pod: uid, name: $0.name)))
     }
     let volumes = pod.spec.volumes.filter { $0.emptyDir["medium"]?.string != "Memory" }.map(used)
-    if (layers + volumes).reduce(0, +) > total.value {
+    if (layers + volumes).reduce(0, +) > total.clampedValue {
       return "Pod ephemeral local storage usage exceeds the total limit of containers \(total). "
     }
     for index in containers.indices {
-      guard let limit = limits[index], layers[index] > limit.value else { continue }
+      guard let limit = limits[index], layers[index] > limit.clampedValue else { continue }
       return
         "Container \(containers[index].name) exceeded its local ephemeral storage limit \"\(limit)\". "
     }
@@ -43,7 +43,8 @@ package enum LocalStorageLimits {
 extension Volume {
   /// The `sizeLimit` of an emptyDir; nil where it has none, which is also what zero means.
   var sizeLimit: Quantity? {
-    guard let tree = emptyDir["sizeLimit"], let limit = try? Quantity(tree: tree), limit.value > 0
+    guard let tree = emptyDir["sizeLimit"], let limit = try? Quantity(tree: tree),
+      limit.clampedValue > 0
     else { return nil }
     return limit
   }

@@ -46,7 +46,7 @@ extension NodeStatistics {
       family("container_memory_usage_bytes", "All memory in use, in bytes", memory),
       spec("container_spec_cpu_period", "CFS period in microseconds") { _ in 100_000 },
       spec("container_spec_cpu_quota", "CFS quota in microseconds") {
-        $0.cpuLimit.map { max(1_000, $0 * 100) }
+        $0.cpuLimit.map { max(1_000, $0 *| 100) }
       },
       spec("container_spec_memory_limit_bytes", "Memory limit in bytes") { $0.memoryLimit ?? 0 },
       spec("container_start_time_seconds", "Start of the container in Unix time") {

@@ -18,6 +18,9 @@ package protocol UsageEnvironment: RuntimeEnvironment {
 package enum ResourceUsage {
   /// The memory of a small program such as a shell, in bytes.
   package static let programMemory: Int64 = 1 << 20
+  /// The largest simulated hardware. These bounds keep sums and percentages of usage within 64 bits.
+  private static let mostBytes: Int64 = 1 << 50
+  private static let mostCores: Int64 = 8192
 
   /// The usage of a container's programs: CPU in millicores, memory in bytes.
   package static func usage(of place: ProcessContext.Place, _ env: some UsageEnvironment) -> (
@@ -38,14 +41,23 @@ package enum ResourceUsage {
     -> Int64
   {
     if let limit = env.runtime.standaloneContainer(at: place)?.spec.memory, limit > 0 {
-      return limit
+      return min(limit, mostBytes)
     }
     guard case .container(let node, _, _) = place else { return 64 << 30 }
     if let limit = env.container(at: place)?.limit("memory")?.value, limit > 0 {
-      return limit
+      return min(limit, mostBytes)
     }
-    return env.api.store.get(Node.self, ObjectKey("", node))?.status.capacity["memory"]?.value
-      ?? 8 << 30
+    return capacity("memory", of: node, env) ?? 8 << 30
+  }
+
+  /// The cores or bytes of a node's hardware, which an edit of the Node's status does not change.
+  package static func capacity(_ resource: String, of node: String, _ env: some UsageEnvironment)
+    -> Int64?
+  {
+    let machine: Object<Node>? =
+      env.kubelets[node]?.reports.machine ?? env.api.store.get(Node.self, ObjectKey("", node))
+    guard let amount = machine?.status.capacity[resource] else { return nil }
+    return min(max(0, amount.clampedValue), resource == "cpu" ? mostCores : mostBytes)
   }
 
   /// Thousandths of a processor that a container may use; nil for no limit.
@@ -88,8 +100,7 @@ package enum ResourceUsage {
   package static func diskSpace(of node: String, _ env: some UsageEnvironment) -> (
     size: Int64, used: Int64
   ) {
-    let object = env.api.store.get(Node.self, ObjectKey("", node))
-    let size = object?.status.capacity["ephemeral-storage"]?.value ?? 20 << 30
+    let size: Int64 = capacity("ephemeral-storage", of: node, env) ?? 20 << 30
     let images = env.kubelets[node].map { env.registry.bytes(of: $0) } ?? 0
     return (size, min(size, 2 << 30 + 3 * images))
   }

@@ -64,4 +64,17 @@ public struct CronSchedule: Hashable, Sendable {
     case .fields(let fields): fields.next(after: time + offset).map { $0 - offset }
     }
   }
+
+  /// The last time after `start` and up to `end`, found without visiting the ones before it.
+  public func latest(after start: Int64, through end: Int64) -> Int64? {
+    guard var latest = next(after: start), latest <= end else { return nil }
+    if case .every(let seconds) = kind { return end - (end - start) % seconds }
+    // Nothing is scheduled between `bound` and `end`.
+    var bound: Int64 = end
+    while latest < bound {
+      let middle: Int64 = latest + (bound - latest) / 2
+      if let time = next(after: middle), time <= end { latest = time } else { bound = middle }
+    }
+    return latest
+  }
 }

@@ -1,4 +1,5 @@
 import Resources
+import Simulation
 
 /// Prefers nodes whose processor and memory would be taken to like shares
 /// (pkg/scheduler/framework/plugins/noderesources/balanced_allocation.go).
@@ -9,8 +10,8 @@ enum BalancedAllocation {
   static func score(_ demand: PodDemand.Content, _ info: NodeRecord) -> Int64 {
     guard info.allocatable.cpu != 0, info.allocatable.memory != 0 else { return 100 }
     return score(
-      cpu: (info.requested.cpu + demand.requests.cpu, info.allocatable.cpu),
-      memory: (info.requested.memory + demand.requests.memory, info.allocatable.memory))
+      cpu: (info.requested.cpu +| demand.requests.cpu, info.allocatable.cpu),
+      memory: (info.requested.memory +| demand.requests.memory, info.allocatable.memory))
   }
 
   /// The score from (requested, allocatable) pairs; allocatable must not be zero.

@@ -1,4 +1,5 @@
 import Resources
+import Simulation
 
 /// Keeps pods off nodes that lack what they ask for, and prefers nodes of which least is taken
 /// (pkg/scheduler/framework/plugins/noderesources/fit.go, least_allocated.go).
@@ -10,17 +11,17 @@ enum NodeResourcesFit {
     let asked = demand.requests
     let isFull = info.pods.count + 1 > info.allowedPods
     if asked.isNothing && !isFull { return nil }
-    let lacksCPU = asked.cpu > 0 && asked.cpu > info.allocatable.cpu - info.requested.cpu
+    let lacksCPU = asked.cpu > 0 && asked.cpu > info.allocatable.cpu -| info.requested.cpu
     let lacksMemory =
-      asked.memory > 0 && asked.memory > info.allocatable.memory - info.requested.memory
+      asked.memory > 0 && asked.memory > info.allocatable.memory -| info.requested.memory
     let lacksStorage =
-      asked.storage > 0 && asked.storage > info.allocatable.storage - info.requested.storage
+      asked.storage > 0 && asked.storage > info.allocatable.storage -| info.requested.storage
     var scarce: [String] = []
     if lacksCPU { scarce.append("cpu") }
     if lacksMemory { scarce.append("memory") }
     if lacksStorage { scarce.append("ephemeral-storage") }
     for scalar in asked.scalars where scalar.amount > 0 {
-      if scalar.amount > info.allocatable[scalar.name] - info.requested[scalar.name] {
+      if scalar.amount > info.allocatable[scalar.name] -| info.requested[scalar.name] {
         scarce.append(scalar.name)
       }
     }
@@ -34,12 +35,14 @@ enum NodeResourcesFit {
   /// The free share of processor and memory, of 100.
   static func score(_ demand: PodDemand.Content, _ info: NodeRecord) -> Int64 {
     let shares = [
-      (info.scoredCPU + demand.scoredCPU, info.allocatable.cpu),
-      (info.scoredMemory + demand.scoredMemory, info.allocatable.memory),
+      (info.scoredCPU +| demand.scoredCPU, info.allocatable.cpu),
+      (info.scoredMemory +| demand.scoredMemory, info.allocatable.memory),
     ].filter { $0.1 != 0 }
     if shares.isEmpty { return 0 }
-    let sum = shares.reduce(0) { sum, share in
-      sum + (share.0 > share.1 ? 0 : (share.1 - share.0) * 100 / share.1)
+    let sum: Int64 = shares.reduce(0) { sum, share in
+      let (requested, capacity) = share
+      let free: Int64 = max(0, capacity - max(0, requested))
+      return sum + free.percent(of: capacity)
     }
     return sum / Int64(shares.count)
   }

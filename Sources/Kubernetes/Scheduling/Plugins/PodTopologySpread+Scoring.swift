@@ -62,7 +62,7 @@ extension PodTopologySpread {
           ? rule.count(on: info, namespace: demand.namespace)
           : tally.count(Domain(key: rule.topologyKey, value: value)) ?? 0
         sum += Int128(count) * weights[index]
-        sum += Int128(rule.maxSkew - 1) << NaturalLogarithm.fractionBits
+        sum += Int128(max(1, rule.maxSkew) - 1) << NaturalLogarithm.fractionBits
       }
       return NaturalLogarithm.rounded(sum)
     }

@@ -1,3 +1,5 @@
+import Simulation
+
 /// How NodeResourcesFit scores a node when a profile configures it (`most_allocated.go`, `least_allocated.go` and
 /// `requested_to_capacity_ratio.go` in pkg/scheduler/framework/plugins/noderesources).
 struct ScoringStrategy: Hashable, Sendable {
@@ -22,13 +24,13 @@ struct ScoringStrategy: Hashable, Sendable {
     for resource in resources {
       let (requested, capacity) = Self.amounts(of: resource.name, demand, info)
       guard capacity > 0 else { continue }
-      let used = min(requested, capacity)
+      let used = min(max(0, requested), capacity)
       let points: Int64
       switch kind {
-      case .leastAllocated: points = (capacity - used) * 100 / capacity
-      case .mostAllocated: points = used * 100 / capacity
+      case .leastAllocated: points = (capacity - used).percent(of: capacity)
+      case .mostAllocated: points = used.percent(of: capacity)
       case .ratio(let shape):
-        points = Self.interpolate(shape, at: used * 100 / capacity)
+        points = Self.interpolate(shape, at: used.percent(of: capacity))
         if points == 0 { continue }
       }
       sum += points * resource.weight
@@ -46,12 +48,12 @@ struct ScoringStrategy: Hashable, Sendable {
     -> (Int64, Int64)
   {
     switch name {
-    case "cpu": (info.scoredCPU + demand.scoredCPU, info.allocatable.cpu)
-    case "memory": (info.scoredMemory + demand.scoredMemory, info.allocatable.memory)
+    case "cpu": (info.scoredCPU +| demand.scoredCPU, info.allocatable.cpu)
+    case "memory": (info.scoredMemory +| demand.scoredMemory, info.allocatable.memory)
     case "ephemeral-storage":
-      (info.requested.storage + demand.requests.storage, info.allocatable.storage)
+      (info.requested.storage +| demand.requests.storage, info.allocatable.storage)
     case _ where demand.requests[name] == 0: (0, 0)
-    default: (info.requested[name] + demand.requests[name], info.allocatable[name])
+    default: (info.requested[name] +| demand.requests[name], info.allocatable[name])
     }
   }
 

@@ -32,8 +32,8 @@ package struct Amounts: Hashable, Sendable {
     }
   }
 
-  /// Clamps an amount so that thousands can be added without overflow; no machine has more than a pebibyte.
-  static func counted(_ amount: Int64) -> Int64 { max(-(1 << 50), min(amount, 1 << 50)) }
+  /// A quantity beyond 64 bits wraps, as upstream. If that makes it negative, it must not free any room.
+  static func counted(_ amount: Int64) -> Int64 { max(0, amount) }
 
   package subscript(name: String) -> Int64 {
     get {
@@ -50,11 +50,12 @@ package struct Amounts: Hashable, Sendable {
     }
   }
 
+  /// Sums wrap as in Go, so that removing a pod always undoes adding it.
   mutating func add(_ other: Amounts, sign: Int64 = 1) {
-    cpu += sign * other.cpu
-    memory += sign * other.memory
-    storage += sign * other.storage
-    for scalar in other.scalars { self[scalar.name] += sign * scalar.amount }
+    cpu &+= sign * other.cpu
+    memory &+= sign * other.memory
+    storage &+= sign * other.storage
+    for scalar in other.scalars { self[scalar.name] &+= sign * scalar.amount }
   }
 
   var isNothing: Bool { cpu == 0 && memory == 0 && storage == 0 && scalars.isEmpty }

@@ -83,8 +83,8 @@ package struct NodeRecord: Sendable {
     tally(placed, sign: sign)
     let demand = placed.demand.content
     requested.add(demand.requests, sign: sign)
-    scoredCPU += sign * demand.scoredCPU
-    scoredMemory += sign * demand.scoredMemory
+    scoredCPU &+= sign * demand.scoredCPU
+    scoredMemory &+= sign * demand.scoredMemory
     if demand.hasAffinity { podsWithAffinity += Int(sign) }
     if !demand.requiredAntiAffinity.isEmpty { podsWithRequiredAntiAffinity += Int(sign) }
     for port in demand.hostPorts {

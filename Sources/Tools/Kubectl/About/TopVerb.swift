@@ -97,8 +97,8 @@ struct TopVerb: Verb {
       for resource in ["cpu", "memory"] {
         let use = entry.body.usage[resource] ?? .zero
         row.append(Self.amount(resource, use))
-        guard let all = room?[resource], all.milliValue > 0 else { continue }
-        row.append("\(use.milliValue *| 100 / all.milliValue)%")
+        guard let all = room?[resource], all > .zero else { continue }
+        row.append("\(use.clampedMilliValue.percent(of: all.clampedMilliValue))%")
       }
       rows.append(row + [""])
     }

@@ -1,3 +1,5 @@
+import Resources
+import Simulation
 import Tree
 
 /// The resources that a node's pods ask for, compared with the node's allocatable resources.
@@ -54,9 +56,7 @@ struct NodeLoad {
   private func share(_ amount: Quantity?, of name: String) -> String {
     guard let amount else { return "0 (0%)" }
     let total = (allocatable[name]?.string).flatMap { try? Quantity(parsing: $0) }
-    let whole = name == "cpu" ? total?.milliValue ?? 0 : total?.value ?? 0
-    let part = name == "cpu" ? amount.milliValue : amount.value
-    let percent = whole == 0 ? 0 : Int128(part) * 100 / Int128(whole)
+    let percent: Int64 = amount.units(of: name).percent(of: total?.units(of: name) ?? 0)
     return "\(amount.text) (\(percent)%)"
   }
 }

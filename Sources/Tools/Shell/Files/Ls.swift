@@ -1,6 +1,7 @@
 import Cluster
 import Files
 import Getopt
+import Simulation
 import Tree
 
 /// `ls`: lists folders.
@@ -204,7 +205,7 @@ enum HumanSize {
   /// `95.8G`, as BusyBox writes them: always with a tenth (`make_human_readable_str`).
   static func tenths(_ bytes: Int64) -> String {
     if bytes < 1024 { return String(bytes) }
-    var (value, letters) = (bytes * 10 / 1024, "KMGTP"[...])
+    var (value, letters) = (bytes.multiplied(by: 10, dividedBy: 1024), "KMGTPE"[...])
     while value >= 10_240, letters.count > 1 {
       value /= 1024
       letters.removeFirst()
@@ -214,13 +215,13 @@ enum HumanSize {
 
   static func text(_ bytes: Int, unit: Int = 1024) -> String {
     if bytes < unit { return String(bytes) }
-    var size = bytes
-    var letters = Array("KMGTP")
+    var size = Int64(bytes)
+    var letters = Array("KMGTPE")
     while true {
       let letter = letters.removeFirst()
-      let tenths = (size * 10 + unit - 1) / unit
+      let tenths = (size *| 10).dividedRoundingUp(by: Int64(unit))
       if tenths < 100 { return "\(tenths / 10).\(tenths % 10)\(letter)" }
-      let whole = (size + unit - 1) / unit
+      let whole = size.dividedRoundingUp(by: Int64(unit))
       if whole < unit || letters.isEmpty { return "\(whole)\(letter)" }
       size = whole
     }

@@ -1,6 +1,7 @@
 import Cluster
 import Files
 import Getopt
+import Simulation
 
 /// `mount` without arguments: what is mounted where. Nobody mounts anything by hand here.
 struct MountTool: Command {
@@ -66,7 +67,7 @@ struct Df: Command {
       func text(_ bytes: Int64) -> String {
         isHuman ? HumanSize.text(Int(bytes)) : String(bytes / 1024)
       }
-      let share = space.size == 0 ? 0 : (space.used * 100 + space.size - 1) / space.size
+      let share = (space.used *| 100).dividedRoundingUp(by: space.size)
       rows.append(
         [mount.source] + (options.has("T") ? [mount.type] : [])
           + [

@@ -37,7 +37,7 @@ package struct AutoscalerPlot {
       if isPercentage { return tree?["averageUtilization"]?.int }
       let text = (tree?["averageValue"] ?? tree?["value"])?.string
       guard let quantity = text.flatMap({ try? Quantity(parsing: $0) }) else { return nil }
-      return min(name == "memory" ? quantity.value >> 20 : quantity.milliValue, 1 << 40)
+      return name == "memory" ? quantity.clampedValue >> 20 : quantity.clampedMilliValue
     }
     let age = (now - (versions.first?.at ?? now)).count / 1_000
     let span = min(age, since.map { $0.count / 1_000 } ?? age)
@@ -85,13 +85,14 @@ package struct AutoscalerPlot {
     let replicas = intervals.map { $0.map(\.replicas).max() }
     let peak = metrics.compactMap { $0 }.max() ?? 0
     let half = target % 2 == 0 ? target / 2 : target
-    let step = peak <= half * Self.rows ? half : Self.ceiling(peak, target * Self.rows) * target
+    let step =
+      peak <= half *| Self.rows ? half : peak.dividedRoundingUp(by: target *| Self.rows) *| target
     let most = max(1, replicas.compactMap { $0 }.max() ?? 1)
-    let replicaStep = Self.ceiling(most, Self.rows + 1)
+    let replicaStep = most.dividedRoundingUp(by: Self.rows + 1)
     var lines = [heading]
     lines += Self.chart(metrics, step: step, rows: Self.rows, unit: unit, target: target)
     lines.append(Text("desired replicas", "期望副本数")[language])
-    lines += Self.chart(replicas, step: replicaStep, rows: Self.ceiling(most, replicaStep))
+    lines += Self.chart(replicas, step: replicaStep, rows: most.dividedRoundingUp(by: replicaStep))
     let indent = String(repeating: " ", count: Self.margin)
     let third = Int(width) / 3
     let ticks = (0...2).map { Self.clock(span * $0 / 3).padded(to: third) }.joined()
@@ -108,17 +109,14 @@ package struct AutoscalerPlot {
     (1...rows).reversed().map { row in
       let cells = values.map { value -> Character in
         if value == nil, row == 1 { return "?" }
-        if 2 * (value ?? 0) >= (2 * row - 1) * step { return "#" }
-        return row * step == target ? "." : " "
+        if (value ?? 0) *| 2 >= (2 * row - 1) *| step { return "#" }
+        return row *| step == target ? "." : " "
       }
-      var line = "\(row * step)\(unit) ".padded(to: margin, alignment: .right) + "|" + String(cells)
+      var line =
+        "\(row *| step)\(unit) ".padded(to: margin, alignment: .right) + "|" + String(cells)
       while line.last == " " { line.removeLast() }
       return line
     }
-  }
-
-  private static func ceiling(_ value: Int64, _ divisor: Int64) -> Int64 {
-    (value + divisor - 1) / divisor
   }
 
   /// Minutes and seconds, as in `2:05`.

@@ -36,7 +36,7 @@ extension Pod {
     public var ready = 0
     public var total = 0
     public var reason = ""
-    public var restarts: Int32 = 0
+    public var restarts: Int = 0
     public var lastRestart: Time?
   }
 
@@ -66,7 +66,7 @@ extension Pod {
       if isSidecar
         || !status.conditions.contains(where: { $0.type == "Initialized" && $0.status == "True" })
       {
-        summary.restarts += container.restartCount
+        summary.restarts += Int(container.restartCount)
         summary.noteRestart(container.lastState)
       }
       if let ended = container.state.terminated, ended.exitCode == 0 { continue }
@@ -91,7 +91,7 @@ extension Pod {
   private func summarizeContainers(_ summary: inout Summary) {
     var hasRunning = false
     for container in status.containerStatuses.reversed() {
-      summary.restarts += container.restartCount
+      summary.restarts += Int(container.restartCount)
       summary.noteRestart(container.lastState)
       if let waiting = container.state.waiting, !waiting.reason.isEmpty {
         summary.reason = waiting.reason

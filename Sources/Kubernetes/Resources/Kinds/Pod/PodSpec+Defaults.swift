@@ -44,6 +44,8 @@ extension Container {
     if imagePullPolicy.isEmpty {
       imagePullPolicy = ImageName(image).isLatest ? "Always" : "IfNotPresent"
     }
+    resources.requests.roundToMilli()
+    resources.limits.roundToMilli()
     for index in ports.indices {
       if ports[index].protocol.isEmpty { ports[index].protocol = "TCP" }
       if hostNetwork, ports[index].hostPort == 0 {

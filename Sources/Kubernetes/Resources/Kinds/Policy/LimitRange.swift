@@ -22,6 +22,7 @@ public struct LimitRange: Kind {
   public static let columns: [Column<LimitRange>] = [.name, .createdAt]
 
   public mutating func setDefaults(_ metadata: inout Metadata) {
+    for index in spec.limits.indices { spec.limits[index].roundToMilli() }
     for index in spec.limits.indices where spec.limits[index].type == "Container" {
       spec.limits[index].setContainerDefaults()
     }
@@ -65,6 +66,14 @@ public struct LimitRangeItem: Modeled {
     $0.field("default", \.default)
     $0.field("defaultRequest", \.defaultRequest)
     $0.field("maxLimitRequestRatio", \.maxLimitRequestRatio)
+  }
+
+  fileprivate mutating func roundToMilli() {
+    max.roundToMilli()
+    min.roundToMilli()
+    self.default.roundToMilli()
+    defaultRequest.roundToMilli()
+    maxLimitRequestRatio.roundToMilli()
   }
 
   fileprivate mutating func setContainerDefaults() {
@@ -117,6 +126,18 @@ public struct LimitRangeItem: Modeled {
       check(name, request, "default", at: "defaultRequest", shown: request)
       check(name, "min", "default", at: "default", shown: "min")
       check(name, "default", "max", at: "default", shown: "max")
+    }
+    for (name, ratio) in maxLimitRequestRatio {
+      let field: String = "\(path).maxLimitRequestRatio[\(name)]"
+      if ratio < Quantity(1) {
+        errors.invalid(field, string: ratio.text, "ratio \(ratio.text) is less than 1")
+      }
+      if let least = min[name], let most = max[name], let widest = QuantityRatio(most, to: least),
+        let given = QuantityRatio(ratio, to: Quantity(1)), given.value > widest.value
+      {
+        errors.invalid(
+          field, string: ratio.text, "ratio \(ratio.text) is greater than max/min = \(widest.text)")
+      }
     }
   }
 }

@@ -38,6 +38,8 @@ public struct ResourceQuota: SpecStatusKind {
     "Terminating",
   ]
 
+  public mutating func setDefaults(_ metadata: inout Metadata) { spec.hard.roundToMilli() }
+
   public func validate(_ metadata: Metadata, _ errors: inout FieldErrors) {
     for (name, quantity) in spec.hard {
       let path = "spec.hard[\(name)]"

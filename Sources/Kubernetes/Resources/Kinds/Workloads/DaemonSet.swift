@@ -55,7 +55,7 @@ public struct DaemonSet: SpecStatusKind {
     guard let old else { return metadata.annotations[name] = "1" }
     let before = Int64(old.metadata.annotations[name] ?? "") ?? 1
     let hasChanged = spec.template != old.spec.template
-    metadata.annotations[name] = String(hasChanged ? before + 1 : before)
+    metadata.annotations[name] = String(hasChanged ? before +| 1 : before)
   }
 
   public func validate(_ metadata: Metadata, _ errors: inout FieldErrors) {

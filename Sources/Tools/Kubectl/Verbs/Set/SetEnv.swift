@@ -154,11 +154,9 @@ struct SetEnv: Verb {
     let name = variable.text("name")
     if let reference = variable.at("valueFrom", "resourceFieldRef") {
       let path = reference.text("resource").split(separator: ".", maxSplits: 1).map(String.init)
-      let amount =
-        container[["resources"] + path].flatMap { try? Quantity(tree: $0) }?.milliValue ?? 0
-      let given = reference["divisor"].flatMap { try? Quantity(tree: $0) }?.milliValue ?? 0
-      let (whole, rest) = amount.quotientAndRemainder(dividingBy: given > 0 ? given : 1000)
-      return "\(name)=\(whole + (rest > 0 ? 1 : 0))"
+      let amount: Quantity =
+        container[["resources"] + path].flatMap { try? Quantity(tree: $0) } ?? .zero
+      return "\(name)=\(amount.units(of: path.last ?? "", divisor: reference["divisor"]))"
     }
     guard let path = variable.at("valueFrom", "fieldRef", "fieldPath")?.string else { return nil }
     let parts = path.split { ".['".contains($0) }

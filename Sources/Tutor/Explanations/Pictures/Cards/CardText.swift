@@ -1,4 +1,5 @@
 import Resources
+import Simulation
 import Typography
 
 /// Draws cards as rows of text.
@@ -125,8 +126,8 @@ package struct CardText {
   private func text(of fact: Card.Fact) -> String {
     var text: String = fact.label.isEmpty ? fact.text : fact.label + " " + fact.text
     if !fact.meter.isEmpty, !isAccessible {
-      let used: Int = min(10, max(0, (fact.meter[0] + 5) / 10))
-      let asked: Int = min(10 - used, max(0, (fact.meter.dropFirst().reduce(0, +) + 9) / 10))
+      let used: Int = min(10, max(0, (fact.meter[0] +| 5) / 10))
+      let asked: Int = min(10 - used, max(0, (fact.meter.dropFirst().reduce(0, +|) +| 9) / 10))
       let cells: [(String, Int)] = [("#", used), ("+", asked), (".", 10 - used - asked)]
       text += " [" + cells.map { String(repeating: $0, count: $1) }.joined() + "]"
     }

@@ -1,5 +1,6 @@
 import Cluster
 import Resources
+import Simulation
 import Tree
 import Typography
 
@@ -156,7 +157,9 @@ extension Illustrator {
       }
       let now = tree.value(at: ".status.currentMetrics[0].\(source).current.averageUtilization")?
         .int
-      let (text, share) = ("\(now?.description ?? "?")%/\(target)%", Int((now ?? 0) * 100 / target))
+      let (text, share) = (
+        "\(now?.description ?? "?")%/\(target)%", Int((now ?? 0).percent(of: target))
+      )
       card.facts.append(Card.Fact(label: metric.text(".name"), text: text, meter: [share]))
     case "PersistentVolume":
       card.note("reclaim", tree.text(".spec.persistentVolumeReclaimPolicy"))

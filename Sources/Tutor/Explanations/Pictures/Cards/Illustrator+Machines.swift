@@ -1,5 +1,6 @@
 import Cluster
 import Resources
+import Simulation
 
 // Nodes with their pods, and the components that run on them.
 extension Illustrator {
@@ -81,10 +82,10 @@ extension Illustrator {
   private func meters(_ used: [Amounts], _ asked: Amounts, of total: Amounts) -> [Card.Fact] {
     [("cpu", "m"), ("memory", "Mi")].map { name, unit in
       let part: (Amounts) -> Int64 = { name == "cpu" ? $0.cpu : $0.memory >> 20 }
-      let shares: [Int64] = [used.map(part).reduce(0, +)] + [part(asked)].filter { $0 > 0 }
+      let shares: [Int64] = [used.map(part).reduce(0, +|)] + [part(asked)].filter { $0 > 0 }
       let text: String = shares.map { "\($0)" }.joined(separator: "+") + "/\(part(total))\(unit)"
       return Card.Fact(
-        label: name, text: text, meter: shares.map { Int($0 * 100 / max(1, part(total))) })
+        label: name, text: text, meter: shares.map { Int($0.percent(of: max(1, part(total)))) })
     }
   }
 

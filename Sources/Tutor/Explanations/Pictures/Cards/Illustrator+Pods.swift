@@ -54,7 +54,7 @@ extension Illustrator {
     if hasMounts { card.children = pod.claimNames.flatMap { link("pvc", $0, in: pod.namespace) } }
   }
 
-  private func restarts(_ count: Int32) -> String {
+  private func restarts(_ count: Int) -> String {
     count == 0 ? "" : say("restarts: \(count)", "重启 \(count) 次")
   }
 
@@ -89,7 +89,7 @@ extension Illustrator {
     if kind == "sidecar", framing.fields.contains(".spec.restartPolicy") {
       card.note("restartPolicy:", "Always")
     }
-    card.note("", restarts(now.restartCount))
+    card.note("", restarts(Int(now.restartCount)))
     if let end = now.lastState.terminated, now.state.terminated == nil {
       card.note(say("last exit", "上次退出"), "\(end.exitCode) \(end.reason)")
     }

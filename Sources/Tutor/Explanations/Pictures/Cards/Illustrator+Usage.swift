@@ -1,5 +1,6 @@
 import Cluster
 import Resources
+import Simulation
 import Tree
 
 extension Illustrator {
@@ -23,9 +24,9 @@ extension Illustrator {
     let limits: [Quantity] = containers.compactMap { $0.resources.limits["memory"] }
     let isLimited: Bool = limits.count == containers.count
     let bounds = isLimited ? limits : containers.compactMap { $0.resources.requests["memory"] }
-    let bound: Int64 = bounds.map { $0.value >> 20 }.reduce(0, +)
+    let bound: Int64 = bounds.map { $0.clampedValue >> 20 }.reduce(0, +)
     let label = isLimited ? say("used/limit", "用量/限制") : say("used/request", "用量/请求")
-    let meter: [Int] = bound > 0 ? [Int(used * 100 / bound)] : []
+    let meter: [Int] = bound > 0 ? [Int(used.percent(of: bound))] : []
     return facts + [Card.Fact(label: label, text: "\(used)/\(bound)Mi", meter: meter)]
   }
 }

@@ -1,6 +1,7 @@
 import Cluster
 import Resources
 import Servers
+import Simulation
 
 // Which rule of an Ingress or an HTTPRoute a request matched, and which of that rule's Services it went to.
 extension ControllerDecision {
@@ -114,7 +115,7 @@ extension ControllerDecision {
       let winner = ([rule] + others).first(where: { $0.upstream == upstreamName })
     else { return nil }
     let ranked: [ProxyRule] = [winner] + ([rule] + others).filter { $0.upstream != winner.upstream }
-    let total: Int64 = ranked.reduce(0) { $0 + $1.weight }
+    let total: Int64 = ranked.reduce(0) { $0 +| $1.weight }
     let basis: Choice.Basis =
       other.isCanary
       ? canaryBasis(other)

@@ -33,7 +33,7 @@ enum Extremes {
       places[number % places.count][...], in: tree, with: values[number / places.count])
   }
 
-  private enum Step { case key(String), index(Int) }
+  enum Step: Equatable { case key(String), index(Int) }
 
   private static func places(in tree: Value) -> [[Step]] {
     switch tree {
@@ -49,18 +49,19 @@ enum Extremes {
     }
   }
 
-  private static func replacing(_ path: ArraySlice<Step>, in tree: Value, with value: Value)
-    -> Value
-  {
-    guard let step = path.first else { return value }
-    switch (step, tree) {
-    case (.key(let name), .object(var members)):
+  /// Sets a value below objects and lists, and creates those that are missing.
+  static func replacing(_ path: ArraySlice<Step>, in tree: Value, with value: Value) -> Value {
+    switch path.first {
+    case nil: return value
+    case .key(let name)?:
+      var members: Fields = tree.object ?? Fields()
       members[name] = replacing(path.dropFirst(), in: members[name] ?? .null, with: value)
       return .object(members)
-    case (.index(let index), .array(var items)):
+    case .index(let index)?:
+      var items: [Value] = tree.array ?? []
+      while items.count <= index { items.append(.null) }
       items[index] = replacing(path.dropFirst(), in: items[index], with: value)
       return .array(items)
-    default: return tree
     }
   }
 }

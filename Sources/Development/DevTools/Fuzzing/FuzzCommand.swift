@@ -32,7 +32,8 @@ struct FuzzCommand: ParsableCommand {
     Bool = false
 
   private static let names = [
-    "readers", "lines", "manifests", "worlds", "lessons", "transcripts", "keys", "frames",
+    "readers", "lines", "manifests", "numbers", "worlds", "lessons", "transcripts", "keys",
+    "frames",
   ]
 
   mutating func run() throws {
@@ -52,6 +53,7 @@ struct FuzzCommand: ParsableCommand {
       let lines = (Disk.read(seeds).text ?? "").split(separator: "\n").map(String.init)
       return .lines(seeds: lines, seed: seed)
     case "manifests": return .manifests(seed: seed)
+    case "numbers": return .numbers(seed: seed)
     case "worlds": return .worlds(seed: seed)
     case "lessons": return try .lessons(CourseFiles.find(nil), seed: seed)
     case "transcripts": return .transcripts(seed: seed)
@@ -78,8 +80,10 @@ struct FuzzCommand: ParsableCommand {
 
   private func supervise(_ name: String) throws -> Int {
     guard let kind = try kind(name) else { return 0 }
+    // An input of `numbers` is a whole session, so it gets fewer runs when it shares them with other targets.
+    let count: Int = name == "numbers" && only == nil ? max(1, runs / 100) : runs
     let options = [
-      "--runs", String(runs), "--seed", String(seed), "--seeds", seeds,
+      "--runs", String(count), "--seed", String(seed), "--seeds", seeds,
     ]
     let began: ContinuousClock.Instant = .now
     var worker = try FuzzWorker(kind: name, first: first, options: options)

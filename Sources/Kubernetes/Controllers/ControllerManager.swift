@@ -122,10 +122,15 @@ package struct ControllerManager: Sendable {
   /// The time that a controller needs to go over hundreds of pods; the changes of that time are handled together. Without
   /// it, each change of one pod would cost a look at all of them. Nil for the few pods that most objects have.
   private func batchTime(of route: Route) -> Milliseconds? {
+    // A status can be edited to claim more pods than exist.
+    var all: Int { cache.table(Catalog.pods).count }
     let pods =
       switch route.controller {
       case .endpoints, .endpointSlice: serviceMembers.count(of: route.key)
       case .disruption: budgetMembers.count(of: route.key)
+      case .job: min(cache.get(Job.self, route.key).map { Int($0.status.active) } ?? 0, all)
+      case .statefulSet:
+        min(cache.get(StatefulSet.self, route.key).map { Int($0.status.replicas) } ?? 0, all)
       default: 0
       }
     return pods < 200 || disabled.contains(route.controller) ? nil : Milliseconds(Int64(pods / 10))

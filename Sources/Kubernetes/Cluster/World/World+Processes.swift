@@ -155,7 +155,7 @@ extension World {
     case .sleep(let time, _)?:
       processes[pid].wakeTime = now + time
       schedule(
-        .wake(.process(pid), .start), afterMicroseconds: time.count * 1000 + delay(ofProcess: pid),
+        .wake(.process(pid), .start), afterMicroseconds: time.microseconds + delay(ofProcess: pid),
         cause: cause,
         background: isRepetition(pid, time))
     case .nextEvent(let watch, let until, _)?:

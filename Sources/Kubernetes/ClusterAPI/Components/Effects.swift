@@ -46,11 +46,9 @@ public struct Effects: Sendable {
   public mutating func wake(
     _ component: Component, _ wake: TimerReason, after delay: Milliseconds, background: Bool = false
   ) {
-    // A timer for the largest number that a spec can hold waits a thousand years: no sum overflows.
-    let milliseconds = min(delay.count, 31_557_600_000_000)
     timers.append(
       Timer(
-        component: component, wake: wake, delay: milliseconds * 1000, isBackground: background))
+        component: component, wake: wake, delay: delay.microseconds, isBackground: background))
   }
 
   /// The same on a finer clock, for what takes less than a millisecond.

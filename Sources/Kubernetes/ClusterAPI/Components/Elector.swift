@@ -130,7 +130,7 @@ public struct Elector: Sendable {
   private mutating func take(_ lease: Object<Lease>, _ effects: inout Effects) {
     var body = lease.body
     if body.spec.holderIdentity != identity {
-      body.spec.leaseTransitions = (body.spec.leaseTransitions ?? 0) + 1
+      body.spec.leaseTransitions = (body.spec.leaseTransitions ?? 0) +| 1
       body.spec.acquireTime = MicroTime(effects.now)
     }
     write(.update, body, lease.metadata, &effects)

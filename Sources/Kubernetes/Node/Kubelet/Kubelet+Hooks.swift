@@ -90,7 +90,7 @@ extension Kubelet {
           isWarning: true, &effects)
       }
       let taken = (effects.now - since).count / 1000
-      terminate(worker, spec.name, max(Self.leastGrace, container.grace - taken), &effects)
+      terminate(worker, spec.name, max(Self.leastGrace, container.grace -| taken), &effects)
     default: break
     }
   }

@@ -199,7 +199,7 @@ extension Kubelet {
     let alive = sidecars.isEmpty ? [] : worker.allContainers.filter(\.isAlive).map(\.name)
     let nextSidecar = alive.allSatisfy(sidecars.contains) ? alive.last : nil
     if nextSidecar != nil, let since = worker.stoppingSince {
-      grace = max(min(grace, Self.leastGrace), grace - (effects.now - since).count / 1000)
+      grace = max(min(grace, Self.leastGrace), grace -| (effects.now - since).count / 1000)
     }
     for var container in worker.allContainers {
       switch container.phase {

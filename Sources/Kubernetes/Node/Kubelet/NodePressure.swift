@@ -60,7 +60,9 @@ package struct EvictionThreshold: Sendable {
   }
 
   func amount(of capacity: Int64) -> Quantity {
-    isPercentage ? Quantity(capacity *| quantity.milliValue / 100_000, .binarySI) : quantity
+    isPercentage
+      ? Quantity(capacity.multiplied(by: quantity.milliValue, dividedBy: 100_000), .binarySI)
+      : quantity
   }
 }
 

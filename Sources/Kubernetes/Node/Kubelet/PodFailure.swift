@@ -44,8 +44,7 @@ extension Kubelet {
     guard let seconds = worker.pod.spec.activeDeadlineSeconds, let start = worker.startTime,
       !worker.isStopping, !worker.pod.body.isTerminal
     else { return }
-    let moment = start.unixSeconds +| seconds -| Instant.epochUnixSeconds
-    let deadline = Instant(microseconds: moment * 1_000_000)
+    let deadline = Instant(unixSeconds: start.unixSeconds +| seconds)
     if effects.now >= deadline {
       fail(&worker, for: .deadline, &effects)
     } else if worker.deadline != deadline {

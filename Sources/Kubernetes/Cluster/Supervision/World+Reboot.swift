@@ -21,7 +21,16 @@ extension World {
 
   /// Drops what a machine does not keep across a reboot: kernel parameters, loaded modules and temporary files.
   mutating func clearVolatileState(of host: String) {
-    for folder in ["/dev", "/run", "/tmp"] { files.remove(folder, of: DiskName.host(host)) }
+    let disk: String = DiskName.host(host)
+    // minikube mounts these from its persistent disk.
+    let volumes: [String] =
+      host == installation.wrappedValue.minikube?.name
+      ? ["/tmp/hostpath-provisioner", "/tmp/hostpath_pv"] : []
+    let kept: [(path: String, entry: FileEntry)] = volumes.flatMap {
+      files[disk]?.all(below: $0) ?? []
+    }
+    for folder in ["/dev", "/run", "/tmp"] { files.remove(folder, of: disk) }
+    for (path, entry) in kept { files[disk, path] = entry }
     guard let space = network?.fabric.namespace(named: host) else { return }
     changeFabric(cause: nil) { $0.resetSettings(in: space) }
     if network?.fabric.space(space).isChangedByHand == true,

@@ -33,10 +33,18 @@ enum PodGarbageCollector {
     look.again(after: .seconds(20))
   }
 
+  /// A Job removes its finalizer only from a pod that has ended, which no kubelet will report (`markFailedAndDeletePod`).
+  private static func failAndDelete(_ pod: Object<Pod>, _ look: inout Reconciliation) {
+    if !pod.metadata.finalizers.isEmpty, !pod.body.isTerminal {
+      look.patch(pod, kind: Catalog.pods, ["status": ["phase": "Failed"]], subresource: "status")
+    }
+    look.delete(pod, kind: Catalog.pods, gracePeriod: 0)
+  }
+
   private static func collectTerminating(_ pods: [ObjectKey], _ look: inout Reconciliation) {
     for key in pods {
       guard let pod = look.cache.get(Pod.self, key), pod.metadata.isBeingDeleted else { continue }
-      look.delete(pod, kind: Catalog.pods, gracePeriod: 0)
+      failAndDelete(pod, &look)
       look.note(
         "\(look.key.name) is out of service: \(pod.name) is deleted without waiting for its kubelet.",
         "\(look.key.name) 已标记为停止服务：不再等待 kubelet，直接删除 \(pod.name)。")
@@ -57,7 +65,7 @@ enum PodGarbageCollector {
       guard let pod = look.cache.get(Pod.self, key), pod.spec.nodeName == look.key.name else {
         continue
       }
-      look.delete(pod, kind: Catalog.pods, gracePeriod: 0)
+      failAndDelete(pod, &look)
       look.note(
         "\(pod.name) is deleted because its node \(look.key.name) does not exist.",
         "\(pod.name) 所在的节点 \(look.key.name) 不存在，该 Pod 被删除。")

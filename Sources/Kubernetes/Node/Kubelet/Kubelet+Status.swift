@@ -50,6 +50,12 @@ extension Kubelet {
       status.rest["ephemeralContainerStatuses"] = .array(found)
     }
     status.phase = phase(of: worker, isInitializing: isInitializing)
+    // A finalizer keeps the deleted pod, and its owner may wait for a terminal phase (`TerminatePod`).
+    if worker.isStopping, worker.isQuiet, !pod.metadata.finalizers.isEmpty || pod.body.isTerminal,
+      status.phase != "Succeeded"
+    {
+      status.phase = "Failed"
+    }
     if let failure = worker.failure {
       status.phase = "Failed"
       status.reason = failure.reason

@@ -252,7 +252,9 @@ extension Kubelet {
     _ worker: inout PodWorker, _ spec: Container, _ registry: ImageRegistry,
     _ effects: inout Effects
   ) {
-    guard case .pulling(let since)? = worker[container: spec.name]?.phase else { return }
+    guard case .pulling(let since)? = worker[container: spec.name]?.phase,
+      !(worker.isStopping && worker.isQuiet)
+    else { return }
     guard let image = registry.find(spec.image) else {
       return failPull(&worker, spec, registry, &effects)
     }

@@ -93,13 +93,17 @@ struct DaemonFleet: Sendable {
 
   // MARK: Nodes
 
-  /// Brings every marked node in order.
-  mutating func visit(_ set: Object<DaemonSet>, hash: String, _ look: inout Reconciliation) {
+  /// Brings every marked node in order, and returns their names.
+  mutating func visit(_ set: Object<DaemonSet>, hash: String, _ look: inout Reconciliation)
+    -> [String]
+  {
+    let names = Array(toVisit)
     while let name = toVisit.popFirst() {
       marked.remove(name)
       visit(name, set, hash, &look)
     }
     if !ripening.isEmpty { look.again(after: .seconds(1)) }
+    return names
   }
 
   private mutating func visit(
@@ -192,7 +196,9 @@ struct DaemonFleet: Sendable {
   // MARK: Updating
 
   /// Takes away pods of an old template, as many as may be missing at a time.
-  mutating func roll(_ set: Object<DaemonSet>, hash: String, _ look: inout Reconciliation) {
+  mutating func roll(
+    _ set: Object<DaemonSet>, hash: String, changed: [String], _ look: inout Reconciliation
+  ) {
     guard set.spec.updateStrategy.type == "RollingUpdate", !toUpdate.isEmpty else { return }
     let most = set.spec.updateStrategy.rollingUpdate?.maxUnavailable
     let limit = max(1, most?.count(of: tally.desired) ?? 1)
@@ -229,6 +235,15 @@ struct DaemonFleet: Sendable {
         // No more pods may be unavailable: this node and those after it wait.
         toUpdate.prepend(name)
         break
+      }
+    }
+    // An old pod that is unavailable uses up the budget, so it cannot wait for its turn.
+    let handled = Set(waiting)
+    for name in changed where !handled.contains(name) && sites[name]?.tally.desired == 1 {
+      for pod in sites[name]?.pods ?? []
+      where pod.isActive && !pod.isReady && pod.metadata.labels[Revisions.label] != hash {
+        remove(pod, &look)
+        look.explain(rationale)
       }
     }
     for name in waiting.reversed() { toUpdate.prepend(name) }

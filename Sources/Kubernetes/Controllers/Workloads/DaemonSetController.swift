@@ -49,6 +49,11 @@ package struct DaemonSetController: Sendable {
     {
       fleets[owner.uid]?.mark(NodeFit.target(of: pod))
     }
+    if response.failure?.isTransient == true, request.verb == .delete,
+      let pod = cache.get(Pod.self, ObjectKey(request.namespace, request.name))
+    {
+      fleets[owner.uid]?.mark(NodeFit.target(of: pod))
+    }
     return ReplicaEvents.drafts(request, response, owner)
   }
 
@@ -71,8 +76,8 @@ package struct DaemonSetController: Sendable {
     look.holds?.count(set, hash: hash, look.cache)
     fleet.adjust(to: set, hash: hash, look.cache)
     fleets[set.uid] = nil
-    fleet.visit(set, hash: hash, &look)
-    fleet.roll(set, hash: hash, &look)
+    let changed: [String] = fleet.visit(set, hash: hash, &look)
+    fleet.roll(set, hash: hash, changed: changed, &look)
     fleets[set.uid] = fleet
     let inUse = fleet.oldHashes
     Revisions.prune(

@@ -121,6 +121,8 @@ enum StatefulSetController {
         if scene.isOrdered { return false }
         continue
       }
+      // The creation of a claim may have failed (`createMissingPersistentVolumeClaims`).
+      if pod.spec.nodeName.isEmpty, pod.isActive { createMissingClaims(ordinal, scene, &look) }
       guard scene.isOrdered else { continue }
       if pod.metadata.isBeingDeleted || !scene.isHealthy(pod)
         || !scene.isAvailable(pod, look.now)
@@ -186,6 +188,14 @@ enum StatefulSetController {
       && ordinal < scene.first +| scene.partition
     let revision = usesOld ? scene.current : scene.update
     let template = Revisions.template(of: revision.body) ?? scene.set.spec.template
+    createMissingClaims(ordinal, scene, &look)
+    look.create(NumberedPods.pod(of: scene.set, ordinal, template, revision: revision.name))
+    look.explain(scene.creation(of: ordinal))
+  }
+
+  private static func createMissingClaims(
+    _ ordinal: Int32, _ scene: Scene, _ look: inout Reconciliation
+  ) {
     for claim in NumberedPods.claims(of: scene.set, ordinal)
     where look.cache.get(PersistentVolumeClaim.self, claim.key) == nil {
       look.create(claim)
@@ -194,8 +204,6 @@ enum StatefulSetController {
           "volumeClaimTemplates gives each pod its own claim.",
           "volumeClaimTemplates 为每个 Pod 各创建一个 PVC。"))
     }
-    look.create(NumberedPods.pod(of: scene.set, ordinal, template, revision: revision.name))
-    look.explain(scene.creation(of: ordinal))
   }
 
   // MARK: Status

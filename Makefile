@@ -22,7 +22,7 @@ PYTEST = $(SIGNALS) $(VENV)/pytest
 # FULL=1 includes the tests that are marked `full`. ONLY selects tests by name.
 PYTEST_SUITE = $(PYTEST) --numprocesses=auto --dist=worksteal --durations=10 $(if $(FULL),,-m 'not full')
 
-.PHONY: run web classroom build install uninstall reference site screenshot dist test-dist test test-full test-build test-compile test-tools test-debug test-swift test-target test-hashing test-cli test-browser test-web test-course test-safety questions lint oracle differential bench fuzz integrity safety profile release-fixtures needs-test needs-browser clean
+.PHONY: run web classroom build install uninstall reference site screenshot dist test-dist test test-full test-build test-compile test-tools test-debug test-swift test-target test-hashing test-cli test-browser test-web test-course test-safety simulate questions lint oracle differential bench fuzz integrity safety profile release-fixtures needs-test needs-browser clean
 
 # ARGS are kubestep's, as in ARGS=quiz. For `learn`, the default, exit code 1 only means that the lesson is not passed yet.
 run:
@@ -130,6 +130,10 @@ test-course:
 
 test-safety:
 	@BRIEF=1 $(MAKE) --no-print-directory safety
+
+# Random commands and faults, after which each world must recover. FIRST is the first seed.
+simulate:
+	@KUBESTEP_SEEDS="$(or $(FIRST),1) $(SEEDS)" $(MAKE) --no-print-directory test-swift ONLY=theWorldRecovers
 
 # Proves every question and exam task as so many learners get them.
 questions: build

@@ -170,9 +170,7 @@ let kubernetes: [Target] = layer(
     tests("StoreTests", ["Resources", "Simulation", "Store"]),
     tests(
       "APIServingTests", ["APIServing", "ClusterAPI", "Resources", "Simulation", "Store", "Tree"]),
-    tests(
-      "ControllersTests",
-      ["APIServing", "ClusterAPI", "Controllers", "Resources", "Simulation", "Store", "Tree"]),
+    tests("ControllersTests", ["Controllers"]),
     tests("DockerEngineTests", ["DockerEngine", "ImageCatalog", "Resources", "Simulation"]),
     tests("SchedulingTests", ["Cluster", "Kubectl", "Oracle"], data: ["Fixtures"]),
     tests("ClusterTests", ["Cluster"]),
@@ -246,6 +244,7 @@ let tutor: [Target] = layer(
     tests("ConsoleTests", ["Scenarios"], data: ["Scenarios"]),
     tests("LessonsTests", ["Scenarios", "LessonProofs", "Mutations"], data: ["Scenarios"]),
     tests("TranscriptsTests", ["Transcripts"]),
+    tests("RecoveryTests", ["Transcripts", "Scenarios"]),
     tests("WebTests", ["Web"]),
     tests("PlatformTests", ["Platform"]),
     tests("ApplicationTests", ["Application", "Scenarios"]),

@@ -1,0 +1,41 @@
+import Cluster
+import Console
+import Synchronization
+
+/// A built-in world with its workloads running. Seeds share it, because it is a value.
+struct Testbed: Sendable {
+  let name: String
+  let release: Release
+  let setup: [String]
+  let console: Console
+  let dockerHost: String
+
+  private static let built = Mutex<[Int: Testbed]>([:])
+
+  /// Consecutive seeds go through the worlds, which alternate between the oldest and the newest release.
+  static func of(seed: Int) throws -> Testbed {
+    let index = seed % Worlds.all.count
+    if let known = built.withLock({ $0[index] }) { return known }
+    let testbed = try Testbed(Worlds.all[index], release: index % 2 == 0 ? .newest : .usual)
+    built.withLock { $0[index] = testbed }
+    return testbed
+  }
+
+  private init(_ builtIn: Worlds.BuiltIn, release: Release) throws {
+    var world = builtIn.setup
+    world.use(release)
+    var sandbox = Sandbox(world)
+    let host = world.dockerHosts.first ?? Place.workstationName
+    setup =
+      world.laboratory != nil
+      ? [] : Workloads.cluster(sandbox.world) + Workloads.containers.map { Self.line($0, on: host) }
+    for line in setup { try sandbox.expect(line) }
+    (name, self.release, console, dockerHost) = (builtIn.name, release, sandbox.console, host)
+  }
+
+  func onDockerHost(_ line: String) -> String { Self.line(line, on: dockerHost) }
+
+  private static func line(_ line: String, on host: String) -> String {
+    host == Place.workstationName ? line : "on \(host) \(line)"
+  }
+}

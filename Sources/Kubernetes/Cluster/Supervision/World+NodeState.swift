@@ -50,6 +50,22 @@ extension World {
       evidence: [Evidence("kubectl get node " + name, shows: "NotFound")])
   }
 
+  /// A Node that was created through the API, without a machine. Kubernetes keeps it until someone deletes it.
+  package func missingMachine(_ name: String) -> Reason? {
+    guard kubelets[name] == nil, !machineNames.contains(name),
+      api.store.get(Node.self, ObjectKey("", name)) != nil
+    else { return nil }
+    return Reason(
+      .machine(name), .missing(.object(kind: "kubelet", name: name)),
+      Text(
+        "Node \(name) is only an object: no machine runs a kubelet with that name",
+        "节点 \(name) 只是一个对象：没有机器以这个名称运行 kubelet"),
+      fix: Text(
+        "Run kubectl delete node \(name), and run its pods on another node",
+        "运行 kubectl delete node \(name)，并把它的 Pod 改到其他节点上运行"),
+      evidence: [Evidence("kubectl get node " + name, shows: name)])
+  }
+
   /// A VXLAN device that was deleted while its flanneld ran.
   package func missingFlannelDevice(on node: String) -> Reason? {
     guard let fabric = network?.fabric, let space = fabric.namespace(named: node).map(fabric.space),

@@ -160,6 +160,17 @@
   - ssh node-1 sudo systemctl restart kubelet
   - {run: kubectl get node node-1, out: ' Ready'}
 
+- id: a-node-without-a-machine-is-named-as-the-cause
+  source: kubernetes.io, Nodes (Management)
+  steps:
+  - |-
+    echo '{"apiVersion":"v1","kind":"Node","metadata":{"name":"ghost"}}' | kubectl apply -f -
+  - |-
+    kubectl run web --image=nginx --overrides='{"spec":{"nodeName":"ghost"}}'
+  - {run: why pod web, out: [no machine runs a kubelet, kubectl delete node ghost]}
+  - sleep 100
+  - {run: why node ghost, out: no machine runs a kubelet, lacks: unknown}
+
 - id: a-deleted-job-pod-that-never-started-goes-away
   source: kubernetes, pkg/kubelet/status/status_manager.go (TerminatePod)
   steps:
@@ -219,3 +230,45 @@
   - kubectl delete quota claims
   - sleep 60
   - {run: kubectl get pvc, out: data-db-0}
+
+- id: a-node-that-registers-after-an-outage-gets-its-daemon-pod
+  source: kubernetes, pkg/kubelet/kubelet_node_status.go (registerWithAPIServer)
+  steps:
+  - kubectl delete node node-1
+  - >-
+    echo '{"apiVersion":"apps/v1","kind":"DaemonSet","metadata":{"name":"agent"},"spec":{"selector":{"matchLabels":{"app":"agent"}},
+    "template":{"metadata":{"labels":{"app":"agent"}},"spec":{"containers":[{"name":"c","image":"nginx"}]}}}}' | kubectl create -f -
+  - stop kube-apiserver
+  - ssh node-1 sudo systemctl restart kubelet
+  - sleep 20
+  - start kube-apiserver
+  - sleep 90
+  - {run: kubectl get pods -o wide, out: 1/1 +Running .* node-1}
+
+- id: a-provisioner-takes-over-from-its-other-instance
+  source: sig-storage-lib-external-provisioner, controller/controller.go (Run)
+  world: kubeadm
+  steps:
+  - kubectl -n local-path-storage scale deployment local-path-provisioner --replicas=2
+  - sleep 30
+  - kubectl -n local-path-storage scale deployment local-path-provisioner --replicas=1
+  - sleep 60
+  - >-
+    echo '{"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"data"},"spec":{"storageClassName":"local-path",
+    "accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}' | kubectl create -f -
+  - kubectl run db --image=nginx --overrides='{"spec":{"volumes":[{"name":"data","persistentVolumeClaim":{"claimName":"data"}}]}}'
+  - sleep 30
+  - {run: kubectl get pvc data, out: Bound}
+
+- id: metrics-continue-after-a-hang
+  source: signal(7), on SIGSTOP and SIGCONT
+  world: minikube
+  steps:
+  - minikube addons enable metrics-server
+  - sleep 90
+  - hang metrics-server@minikube
+  - sleep 20
+  - start metrics-server@minikube
+  - kubectl run web --image=nginx
+  - sleep 120
+  - {run: kubectl top pod web, out: web +\d+m}

@@ -34,7 +34,7 @@ extension Investigation {
 
   func reasons(ofMachine name: String) -> [Reason] {
     guard world.faults.cutOff.contains(name) else {
-      return [world.missingNode(name)].compactMap { $0 }
+      return [world.missingNode(name), world.missingMachine(name)].compactMap { $0 }
     }
     return [
       Reason(

@@ -138,7 +138,7 @@ package struct Watches: Sendable {
 
   /// Closes every watch of a client that has gone.
   package mutating func closeAll(of client: Component) {
-    for kind in byKind.indices where hasWatch(client, kind) {
+    for kind in byKind.indices where byKind[kind].contains(where: { $0.client == client }) {
       byKind[kind].removeAll { $0.client == client }
     }
     for node in nodesOfClient.removeValue(forKey: client) ?? [] {
@@ -149,14 +149,13 @@ package struct Watches: Sendable {
 
   /// The kinds that a client watches, in order; a kubelet's watches are those of its own node.
   package func kinds(of client: Component) -> [Int] {
-    let ofNodes = (nodesOfClient[client] ?? []).flatMap { (byNode[$0] ?? []) + (ofNode[$0] ?? []) }
-    return byKind.indices.filter { kind in
-      hasWatch(client, kind) || ofNodes.contains { $0.client == client && $0.kind == kind }
-    }
+    byKind.indices.filter { hasWatch(client, $0) }
   }
 
   package func hasWatch(_ client: Component, _ kind: Int) -> Bool {
-    byKind[kind].contains { $0.client == client }
+    let ofNodes = (nodesOfClient[client] ?? []).flatMap { (byNode[$0] ?? []) + (ofNode[$0] ?? []) }
+    return ofNodes.contains { $0.client == client && $0.kind == kind }
+      || byKind[kind].contains { $0.client == client }
   }
 
   /// The watches that may care for a change: those of its kind, those of the nodes that a pod is or was on, and those of

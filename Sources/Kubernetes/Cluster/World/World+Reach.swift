@@ -42,7 +42,7 @@ extension World {
   func delivered(_ response: Response, _ ticket: Ticket, to client: Component) -> Response {
     var isLost: Bool = isCutOff(client)
     if network != nil, case .watching = response.body, let kind = ticket.watchedKind {
-      isLost = isLost || !api.watches.kinds(of: client).contains(kind)
+      isLost = isLost || !api.watches.hasWatch(client, kind)
     }
     return isLost && response.failure?.reason != Status.unreachableReason
       ? Response(.failure(.unreachable(controlPlaneAddress))) : response

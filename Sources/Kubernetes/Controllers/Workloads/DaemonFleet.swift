@@ -222,20 +222,15 @@ struct DaemonFleet: Sendable {
         waiting.append(name)
         continue
       }
-      if !isAvailable {
-        remove(old, &look)
-        look.explain(rationale)
-        waiting.append(name)
-      } else if budget > 0 {
-        budget -= 1
-        remove(old, &look)
-        look.explain(rationale)
-        waiting.append(name)
-      } else {
+      guard !isAvailable || budget > 0 else {
         // No more pods may be unavailable: this node and those after it wait.
         toUpdate.prepend(name)
         break
       }
+      if isAvailable { budget -= 1 }
+      remove(old, &look)
+      look.explain(rationale)
+      waiting.append(name)
     }
     // An old pod that is unavailable uses up the budget, so it cannot wait for its turn.
     let handled = Set(waiting)

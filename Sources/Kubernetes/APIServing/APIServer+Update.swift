@@ -36,12 +36,14 @@ extension APIServer {
     switch request.subresource {
     case "status":
       new = type.preparedForStatusUpdate(new, old: old)
-      if request.verb == .update, request.client.isProgramOfCluster,
-        record.metadata.resourceVersion.isEmpty, let pod = new as? Object<Pod>,
-        let stored = old as? Object<Pod>
-      {
+      if request.isStatusPatch, let pod = new as? Object<Pod>, let stored = old as? Object<Pod> {
         new = Self.patchingStatus(of: stored, from: pod)
       }
+    case "finalize" where request.client == .controllerManager:
+      // The namespace controller has no cache of Events. A request of its own would renumber later events, and so
+      // change the generated names that stored inputs use.
+      _ = try deleteCollection(
+        Request(.deletecollection, Catalog.events, namespace: request.name), moment)
     case "finalize": break
     case "ephemeralcontainers": new = try debugged(new, old: old)
     case "resize" where release.has(.inPlaceResize):
@@ -70,8 +72,7 @@ extension APIServer {
     return Response(.record(written))
   }
 
-  /// The kubelet and the scheduler send a whole pod where the real ones send a patch. Their copy can be stale, so
-  /// it must not undo what others have written.
+  /// The sender's copy can be stale, so it must not undo what others have written.
   private static func patchingStatus(of stored: Object<Pod>, from pod: Object<Pod>) -> Object<Pod> {
     var body: Pod = pod.body
     if !stored.status.conditions.allSatisfy(\.isOwnedByKubelet) {

@@ -55,6 +55,7 @@ extension Scheduler {
     body.status = status
     var request = Request(.update, Catalog.pods, namespace: pod.namespace, name: pod.name)
     request.subresource = "status"
+    request.isStatusPatch = true
     request.user = .scheduler
     request.manager = "kube-scheduler"
     request.body = .record(Object(metadata, body))

@@ -83,8 +83,7 @@ import Testing
       "kubectl get lamp a -o jsonpath='<{.metadata.ownerReferences}>'", prints: "<>")
   }
 
-  /// That its Events stay is a known difference from Kubernetes.
-  @Test(arguments: faults) func aDeletedNamespaceLeavesOnlyEvents(fault: [String]) throws {
+  @Test(arguments: faults) func aDeletedNamespaceLeavesNothing(fault: [String]) throws {
     let world = try run(
       "kubectl create ns test",
       [
@@ -92,7 +91,7 @@ import Testing
         "kubectl delete ns test --wait=false",
       ] + fault)
     let left = world.api.store.tables.flatMap(\.records).filter {
-      [$0.namespace, $0.name].contains("test") && $0.resource.kind != "Event"
+      [$0.namespace, $0.name].contains("test")
     }.map(\.name)
     #expect(left == [])
   }

@@ -68,6 +68,8 @@ public struct Request: Sendable {
   }
 
   public var verb: RequestVerb
+  /// True for a pod's status from a component that sends its whole copy where the real one sends a patch.
+  public var isStatusPatch: Bool = false
   /// The kind's place in the store.
   public var kind: Int
   public var namespace = ""

@@ -31,6 +31,7 @@ extension Kubelet {
     var request = Request(
       .update, Catalog.pods, namespace: worker.pod.namespace, name: worker.pod.name)
     request.subresource = "status"
+    request.isStatusPatch = true
     request.body = .record(Object(metadata, body))
     request.user = user
     effects.send(request, .report)

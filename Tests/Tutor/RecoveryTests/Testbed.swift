@@ -12,11 +12,13 @@ struct Testbed: Sendable {
 
   private static let built = Mutex<[Int: Testbed]>([:])
 
-  /// Consecutive seeds go through the worlds, which alternate between the oldest and the newest release.
+  /// Consecutive seeds go through the worlds, on the default and the newest release in turn.
   static func of(seed: Int) throws -> Testbed {
-    let index = seed % Worlds.all.count
+    let index = seed % (2 * Worlds.all.count)
     if let known = built.withLock({ $0[index] }) { return known }
-    let testbed = try Testbed(Worlds.all[index], release: index % 2 == 0 ? .newest : .usual)
+    let (round, world) = index.quotientAndRemainder(dividingBy: Worlds.all.count)
+    let testbed = try Testbed(
+      Worlds.all[world], release: (round + world) % 2 == 0 ? .newest : .usual)
     built.withLock { $0[index] = testbed }
     return testbed
   }

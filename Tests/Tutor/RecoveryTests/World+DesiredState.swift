@@ -33,6 +33,10 @@ extension World {
       try require(
         api.watches.kinds(of: .kubelet(node.name)).count == 2, "a kubelet has its watches",
         node.name)
+      try require(
+        api.watches.hasWatch(.flanneld(node.name), Catalog.nodes)
+          || node.metadata.annotations["flannel.alpha.coreos.com/backend-type"] == nil,
+        "flanneld has its watch", node.name)
     }
   }
 

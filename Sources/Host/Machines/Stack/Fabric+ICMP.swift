@@ -134,9 +134,11 @@ extension Fabric {
       at: moment)
     note(.delivered(.originatingSocket))
     trail = []
-    for position in 0..<self[here].sockets.count {
-      let socket = self[here].sockets[position]
-      let id = self[here].sockets.key(at: position)
+    // The error can remove a half-open connection from the table.
+    let sockets: OrderedTable<SocketID, Socket> = self[here].sockets
+    for position in 0..<sockets.count {
+      let socket = sockets[position]
+      let id = sockets.key(at: position)
       switch (socket.kind, quoted.kind) {
       case (.icmp, IPv4.icmp) where socket.localPort == UInt16(quoted.rest >> 16):
         give(.notice(notice), to: id, here)

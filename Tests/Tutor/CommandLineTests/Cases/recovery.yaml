@@ -272,3 +272,14 @@
   - kubectl run web --image=nginx
   - sleep 120
   - {run: kubectl top pod web, out: web +\d+m}
+
+- id: an-icmp-error-ends-half-open-connections
+  source: linux, net/ipv4/tcp_ipv4.c (tcp_v4_err)
+  world: netlab-vxlan
+  steps:
+  - on node1 iptables -I FORWARD -p tcp --sport 8080 -j DROP
+  - on pod1 sh -c 'curl -s -m 1 10.244.2.2:8080; curl -s -m 1 10.244.2.2:8080; true'
+  - {run: on pod3 ss -tan | grep -c SYN-RECV, out: ^2$}
+  - on node1 iptables -I FORWARD -p tcp --sport 8080 -j REJECT
+  - sleep 20
+  - {run: on pod3 ss -tan, out: LISTEN, lacks: SYN-RECV}

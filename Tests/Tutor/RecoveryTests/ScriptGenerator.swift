@@ -128,7 +128,9 @@ struct ScriptGenerator {
       // minikube's provisioner is a bare pod, which nothing would replace.
       "kubectl delete pod -A --wait=false --field-selector spec.nodeName=\(node),metadata.namespace!=default,metadata.name!=storage-provisioner",
       "kubectl label pod --all seen-\(id)=yes", "kubectl create configmap note-\(id)",
-      Workloads.job("job-\(id)", completions: 1 + random.below(3)),
+      Workloads.job(
+        "job-\(id)", completions: 1 + random.below(3),
+        replacing: id % 2 == 0 ? "Failed" : "TerminatingOrFailed"),
       "kubectl create deployment extra --image=nginx:1.27; kubectl delete deployment extra --wait=false --cascade="
         + cascade,
       "kubectl create ns ns-\(id); kubectl -n ns-\(id) create deployment extra --image=nginx:1.27; kubectl delete ns ns-\(id) --wait=false",

@@ -22,11 +22,13 @@ enum Workloads {
       """)
   }
 
-  static func job(_ name: String, completions: Int) -> String {
+  static func job(
+    _ name: String, completions: Int, replacing policy: String = "TerminatingOrFailed"
+  ) -> String {
     apply(
       "batch/v1", "Job", name,
       """
-      spec: {completions: \(completions), parallelism: 2, backoffLimit: 100, template: {spec:
+      spec: {completions: \(completions), parallelism: 2, backoffLimit: 100, podReplacementPolicy: \(policy), template: {spec:
       {restartPolicy: Never, containers: [{name: task, image: busybox, command: [sleep, "15"]}]}}}
       """)
   }

@@ -89,7 +89,8 @@ extension World {
     }
     for job in all(Job.self) {
       try require(
-        job.status.condition("Complete") != nil && job.status.succeeded == job.spec.completions,
+        job.status.condition("Complete") != nil && job.status.succeeded == job.spec.completions
+          && job.status.terminating == 0,
         "Jobs complete", job.name)
     }
   }

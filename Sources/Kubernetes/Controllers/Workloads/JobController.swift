@@ -37,6 +37,7 @@ enum JobController {
     if job.status.isFinished {
       // Pods that end late still lose their finalizer.
       JobTracking.track(&scene, &look)
+      countActive(&scene)
       return writeStatus(scene, &look)
     }
     if scene.status.startTime == nil, !scene.isSuspended { scene.status.startTime = Time(look.now) }

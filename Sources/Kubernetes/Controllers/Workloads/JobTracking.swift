@@ -16,6 +16,9 @@ enum JobTracking {
         uncounted.succeeded.append(pod.uid)
       } else if pod.status.phase == "Failed" || isLost(pod) {
         uncounted.failed.append(pod.uid)
+      } else if pod.isBeingDeleted, scene.spec.podReplacementPolicy != "Failed" {
+        // It is replaced now, so a later success must not count too (`isPodFailed`).
+        uncounted.failed.append(pod.uid)
       }
     }
     let waiting = scene.pods.filter { $0.metadata.finalizers.contains(JobController.finalizer) }
@@ -30,9 +33,9 @@ enum JobTracking {
     if scene.isIndexed { noteIndexes(&scene) }
   }
 
-  /// A pod that was deleted before it ended counts as failed.
+  /// A deleted pod without a node counts as failed, because no kubelet will end it.
   private static func isLost(_ pod: Object<Pod>) -> Bool {
-    pod.metadata.isBeingDeleted && (pod.spec.nodeName.isEmpty || pod.body.isTerminal)
+    pod.metadata.isBeingDeleted && pod.spec.nodeName.isEmpty
   }
 
   /// Deletes a pod that the Job no longer needs, so that it does not count as failed.

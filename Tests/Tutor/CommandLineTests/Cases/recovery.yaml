@@ -177,9 +177,23 @@
   - stop kubelet@node-1
   - kubectl cordon node-2 node-3
   - kubectl create job task --image=busybox -- true
+  - kubectl patch job task -p '{"spec":{"podReplacementPolicy":"Failed"}}'
   - kubectl delete pod -l job-name=task --wait=false
   - start kubelet@node-1
+  - sleep 30
   - {run: kubectl get pods, out: Completed, lacks: Terminating}
+
+- id: a-replaced-job-pod-does-not-count-as-a-completion
+  source: kubernetes, pkg/controller/job/job_controller.go (isPodFailed)
+  steps:
+  - kubectl cordon node-2 node-3
+  - kubectl create job task --image=busybox -- sleep 20
+  - unplug node-1
+  - kubectl uncordon node-2; kubectl delete pod -l job-name=task --wait=false
+  - sleep 60
+  - plug node-1
+  - sleep 60
+  - {run: "kubectl get job task -o jsonpath='{.status.succeeded} {.status.failed} {.status.terminating}'", out: ^1 1 0$}
 
 - id: minikube-keeps-its-volumes-across-a-reboot
   source: minikube documentation, Persistent Volumes
@@ -194,6 +208,7 @@
   steps:
   - kubectl cordon node-2 node-3
   - kubectl create job task --image=busybox -- sleep 20
+  - kubectl patch job task -p '{"spec":{"podReplacementPolicy":"Failed"}}'
   - stop kubelet@node-1
   - kubectl uncordon node-2; kubectl delete node node-1
   - sleep 120

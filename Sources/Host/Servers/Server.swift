@@ -38,9 +38,6 @@ package protocol Server: Sendable {
   /// True when a request can change the server's later responses: true for redis, false for nginx.
   static var remembers: Bool { get }
 
-  /// True when a long series of equal responses does not predict the next one, as for a database or the user's program.
-  var hasVaryingResponses: Bool { get }
-
   /// True when the server's responses need the container's files, which cost more to assemble than most responses.
   func opensFiles(at seconds: Int64) -> Bool
 
@@ -71,7 +68,6 @@ extension Server {
   package var workerGeneration: Int { 0 }
   package var workerUser: Int64 { 0 }
   package static var remembers: Bool { false }
-  package var hasVaryingResponses: Bool { false }
   package func opensFiles(at seconds: Int64) -> Bool { true }
   package static var servesCluster: Bool { false }
   package static var aliases: [String] { [] }

@@ -17,9 +17,6 @@ package struct ContainerRuntime: Sendable {
   package var sharedServers: [String: ServerStart] = [:]
   /// The CPU time of containers whose servers have done work.
   package var cpuShares: [ProcessContext.Place: CPUQuota] = [:]
-  /// Counts the requests that wrote a file or went to a server with `hasVaryingResponses`, and the scripts and servers that
-  /// shells started.
-  package var varyingResponseCount: Int = 0
   package var logs = PagedDictionary<ProcessContext.Place, ContainerLog>()
   package var notes = PagedDictionary<ProcessContext.Place, ContainerNotes>()
   /// What the latest removed containers had written, the oldest first.

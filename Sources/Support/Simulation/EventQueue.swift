@@ -9,7 +9,6 @@ public struct EventQueue<Signal: Sendable>: Sendable {
   @inlinable public var now: Instant { agenda.now }
   @inlinable public var count: Int { agenda.count }
   @inlinable public var isEmpty: Bool { agenda.count == 0 }
-  @inlinable public var nextEvent: Event<Signal>? { agenda.first.flatMap { slots[Int($0.slot)] } }
   @inlinable public var nextInstant: Instant? { agenda.first?.at }
   /// How many events are due that are not background.
   @inlinable public var foregroundCount: Int { agenda.foregroundCount }

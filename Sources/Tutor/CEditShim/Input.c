@@ -43,6 +43,33 @@ int ce_input_fill(void) {
   return (int)count;
 }
 
+static struct {
+  unsigned char bytes[sizeof bytes];
+  size_t count;
+  bool pasting, after_return;
+} aside;
+
+bool ce_input_set_aside(void) {
+  ce_input_fill();
+  if (end == sizeof bytes) return false;
+  memcpy(aside.bytes, bytes, end);
+  aside.count = end;
+  aside.pasting = pasting;
+  aside.after_return = after_return;
+  ce_input_reset();
+  return true;
+}
+
+void ce_input_restore(void) {
+  size_t room = sizeof bytes - aside.count, later = end - start < room ? end - start : room;
+  memmove(bytes + aside.count, bytes + start, later);
+  memcpy(bytes, aside.bytes, aside.count);
+  start = 0;
+  end = aside.count + later;
+  pasting = aside.pasting;
+  after_return = aside.after_return;
+}
+
 // Removes a cursor position report from the input, and keeps the keys around it.
 static bool take_column(int *column) {
   for (size_t i = start; i < end; i++) {

@@ -8,6 +8,10 @@ package enum Advance: Sendable {
   case wantsFile(String)
   /// A program wants a text edited by the learner's own editor.
   case wantsEdit(Edit)
+  /// A loop has polled for a long time. The next call continues it.
+  case longWait(LongWait)
+  /// The program was ended for its work. The next call finishes the line.
+  case cutOff(Cutoff)
   /// The line is done.
   case finished
 }

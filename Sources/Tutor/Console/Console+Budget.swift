@@ -11,10 +11,8 @@ struct LineStart: Sendable {
   var stoppedWatches: [WatchPurpose] = []
   /// The line's process and the point before it, until `endedLines` has the line.
   var foreground: (pid: Int, before: TimelinePosition)?
-  /// The start of a polling loop that its trial did not find endless.
-  var triedPoll: Instant?
-  /// The line's latest reads of the disk, by path.
-  var files: [String: DiskFile] = [:]
+  /// The start of the last loop that was reported as a long wait, and the number of its reports.
+  var longWaits: (loop: Instant, count: Int)?
 
   init() {}
 
@@ -38,7 +36,7 @@ struct LineStart: Sendable {
   func isOverPollingLimit(_ pid: Int, in world: World) -> Bool {
     world.isOverPollingLimit(
       pid, events: world.journal.count - events, steps: world.totalEffort - totalEffort,
-      except: triedPoll)
+      reports: longWaits)
   }
 }
 
@@ -52,17 +50,37 @@ extension Console {
     func isSpent(in world: World) -> Bool { abs(world.totalEffort - effort) > 500_000 }
   }
 
+  package mutating func endLine(at cutoff: Cutoff?) { running.cutoff = cutoff }
+
+  /// Reports a loop that has reached the polling limit, or ends it if it has no exit.
+  mutating func reachPollingLimit(_ pid: Int) -> Advance {
+    guard let poller = world.poller(for: pid), let poll = world.processes[poller].poll?.wrappedValue
+    else { return endOverdue(pid) }
+    let count: Int = running.lineStart.longWaits.map { $0.loop == poll.start ? $0.count : 0 } ?? 0
+    if count == 0, running.cutoff == nil, !world.canLeaveLoop(poller) { return endOverdue(pid) }
+    running.lineStart.longWaits = (poll.start, count + 1)
+    return .longWait(
+      LongWait(
+        loop: poll.source, seconds: (world.now - poll.start).count / 1000,
+        isNested: !world.processes[poller].hasCheckpoint))
+  }
+
   /// Ends the foreground program, which has used up the budget of its line or of a polling loop.
-  mutating func endOverdue(_ pid: Int) {
+  mutating func endOverdue(_ pid: Int) -> Advance {
+    let seconds: Int64 = (world.now - running.lineStart.at).count / 1000
+    let events: Int = world.journal.count - running.lineStart.events
     if let poller = world.poller(for: pid), !world.hasDeadline(of: poller),
       let poll = world.process(poller)?.poll?.wrappedValue
     {
-      return end(poll, foreground: pid)
+      end(poll, foreground: pid)
+    } else {
+      end(pid, seconds: seconds, events: events)
     }
-    let time = world.now - running.lineStart.at
-    let events = world.journal.count - running.lineStart.events
+    return .cutOff(.line(seconds: seconds, events: events))
+  }
+
+  private mutating func end(_ pid: Int, seconds: Int64, events: Int) {
     interrupt(pid, worker: pid)
-    let seconds = time.count / 1000
     say(
       Outcome(
         err: Text(

@@ -11,6 +11,7 @@ extension Console {
       running.rounds += 1
       switch running.activity {
       case .idle:
+        running.cutoff = nil
         endCaptureOfLine()
         collectNotes(from: world.limitations)
         hintIfFailed()
@@ -47,7 +48,7 @@ extension Console {
     let foreground = ForegroundProcess(
       pid: pid, rules: settings.rules, isManual: settings.isManual, returnsAtOnce: returnsAtOnce,
       start: running.lineStart,
-      timeLimit: settings.longestLine)
+      timeLimit: settings.longestLine, cutoff: running.cutoff)
     switch foreground.state(in: world) {
     case .running:
       let printed: Int? = world.process(pid)?.output.count
@@ -76,8 +77,8 @@ extension Console {
     case .watchingInBackground: leave(pid)
     case .watchingObjects: followWatch(pid, worker: world.worker(of: pid))
     case .watchExhausted: if !finishCommand(of: pid, canBecomeJob: false) { stopWaiting(pid) }
-    case .overBudget: endOverdue(pid)
-    case .overPollingLimit: if !tryLoop(of: foreground, slice) { return .running }
+    case .overBudget: return endOverdue(pid)
+    case .overPollingLimit: return reachPollingLimit(pid)
     case .endless:
       let isEmpty: Bool = world.hasEmptyCapture(world.attachedShell(of: pid) ?? pid)
       endForeground(pid, worker: pid, saying: isEmpty ? Foreground.emptyCapture : Foreground.notice)
@@ -327,7 +328,7 @@ extension Console {
     while true {
       if isOverLimit?(self) == true { return false }
       switch isOverLimit == nil ? advance() : advance(events: 100) {
-      case .running: continue
+      case .running, .longWait, .cutOff: continue
       case .finished: return true
       case .wantsFile(let path):
         let found = readFile(path)

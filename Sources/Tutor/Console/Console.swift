@@ -298,7 +298,6 @@ package struct Console: Sendable {
       look.supply(file)
       running.activity = .looking(look)
     } else {
-      running.lineStart.files[file.path] = file
       timeline.inject(.file(file))
     }
   }

@@ -36,9 +36,10 @@ struct ForegroundProcess {
   let isManual: Bool
   /// True when the prompt does not wait for the cluster to settle.
   let returnsAtOnce: Bool
-  var start: LineStart
+  let start: LineStart
   /// The most simulated time that the line may take.
   let timeLimit: Milliseconds
+  let cutoff: Cutoff?
 
   func state(in world: World) -> State {
     guard let process = world.process(pid) else { return .exited(code: 0) }
@@ -50,6 +51,7 @@ struct ForegroundProcess {
     if let path = process.wantedFile ?? world.fileWantedBehind { return .needsFile(path) }
     if let edit = process.wantedEdit { return .needsEdit(edit) }
     let worker: Int = world.worker(of: pid)
+    if cutoff?.isReached(by: pid, from: start, in: world) == true { return .overBudget }
     if world.isHeldByContainers(worker, patience: Self.containerTimeout) {
       return .serving(isContainer: true)
     }
@@ -65,6 +67,7 @@ struct ForegroundProcess {
       }
       if start.isOverPollingLimit(pid, in: world) {
         return world.isHeldByContainers(worker, patience: .zero) && process.poll == nil
+          && start.longWaits == nil
           ? .serving(isContainer: true) : .overPollingLimit
       }
     }

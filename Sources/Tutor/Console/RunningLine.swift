@@ -37,9 +37,9 @@ struct RunningLine: Sendable {
   /// How many pieces of the foreground program have been taken.
   var taken = 0
   /// Where the line that is under way began.
-  var lineStart = LineStart() { didSet { loopTrial = nil } }
-  /// The unfinished trial of the line's polling loop.
-  var loopTrial: Shared<LoopTrial>?
+  var lineStart = LineStart()
+  /// Where a replay ends the line.
+  var cutoff: Cutoff?
   /// Programs that run on while the prompt is back, and how many of their pieces have been taken.
   var left: [(pid: Int, taken: Int)] = []
   /// Those of them that would have kept the prompt on a real machine: Ctrl-C at an empty prompt is for the last one.

@@ -52,6 +52,8 @@ extension StagedSession {
     stage.console.supply(edited: text, problem: problem)
   }
 
+  package mutating func endLine(at cutoff: Cutoff?) { stage.console.endLine(at: cutoff) }
+
   /// Ctrl-C.
   package mutating func interrupt() {
     guard stage.running != nil else { return }

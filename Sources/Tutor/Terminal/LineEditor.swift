@@ -57,9 +57,25 @@ import Typography
 
   /// Draws the prompt (SGR sequences in it are allowed) and waits for a line.
   package func readLine(prompt: StyledText) -> LineRead {
-    lastTab = nil
     // A command that was abandoned halfway can be recalled too.
     if !continuesCommand { saveCommand() }
+    let result: LineRead = read(prompt: prompt)
+    if case .line(let line) = result { return .line(remember(line)) }
+    return result
+  }
+
+  /// Reads the reply to a question that interrupts a command. Input that was typed ahead is no reply, and is dropped
+  /// unless `restoreTypeAhead` follows. Returns nil if there is too much of it to set aside.
+  package func readReply(prompt: StyledText) -> LineRead? {
+    guard ce_input_set_aside() else { return nil }
+    suggestions = []
+    return read(prompt: prompt)
+  }
+
+  package func restoreTypeAhead() { ce_input_restore() }
+
+  private func read(prompt: StyledText) -> LineRead {
+    lastTab = nil
     // Wrapped rows are laid out from the left margin.
     if !profile.isDumb { Output.finishLine() }
     var status: Int32 = 0
@@ -68,7 +84,7 @@ import Typography
     lastLineWasPasted = ce_line_was_pasted()
     lastLineWasEmpty = ce_line_was_empty()
     switch status {
-    case 0: return .line(remember(String(cString: text)))
+    case 0: return .line(String(cString: text))
     case 1: return .interrupted
     default: return .endOfInput
     }

@@ -33,6 +33,10 @@ package struct LineRecord: Hashable, Sendable {
   package var interrupted: Int?
   /// The same in format 1, which counted events.
   package var interruptedAtEvent: Int?
+  /// How often a loop was reported as a long wait.
+  package var longWaits: Int = 0
+  /// Where the line was ended for its work.
+  package var cutoff: Cutoff?
   /// True when Ctrl-C came within one long event: the line was taken back whole, and a replay passes over it.
   package var isAbandoned = false
   package var exit: Int32 = 0
@@ -67,6 +71,10 @@ package struct LineRecord: Hashable, Sendable {
     if !reads.isEmpty { tree["reads"] = .array(reads.map(\.tree)) }
     if !edits.isEmpty { tree["edits"] = .array(edits.map { Self.tree(of: $0.text, $0.problem) }) }
     if let interrupted { tree["interrupted"] = .int(Int64(interrupted)) }
+    if longWaits > 0 { tree["longWaits"] = .int(Int64(longWaits)) }
+    if case .line(let seconds, let events)? = cutoff {
+      tree["cutoff"] = ["seconds": .int(seconds), "events": .int(Int64(events))]
+    }
     if isAbandoned { tree["abandoned"] = true }
     if !items.isEmpty { tree["items"] = .array(items.map(\.tree)) }
     if !missedMarks.isEmpty {
@@ -98,6 +106,13 @@ package struct LineRecord: Hashable, Sendable {
       guard let number = rounds.int, number >= 0 else { return nil }
       interrupted = Int(number)
     }
+    if let point = tree["cutoff"] {
+      guard let seconds = point["seconds"]?.int, let events = point["events"]?.int else {
+        return nil
+      }
+      cutoff = .line(seconds: seconds, events: Int(events))
+    }
+    longWaits = Int(tree["longWaits"]?.int ?? 0)
     edits = (tree["edits"]?.array ?? []).map {
       Edit(text: $0["text"]?.string, problem: $0["problem"]?.string ?? "")
     }

@@ -125,6 +125,12 @@ package struct Recorder: Sendable {
 
   package mutating func interrupted(after rounds: Int) { record?.interrupted = rounds }
 
+  /// Records what the console has decided about a long line.
+  package mutating func reached(_ state: Advance) {
+    if case .longWait = state { record?.longWaits += 1 }
+    if case .cutOff(let cutoff) = state { record?.cutoff = cutoff }
+  }
+
   package mutating func abandoned() { record?.isAbandoned = true }
 
   /// Records the result of the finished line.

@@ -40,6 +40,8 @@ final class MemoryFrontEnd: FrontEnd {
 
   func edit(_ edit: Edit, _ language: Language) -> File? { (editor(edit.text), "") }
 
+  func askToKeepWaiting(_ language: Language) -> Bool? { nil }
+
   func write(_ files: [(path: String, bytes: [UInt8])], wanted: String?, _ language: Language)
     -> [(path: String, problem: String)]
   {

@@ -38,7 +38,7 @@ struct FrameRecording {
     session.submit(line)
     running: while true {
       switch session.advance(events: 2_000) {
-      case .running: continue
+      case .running, .longWait, .cutOff: continue
       case .finished: break running
       case .wantsFile(let path): session.supply(file: path, nil, problem: "no such file")
       case .wantsEdit: session.supply(edited: nil, problem: "")

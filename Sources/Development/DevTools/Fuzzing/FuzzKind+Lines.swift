@@ -43,7 +43,7 @@ extension FuzzKind {
     var isOver = false
     loop: for _ in 0..<patience {
       switch console.advance(events: 500) {
-      case .running: continue
+      case .running, .longWait, .cutOff: continue
       case .finished:
         isOver = true
         break loop

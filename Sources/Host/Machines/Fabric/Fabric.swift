@@ -39,8 +39,6 @@ package struct Fabric: Sendable {
   package var hasTaps: Bool { tapCount > 0 }
   /// A fingerprint of what programs have changed: devices, addresses, tables, settings, rules.
   package internal(set) var changeDigest: UInt64 = 0
-  /// The evaluations of `statistic` matches that have an outcome rarer than 1 in 20.
-  package internal(set) var unevenMatchCount: Int = 0
   /// The number of calls that programs have made or replayed so far.
   package internal(set) var effort = 0
   var random: Random

@@ -70,12 +70,9 @@ extension Fabric {
         isLocal
         ? "LOCAL" : isBroadcast ? "BROADCAST" : address.isMulticast ? "MULTICAST" : "UNICAST"
       return (found == type) != isInverted
-    case .random(let share):
-      if min(Int(share), 1 << 31 - Int(share)) * 20 < 1 << 31 { unevenMatchCount += 1 }
-      return self[here].random.next() >> 33 < UInt64(share)
+    case .random(let share): return self[here].random.next() >> 33 < UInt64(share)
     case .nth(let every, let offset):
       guard every > 0 else { return false }
-      if every > 20 { unevenMatchCount += 1 }
       self[here].ruleTicks += 1
       return (self[here].ruleTicks - 1) % every == offset
     case .account: return true

@@ -10,7 +10,6 @@ package struct IngressNginx: Server {
   private var nginx: Nginx?
 
   package static var remembers: Bool { true }
-  package var hasVaryingResponses: Bool { nginx?.hasVaryingResponses == true }
   package var memory: Int64 { 90 << 20 }
 
   package init(_ host: inout ServerHost) throws(ServerHalt) {

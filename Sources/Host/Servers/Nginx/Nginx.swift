@@ -15,7 +15,6 @@ struct Nginx: Server {
   private(set) var workerGeneration = 0
 
   package static var remembers: Bool { true }
-  var hasVaryingResponses: Bool { configuration.hasVaryingResponses }
   package var memory: Int64 { 5 << 20 }
 
   init(_ host: inout ServerHost) throws(ServerHalt) {

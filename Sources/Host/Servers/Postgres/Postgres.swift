@@ -17,7 +17,6 @@ struct Postgres: DatabaseServer {
   private var sessions: [UInt64: (user: String, database: String, isAdmitted: Bool)] = [:]
 
   static var remembers: Bool { true }
-  var hasVaryingResponses: Bool { true }
   var memory: Int64 { 40 << 20 }
   var catalog: DatabaseCatalog {
     DatabaseCatalog(

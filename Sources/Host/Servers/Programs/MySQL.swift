@@ -6,7 +6,6 @@ import Tree
 /// each.
 struct MySQL: DatabaseServer {
   static var remembers: Bool { true }
-  var hasVaryingResponses: Bool { true }
 
   private static let folder = "/var/lib/mysql"
   private var data: MySQLData

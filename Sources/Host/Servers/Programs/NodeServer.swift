@@ -7,7 +7,6 @@ struct NodeServer: HTTPHandler {
   private var script: ScriptServer
 
   static var remembers: Bool { true }
-  var hasVaryingResponses: Bool { true }
   var memory: Int64 { 40 << 20 }
 
   init(_ host: inout ServerHost) throws(ServerHalt) {

@@ -15,7 +15,6 @@ struct PythonServer: HTTPHandler {
   private let version: String
 
   static var remembers: Bool { true }
-  var hasVaryingResponses: Bool { true }
   var memory: Int64 { 24 << 20 }
 
   init(_ host: inout ServerHost) throws(ServerHalt) {

@@ -28,7 +28,6 @@ struct Redis: DatabaseServer, Server {
   private var admitted: Set<UInt64> = []
 
   static var remembers: Bool { true }
-  var hasVaryingResponses: Bool { true }
   var memory: Int64 { 10 << 20 }
 
   init(_ host: inout ServerHost) throws(ServerHalt) {

@@ -4,7 +4,7 @@ import Tree
 
 /// A loop that polls, with the counters from which its work is measured.
 package struct Poll: Sendable {
-  /// The work after which a loop gets a `LoopTrial`, in events.
+  /// The work after which a loop counts as a long wait, in events.
   fileprivate static let limit: Int = 30_000
   /// A loop may wait for a rollout of all pods.
   fileprivate static let limitPerPod: Int = 100
@@ -17,42 +17,27 @@ package struct Poll: Sendable {
   package let start: Instant
   fileprivate let events: Int
   fileprivate let effort: Int
-  private(set) var waits: Int = 0
-  /// True if the last iteration had the same output as the one before it, and left the shell in the same state.
-  fileprivate(set) var isRepeating: Bool = false
-  /// Combines all runs of an iteration, because a replay skips the parts that have finished.
-  fileprivate var output = TextHash()
-  fileprivate var lastOutput = TextHash()
+  fileprivate var waits: Int = 0
 
-  fileprivate mutating func recordWait(in next: RunningLoop) {
-    waits += 1
-    if next.iteration != loop.iteration {
-      output.mix(UInt64(truncatingIfNeeded: next.lastOutput.value))
-      isRepeating = output == lastOutput && next.isShellUnchanged
-      (lastOutput, output) = (output, TextHash())
-    }
-    // The shell adds a wait to every 200th iteration, which is no difference.
-    if next.output != TextHash() { output.mix(UInt64(truncatingIfNeeded: next.output.value)) }
-    loop = next
-  }
+  /// The start of the loop's text, after its script and line if it has one.
+  package var source: String { (loop.location.map { $0 + ": " } ?? "") + loop.text }
 
   /// The message for a line that was ended in this loop.
   package func message(at now: Instant) -> Text {
     let seconds: Int64 = (now - start).count / 1000
-    let source: String = (loop.location.map { $0 + ": " } ?? "") + loop.text
     return Text(
       """
       This line was ended: a loop reached the work limit after \(seconds) simulated seconds.
         \(source)
       On a real machine it runs until its condition changes or you press Ctrl-C.
-      Check what it waits for. To run it longer, give it a counter or a timeout.
+      Check what it waits for, or type why.
 
       """,
       """
       此行已终止：下面的循环运行了 \(seconds) 秒模拟时间，已达到工作量上限。
         \(source)
       在真实的机器上，循环会一直运行，直到条件改变或按下 Ctrl-C。
-      请检查循环等待的条件。如需运行更久，请限定次数或使用 timeout。
+      请检查循环等待的条件，或输入 why。
 
       """)
   }
@@ -76,19 +61,20 @@ extension World {
 
   /// True when a command's polling loop has done too much work. Only the latest `events` and `steps` count, because a job
   /// or a container may have polled long before the command began.
-  /// - Parameter start: identifies a loop that is exempt.
-  package func isOverPollingLimit(_ pid: Int, events: Int, steps: Int, except start: Instant?)
-    -> Bool
-  {
+  /// - Parameter reports: the loop that has reached the limit before, and how often. Each time doubles its limit.
+  package func isOverPollingLimit(
+    _ pid: Int, events: Int, steps: Int, reports: (loop: Instant, count: Int)?
+  ) -> Bool {
     guard events * (1 + Poll.eventsPerWait) + steps / Poll.stepsPerEvent > Poll.limit,
-      let pid = poller(for: pid), processes[pid].poll?.wrappedValue.start != start,
+      let pid = poller(for: pid),
       let poll = processes[pid].poll?.wrappedValue, processes[pid].deadline == nil
     else { return false }
     let work: Int =
       min(events, journal.count - poll.events) + min(events, poll.waits) * Poll.eventsPerWait + min(
         steps, processes[pid].effort - poll.effort)
       / Poll.stepsPerEvent
-    return work > Poll.limit + Poll.limitPerPod * processes[pid].peakPodCount
+    let doublings: Int = reports?.loop == poll.start ? reports?.count ?? 0 : 0
+    return work >> doublings > Poll.limit + Poll.limitPerPod * processes[pid].peakPodCount
   }
 
   /// False if a process's loop has no exit, and there is no job or pod that could kill it.
@@ -101,13 +87,6 @@ extension World {
       }
   }
 
-  /// True if a shell outside the containers has a job that does more than serve a port.
-  func hasActiveJob(besides pid: Int) -> Bool {
-    guests.contains {
-      $0 != pid && processes[$0].role == .job && !isLogged(processes[$0]) && !isServing($0)
-    }
-  }
-
   /// Records the loop that a process polls in after a run. Typed input starts the count over.
   mutating func updatePoll(of pid: Int, in loop: RunningLoop?) {
     guard let loop, processes[pid].context.limitsPolling, processes[pid].inputPrompt == nil else {
@@ -117,7 +96,8 @@ extension World {
     var poll: Poll =
       processes[pid].poll?.wrappedValue
       ?? Poll(loop: loop, start: now, events: journal.count, effort: processes[pid].effort)
-    poll.recordWait(in: loop)
+    poll.waits += 1
+    poll.loop = loop
     processes[pid].poll = Shared(wrappedValue: poll)
   }
 

@@ -120,6 +120,7 @@ package struct Process: Sendable {
   }
 
   package var isRunning: Bool { exitStatus == nil }
+  package var hasCheckpoint: Bool { checkpoint != nil }
   /// True when the command line comes from a pod's spec, so that the kubelet expands variables in it.
   var isOfSpec: Bool {
     switch role {

@@ -5,7 +5,7 @@ extension System {
   package mutating func limit(
     to time: Milliseconds, _ work: (inout System) throws(Halt) -> Void
   ) throws(Halt) -> Bool {
-    let (outer, own, level) = (deadline, untrackedNow() + time, depth)
+    let (outer, own, level) = (deadline, now() + time, depth)
     deadline = min(outer ?? own, own)
     depth += 1
     var halt: Halt?

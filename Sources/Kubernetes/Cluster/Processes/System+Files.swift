@@ -178,10 +178,6 @@ extension System {
       }
     }
     if case .problem(let problem) = answer { recordRead(of: path, problem) }
-    // Pod logs and the kernel's counters change without a write.
-    if !loops.isEmpty, case .found(_, let node) = answer, case .text(let text) = node.content {
-      trackInLoop(isRead ? text : String(text.utf8.count))
-    }
     switch answer {
     case .problem(.missing):
       let limitation = PathLimitations.kernelFile(path) { names(in: $0) != nil }

@@ -54,7 +54,6 @@ extension System {
     effort.spend(bytes: text.utf8.count)
     if effort.isSpent { return }
     notePrinted(text, to: sink)
-    trackInLoop(text)
     switch sink {
     case .screen(let stream): pieces.append(stream, text)
     case .buffer(let number): buffers[number] += text

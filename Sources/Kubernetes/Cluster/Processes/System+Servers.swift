@@ -83,7 +83,6 @@ extension World {
       ?? RuntimeContainer(
         machine: hostName(of: place), address: address(of: place) ?? "127.0.0.1",
         user: fileUser(at: place))
-    runtime.varyingResponseCount += 1
     let start = run(words, host, place, process: pid, session: session)
     let output = start.log.filter { !$0.isError }.map(\.text).joined()
     let error = start.log.filter(\.isError).map(\.text).joined()

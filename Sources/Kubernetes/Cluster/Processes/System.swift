@@ -134,7 +134,7 @@ package struct System: Sendable {
     if !call.isExternal { hasWaited = true }
     switch answer {
     case .interrupted:
-      if let deadline { isOverdue = untrackedNow() >= deadline }
+      if let deadline { isOverdue = now() >= deadline }
       if !call.isWait { throw .brokenPipe }
     case .stopped(let status): throw .exit(status, "")
     case .cancelled:
@@ -183,15 +183,8 @@ package struct System: Sendable {
     _ = try perform(.sleep(time, isWork: true))
   }
 
-  /// The time at this point of the program. A `LoopTrial` runs every iteration of a loop that reads it.
+  /// The time at this point of the program.
   package mutating func now() -> Instant {
-    let instant: Instant = untrackedNow()
-    if !loops.isEmpty { trackInLoop(String(instant.microseconds)) }
-    return instant
-  }
-
-  /// The time, for a timeout or a printed age. A `LoopTrial` may still skip iterations.
-  package mutating func untrackedNow() -> Instant {
     let now = world.now
     guard case .instant(let instant) = tape.perform(at: { .instant(now) }) else {
       preconditionFailure("the clock was answered by something else")

@@ -315,9 +315,6 @@ package enum ServerRunner {
       env.writeFiles(host.files.changes)
       report(host, at: place, &env)
       env.note(work: host.work, at: place)
-      if all[index].server.hasVaryingResponses || !host.files.changes.isEmpty {
-        env.runtime.varyingResponseCount += 1
-      }
       decided(host.decision)
       if type(of: all[index].server).remembers { env.runtime.servers[place] = all }
       ContainerLogging.appendLog(host.log, at: place, &env)

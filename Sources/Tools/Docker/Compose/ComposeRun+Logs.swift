@@ -14,7 +14,7 @@ extension ComposeRun {
     let all = try containers(&docker, of: flags.positional).filter {
       flags.int("index") == 0 || $0.number == flags.int("index")
     }
-    let choice = try LogChoice(flags, &docker.system)
+    let choice = try LogChoice(flags, now: docker.system.now())
     var seen = all.map { _ in 0 }
     _ = showNews(of: all, seen: &seen, choice, cuts: true, &docker)
     guard flags.bool("follow") else { return 0 }
@@ -43,7 +43,7 @@ extension ComposeRun {
         ? docker.system.log(at: docker.system.place(of: container)).count { $0.at < docker.began }
         : 0
     }
-    let choice = try LogChoice(flags, &docker.system)
+    let choice = try LogChoice(flags, now: docker.system.now())
     guard
       let status = try follow(shown, running: Array(shown.indices), seen: &seen, choice, &docker)
     else { return 0 }

@@ -16,7 +16,7 @@ struct DockerLogsVerb: DockerVerb {
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let container = try docker.container(flags.positional[0])
-    let choice = try LogChoice(flags, &docker.system)
+    let choice = try LogChoice(flags, now: docker.system.now())
     let place = docker.system.place(of: container)
     let all = docker.system.log(at: place)
     for line in choice.cut(all) { print(line, container, choice, &docker) }

@@ -48,7 +48,7 @@ struct PsVerb: DockerVerb {
       }
       return 0
     }
-    let now = docker.system.untrackedNow()
+    let now = docker.system.now()
     var rows = all.map { Self.row($0, images, now, isWhole: flags.bool("no-trunc")) }
     if flags.bool("size") || flags.string("format").contains(".Size") {
       for (place, container) in all.enumerated() {

@@ -24,7 +24,7 @@ struct DockerClient {
     self.host = host.isEmpty ? system.session.environment["DOCKER_HOST"] ?? "" : host
     self.input = input
     self.verb = verb
-    began = sharedSystem.wrappedValue.untrackedNow()
+    began = sharedSystem.wrappedValue.now()
   }
 
   /// Sends a request and gives back the answer; what the engine refuses ends the program in its words.

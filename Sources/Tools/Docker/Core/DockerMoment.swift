@@ -53,12 +53,10 @@ struct LogChoice {
   private let count: Int?
   private let showsTimes: Bool
 
-  init(_ flags: ParsedFlags, _ system: inout System) throws(Halt) {
+  init(_ flags: ParsedFlags, now: Instant) throws(Halt) {
     count = Int(flags.string("tail")).flatMap { $0 >= 0 ? $0 : nil }
     showsTimes = flags.bool("timestamps")
-    let bounds: [String] = ["since", "until"].filter { !flags.string($0).isEmpty }
-    let now: Instant = bounds.isEmpty ? system.untrackedNow() : system.now()
-    for name in bounds {
+    for name in ["since", "until"] where !flags.string(name).isEmpty {
       let text = flags.string(name)
       guard let moment = DockerMoment.parse(text, now: now) else {
         throw .failure(

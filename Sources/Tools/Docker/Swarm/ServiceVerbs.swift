@@ -259,7 +259,7 @@ struct ServiceLogsVerb: DockerVerb {
     guard service != nil || !tasks.isEmpty else {
       throw .failure("no such task or service: \(name)")
     }
-    let choice = try LogChoice(flags, &docker.system)
+    let choice = try LogChoice(flags, now: docker.system.now())
     for task in tasks {
       let host = swarm.nodes.first { $0.id == task.node }?.host ?? ""
       let title = "\(swarm.name(of: task)).\(task.id.prefix(12))@\(host)"

@@ -65,7 +65,7 @@ struct DescribeVerb: Verb {
     let version = tree.text("apiVersion")
     let group = version.contains("/") ? String(version.prefix { $0 != "/" }) : ""
     let describer = KindDescribers.describer(tree.text("kind"), group: group)
-    var page = Description(now: kubectl.system.untrackedNow().unixSeconds, release: kubectl.release)
+    var page = Description(now: kubectl.system.now().unixSeconds, release: kubectl.release)
     try describer.describe(tree, &page, &kubectl)
     if describer.showsEvents, showsEvents {
       var events = try kubectl.events(about: tree)

@@ -23,7 +23,7 @@ package struct ObjectWait: Sendable {
   }
 
   package func run(_ kubectl: inout KubectlSession) throws(Halt) -> End {
-    let end = kubectl.system.untrackedNow() + time.waitingTime
+    let end = kubectl.system.now() + time.waitingTime
     var list = Request(.list, target.kind, namespace: target.namespace)
     list.fieldSelector = "metadata.name=" + target.name
     let response = try kubectl.request(list)

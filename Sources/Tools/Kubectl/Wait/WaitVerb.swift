@@ -48,8 +48,8 @@ struct WaitVerb: Verb {
   ) throws(Halt) -> [Target] {
     var targets = try kubectl.targets(flags.positional, flags)
     guard case .create = condition, targets.isEmpty else { return targets }
-    let end = kubectl.system.untrackedNow() + flags.duration("timeout").waitingTime
-    while targets.isEmpty, kubectl.system.untrackedNow() < end {
+    let end = kubectl.system.now() + flags.duration("timeout").waitingTime
+    while targets.isEmpty, kubectl.system.now() < end {
       try kubectl.system.sleep(Milliseconds(500))
       targets = try kubectl.targets(flags.positional, flags)
     }

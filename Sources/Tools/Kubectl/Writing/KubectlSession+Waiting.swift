@@ -7,7 +7,7 @@ extension KubectlSession {
   /// When a `--timeout` ends; nil when there is none.
   package mutating func deadline(_ timeout: GoDuration) -> Instant? {
     guard timeout.nanoseconds > 0 else { return nil }
-    return system.untrackedNow().after(microseconds: timeout.nanoseconds / 1000)
+    return system.now().after(microseconds: timeout.nanoseconds / 1000)
   }
 
   /// Begins to watch one object from a resource version, or from what the server has now.

@@ -77,7 +77,6 @@ struct Input: Sendable {
     isTyped = false
   }
 
-  var size: Int { text.count }
   var rest: String { String(Substring(text)) }
 
   /// The next line without its newline; nil at the end. The flag tells whether there was a newline.

@@ -110,10 +110,7 @@ extension Interpretation {
     defer { loops -= 1 }
     var status: Int32 = 0
     while true {
-      if !isFirst, mayPoll {
-        let sizes: (Int, Int) = (input.size, system.capturedSoFar.utf8.count)
-        system.loops[level].endIteration(in: system.session, streamSizes: sizes)
-      }
+      if !isFirst, mayPoll { system.loops[level].endIteration() }
       if !isFirst, let step = loop.step { _ = try number(step, &system) }
       if !isFirst { try beginRound([], &system) }
       isFirst = false

@@ -131,6 +131,7 @@ final class WebFrontEnd: FrontEnd {
   }
 
   func edit(_ edit: Edit, _ language: Language) -> File? { nil }
+  func askToKeepWaiting(_ language: Language) -> Bool? { nil }
 
   func write(_ files: [(path: String, bytes: [UInt8])], wanted: String?, _ language: Language)
     -> [(path: String, problem: String)]

@@ -16,7 +16,7 @@ struct WebInput {
   let lines: [String]
   /// The `WebSession.position` that the learner saw.
   let position: String
-  /// The text of an editor that this input opened.
+  /// The text of an editor that this input opened, or the reply to its question.
   let edit: (editor: String, text: String)?
 
   /// An input of the server's own.

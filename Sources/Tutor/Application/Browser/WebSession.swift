@@ -19,6 +19,8 @@ final class WebSession {
     /// - Parameter draft: its last lines, if they are not yet a whole command.
     case done(draft: String = "")
     case editing
+    /// The page asks whether to keep waiting for a loop.
+    case asking
     /// It did not run, because the session is no longer as the page showed it.
     case stale
   }
@@ -53,7 +55,7 @@ final class WebSession {
   private let title: Text
   /// Tells this opening's log from an earlier one's.
   private var epoch = String(UInt64.random(in: 0...UInt64.max), radix: 16)
-  /// The input that is running or waiting for its editor, with its next line.
+  /// The input that is running or suspended, with its next line.
   private var current: (input: WebInput, line: Int, edits: Int)?
   /// The latest finished inputs. The transcript has the IDs of all recorded ones.
   private var finished: [(id: String, draft: String)] = []
@@ -76,14 +78,18 @@ final class WebSession {
     "\(path.split(separator: "/").last ?? ""):\(driver.recording.inputCount)"
   }
 
-  var isEditing: Bool { driver.openEdit != nil }
+  /// Why the current input waits for the learner; nil if none does.
+  var suspension: Outcome? {
+    driver.openEdit != nil ? .editing : driver.isAtLongWait ? .asking : nil
+  }
+  var isSuspended: Bool { suspension != nil }
   var isOutOfTime: Bool { deadline.map { $0 <= SystemClock.boot.milliseconds } ?? false }
 
   // MARK: Schedule
 
   /// Applies an assignment's schedule, which the clock or the teacher may have changed.
   func follow(_ window: AssignmentWindow) {
-    if !window.acceptsInput { cancelEditor() }
+    if !window.acceptsInput { cancelInput() }
     let exam: Exam? = driver.session.isOver ? nil : driver.session as? Exam
     let startDate: Int64 = driver.recording.startDate
     let closingTime: Int? = window.schedule.closes.map { Int(max(0, $0.unixSeconds - startDate)) }
@@ -127,9 +133,10 @@ final class WebSession {
     frontEnd.say(text[driver.session.language], .emphasis)
   }
 
-  /// Ends an open editor without saving its text.
-  private func cancelEditor() {
+  /// Ends an open editor without saving its text, and stops a loop that waits for a decision.
+  private func cancelInput() {
     while let edit = driver.openEdit { driver.finishEdit((edit.text, "")) }
+    driver.finishWait(keepsWaiting: false)
     (current, driver.question) = (nil, nil)
   }
 
@@ -176,19 +183,23 @@ final class WebSession {
   /// Submits an exam whose time has run out. An open editor's text is not saved.
   func endIfOutOfTime() throws(WebError) {
     guard isOutOfTime else { return }
-    cancelEditor()
+    cancelInput()
     guard driver.isOutOfTime else { return }
     _ = try receive(
       WebInput(id: "timeout\(driver.recording.inputCount)", line: "submit", position: position))
   }
 
-  /// Runs the current input to its end, or to an editor that `edit` does not answer.
+  /// Runs the current input to its end, or to an editor or a question that `edit` does not answer.
   private func run(edit: (editor: String, text: String)?) throws(WebError) -> Outcome {
     while let (input, line, edits) = current {
-      if isEditing {
-        guard let edit, edit.editor == editorID else { return .editing }
+      if let suspension {
+        guard let edit, edit.editor == suspensionID else { return suspension }
         current?.edits = edits + 1
-        driver.finishEdit((edit.text, ""))
+        if driver.isAtLongWait {
+          finishWait(of: input, with: edit.text)
+        } else {
+          driver.finishEdit((edit.text, ""))
+        }
       } else if hasMore(input, at: line) {
         current = (input, line + 1, 0)
         enter(input, at: line)
@@ -196,7 +207,7 @@ final class WebSession {
         break
       }
       if let problem = driver.recording.problem { throw .notSaved(problem) }
-      guard !isEditing else { continue }
+      guard !isSuspended else { continue }
       if !driver.isContinuing { addFrame(input: input.lines[max(0, (current?.line ?? 1) - 1)]) }
       readPrompt()
     }
@@ -209,6 +220,15 @@ final class WebSession {
     current = nil
     refresh()
     return .done(draft: draft)
+  }
+
+  private func finishWait(of input: WebInput, with text: String) {
+    let reply = WaitReply(text)
+    frontEnd.hasInterrupt = false
+    driver.finishWait(keepsWaiting: reply == .keepWaiting)
+    if case .stop(let command?) = reply {
+      current = (WebInput(id: input.id, line: command, position: input.position), 0, 0)
+    }
   }
 
   private func hasMore(_ input: WebInput, at line: Int) -> Bool {
@@ -236,9 +256,10 @@ final class WebSession {
   }
 
   /// The same after a restart, so that the page can save a text that it was editing before.
-  private var editorID: String? {
-    guard let edit = driver.openEdit, let current else { return nil }
-    return "\(current.line)-\(current.edits)-" + SHA256.hex(of: edit.name).prefix(8)
+  private var suspensionID: String? {
+    guard isSuspended, let current else { return nil }
+    return "\(current.line)-\(current.edits)-"
+      + SHA256.hex(of: driver.openEdit?.name ?? position).prefix(8)
   }
 
   /// Continues in another language, as `learn --lang` does. Closed work stays in its language.
@@ -319,16 +340,24 @@ final class WebSession {
     case nil: (state["outcome"], state["progress"]) = ("running", .string(frontEnd.progress))
     case .done(let draft)?: (state["outcome"], state["draft"]) = ("done", .string(draft))
     case .editing?: state["outcome"] = "editing"
+    case .asking?: state["outcome"] = "asking"
     case .stale?: state["outcome"] = "stale"
     }
-    if let edit = driver.openEdit, let input = current?.input, let editorID {
-      state["editor"] = [
-        "id": .string(editorID), "name": .string(edit.name), "text": .string(edit.text),
-        "input": [
-          "id": .string(input.id), "kind": .string(input.kind.rawValue),
-          "text": .string(input.lines.joined(separator: "\n")), "position": .string(input.position),
-        ],
-      ]
+    guard let input = current?.input, let suspensionID else { return state }
+    var pending: Value = [
+      "id": .string(suspensionID),
+      "input": [
+        "id": .string(input.id), "kind": .string(input.kind.rawValue),
+        "text": .string(input.lines.joined(separator: "\n")), "position": .string(input.position),
+      ],
+    ]
+    if let edit = driver.openEdit {
+      (pending["name"], pending["text"]) = (.string(edit.name), .string(edit.text))
+      state["editor"] = pending
+    } else {
+      state["question"] = pending
+      state["controls"]?["actions"] = Controls.longWait.tree(driver.session.language)["actions"]
+      state["controls"]?["choices"] = nil
     }
     return state
   }

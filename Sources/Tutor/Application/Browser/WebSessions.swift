@@ -62,7 +62,7 @@ final class WebSessions {
   /// The latest attempt, which begins now if there is none.
   func open(_ key: SessionKey, for request: WebRequest) throws -> WebSession {
     try checkReading(key)
-    if let known = find(key), !known.isEditing, !workspace.isCurrent(known) { close(key) }
+    if let known = find(key), !known.isSuspended, !workspace.isCurrent(known) { close(key) }
     let session: WebSession = try find(key) ?? add(workspace.open(key, for: request))
     session.lastUsed = SystemClock.monotonic.milliseconds
     session.driver.frontEnd.columns = request.columns

@@ -81,7 +81,7 @@ final class WebTutor {
       }
       let session: WebSession = try sessions.open(request.key(), for: request)
       if request.action == .open { session.use(request.language) }
-      return session.state(for: request, session.isEditing ? .editing : .done())
+      return session.state(for: request, session.suspension ?? .done())
     case .preview:
       guard let preview else { throw WebError.notFound }
       return try preview.status(for: request)
@@ -96,7 +96,7 @@ final class WebTutor {
       return nil
     case .close:
       // Only a practice exam gains from closing: its clock stops.
-      if sessions.find(.practice(.exam))?.isEditing == false { sessions.close(.practice(.exam)) }
+      if sessions.find(.practice(.exam))?.isSuspended == false { sessions.close(.practice(.exam)) }
       return .emptyObject
     // The line that it was meant for has ended.
     case .interrupt: return .emptyObject
@@ -113,7 +113,7 @@ final class WebTutor {
   private func input(_ request: WebRequest) throws -> Value {
     let input = try WebInput(request)
     let session: WebSession = try sessions.open(request.key(), for: request)
-    if sessions.workspace.settings.isHosted, !session.isEditing, !session.has(input) {
+    if sessions.workspace.settings.isHosted, !session.isSuspended, !session.has(input) {
       if !session.driver.session.isOver {
         try sessions.workspace.window(of: session.key)?.checkInput()
       }

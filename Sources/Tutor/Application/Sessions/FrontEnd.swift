@@ -39,6 +39,8 @@ protocol FrontEnd {
   func reload(_ deferred: DeferredFiles, isConfined: Bool)
   /// Nil leaves the editor open, and the line waits for `SessionDriver.finishEdit`.
   func edit(_ edit: Edit, _ language: Language) -> File?
+  /// Nil leaves the question open, and the line waits for `SessionDriver.finishWait`.
+  func askToKeepWaiting(_ language: Language) -> Bool?
   /// Returns the files that could not be written. The session reads `wanted` next.
   func write(_ files: [(path: String, bytes: [UInt8])], wanted: String?, _ language: Language)
     -> [(path: String, problem: String)]

@@ -129,6 +129,7 @@ final class Recording {
 
   func edited(_ text: String?, problem: String) { recorder.edited(text, problem: problem) }
   func interrupted(after rounds: Int) { recorder.interrupted(after: rounds) }
+  func reached(_ state: Advance) { recorder.reached(state) }
   func abandoned() { recorder.abandoned() }
 
   func upgraded(to provenance: Provenance, isRestart: Bool) {

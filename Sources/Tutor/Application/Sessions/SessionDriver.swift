@@ -45,6 +45,9 @@ final class SessionDriver<Front: FrontEnd> {
   var transcriptNotice: Text?
   /// The editor that the current line waits for.
   private(set) var openEdit: Edit?
+  /// True while the current line waits for the decision whether to continue a loop.
+  private(set) var isAtLongWait: Bool = false
+  private var hasHadLongWait: Bool = false
   /// True if the last line was interrupted or rolled back.
   var wasCutShort: Bool = false
   /// True while the lines of a manifest arrive at the prompt.
@@ -172,6 +175,7 @@ final class SessionDriver<Front: FrontEnd> {
     // Keeping a copy duplicates the history on each line, so it is done only where Ctrl-C needs it.
     running = (reading ?? line, frontEnd.isInteractive ? session : nil)
     hasFileProblem = false
+    hasHadLongWait = false
     return run(isNew: true)
   }
 
@@ -182,12 +186,20 @@ final class SessionDriver<Front: FrontEnd> {
     _ = run(isNew: false)
   }
 
+  /// Continues or stops the line that `isAtLongWait`.
+  func finishWait(keepsWaiting: Bool) {
+    guard isAtLongWait else { return }
+    isAtLongWait = false
+    if !keepsWaiting { interrupt() }
+    _ = keepsWaiting ? run(isNew: false) : finishLine()
+  }
+
   private func supply(_ edited: FrontEnd.File) {
     recording.edited(edited.text, problem: edited.problem)
     session.supply(edited: edited.text, problem: edited.problem)
   }
 
-  /// Runs the current line to its end or to an editor that stays open.
+  /// Runs the current line to its end or to an editor or a question that stays open.
   private func run(isNew: Bool) -> Int32 {
     guard let (line, before) = running else { return session.exit }
     var unsubmitted: String? = isNew ? line : nil
@@ -196,8 +208,11 @@ final class SessionDriver<Front: FrontEnd> {
       let count: Int = session.eventCount
       frontEnd.report(progress: Text("\(count) events", "\(count) 个事件")[session.language])
     }
-    guard openEdit == nil else { return 0 }
-    running = nil
+    return openEdit == nil && !isAtLongWait ? finishLine() : 0
+  }
+
+  private func finishLine() -> Int32 {
+    guard let line = running.take()?.line else { return session.exit }
     frontEnd.didRun(line, in: session, reads: recording.recordReads())
     writeFiles()
     recording.finished(session)
@@ -236,16 +251,19 @@ final class SessionDriver<Front: FrontEnd> {
           "（这条命令已撤回，因为此服务器的上限为\(limit.chinese)。）"))
     }
     guard isRunning else { return false }
+    recording.reached(state)
     if frontEnd.takeInterrupt() {
-      wasCutShort = true
-      recording.interrupted(after: session.rounds)
-      session.interrupt()
-      flush()
+      interrupt()
       frontEnd.show(Span(.error, "\n"))
       return false
     }
     switch state {
-    case .running, .finished: break
+    case .running, .finished, .cutOff: break
+    case .longWait(let wait):
+      let continues: Bool? = keepsWaiting(after: wait, isFirst: !hasHadLongWait)
+      (hasHadLongWait, isAtLongWait) = (true, continues == nil)
+      if continues == false { interrupt() }
+      return continues == true
     case .wantsFile(let path): supply(file: path)
     case .wantsEdit(let edit) where frontEnd.isInteractive:
       guard let edited = frontEnd.edit(edit, session.language) else {
@@ -256,6 +274,13 @@ final class SessionDriver<Front: FrontEnd> {
     case .wantsEdit: session.supply(edited: nil, problem: "")
     }
     return true
+  }
+
+  private func interrupt() {
+    wasCutShort = true
+    recording.interrupted(after: session.rounds)
+    session.interrupt()
+    flush()
   }
 
   private func supply(file path: String) {

@@ -14,6 +14,9 @@ final class TerminalFrontEnd: FrontEnd {
   var sink: ((Span) -> Void)?
   var viewFeed = ViewFeed()
   var isInteractive: Bool = false
+  fileprivate weak var lineEditor: LineEditor?
+  /// A command that was typed as the reply to a question.
+  fileprivate var nextLine: String?
   private var captured = CapturedFiles()
   private var policy = ReadPolicy(allowing: AllowReadOptions.allowed)
   /// The progress indicator of a slow line; it is erased before anything else is shown.
@@ -96,6 +99,20 @@ final class TerminalFrontEnd: FrontEnd {
     return edited
   }
 
+  func askToKeepWaiting(_ language: Language) -> Bool? {
+    progress?.finish()
+    defer { progress = Progress(profile: printer.profile) }
+    let prompt = Span(.text, Text("Keep waiting? (yes or no) ", "继续等待吗？（yes 或 no）")[language])
+    guard let reply = lineEditor?.readReply(prompt: printer.styled(prompt)) else { return true }
+    guard case .line(let line) = reply else { return false }
+    if case .stop(let command) = WaitReply(line) {
+      nextLine = command
+      return false
+    }
+    lineEditor?.restoreTypeAhead()
+    return true
+  }
+
   func write(_ files: [(path: String, bytes: [UInt8])], wanted: String?, _ language: Language)
     -> [(path: String, problem: String)]
   {
@@ -164,6 +181,7 @@ extension TerminalDriver {
     frontEnd.isInteractive = source.isInteractive
     if source.isInteractive { frontEnd.viewFeed.keepsPast = true }
     let editor = source as? LineEditor
+    frontEnd.lineEditor = editor
     editor?.isWhole = { [unowned self] in
       session.driverCommand(in: $0) != nil || session.isWhole($0)
     }
@@ -181,7 +199,9 @@ extension TerminalDriver {
         editor.searchLabel = Text("search: ", "搜索：")[session.language]
         editor.noMatchLabel = Text("no match: ", "没有匹配：")[session.language]
       }
-      switch source.readLine(prompt: frontEnd.printer.styled(prompt)) {
+      switch frontEnd.nextLine.take().map(LineRead.line)
+        ?? source.readLine(prompt: frontEnd.printer.styled(prompt))
+      {
       case .line(let text) where editor != nil && text.contains("\n"): enter(lines: text)
       case .line(let line):
         let isCommand: Bool = editor != nil && question == nil

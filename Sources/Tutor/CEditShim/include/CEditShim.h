@@ -32,6 +32,10 @@ const char *ce_read(const char *prompt, const char *search, const char *no_match
 bool ce_line_was_pasted(void);
 /// True when nothing had been typed before an interrupt ended the last line.
 bool ce_line_was_empty(void);
+/// Hides the unread input from `ce_read`; false if it has 4 KiB or more.
+bool ce_input_set_aside(void);
+/// Puts that input back, before any that has arrived since.
+void ce_input_restore(void);
 /// Puts a line into the editor's own history.
 void ce_history_add(const char *line);
 

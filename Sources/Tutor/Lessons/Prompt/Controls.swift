@@ -54,6 +54,11 @@ package struct Controls: Sendable {
     Action("Yes", "是", "yes"), Action("No", "否", "no"),
   ])
 
+  /// The replies to the question whether to keep waiting for a loop. Enter stops it.
+  package static let longWait = Controls([
+    Action("Stop", "停止", "no", isPrimary: true), Action("Keep waiting", "继续等待", "yes"),
+  ])
+
   /// The replies to an offered answer, which Enter confirms.
   package static let offer = Controls([
     Action("Yes", "是", "yes", isPrimary: true), Action("No", "否", "no"),

@@ -70,6 +70,8 @@ package protocol Session: Sendable {
   /// Answers `wantsEdit`; nil without a problem where there is no editor.
   mutating func supply(edited text: String?, problem: String)
   mutating func interrupt()
+  /// Makes the submitted line end where its recording did.
+  mutating func endLine(at cutoff: Cutoff?)
   /// Returns the output since the last call.
   mutating func takeSpans() -> [Span]
   /// The files that were finished since the last call, for whoever may write the disk.
@@ -192,7 +194,7 @@ extension Session {
     submit(line)
     while true {
       switch advance(events: 2_000) {
-      case .running: continue
+      case .running, .longWait, .cutOff: continue
       case .finished: return takeSpans()
       case .wantsFile(let path):
         let found: (text: String?, problem: String) = readFile(path)

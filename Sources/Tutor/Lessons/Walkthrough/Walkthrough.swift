@@ -246,6 +246,8 @@ package struct Walkthrough: Sendable {
 
   package mutating func supply(deferred file: DeferredFile) { console.supply(deferred: file) }
 
+  package mutating func endLine(at cutoff: Cutoff?) { console.endLine(at: cutoff) }
+
   package mutating func supply(edited text: String?, problem: String) {
     console.supply(edited: text, problem: problem)
   }

@@ -102,7 +102,7 @@ package struct Replay: Sendable {
     spans = []
     // A submitted exam accepts no more input.
     if isWanted, !record.isAbandoned, !(session.isOver && session.mode == .exam) {
-      guard run(record, isStopped) else { return nil }
+      guard run(line, isStopped) else { return nil }
     }
     let text: String = spans.map(\.text).joined()
     played += 1
@@ -150,31 +150,47 @@ package struct Replay: Sendable {
   }
 
   /// Runs an input with its recorded files, edits and interrupt. Nothing touches the disk.
-  private mutating func run(_ record: LineRecord, _ isStopped: () -> Bool) -> Bool {
+  private mutating func run(_ line: Transcript.Line, _ isStopped: () -> Bool) -> Bool {
+    let record: LineRecord = line.record
     defer { _ = session.drainFiles() }
     // The model no longer asks for these, so it gets the recorded text in advance.
     for file in record.files where WorkstationFiles.formerDiskFiles.contains(file.path) {
       if let text = file.text { session.supply(file: file.path, text, problem: "") }
     }
     session.submit(input(of: record))
+    let cutoff: Cutoff? = cutoff(of: line)
+    if cutoff != nil { session.endLine(at: cutoff) }
+    defer { if cutoff != nil { session.endLine(at: nil) } }
     var files = record.files[...]
     var edits = record.edits[...]
+    var bytesUntilInterrupt: Int?
     while true {
-      let state = session.advance(events: min(2_000, max(1, untilInterrupt(record))))
-      spans += session.takeSpans()
+      let limit: Int = bytesUntilInterrupt == nil ? min(2_000, max(1, untilInterrupt(record))) : 1
+      let state = session.advance(events: limit)
+      let output: [Span] = session.takeSpans()
+      spans += output
+      bytesUntilInterrupt? -= Self.size(of: output)
+      // From here on, 0.8.0 also counted the rounds of a copy of the world, so only its output shows where Ctrl-C came.
+      if case .longWait(let wait) = state, !wait.isNested, record.interrupted != nil,
+        record.longWaits == 0
+      {
+        bytesUntilInterrupt = line.splitScreen.output.utf8.count - Self.size(of: spans)
+      }
       if case .finished = state { return true }
       if isStopped() { return false }
-      if untilInterrupt(record) <= 0 {
+      if min(untilInterrupt(record), bytesUntilInterrupt ?? .max) <= 0 {
         session.interrupt()
         spans += session.takeSpans()
         return true
       }
       switch state {
-      case .running, .finished: continue
+      case .running, .finished, .longWait, .cutOff: continue
       case .wantsFile(let path):
         // This engine may ask more often than the recording one did.
         let file: LineRecord.File? =
-          files.firstIndex { $0.path == path }.map { files.remove(at: $0) }
+          files.firstIndex { $0.path == path }.map {
+            $0 == files.startIndex ? files.removeFirst() : files.remove(at: $0)
+          }
           ?? record.files.last { $0.path == path }
         if let version = file?.metadata?.version, let deferred = deferredFiles[path, version] {
           session.supply(deferred: deferred)
@@ -190,6 +206,18 @@ package struct Replay: Sendable {
         session.supply(edited: saved, problem: edit?.problem ?? "")
       }
     }
+  }
+
+  private func cutoff(of line: Transcript.Line) -> Cutoff? {
+    guard line.record.cutoff == nil, !isFromThisEngine else { return line.record.cutoff }
+    let reported: Cutoff? = Cutoff(reportedIn: line.screen)
+    guard case .loop(let source, let seconds)? = reported else { return reported }
+    return .loop(source: names.translated(source), seconds: seconds)
+  }
+
+  /// The bytes of output as a transcript's screen holds them.
+  private static func size(of spans: [Span]) -> Int {
+    spans.reduce(0) { $0 + $1.text.withoutCarriageReturns.utf8.count }
   }
 
   /// Up to 0.6.0, `ls` of a folder below the start folder recorded only the names in it.

@@ -5,21 +5,6 @@ enum NginxVariables {
     return names.contains(name) || own.contains(name) || prefixes.contains { name.hasPrefix($0) }
   }
 
-  /// True when a directive or its block decides by a variable that differs between equal requests.
-  static func vary(in directive: NginxDirective) -> Bool {
-    guard directive.name != "log_format", directive.name != "proxy_set_header" else { return false }
-    for argument in directive.arguments where argument.utf8.contains(UInt8(ascii: "$")) {
-      for case .variable(let name) in NginxTemplate(argument).parts where varying.contains(name) {
-        return true
-      }
-    }
-    return directive.block.contains(where: vary)
-  }
-
-  private static let varying: Set<String> = [
-    "request_id", "remote_port", "connection", "time_local", "time_iso8601", "msec",
-  ]
-
   private static let prefixes = [
     "http_", "arg_", "cookie_", "sent_http_", "sent_trailer_", "upstream_http_", "upstream_cookie_",
     "upstream_trailer_", "ssl_",

@@ -11,8 +11,6 @@ package struct NginxConfiguration: Sendable {
   let formats: [String: String]
   let maps: [String: NginxMap]
   let settings: NginxSettings
-  /// True when weights, chance or the time can decide a response.
-  let hasVaryingResponses: Bool
   /// The files that it was read from.
   let files: [String]
   /// Names of machines that must have an address when nginx starts, with what it says where one has none.
@@ -53,9 +51,6 @@ package struct NginxConfiguration: Sendable {
       upstreams.append(upstream)
     }
     self.upstreams = upstreams
-    hasVaryingResponses =
-      http.contains(where: NginxVariables.vary)
-      || upstreams.contains { $0.backends.contains { $0.weight > 1 } }
     var servers: [NginxServer] = []
     for directive in http where directive.name == "server" {
       servers.append(try NginxServer(directive, in: settings))

@@ -74,7 +74,7 @@ struct RolloutStatus: Verb {
     guard let seconds = tree["spec"]?["progressDeadlineSeconds"]?.int, seconds < 86_400 else {
       return nil
     }
-    return kubectl.system.untrackedNow() + .seconds(seconds + 5)
+    return kubectl.system.now() + .seconds(seconds + 5)
   }
 }
 

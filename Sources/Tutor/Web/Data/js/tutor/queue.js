@@ -46,7 +46,7 @@ export class TutorQueue {
     this.send();
   }
 
-  /** @param {TutorInput} answer Ends an editor, which another tab may have opened. */
+  /** @param {TutorInput} answer Ends an editor or a question, which another tab may have opened. */
   putFirst(answer) {
     this.store([answer, ...this.inputs.filter(({ id }) => id !== answer.id)]);
     this.isBlocked = false;
@@ -93,7 +93,7 @@ export class TutorQueue {
     const rest = this.inputs.filter(({ id }) => id !== input.id);
     if (state.outcome === "editing" && state.editor && input.action && !isLaterEditor(state.editor.id, input.editor)) {
       this.store([editor.drafts.answer(state.editor, input.action), ...rest]);
-    } else if (state.outcome !== "running") {
+    } else if (state.outcome !== "running" && !state.question) {
       const next = editor.drafts.didSend(input, state);
       if (next) rest.unshift({ id: randomID(), kind: "text", text: next });
       if (next) page.views.choose("text");
@@ -118,7 +118,8 @@ export class TutorQueue {
     // A retry has replaced this session, so its pictures can no longer be fetched.
     if (state.go !== page.key) page.show(state);
     if (state.outcome === "running") await tutorPause(RUNNING_PAUSE);
-    if (state.go === undefined) return true;
+    // A reply may have replaced the input while its request was under way.
+    if (state.go === undefined) return !state.question || this.inputs[0] !== input;
     this.giveBack();
     location.assign(page.study.address(state.go));
     return false;

@@ -74,7 +74,7 @@ export class SessionPage {
       scroll: (direction) => this.log.turnPage(direction),
     });
     /** @type {TutorButtons} */
-    this.buttons = new TutorButtons(this.log, this.prompt, (line) => this.queue.inputs.length || this.enter(line));
+    this.buttons = new TutorButtons(this.log, this.prompt, (line) => this.reply(line) || this.queue.inputs.length || this.enter(line));
     this.steps = new TutorSteps(this.buttons.press);
     this.study = new StudyNotice(key);
     this.results = new TutorResults(this);
@@ -164,7 +164,7 @@ export class SessionPage {
 
   followLanguage() {
     if (!this.needsLanguage || this.queue.isSending || !this.state) return;
-    if (this.state.editor || this.state.outcome === "running") return;
+    if (this.state.editor || this.state.question || this.state.outcome === "running") return;
     this.needsLanguage = false;
     this.refresh("open");
   }
@@ -230,6 +230,8 @@ export class SessionPage {
    */
   enter(text, kind = "text") {
     if (kind === "text" && !text.trim() && this.showUnread()) return;
+    // Several lines stop the loop and then run as an input of their own.
+    if (this.reply(text.includes("\n") ? "no" : text) && !text.includes("\n")) return;
     if (kind === "text" && this.editor.intercept(text)) return;
     // `rewind` and `forward` are for watching the picture. Anything else is answered in the text.
     if (!/^(rewind|forward)\b/.test(text)) this.views.choose("text");
@@ -248,6 +250,18 @@ export class SessionPage {
     this.markBusy();
   }
 
+  /**
+   * Answers the question whether to keep waiting. Returns false if it is not open.
+   * @param {string} text
+   */
+  reply(text) {
+    const question = this.state && this.state.question;
+    if (!question || this.queue.inputs.some(({ editor }) => editor === question.id)) return false;
+    this.queue.putFirst({ ...question.input, editor: question.id, edited: text });
+    this.markBusy();
+    return true;
+  }
+
   /** Shows the next page of unread text, if there is any. An Enter that is typed ahead is always an input. */
   showUnread() {
     if (!this.log.isUnread || this.queue.inputs.length > 0) return false;
@@ -258,9 +272,9 @@ export class SessionPage {
 
   /** Ctrl-C also drops what was typed ahead. Returns false if nothing is running. */
   interrupt() {
-    if (!this.queue.isSending && !(this.state && this.state.outcome === "running")) return false;
+    if (!this.queue.isSending && !(this.state && ["running", "asking"].includes(this.state.outcome))) return false;
     this.queue.store(this.queue.inputs.slice(0, 1));
-    this.client.send("interrupt", { session: this.key }).catch(() => {});
+    if (!this.reply("no")) this.client.send("interrupt", { session: this.key }).catch(() => {});
     return true;
   }
 
@@ -279,7 +293,7 @@ export class SessionPage {
 
   /** Lists the inputs that the log does not have yet, so that the learner does not type them again. */
   showUnsent() {
-    const isEchoed = this.state !== null && ["running", "editing"].includes(this.state.outcome);
+    const isEchoed = this.state !== null && ["running", "editing", "asking"].includes(this.state.outcome);
     const lines = this.queue.inputs.slice(isEchoed ? 1 : 0).map(({ text }) => text || "↵");
     const isDue = this.unsent.textContent !== "" || Date.now() - this.lastInput > 400;
     const text = tr("Waiting to run:", "等待执行：");
@@ -350,7 +364,7 @@ export class SessionPage {
     if (hadTask && !this.task.isOpen) this.editor.closeIfSaved();
     this.figures.update();
     this.commands.update();
-    if (state.turns.length > 0) this.log.reveal(state.outcome === "running");
+    if (state.turns.length > 0) this.log.reveal(["running", "asking"].includes(state.outcome));
     if (state.isOver && !(before && before.isOver)) this.log.focusQuietly();
     this.panes.dataset.position = state.position;
     this.showUnsent();
@@ -364,6 +378,8 @@ export class SessionPage {
     if (outcome === "running") {
       const detail = progress ? progress + tr(". ", "。") : "";
       text = tr(`Running. ${detail}Ctrl-C interrupts.`, `正在运行。${detail}按 Ctrl-C 中断。`);
+    } else if (outcome === "asking") {
+      text = tr("The loop is paused. Keep waiting?", "循环已暂停。继续等待吗？");
     } else if (draft && this.prompt.field.value.startsWith(draft)) {
       text = tr("The command is not complete. Finish it, or press Ctrl-C.", "命令还不完整。请继续输入，或按 Ctrl-C 取消。");
     }

@@ -84,11 +84,13 @@ interface TutorState {
   isOver: boolean;
   millisecondsLeft?: number;
   /** Only "done" acknowledges an input. A "stale" one did not run. */
-  outcome: "done" | "running" | "editing" | "stale";
+  outcome: "done" | "running" | "editing" | "asking" | "stale";
   progress?: string;
   /** The end of the input, if it is not a whole command yet. */
   draft?: string;
   editor?: TutorEdit;
+  /** Whether to keep waiting for a loop. The reply is sent like the text of an editor. */
+  question?: Pick<TutorEdit, "id" | "input">;
   /** The session to go to, or "" for the course page. The reply to opening an assigned lesson has nothing else. */
   go?: string;
 }

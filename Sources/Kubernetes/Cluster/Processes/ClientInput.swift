@@ -2,7 +2,7 @@ import Resources
 import Tree
 
 /// The input that is piped to a client, as far as it has not been passed to a container's program.
-package struct ClientInput {
+package struct ClientInput: Sendable {
   private let text: String
   private var lines: ArraySlice<String>
 

@@ -48,7 +48,7 @@ extension World {
   /// True when a client waits for a container's shell, or is about to relay its output.
   package func hasAttachedToShell(_ pid: Int) -> Bool {
     guard processes[pid].tape.pending == nil else { return attachedShell(of: pid) != nil }
-    return processes[pid].tape.answers.contains { if case .input = $0 { true } else { false } }
+    return processes[pid].hasReadInput
       && attachments.contains { $0.pid == pid && processes[$0.other].isConversing }
   }
 

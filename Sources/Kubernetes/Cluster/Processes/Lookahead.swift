@@ -82,8 +82,7 @@ extension System {
   }
 
   private func canLookAhead(past call: Syscall) -> Bool {
-    // After a checkpoint the tape is short again.
-    guard let lookahead, lookahead.waitsLeft > 0, lookahead.eventsLeft > 0, !hasCheckpointed,
+    guard let lookahead, lookahead.waitsLeft > 0, lookahead.eventsLeft > 0, !hasShortTape,
       levels < Lookahead.levelLimit
     else { return false }
     // All results of a forecast are charged in the same way.

@@ -37,7 +37,7 @@ package struct Process: Sendable {
   package internal(set) var session = ShellSession()
   /// The amount of output and file changes from replaying the tape that has been applied already.
   var progress = Progress()
-  /// The number of times that the program has resumed since its start or its last checkpoint.
+  /// The number of times that the program has resumed since its tape was last short.
   var resumeCount: Int = 0
   /// The value of `resumeCount` from which a run may look ahead.
   var nextLookahead: Int = Lookahead.threshold
@@ -84,6 +84,7 @@ package struct Process: Sendable {
   /// The time that the whole program may take, and the message with which it then fails.
   var timeout: (time: Milliseconds, message: String)?
   var isHeld = false
+  var hasReadInput: Bool = false
   /// True when the process has waited for its turn to start a program of the machine.
   var hadItsTurn = false
   /// Bytes of memory and thousandths of a processor that it uses beyond what every program does.

@@ -12,6 +12,7 @@ enum ProcessAttachments {
       return false
     }
     env.processes[pid].tape.resolve(.input(text))
+    env.processes[pid].hasReadInput = true
     // Without a cause in the world, what follows is led back to the line.
     env.scheduleResume(of: pid, cause: cause)
     return true

@@ -14,6 +14,7 @@ struct RunResult: Sendable {
   let signalsTaken: Int
   /// Nil when the run made no checkpoint.
   let checkpoint: (any ProgramState)?
+  let hasShortTape: Bool
   let isTrapping: Bool
   let isConversing: Bool
   let place: ProcessContext.Place
@@ -51,6 +52,7 @@ struct RunResult: Sendable {
       writes: system.writeCount - system.base.writes)
     signalsTaken = system.baseSignals
     checkpoint = system.hasCheckpointed ? system.checkpoint : nil
+    hasShortTape = system.hasShortTape
     isConversing = system.conversations > 0
     place = system.place
     (hasBegunCommand, system.hasBegunCommand) = (system.hasBegunCommand, false)

@@ -128,6 +128,7 @@ package enum SyscallResult: Sendable {
   /// Files that a container has changed over its image.
   case tree(FileTree)
   case part(FinishedPart)
+  indirect case iteration(SavedIteration)
   case connection(ConnectionFailure?, milliseconds: Int64)
 }
 

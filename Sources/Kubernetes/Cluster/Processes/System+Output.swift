@@ -28,6 +28,9 @@ struct Pieces: Sendable {
       (stream, known == 0 ? text : String(decoding: text.utf8.dropFirst(known), as: UTF8.self)))
   }
 
+  /// Continues after output that an earlier run has shown.
+  mutating func skip(to counts: (output: Int, error: Int)) { (outputs, errors) = counts }
+
   /// Shows what a preview appended to a copy. The program prints the same bytes later.
   mutating func include(preview: Pieces) { (unseen, shown) = (preview.unseen, preview.shown) }
 

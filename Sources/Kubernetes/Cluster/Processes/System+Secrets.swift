@@ -17,6 +17,6 @@ extension System {
   package mutating func uniqueBytes(for purpose: String) -> [UInt8] {
     let moment = now().microseconds
     return SHA256.bytes(
-      of: Array("\(hostName) \(pid) \(moment) \(tape.position) \(purpose)".utf8))
+      of: Array("\(hostName) \(pid) \(moment) \(tape.position + skippedAnswers) \(purpose)".utf8))
   }
 }

@@ -71,7 +71,7 @@ package struct System: Sendable {
   var deadline: Instant?
   /// Commands that run within others at this point.
   var levels = 0
-  /// Programs inside of programs, which cannot go on from a checkpoint.
+  /// Programs inside of programs, whose loops are `NestedLoop`s.
   package var depth = 0
   /// The number of nested interactive shells.
   package var conversations = 0
@@ -103,6 +103,11 @@ package struct System: Sendable {
   fileprivate(set) var checkpoint: (any ProgramState)?
   /// True when this run has made a checkpoint.
   private(set) var hasCheckpointed: Bool = false
+  /// True when this run has made the next replay short, so that it needs no `Lookahead`.
+  var hasShortTape: Bool = false
+  /// The nested loops that were entered since the checkpoint, and the answers that their saved iterations replace.
+  var nestedLoopCount: Int = 0
+  var skippedAnswers: Int = 0
   private(set) var base = Process.Progress()
 
   init(_ process: Process, _ world: World) {
@@ -233,6 +238,7 @@ package struct System: Sendable {
     guard canCheckpoint else { return }
     checkpoint = state
     hasCheckpointed = true
+    (hasShortTape, nestedLoopCount, skippedAnswers) = (true, 0, 0)
     hasWaited = true
     tape.forgetUsed()
     baseSignals = signalsTaken

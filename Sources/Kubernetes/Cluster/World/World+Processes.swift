@@ -110,8 +110,8 @@ extension World {
     for place in run.writtenPlaces { checkStorage(at: place, cause: cause) }
     processes[pid].progress = run.progress
     processes[pid].signalsTaken = run.signalsTaken
-    if let checkpoint = run.checkpoint {
-      processes[pid].checkpoint = checkpoint
+    if let checkpoint = run.checkpoint { processes[pid].checkpoint = checkpoint }
+    if run.hasShortTape {
       processes[pid].resumeCount = 0
       processes[pid].nextLookahead = Lookahead.threshold
     }

@@ -30,7 +30,10 @@ struct DockerAttachment {
     let types = isInteractive && docker.system.context.isInteractive && docker.input.isEmpty
     var given = ClientInput(isInteractive ? docker.input : "")
     var seen = isPiped ? program.printed : 0
+    var loop: NestedLoop? = docker.system.enterNestedLoop()
+    if let saved = loop?.state as? (Int, ClientInput) { (seen, given) = saved }
     while true {
+      docker.system.save((seen, given), in: &loop)
       let news = try docker.system.attached(
         to: program.pid, seen: seen, forInput: types || !given.isEmpty || isInteractive)
       for piece in news.pieces where attachedAt.map({ piece.at > $0 }) ?? true {

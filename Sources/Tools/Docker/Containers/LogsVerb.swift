@@ -29,8 +29,10 @@ struct DockerLogsVerb: DockerVerb {
       docker.system.stopFollowing()
       return 0
     }
-    var seen = 0
+    var loop: NestedLoop? = docker.system.enterNestedLoop()
+    var seen: Int = loop?.state as? Int ?? 0
     while true {
+      docker.system.save(seen, in: &loop)
       let news = try docker.system.attached(to: program.pid, seen: seen, forInput: false)
       for line in news.pieces where all.last.map({ line.at > $0.at }) ?? true {
         print(line, container, choice, &docker)

@@ -89,7 +89,10 @@ struct Attachment {
     let closesInput: Bool = stdin && spec?["stdinOnce"]?.bool == true
     var given = ClientInput(stdin ? kubectl.input : "")
     var seen = printed
+    var loop: NestedLoop? = kubectl.system.enterNestedLoop()
+    if let saved = loop?.state as? (Int, ClientInput, Bool) { (seen, given, types) = saved }
     while true {
+      kubectl.system.save((seen, given, types), in: &loop)
       let news = try kubectl.system.attached(
         to: pid, seen: seen, forInput: types || !given.isEmpty || closesInput)
       for piece in news.pieces {

@@ -100,6 +100,8 @@ extension Interpretation {
     system.depth += 1
     defer { system.depth -= 1 }
     system.conversations += 1
+    var nested: NestedLoop? = system.enterNestedLoop()
+    if let saved = nested?.state as? Iteration { self = saved.shell }
     while let text = try system.readLine(prompt: Prompt.text(&system, shell: program)) {
       let balance = balance(system)
       let frame = Frame(system, input)
@@ -117,6 +119,7 @@ extension Interpretation {
         system.isCancelled = false
         leave(frame, &system)
       }
+      system.save(Iteration(shell: self), in: &nested)
     }
     system.conversations -= 1
   }
@@ -227,6 +230,9 @@ extension Interpretation {
     while let option = rest.first, option.hasPrefix("-") { rest.removeFirst() }
     guard let name = rest.popFirst() else { return .next }
     let start = system.now()
+    // A checkpoint would skip the report.
+    system.depth += 1
+    defer { system.depth -= 1 }
     let flow = try invoke(name, Array(rest), frame, &system)
     let spent = (system.now() - start).count
     let fraction = String(spent % 1000 + 1000).dropFirst()
@@ -282,6 +288,9 @@ extension Interpretation {
       if groups.isEmpty { groups = [command] }
     }
     input = Input("")
+    // A checkpoint would skip the remaining groups.
+    system.depth += 1
+    defer { system.depth -= 1 }
     var worst: Int32 = 0
     for group in groups {
       if parsed.has("t") { system.printError(group.joined(separator: " ")) }

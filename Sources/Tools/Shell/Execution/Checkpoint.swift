@@ -61,6 +61,15 @@ struct ShellCheckpoint: ProgramState {
   let loops: [RunningLoop]
 }
 
+/// A shell at the start of an iteration of a `NestedLoop`.
+struct Iteration: Sendable {
+  let shell: Interpretation
+  /// The words that are left for `for`.
+  var words: ArraySlice<String> = []
+  /// The exit code of the last iteration of `while`.
+  var status: Int32 = 0
+}
+
 /// Standard input as far as it was read.
 struct Input: Sendable {
   private var text: Substring.UTF8View

@@ -109,10 +109,15 @@ extension Interpretation {
     loops += 1
     defer { loops -= 1 }
     var status: Int32 = 0
+    var nested: NestedLoop? = system.depth > 0 ? system.enterNestedLoop() : nil
+    if let saved = nested?.state as? Iteration { (self, status) = (saved.shell, saved.status) }
     while true {
       if !isFirst, mayPoll { system.loops[level].endIteration() }
       if !isFirst, let step = loop.step { _ = try number(step, &system) }
-      if !isFirst { try beginRound([], &system) }
+      if !isFirst {
+        try beginRound([], &system)
+        system.save(Iteration(shell: self, status: status), in: &nested)
+      }
       isFirst = false
       if !isInside {
         let check = try runCondition(loop.condition, &system)
@@ -148,7 +153,11 @@ extension Interpretation {
   ) throws(Halt) -> Flow {
     var left: ArraySlice<String>
     var isInside = false
-    if case .round(let kept)? = resumption.first {
+    var nested: NestedLoop? = system.depth > 0 ? system.enterNestedLoop() : nil
+    let saved: Iteration? = nested?.state as? Iteration
+    if let saved {
+      left = saved.words
+    } else if case .round(let kept)? = resumption.first {
       resumption.removeFirst()
       left = kept
       isInside = !resumption.isEmpty
@@ -160,10 +169,13 @@ extension Interpretation {
     loops += 1
     defer { loops -= 1 }
     var isFirst = true
-    if !isInside { system.session.status = 0 }
+    if let saved { self = saved.shell } else if !isInside { system.session.status = 0 }
     while isInside || !left.isEmpty {
       if !isInside {
-        if !isFirst { try beginRound(left, &system) }
+        if !isFirst {
+          try beginRound(left, &system)
+          system.save(Iteration(shell: self, words: left), in: &nested)
+        }
         system.session.variables[name] = left.removeFirst()
       }
       isInside = false

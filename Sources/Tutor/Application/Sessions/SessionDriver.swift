@@ -61,6 +61,8 @@ final class SessionDriver<Front: FrontEnd> {
   var examResult: ExamScreen?
   /// The current line, and the session before it if the line can be rolled back.
   private var running: (line: String, before: (any Session)?)?
+  /// A recent state of the current line, with all of its output so far. Ctrl-C returns there from a long event.
+  private var savePoint: (session: (any Session)?, time: Int64) = (nil, 0)
   /// True when a file produced by the last line could not be written.
   private var hasFileProblem: Bool = false
 
@@ -176,6 +178,7 @@ final class SessionDriver<Front: FrontEnd> {
     running = (reading ?? line, frontEnd.isInteractive ? session : nil)
     hasFileProblem = false
     hasHadLongWait = false
+    savePoint = (nil, SystemClock.monotonic.milliseconds)
     return run(isNew: true)
   }
 
@@ -213,6 +216,7 @@ final class SessionDriver<Front: FrontEnd> {
 
   private func finishLine() -> Int32 {
     guard let line = running.take()?.line else { return session.exit }
+    savePoint.session = nil
     frontEnd.didRun(line, in: session, reads: recording.recordReads())
     writeFiles()
     recording.finished(session)
@@ -237,12 +241,18 @@ final class SessionDriver<Front: FrontEnd> {
   private func proceed(from state: Advance?) -> Bool {
     guard let state else {
       _ = frontEnd.takeInterrupt()
+      if let saved = savePoint.session {
+        session = saved
+        interrupt()
+        frontEnd.show(Span(.error, "\n"))
+        return false
+      }
       return rollBack(
         Text(
           "(Interrupted during an event, so the command was rolled back.)",
           "（在一个事件的中途停止，因此这条命令已撤回，一切恢复到输入之前。）"))
     }
-    flush()
+    let hasPrinted: Bool = flush()
     let isRunning: Bool = if case .finished = state { false } else { true }
     if let limit = frontEnd.exceededLimit(session, isRunning: isRunning) {
       return rollBack(
@@ -252,6 +262,11 @@ final class SessionDriver<Front: FrontEnd> {
     }
     guard isRunning else { return false }
     recording.reached(state)
+    let now: Int64 = SystemClock.monotonic.milliseconds
+    // The next change after a copy is slower, so a silent line is copied only twice a second.
+    if frontEnd.isInteractive, hasPrinted || now - savePoint.time > 500 {
+      savePoint = (session, now)
+    }
     if frontEnd.takeInterrupt() {
       interrupt()
       frontEnd.show(Span(.error, "\n"))
@@ -321,10 +336,13 @@ final class SessionDriver<Front: FrontEnd> {
     return failures.first { $0.path == wanted }?.problem
   }
 
-  func flush(isRecorded: Bool = true) {
+  /// Returns true if there was output.
+  @discardableResult
+  func flush(isRecorded: Bool = true) -> Bool {
     let spans: [Span] = session.takeSpans()
     if isRecorded { for span in spans { recording.output(span.text) } }
     (running == nil ? spans : holdingExamResult(in: spans)).forEach(frontEnd.show)
+    return !spans.isEmpty
   }
 }
 

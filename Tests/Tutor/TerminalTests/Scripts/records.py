@@ -109,13 +109,10 @@ def killed():
 def stopped_line():
     """A line that was stopped with Ctrl-C is stopped at its place when the lesson is taken up."""
     lesson = Lesson("selectors")
-    # On a busy machine, Ctrl-C may roll the whole line back instead (see abandoned_line).
-    for _ in range(20):
-        lesson.child.send("i=0; while true; do i=$((i+1)); echo count=$i | tee count; sleep 1; done\r")
-        lesson.child.expect("count=3")
-        lesson.child.sendintr()
-        if "rolled back" not in lesson.prompt():
-            break
+    lesson.child.send("i=0; while true; do i=$((i+1)); echo count=$i | tee count; sleep 1; done\r")
+    lesson.child.expect("count=3")
+    lesson.child.sendintr()
+    assert "rolled back" not in lesson.prompt()
     before = re.findall(r"count=\d+", lesson.lines("cat count"))
     lesson.quit()
     [path] = glob.glob("state/kubestep/progress/learner/*.cast")

@@ -7,8 +7,6 @@ import Store
 package struct ContainerRuntime: Sendable {
   /// The ID of each container's main process, unless that is a server.
   package var mainProcesses = PagedDictionary<ProcessContext.Place, Int>()
-  /// False while a transcript from before 0.8.0 replays, whose inputs can name the longer PIDs.
-  package var hasShortStaticPIDs: Bool = true
   /// The containers that belong to no pod, by ID.
   package private(set) var standalone = PagedDictionary<String, StandaloneContainer>()
   /// The servers of containers that differ from the others of their image.
@@ -21,8 +19,6 @@ package struct ContainerRuntime: Sendable {
   package var notes = PagedDictionary<ProcessContext.Place, ContainerNotes>()
   /// What the latest removed containers had written, the oldest first.
   package internal(set) var lostFiles: [LostFiles] = []
-  /// Follows the last typed line. It is false while a world's objects are created, which older transcripts rely on.
-  package var hasRealisticServers: Bool = false
 
   /// Keeps why a container's run has ended, or why its check of this name has failed. Nil forgets the last record.
   package mutating func record(_ failure: FailedCall?, at place: Place, check: String? = nil) {

@@ -59,7 +59,7 @@ extension ControllerManager {
     case Catalog.claims, Catalog.volumes, Catalog.storageClasses:
       routes += storageRoutes(kind, old: old, new: new)
     case Catalog.pods:
-      if collectsOrphanedPods, let pod = new as? Object<Pod>, !pod.spec.nodeName.isEmpty,
+      if switches.collectsOrphanedPods, let pod = new as? Object<Pod>, !pod.spec.nodeName.isEmpty,
         !pod.metadata.isBeingDeleted || old == nil,
         cache.get(Node.self, ObjectKey("", pod.spec.nodeName)) == nil
       {

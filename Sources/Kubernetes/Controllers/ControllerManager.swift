@@ -36,12 +36,9 @@ package struct ControllerManager: Sendable {
 
   /// The controllers that `--controllers` leaves out.
   package var disabled: [ControllerName] = []
-  /// False to delete a namespace's content at once, as the transcripts of releases before 0.7.0 expect.
-  package var delaysNamespaceDeletion: Bool = true
+  package var switches = Switches()
   /// `--terminated-pod-gc-threshold`; 0 keeps all terminated pods.
   package var terminatedPodLimit: Int = 0
-  /// See `ProcessContext.collectsOrphanedPods`.
-  package var collectsOrphanedPods: Bool = false
   var deployments = DeploymentController()
   var replicaSets = ReplicaSetController()
   var replicationControllers = ReplicaSetController()
@@ -105,7 +102,7 @@ package struct ControllerManager: Sendable {
     let startsDeletion: Bool =
       old?.metadata.isBeingDeleted == false && new?.metadata.isBeingDeleted == true
     for route in cloudWork ?? routes(notice.kind, old: old, new: new, effects.now) {
-      if route.controller == .namespace, startsDeletion, delaysNamespaceDeletion,
+      if route.controller == .namespace, startsDeletion, switches.hasRealisticDelays,
         !disabled.contains(.namespace)
       {
         enqueue(
@@ -270,7 +267,7 @@ package struct ControllerManager: Sendable {
         cache.get(Node.self, look.key) == nil && goneNodes.insert(look.key.name).inserted
       PodGarbageCollector.reconcile(
         evictions.podsToLookAt(on: look.key.name, cache), isFirst: isFirst, &look)
-      if !isFirst, collectsOrphanedPods { goneNodes.remove(look.key.name) }
+      if !isFirst, switches.collectsOrphanedPods { goneNodes.remove(look.key.name) }
     }
   }
 

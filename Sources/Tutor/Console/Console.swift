@@ -201,16 +201,8 @@ package struct Console: Sendable {
     context.isTerminal = settings.isTerminal
     context.isInteractive = true
     context.hasOwnKubeconfig = settings.isChecking
-    context.hasRealisticDelays = settings.rules.hasRealisticDelays && !settings.isChecking
-    context.hasRealisticServers = settings.rules.hasRealisticServers
-    context.allowsYAMLFallback = settings.rules.allowsYAMLFallback
-    context.lastManifestWins = settings.rules.lastManifestWins && settings.isSandbox
-    context.checksProgramPaths = settings.rules.checksProgramPaths
-    context.hasKubectlShortcut = settings.rules.hasKubectlShortcut
-    context.collectsOrphanedPods = settings.rules.collectsOrphanedPods && settings.isSandbox
-    context.keepsDownloads = settings.rules.keepsDownloads && settings.isSandbox
-    context.limitsPolling = settings.rules.limitsPolling
-    context.hasShortStaticPIDs = settings.rules.hasShortStaticPIDs
+    context.switches = settings.rules.switches(inSandbox: settings.isSandbox)
+    if settings.isChecking { context.switches.hasRealisticDelays = false }
     context.columns = settings.columns
     return context
   }

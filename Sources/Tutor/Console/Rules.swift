@@ -1,9 +1,10 @@
+import Cluster
 import Tree
 
 /// The rules that affect a score, by the release that introduced them. A transcript replays under
 /// the rules that it was recorded with, so it keeps its grade.
 ///
-/// To change a rule, add a case, a property that names the difference, and a marker in the transcript.
+/// A fix needs no rule. Add one only with a transcript from a release whose grade changes without it.
 package enum Rules: Comparable, Hashable, Sendable {
   /// 0.2.0, whose transcripts have format 1.
   case v020
@@ -22,31 +23,24 @@ package enum Rules: Comparable, Hashable, Sendable {
 
   // MARK: Commands, in every kind of session
 
-  /// Clients take time to start, and a namespace's deletion to begin. That changes the order of events, and so the generated names.
-  package var hasRealisticDelays: Bool { self >= .v070 }
+  func switches(inSandbox: Bool) -> Switches {
+    var switches = Switches(hasRealisticServers: self >= .v080)
+    switches.hasRealisticDelays = self >= .v070
+    switches.allowsYAMLFallback = self >= .v080
+    switches.checksProgramPaths = self >= .v080
+    switches.hasKubectlShortcut = hasKubectlShortcut
+    switches.limitsPolling = self >= .v080
+    switches.hasShortStaticPIDs = self >= .v080
+    switches.lastManifestWins = self >= .v080 && inSandbox
+    switches.collectsOrphanedPods = self >= .v080 && inSandbox
+    switches.keepsDownloads = self >= .v080 && inSandbox
+    return switches
+  }
+
   /// A command that ends by itself is waited for, and a line continues after a watch is stopped.
   package var finishesWaits: Bool { self >= .v070 }
-  /// kubectl reads a manifest that starts with `{` as YAML if it is not JSON.
-  var allowsYAMLFallback: Bool { self >= .v080 }
-  /// In the sandbox, a backup beside a static pod's manifest overrides it. Graded sessions print a
-  /// note instead, because solutions that leave a backup must keep passing.
-  var lastManifestWins: Bool { self >= .v080 }
-  /// A node's packaged programs run only from paths that exist.
-  var checksProgramPaths: Bool { self >= .v080 }
-  /// In the sandbox, a pod that is bound to a nonexistent node is deleted. Graded sessions keep it,
-  /// because a lesson file may set one up as a fault.
-  var collectsOrphanedPods: Bool { self >= .v080 }
-  /// In the sandbox, wget keeps an earlier download. Graded sessions overwrite it, so that repeated requests keep passing.
-  var keepsDownloads: Bool { self >= .v080 }
-  /// A polling loop has a lower work limit than its line, and Ctrl-C ends it in a nested shell.
-  var limitsPolling: Bool { self >= .v080 }
   /// Interrupting a command keeps a container's shell open, and tcpdump waits for background traffic.
   var revisesInterrupts: Bool { self >= .v080 }
-  /// Static pods have PIDs of four digits, which leave room for `kube-scheduler` in netstat's column.
-  var hasShortStaticPIDs: Bool { self >= .v080 }
-  /// A server takes time to initialize, has to fit its memory limit, and checks its port and database settings.
-  /// Installed packages have a size.
-  var hasRealisticServers: Bool { self >= .v080 }
   /// `k` runs kubectl on every machine, and counts as kubectl in checks and answers.
   package var hasKubectlShortcut: Bool { self >= .v080 }
   /// Tab completes every command of a line, in the current namespace. A replay matches generated names against what it offers.

@@ -42,7 +42,7 @@ extension World {
     for index in index..<api.store.history.endIndex {
       let change = api.store.history[index]
       limitations.report(addedBy: change, api.types[change.kind], api.release, isGKE: isGKE)
-      if !controllers.collectsOrphanedPods, change.old == nil,
+      if !switches.collectsOrphanedPods, change.old == nil,
         let pod = change.new as? Object<Pod>, !pod.spec.nodeName.isEmpty,
         api.store.get(Node.self, ObjectKey("", pod.spec.nodeName)) == nil,
         let note = KubeletLimitations.orphanedPods["nodeName", shownAs: pod.spec.nodeName]

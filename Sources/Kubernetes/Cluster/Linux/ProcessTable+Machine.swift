@@ -72,7 +72,7 @@ extension ProcessTable {
         startedAt: since, memory: 1 << 19, target: target, isolation: sandboxIsolation(of: worker)),
     ]
     let isEarly: Bool =
-      env.runtime.hasShortStaticPIDs && env.kubelets[node]?.statics[worker.uid] != nil
+      env.switches.hasShortStaticPIDs && env.kubelets[node]?.statics[worker.uid] != nil
     for container in worker.allContainers where container.hasProcesses {
       let place = ProcessContext.Place.container(node: node, pod: worker.uid, name: container.name)
       entries += table(

@@ -47,7 +47,7 @@ extension World {
   /// The process that polls on behalf of a command: its own, its job's, or that of the container that it waits for.
   package func poller(for pid: Int) -> Int? {
     let worker: Int = worker(of: pid)
-    guard processes[worker].context.limitsPolling else { return nil }
+    guard processes[worker].context.switches.limitsPolling else { return nil }
     if processes[worker].poll != nil { return worker }
     let other: Int? =
       switch processes[worker].tape.pending {
@@ -89,7 +89,8 @@ extension World {
 
   /// Records the loop that a process polls in after a run. Typed input starts the count over.
   mutating func updatePoll(of pid: Int, in loop: RunningLoop?) {
-    guard let loop, processes[pid].context.limitsPolling, processes[pid].inputPrompt == nil else {
+    guard let loop, processes[pid].context.switches.limitsPolling, processes[pid].inputPrompt == nil
+    else {
       processes[pid].poll = nil
       return
     }

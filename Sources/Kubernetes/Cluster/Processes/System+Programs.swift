@@ -7,7 +7,7 @@ extension System {
 
   /// Lets the cluster react to the line's earlier commands while a client starts. The time is skipped if nothing is due in it.
   package mutating func startClient() throws(Halt) {
-    guard context.hasRealisticDelays else { return }
+    guard context.switches.hasRealisticDelays else { return }
     let isDue: Bool =
       hasWaited && world.queue.nextInstant.map { $0 <= world.now + Self.startUpTime } ?? false
     if case .flag(true) = tape.perform(at: { .flag(isDue) }) { try sleep(Self.startUpTime) }

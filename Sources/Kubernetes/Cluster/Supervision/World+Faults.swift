@@ -54,9 +54,8 @@ extension World: FaultEnvironment, SupervisorEnvironment {
     }
     if isDown { return end(component) }
     if component == .controllerManager {
-      let collectsOrphanedPods: Bool = controllers.collectsOrphanedPods
       controllers = ControllerManager(kinds: api.types.count)
-      controllers.collectsOrphanedPods = collectsOrphanedPods
+      controllers.switches = switches
       controllers.disabled = disabledControllers
     }
     if component == .cloudControllerManager, let cloud { createCloudManager(for: cloud) }

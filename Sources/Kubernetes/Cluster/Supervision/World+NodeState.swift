@@ -8,7 +8,7 @@ extension World {
   /// The static pod manifests that have no effect, because a later file defines the same pod differently.
   package func overriddenManifests(on node: String, of key: ObjectKey? = nil) -> [Reason] {
     let reader: StaticPodReader = staticPodReader(on: node)
-    guard kubelets.lastManifestWins, reader.paths.count > kubelets[node]?.statics.count ?? 0 else {
+    guard switches.lastManifestWins, reader.paths.count > kubelets[node]?.statics.count ?? 0 else {
       return []
     }
     let manifests: [(name: String, pod: Object<Pod>)] = reader.paths.compactMap { path in

@@ -5,7 +5,7 @@ import Tree
 extension System {
   /// False while an older transcript replays, whose checks of an image's size must keep their results.
   package mutating func countsPackageSizes() -> Bool {
-    let counts: Bool = world.runtime.hasRealisticServers
+    let counts: Bool = world.switches.hasRealisticServers
     if case .flag(let flag) = tape.perform(at: { .flag(counts) }) { return flag }
     return counts
   }

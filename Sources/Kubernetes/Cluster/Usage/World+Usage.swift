@@ -43,7 +43,7 @@ extension World: MonitoringEnvironment {
   /// Kills a container that does not fit its limit, and then returns false.
   @discardableResult
   package mutating func enforceMemoryLimit(at place: Place, cause: EventID) -> Bool {
-    guard runtime.hasRealisticServers, let shortage = MemoryLimit.fit(place, &self) else {
+    guard switches.hasRealisticServers, let shortage = MemoryLimit.fit(place, &self) else {
       return true
     }
     return !killContainer(at: place, for: shortage, cause: cause)

@@ -8,22 +8,9 @@ extension World {
   @discardableResult
   package mutating func start(_ process: Process, cause: EventID? = nil) -> Int {
     if cause == nil { discardForecast() }
-    if process.role == .typed,
-      controllers.delaysNamespaceDeletion != process.context.hasRealisticDelays
-    {
-      controllers.delaysNamespaceDeletion = process.context.hasRealisticDelays
-    }
-    if process.context.collectsOrphanedPods, !controllers.collectsOrphanedPods {
-      controllers.collectsOrphanedPods = true
-    }
-    if process.context.lastManifestWins { kubelets.lastManifestWins = true }
-    if process.role == .typed, let isShort = process.context.hasShortStaticPIDs,
-      isShort != runtime.hasShortStaticPIDs
-    {
-      runtime.hasShortStaticPIDs = isShort
-    }
-    if process.role == .typed, runtime.hasRealisticServers != process.context.hasRealisticServers {
-      runtime.hasRealisticServers = process.context.hasRealisticServers
+    if process.role == .typed, switches != process.context.switches {
+      switches = process.context.switches
+      controllers.switches = process.context.switches
     }
     let place = process.context.place
     let session = process.role == .container ? freshSession(at: place) : session(at: place)

@@ -33,6 +33,8 @@ package struct World: Sendable {
   var attachments: [(pid: Int, other: Int)] = []
   /// How often a program has written a file, or started, told or ended another one.
   package internal(set) var sideEffectCount = 0
+  /// Those of the last typed line. Older transcripts rely on simple servers while a world's objects are created.
+  package internal(set) var switches = Switches(hasRealisticServers: false)
   /// The files that were written in the world.
   package var files = Disks()
   /// The controllers that run in pods, the oldest first.

@@ -8,8 +8,6 @@ package struct Kubelets: Sendable {
   /// Each behind one reference: the first change after a copy of the world copies a page of these.
   private var all = PagedArray<Shared<Kubelet>>()
   private var places = PagedDictionary<TextKey, Int>()
-  /// See `ProcessContext.lastManifestWins`.
-  package var lastManifestWins: Bool = false
 
   package init() {}
 

@@ -86,7 +86,7 @@ package enum ServerRunner {
     while true {
       var host = makeHost(
         container, place, words, folder, variables: variables, answers: answers, env)
-      host.isRealistic = env.runtime.hasRealisticServers
+      host.isRealistic = env.switches.hasRealisticServers
       host.isFromScript = container.hasScript && process == nil || line.followsScript
       do throws(ServerHalt) {
         let server: any Server

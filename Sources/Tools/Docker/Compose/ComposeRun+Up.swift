@@ -22,7 +22,9 @@ extension ComposeRun {
     try prepare(services, &docker)
     let before = try allContainers(&docker)
     try handleOrphans(among: before, &docker)
-    if docker.system.context.hasRealisticServers { services = Self.startOrder(of: services) }
+    if docker.system.context.switches.hasRealisticServers {
+      services = Self.startOrder(of: services)
+    }
     for service in services {
       let isNamed = flags.positional.isEmpty || flags.positional.contains(service.name)
       let forces =

@@ -59,7 +59,8 @@ extension KubectlSession {
     var problems: [Problem] = []
     for (source, text) in texts {
       let read = Manifest.reading(
-        text, fallsBackToYAML: release.has(.yamlFallback) && system.context.allowsYAMLFallback)
+        text,
+        fallsBackToYAML: release.has(.yamlFallback) && system.context.switches.allowsYAMLFallback)
       for document in read.documents {
         let layer = ManifestLayer(
           .definition, file: source == "STDIN" ? nil : source, text: text, tree: document.value)

@@ -99,7 +99,8 @@ extension Interpretation {
 extension System {
   /// The file of a program from a node's packages; nil for other programs and in other places.
   mutating func packagedPath(of name: String) -> String? {
-    guard case .host = context.place, context.checksProgramPaths, Self.nodePrograms.contains(name)
+    guard case .host = context.place, context.switches.checksProgramPaths,
+      Self.nodePrograms.contains(name)
     else { return nil }
     let path: String = "/usr/bin/" + name
     return known(path)?.isFile == true ? path : nil

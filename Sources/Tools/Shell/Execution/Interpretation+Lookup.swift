@@ -27,7 +27,7 @@ extension Interpretation {
 
   /// True for `k` on a machine that has no file of that name.
   func isKubectlShortcut(_ name: String, _ system: inout System) -> Bool {
-    (name == "k" || name == "/usr/local/bin/k") && system.context.hasKubectlShortcut
+    (name == "k" || name == "/usr/local/bin/k") && system.context.switches.hasKubectlShortcut
       && !isInContainer(system) && system.executable("k") == nil
   }
 

@@ -43,7 +43,8 @@ struct NetworkTool: Command {
       tool = "gnu/wget"
       input = try Self.trusted([], &system)
     }
-    if name == "wget", system.context.keepsDownloads, let file = HostTools.wgetFile(arguments),
+    if name == "wget", system.context.switches.keepsDownloads,
+      let file = HostTools.wgetFile(arguments),
       system.realPath(file) != nil
     {
       if Self.hasGNUWget(&system) {

@@ -143,6 +143,7 @@ extension Snapshot {
   private func output(of line: String, on host: String) -> String {
     var context = ProcessContext()
     (context.place, context.language) = (Place(machine: host), language)
+    context.switches = world.switches
     var look = Look(line, context, in: world)
     guard case .seen = look.run(), look.exitStatus == 0 else { return "" }
     return look.pieces.map(\.text).joined()

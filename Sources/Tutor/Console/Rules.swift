@@ -43,8 +43,6 @@ package enum Rules: Comparable, Hashable, Sendable {
   var revisesInterrupts: Bool { self >= .v080 }
   /// `k` runs kubectl on every machine, and counts as kubectl in checks and answers.
   package var hasKubectlShortcut: Bool { self >= .v080 }
-  /// Tab completes every command of a line, in the current namespace. A replay matches generated names against what it offers.
-  var completesNestedCommands: Bool { self >= .v080 }
   /// A command with more changes than this also groups those of different objects. `rewind` counts them.
   var longestChangeList: Int { self >= .v070 ? 30 : 100 }
 

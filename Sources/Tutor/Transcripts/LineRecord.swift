@@ -12,6 +12,8 @@ package struct LineRecord: Hashable, Sendable {
   package var line: String
   /// The input that an answer in other words was taken for, such as `answer = b`. A replay submits it instead.
   package var reading: String?
+  /// The generated names in the line.
+  var names: [TypedName] = []
   /// When the prompt was there and when the line was, in milliseconds since the session began.
   package var asked: Int64
   package var time: Int64
@@ -67,6 +69,7 @@ package struct LineRecord: Hashable, Sendable {
     tree["minutes"] = minutes.map { .int(Int64($0)) }
     if isFinished, !isComplete { tree["finished"] = true }
     if let surroundings { tree["around"] = surroundings.tree }
+    if !names.isEmpty { tree["names"] = .array(names.map(\.tree)) }
     if !files.isEmpty { tree["files"] = .array(files.map(\.tree)) }
     if !reads.isEmpty { tree["reads"] = .array(reads.map(\.tree)) }
     if !edits.isEmpty { tree["edits"] = .array(edits.map { Self.tree(of: $0.text, $0.problem) }) }
@@ -116,6 +119,7 @@ package struct LineRecord: Hashable, Sendable {
     edits = (tree["edits"]?.array ?? []).map {
       Edit(text: $0["text"]?.string, problem: $0["problem"]?.string ?? "")
     }
+    names = (tree["names"]?.array ?? []).map(TypedName.init)
     files = (tree["files"]?.array ?? []).compactMap(File.init)
     reads = (tree["reads"]?.array ?? []).compactMap(Read.init)
     items = (tree["items"]?.array ?? []).compactMap(ScoredItem.init)

@@ -1,3 +1,4 @@
+import Cluster
 import Console
 import Files
 import Lessons
@@ -89,6 +90,9 @@ package struct Recorder: Sendable {
     var record = LineRecord(line: line, asked: asked, time: max(asked, now - beginning))
     if session.surroundings != surroundings { record.surroundings = session.surroundings }
     record.reading = reading
+    record.names = GeneratedNames.objectNames(in: line).map {
+      TypedName(String($0), in: session.console.world.api)
+    }
     record.date = date
     record.minutes = extendedMinutes.take()
     record.request = request

@@ -49,7 +49,6 @@ extension Completer {
   /// The namespace that a kubectl or helm line acts in.
   func namespace(of words: [String]) -> String {
     if let named = words.value(of: "-n", "--namespace") { return named }
-    guard console.settings.rules.completesNestedCommands else { return "default" }
     let name: String? =
       words.value(of: "--context") ?? kubeconfigs.compactMap { $0["current-context"]?.string }.first
     let context: Value? = entries("contexts").first { $0["name"]?.string == name }

@@ -46,7 +46,7 @@ struct Completer {
       guard isWrapper else { return own }
     }
     expandAlias()
-    if console.settings.rules.completesNestedCommands { line = line.innermost }
+    line = line.innermost
     if let host = line.host {
       place = world.machineNames.contains(host) ? Place(machine: host) : nil
       line.host = nil
@@ -81,7 +81,7 @@ struct Completer {
 
   /// Completes the command that `exec` or `run` starts in a container.
   mutating func command(_ words: ArraySlice<String>, in container: Place?) -> [Suggestion] {
-    guard console.settings.rules.completesNestedCommands, depth < 4 else { return [] }
+    guard depth < 4 else { return [] }
     depth += 1
     line.words = Array(words)
     place = container

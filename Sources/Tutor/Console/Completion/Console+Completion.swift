@@ -14,7 +14,7 @@ extension Console {
     of text: String, following: Character?, _ arguments: TutorCommand.Arguments?
   ) -> [Suggestion] {
     guard text.utf8.count <= PartialLine.maximumLength,
-      let line = settings.rules.completesNestedCommands ? PartialLine(text) : .init(plain: text)
+      let line = PartialLine(text)
     else { return [] }
     var completer = Completer(self, line)
     let isFirst: Bool = line.words.first.map { text.drop { $0 == " " }.hasPrefix($0) } ?? false

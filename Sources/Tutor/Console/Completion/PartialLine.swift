@@ -16,12 +16,6 @@ struct PartialLine {
 
   init(word: String = "") { current = word }
 
-  /// Splits only at spaces.
-  init(plain text: String) {
-    words = text.split(separator: " ").map(String.init)
-    current = text.last == " " ? "" : words.popLast() ?? ""
-  }
-
   /// Nil inside a comment or after the start of a here-document's body.
   init?(_ text: String) {
     var outer: [(line: PartialLine, end: Character)] = []

@@ -35,11 +35,17 @@ struct GeneratedNames: Sendable {
     pair(old.filter(isChanged), new.filter(isChanged), by: \.shape)
   }
 
+  /// The words of an input that look like generated names of objects.
+  static func objectNames(in line: String) -> [Substring] {
+    words(in: line[...]).prefix(20).filter { shape(of: $0)?.hasSuffix("-*") == true }
+  }
+
   /// Pairs the names in an input that were never on the screen because Tab completed them.
-  mutating func learn(typed line: String, completions: (_ prefix: String) -> [String]) {
-    for word in Self.words(in: line[...]).prefix(20) where replacements[String(word)] == nil {
-      guard let shape = Self.shape(of: word), shape.hasSuffix("-*") else { continue }
-      let offered = completions(translated(String(line[..<word.startIndex])))
+  mutating func learn(
+    typed line: String, choices: (_ name: Substring, _ prefix: String) -> [String]
+  ) {
+    for word in Self.objectNames(in: line) where replacements[String(word)] == nil {
+      let offered = choices(word, translated(String(line[..<word.startIndex])))
       let candidates = Self.occurrences(in: offered.joined(separator: "\n"))
       guard !candidates.contains(where: { $0.name == word }) else { continue }
       pair(Self.occurrences(in: String(word)), candidates, by: \.shape)

@@ -249,10 +249,13 @@ package struct Replay: Sendable {
     {
       return "answer = " + names.translated(answer)
     }
-    if record.exit == 0 {
-      names.learn(typed: record.line) { [session] in
-        session.completions($0, cursor: $0.utf8.count, builtIn: .empty).map(\.text)
+    names.learn(typed: record.line) { [session] name, prefix in
+      if let typed = record.names.first(where: { $0.name == name }) {
+        return typed.candidates(in: session.console.world.api)
       }
+      // Releases up to 0.8.0 did not record the objects.
+      guard record.exit == 0 else { return [] }
+      return session.completions(prefix, cursor: prefix.utf8.count, builtIn: .empty).map(\.text)
     }
     return numbers.translated(answer: names.translated(record.line))
   }

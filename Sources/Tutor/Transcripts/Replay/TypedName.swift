@@ -1,0 +1,58 @@
+import Cluster
+import Resources
+import Store
+import Tree
+
+/// A generated name in an input, with what identifies its object on an engine that generates other names.
+struct TypedName: Hashable, Sendable {
+  let name: String
+  /// Empty if no object had the name.
+  private var kind: String = ""
+  private var namespace: String = ""
+  /// The object's position among those whose names have the same shape, the oldest first.
+  private var index: Int = 0
+
+  init(_ name: String, in api: APIServer) {
+    self.name = name
+    let namespaces: [String] = api.store.tables[Catalog.namespaces].records.map(\.name)
+    for table in api.store.tables where table.count > 0 {
+      guard let record = (namespaces + [""]).lazy.compactMap({ table[ObjectKey($0, name)] }).first
+      else { continue }
+      (kind, namespace) = (record.resource.kind, record.namespace)
+      index = siblings(in: api).firstIndex(of: name) ?? 0
+      return
+    }
+  }
+
+  /// The names that the object may have now, the likeliest first.
+  func candidates(in api: APIServer) -> [String] {
+    let names: [String] = siblings(in: api)
+    return Array(names.dropFirst(index)) + names.prefix(index)
+  }
+
+  private func siblings(in api: APIServer) -> [String] {
+    guard let table = api.types.firstIndex(where: { $0.resource.kind == kind }) else { return [] }
+    let shape: String? = GeneratedNames.shape(of: name[...])
+    var found: [(created: Int64, node: String, name: String)] = []
+    for record in api.store.tables[table].records
+    where record.namespace == namespace && GeneratedNames.shape(of: record.name[...]) == shape {
+      let node: String = (record as? Object<Pod>)?.spec.nodeName ?? ""
+      found.append((record.metadata.creationTimestamp?.unixSeconds ?? 0, node, record.name))
+    }
+    return found.sorted { $0 < $1 }.map(\.name)
+  }
+
+  var tree: Value {
+    [
+      "name": .string(name), "kind": .string(kind), "namespace": .string(namespace),
+      "index": .int(Int64(index)),
+    ]
+  }
+
+  init(_ tree: Value) {
+    name = tree["name"]?.string ?? ""
+    kind = tree["kind"]?.string ?? ""
+    namespace = tree["namespace"]?.string ?? ""
+    index = Int(max(0, tree["index"]?.int ?? 0))
+  }
+}

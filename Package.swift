@@ -77,6 +77,7 @@ let support: [Target] = layer(
     library("Simulation", [heap], alwaysOptimized),
     library("Sprig", ["Hashing", "Patterns", "Simulation", "Tree"], optimizedForSize),
     .systemLibrary(name: "CYaml", pkgConfig: "yaml-0.1", providers: [.apt(["libyaml-dev"])]),
+    .systemLibrary(name: "CZlib", providers: [.apt(["zlib1g-dev"])]),
     library("Manifest", ["Tree", "CYaml"]),
     // A stack frame would double the instructions of the reference-counting wrappers.
     .target(name: "CHeap", cSettings: [.unsafeFlags(["-momit-leaf-frame-pointer"])]),
@@ -97,7 +98,7 @@ let host: [Target] = layer(
   "Host",
   sources: [
     library("Wire", [], alwaysOptimized + testable),
-    library("Files", ["Tree", "Simulation"], alwaysOptimized + testable),
+    library("Files", ["CZlib", "Tree", "Simulation"], alwaysOptimized + testable),
     library("TLS", ["BigNumbers", "Hashing", "Tree", "Wire"], testable),
     library(
       "Servers", ["Files", "Getopt", "Messages", "Patterns", "TLS", "Wire"],

@@ -1,3 +1,4 @@
+internal import CZlib
 import Tree
 
 /// Files compressed with gzip (RFC 1952): real ones from the disk, and those that the model's `gzip` writes.
@@ -19,14 +20,22 @@ package enum GzipFile {
       return String(decoding: text.utf8.dropFirst(mark.utf8.count), as: UTF8.self)
     }
     guard isReal(text) else { return nil }
-    let bytes = text.fileBytes
-    guard bytes.count >= 18 else { return nil }
-    let flags = bytes[3]
-    var rest = bytes.dropFirst(10)
-    // The optional fields: extra data, a name, a comment and a checksum of the header.
-    if flags & 4 != 0 { rest = rest.dropFirst(2 + Int(bytes[10]) + Int(bytes[11]) << 8) }
-    for bit: UInt8 in [8, 16] where flags & bit != 0 { rest = rest.drop { $0 != 0 }.dropFirst() }
-    if flags & 2 != 0 { rest = rest.dropFirst(2) }
-    return Inflater.expand(rest, limit: limit).map { String(fileBytes: $0) }
+    var input: [UInt8] = text.fileBytes
+    var stream = z_stream()
+    var status: Int32 = Z_OK
+    let output = [UInt8](unsafeUninitializedCapacity: limit) { buffer, count in
+      input.withUnsafeMutableBufferPointer { bytes in
+        (stream.next_in, stream.avail_in) = (bytes.baseAddress, UInt32(clamping: bytes.count))
+        (stream.next_out, stream.avail_out) = (buffer.baseAddress, UInt32(limit))
+        withUnsafeMutablePointer(to: &stream) { stream in
+          // Adding 16 selects the gzip header and checksum.
+          inflateInit2_(stream, MAX_WBITS + 16, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))
+          status = inflate(stream, Z_FINISH)
+          inflateEnd(stream)
+        }
+      }
+      count = Int(stream.total_out)
+    }
+    return status == Z_STREAM_END ? String(fileBytes: output) : nil
   }
 }

@@ -38,7 +38,6 @@ import Testing
         line = String(String.UnicodeScalarView(scalars))
       }
       _ = Shell.isComplete(line)
-      _ = Shell.words(of: line, cursor: line.unicodeScalars.count)
       if round % 10 < 2 {
         var bench = fresh
         _ = bench.run(line, limit: 20)

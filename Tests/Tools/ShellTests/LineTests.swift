@@ -41,19 +41,6 @@ import Testing
     #expect(shell.nearest(to: "xyzzyxyzzy") == nil)
   }
 
-  @Test func splitsForCompletion() {
-    let plain = Shell.words(of: "kubectl get po", cursor: 14)
-    #expect(plain.preceding == ["kubectl", "get"])
-    #expect(plain.current == "po")
-    #expect(plain.start == 12)
-    let piped = Shell.words(of: "kubectl get pods | gre", cursor: 22)
-    #expect(piped.preceding.isEmpty && piped.current == "gre")
-    let quoted = Shell.words(of: "echo 'a b", cursor: 9)
-    #expect(quoted.current == "a b" && quoted.quote == "'")
-    let next = Shell.words(of: "echo a ", cursor: 7)
-    #expect(next.preceding == ["echo", "a"] && next.current.isEmpty && next.start == 7)
-  }
-
   @Test func thePromptKnowsLoopsFunctionsAndAliases() {
     var bench = Bench()
     func run(_ line: String) -> String { bench.run(line, at: .workstation).out }

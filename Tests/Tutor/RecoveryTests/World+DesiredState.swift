@@ -35,7 +35,7 @@ extension World {
         node.name)
       try require(
         api.watches.hasWatch(.flanneld(node.name), Catalog.nodes)
-          || node.metadata.annotations["flannel.alpha.coreos.com/backend-type"] == nil,
+          || node.metadata.annotations[FlannelAnnotation.backendType] == nil,
         "flanneld has its watch", node.name)
     }
   }

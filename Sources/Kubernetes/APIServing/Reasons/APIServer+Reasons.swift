@@ -19,11 +19,13 @@ extension APIServer {
     }
   }
 
-  private func controller(of record: any Record) -> (any Record)? {
-    guard let owner = record.metadata.controller,
-      let kind = types.firstIndex(where: { $0.resource.kind == owner.kind })
+  /// The object that controls this one. A later object with the same name is not its owner.
+  package func controller(of record: any Record) -> (any Record)? {
+    guard let reference = record.metadata.controller,
+      let kind = types.firstIndex(where: { $0.resource.kind == reference.kind }),
+      let owner = store.get(kind, ObjectKey(record.namespace, reference.name))
     else { return nil }
-    return store.get(kind, ObjectKey(record.namespace, owner.name))
+    return owner.uid == reference.uid ? owner : nil
   }
 
   /// The part of a workload's template that a quota, a LimitRange or Pod Security objects to.

@@ -14,10 +14,7 @@ enum JobTracking {
         free(pod, &look)
       } else if pod.status.phase == "Succeeded" {
         uncounted.succeeded.append(pod.uid)
-      } else if pod.status.phase == "Failed" || isLost(pod) {
-        uncounted.failed.append(pod.uid)
-      } else if pod.isBeingDeleted, scene.spec.podReplacementPolicy != "Failed" {
-        // It is replaced now, so a later success must not count too (`isPodFailed`).
+      } else if isPodFailed(pod, in: scene) {
         uncounted.failed.append(pod.uid)
       }
     }
@@ -33,9 +30,11 @@ enum JobTracking {
     if scene.isIndexed { noteIndexes(&scene) }
   }
 
-  /// A deleted pod without a node counts as failed, because no kubelet will end it.
-  private static func isLost(_ pod: Object<Pod>) -> Bool {
-    pod.metadata.isBeingDeleted && pod.spec.nodeName.isEmpty
+  /// A deleted pod also counts as failed if no kubelet will end it, or if the Job replaces it at once.
+  private static func isPodFailed(_ pod: Object<Pod>, in scene: JobController.Scene) -> Bool {
+    pod.status.phase == "Failed"
+      || pod.isBeingDeleted
+        && (pod.spec.nodeName.isEmpty || scene.spec.podReplacementPolicy != "Failed")
   }
 
   /// Deletes a pod that the Job no longer needs, so that it does not count as failed.

@@ -138,8 +138,7 @@ extension TracedChart {
       let tree: Value = document.value
       guard let type = Catalog.builtIn.first(where: { $0.resource.kind == tree.string(at: "kind") })
       else { return count }
-      return count + Shape.structure { type.structure }.misfits(in: tree)
-        + Metadata.shape.misfits(in: tree["metadata"] ?? .null)
+      return count + ManifestCheck(type: type, manifest: tree, minor: .max).misfits().count
     }
   }
 
@@ -246,27 +245,5 @@ extension TracedChart {
           "Add | quote there; quotes in a values file do not reach the output",
           "在那里加上 | quote；values 文件中的引号不会出现在输出里"))
     ]
-  }
-}
-
-extension Shape {
-  fileprivate func misfits(in value: Value) -> Int {
-    switch (self, value) {
-    case (_, .null), (.any, _), (.string, .string), (.bytes, .string), (.bool, .bool),
-      (.int32, .int), (.int64, .int):
-      return 0
-    case (.list(let inner), .array(let items)):
-      return items.reduce(0) { $0 + inner.misfits(in: $1) }
-    case (.map(let inner), .object(let members)):
-      return members.reduce(0) { $0 + inner.misfits(in: $1.value) }
-    case (.structure(let make), .object(let members)):
-      let structure: Structure = make()
-      return members.reduce(0) {
-        $0 + (structure.field($1.key, in: .max)?.shape.misfits(in: $1.value) ?? 1)
-      }
-    case (.quantity, _), (.intOrString, _), (.time, _), (.microTime, _):
-      return value.object == nil && value.array == nil ? 0 : 1
-    default: return 1
-    }
   }
 }

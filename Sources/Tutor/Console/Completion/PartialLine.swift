@@ -18,40 +18,30 @@ struct PartialLine {
 
   /// Nil inside a comment or after the start of a here-document's body.
   init?(_ text: String) {
-    var outer: [(line: PartialLine, end: Character)] = []
+    var outer: [PartialLine] = []
     var hasDocument: Bool = false
-    var rest: Substring = text[...]
-    while let character = rest.popFirst() {
-      switch character {
-      case _ where character == quote: quote = nil
-      case _ where quote == "'": current.append(character)
-      case "\\":
-        if let next = rest.popFirst(), next != "\n" { current.append(next) }
-      case _ where character == outer.last?.end && quote == nil:
-        self = outer.removeLast().line
-        current += "$()"
-      case "$" where rest.first == "(", "(" where quote == nil, "`":
-        if character == "$" { rest.removeFirst() }
-        outer.append((self, character == "`" ? "`" : ")"))
+    for token in ShellScanner(text[...]) {
+      switch token.kind {
+      case .text: current += token.source
+      case .escape: if token.source.last != "\n" { current += token.source.dropFirst() }
+      case .quote: hasWord = true
+      case .open:
+        outer.append(self)
         self = PartialLine()
-      case _ where quote != nil: current.append(character)
-      case "'", "\"":
-        quote = character
-        hasWord = true
-      case " ", "\t": endWord()
-      case "\n" where hasDocument: return nil
-      case "#" where current.isEmpty && !hasWord:
-        rest = rest.drop { $0 != "\n" }
-        if rest.isEmpty { return nil }
-      case "&" where rest.first == ">", "<", ">":
+      case .close:
+        self = outer.removeLast()
+        current += "$()"
+      case .space: endWord()
+      case .comment: if token.source.endIndex == text.endIndex { return nil }
+      case .redirection:
         if current.allSatisfy(\.isNumber) { current = "" }
         endWord()
-        if character == "<", rest.prefix(while: { $0 == "<" }).count == 1 { hasDocument = true }
-        rest = rest.drop(while: "<>&".contains)
+        if token.source == "<<" { hasDocument = true }
         isRedirected = true
-      case ";", "|", "&", "\n", ")": self = PartialLine()
-      default: current.append(character)
+      case .newline where hasDocument: return nil
+      case .newline, .separator: self = PartialLine()
       }
+      quote = token.quote
     }
   }
 

@@ -17,13 +17,10 @@ enum PunctuationHint {
     if line.utf8.allSatisfy({ $0 < 0x80 }) { return nil }
     let characters = Array(line)
     var found: [(typed: Character, meant: String)] = []
-    var quote: Character?
-    for (index, character) in characters.enumerated() {
-      if character == quote {
-        quote = nil
-      } else if quote == nil, character == "\"" || character == "'" {
-        quote = character
-      }
+    let quotes: [Character?] = ShellScanner(line[...]).flatMap {
+      repeatElement($0.quote, count: $0.source.count)
+    }
+    for (index, (character, quote)) in zip(characters, quotes).enumerated() {
       guard let meant = replacement(for: character),
         !found.contains(where: { $0.typed == character })
       else { continue }

@@ -31,11 +31,7 @@ extension Investigation {
       else { return nil }
       return .composeService(service, project: project, host: place.machineName)
     default:
-      // A static pod's owner is its node, which does not answer for it.
-      guard let record = record(of: subject), let owner = record.metadata.controller,
-        let kind = snapshot.kind(owner.kind.lowercased()), kind != Catalog.nodes
-      else { return nil }
-      return world.api.store.get(kind, ObjectKey(record.namespace, owner.name)).map { .init($0) }
+      return record(of: subject).flatMap { world.api.controller(of: $0) }.map { .init($0) }
     }
   }
 

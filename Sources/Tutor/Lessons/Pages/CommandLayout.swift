@@ -41,14 +41,14 @@ struct CommandLayout {
     var rows: [String] = []
     var isContinued: Bool = false
     repeat {
-      let line = Line(taking: &rest)
+      let words: [String] = Self.takeLine(&rest)
       let start: String = rows.isEmpty ? prefix : margin
-      let whole: String = line.words.joined(separator: " ")
+      let whole: String = words.joined(separator: " ")
       let fits: Bool = (start + whole.prefix { $0 != "\n" }).displayWidth <= columns
       let canBreak: Bool = isContinued || Self.isShell(whole)
       rows +=
-        fits || !canBreak ? [start + whole] : fold(line.words, start, margin + "  ", isContinued)
-      isContinued = canBreak && line.words.last == "\\"
+        fits || !canBreak ? [start + whole] : fold(words, start, margin + "  ", isContinued)
+      isContinued = canBreak && words.last == "\\"
     } while !rest.isEmpty
     return rows
   }
@@ -95,44 +95,25 @@ struct CommandLayout {
   }
 
   /// A line of a script, split at the spaces where it can be continued.
-  private struct Line {
-    private(set) var words: [String] = [""]
-    /// The closing characters of the open quotes and expansions.
-    private var closers: [Character] = []
-
-    init(taking rest: inout Substring) {
-      while let character = rest.popFirst() {
-        let isBare: Bool = closers.allSatisfy { $0 == ")" }
-        if isBare, character == "\n" { return }
-        if isBare, character == " ", rest.drop(while: { $0 == " " }).first != "#" {
-          words.append("")
-          continue
-        }
-        let count: Int = literalCount(after: character, rest, isBare: isBare)
-        words[words.count - 1] += String(character) + rest.prefix(count)
-        rest = rest.dropFirst(count)
-      }
-    }
-
-    /// How many of the next characters stay with this one, whatever they are.
-    private mutating func literalCount(after character: Character, _ rest: Substring, isBare: Bool)
-      -> Int
-    {
-      let previous: Character? = words.last?.last
-      switch character {
-      case _ where character == closers.last: closers.removeLast()
-      case _ where closers.last == "'": break
-      case "\\": return previous == nil && rest.first == "\n" ? 0 : 1
-      case "#" where isBare && (previous ?? " ") == " ": return rest.prefix { $0 != "\n" }.count
+  private static func takeLine(_ rest: inout Substring) -> [String] {
+    var words: [String] = [""]
+    var scanner = ShellScanner(rest)
+    while let token = scanner.next() {
+      rest = scanner.rest
+      switch token.isBare ? token.kind : .text {
+      case .newline: return words
+      case .escape where token.source.last == "\n" && words.last == "":
+        return words.dropLast() + ["\\"]
+      case .space where token.source == " " && rest.drop(while: { $0 == " " }).first != "#":
+        words.append("")
       // A here-document's body and delimiter cannot be indented.
-      case "<" where isBare && rest.first == "<": return rest.count
-      case "\"", "`": closers.append(character)
-      case "'" where closers.last != "\"": closers.append(character)
-      case "{" where previous == "$": closers.append("}")
-      case "(" where previous == "$" || closers.last == ")": closers.append(")")
-      default: break
+      case .redirection where token.source.hasPrefix("<<"):
+        words[words.count - 1] += String(token.source) + rest
+        rest = ""
+        return words
+      default: words[words.count - 1] += token.source
       }
-      return 0
     }
+    return words
   }
 }

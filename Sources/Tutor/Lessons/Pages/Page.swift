@@ -205,15 +205,10 @@ package struct Page: Sendable {
   /// The words of a command, quoted ones whole, and flags with the word behind them.
   private static func parts(of line: String) -> [String] {
     var parts: [String] = []
-    var (word, quote) = ("", nil as Character?)
-    for character in line + " " {
-      guard character == " ", quote == nil else {
-        if character == quote {
-          quote = nil
-        } else if quote == nil, "'\"".contains(character) {
-          quote = character
-        }
-        word.append(character)
+    var word: String = ""
+    for token in ShellScanner((line + " ")[...]) {
+      guard token.kind == .space, token.isBare, token.source == " " else {
+        word += token.source
         continue
       }
       if let flag = parts.last, flag.first == "-", !flag.contains(where: { " =".contains($0) }),
@@ -225,7 +220,8 @@ package struct Page: Sendable {
       }
       word = ""
     }
-    return parts
+    // A comment or an open quote lasts to the end.
+    return parts + word.split(separator: " ").map(String.init)
   }
 
   package mutating func output(_ text: String, isError: Bool = false) {

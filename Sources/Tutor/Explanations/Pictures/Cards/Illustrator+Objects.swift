@@ -78,10 +78,9 @@ extension Illustrator {
   }
 
   func owner(of record: any Record) -> (any Record)? {
-    guard let reference = record.metadata.controller else { return nil }
-    return Panorama.kinds.lazy
-      .compactMap { world.api.store.get($0, ObjectKey(record.namespace, reference.name)) }
-      .first { $0.uid == reference.uid }
+    let owner: (any Record)? = world.api.controller(of: record)
+    return Panorama.kinds.contains { world.api.type($0).resource.kind == owner?.resource.kind }
+      ? owner : nil
   }
 
   /// The cards of a list of objects that may be long.

@@ -57,10 +57,7 @@ extension Investigation {
 
   /// The object's controller, or the object itself if it has none.
   func owner(of record: any Record) -> any Record {
-    let owner: OwnerReference? = record.metadata.controller
-    let kind: Int? = Catalog.builtIn.firstIndex { $0.resource.kind == owner?.kind }
-    let key = ObjectKey(record.namespace, owner?.name ?? "")
-    return kind.flatMap { world.api.store.get($0, key) } ?? record
+    world.api.controller(of: record) ?? record
   }
 
   /// Sends a controller's creations to a copy of the API server, so that a rejection is never out of date.

@@ -57,7 +57,7 @@ extension Investigation {
     guard write.old != nil else { return nil }
     if last.isByComponent, let request = last.request {
       guard case .object(let scaler) = component(setting: path, in: last, request) else {
-        return templateOwner(of: write.new).map {
+        return world.api.controller(of: write.new).map {
           Text("Change \($0.title) instead", "改为修改 \($0.title)")
         }
       }

@@ -116,18 +116,10 @@ extension Investigation {
         && target?["kind"]?.string == record.resource.kind
     }
     if let scaler, path.names == ["spec", "replicas"] { return .object(scaler.title) }
-    return .component(request.client.name, for: templateOwner(of: record)?.title)
+    return .component(request.client.name, for: world.api.controller(of: record)?.title)
   }
 
   // MARK: Templates
-
-  func templateOwner(of record: any Record) -> (any Record)? {
-    guard let reference = record.metadata.controller,
-      let kind = Catalog.builtIn.firstIndex(where: { $0.resource.kind == reference.kind }),
-      let owner = world.api.store.get(kind, ObjectKey(record.namespace, reference.name))
-    else { return nil }
-    return owner.uid == reference.uid ? owner : nil
-  }
 
   /// The object from which a controller made this one, and where its template is.
   func template(of record: any Record) -> (owner: any Record, path: FieldPath)? {
@@ -143,7 +135,7 @@ extension Investigation {
         if let field { return (set, field.path) }
       }
     }
-    guard let owner = templateOwner(of: record) else { return nil }
+    guard let owner = world.api.controller(of: record) else { return nil }
     return switch (record.resource.kind, owner.resource.kind) {
     case ("Pod", let kind) where kind != "Pod": (owner, FieldPath(["spec", "template"]))
     case ("ReplicaSet", "Deployment"): (owner, FieldPath())

@@ -5,8 +5,6 @@ import PackageDescription
 let neverOptimized: [SwiftSetting] = [
   .unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"], .when(configuration: .release))
 ]
-/// For modules that take little of the time. It keeps the program under the size that `make test-dist` allows.
-let optimizedForSize: [SwiftSetting] = [.unsafeFlags(["-Osize"], .when(configuration: .release))]
 /// For small modules where much of the time goes. The frontend's flag overrides the `-Onone` of
 /// `scripts/build everyday`.
 let alwaysOptimized: [SwiftSetting] = [
@@ -21,13 +19,6 @@ let runtime: [String] =
 /// What the static FoundationEssentials needs. `Platform` imports it internally, which hides these from the linker.
 let runtimeLibraries: [String] =
   runtime.isEmpty ? [] : ["-l_FoundationCollections", "-l_FoundationCShims"]
-
-/// The calls that go through `CHeap/ReferenceCounts.c` when the runtime is static.
-let wrappedFunctions: [String] = [
-  "swift_retain", "swift_release", "swift_retain_n", "swift_release_n", "pthread_create",
-]
-let runtimeWrappers: [String] =
-  runtime.isEmpty ? [] : wrappedFunctions.flatMap { ["-Xlinker", "--wrap=" + $0] }
 
 let heap: Target.Dependency = .product(name: "HeapModule", package: "swift-collections")
 let deque: Target.Dependency = .product(name: "DequeModule", package: "swift-collections")
@@ -66,7 +57,7 @@ let support: [Target] = layer(
     library("BigNumbers", [], alwaysOptimized),
     library("Hashing", [], alwaysOptimized),
     library("Tree", ["BigNumbers"], alwaysOptimized),
-    library("GoTemplates", ["Tree"], optimizedForSize),
+    library("GoTemplates", ["Tree"]),
     library("Patterns", [], alwaysOptimized),
     library("Messages", [], alwaysOptimized, embedsData: true),
     library("Getopt", ["Messages"], embedsData: true),
@@ -75,12 +66,11 @@ let support: [Target] = layer(
       name: "CMarkGFM", providers: [.apt(["libcmark-gfm-dev", "libcmark-gfm-extensions-dev"])]),
     library("Markdown", ["CMarkGFM", "Tree"], alwaysOptimized),
     library("Simulation", [heap], alwaysOptimized),
-    library("Sprig", ["Hashing", "Patterns", "Simulation", "Tree"], optimizedForSize),
+    library("Sprig", ["Hashing", "Patterns", "Simulation", "Tree"]),
     .systemLibrary(name: "CYaml", pkgConfig: "yaml-0.1", providers: [.apt(["libyaml-dev"])]),
     .systemLibrary(name: "CZlib", providers: [.apt(["zlib1g-dev"])]),
     library("Manifest", ["Tree", "CYaml"]),
-    // A stack frame would double the instructions of the reference-counting wrappers.
-    .target(name: "CHeap", cSettings: [.unsafeFlags(["-momit-leaf-frame-pointer"])]),
+    .target(name: "CHeap"),
   ],
   tests: [
     library("Mutations", ["Tree", "Simulation"]),
@@ -102,7 +92,7 @@ let host: [Target] = layer(
     library("TLS", ["BigNumbers", "Hashing", "Tree", "Wire"], testable),
     library(
       "Servers", ["Files", "Getopt", "Messages", "Patterns", "TLS", "Wire"],
-      optimizedForSize + testable,
+      testable,
       embedsData: true),
     library(
       "Machines", ["Getopt", "Messages", "Wire", "Simulation", "TLS"], testable, embedsData: true),
@@ -130,7 +120,7 @@ let kubernetes: [Target] = layer(
     library(
       "ImageCatalog",
       ["ClusterAPI", "Files", "Hashing", "Resources", "Servers", "Simulation", "Sites", "Tree"],
-      optimizedForSize + testable,
+      testable,
       embedsData: true),
     library(
       "Containers",
@@ -150,7 +140,7 @@ let kubernetes: [Target] = layer(
       [
         "Containers", "Files", "Hashing", "Machines", "Resources", "Simulation", "Store", "Tree",
         "Wire",
-      ], optimizedForSize + testable),
+      ], testable),
     library(
       "Addons",
       [
@@ -181,22 +171,22 @@ let tools: [Target] = layer(
   "Tools",
   sources: [
     library("Flags", ["Getopt", "Resources"]),
-    library("ClientHelp", ["Flags", "Messages", "Typography"], optimizedForSize, embedsData: true),
+    library("ClientHelp", ["Flags", "Messages", "Typography"], embedsData: true),
     library(
       "Shell", ["ClientHelp", "Cluster", "Getopt", "GoTemplates", "Manifest", "Sites"],
       embedsData: true),
     library(
       "Kubectl", ["Cluster", "Flags", "GoTemplates", "Manifest", "Sites", "Typography"], testable,
       embedsData: true),
-    library("Charts", ["GoTemplates", "Manifest", "Sprig"], optimizedForSize),
+    library("Charts", ["GoTemplates", "Manifest", "Sprig"]),
     library(
-      "Helm", ["Charts", "ClientHelp", "Kubectl", "Sites"], optimizedForSize, embedsData: true),
-    library("Kubeadm", ["ClientHelp", "Flags", "Shell"], optimizedForSize),
-    library("DatabaseClients", ["ClientHelp", "Shell"], optimizedForSize),
-    library("Etcdctl", ["ClientHelp", "Cluster", "Flags"], optimizedForSize),
+      "Helm", ["Charts", "ClientHelp", "Kubectl", "Sites"], embedsData: true),
+    library("Kubeadm", ["ClientHelp", "Flags", "Shell"]),
+    library("DatabaseClients", ["ClientHelp", "Shell"]),
+    library("Etcdctl", ["ClientHelp", "Cluster", "Flags"]),
     library(
       "Docker", ["ClientHelp", "Cluster", "Flags", "GoTemplates", "Machines", "Manifest"],
-      optimizedForSize, embedsData: true),
+      embedsData: true),
   ],
   tests: [
     tests("ChartsTests", ["Charts"]),
@@ -216,19 +206,19 @@ let tutor: [Target] = layer(
     library("Console", ["Explanations"], embedsData: true),
     library("LessonContent", ["Console", "Markdown"], embedsData: true),
     library("Lessons", ["LessonContent"]),
-    library("PracticeSessions", ["Lessons"], optimizedForSize),
-    library("LessonProofs", ["PracticeSessions"], optimizedForSize),
+    library("PracticeSessions", ["Lessons"]),
+    library("LessonProofs", ["PracticeSessions"]),
     .target(
       name: "Transcripts", dependencies: ["PracticeSessions"], swiftSettings: testable,
       plugins: ["GeneratedSourcesPlugin"]),
-    library("Web", ["Transcripts"], optimizedForSize + testable, embedsData: true),
+    library("Web", ["Transcripts"], testable, embedsData: true),
     library("Platform", ["Messages"]),
     .systemLibrary(
       name: "CEvent", pkgConfig: "libevent_extra", providers: [.apt(["libevent-dev"])]),
-    library("HTTPServer", ["CEvent", "Platform"], optimizedForSize),
+    library("HTTPServer", ["CEvent", "Platform"]),
     .systemLibrary(
       name: "CMinizip", pkgConfig: "minizip", providers: [.apt(["libminizip-dev", "zlib1g-dev"])]),
-    library("Submissions", ["CMinizip", "Platform", "Resources"], optimizedForSize),
+    library("Submissions", ["CMinizip", "Platform", "Resources"]),
     .systemLibrary(name: "CEditline", pkgConfig: "libedit", providers: [.apt(["libedit-dev"])]),
     library("CEditShim", ["CEditline"]),
     library("Terminal", ["CEditShim", "Platform", "Typography"], testable),
@@ -237,7 +227,7 @@ let tutor: [Target] = layer(
       [
         "Web", "LessonProofs", "Platform", "HTTPServer", "Submissions", "Terminal", "CHeap", parser,
       ],
-      optimizedForSize + testable, embedsData: true),
+      testable, embedsData: true),
   ],
   tests: [
     library("Scenarios", ["Console"]),
@@ -259,8 +249,7 @@ let development: [Target] = layer(
   "Development",
   sources: [
     .plugin(name: "GeneratedSourcesPlugin", capability: .buildTool()),
-    library("Oracle", ["Cluster", "Platform"], optimizedForSize),
-    // Optimized, because the benchmarks time their own loops.
+    library("Oracle", ["Cluster", "Platform"]),
     library("DevTools", ["Application", "Oracle", "Platform", parser], embedsData: true),
   ],
   tests: [tests("OracleTests", ["Oracle"], data: ["Fixtures"])])
@@ -268,7 +257,7 @@ let development: [Target] = layer(
 let program: Target = .executableTarget(
   name: "kubestep", dependencies: ["Application", "DevTools"],
   swiftSettings: [.unsafeFlags(runtime)],
-  linkerSettings: [.unsafeFlags(runtime + runtimeLibraries + runtimeWrappers)]
+  linkerSettings: [.unsafeFlags(runtime + runtimeLibraries)]
 )
 
 let targets: [Target] = [support, host, kubernetes, tools, tutor, development, [program]]
@@ -308,8 +297,8 @@ let package = Package(
   name: "kubestep",
   products: only == nil ? [.executable(name: "kubestep", targets: ["kubestep"])] : [],
   dependencies: [
-    .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
-    .package(url: "https://github.com/apple/swift-collections", from: "1.6.0"),
+    .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2"),
+    .package(url: "https://github.com/apple/swift-collections", exact: "1.6.0"),
   ],
   targets: targets.filter { target in
     guard let only, target !== only, target.type != .plugin else { return true }

@@ -67,9 +67,6 @@ void ch_grow_ahead(void) {
   mallopt(M_MXFAST, 0);
 #if defined(MADV_HUGEPAGE) && defined(MADV_POPULATE_WRITE)
   pthread_t thread;
-  // This thread runs no Swift code, so it bypasses the count in ReferenceCounts.c where the linker wraps the call.
-  extern __typeof__(pthread_create) __real_pthread_create __attribute__((weak));
-  __typeof__(pthread_create) *create = __real_pthread_create ? __real_pthread_create : pthread_create;
-  if (create(&thread, NULL, fill, sbrk(0)) == 0) pthread_detach(thread);
+  if (pthread_create(&thread, NULL, fill, sbrk(0)) == 0) pthread_detach(thread);
 #endif
 }

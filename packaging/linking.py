@@ -2,7 +2,6 @@
 
 import json
 import re
-import shlex
 import subprocess
 import sys
 from pathlib import Path
@@ -27,17 +26,6 @@ def link_command(build: Path) -> list[str]:
     return command
 
 
-def without_unwind_tables(object_list: Path, folder: Path) -> Path:
-    """Copies the listed objects and returns the new list. Swift throws errors without these 3 MB of tables."""
-    folder.mkdir()
-    copies: list[str] = []
-    for number, source in enumerate(shlex.split(object_list.read_text())):
-        copies.append(str(folder / f"{number}.o"))
-        output("objcopy", "--remove-section=.eh_frame", source, copies[-1])
-    (folder / "list").write_text("\n".join(map(shlex.quote, copies)))
-    return folder / "list"
-
-
 def relink(build: Path, binary: Path) -> list[Path]:
     """Writes the binary and returns the archives and objects in it that come from outside the build folder."""
     # The linker searches this folder first, and finds no shared libraries there.
@@ -48,9 +36,6 @@ def relink(build: Path, binary: Path) -> list[Path]:
         (archives / f"lib{name}.a").symlink_to(archive)
     compiler, *arguments = link_command(build)
     arguments[arguments.index("-o") + 1] = str(binary)
-    objects = binary.parent / "objects"
-    [index] = [index for index, argument in enumerate(arguments) if argument.endswith("Objects.LinkFileList")]
-    arguments[index] = f"@{without_unwind_tables(Path(arguments[index].removeprefix('@')), objects)}"
     if "pack-relative-relocs" in arguments:
         arguments += UNPACKED_RELOCATIONS
     command = [compiler, f"-L{archives}", *arguments, *(f"-l{name}" for name in LIBRARIES), "-Xlinker", "--trace"]
@@ -61,7 +46,7 @@ def relink(build: Path, binary: Path) -> list[Path]:
     needed = re.findall(r"NEEDED +(?!lib[cm]\.so|ld-linux)(\S+)", output("objdump", "-p", binary))
     if needed:
         sys.exit(f"the binary needs {', '.join(needed)}; extend LIBRARIES in {__file__}")
-    return sorted(path for path in inputs if not any(path.is_relative_to(own.resolve()) for own in (build, objects)))
+    return sorted(path for path in inputs if not path.is_relative_to(build.resolve()))
 
 
 def minimum_glibc(binary: Path) -> str:

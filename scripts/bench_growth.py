@@ -38,6 +38,8 @@ def workloads(size: int) -> list[Workload]:
     steps = "\n".join(f"RUN touch /step-{index}" for index in range(size // 10))
     pods = f"kubectl create deployment app --image=nginx --replicas={size}\n"
     loop = f"for n in $(seq {size}); do kubectl create configmap item-$n; done"
+    wait = f"for n in $(seq {size}); do [ -f ready ] || sleep 0.1; echo $n; done"
+    box = "kubectl run box --image=busybox -- sleep infinity\n"
     return [
         Workload("apply", "kubectl apply -f items.yaml", {"items.yaml": manifest}),
         Workload("apply a folder", "kubectl apply -f .", files),
@@ -47,6 +49,11 @@ def workloads(size: int) -> list[Workload]:
         Workload("delete --all", pods + "kubectl delete pods --all"),
         Workload("shell loop", loop),
         Workload("shell loop in a substitution", f"created=$({loop})"),
+        Workload("loop under timeout", f"timeout 600 sh -c '{wait}'"),
+        Workload("loop under ssh", f"ssh node-1 '{wait}'"),
+        Workload("loop under exec", box + f"kubectl exec box -- sh -c '{wait}'"),
+        Workload("loop in a container's shell", box + f"kubectl exec -i box -- sh\n{wait}"),
+        Workload("loop under run -it", f"kubectl run -it job --image=busybox --restart=Never -- sh -c '{wait}'"),
         typed_lines(size),
         Workload("docker build", "docker build -q .", {"Dockerfile": f"FROM alpine\n{steps}\n"}),
     ]

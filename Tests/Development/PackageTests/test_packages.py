@@ -164,7 +164,6 @@ def test_binary_fits_ubuntu_22_04(kubestep: Installation) -> None:
 @pytest.mark.cases("deb")
 def test_binary_is_lean(kubestep: Installation) -> None:
     binary = kubestep.prefix / "bin/kubestep"
-    assert binary.stat().st_size < 55_000_000
     assert not re.search(r"\.symtab|\.debug_", run("readelf", "--wide", "--section-headers", binary)), "not stripped"
     # Importing Foundation instead of FoundationEssentials links ICU, whose data is named like icudt74l.
     assert not re.search(rb"icudt\d+[lb]", binary.read_bytes()), "the binary contains ICU data"

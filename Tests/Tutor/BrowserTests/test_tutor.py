@@ -325,3 +325,21 @@ def test_the_latest_step_is_in_view_after_a_reload(page, url):
     page.wait_for_selector("html.draws-picture")
     settle(page)
     expect(heading).to_be_in_viewport()
+
+
+def test_a_long_wait_asks_and_survives_a_reload(page, url):
+    visit(page, url, "sandbox")
+    loop = "touch kept; until date | grep -q never; do sleep 60; done"
+    enter(page, loop)
+    notices = last_turn(page).get_by_text("This loop is still running")
+    expect(notices).to_have_count(1)
+    page.reload()
+    press(page, "Keep waiting")
+    expect(notices).to_have_count(2)
+    enter(page, "ls kept")
+    expect_inputs(page, [loop, "ls kept"])
+    expect(last_turn(page)).not_to_contain_text("No such file")
+    enter(page, loop + "\necho dropped")
+    press(page, "Stop")
+    enter(page, "echo next")
+    expect_inputs(page, [loop, "ls kept", loop, "echo next"])

@@ -81,6 +81,16 @@ def test_generated_names_may_change(is_listed_first):
     learn(["kubectl get pods"] * is_listed_first + [f"kubectl label pod {pod} seen=1", "", ""])
     cast = Cast(Path("a.cast").read_text().replace(pod, "web-7d9c8b5f64-zzzzz"))
     cast.start["engine"] = "0.4.9"
+    del cast.lines[is_listed_first]["names"]
+    assert verdict(grade(write("b.cast", cast.sealed()), *MINE)[0]) == ("verified", 4, 4, True)
+
+
+def test_a_recorded_name_finds_its_object_without_completion():
+    author("label summary")
+    pod = pod_names(run("learn", "demo", *MINE, lines=["kubectl get pods"]).stdout)[1]
+    learn([f"kubectl get pods -o name | tail -1 | grep {pod} | xargs -I{{}} kubectl label {{}} seen=1", "", ""])
+    cast = Cast(Path("a.cast").read_text().replace(pod, "web-7d9c8b5f64-zzzzz"))
+    cast.start["build"] = "another"
     assert verdict(grade(write("b.cast", cast.sealed()), *MINE)[0]) == ("verified", 4, 4, True)
 
 

@@ -150,7 +150,7 @@ differential: build
 bench: build needs-browser
 	@PYTHON=$(VENV)/python scripts/bench $(BINARY) $(BASELINE)
 
-# Records the optimizer's profile, once for each release.
+# Records a profile under .build, which later optimized builds use.
 profile:
 	@scripts/profile
 

@@ -11,8 +11,6 @@ from release import output
 # libbsd also gives libstdc++ its arc4random, which glibc has only since 2.36.
 LIBRARIES = ["edit", "yaml", "minizip", "event_extra", "event_core", "z", "tinfo", "bsd", "md", "stdc++"]
 LIBRARIES += ["cmark-gfm-extensions", "cmark-gfm"]
-# The loader reads packed relocations only since glibc 2.36. This overrides scripts/release-flags.
-UNPACKED_RELOCATIONS = ["-Xlinker", "-z", "-Xlinker", "nopack-relative-relocs"]
 
 
 def link_command(build: Path) -> list[str]:
@@ -36,8 +34,6 @@ def relink(build: Path, binary: Path) -> list[Path]:
         (archives / f"lib{name}.a").symlink_to(archive)
     compiler, *arguments = link_command(build)
     arguments[arguments.index("-o") + 1] = str(binary)
-    if "pack-relative-relocs" in arguments:
-        arguments += UNPACKED_RELOCATIONS
     command = [compiler, f"-L{archives}", *arguments, *(f"-l{name}" for name in LIBRARIES), "-Xlinker", "--trace"]
     link = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     inputs = {Path(path).resolve() for path in re.findall(r"^(/.*?\.[ao])(?:\(.*\))?$", link.stdout, re.M)}

@@ -14,6 +14,8 @@ package struct Switches: Hashable, Sendable {
   package var limitsPolling: Bool = true
   /// Static pods have PIDs of four digits, which leave room for `kube-scheduler` in netstat's column.
   package var hasShortStaticPIDs: Bool = true
+  /// A nested loop resumes from its last iteration, so that the work limit of a run applies to each one separately.
+  package var savesIterations: Bool = true
 
   // MARK: Only in the sandbox
 

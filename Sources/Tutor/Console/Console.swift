@@ -203,6 +203,7 @@ package struct Console: Sendable {
     context.hasOwnKubeconfig = settings.isChecking
     context.switches = settings.rules.switches(inSandbox: settings.isSandbox)
     if settings.isChecking { context.switches.hasRealisticDelays = false }
+    context.switches.savesIterations = running.cutoff != .runLimit
     context.columns = settings.columns
     return context
   }

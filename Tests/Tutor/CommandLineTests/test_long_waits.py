@@ -1,4 +1,4 @@
-"""A person decides whether a long wait continues, a script gets a notice, and a replay stops where the recording did."""
+"""A person decides whether a long wait continues, a script gets a notice, and a replay stops at the same point."""
 
 from pathlib import Path
 
@@ -52,7 +52,7 @@ def test_typed_ahead_lines_are_not_the_reply():
         child.expect(text)
 
 
-@pytest.mark.parametrize("kind", ["ended", "timeout", "interrupted", "late-interrupted"])
+@pytest.mark.parametrize("kind", ["ended", "timeout", "exhausted", "interrupted", "late-interrupted"])
 def test_loops_of_release_0_8_keep_their_grade(kind):
     """Each fixture solves its task only if the loop has stopped at the recorded second or iteration."""
     author("one summary")

@@ -27,7 +27,9 @@ package struct NestedLoop {
 extension System {
   /// Enters a loop, and skips to its last saved iteration. Nil where a replay has to produce all of the output again.
   package mutating func enterNestedLoop() -> NestedLoop? {
-    guard captured.isEmpty, printedInPart == nil else { return nil }
+    guard captured.isEmpty, printedInPart == nil, context.switches.savesIterations else {
+      return nil
+    }
     nestedLoopCount += 1
     // A transparent lookahead would charge for the iterations that a replay skips.
     var loop = NestedLoop(

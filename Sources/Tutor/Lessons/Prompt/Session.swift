@@ -70,7 +70,7 @@ package protocol Session: Sendable {
   /// Answers `wantsEdit`; nil without a problem where there is no editor.
   mutating func supply(edited text: String?, problem: String)
   mutating func interrupt()
-  /// Makes the submitted line end where its recording did.
+  /// Makes the next line end where its recording did.
   mutating func endLine(at cutoff: Cutoff?)
   /// Returns the output since the last call.
   mutating func takeSpans() -> [Span]

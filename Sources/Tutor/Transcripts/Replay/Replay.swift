@@ -157,10 +157,11 @@ package struct Replay: Sendable {
     for file in record.files where WorkstationFiles.formerDiskFiles.contains(file.path) {
       if let text = file.text { session.supply(file: file.path, text, problem: "") }
     }
-    session.submit(input(of: record))
+    let text: String = input(of: record)
     let cutoff: Cutoff? = cutoff(of: line)
     if cutoff != nil { session.endLine(at: cutoff) }
     defer { if cutoff != nil { session.endLine(at: nil) } }
+    session.submit(text)
     var files = record.files[...]
     var edits = record.edits[...]
     var bytesUntilInterrupt: Int?

@@ -20,7 +20,7 @@ VENV = $$(scripts/venv $(PACKAGES))
 HUB ?= $$(scripts/venv $$(cat packaging/classroom/requirements.txt))
 PYTEST = $(SIGNALS) $(VENV)/pytest
 # FULL=1 includes the tests that are marked `full`. ONLY selects tests by name.
-PYTEST_SUITE = $(PYTEST) --numprocesses=auto --dist=worksteal --durations=10 $(if $(FULL),,-m 'not full')
+PYTEST_SUITE = $(PYTEST) --numprocesses=auto --dist=worksteal --durations=50 $(if $(FULL),,-m 'not full')
 
 .PHONY: run web classroom build install uninstall reference site screenshot dist test-dist test test-full test-build test-compile test-tools test-debug test-swift test-target test-hashing test-cli test-browser test-web test-course test-safety simulate questions lint oracle differential bench fuzz integrity safety profile release-fixtures needs-test needs-browser clean
 

@@ -25,7 +25,7 @@ enum Masking {
       case liveStart: result += "{{"
       case liveEnd: result += "}}"
       case lineBreak: result += "<br>"
-      case masked(" ")...masked("~"):
+      case masked("\t")...masked("~"):
         result.unicodeScalars.append(Unicode.Scalar(UInt8(scalar.value - base)))
       default: result.unicodeScalars.append(scalar)
       }

@@ -227,6 +227,25 @@ import Testing
     #expect(bank.omissions.map(\.line) == [5])
   }
 
+  @Test(arguments: [
+    "* * * * *", "*/5 * * * *", "-", "> out.txt", "a\n---", "#", "1. x\n2) y", "[a](b) <pod>",
+    "[x]: y",
+    "#!/bin/sh\necho \\$HOME \\\n  x", "spec:\n  a:\n    b: 1", "| a |\n|---|", "~~~ a ~~~",
+  ])
+  func aChoiceThatResemblesMarkdownStaysText(_ text: String) {
+    #expect(FormattedText(text, .markdown).plainText == text)
+  }
+
+  @Test(arguments: [
+    (FormattedText("**注意：**这是", .markdown), "注意：这是"),
+    (FormattedText("# Title\n\n_a_ \\* `&amp;` &amp;", .markdown), "Title\n\na * &amp; &"),
+    (FormattedText("<a href=\"/_x_/\">t</a><pre>*b*\n\n  c</pre>", .markdown), "t\n\n*b*\n\n  c"),
+    (FormattedText("*a* <b>c</b>\n```\n<b>\n\n  d\n```", .moodle), "*a* c\n\n<b>\n\n  d"),
+  ])
+  func markdownAndHTMLMix(_ text: FormattedText, _ expected: String) {
+    #expect(text.plainText == expected)
+  }
+
   @Test func ankiRendersCodeAsCode() throws {
     let question = try Self.quiz(#"[markdown]Is `a<b` "x"?\n```\nk\:\n  v\: &\n```{=<none>}"#)
       .question

@@ -1,12 +1,10 @@
 import Markdown
 
-/// Reads HTML, Markdown and plain text in one pass. Anything that is not recognized as markup stays text.
+/// Reads HTML and plain text in one pass. Anything that is not recognized as markup stays text.
 struct MarkupReader {
   let bytes: [UInt8]
   let format: FormattedText.Format
   var position: Int = 0
-  /// The end of the source line that contains `position`.
-  private(set) var lineEnd: Int = -1
 
   /// The numbers of open elements that affect the style.
   var codeDepth: Int = 0
@@ -14,10 +12,6 @@ struct MarkupReader {
   var preDepth: Int = 0
   /// The last number of each open list; nil for a bulleted list.
   var lists: [Int?] = []
-  /// The closing delimiter of the Markdown emphasis that is open.
-  var emphasisCloser: Range<Int>?
-  /// Delimiters that are known to have no closer on this line.
-  var unclosed: Set<[UInt8]> = []
 
   private(set) var lines: [MarkupLine] = []
   var startsParagraph: Bool = true
@@ -27,8 +21,12 @@ struct MarkupReader {
   private var collapsesSpace: Bool = true
 
   private init(_ text: FormattedText) {
-    bytes = Array(text.source.utf8)
     format = text.format
+    let hasFences: Bool = format == .moodle && ["```", "~~~"].contains { text.source.contains($0) }
+    let source: String =
+      format == .markdown || hasFences
+      ? BankMarkdown.html(text.source, readsOnlyFences: hasFences) : text.source
+    bytes = Array(source.utf8)
   }
 
   static func lines(of text: FormattedText) -> [MarkupLine] {
@@ -39,12 +37,6 @@ struct MarkupReader {
   }
 
   private mutating func step() {
-    if position > lineEnd {
-      lineEnd = endOfLine(from: position)
-      unclosed.removeAll()
-      if preDepth == 0, !hasContent, readCodeBlock() { return }
-    }
-    if format == .markdown, preDepth == 0, readInlineMarkdown() { return }
     let byte = bytes[position]
     if format != .plain {
       if byte == UInt8(ascii: "<"), readTag() { return }
@@ -71,8 +63,6 @@ struct MarkupReader {
     position + offset < bytes.count ? bytes[position + offset] : nil
   }
 
-  func endOfLine(from start: Int) -> Int { end(from: start) { $0 != UInt8(ascii: "\n") } }
-
   /// The first index at or after `start` whose byte does not satisfy the condition.
   func end(from start: Int, while condition: (UInt8) -> Bool) -> Int {
     var index = start
@@ -98,7 +88,7 @@ struct MarkupReader {
   mutating func flush() {
     guard !buffer.isEmpty else { return }
     let text = String(decoding: buffer, as: UTF8.self)
-    let isEmphasized = (emphasisDepth > 0 || emphasisCloser != nil) && !text.trimmed.isEmpty
+    let isEmphasized = emphasisDepth > 0 && !text.trimmed.isEmpty
     parts.append(codeDepth > 0 ? .code(text) : isEmphasized ? .emphasis(text) : .text(text))
     buffer.removeAll()
   }

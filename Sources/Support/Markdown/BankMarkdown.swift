@@ -1,0 +1,77 @@
+import Tree
+
+/// The Markdown of a question bank: code, emphasis, headings and escapes.
+///
+/// Lists, quotes, rules and links stay text, because a choice such as `* * * * *` or `> out.txt` is none of them.
+package enum BankMarkdown {
+  /// Begins a line that starts no block, and protects its indentation.
+  private static let plainLine: String = "\(Masking.codeBreak) "
+
+  /// The text as HTML in which line breaks count. HTML in the source is passed through.
+  package static func html(_ source: String, readsOnlyFences: Bool) -> String {
+    var (masked, startsBlock): (String, Bool) = ("", true)
+    for line in maskingPreformatted(source).split(separator: "\n", omittingEmptySubsequences: false)
+    {
+      let body: Substring = line.drop { $0 == " " }
+      let isFence: Bool =
+        ["```", "~~~"].contains(where: body.hasPrefix)
+        && !body.drop { $0 == body.first }.contains { $0 == body.first }
+      let isBlock: Bool =
+        startsBlock && !readsOnlyFences && ["    ", "\t", "#"].contains(where: line.hasPrefix)
+      startsBlock = isFence || isBlock || line.allSatisfy(\.isWhitespace)
+      masked += startsBlock ? "" : plainLine
+      masked += isFence ? String(body) : readsOnlyFences ? hidden(line) : maskingInline(line)
+      masked += "\n"
+    }
+    var html: String = ""
+    MarkdownNode.parse(masked, linksURLs: false) {
+      html = $0.children.map { rendered($0, depth: 0) }.joined(separator: "\n\n")
+    }
+    return html
+  }
+
+  private static func hidden(_ text: Substring) -> String {
+    String(String.UnicodeScalarView(text.unicodeScalars.map(Masking.masked)))
+  }
+
+  private static func maskingPreformatted(_ source: String) -> String {
+    source.split(separator: "</pre>", omittingEmptySubsequences: false).map { part in
+      guard part.endIndex < source.endIndex, let start = part.firstRange(of: "<pre")?.lowerBound,
+        part[..<start].last != "`"
+      else { return String(part) }
+      return part[..<start] + hidden(part[start...])
+    }.joined(separator: "</pre>")
+  }
+
+  private static func maskingInline(_ line: Substring) -> String {
+    var (rest, result): (Substring, String) = (line, "")
+    while let first = rest.first {
+      let isEscape: Bool =
+        first == "\\" && rest.dropFirst().first.map("\\`*_{}[]()#+-.!>|".contains) == true
+      let tag: Substring = first == "<" ? rest.dropFirst().prefix { !"<>`".contains($0) } : ""
+      let part: Substring = rest.prefix(isEscape ? 2 : tag.contains("=\"") ? tag.count + 1 : 1)
+      result += !isEscape && "\\<&[".contains(first) ? hidden(part) : String(part)
+      rest = rest[part.endIndex...]
+    }
+    var masker = InlineMasker(.scenario)
+    return masker.mask(result, columns: nil)
+  }
+
+  private static func rendered(_ node: MarkdownNode, depth: Int) -> String {
+    func restored(_ text: String) -> String {
+      Masking.restored(text.replacing(plainLine, with: ""))
+    }
+    guard depth <= BlockBuilder.deepest else { return restored(node.plainText) }
+    let text: String =
+      restored(node.literal) + node.children.map { rendered($0, depth: depth + 1) }.joined()
+    var escaped: String { text.replacing("&", with: "&amp;").replacing("<", with: "&lt;") }
+    switch node.kind {
+    case .codeBlock?: return "<pre>\(escaped)</pre>"
+    case .code?: return "<code>\(escaped.trimmed)</code>"
+    case .emph?, .strong?: return "<em>\(text)</em>"
+    case .softbreak?, .linebreak?: return "\n"
+    case .heading? where text.isEmpty: return String(repeating: "#", count: node.headingLevel)
+    default: return text
+    }
+  }
+}

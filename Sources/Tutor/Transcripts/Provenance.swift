@@ -15,6 +15,11 @@ package struct Provenance: Hashable, Sendable {
   /// True if equal inputs must give equal results in this program.
   package var isThisEngine: Bool { engine == Engine.version && build == Engine.build }
 
+  /// True from 0.9.0 on.
+  var recordsCutoffs: Bool {
+    !engine.split(separator: ".").compactMap { Int($0) }.lexicographicallyPrecedes([0, 9])
+  }
+
   init(_ record: Value) {
     engine = record["engine"]?.string ?? ""
     build = record["build"]?.string ?? ""

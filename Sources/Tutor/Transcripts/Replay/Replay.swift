@@ -210,7 +210,9 @@ package struct Replay: Sendable {
   }
 
   private func cutoff(of line: Transcript.Line) -> Cutoff? {
-    guard line.record.cutoff == nil, !isFromThisEngine else { return line.record.cutoff }
+    guard line.record.cutoff == nil, !isFromThisEngine, provenance?.recordsCutoffs != true else {
+      return line.record.cutoff
+    }
     let reported: Cutoff? = Cutoff(reportedIn: line.screen)
     guard case .loop(let source, let seconds)? = reported else { return reported }
     return .loop(source: names.translated(source), seconds: seconds)

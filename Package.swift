@@ -60,7 +60,7 @@ let support: [Target] = layer(
     library("GoTemplates", ["Tree"]),
     library("Patterns", [], alwaysOptimized),
     library("Messages", [], alwaysOptimized, embedsData: true),
-    library("Getopt", ["Messages"], embedsData: true),
+    library("Getopt", ["Messages"], alwaysOptimized, embedsData: true),
     library("Typography"),
     .systemLibrary(
       name: "CMarkGFM", providers: [.apt(["libcmark-gfm-dev", "libcmark-gfm-extensions-dev"])]),
@@ -69,7 +69,7 @@ let support: [Target] = layer(
     library("Sprig", ["Hashing", "Patterns", "Simulation", "Tree"]),
     .systemLibrary(name: "CYaml", pkgConfig: "yaml-0.1", providers: [.apt(["libyaml-dev"])]),
     .systemLibrary(name: "CZlib", providers: [.apt(["zlib1g-dev"])]),
-    library("Manifest", ["Tree", "CYaml"]),
+    library("Manifest", ["Tree", "CYaml"], alwaysOptimized),
     .target(name: "CHeap"),
   ],
   tests: [
@@ -120,7 +120,7 @@ let kubernetes: [Target] = layer(
     library(
       "ImageCatalog",
       ["ClusterAPI", "Files", "Hashing", "Resources", "Servers", "Simulation", "Sites", "Tree"],
-      testable,
+      alwaysOptimized + testable,
       embedsData: true),
     library(
       "Containers",
@@ -170,7 +170,7 @@ let kubernetes: [Target] = layer(
 let tools: [Target] = layer(
   "Tools",
   sources: [
-    library("Flags", ["Getopt", "Resources"]),
+    library("Flags", ["Getopt", "Resources"], alwaysOptimized),
     library("ClientHelp", ["Flags", "Messages", "Typography"], embedsData: true),
     library(
       "Shell", ["ClientHelp", "Cluster", "Getopt", "GoTemplates", "Manifest", "Sites"],

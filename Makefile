@@ -22,7 +22,7 @@ PYTEST = $(SIGNALS) $(VENV)/pytest
 # FULL=1 includes the tests that are marked `full`. ONLY selects tests by name.
 PYTEST_SUITE = $(PYTEST) --numprocesses=auto --dist=worksteal --durations=50 $(if $(FULL),,-m 'not full')
 
-.PHONY: run web classroom build install uninstall reference site screenshot dist test-dist test test-full test-build test-compile test-tools test-debug test-swift test-target test-hashing test-cli test-browser test-web test-course test-safety simulate questions lint oracle differential bench fuzz integrity safety profile release-fixtures needs-test needs-browser clean
+.PHONY: run web classroom build install uninstall reference site screenshot dist test-dist test test-full test-build test-tools test-debug test-swift test-target test-hashing test-cli test-browser test-web test-course test-safety simulate questions lint oracle differential bench fuzz integrity safety release-fixtures needs-test needs-browser clean
 
 # ARGS are kubestep's, as in ARGS=quiz. For `learn`, the default, exit code 1 only means that the lesson is not passed yet.
 run:
@@ -80,17 +80,16 @@ lint:
 	@swift format lint --strict -r Sources Tests Package.swift
 	@scripts/lint
 
+# The build often leaves a core idle, on which the targets that need no program run.
+PREPARATION := test-build "test-tools lint test-debug"
+
 test:
-	@scripts/suites test-build test-debug lint test-swift test-cli test-browser test-course
+	@scripts/suites $(PREPARATION) test-swift test-cli test-browser test-course
 
 test-full:
-	@CONFIGURATION=optimized FULL=1 scripts/suites test-build test-debug lint test-swift test-hashing test-cli test-browser test-course test-safety
+	@CONFIGURATION=optimized FULL=1 scripts/suites $(PREPARATION) test-swift test-hashing test-cli test-browser test-course test-safety
 
-# The compiler often leaves a core idle, which installs the tools meanwhile.
 test-build:
-	@$(MAKE) --no-print-directory --jobs=2 test-compile test-tools
-
-test-compile:
 	@scripts/build $(CONFIGURATION) --build-tests >/dev/null
 
 test-tools: needs-test
@@ -149,10 +148,6 @@ differential: build
 # STUDENTS and DURATION (in seconds) size the measurement of a class.
 bench: build needs-browser
 	@PYTHON=$(VENV)/python scripts/bench $(BINARY) $(BASELINE)
-
-# Records a profile under .build, which later optimized builds use.
-profile:
-	@scripts/profile
 
 # Records what this release stores, for the compatibility tests of later ones.
 release-fixtures: build

@@ -25,7 +25,7 @@ from support import run
 CASES = [
     pytest.param(case, id=f"{path.stem}/{case['id']}", marks=pytest.mark.full if case.get("full") else [])
     for path in sorted(Path(__file__).with_name("Cases").glob("*.yaml"))
-    for case in yaml.safe_load(path.read_text())
+    for case in yaml.load(path.read_text(), yaml.CSafeLoader)
 ]
 
 

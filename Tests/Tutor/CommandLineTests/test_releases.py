@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 import yaml
 from cast import Cast
-from support import KUBESTEP, RELEASES, ROOT, copy_course, grade, read, run, terminal, verdict, write
+from support import KUBESTEP, RELEASES, ROOT, copy_course, edit_yaml, grade, read, run, terminal, verdict, write
 
 VERSIONS = sorted(path.parent.name for path in RELEASES.glob("*/grades.json"))
 each_release = pytest.mark.parametrize("version", VERSIONS)
@@ -110,7 +110,11 @@ def test_sandbox_resumes_with_any_source_of_lines():
     assert json.loads(run("sandbox", "--resume", "--json", "-c", "cat notes.txt").stdout)["out"] == "my notes\nmore\n"
 
 
-def test_edits_to_format_1():
+def test_edits_to_format_1(monkeypatch):
+    # Format 1 names no revision, so an edited file is replayed on each one in the archive.
+    course = copy_course()
+    edit_yaml(course / "revisions/index.yaml", lambda index: index.update(revisions=index["revisions"][:1]))
+    monkeypatch.setenv("KUBESTEP_LESSONS", str(course.absolute()))
     path = RELEASES / "0.2.0/hand-ins/selectors.en.cast"
     cast = read(path)
     cast.lines[1]["line"] = "answer 4"

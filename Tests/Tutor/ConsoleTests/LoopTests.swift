@@ -1,6 +1,7 @@
 import Cluster
 import Console
 import Resources
+import Scenarios
 import Simulation
 import Testing
 
@@ -70,7 +71,7 @@ import Testing
   }
 
   /// A substitution saves no iteration, so it shows what a plain replay prints.
-  @Test(arguments: 0..<36)
+  @Test(arguments: 0..<(TestRun.isFull ? 36 : 2 * places.count))
   func resumingALoopChangesNoOutput(seed: Int) {
     var random = Random(seed: UInt64(seed))
     let script = "f() { :; }; n=0; : > /tmp/f; \(script(depth: 3, &random)); echo end $n"

@@ -61,7 +61,7 @@ import Testing
     }
   }
 
-  @Test(arguments: ["held-out", "tuning", "required", "traps"])
+  @Test(arguments: ["held-out", "required", "traps"] + (TestRun.isFull ? ["tuning"] : []))
   func noneIsMisreadAndRightAnswersKeepTheirCredit(_ name: String) throws {
     let rows = try rows(name)
     #expect(rows.count >= 10)
@@ -73,7 +73,9 @@ import Testing
     if name == "required" { #expect(rows.filter { $0.reading == nil }.map(\.line) == []) }
   }
 
-  @Test(arguments: [("held-out", 29), ("tuning", 29), ("required", 0), ("traps", Int.max)])
+  @Test(
+    arguments: [("held-out", 29), ("required", 0), ("traps", Int.max)]
+      + (TestRun.isFull ? [("tuning", 29)] : []))
   func theFrozenReaderKeepsItsReadings(_ name: String, mostAskedAgain: Int) throws {
     let rows = try rows(name, by: .v070)
     #expect(rows.count >= 10)

@@ -25,7 +25,13 @@ extension System {
 
   /// Waits until a file, or one below a folder, is written to (inotify(7)).
   package mutating func awaitChange(of path: String) throws(Halt) {
-    let spot = spot(of: path)
+    var path: String = absolute(path)
+    var spot: FileLocation? = spot(of: path)
+    // If its folder does not exist yet, the first missing folder is watched instead.
+    while spot == nil, let slash = path.lastIndex(of: "/"), slash != path.startIndex {
+      path = String(path[..<slash])
+      spot = self.spot(of: path)
+    }
     _ = try perform(.fileChange(spot))
   }
 }

@@ -98,3 +98,10 @@
     - |
       printf 'resources: [web.yaml]\nimages: [{name: "nginx:1.26", newTag: "1.27"}, {name: "nginx:1.25", newTag: old}]\n' > app/kustomization.yaml
     - {run: kubectl kustomize app, out: 'image: nginx:1.27$'}
+
+- id: tail-waits-for-a-folder
+  source: BusyBox's tail -F retries opening the file, so it finds one whose folder is created later.
+  steps:
+    - docker run -d --name logs busybox tail -n+1 -F /tmp/a/b/log
+    - docker exec logs sh -c 'mkdir /tmp/a; sleep 2; mkdir /tmp/a/b; echo one > /tmp/a/b/log; sleep 2'
+    - {run: docker logs logs, out: ^one$}

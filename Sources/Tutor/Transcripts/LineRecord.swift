@@ -12,6 +12,8 @@ package struct LineRecord: Hashable, Sendable {
   package var line: String
   /// The input that an answer in other words was taken for, such as `answer = b`. A replay submits it instead.
   package var reading: String?
+  /// The answers before this line that were only offered or asked again. Grading ignores them.
+  package var ownWords: [String] = []
   /// The generated names in the line.
   var names: [TypedName] = []
   /// When the prompt was there and when the line was, in milliseconds since the session began.
@@ -69,6 +71,7 @@ package struct LineRecord: Hashable, Sendable {
     tree["minutes"] = minutes.map { .int(Int64($0)) }
     if isFinished, !isComplete { tree["finished"] = true }
     if let surroundings { tree["around"] = surroundings.tree }
+    if !ownWords.isEmpty { tree["words"] = .array(ownWords.map(Value.string)) }
     if !names.isEmpty { tree["names"] = .array(names.map(\.tree)) }
     if !files.isEmpty { tree["files"] = .array(files.map(\.tree)) }
     if !reads.isEmpty { tree["reads"] = .array(reads.map(\.tree)) }
@@ -129,6 +132,7 @@ package struct LineRecord: Hashable, Sendable {
     isAbandoned = tree["abandoned"]?.bool ?? false
     isComplete = tree["complete"]?.bool ?? false
     isFinished = isComplete || tree["finished"] == true
+    ownWords = (tree["words"]?.array ?? []).compactMap(\.string)
     reading = tree["reading"]?.string
     date = tree["date"]?.int
     minutes = SessionStart.minutes(in: tree)

@@ -18,6 +18,7 @@ package struct Recorder: Sendable {
   private var record: LineRecord?
   /// An exam's new time limit, until the next line records it.
   private var extendedMinutes: Int?
+  private var ownWords: [String] = []
 
   /// The recorder, and the first lines of the file.
   package static func begin(
@@ -90,6 +91,7 @@ package struct Recorder: Sendable {
     var record = LineRecord(line: line, asked: asked, time: max(asked, now - beginning))
     if session.surroundings != surroundings { record.surroundings = session.surroundings }
     record.reading = reading
+    (record.ownWords, ownWords) = (ownWords, [])
     record.names = GeneratedNames.objectNames(in: line).map {
       TypedName(String($0), in: session.console.world.api)
     }
@@ -100,6 +102,11 @@ package struct Recorder: Sendable {
     self.record = record
     session.pass(to: record.time)
     return output(text + line + "\n", at: now)
+  }
+
+  /// Keeps an answer that was not scored, for the record of the next line.
+  package mutating func keep(words: String) {
+    ownWords = ownWords.suffix(9) + [String(words.unicodeScalars.prefix(500))]
   }
 
   /// Records a question and its reply, between two inputs.

@@ -132,11 +132,14 @@ def test_a_quiz_charges_what_its_hint_button_says(page, url):
     assert states(page)[:3] == ["skipped", "current", "ahead"]
 
 
-def test_enter_confirms_an_offered_answer(page, url):
+def test_an_offered_answer_needs_a_yes(page, url):
     visit(page, url, "lesson/dns-and-network-policy@edit")
     enter(page, "after roughly a minute has gone by")
     expect(last_turn(page)).to_contain_text("Did you mean b")
     assert marks(page) == []
     page.locator("#prompt").press("Enter")
+    expect(last_turn(page)).to_contain_text("Type y to confirm")
+    assert marks(page) == []
+    page.get_by_role("button", name="Yes", exact=True).click()
     expect(page.locator(".prose-verdict").last).to_contain_text("Correct.")
     assert marks(page) == ["b Your answer, correct"]

@@ -45,8 +45,10 @@ def test_a_letter_a_text_and_a_listed_phrase_are_scored_at_once(line):
 
 
 @pytest.mark.parametrize("line", ["it will be removed", "the controller wipes it", "answer it vanishes", "会被清理掉"])
-def test_enter_confirms_an_offer_and_records_the_letter(line):
-    assert converse((line, 'Did you mean b, "It is deleted"?'), ("", "Correct.")) == ["b"]
+def test_an_offer_needs_a_yes_and_keeps_the_words(line):
+    offer = (line, 'Did you mean b, "It is deleted"?')
+    assert converse(offer, ("", "Type y to confirm"), ("", "Type y to confirm"), ("y", "Correct.")) == ["b"]
+    assert read("a.cast").lines[0]["words"] == [line]
     assert grade("a.cast", *MINE)[0]["score"] == 2
 
 
@@ -64,6 +66,7 @@ def test_the_offer_is_the_same_whichever_choice_is_right():
 def test_the_opposite_of_a_line_is_not_offered():
     output = run("quiz", "stop-a-leaked-certificate", lines=["add a RoleBinding that denies raj"]).stdout
     assert "doesn't count as an attempt" in output and "Did you mean" not in output
+    assert "Did you mean a" not in run("learn", "selectors", "--step", 6, lines=["the label is removed"]).stdout
 
 
 def test_a_pipe_confirms_nothing():
@@ -108,6 +111,9 @@ def test_other_data_may_have_the_name_of_the_phrases(text):
         ("port-in-a-policy", "the pod's port", 1),
         ("usage-of-a-service", "0.3 cores", 1),
         ("replaced", "no", None),
+        ("every-other-env", "env,env=prod", None),
+        ("every-other-env", "env=prod", None),
+        ("every-other-env", "I think env,env!=prod", 1),
         ("token-of-a-deleted-account", "the token is rejected", None),
         ("stop-a-leaked-certificate", "add a RoleBinding that denies raj", None),
         ("both-ends-must-allow", "either direction is enough", None),
@@ -125,14 +131,19 @@ def test_the_quiz_scores_no_guess(question_id, line, score):
 @pytest.mark.parametrize(
     ("question_id", "line", "answer"),
     [
-        ("replaced", "it climbs to 4 again", "4"),
-        ("both-values", "nothing", "0"),
         ("what-cascades", "its pods go, and so does the ReplicaSet", "a b"),
         ("request-stages", "authn first, then authz, admission, and etcd at the end", "a d b c"),
         ("retained-volume-phase", "it goes from Bound to Released", "released"),
     ],
 )
-def test_every_form_has_offers(question_id, line, answer):
+def test_other_forms_have_offers(question_id, line, answer):
     words = ("quiz", question_id, "--count", 1, "--seed", 7)
-    [recorded] = converse((line, f"Did you mean {answer}"), ("", "Correct."), words=words)
+    [recorded] = converse((line, f"Did you mean {answer}"), ("y", "Correct."), words=words)
     assert recorded.removeprefix("answer = ") == answer
+
+
+def test_a_sentence_is_not_offered_as_a_number():
+    lines = ["none are deleted", "they all get deleted", "nothing", "4/tcp"]
+    turns = [(line, "Answer with a number") for line in lines]
+    assert converse(*turns, ("4", "Correct."), words=("quiz", "orphaned", "--count", 1, "--seed", 7)) == ["4"]
+    assert read("a.cast").lines[0]["words"] == lines

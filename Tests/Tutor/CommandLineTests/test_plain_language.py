@@ -111,7 +111,7 @@ def test_a_number_with_another_unit_is_not_offered():
     output = lesson("3 cores")
     assert "Did you mean" not in output and "doesn't count as an attempt" in output
     ask("? By how much does it grow?", form="number", answer={"known": 3})
-    assert "Did you mean 3?" in lesson("3 seconds")
+    assert "Type a number" in lesson("3 seconds")
 
 
 def test_a_confirmed_answer_is_recorded_as_the_letter():

@@ -95,6 +95,8 @@ final class Recording {
         reading: reading))
   }
 
+  func keep(words: String) { recorder.keep(words: words) }
+
   func question(_ text: String, typed line: String, reply: String, _ session: any Session) {
     write(recorder.question(text, typed: line, reply: reply, session, at: now))
   }

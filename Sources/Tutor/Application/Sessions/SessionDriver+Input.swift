@@ -21,9 +21,10 @@ extension SessionDriver {
     switch (question.take(), input) {
     case (.continuation(let text)?, .line(let line)): takeIfWhole(text + "\n" + line)
     case (.continuation(let text)?, .end): take(text)
-    // A blank line in a paste confirms nothing, because the learner has not seen the offer.
+    // Enter means "continue" everywhere else, so it must not submit an answer.
     case (.offer(let input, let reminder)?, .line(let line)) where line.trimmed.isEmpty:
-      if isPasted { question = .offer(input: input, reminder: reminder) } else { take(input) }
+      question = .offer(input: input, reminder: reminder)
+      if !isPasted { say(Self.offerReminder) }
     case (let asked?, .line(let line)): answer(asked, with: line)
     case (nil, .line(let line)):
       // An empty line that is typed means Enter.
@@ -52,6 +53,10 @@ extension SessionDriver {
       hasMoreLines = false
       if lines.isEmpty || wasCutShort || nextPrompt() == nil { return }
     }
+  }
+
+  private static var offerReminder: Text {
+    Text("(Type y to confirm, or type another answer.)", "（输入 y 确认，或输入别的答案。）")
   }
 
   var isContinuing: Bool {
@@ -108,19 +113,21 @@ extension SessionDriver {
     switch isScript ? nil : session.reply(to: line, builtIn: CourseFiles.builtInGlossary) {
     case .question?: ask(line.trimmed, typed: line)
     case .help(let spans)?: spans.forEach(frontEnd.show)
+    case .unread(let spans)?:
+      recording.keep(words: line)
+      spans.forEach(frontEnd.show)
     case .command(let command, let note)?:
       if let note { say(note, .right) }
       if playbackPosition != nil, ["", "next"].contains(command) { return ending = .nextInput }
       take(command)
     case .answer(let reading)?: take(line, as: reading)
     case .offer(let input, let text, let reminder)? where frontEnd.isInteractive:
+      recording.keep(words: line)
       say(text, .question)
-      say(
-        Message(
-          "(Press Enter to confirm, or type another answer.)", "（按回车确认，或输入别的答案。）",
-          role: .terminalOnly))
+      say(Message(Self.offerReminder, role: .terminalOnly))
       question = .offer(input: input, reminder: reminder)
     case .offer(let input, let text, let reminder)?:
+      recording.keep(words: line)
       say(PromptReply.notAnAttempt)
       say(Text("\(text.english) Type \(input).", "\(text.chinese)是的话请输入 \(input)。"), .question)
       reminder.forEach(frontEnd.show)

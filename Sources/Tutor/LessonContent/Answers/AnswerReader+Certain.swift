@@ -10,7 +10,7 @@ extension AnswerReader {
     let plain: [String]? = plainAnswer(in: phrase, mayBeCommand: kind.mayBeCommand)
     if let plain, phrase.words == plain, form != .word, form != .list { return .answer(plain) }
     let isProse: Bool = kind.mayBeProse || kind.isStatement
-    let known: [KnownWording] = knownWordings
+    let known: [KnownWording] = knownWordings(for: text)
     let typed: [String] = Gist.verbatim(text)
     let equal: [KnownWording] = known.filter {
       (isProse || $0.isChoiceText) && Gist.verbatim($0.text) == typed

@@ -10,10 +10,12 @@ extension AnswerReader {
     guard phrase.tokens.count <= Self.maximumTokens, !Self.isShrug(text) else { return nil }
     switch form {
     case .choice: return likelyChoice(in: phrase, text).map { [letters[$0]] }
-    case .number: return likelyNumber(in: text).map { [$0] }
+    // `None are deleted` can mean 0 or all of them, depending on what the question counts.
+    case .number: return nil
     case .word: return likelyWord(in: text)
-    case .choices: return likelySelection(in: text, among: choiceWordings)?.map { letters[$0] }
-    case .order, .match: return likelyRow(in: phrase)?.map { letters[$0] }
+    case .choices:
+      return likelySelection(in: text, among: choiceWordings(for: text))?.map { letters[$0] }
+    case .order, .match: return likelyRow(in: phrase, text)?.map { letters[$0] }
     case .list:
       let names: [String] = Set(candidates.flatMap { Phrase($0).words }).sorted { $0.precedes($1) }
       // `all but ann` would reveal the names.
@@ -50,13 +52,13 @@ extension AnswerReader {
 
   // MARK: Choices
 
-  private var choiceWordings: [[KnownWording]] {
-    let known: [KnownWording] = knownWordings
+  private func choiceWordings(for line: String) -> [[KnownWording]] {
+    let known: [KnownWording] = knownWordings(for: line)
     return letters.prefix(wordings.count).map { letter in known.filter { $0.answer == [letter] } }
   }
 
   private func likelyChoice(in phrase: Phrase, _ text: String) -> Int? {
-    let ranking = ChoiceRanking(choiceWordings, prompts: prompts)
+    let ranking = ChoiceRanking(choiceWordings(for: text), prompts: prompts)
     let clauses: [Sentence.Clause] = Sentence(text, letters: letters).clauses
     let named = Set(clauses.filter { !$0.isNegated }.flatMap(\.letters))
     if let letter = clauses.first?.letters.first {
@@ -106,12 +108,12 @@ extension AnswerReader {
   }
 
   /// Every choice, in the order of the clauses or of the items that they name.
-  private func likelyRow(in phrase: Phrase) -> [Int]? {
+  private func likelyRow(in phrase: Phrase, _ text: String) -> [Int]? {
     let clauses: [String] = Sentence(phrase.tokens.joined(separator: " ")).clauses.map {
       $0.tokens.joined(separator: " ")
     }
     let parts: [String] = clauses.count >= wordings.count ? clauses : phrase.words
-    guard let partOfChoice = Self.assign(choiceWordings, to: parts) else { return nil }
+    guard let partOfChoice = Self.assign(choiceWordings(for: text), to: parts) else { return nil }
     let inOrder = { (parts: [Int]) -> [Int] in parts.indices.sorted { parts[$0] < parts[$1] } }
     let items: [[KnownWording]] = (subject?.places ?? []).map {
       $0.map { KnownWording($0, for: [], isChoiceText: true) }
@@ -139,49 +141,7 @@ extension AnswerReader {
     return found.isEmpty || found.contains(nil) ? nil : found.compactMap(\.self)
   }
 
-  // MARK: Numbers and words
-
-  /// The number that a clause states on its own, or else the most prominent one.
-  private func likelyNumber(in text: String) -> String? {
-    let tokens: [String] = Phrase(text.narrowed.replacing("=", with: " so ")).tokens.flatMap(
-      Self.separatingUnit)
-    let clauses: [Sentence.Clause] = Sentence(tokens: tokens, isDetailed: false).claims
-    guard let first = clauses.first, !Self.doubts.occurs(in: Array(tokens.prefix { $0 != "," }))
-    else { return nil }
-    let concluded: [Sentence.Clause] = clauses.filter { $0.link == .so }.reversed()
-    for clause in concluded + [first] + clauses.reversed() {
-      let words: String = clause.tokens.joined(separator: " ")
-      if let number = quantity(in: words) ?? number(in: Phrase(words)) { return number }
-      if isCount(Phrase(words)), let number = AnswerReader(.number).number(in: Phrase(words)) {
-        return number
-      }
-      // `64 minus 1 is 63` and `2.4 rounds up to 3`.
-      if clause.numbers.count > (Self.turns.occurs(in: clause.tokens) ? 1 : 2) {
-        return clause.numbers.last
-      }
-    }
-    let given: [String] = prompts.flatMap { Sentence($0).clauses.flatMap(\.numbers) }
-    let stated: [Sentence.Clause] = (concluded + clauses).filter {
-      !$0.isNegated && isCount(Phrase(tokens: $0.tokens.filter { !Self.changes.contains([$0]) }))
-    }
-    let numbers: [String] = stated.flatMap(\.numbers)
-    let isZero: Bool =
-      first.isNegated && first.numbers.allSatisfy { $0 == "1" }
-      && !first.tokens.starts(with: ["not", "1"])
-    if let number = numbers.first(where: { $0 != "1" && !given.contains($0) }) { return number }
-    if let number = numbers.first, !isZero || number != "1" { return number }
-    if isZero { return "0" }
-    if first.terms.contains("half"),
-      prompts.contains(where: { Sentence($0).terms.contains("percent") })
-    {
-      return "50"
-    }
-    // `All of them`, where the question says how many there are.
-    let counts: [String] =
-      askingSentences.flatMap { Sentence($0).clauses.flatMap(\.numbers) } + given
-    return first.terms.contains("all") || first.terms.contains("same")
-      ? counts.first { $0 != "1" } : nil
-  }
+  // MARK: Words
 
   /// The first known answer that the line names without denying it.
   private func likelyWord(in text: String) -> [String]? {

@@ -58,6 +58,8 @@ package struct AnswerReader: Sendable {
   package var candidates: [String] = []
   /// The texts of the choices in each language. An answer may use the words of any.
   package var translations: [[String]] = []
+  /// The letters of the choices that are code.
+  package var codeLetters: [String] = []
   package var subject: Subject?
   /// The question's entries in `phrases.yaml`.
   package var listed: [ListedPhrases] = []
@@ -114,6 +116,10 @@ package struct AnswerReader: Sendable {
     if words.count > 1, !hasShellSyntax, Int(words[1]) == nil,
       startsWithLetterOrReply(Phrase(text))
     {
+      return .notOffered
+    }
+    // `8472/udp` is not the path of a program.
+    if form == .number, !isFrozen, first.first?.isNumber == true, !hasShellSyntax {
       return .notOffered
     }
     if mayBeCommand { return .none }

@@ -63,7 +63,14 @@ struct ChoiceRanking {
       clause.terms.filter {
         Lexicon.isVerb($0.text)
           && (!$0.isNegated || stated[choice].contains($0.opposite) || all[choice].contains($0))
-      }.map { fit(of: $0, to: choice) }
+      }.map { term in
+        let fit: Double = fit(of: term, to: choice)
+        // The rival verb can also be in a listed phrase, as `added` is for "plain gets a label".
+        let hasRival: Bool = (Lexicon.rivals[term.text] ?? []).contains {
+          all[choice].contains(Term(text: $0, isNegated: term.isNegated))
+        }
+        return fit == 0 && hasRival ? -0.5 : fit
+      }
     }
     return fits.count == 1 && fits[0].contains { $0 < 0 } && fits[0].allSatisfy { $0 < 0.5 }
   }

@@ -18,6 +18,11 @@ extension Lesson {
       .choices
     var reader = AnswerReader(
       form, letters: choices.map(\.letter), wordings: choices.map(\.wording))
+    for case .choice(let letter, let parts) in questionBlocks(at: step, pause, in: language).map(
+      \.content) where parts.isCodeExpression
+    {
+      reader.codeLetters.append(letter)
+    }
     let texts: [[Block]] = Language.allCases.map { questionBlocks(at: step, pause, in: $0) }
     reader.prompts = texts.compactMap { blocks in
       blocks.map { $0.inlines.map(\.words).joined() }.last { $0.narrowed.contains("?") }

@@ -45,6 +45,9 @@ package struct FollowUp: Sendable {
     reader.prompts = Language.allCases.map(ask.spoken)
     reader.translations = choices.map { Language.allCases.map($0.spoken) }
     reader.listed = listed
+    reader.codeLetters = zip(reader.letters, choices).filter {
+      $1.inlines(in: language).isCodeExpression
+    }.map(\.0)
     return reader
   }
 

@@ -10,6 +10,9 @@ extension QuizQuestion {
     var reader: AnswerReader = question.reader
     reader.rules = rules
     reader.wordings = options.map { $0.inlines(in: language).map(\.words).joined() }
+    reader.codeLetters = zip(reader.letters, options).filter {
+      $1.inlines(in: language).isCodeExpression
+    }.map(\.0)
     reader.prompts = ask.plainTexts
     var right: [String] = []
     if question.form == .word || question.form == .list {

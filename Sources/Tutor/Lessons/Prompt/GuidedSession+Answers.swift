@@ -27,7 +27,9 @@ extension GuidedSession {
     if let answer = reading.words,
       !(isAsking && (line.isPlea || isFreeText))
     {
-      if reading == .reworded(answer), surroundings.isInteractive { return offer(answer, reader) }
+      if reading == .reworded(answer), surroundings.isInteractive {
+        return reader.form == .number ? .unread(retryAdvice(after: text)) : offer(answer, reader)
+      }
       let isLiteral: Bool =
         AnswerReader.isLiteral(text, answer) && !wasFrozen || text == reader.form.written(answer)
       return .answer(isLiteral ? nil : reader.input(for: answer))
@@ -44,7 +46,7 @@ extension GuidedSession {
     guard isAttempt || line.mayBeStatement else { return nil }
     if let answer = reader.offer(for: text) { return offer(answer, reader) }
     let isQuestion: Bool = reading == .none && line.isSentence && text.narrowed.hasSuffix("?")
-    return isAttempt && !isQuestion ? .help(retryAdvice(after: text)) : nil
+    return isAttempt && !isQuestion ? .unread(retryAdvice(after: text)) : nil
   }
 
   private func offer(_ answer: [String], _ reader: AnswerReader) -> PromptReply {

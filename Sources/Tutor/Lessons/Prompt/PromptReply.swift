@@ -7,6 +7,8 @@ import Resources
 /// Except for an answer, the line is not submitted to the session, so it costs nothing.
 package enum PromptReply {
   case help([Span])
+  /// An attempt to answer that was not understood, with the request to try again.
+  case unread([Span])
   /// A line to treat as if it followed `ask`.
   case question
   /// The command that the line means, which is submitted in its place after the note.

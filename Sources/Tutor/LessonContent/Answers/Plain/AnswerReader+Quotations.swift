@@ -20,7 +20,7 @@ extension AnswerReader {
     var label: String?
     while !rest.isEmpty {
       let matches: [(letter: String, text: String)] = texts.filter {
-        Self.starts(rest, with: $0.text)
+        Self.starts(rest, with: $0.text) && keepsCase(of: $0.letter, in: line)
       }
       if let match = matches.max(by: { $0.text.count < $1.text.count }) {
         guard label ?? match.letter == match.letter,

@@ -12,7 +12,9 @@ package struct ScriptResult: Sendable {
   package let output: String
   package let errors: String
   /// What it used that is not simulated.
-  package let notes: [Text]
+  package let limitations: [Limitation]
+
+  package var notes: [Text] { limitations.map(\.note) }
 }
 
 extension Console {
@@ -27,7 +29,7 @@ extension Console {
 
   /// The machine where the prompt starts.
   package var homePlace: Place { settings.homeHost.map { .host($0) } ?? .workstation }
-  private var homeDisk: String { settings.homeHost.map(DiskName.host) ?? DiskName.workstation }
+  package var homeDisk: String { settings.homeHost.map(DiskName.host) ?? DiskName.workstation }
   /// True inside an SSH session that the learner opened.
   package var isAwayFromHome: Bool { visited.count > (settings.homeHost == nil ? 0 : 1) }
 
@@ -102,7 +104,7 @@ extension Console {
       exit: wasEnded && process?.exitStatus != 124 ? nil : process?.exitStatus,
       output: String(
         output.split(separator: Shell.clearing, omittingEmptySubsequences: false).last ?? ""),
-      errors: process?.text(.error) ?? "", notes: world.limitations.entries.map(\.note))
+      errors: process?.text(.error) ?? "", limitations: Array(world.limitations.entries))
     (settings, visited, running.notes, debugger) = before
     (running.pieces, running.exit, running.left) = ([], 0, Array(running.left.prefix(jobs)))
     running.notes.position = 0

@@ -18,8 +18,10 @@ package enum Rules: Comparable, Hashable, Sendable {
   case v070
   /// 0.8.0, whose `scoring` is 4.
   case v080
+  /// 0.9.0, whose `scoring` is 5.
+  case v090
 
-  package static let current: Rules = .v080
+  package static let current: Rules = .v090
 
   // MARK: Commands, in every kind of session
 
@@ -59,6 +61,8 @@ package enum Rules: Comparable, Hashable, Sendable {
   /// A terminal sets commands apart and shows a response before the pause, and `typed` ignores line
   /// continuations. An older replay needs its own rows to match the generated names.
   package var laysOutCommands: Bool { self >= .v080 }
+  /// A check that meets an unsimulated feature gives no verdict.
+  package var holdsUncheckedTasks: Bool { self >= .v090 }
   /// Checks leave warnings out of a command's output.
   package var checksSkipWarnings: Bool { self >= .v070 }
 
@@ -114,7 +118,7 @@ extension Rules {
     self = known.key
   }
 
-  private static let scorings: [Rules: Value] = [.v060: 2, .v070: 3, .v080: 4]
+  private static let scorings: [Rules: Value] = [.v060: 2, .v070: 3, .v080: 4, .v090: 5]
 
   package func mark(settings: inout Value) {
     settings["scoring"] = Self.scorings[self]

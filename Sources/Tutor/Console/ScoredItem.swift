@@ -9,6 +9,8 @@ package struct ScoredItem: Hashable, Sendable {
     case skipped
     /// Done in a session that is not part of this one: it earns nothing here.
     case earlier
+    /// Its check could not run, so a teacher has to decide.
+    case unchecked
   }
 
   package var id: String
@@ -24,6 +26,8 @@ package struct ScoredItem: Hashable, Sendable {
   /// The last answer, and the right one; neither where nothing was asked or it is still open.
   package var answer: String?
   package var truth: String?
+  /// The unsimulated feature that left it unchecked.
+  package var reason: String?
 
   package init(id: String, kind: String, outcome: Outcome = .open, maximum: Int) {
     self.id = id

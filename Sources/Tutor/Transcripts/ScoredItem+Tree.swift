@@ -9,6 +9,7 @@ extension ScoredItem {
       "score": score.pointsTree, "maximum": maximum.pointsTree,
     ]
     if let answer { tree["answer"] = .string(answer) }
+    if let reason { tree["reason"] = .string(reason) }
     if let truth { tree["truth"] = .string(truth) }
     return tree
   }
@@ -24,6 +25,7 @@ extension ScoredItem {
     attempts = Int(UInt16(clamping: tree["attempts"]?.int ?? 0))
     hints = Int(UInt16(clamping: tree["hints"]?.int ?? 0))
     answer = tree["answer"]?.string
+    reason = tree["reason"]?.string
     truth = tree["truth"]?.string
   }
 }

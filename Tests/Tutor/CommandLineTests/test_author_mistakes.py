@@ -77,7 +77,7 @@ def test_one_run_reports_every_problem():
 
 EVIDENCE = {
     "{object: deploy/web, path: .spec.replicas, equals: 5}": "expected 5, found 2",
-    "{object: deploy/wab}": "found no deploy/wab (only web)",
+    "{object: deploy/wab}": "expected it to exist, found only web",
     "{count: pods, atLeast: 3}": "expected at least 3, found 2",
     "{output: echo hi, equals: ho}": "expected ho, found hi",
     "{lines: echo hi, equals: 2}": "expected 2, found 1",
@@ -85,14 +85,14 @@ EVIDENCE = {
     "{any: [{count: pods, equals: 7}, {count: nodes, equals: 8}]}": "expected 7, found 2; expected 8, found 1",
     "{container: deploy/web, matches: {image: redis}}": '.image: expected redis, found "nginx:1.27"',
     "{objects: pods, matches: {$count: 1}}": "expected a count of 1, found 2",
-    "{backends: svc/web, matches: []}": "found no svc/web",
+    "{backends: svc/web, matches: []}": "expected it to exist, found only kubernetes",
     "{quota: default, matches: {pods: 1}}": ".pods: expected 1, found no such field",
     '{request: "http://web.dev", from: deploy/web}': 'add "dns: true"',
-    "{object: deploy/web, unchanged: true}": "expected .spec.replicas=1, found .spec.replicas=2",
+    "{object: deploy/web, unchanged: true}": ".spec.replicas: expected 1, found 2",
     "{rolledOut: deploy/web, replicas: 3}": "expected 3 pods updated and ready, found 2 of 2 ready",
     "{gone: deployments}": "to be deleted, found web",
     "{happened: [{deleted: deploy/web}]}": "found no such write",
-    "{permissions: user/u, atLeast: [get pods]}": "found no [get pods]",
+    "{permissions: user/u, atLeast: [get pods]}": "expected at least [get pods], found []",
 }
 
 

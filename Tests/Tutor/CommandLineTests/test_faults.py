@@ -83,7 +83,7 @@ def author(**changes):
     lesson = {"id": "demo", "version": 1, "title": "Demo", "minutes": 1, "steps": [{"id": "a", "kind": "text"}]}
     write("demo/lesson.yaml", json.dumps({"format": 1, "world": {"nodes": 1, "age": 1}, **lesson}))
     write("demo/en.md", "# Demo\n## a: Step\nText.\n")
-    write("demo/practice.yaml", "format: 1\nhostedDNS: true\ntasks: [t.yaml]\n")
+    write("demo/practice.yaml", "format: 1\nhostedDNS: true\nguards: true\ntasks: [t.yaml]\n")
     write("demo/t.yaml", json.dumps({"format": 1, "lesson": "demo", "tasks": [task]}))
 
 

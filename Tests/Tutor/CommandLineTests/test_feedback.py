@@ -58,7 +58,9 @@ def test_plain_checks_get_goals_in_words():
     task(checks=[ONE, {**WEB, "path": ".spec.replicas", "atLeast": 2}, {"lines": command, "equals": 1}, condition])
     out = play("", "done")
     assert "[ ] pod/one exists." in out and "[x] In deploy/web, replicas is at least 2." in out
-    assert not any(part in out for part in ["jsonpath", "grep", ".spec", "[?("])
+    goals = "".join(line for line in out.splitlines() if line.startswith("  ["))
+    assert not any(part in goals for part in [".spec", "[?("])
+    assert "jsonpath" not in out and "grep" not in out
 
 
 @pytest.mark.parametrize("text", repeats("`.spec.replicas` is 3", "ls | grep a", "It matches ^a.*", "Use {.items[*]}"))

@@ -218,3 +218,29 @@ def test_check_warns_about_a_questions_markdown():
 def test_check_stops_within_a_command_that_does_too_much():
     scenario(steps=[{"text": "`while :; do seq 20000 | sort >/dev/null; sleep 1; done`{{exec}}"}])
     assert "step1: not checked from here on" in run("check", "lab").stdout
+
+
+UNSIMULATED = """bad=$(echo a 0/1 | awk '{split($2,r,"/"); if (r[1]!=r[2]) print $1}'); [ -z "$bad" ]"""
+
+
+@pytest.mark.parametrize("script", [UNSIMULATED, "python3 -c pass"])
+def test_a_script_that_cannot_run_holds_the_grade(script):
+    scenario(steps=[{"text": TEXT, "verify": script}])
+    assert "could not be checked" in run("check", "lab").stdout
+    write("a.yaml", "format: 1\nid: a\nlesson: ./lab\n")
+    output = run("start", "a.yaml", "--learner", "s1", "--record", "a.cast", lines=["", "done", ""]).stdout
+    assert "some tasks could not be checked" in output and "Solved" not in output and "Not yet" not in output
+    [row] = grade("a.cast", "--assignment", "a.yaml")
+    assert (*verdict(row), row["credit"], row["exitCode"]) == ("verified", 0, 4, None, None, 1)
+    assert "verdict: held" in run("grade", "a.cast", "--assignment", "a.yaml").stdout
+
+
+def test_an_unchecked_task_can_be_checked_again():
+    scenario(steps=[{"text": TEXT, "verify": "ls flag || python3 -c pass"}])
+    assert "You scored 4 of 4" in learn("", "done", "touch flag", "done", "")
+
+
+def test_a_released_transcript_keeps_the_verdict_of_such_a_script():
+    scenario(steps=[{"text": TEXT, "verify": UNSIMULATED}])
+    path = Path(__file__).with_name("Fixtures") / "unchecked-script-0.8.0.cast"
+    assert verdict(grade(path, "--lessons", "lab")[0]) == ("verified", 4, 4, True)

@@ -7,14 +7,17 @@ import Testing
 /// The checks of meaning accept every spelling of a state and refuse other states.
 @Suite struct CheckTests {
   private static func proof(_ fields: String, isStrict: Bool = false) -> CheckReport {
+    let waivers = VariationKind.allCases.map { "\($0.rawValue): Not a real task." }
     let tasks = """
       format: 1
       topic: pods
       lesson: workloads
       tasks:
-        - {id: task, weight: 1, title: {en: Task, zh-Hans: Task}, ask: {en: Task, zh-Hans: Task}, \(fields)}
+        - {id: task, weight: 1, title: {en: Task, zh-Hans: Task}, ask: {en: Task, zh-Hans: Task}, waive: {\(waivers.joined(separator: ", "))}, \(fields)}
       """
-    var files = SmallPractice.files(["small/tasks.yaml": tasks])
+    var files = SmallPractice.files([
+      "small/tasks.yaml": tasks, "practice.yaml": SmallPractice.index + "\nguards: false",
+    ])
     files.isStrict = isStrict
     return PracticeProof.proof(files, seeds: [1], only: ["task"])
   }

@@ -68,6 +68,22 @@ import Testing
     #expect(quiz.isOver)
   }
 
+  @Test(arguments: [false, true]) func anExamReportsTimesAndDifferences(isWithheld: Bool) throws {
+    var exam = try Exam(
+      practice, setting: ["labelled", "second"], seed: 3, minutes: 10,
+      on: PracticeContext(language: .english))
+    exam.surroundings.withholdsSolutions = isWithheld
+    var report = ""
+    for (seconds, line) in [(5, "kubectl get pods"), (60, "next"), (135, "task 1"), (900, "ls")] {
+      exam.pass(to: Int64(seconds) * 1_000)
+      report = exam.type(line)
+    }
+    let tasks = exam.tree.list("tasks")
+    #expect(tasks.map { $0["seconds"]?.int } == [525, 75] && report.contains("Time spent: 1:15"))
+    #expect(tasks.map { $0.list("differences").isEmpty } == [isWithheld, true])
+    #expect(report.contains("expected") != isWithheld)
+  }
+
   @Test func anExamIsJudgedByWhatIsLeft() throws {
     var exam = try Exam(
       practice, setting: ["labelled", "second"], seed: 3, minutes: 10,

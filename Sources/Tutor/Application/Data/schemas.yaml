@@ -55,7 +55,7 @@ types:
   check:
     $any:
     - {object: string, path: string, count: string, selector: string, namespace: string, owner: string, output: string,
-      lines: string, typed: string, failed: boolean, not: [check], any: [check], equals: word, atLeast: amount, atMost: amount,
+      lines: string, typed: string, ran: lines, failed: boolean, not: [check], any: [check], equals: word, atLeast: amount, atMost: amount,
       contains: word, exists: boolean}
     - {<<: *comparison, object!: string}
     - {<<: *comparison, output!: string}
@@ -101,6 +101,7 @@ types:
     points: 0..20
     checks: [{$any: [{goal!: text, when!: [check]}, check]}]
     verify: string
+    waive: {$map: string}
     solution: lines
     others: [lines]
     hints: [{id!: id, when: [check], prompt: boolean, free: boolean}]
@@ -119,6 +120,7 @@ types:
     scene: scene
     kubernetes: release
     hostedDNS: boolean
+    guards: boolean
     unusedFiles: lines
     unsimulated: [text]
     world!: anyWorld
@@ -126,7 +128,7 @@ types:
 
   mark: {<<: *link, words!: text, when!: [check], points: 1..100, guard: boolean}
   solvable: &solvable {<<: [*link, *expectations], id!: id, vars: object, before: lines, solution: lines, others: [lines],
-    attempts: [{lines!: lines, earns!: 0..99}]}
+    attempts: [{lines!: lines, earns!: 0..99}], waive: {$map: string}}
   question:
     <<: *solvable
     ask!: text
@@ -171,9 +173,9 @@ types:
   interview: {format!: format, worlds: {$map: anyWorld}, questions!: [interviewQuestion]}
 
   domain: {id!: id, name!: text, weight!: 1..100, oneOf: lines, competencies!: [{name!: text, tasks: lines, unsimulated: text}]}
-  practice: {format!: format, questions: lines, tasks: lines, interview: lines, kubernetes: release, hostedDNS: boolean,
+  practice: {format!: format, questions: lines, tasks: lines, interview: lines, kubernetes: release, hostedDNS: boolean, guards: boolean,
     topics: [{id!: id, name!: text, onRequest: boolean}], exams: [{id!: id, topics: lines, domains: [domain]}]}
-  course: {format!: format, title!: text, kubernetes: release, hostedDNS: boolean, unusedFiles: lines,
+  course: {format!: format, title!: text, kubernetes: release, hostedDNS: boolean, guards: boolean, unusedFiles: lines,
     lessons!: [{id!: id, folder!: id, title!: text, present: boolean, core: boolean, group: text}],
     tracks: [{id!: id, title!: text, lessons: lines, goal: string}]}
   glossary: {format!: format, terms!: [{id!: id, name!: text, meaning!: text, aliases: lines}]}

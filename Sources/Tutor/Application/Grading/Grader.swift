@@ -207,6 +207,12 @@ package struct Grader {
         .earlierSteps, "no points for \(steps): done in a session that is not in this file",
         "\(steps) 不计分：这些步骤不是在本记录中完成的")
     }
+    for item in grade.items where item.outcome == .unchecked && item.maximum > 0 {
+      grade.add(
+        .notChecked,
+        "\(item.id) could not be checked, because this is not simulated: \(item.reason ?? "?")",
+        "\(item.id) 无法检查，因为用到了未模拟的功能：\(item.reason ?? "?")")
+    }
     if grade.lines == 0 {
       grade.add(.unfinished, "nothing was typed", "没有任何输入")
     } else if result.isUnsubmitted {

@@ -35,6 +35,21 @@ extension Console {
     }
   }
 
+  /// A world and a session report each limitation once. After this, they report it again.
+  package mutating func forgetLimitations() {
+    running.notes = Notes()
+    guard !world.limitations.entries.isEmpty else { return }
+    var fresh: World = world
+    fresh.limitations = LimitationLog()
+    timeline = Timeline(fresh)
+    timeline.reduceCheckpoints()
+  }
+
+  /// The first note since then that is not about a mistake.
+  package var firstLimitation: Limitation? {
+    running.notes.shown.entries.first { $0.mistake == nil }
+  }
+
   package mutating func drainNotes() -> [String] {
     defer { running.notes.pending = [] }
     return running.notes.pending

@@ -4,7 +4,7 @@ import Resources
 import Tree
 
 /// The objects of a kind that are in a namespace and match a label selector.
-package struct ObjectSelection: Sendable {
+package struct ObjectSelection: Hashable, Sendable {
   package let kind: String
   /// `*` for all namespaces.
   package let namespace: String
@@ -184,7 +184,7 @@ extension Console {
 }
 
 extension Record {
-  fileprivate var podSpecPath: [String]? {
+  var podSpecPath: [String]? {
     switch resource.plural {
     case "pods": ["spec"]
     case "cronjobs": ["spec", "jobTemplate", "spec", "template", "spec"]

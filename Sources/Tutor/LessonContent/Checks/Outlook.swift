@@ -19,11 +19,8 @@ package struct Outlook {
 
   package init(_ scene: Check.Scene) {
     start = (scene.console.world.now, scene.console.eventCount)
-    end = Check.Scene(scene.console, lastLine: "sleep")
-    end.history = scene.history ?? scene.console.timeline
-    // The learner's timeline would replay the commands that they have undone.
-    end.console.timeline = Timeline(scene.console.world)
-    end.console.timeline.reduceCheckpoints()
+    end = scene.detached
+    (end.lastLine, end.lastExit) = ("sleep", 0)
     // A delay that doubles is about as long as the failure is old.
     let isOld: Bool = scene.beginning.console.world.now + .seconds(600) <= start.time
     for seconds in Self.usualWaits + (isOld ? [Self.longWait] : []) {
@@ -44,12 +41,12 @@ package struct Outlook {
 
   /// A wait after which the checks hold and keep holding; nil if waiting is not enough.
   package func seconds(until checks: [Check]) -> Int? {
-    guard checks.allHold(in: end), aftermath.allSatisfy({ checks.allHold(in: $0) }) else {
+    guard checks.areMet(in: end), aftermath.allSatisfy({ checks.areMet(in: $0) }) else {
       return nil
     }
     var shortest: Int = horizon
     for sample in samples.dropLast().reversed() {
-      guard checks.allHold(in: sample.scene) else { break }
+      guard checks.areMet(in: sample.scene) else { break }
       shortest = sample.seconds
     }
     return shortest

@@ -51,6 +51,8 @@ package struct Permission: Hashable, Sendable {
 }
 
 extension [Permission] {
+  var text: String { "[" + map(\.text).joined(separator: ", ") + "]" }
+
   package func cover(_ others: [Permission]) -> Bool {
     others.allSatisfy { other in contains { $0.covers(other) } }
   }
@@ -135,5 +137,17 @@ extension Console {
       (group == "*" || group == $0.group)
         && (namespace.isEmpty || $0.isNamespaced || plural == "namespaces")
     }.map(\.group)
+  }
+}
+
+extension Permission {
+  /// The rule as a check writes it.
+  var text: String {
+    let parts: [Substring] = resource.split(separator: "/", maxSplits: 1)
+    let target: String =
+      group.isEmpty
+      ? resource : "\(parts.first ?? "").\(group)" + (parts.count > 1 ? "/\(parts[1])" : "")
+    return "\(verb) \(target)" + (name.isEmpty ? "" : " named \(name)")
+      + (namespace.isEmpty ? "" : " in \(namespace)")
   }
 }

@@ -35,9 +35,12 @@ package enum StateCheck: Sendable {
       }
       return results.contains(true) && !(isForEvery && results.contains(false))
     case .unchanged(let subject, let path, let exceptions):
-      let before = subject.leaves(in: scene.beginning, path: path, except: exceptions, &cache)
-      return !before.isEmpty
-        && before == subject.leaves(in: scene, path: path, except: exceptions, &cache)
+      let beginning: Check.Scene = scene.beginning
+      return subject.originalParts(in: scene).allSatisfy { part in
+        let before = part.leaves(in: beginning, path: path, except: exceptions, &cache)
+        return !before.isEmpty
+          && before == part.leaves(in: scene, path: path, except: exceptions, &cache)
+      }
     case .permissions(let user, let least, let most):
       guard let granted = console.permissions(of: user), granted.cover(least) else { return false }
       guard let most else { return true }
@@ -75,12 +78,27 @@ package enum StateCheck: Sendable {
 }
 
 extension CheckSubject {
-  /// What `unchanged` compares: `PATH=VALUE` for each scalar of each tree.
-  package func leaves(
-    in scene: Check.Scene, path: String?, except exceptions: [String],
-    _ cache: inout Check.OutputCache
-  ) -> [[String]] {
-    trees(in: scene, path: path, &cache) { path == nil ? $0.desiredState : $0.tree }.map { tree in
+  struct Leaf: Hashable {
+    let path: String
+    let value: String
+  }
+
+  /// With guards on, `unchanged` compares only the objects that a selection had at the start.
+  func originalParts(in scene: Check.Scene) -> [CheckSubject] {
+    guard scene.isGuarded, case .objects(let selection) = self,
+      let records = scene.beginning.console.records(selection)
+    else { return [self] }
+    return records.map { .object($0.reference) }
+  }
+
+  /// What `unchanged` compares: each scalar of each tree.
+  func leaves(
+    in scene: Check.Scene, path: String?, except listed: [String], _ cache: inout Check.OutputCache
+  ) -> [[Leaf]] {
+    let exceptions: [String] =
+      listed + (scene.isGuarded ? ["*.annotations.kubectl*/restartedAt"] : [])
+    return trees(in: scene, path: path, &cache) { path == nil ? $0.desiredState : $0.tree }.map {
+      tree in
       guard case .objects = self else { return tree.leaves(path ?? "", except: exceptions) }
       return (tree.array ?? []).flatMap { $0.leaves(path ?? "", except: exceptions) }
     }
@@ -109,7 +127,7 @@ extension StateCheck.Write {
 
 extension Record {
   /// The object's identity, labels and content, without what controllers keep up to date.
-  fileprivate var desiredState: Value {
+  var desiredState: Value {
     var tree = tree
     tree["status"] = nil
     tree["metadata"] = ["uid": .string(uid), "labels": metadata.labels.tree]
@@ -119,7 +137,7 @@ extension Record {
 
 extension Value {
   /// Each scalar with its path, in a fixed order. In an exception, `*` stands for any characters.
-  fileprivate func leaves(_ path: String, except exceptions: [String]) -> [String] {
+  fileprivate func leaves(_ path: String, except exceptions: [String]) -> [CheckSubject.Leaf] {
     if exceptions.contains(where: path.isLike) { return [] }
     switch self {
     case .array(let items):
@@ -130,7 +148,7 @@ extension Value {
         return $0.value.leaves(path + "." + key, except: exceptions)
       }
     case .null: return []
-    default: return [path + "=" + brief]
+    default: return [CheckSubject.Leaf(path: path, value: brief)]
     }
   }
 }

@@ -37,9 +37,10 @@ package final class Course: Sendable {
       return
     }
     let root = try DataFile("course.yaml", in: files).root
-      .only("format", "title", "lessons", "tracks", "kubernetes", "hostedDNS", "unusedFiles")
+      .only(
+        "format", "title", "lessons", "tracks", "kubernetes", "hostedDNS", "guards", "unusedFiles")
     try root.checkFormat()
-    _ = (try root.release(), try root["hostedDNS"]?.flag())
+    _ = (try root.release(), try root["hostedDNS"]?.flag(), try root["guards"]?.flag())
     _ = try root["unusedFiles"]?.lines()
     title = try root.required("title").bothLanguages()
     var items: [Item] = []

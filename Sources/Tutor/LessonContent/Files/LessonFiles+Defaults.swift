@@ -14,6 +14,7 @@ extension LessonFiles {
     let course: Entry? = courseRoot
     files.release = try root.release() ?? (try? course?.release()) ?? .usual
     files.hostedDNS = try root["hostedDNS"]?.flag() ?? (course?.value["hostedDNS"] == true)
+    files.isGuarded = try root["guards"]?.flag() ?? (course?.value["guards"] == true)
     return files
   }
 
@@ -24,8 +25,9 @@ extension LessonFiles {
     if definition["kubernetes"]?.isNull ?? true, let release = try? course?.release() {
       definition["kubernetes"] = .string(release.name)
     }
-    if definition["hostedDNS"]?.isNull ?? true, course?.value["hostedDNS"] == true {
-      definition["hostedDNS"] = true
+    for flag in ["hostedDNS", "guards"]
+    where definition[flag]?.isNull ?? true && course?.value[flag] == true {
+      definition[flag] = true
     }
     return definition
   }

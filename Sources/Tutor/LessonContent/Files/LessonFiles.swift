@@ -32,6 +32,8 @@ package struct LessonFiles: Sendable {
   var release: Release = .usual
   /// True if worlds without CoreDNS get hosted DNS, from the same files.
   var hostedDNS: Bool = false
+  /// True if tasks have the shared guards, from the same files.
+  var isGuarded: Bool = false
 
   /// - Parameter read: the text of a file by its path inside the root, such as `course.yaml`; nil where there is none.
   package init(

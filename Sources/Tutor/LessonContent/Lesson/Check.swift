@@ -1,6 +1,7 @@
 import Cluster
 import Console
 import Resources
+import Shell
 import Tree
 
 /// A condition on the state of a world.
@@ -24,6 +25,8 @@ package indirect enum Check: Sendable {
   case lines(String, Comparison)
   /// The last line that was typed, with `*` for any letters.
   case typed(String)
+  /// A line in the history that matches all of these patterns.
+  case ran([String])
   /// The exit status of the last line.
   case failed(Bool)
   /// What the state means, with the check as its file has it.
@@ -40,6 +43,10 @@ extension Check {
     package var lastExit: Int32 = 0
     /// The timeline that starts where the task began, if the console's own does not.
     var history: Timeline?
+    /// True in a task with `guards: true`.
+    package var isGuarded: Bool = false
+    /// True if a command's output names the unsimulated feature that made it fail.
+    var findsLimitations: Bool = false
     private var isBeginning: Bool = false
 
     package init(_ console: Console, lastLine: String = "", lastExit: Int32 = 0) {
@@ -54,7 +61,7 @@ extension Check {
       timeline.go(toEvent: timeline.start)
       var scene = Scene(console)
       scene.console.timeline = Timeline(timeline.world)
-      scene.isBeginning = true
+      (scene.isBeginning, scene.isGuarded) = (true, isGuarded)
       return scene
     }
 
@@ -78,7 +85,7 @@ extension Check {
     )
       -> String
     {
-      let (text, out, exit): OutputCache.Value = output(of: line, &cache)
+      let (text, out, exit, _): OutputCache.Value = output(of: line, &cache)
       if case .contains = comparison { return text.trimmed }
       guard console.settings.rules.checksSkipWarnings, text != out else { return text.trimmed }
       if exit == 0, out.trimmed.jsonDocument != nil { return out.trimmed }
@@ -105,15 +112,39 @@ extension Check {
     }
 
     /// The output of a line, run on a copy of the world.
-    package func output(of line: String) -> (text: String, out: String, exit: Int32) {
+    package func output(of line: String) -> OutputCache.Value {
       var copy: Console = consoleForChecking
+      if findsLimitations { copy.forgetLimitations() }
       let outcome = copy.run(line) { Console.noDisk($0) }
-      return (outcome.out + outcome.err, outcome.out, outcome.exit)
+      let limitation: Limitation? = findsLimitations ? copy.firstLimitation : nil
+      return (
+        outcome.out + outcome.err, outcome.out, outcome.exit,
+        limitation.flatMap { hasFailure(in: line) ? $0 : nil }
+      )
+    }
+
+    /// True if any command of a line fails, even inside a pipeline. A note alone can be about a harmless detail.
+    private func hasFailure(in line: String) -> Bool {
+      var copy: Console = consoleForChecking
+      return CommandLog.record { copy.type([line]) }.contains { !FailedCommand.all(in: $0).isEmpty }
     }
   }
 
   /// The output of each command that checks have run in one scene.
-  package typealias OutputCache = [String: (text: String, out: String, exit: Int32)]
+  package typealias OutputCache = [String: (
+    text: String, out: String, exit: Int32, limitation: Limitation?
+  )]
+
+  /// The commands that its author wrote.
+  var commandLines: [String] {
+    switch self {
+    case .output(let line, _), .lines(let line, _), .state(.matches(.output(let line), _, _, _), _),
+      .state(.unchanged(.output(let line), _, _), _):
+      [line]
+    case .not(let checks), .any(let checks): checks.flatMap(\.commandLines)
+    default: []
+    }
+  }
 
   fileprivate func holds(in scene: Scene, _ cache: inout OutputCache) -> Bool {
     func output(of line: String) -> OutputCache.Value { scene.output(of: line, &cache) }
@@ -134,6 +165,11 @@ extension Check {
       let joins: Bool = scene.console.settings.rules.laysOutCommands
       return (joins ? scene.lastLine.withoutContinuations : scene.lastLine).squeezed.isLike(pattern)
         || scene.console.expandingShortcut(in: scene.lastLine).squeezed.isLike(pattern)
+    case .ran(let patterns):
+      return scene.console.typed.contains { line in
+        patterns.allSatisfy(
+          scene.console.expandingShortcut(in: line.withoutContinuations).squeezed.isLike)
+      }
     case .failed(let flag): return (scene.lastExit != 0) == flag
     case .state(let check, _): return check.holds(in: scene, &cache)
     case .not(let checks): return !checks.allHold(in: scene, &cache)

@@ -29,19 +29,20 @@ extension Goal {
 }
 
 extension [Goal] {
-  /// The lines of a checklist. Goals with the same wording share a line.
+  /// The lines of a checklist, each with the indexes of its unmet goals. Goals with the same wording share a line.
   package func checklist(
-    _ results: [Bool], in scene: Check.Scene, _ language: Language
-  ) -> [(parts: [Inline], isMet: Bool)] {
-    var rows: [(words: String, parts: [Inline], isMet: Bool)] = []
-    for (goal, isMet) in zip(self, results) {
-      let words: String = (goal.text ?? goal.checks[0].defaultGoal(in: scene))[language]
+    _ judgment: Judgment, _ language: Language
+  ) -> [(parts: [Inline], unmet: [Int])] {
+    var rows: [(words: String, parts: [Inline], unmet: [Int])] = []
+    for (place, goal) in enumerated() {
+      let words: String = (goal.text ?? goal.checks[0].defaultGoal(in: judgment.scene))[language]
+      let unmet: [Int] = judgment.met[place] ? [] : [place]
       if let index = rows.firstIndex(where: { $0.words == words }) {
-        rows[index].isMet = rows[index].isMet && isMet
+        rows[index].unmet += unmet
       } else {
-        rows.append((words, goal.block(in: language)?.inlines ?? [.text(words)], isMet))
+        rows.append((words, goal.block(in: language)?.inlines ?? [.text(words)], unmet))
       }
     }
-    return rows.map { ($0.parts, $0.isMet) }
+    return rows.map { ($0.parts, $0.unmet) }
   }
 }

@@ -11,7 +11,7 @@ extension Lesson {
     let file = try DataFile(folder + "/lesson.yaml", in: course)
     let root = try file.root.only(
       "format", "id", "version", "title", "minutes", "needs", "world", "scene", "steps",
-      "kubernetes", "hostedDNS", "summary", "parts", "unusedFiles", "unsimulated")
+      "kubernetes", "hostedDNS", "guards", "summary", "parts", "unusedFiles", "unsimulated")
     try root.checkFormat()
     _ = try root["unusedFiles"]?.lines()
     let files: LessonFiles = try course.inheritingDefaults(of: root)

@@ -51,9 +51,9 @@ extension Step {
       try entry.only(
         Self.fields + [
           "points", "checks", "verify", "hints", "solution", "others", "attempts", "diagnosis",
-          "result",
+          "result", "waive",
         ])
-      content = .task(try Task(entry))
+      content = .task(try Task(entry, isGuarded: files.isGuarded))
     }
   }
 

@@ -1,5 +1,6 @@
 extension Task {
-  init(_ entry: Entry) throws(LessonProblem) {
+  init(_ entry: Entry, isGuarded: Bool) throws(LessonProblem) {
+    policy = try TaskPolicy([entry], isGuarded: isGuarded)
     script = try entry["verify"]?.string()
     goals = script == nil ? try Goal.list(entry.required("checks")) : []
     if goals.isEmpty, script == nil { try entry.report("a task needs at least one check") }

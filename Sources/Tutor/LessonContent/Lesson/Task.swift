@@ -1,3 +1,5 @@
+import Console
+
 /// A state to be reached, by whatever road.
 package struct Task: Sendable {
   package struct Hint: Sendable {
@@ -25,7 +27,17 @@ package struct Task: Sendable {
   /// Alternative solutions.
   package let others: [[String]]
   package let attempts: [Attempt]
+  package let policy: TaskPolicy
 
   package var lacksSolution: Bool { script != nil && solution.isEmpty }
   package var checks: [Check] { goals.flatMap(\.checks) }
+
+  /// The result of its goals or its script, before the shared guards.
+  package func judgment(in scene: Check.Scene) -> Judgment {
+    var scene: Check.Scene = scene
+    scene.isGuarded = policy.isGuarded
+    guard let script else { return Judgment(of: goals.map(\.checks), in: scene) }
+    var copy: Console = scene.console
+    return Judgment(of: copy.run(script: script, .separate), in: scene)
+  }
 }

@@ -28,7 +28,7 @@ package struct ExamTask: Sendable {
     try entry.only(
       "id", "lesson", "vars", "world", "before", "title", "weight", "ask", "marks", "solution",
       "others", "attempts", "explain", "full", "label", "faults", "symptom", "object", "step",
-      "study", "fails", "countsHeader")
+      "study", "fails", "countsHeader", "waive")
     guard let world else { throw template.problem("a task needs a world") }
     id = template.id
     topic = template.topic
@@ -45,7 +45,8 @@ package struct ExamTask: Sendable {
     weight = try entry.required("weight").integer(in: 1...20)
     let ownAsk: Entry? = wording?["ask"] == nil ? nil : wording
     ask = try Prose((ownAsk ?? entry).required("ask"))
-    assignment = try TaskSpec(entry, faults: faults, hasFaults: hasFaults)
+    assignment = try TaskSpec(
+      entry, faults: faults, hasFaults: hasFaults, isGuarded: template.isGuarded)
     explanation = try entry["explain"].mapping(Prose.init) ?? .empty
   }
 

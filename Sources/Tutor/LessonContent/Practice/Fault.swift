@@ -23,7 +23,7 @@ package struct Fault: Sendable {
   init(_ entry: Entry, of task: Entry) throws(LessonProblem) {
     try entry.only(
       "id", "vars", "replace", "with", "before", "symptom", "object", "field", "cause", "find",
-      "solution", "others", "attempts", "lesson", "step", "study", "fails", "countsHeader")
+      "solution", "others", "attempts", "lesson", "step", "study", "fails", "countsHeader", "waive")
     id = try entry.required("id").identifier()
     let isInherited: Bool = entry["symptom"] == nil && task["symptom"] != nil
     symptom = try (isInherited ? task : entry).required("symptom").string()

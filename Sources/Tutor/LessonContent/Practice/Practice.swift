@@ -23,7 +23,8 @@ package struct Practice: Sendable {
   package init(_ course: LessonFiles, for mode: String? = nil) throws(LessonProblem) {
     let root = try Practice.index(of: course)
       .only(
-        "format", "topics", "exams", "questions", "tasks", "interview", "kubernetes", "hostedDNS")
+        "format", "topics", "exams", "questions", "tasks", "interview", "kubernetes", "hostedDNS",
+        "guards")
     try root.checkFormat()
     let files: LessonFiles = try course.inheritingDefaults(of: root)
     var topics = try (root["topics"]?.list() ?? []).mapping { item throws(LessonProblem) in

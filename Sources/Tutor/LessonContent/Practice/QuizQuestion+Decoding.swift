@@ -19,7 +19,7 @@ extension QuizQuestion {
     try entry.only(
       "id", "lesson", "step", "vars", "world", "before", "form", "ask", "run", "answer", "synonyms",
       "wrong", "choices", "reach", "items", "listing", "pairs", "hints", "explain", "source",
-      "marks", "solution", "others", "attempts", "study", "fails", "countsHeader")
+      "marks", "solution", "others", "attempts", "study", "fails", "countsHeader", "waive")
     id = template.id
     lesson = template.lesson
     step = try entry["step"]?.identifier() ?? ""
@@ -40,7 +40,7 @@ extension QuizQuestion {
     }
     self.corrections = corrections
     guard entry["marks"] == nil else {
-      content = .task(try TaskSpec(entry))
+      content = .task(try TaskSpec(entry, isGuarded: template.isGuarded))
       (options, reasons, places, stated) = ([], [], [], [])
       return
     }

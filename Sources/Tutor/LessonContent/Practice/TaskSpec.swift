@@ -26,10 +26,14 @@ package struct TaskSpec: Sendable {
   /// Alternative solutions.
   package let others: [[String]]
   package let attempts: [Attempt]
+  package let policy: TaskPolicy
 
   /// - Parameter faults: the task's faults, whose solutions come first.
   /// - Parameter hasFaults: true if the task needs no solution of its own.
-  init(_ entry: Entry, faults: [Entry] = [], hasFaults: Bool = false) throws(LessonProblem) {
+  init(_ entry: Entry, faults: [Entry] = [], hasFaults: Bool = false, isGuarded: Bool)
+    throws(LessonProblem)
+  {
+    policy = try TaskPolicy([entry] + faults, isGuarded: isGuarded)
     marks = try entry.required("marks").list().mapping { item throws(LessonProblem) in
       try item.only("points", "guard", "words", "when", "lesson", "step", "study")
       let isGuard = try item["guard"]?.flag() ?? false
@@ -68,29 +72,40 @@ package struct TaskSpec: Sendable {
   /// Which marks the world has earned.
   ///
   /// - Parameter isAtRest: whether a minute passes first, so that what was set going arrives in spite of back-offs.
-  package func judged(in console: Console, atRest isAtRest: Bool = false) -> [Bool] {
+  package func judged(in console: Console, atRest isAtRest: Bool = false) -> Judgment {
     judged(in: scene(of: console, atRest: isAtRest))
   }
 
-  package func judged(in scene: Check.Scene) -> [Bool] {
-    var cache: Check.OutputCache = [:]
-    return marks.map { $0.checks.allHold(in: scene, &cache) }
+  package func judged(in scene: Check.Scene) -> Judgment {
+    Judgment(of: marks.map(\.checks), in: scene)
+  }
+
+  package func guards(from start: DeferredConsole, atRest isAtRest: Bool = false) -> SharedGuards {
+    SharedGuards(policy, solutions: [solution] + others, start: start) {
+      scene(of: $0, atRest: isAtRest)
+    }
+  }
+
+  package func applying(_ guards: SharedGuards, to judgment: Judgment) -> Judgment {
+    var judgment: Judgment = judgment
+    if share(of: judgment) > 0 { guards.apply(to: &judgment) { !marks[$0].isGuard } }
+    return judgment
   }
 
   /// The marks after a minute, or those that last once back-offs have expired if they are worth more.
-  package func lastingMarks(in console: Console) -> [Bool] {
+  package func lastingMarks(in console: Console) -> Judgment {
     let soon: Check.Scene = scene(of: console, atRest: true)
-    var earned: [Bool] = judged(in: soon)
+    var earned: Judgment = judged(in: soon)
     let hasRestarts: Bool = soon.console.hasRestartedContainers(since: console)
-    guard hasRestarts || earned.contains(false) else { return earned }
+    guard hasRestarts || earned.hasFailedGoal else { return earned }
     let outlook = Outlook(scene(of: console))
-    var later: [Bool] = judged(in: outlook.end)
+    var later: Judgment = judged(in: outlook.end)
     guard hasRestarts && share(of: earned) > 0 || share(of: later) > share(of: earned) else {
       return earned
     }
-    for scene in outlook.aftermath { later = zip(later, judged(in: scene)).map { $0 && $1 } }
+    for scene in outlook.aftermath { later.intersect(with: judged(in: scene)) }
     // A container that has just restarted may be up only briefly.
-    if hasRestarts { earned = zip(earned, later).map { $0 && $1 } }
+    if hasRestarts { earned.intersect(with: later) }
     return share(of: later) > share(of: earned) ? later : earned
   }
 
@@ -100,19 +115,21 @@ package struct TaskSpec: Sendable {
     copy.sitDownAnew()
     if isAtRest { copy.wait(seconds: 60) }
     var scene = Check.Scene(copy)
-    scene.history = console.timeline
+    (scene.history, scene.isGuarded) = (console.timeline, policy.isGuarded)
     return scene
   }
 
-  package func isForfeited(_ earned: [Bool]) -> Bool {
-    zip(marks, earned).contains { $0.isGuard && !$1 }
+  package func isForfeited(_ judgment: Judgment) -> Bool {
+    marks.indices.contains { marks[$0].isGuard && judgment.hasFailed($0) }
   }
 
-  /// The part of the points that marks are worth, in thousandths.
-  package func share(of earned: [Bool]) -> Int {
-    if isForfeited(earned) { return 0 }
+  /// The part of the points that marks are worth, in thousandths. Breaking a shared guard leaves at most half.
+  package func share(of judgment: Judgment) -> Int {
+    if isForfeited(judgment) { return 0 }
     let possible = marks.reduce(0) { $0 + $1.points }
-    return zip(marks, earned).reduce(0) { $0 + ($1.1 ? $1.0.points : 0) } * 1_000 / possible
+    let share: Int =
+      zip(marks, judgment.met).reduce(0) { $0 + ($1.1 ? $1.0.points : 0) } * 1_000 / possible
+    return judgment.violations.contains { $0.goal == nil } ? min(share, 500) : share
   }
 }
 

@@ -39,6 +39,7 @@ package struct Template: Sendable {
   package var file: String { entry.file.path }
   /// The release of the course, for a question without a world.
   var release: Release { files.release }
+  var isGuarded: Bool { files.isGuarded }
   package var location: String { ownEntry.file.location }
   var fileValue: Value { entry.file.root.value }
 

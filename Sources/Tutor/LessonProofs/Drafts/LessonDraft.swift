@@ -21,7 +21,8 @@ package struct LessonDraft {
   private static let (mostWalks, mostPauses): (Int, Int) = (3, 4)
   private static let typingWait: String = "sleep 10"
   private static let fieldOrder: [String] = [
-    "format", "id", "version", "title", "minutes", "hostedDNS", "change", "kind", "world", "base",
+    "format", "id", "version", "title", "minutes", "hostedDNS", "guards", "change", "kind", "world",
+    "base",
     "before", "run",
     "then", "goal", "object", "output", "path",
   ]
@@ -76,7 +77,7 @@ package struct LessonDraft {
       Text("You earned {{points}} of {{possible}} points.", "你的得分是 {{points}}/{{possible}}。"))
     let lesson: Value = [
       "format": 1, "id": .string(id), "version": 1, "title": .string(id), "minutes": 5,
-      "hostedDNS": true,
+      "hostedDNS": true, "guards": true,
       "world": Self.world(start), "steps": .array(steps),
     ]
     definition = lesson.yaml(width: 1_000) { _, fields in

@@ -5,19 +5,11 @@ import Resources
 import Tree
 import Typography
 
-/// What a check expects and what it finds, for its author.
-struct Evidence {
-  /// Longer values are cut to this many columns.
-  private static let longest: Int = 300
-
-  /// The field that they are about, if the check has several.
-  var path: String = ""
-  let expected: String
-  let found: String
-
-  var text: String {
+extension Difference {
+  /// For an author, whose message already quotes the check.
+  fileprivate var evidence: String {
     (path.isEmpty ? "" : path + ": ")
-      + "expected \(expected), found \(found.truncated(to: Self.longest))"
+      + "expected \(expected.english), found \((found.english + detail).truncated(to: 300))"
   }
 }
 
@@ -27,7 +19,8 @@ extension [Check] {
     var cache: Check.OutputCache = [:]
     return enumerated().compactMap { place, check in
       if [check].allHold(in: scene, &cache) { return nil }
-      let evidence: String = check.evidence(in: scene, &cache).map(\.text).joined(separator: "; ")
+      let evidence: String = check.differences(in: scene, &cache).map(\.evidence).joined(
+        separator: "; ")
       let advice: String =
         scene.console.world.lacksClusterDNS && check.mayNeedDNS(evidence)
         ? "; this world has no cluster DNS: add \"dns: true\" to it, or use the world kubeadm" : ""
@@ -55,74 +48,9 @@ extension Check {
       evidence.contains($0)
     }
   }
-
-  fileprivate func evidence(in scene: Scene, _ cache: inout OutputCache) -> [Evidence] {
-    let console: Console = scene.console
-    switch self {
-    case .object(let name, let path, let comparison):
-      guard let tree = console.tree(of: name) else {
-        return [comparison.evidence("no \(name)" + console.neighbors(of: name))]
-      }
-      guard let path else { return [comparison.evidence(name)] }
-      return [comparison.evidence(tree.value(at: path)?.flow ?? "no such field")]
-    case .count(let kind, let namespace, let selector, let owner, let comparison):
-      let count: Int? = console.count(kind, namespace, selector, owner)
-      return [comparison.evidence(count.map(String.init) ?? "no resource type \(kind)")]
-    case .output(let line, let comparison):
-      return [
-        comparison.evidence(Value.string(scene.result(of: line, for: comparison, &cache)).flow)
-      ]
-    case .lines(let line, let comparison):
-      let output: OutputCache.Value = scene.output(of: line.forCounting, &cache)
-      let shown: String = Value.string(output.text.trimmed).json(escapingHTML: false)
-      return [comparison.evidence("\(output.out.lineCount) in the output \(shown)")]
-    case .typed(let pattern):
-      return [
-        Evidence(expected: Value.string(pattern).flow, found: Value.string(scene.lastLine).flow)
-      ]
-    case .failed(let flag):
-      let expected: String = flag ? "a nonzero exit code" : "exit code 0"
-      return [Evidence(expected: expected, found: "exit code \(scene.lastExit)")]
-    case .state(let check, _): return check.evidence(in: scene, &cache)
-    case .not(let checks):
-      return checks.flatMap { $0.evidence(in: scene, &cache) }.map {
-        Evidence(path: $0.path, expected: "not (\($0.expected))", found: $0.found)
-      }
-    case .any(let checks):
-      return checks.isEmpty
-        ? [Evidence(expected: "a check that holds", found: "no checks")]
-        : checks.flatMap { $0.evidence(in: scene, &cache) }
-    }
-  }
-}
-
-extension Check.Comparison {
-  fileprivate func evidence(_ found: String) -> Evidence {
-    let expected: String =
-      switch self {
-      case .equals(let text): Value.string(text).flow
-      case .atLeast(let number): "at least \(number)"
-      case .atMost(let number): "at most \(number)"
-      case .contains(let text): ValuePattern.contains(text).text
-      case .exists(let flag): flag ? "it to exist" : "it not to exist"
-      }
-    return Evidence(expected: expected, found: found)
-  }
 }
 
 extension Console {
-  /// ` (only a, b)` for the objects of the same kind and namespace as `pod/web`.
-  func neighbors(of name: String) -> String {
-    let scope: [Substring] = name.prefix { $0 != "/" }.split(separator: ":")
-    let kind = String(scope.last ?? "")
-    let selection = ObjectSelection(
-      kind: kind, namespace: scope.count > 1 ? String(scope[0]) : "default", selector: "")
-    guard let names = records(selection)?.map({ $0.name }) else {
-      return " (unknown resource type \(kind))"
-    }
-    return names.isEmpty ? "" : " (only \(names.joined(separator: ", ")))"
-  }
-
   /// Runs lines, and returns a message for each one that fails.
   mutating func failures(of lines: [String]) -> [String] {
     lines.compactMap { line in
@@ -159,5 +87,11 @@ extension Question {
     case .count, .order: break
     }
     return parts.map { "; " + $0 }.joined()
+  }
+}
+
+extension Limitation {
+  var finding: String {
+    "this task could not be checked, because this is not simulated: " + subject.english
   }
 }

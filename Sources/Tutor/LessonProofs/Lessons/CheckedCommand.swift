@@ -24,7 +24,7 @@ extension Check {
         CheckedCommand(text: $0, sought: Self.literals(in: source["matches"] ?? .null))
       }
     case .not(let checks), .any(let checks): checks.flatMap(\.commands)
-    case .object, .count, .typed, .failed: []
+    case .object, .count, .typed, .ran, .failed: []
     }
   }
 

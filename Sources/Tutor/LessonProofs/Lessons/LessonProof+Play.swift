@@ -44,12 +44,18 @@ extension LessonProof {
         seconds = clean
         play(question, step, &walkthrough)
       case .task(let task):
-        if let script = task.script {
-          play(task, script: script, step, &walkthrough)
-          break
+        let start: Walkthrough = walkthrough
+        if task.script != nil {
+          play(verified: task, step, &walkthrough)
+        } else {
+          if takesDetours { attempt(task, step, walkthrough) }
+          play(task, step, &walkthrough)
         }
-        if takesDetours { attempt(task, step, walkthrough) }
-        play(task, step, &walkthrough)
+        if language == lesson.languages.first, walkthrough.score.steps[place].attempts > 0,
+          walkthrough.score.steps[place].state == .right
+        {
+          vary(task, step, start)
+        }
       }
       if walkthrough.index == place, walkthrough.phase == .over {
         auditText(walkthrough, where: step.showsWithResult)
@@ -213,6 +219,9 @@ extension LessonProof {
     var log: [CommandLog.Line] = []
     for line in task.solution { log += type(line, &walkthrough, step) }
     if walkthrough.phase != .over {
+      if let limitation = task.judgment(in: walkthrough.scene).limitation {
+        return pass(step, unproved: limitation.finding, &walkthrough)
+      }
       if walkthrough.language == lesson.languages.first || isSound {
         explain(task, step, "the solution", task.solution, from: start, to: walkthrough)
       }

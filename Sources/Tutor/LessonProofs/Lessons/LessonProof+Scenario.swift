@@ -22,6 +22,7 @@ extension LessonProof {
       let report: StepScripts.Report = step.scripts.run(in: &console)
       var messages: [String] = (report.notes + report.failures).map { $0[options.language] }
       let actions: [CodeAction] = lesson.texts[0].step(step.id)?.blocks.flatMap(\.actions) ?? []
+      let start = Check.Scene(console)
       var firstError: String?
       for line in actions.filter({ $0.kind != .copy }).flatMap({ console.commands(in: $0.line) }) {
         guard let outcome = console.run(line, within: limit) else {
@@ -42,8 +43,13 @@ extension LessonProof {
         var copy: Console = console
         let result: ScriptResult = copy.run(script: script, .separate)
         messages += result.notes.map { $0[options.language] }
-        if result.exit == 0 {
-          console = copy
+        if result.exit == 0 { console = copy }
+        if let limitation = Judgment(of: result, in: Check.Scene(console)).limitation {
+          messages.append(limitation.finding)
+        } else if result.exit == 0 {
+          if task.judgment(in: start).isSolved {
+            messages.append("the verify script already passes before the text's commands")
+          }
           count("tasks solved by their text")
         } else {
           let output: String = result.output.lastLines(2).squeezed.truncated(to: 200)
@@ -57,18 +63,25 @@ extension LessonProof {
     count("tasks", tasks)
   }
 
+  /// Warns about a task, and goes on as if it were solved.
+  mutating func pass(_ step: Step, unproved reason: String, _ walkthrough: inout Walkthrough) {
+    fail(as: .advice, step.line, "\(step.id): \(reason)")
+    walkthrough.score.steps[walkthrough.index].settle(.right)
+    walkthrough.sayDone()
+  }
+
   /// Plays a lesson's own task with a verify script.
-  mutating func play(_ task: Task, script: String, _ step: Step, _ walkthrough: inout Walkthrough) {
-    var copy: Console = walkthrough.console
-    if copy.run(script: script, .separate).exit == 0 {
+  mutating func play(verified task: Task, _ step: Step, _ walkthrough: inout Walkthrough) {
+    if task.judgment(in: walkthrough.scene).isSolved {
       fail(step.line, "\(step.id): the verify script already passes before the task starts")
     }
     guard !task.solution.isEmpty else {
-      fail(as: .advice, step.line, "\(step.id): without a solution, this task is not proved")
-      walkthrough.score.steps[walkthrough.index].settle(.right)
-      return walkthrough.sayDone()
+      return pass(step, unproved: "without a solution, this task is not proved", &walkthrough)
     }
     for line in task.solution { type(line, &walkthrough, step) }
+    if let limitation = task.judgment(in: walkthrough.scene).limitation {
+      return pass(step, unproved: limitation.finding, &walkthrough)
+    }
     let output: String = walkthrough.type("done").squeezed.truncated(to: 300)
     if walkthrough.phase != .over {
       fail(

@@ -48,7 +48,7 @@ extension PracticeProof {
     for problem in task.world.setUpProblems(seed: seed) { fail(template, problem) }
     var console: Console = task.beginning(seed: seed, .english)
     let scene: Check.Scene = task.assignment.scene(of: console, atRest: true)
-    for (place, isEarned) in task.assignment.judged(in: scene).enumerated() where !isEarned {
+    for (place, isEarned) in task.assignment.judged(in: scene).met.enumerated() where !isEarned {
       let mark: TaskSpec.Mark = task.assignment.marks[place]
       explain(mark, at: place, template, scene, "without a fault, \"\(mark.words.text)\" fails")
     }

@@ -11,6 +11,8 @@ package struct PracticeProof: Sendable {
   let options: ProofOptions
   /// The declarations of the item that is being proved.
   var expectations = Expectations()
+  /// Solutions are varied with the first seed only.
+  private(set) var variationSeed: UInt64?
   private(set) var proof = CheckReport(subject: "practice")
 
   /// - Parameter only: the questions or tasks that are proved; all, and the interview, where none is named.
@@ -36,7 +38,10 @@ package struct PracticeProof: Sendable {
           work.proof.findings += work.practice.phraseProblems.map(Finding.init)
         }
       }
-      for seed in seeds { work.prove(seed: seed, only, shard) }
+      for (index, seed) in seeds.enumerated() {
+        work.variationSeed = index == 0 ? seed : nil
+        work.prove(seed: seed, only, shard)
+      }
       if only.isEmpty, shard.index == 0 { work.proveInterview() }
       work.proof.add(problemsIn: files)
       return work.proof
@@ -183,7 +188,9 @@ package struct PracticeProof: Sendable {
     var console = console
     console.timeline.reduceCheckpoints()
     let start: Check.Scene = task.scene(of: console)
-    for (place, isEarned) in task.judged(in: start).enumerated() {
+    let guards: SharedGuards = task.guards(
+      from: DeferredConsole { [console] in console }, atRest: isAtRest)
+    for (place, isEarned) in task.judged(in: start).met.enumerated() {
       let mark: TaskSpec.Mark = task.marks[place]
       if isEarned, !mark.isGuard {
         fail(
@@ -202,8 +209,13 @@ package struct PracticeProof: Sendable {
       let typed: [CommandLog.Line] = CommandLog.record { errors = copy.failures(of: road) }
       count("solutions")
       let scene: Check.Scene = task.scene(of: copy, atRest: isAtRest)
-      var earned: [Bool] = []
-      let checked: [CommandLog.Line] = CommandLog.record { earned = task.judged(in: scene) }
+      var judgment: Judgment?
+      let checked: [CommandLog.Line] = CommandLog.record { judgment = task.judged(in: scene) }
+      if let limitation = judgment?.limitation {
+        fail(as: .advice, template, limitation.finding)
+        return false
+      }
+      let earned: [Bool] = judgment?.met ?? []
       guard earned.contains(false) else {
         audit(template) { audit in
           audit.check(road, in: typed, isShown: number == 0 && !isAtRest)
@@ -223,21 +235,26 @@ package struct PracticeProof: Sendable {
         explain(mark, at: place, template, scene, "\(name) fails \"\(mark.words.text)\"")
       }
     }
+    if isSolved { vary(task, template, from: console, guards) }
     for attempt in task.attempts where !options.isQuick {
       var copy = console
       copy.type(attempt.lines)
       count("wrong attempts")
       let scene: Check.Scene = task.scene(of: copy, atRest: isAtRest)
-      let earned: [Bool] = task.judged(in: scene)
+      let earned: Judgment = task.applying(guards, to: task.judged(in: scene))
+      if let limitation = earned.limitation {
+        fail(as: .advice, template, "after an attempt, " + limitation.finding)
+      }
       let earns = (task.share(of: earned) + 5) / 10
       guard earns != attempt.earns else { continue }
-      let results: [String] = zip(task.marks, earned).map { mark, isEarned in
+      let results: [String] = zip(task.marks, earned.met).map { mark, isEarned in
         (isEarned ? "passes" : "fails") + " \"\(mark.words.text)\""
           + (isEarned ? "" : mark.checks.failures(in: scene).map { " (\($0.message))" }.joined())
       }
       fail(
         template.location, attempt.line,
         "\(template.id): this attempt scores \(earns)%, but earns expects \(attempt.earns)%: it \(results.joined(separator: ", "))"
+          + (earned.violations.isEmpty ? "" : "; " + earned.summary)
       )
     }
     return isSolved

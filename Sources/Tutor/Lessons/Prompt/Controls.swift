@@ -59,10 +59,11 @@ package struct Controls: Sendable {
     Action("Stop", "停止", "no", isPrimary: true), Action("Keep waiting", "继续等待", "yes"),
   ])
 
-  /// The replies to an offered answer, which Enter confirms.
-  package static let offer = Controls([
-    Action("Yes", "是", "yes", isPrimary: true), Action("No", "否", "no"),
-  ])
+  package mutating func add(_ violations: [GuardViolation], _ language: Language) {
+    checklist += SharedGuard.allCases.filter(violations.map(\.kind).contains).map {
+      ([.text($0.requirement[language])], false)
+    }
+  }
 
   package init(_ actions: [Action] = []) { self.actions = actions }
 
@@ -115,11 +116,11 @@ extension Walkthrough {
     guard confirmation == nil else { return .confirmation }
     var controls = Controls(actions, answering: openReader)
     if let task = currentTask, phase == .working, !isFree {
-      let (scene, values): (Check.Scene, LiveValues) = (scene, values)
-      var cache: Check.OutputCache = [:]
-      let results: [Bool] = task.goals.map { $0.checks.allHold(in: scene, &cache) }
-      controls.checklist = task.goals.checklist(results, in: scene, language)
-        .map { (values.filled($0.parts), $0.isMet) }
+      if task.script == nil {
+        controls.checklist = task.goals.checklist(task.judgment(in: scene), language)
+          .map { [values] in (values.filled($0.parts), $0.unmet.isEmpty) }
+      }
+      controls.add(violations, language)
       var trial: Walkthrough = self
       trial.isHeadless = true
       if !stoppedClock.hasOffer(in: promptConsole) { trial.showNextHint() }

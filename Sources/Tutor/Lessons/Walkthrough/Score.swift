@@ -12,6 +12,8 @@ package struct StepResult: Hashable, Sendable {
     case wrong
     /// Left with the answer shown.
     case skipped
+    /// Its check could not run.
+    case unchecked
   }
 
   package let id: String
@@ -28,6 +30,8 @@ package struct StepResult: Hashable, Sendable {
   var sawSolutionAsHint: Bool = false
   package var answer: String?
   package var truth: String?
+  /// The unsimulated feature that left it unchecked.
+  var reason: String?
   package var points = 0
   /// True when the step was done before, in another version of the lesson.
   package var isEarlier = false
@@ -69,6 +73,7 @@ extension StepResult {
     item.hints = hints
     item.score = isEarlier ? 0 : points * 1000
     item.answer = answer
+    if state == .unchecked { item.reason = reason }
     // An open question's answer is not written where the learner can read it.
     if state != .open { item.truth = truth }
     return item
@@ -82,6 +87,7 @@ extension StepResult {
     // A wrong prediction still counts as passed.
     case .wrong: isSurprise ? .passed : .failed
     case .skipped: .skipped
+    case .unchecked: .unchecked
     }
   }
 
@@ -92,6 +98,7 @@ extension StepResult {
     case .passed, .earlier: state = .right
     case .failed: state = .wrong
     case .skipped: state = .skipped
+    case .unchecked: state = .unchecked
     }
     isEarlier = true
     attempts = item.attempts

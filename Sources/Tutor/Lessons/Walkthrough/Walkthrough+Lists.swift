@@ -79,6 +79,7 @@ extension Walkthrough {
     case .right: result.possible > 0 ? Text("correct", "正确") : Text("done", "完成")
     case .wrong: result.isSurprise ? Text("guessed", "已预测") : Text("missed", "未答对")
     case .skipped: Text("skipped", "跳过")
+    case .unchecked: Text("unchecked", "未能检查")
     }
   }
 

@@ -40,6 +40,7 @@ extension Walkthrough {
 extension StepResult {
   fileprivate var reasonForLoss: Text {
     if state == .open { return Text("leaving it unfinished", "未完成") }
+    if state == .unchecked { return Text("a check that could not run", "未能检查") }
     if state == .skipped { return Text("skipping it", "跳过") }
     if kind == .question, state == .wrong || attempts > 1 {
       let count: Int = state == .right ? attempts - 1 : attempts

@@ -7,7 +7,9 @@ extension Walkthrough {
   package var scene: Check.Scene {
     var home = console
     home.returnHome()
-    return Check.Scene(home, lastLine: lastLine, lastExit: console.exit)
+    var scene = Check.Scene(home, lastLine: lastLine, lastExit: console.exit)
+    scene.isGuarded = currentTask?.policy.isGuarded == true
+    return scene
   }
   var hasTerminalLayout: Bool { isMeasured || console.surroundings.hasTerminalLayout }
   var text: LessonText.StepText? { lesson.text(in: language).step(step.id) }

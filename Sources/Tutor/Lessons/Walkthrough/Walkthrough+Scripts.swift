@@ -34,13 +34,14 @@ extension Walkthrough {
   mutating func verify(with script: String) {
     var copy: Console = console
     let result: ScriptResult = copy.run(script: script, .separate)
-    if result.exit == 0 {
-      if copy.differs(from: console) { console = copy }
-      return solved()
-    }
+    var judgment = Judgment(of: result, in: scene)
+    applyGuards(to: &judgment)
+    if result.exit == 0, violations.isEmpty, copy.differs(from: console) { console = copy }
+    if let limitation = judgment.limitation { return leaveUnchecked(limitation) }
+    if judgment.isSolved { return solved() }
     score.steps[index].attempts += 1
     say(.wrong, Text("Not yet.", "还没有完成。"))
-    guard !isHeadless else { return }
+    guard !isHeadless, violations.isEmpty else { return listViolations() }
     if !hidesSolution { page { $0.output(result.output.lastLines(15)) } }
     for note in result.notes { say(.note, note) }
     if result.exit == nil, let failure = result.failure(of: Text("The verify script", "验证脚本")) {

@@ -134,6 +134,7 @@ extension Walkthrough {
     stoppedClock = StoppedClock()
     lastHint = nil
     walkState = WalkState()
+    (guards, violations) = (currentTask.flatMap(guards(of:)), [])
     switch step.content {
     case .text, .walk: phase = .reading
     case .predict(let question), .question(let question):
@@ -169,7 +170,7 @@ extension Walkthrough {
     other.settings.rules = console.settings.rules
     other.debugger.traceWalk = nil
     other.stand()
-    console = other
+    (console, violations) = (other, [])
     stoppedClock = StoppedClock()
   }
 
@@ -309,6 +310,10 @@ extension Walkthrough {
   private mutating func sayResult() {
     if hasPassed {
       say(.right, Text("Lesson complete.", "本课完成。"))
+    } else if score.steps.contains(where: { $0.state == .unchecked }) {
+      say(
+        .emphasis,
+        Text("You finished this lesson, but some tasks could not be checked.", "本课已结束，但有些任务无法检查。"))
     } else {
       say(.emphasis, Text("You finished this lesson but didn't pass.", "本课已结束，但未通过。"))
     }

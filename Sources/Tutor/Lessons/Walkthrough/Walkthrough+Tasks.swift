@@ -13,7 +13,19 @@ extension Walkthrough {
       Shortcut.sharedOutput.isEnabled
         ? checks.allHold(in: scene, &cache) : checks.allHold(in: scene)
     }
-    if task.script == nil, hold(task.checks, in: scene) { return solved() }
+    if task.script == nil {
+      var judgment = Judgment(of: task.goals.map(\.checks), in: scene, stopsAtFailure: true, &cache)
+      let known: [SharedGuard] = violations.map(\.kind)
+      applyGuards(to: &judgment)
+      if judgment.isSolved { return solved() }
+      if !violations.isEmpty, violations.map(\.kind) != known {
+        page { $0.verbatim(.text, "\n") }
+        say(.wrong, Text("Not yet.", "还没有完成。"))
+        listViolations()
+      }
+      // The author's hints assume that a goal is unmet.
+      guard violations.isEmpty else { return }
+    }
     defer { mentionStoppedClock(after: line) }
     // A slip of the keyboard is no attempt.
     guard console.exit != Self.notFound else { return }
@@ -49,25 +61,44 @@ extension Walkthrough {
     sayDone()
   }
 
+  /// Ends a task whose check could not run.
+  mutating func leaveUnchecked(_ limitation: Limitation) {
+    if !isPracticing {
+      score.steps[index].settle(.unchecked)
+      score.steps[index].reason = limitation.subject[language]
+    }
+    page { $0.sayNotChecked(limitation) }
+    sayDone()
+  }
+
   /// `done`: asks whether the task is solved; a free look at what is wrong with this attempt.
   mutating func done() {
+    // In another state, the check may not reach the unsimulated feature.
+    if phase == .over, score.steps[index].state == .unchecked { phase = .working }
     guard let task = currentTask, phase == .working else {
       return say(.note, Text("There is no task to check here.", "这里没有需要检查的任务。"))
     }
     if let script = task.script { return verify(with: script) }
-    let here: Check.Scene = scene
-    var cache: Check.OutputCache = [:]
-    let results: [Bool] = task.goals.map { $0.checks.allHold(in: here, &cache) }
-    guard results.contains(false) else { return solved() }
+    var judgment: Judgment = task.judgment(in: scene)
+    applyGuards(to: &judgment)
+    if judgment.isSolved { return solved() }
+    if let limitation = judgment.limitation, !judgment.hasFailedGoal {
+      return leaveUnchecked(limitation)
+    }
     score.steps[index].attempts += 1
     let offer: Message? = isHeadless ? nil : offerToWait()
     say(offer == nil ? .wrong : .note, Text("Not yet.", "还没有完成。"))
-    let (language, values) = (language, values)
+    let (language, values, showsDifferences) = (
+      language, values, !hidesExpectedValues && offer == nil
+    )
     page { page in
-      for (parts, isMet) in task.goals.checklist(results, in: here, language) {
-        page.item(page.checkbox(isMet), parts, values, isMet ? .right : .text)
+      for (parts, unmet) in task.goals.checklist(judgment, language) {
+        page.item(page.checkbox(unmet.isEmpty), parts, values, unmet.isEmpty ? .right : .text)
+        if showsDifferences { page.list(unmet.flatMap(judgment.differences(ofGoal:))) }
       }
     }
+    listViolations()
+    guard violations.isEmpty else { return }
     if offer == nil { explainFailure() }
     if let hint = diagnosis(of: task) { show(hint: hint) }
     if let offer { say(.hint, offer) }

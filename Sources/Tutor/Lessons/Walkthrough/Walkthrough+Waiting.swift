@@ -7,7 +7,7 @@ extension Walkthrough {
   /// Nil before the learner has done anything.
   private var neededWait: Int? {
     guard console.snapshot.hasMoved(since: beginning.snapshot), let task = currentTask,
-      task.script == nil
+      task.script == nil, violations.isEmpty
     else {
       return nil
     }

@@ -81,6 +81,10 @@ package struct Walkthrough: Sendable {
   var experimentStarts: [Int: TrafficMark] = [:]
   /// The worlds that have been built, by the name that steps give them.
   var namedWorlds: [String: Console]
+  /// Those of the current task.
+  package internal(set) var guards: SharedGuards?
+  /// The guards that failed after the last command, although every goal was met.
+  var violations: [GuardViolation] = []
   var stoppedClock = StoppedClock()
   var hintsShown: [String] = []
   /// The numbers of the step's folded blocks that have been offered.

@@ -14,6 +14,8 @@ extension Exam {
     var lastCommand: Int64
     /// The seconds by which the cluster has caught up so far; zero until the first command.
     var waited: Int = 0
+    /// The milliseconds for which the task has been the open one.
+    var timeSpent: Int64 = 0
     /// True in a replay that is only about another task.
     var isSkipped: Bool = false
   }
@@ -62,7 +64,8 @@ extension Exam {
     guard let total = clusterSeconds else { return stage.begin(line) }
     let limit = total < Self.allowance ? Self.longestGap : Self.lateGap
     let gap = min(max(1, seconds(since: clocks[current])), limit)
-    clocks[current] = ClusterClock(lastCommand: now, waited: clocks[current].waited + gap)
+    clocks[current].lastCommand = now
+    clocks[current].waited += gap
     stage.buildWorld()
     let world = stage.console.world
     wait = Wait(line: line, end: world.now + .seconds(Int64(gap)), reader: world.reader)
@@ -105,7 +108,7 @@ extension Exam {
   }
 
   /// The marks that a task's cluster earns.
-  func marks(ofTask place: Int, in console: Console) -> [Bool] {
+  func marks(ofTask place: Int, in console: Console) -> Judgment {
     let assignment = tasks[place].assignment
     var console = console
     if stage.rules.closesShellsBeforeGrading { console.closeShells() }
@@ -115,7 +118,7 @@ extension Exam {
     let earned = assignment.judged(in: console, atRest: true)
     // Earlier rules allowed for back-offs only after a minute on the exam's clock.
     let clock = clocks[place]
-    guard earned.contains(false), clock.waited > 0, clock.waited + seconds(since: clock) >= 60
+    guard earned.hasFailedGoal, clock.waited > 0, clock.waited + seconds(since: clock) >= 60
     else { return earned }
     let end = console.world.now + .seconds(300)
     console.run(toward: end, atMost: Self.mostEvents)

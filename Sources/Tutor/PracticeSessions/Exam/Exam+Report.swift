@@ -52,12 +52,16 @@ extension Exam {
         "\(number). \(title.english): \(sum) of \(task.weight)\(unseen.english)",
         "\(number). \(title.chinese)：\(sum)/\(task.weight)\(unseen.chinese)"))
     let (score, maximum): (Int, Int) = (result.share * task.weight, task.weight * 1_000)
-    let note: String = unseen == .none ? "" : Text("Not opened", "未打开")[language]
+    let seconds = Int(clocks[number - 1].timeSpent / 1_000)
+    let time: String = "\(seconds / 60):\(CivilTime.twoDigits(seconds % 60))"
+    let spent = Text("Time spent: " + time, "用时：" + time)
+    if unseen == .none { stage.say(.note, spent) }
+    let note: String = (unseen == .none ? spent : Text("Not opened", "未打开"))[language]
     if stage.withholdsSolutions {
       return Scorecard(title: [.text(title[language])], score: score, maximum: maximum, note: note)
     }
     let start: Int = stage.pieces.count
-    explain(result, wasOpened: clusters[number - 1] != nil)
+    explain(result, showsDifferences: showsDifferences(at: number - 1))
     let details: [Span] = Array(stage.pieces[start...])
     let links: [StudyLink] = missedLinks(at: number - 1)
     stage.recommend(links, in: course, indent: 0)
@@ -85,9 +89,29 @@ extension Exam {
     isOver && !stage.withholdsSolutions ? tasks.indices.map(missedMarks) : []
   }
 
-  private mutating func explain(_ result: Result, wasOpened: Bool) {
+  /// In a task without a command, everything differs.
+  private func showsDifferences(at place: Int) -> Bool {
+    clocks[place].waited > 0 && !stage.withholdsSolutions
+  }
+
+  /// What differs in each missed mark and for each failed shared guard.
+  private func differences(at place: Int) -> [Value] {
+    guard showsDifferences(at: place), let judgment = results?[place].judgment else { return [] }
+    func tree(_ difference: Difference, mark: Int?, _ shared: SharedGuard?) -> Value {
+      var tree: Value = difference.tree(language)
+      tree["mark"] = mark.map { .int(Int64($0)) }
+      tree["guard"] = shared.map { .string($0.rawValue) }
+      return tree
+    }
+    return judgment.met.indices.flatMap { mark in
+      judgment.differences(ofGoal: mark).map { tree($0, mark: mark, nil) }
+    }
+      + judgment.violations.map { tree($0.difference, mark: $0.goal, $0.kind) }
+  }
+
+  private mutating func explain(_ result: Result, showsDifferences: Bool) {
     let task: ExamTask = result.task
-    stage.list(task.assignment, result.earned, wasOpened: wasOpened)
+    stage.list(task.assignment, result.judgment, showsDifferences: showsDifferences, isOver: true)
     report(result.diagnoses)
     for (place, fault) in task.faults.enumerated() { report(fault, isFirst: place == 0) }
     guard result.share < 1_000 else { return }
@@ -206,6 +230,8 @@ extension Exam {
             "lesson": .string(result.task.lesson), "step": .string(result.task.step),
             "marks": .array(result.earned.map { .bool($0) }),
             "study": missedLinks(at: place).tree,
+            "differences": .array(differences(at: place)),
+            "seconds": .int(clocks[place].timeSpent / 1_000),
             "why": .array(result.diagnoses.map(\.tree)),
           ]
         }),

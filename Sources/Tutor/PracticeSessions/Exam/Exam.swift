@@ -10,11 +10,14 @@ package struct Exam: StagedSession {
   /// The result of a task.
   package struct Result: Sendable {
     package let task: ExamTask
-    package let earned: [Bool]
-    /// In thousandths of the task's weight.
-    package let share: Int
+    /// Nil for a task that was not opened.
+    package let judgment: Judgment?
     /// Why the final state misses marks; empty unless the report shows it.
     let diagnoses: [Diagnosis]
+
+    package var earned: [Bool] { judgment?.met ?? task.assignment.marks.map { _ in false } }
+    /// In thousandths of the task's weight.
+    package var share: Int { judgment.map(task.assignment.share) ?? 0 }
   }
 
   /// The pass mark in percent, as at the CKA.
@@ -43,6 +46,8 @@ package struct Exam: StagedSession {
   var current = 0
   /// Each task's cluster as the candidate left it; nil where the task was never opened.
   var clusters: [DeferredConsole?]
+  /// The clusters of the opened tasks as they began, by index.
+  private var starts: [Int: DeferredConsole] = [:]
   var flagged: [Bool]
   /// True when a bare yes now ends the exam.
   var isConfirming = false
@@ -75,7 +80,11 @@ package struct Exam: StagedSession {
   package var isOver: Bool { results != nil }
   package var isComplete: Bool { isOver }
 
-  package mutating func pass(to time: Int64) { now = max(now, time) }
+  package mutating func pass(to time: Int64) {
+    let limit: Int64 = Int64(minutes) * 60_000
+    if !isOver { clocks[current].timeSpent += max(0, min(time, limit) - now) }
+    now = max(now, time)
+  }
 
   /// An exam that is over continues with its clusters as they were left.
   package mutating func extend(toMinutes limit: Int) {
@@ -91,6 +100,9 @@ package struct Exam: StagedSession {
       var item = ScoredItem(id: task.id, kind: "task", maximum: task.weight * 1_000)
       guard let result = results?[place] else { return item }
       item.outcome = result.share == 1_000 ? .passed : .failed
+      if let limitation = result.judgment?.limitation, clocks[place].waited > 0 {
+        (item.outcome, item.reason) = (.unchecked, limitation.subject[language])
+      }
       item.attempts = clusters[place] == nil ? 0 : 1
       item.score = result.share * task.weight
       return item
@@ -131,6 +143,13 @@ package struct Exam: StagedSession {
         "\(count) \(count == 1 ? "task" : "tasks") in \(minutes) minutes, in any order. Each task has its own cluster and is graded on the state that you leave it in. You can use kubectl explain and --help, and k is an alias for kubectl.",
         "共 \(count) 题，\(minutes) 分钟，顺序不限。每题各有自己的集群，按你离开时的状态评分。能查的资料只有 kubectl explain 和 --help；k 是 kubectl 的别名。"
       ))
+    if tasks.contains(where: \.assignment.policy.isGuarded) {
+      stage.say(
+        .text,
+        Text(
+          "A fix must survive new pods, grant no extra access and break nothing else.",
+          "修复在 Pod 重建后必须依然有效，且不得多授权限或破坏其他对象。"))
+    }
     if stage.rules.clustersFollowClock {
       stage.say(
         .note,
@@ -151,7 +170,7 @@ package struct Exam: StagedSession {
     if clusters[current] != nil { keepCluster() }
     current = place
     let cluster = clusters[place] ?? newCluster(for: tasks[place])
-    if clusters[place] == nil { clocks[place].lastCommand = now }
+    if clusters[place] == nil { (clocks[place].lastCommand, starts[place]) = (now, cluster) }
     clusters[place] = cluster
     stage.put(cluster)
     show()
@@ -251,12 +270,14 @@ package struct Exam: StagedSession {
     keepCluster()
     for place in tasks.indices where clocks[place].isSkipped { clusters[place] = nil }
     results = tasks.enumerated().map { place, task in
-      let earned =
-        clusters[place].map { marks(ofTask: place, in: $0.value) }
-        ?? task.assignment.marks.map { _ in false }
+      guard let cluster = clusters[place], let start = starts[place] else {
+        return Result(task: task, judgment: nil, diagnoses: [])
+      }
+      let marks: Judgment = marks(ofTask: place, in: cluster.value)
+      let guards: SharedGuards = task.assignment.guards(from: start, atRest: true)
       return Result(
-        task: task, earned: earned, share: task.assignment.share(of: earned),
-        diagnoses: diagnoses(ofTask: place, earned))
+        task: task, judgment: task.assignment.applying(guards, to: marks),
+        diagnoses: diagnoses(ofTask: place, marks.met))
     }
     report()
   }

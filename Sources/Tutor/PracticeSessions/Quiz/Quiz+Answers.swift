@@ -171,20 +171,24 @@ extension Quiz {
 
   // MARK: States to reach
 
+  func guarded(_ judgment: Judgment, of task: TaskSpec) -> Judgment {
+    task.applying(task.guards(from: DeferredConsole { [beginning] in beginning }), to: judgment)
+  }
+
   /// Ends a task with what has been reached.
-  mutating func settle(_ task: TaskSpec) {
+  mutating func settle(_ task: TaskSpec, _ earned: Judgment) {
     let start: Int = stage.pieces.count
-    let earned = task.judged(in: stage.console)
     let share = task.share(of: earned)
     let score = share * worth / 1_000
     record("", task.solution.joined(separator: "; "), score, share < 1_000)
-    results[results.count - 1].missedMarks = earned.indices.filter { !earned[$0] }
+    results[results.count - 1].missedMarks = earned.met.indices.filter(earned.hasFailed)
+    results[results.count - 1].reason = earned.limitation?.subject[stage.language]
     stage.blank()
-    if share == 1_000 {
+    if earned.isSolved {
       let price: Text = cost(points(score))
       stage.say(.right, Message("Done.\(price.english)", "完成。\(price.chinese)", role: .success))
     } else {
-      stage.list(task, earned)
+      stage.list(task, earned, isOver: true)
     }
     let brief: PracticeContext? = stage.withholdsSolutions ? stage : nil
     if share < 1_000 {
@@ -200,19 +204,35 @@ extension Quiz {
 
 extension PracticeContext {
   /// The marks of a task, each with whether it is earned.
-  mutating func list(_ task: TaskSpec, _ earned: [Bool], wasOpened: Bool = true) {
+  ///
+  /// - Parameter judgment: nil for a task that was not opened.
+  mutating func list(
+    _ task: TaskSpec, _ judgment: Judgment?, showsDifferences: Bool = true, isOver: Bool = false
+  ) {
     let page = Page(
       columns: foreground.settings.columns, isAccessible: foreground.settings.isAccessible,
       isStyled: isStyled,
       language: language)
-    for (mark, isEarned) in zip(task.marks, earned) {
+    let isWithheld: Bool = withholdsSolutions
+    for (index, mark) in task.marks.enumerated() {
+      let isEarned: Bool = judgment?.met[index] == true
       item(page.checkbox(isEarned), mark.words, isEarned ? .right : .wrong)
+      guard let judgment, showsDifferences, !isWithheld else { continue }
+      self.page { $0.list(judgment.differences(ofGoal: index), hidesCommands: !isOver) }
     }
-    guard wasOpened, task.isForfeited(earned) else { return }
+    guard let judgment else { return }
+    self.page { $0.list(judgment.violations, hidesGoals: isWithheld) }
+    if judgment.violations.contains(where: { $0.goal == nil }) {
+      say(
+        .wrong,
+        Text("Because of this, the task earns at most half of its points.", "因此本题最多只得一半的分数。"))
+    }
+    if let limitation = judgment.limitation { self.page { $0.sayNotChecked(limitation) } }
+    guard task.isForfeited(judgment) else { return }
     say(
       .wrong,
       Text("The task earns no points, because this had to remain true:", "本题不得分，因为以下条件必须保持成立："))
-    for (mark, isEarned) in zip(task.marks, earned) where mark.isGuard && !isEarned {
+    for (index, mark) in task.marks.enumerated() where mark.isGuard && judgment.hasFailed(index) {
       item("  - ", mark.words, .wrong)
     }
   }

@@ -132,15 +132,16 @@ extension Quiz {
     guard case .task(let task) = question.content else { return take(nil) }
     // A skipped task earns what it has reached, which includes a repair that only needs time.
     if let seconds = neededWait { stage.run("sleep \(seconds)") }
-    settle(task)
+    settle(task, guarded(task.judged(in: stage.console), of: task))
   }
 
   private mutating func done() {
     guard phase == .asking, case .task(let task) = question.content else {
       return stage.say(.note, Text("There is no task to check here.", "这里没有需要检查的任务。"))
     }
-    let earned = task.judged(in: stage.console)
-    stage.list(task, earned)
+    let judgment: Judgment = guarded(task.judged(in: stage.console), of: task)
+    if judgment.limitation != nil, !judgment.hasFailedGoal { return settle(task, judgment) }
+    stage.list(task, judgment)
     if !stage.isHeadless, let offer = offerToWait() {
       return stage.say(.hint, offer)
     }

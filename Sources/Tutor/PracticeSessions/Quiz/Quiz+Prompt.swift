@@ -36,9 +36,10 @@ extension Quiz {
     if !stoppedClock.hasOffer(in: promptConsole) { trial.showNextHint() }
     controls.hintCost = worth - trial.worth
     guard case .task(let task) = question.content else { return controls }
-    controls.checklist = zip(task.marks, task.judged(in: stage.console)).map { mark, isEarned in
+    controls.checklist = zip(task.marks, task.judged(in: stage.console).met).map { mark, isEarned in
       (stage.values(for: mark.words).filled(mark.words.inlines(in: language)), isEarned)
     }
+    controls.add(violations, language)
     return controls
   }
 }

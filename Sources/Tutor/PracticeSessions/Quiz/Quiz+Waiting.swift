@@ -7,7 +7,7 @@ import Resources
 extension Quiz {
   var neededWait: Int? {
     guard stage.rules.allowsForBackOffs, case .task(let task) = question.content,
-      stage.pending == nil, console.snapshot.hasMoved(since: beginning.snapshot)
+      stage.pending == nil, violations.isEmpty, console.snapshot.hasMoved(since: beginning.snapshot)
     else { return nil }
     return Outlook(task.scene(of: stage.console)).seconds(until: task.marks.flatMap(\.checks))
   }

@@ -25,11 +25,14 @@ package struct Quiz: StagedSession {
     package var score: Int
     /// In a task, the indexes of the marks that were not earned.
     var missedMarks: [Int] = []
+    /// The unsimulated feature that left a task unchecked.
+    var reason: String?
 
     package var item: ScoredItem {
       var item = ScoredItem(
         id: id, kind: form == "task" ? "task" : "question",
         outcome: score == 1_000 ? .passed : wasSkipped ? .skipped : .failed, maximum: 1_000)
+      if reason != nil { (item.outcome, item.reason) = (.unchecked, reason) }
       item.attempts = wasSkipped ? 0 : 1
       item.hints = hints
       item.score = score
@@ -50,6 +53,8 @@ package struct Quiz: StagedSession {
     didSet { stage.hideCauses(phase == .asking || stage.withholdsSolutions) }
   }
   var hints = 0
+  /// The guards that failed after the last command, although every mark was earned.
+  var violations: [GuardViolation] = []
   var stoppedClock = StoppedClock()
   /// The course whose lessons the results point to; nil for imported questions.
   package var course: Course?
@@ -133,7 +138,7 @@ package struct Quiz: StagedSession {
       stage.put(DeferredConsole { [setup] in Console(setup) })
     }
     initialStage = stage
-    hints = 0
+    (hints, violations) = (0, [])
     stoppedClock = StoppedClock()
     phase = .asking
     ask()
@@ -247,7 +252,13 @@ package struct Quiz: StagedSession {
   /// Ends the task if the requested state has been reached.
   package mutating func judge(after line: String) {
     guard phase == .asking, case .task(let task) = question.content else { return }
-    if task.judged(in: stage.console).allSatisfy({ $0 }) { return settle(task) }
+    var judgment: Judgment = task.judged(in: stage.console)
+    if judgment.isSolved { judgment = guarded(judgment, of: task) }
+    if judgment.isSolved { return settle(task, judgment) }
+    if !judgment.violations.isEmpty, judgment.violations.map(\.kind) != violations.map(\.kind) {
+      stage.list(task, judgment)
+    }
+    violations = judgment.violations
     mentionStoppedClock(after: line)
   }
 }

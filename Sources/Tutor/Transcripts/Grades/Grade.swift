@@ -170,9 +170,13 @@ package struct Grade: Hashable, Sendable {
     else {
       return nil
     }
-    // The score of the wrong attempt must not pass for a grade.
-    return summary?.state == .held && has(.betterAttempt) ? nil : points.percent
+    // The score of the wrong attempt, or of only some tasks, must not pass for a grade.
+    return summary?.state == .held && (has(.betterAttempt) || has(.notChecked))
+      ? nil : points.percent
   }
+
+  /// True if the learner or the teacher can still add points.
+  var isUndecided: Bool { isInProgress || has(.notChecked) }
 
   /// Nil when there is nothing to pass, as in a sandbox, or while the work can still pass.
   package var hasPassed: Bool? {
@@ -180,12 +184,12 @@ package struct Grade: Hashable, Sendable {
     let isPassed: Bool = isCompleted && mark.isReached(by: points.score, of: points.maximum)
     guard isCredited, lines > 0 || isInProgress else { return false }
     guard items.contains(where: { $0.kind != "self-assessment" }) else { return nil }
-    return isInProgress && !isPassed ? nil : isPassed
+    return isUndecided && !isPassed ? nil : isPassed
   }
 
   package var exitStatus: Int32 {
     switch status {
-    case .verified: hasPassed ?? !isInProgress ? 0 : 1
+    case .verified: hasPassed ?? !isUndecided ? 0 : 1
     case .wrongAssignment, .missing: 1
     case .unreadable: 2
     case .unverified: problemExitCode ?? 4

@@ -27,6 +27,8 @@ package struct GradeFlag: Hashable, Sendable {
     case inProgress = "in-progress"
     /// The replay exceeded a limit or crashed, so the work has no score.
     case notGraded = "not-graded"
+    /// A task's check met something that is not simulated.
+    case notChecked = "not-checked"
     /// Begun before the assignment opens.
     case early
     /// The assignment has a decision about this learner.

@@ -72,7 +72,8 @@ package struct Mistakes {
       if record.line.hasPrefix("visit") { step = nil }
       noteFiles(writtenBy: record)
       let tried: ScoredItem? = record.items.first {
-        $0.attempts > attempts[$0.id] ?? 0 && ![.earlier, .skipped].contains($0.outcome)
+        $0.attempts > attempts[$0.id] ?? 0
+          && ![.earlier, .skipped, .unchecked].contains($0.outcome)
       }
       for item in record.items { attempts[item.id] = item.attempts }
       if let tried, tried.kind != "task" || tried.outcome != .open {

@@ -8,7 +8,9 @@ extension Grade {
     let remarks = messages.joined(separator: "; ")
     var cases: [(name: String, failure: String?)] =
       isUngraded ? [] : [("replay", isCredited ? nil : remarks)]
-    let isPending = { (item: ScoredItem) in isInProgress && item.outcome == .open }
+    let isPending = { (item: ScoredItem) in
+      isInProgress && item.outcome == .open || item.outcome == .unchecked
+    }
     cases += items.filter { $0.maximum > 0 && !isPending($0) }.map { item in
       let isPassed = item.outcome == .passed && item.score > 0
       return (item.id, isPassed ? nil : item.summary(in: language, isDetailed: false))
@@ -26,7 +28,7 @@ extension Grade {
     let reason: String = isUngraded ? remarks : verdict[language]
     var skipped: [String] =
       items.filter { $0.maximum > 0 && isPending($0) }.map(\.id)
-      + (isInProgress && hasPassed == nil ? ["pass mark"] : [])
+      + (isUndecided && hasPassed == nil ? ["pass mark"] : [])
     if isUngraded { skipped = ["replay", "pass mark"] }
     let body: String =
       "    <properties>\n\(properties)    </properties>\n"

@@ -47,6 +47,9 @@ extension Grade {
     if isUngraded { return Text("verdict: not graded", "结论：未评分") }
     guard let hasPassed else {
       if isInProgress { return Text("verdict: in progress; verified so far", "结论：进行中；已完成的部分已验证") }
+      if has(.notChecked) {
+        return Text("verdict: held; a task could not be checked", "结论：待定；有任务无法检查")
+      }
       return items.isEmpty
         ? Text("verified; a sandbox has no score", "已验证；沙箱不计分")
         : Text("verified; a self-assessment has no score", "已验证；自评不计分")
@@ -170,7 +173,7 @@ private let chineseTerms: [String: String] = [
   "lesson": "课程", "quiz": "测验", "exam": "考试", "interview": "面试", "sandbox": "沙箱",
   "text": "阅读", "walk": "演示", "predict": "预测", "question": "问答", "task": "任务",
   "open": "未完成", "passed": "通过", "failed": "未通过", "skipped": "跳过", "earlier": "此前完成",
-  "no credit": "不得分", "follow-up": "追问", "self-assessment": "自评",
+  "no credit": "不得分", "unchecked": "未能检查", "follow-up": "追问", "self-assessment": "自评",
 ]
 
 private func counted(_ count: Int, _ noun: String) -> String {

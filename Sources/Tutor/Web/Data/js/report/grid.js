@@ -9,7 +9,7 @@ function reportLevel([, outcome, attempts, hints, sawSolution]) {
   if (sawSolution) return "stuck";
   if (outcome === "mispredicted") return outcome;
   if (outcome === "passed") return attempts > 1 || hints > 0 ? "helped" : "solved";
-  if (outcome === "earlier" || (outcome === "open" && attempts + hints === 0)) return "open";
+  if (outcome === "earlier" || outcome === "unchecked" || (outcome === "open" && attempts + hints === 0)) return "open";
   return "stuck";
 }
 
@@ -27,6 +27,7 @@ function reportSymbols() {
     stopped: ["■", tr("Stopped here", "停在此处"), "stuck"],
     mispredicted: ["≠", tr("Wrong prediction", "预测错误"), "mispredicted"],
     open: ["·", tr("Not done", "未完成"), "open"],
+    unchecked: ["?", tr("Could not be checked", "未能检查"), "open"],
     earlier: ["↩", tr("Done in another session", "在其他会话中完成"), "open"],
   };
 }

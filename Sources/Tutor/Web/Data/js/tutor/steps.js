@@ -8,6 +8,7 @@ const STEP_ICONS = {
   partial: "M4 8h8",
   missed: "M4 4l8 8M12 4l-8 8",
   skipped: "M3 4l4 4-4 4M9 4l4 4-4 4",
+  unchecked: "M3 8h10",
   current: "M3 8h10M9 4l4 4-4 4",
   ahead: "",
 };
@@ -16,7 +17,7 @@ const STEP_ICONS = {
 function stepState({ outcome, score, isCurrent }) {
   if (isCurrent) return "current";
   if (outcome === "failed") return score > 0 ? "partial" : "missed";
-  return outcome === "open" ? "ahead" : outcome === "skipped" ? "skipped" : "done";
+  return outcome === "open" ? "ahead" : outcome === "skipped" || outcome === "unchecked" ? outcome : "done";
 }
 
 /** The progress through a lesson, a quiz or an interview, and the list of its steps. */
@@ -88,6 +89,7 @@ export class TutorSteps {
       partial: tr("Partly correct", "部分正确"),
       missed: tr("Missed", "未答对"),
       skipped: tr("Skipped", "已跳过"),
+      unchecked: tr("Could not be checked", "未能检查"),
       current: tr("Current", "进行中"),
       ahead: line ? tr("In progress", "未完成") : tr("Ahead", "未开始"),
     }[state];

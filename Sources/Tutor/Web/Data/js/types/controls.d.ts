@@ -2,7 +2,7 @@
 interface TutorStep {
   id: string;
   title: string;
-  outcome: "open" | "passed" | "failed" | "skipped" | "earlier";
+  outcome: "open" | "passed" | "failed" | "skipped" | "earlier" | "unchecked";
   score: number;
   maximum: number;
   isCurrent: boolean;

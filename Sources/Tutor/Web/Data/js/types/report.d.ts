@@ -16,6 +16,7 @@ type ReportOutcome =
   | "mispredicted"
   | "stopped"
   | "open"
+  | "unchecked"
   | "earlier";
 
 /** One student's result at one step. `step` is an index into the steps of the row's group. */

@@ -1,10 +1,9 @@
 import Console
-import Lessons
 import Resources
 import Shell
 
 /// The command that failed in an author's line.
-struct FailedCommand {
+package struct FailedCommand {
   /// Programs whose exit code 1 means "no" or "different".
   private static let predicates: Set<String> = [
     "grep", "egrep", "fgrep", "pgrep", "test", "[", "[[", "diff", "cmp", "expr", "which", "read",
@@ -16,15 +15,15 @@ struct FailedCommand {
   private static let interruptions: Set<Int32> = [124, 130, 141]
 
   /// Empty if the line failed as a whole, as with a syntax error or a tutor command.
-  let words: [String]
-  let exit: Int32
+  package let words: [String]
+  package let exit: Int32
   /// True if the line branches on the exit code, or prints it.
-  private(set) var isHandled: Bool = false
+  package private(set) var isHandled: Bool = false
   /// True if another command ran it, such as `kubectl exec` or `on`.
-  private(set) var isNested: Bool = false
+  package private(set) var isNested: Bool = false
 
   /// The failures in a line, without negative results such as `grep` with no match.
-  static func all(in line: CommandLog.Line) -> [FailedCommand] {
+  package static func all(in line: CommandLog.Line) -> [FailedCommand] {
     var found: [FailedCommand] = []
     for failure in line.failures {
       let isHandled: Bool = failure.isTested && line.exit == 0 || line.text.contains("$?")
@@ -51,16 +50,16 @@ struct FailedCommand {
     return found.filter { !interruptions.contains($0.exit) && !$0.isNegativeResult(in: line) }
   }
 
-  var program: String { words.first ?? "" }
-  var isNotFound: Bool { exit == Walkthrough.notFound }
+  package var program: String { words.first ?? "" }
+  package var isNotFound: Bool { exit == 127 }
 
   /// True for a request that got no response or a negative one. curl exits with 1 to 3 on invalid arguments.
-  var isFailedRequest: Bool {
+  package var isFailedRequest: Bool {
     Self.networkTools.contains(program) && !isNotFound && (program != "curl" || exit > 3)
   }
 
   /// True if a program failed inside a container or on another machine. Docker's own errors start at 125.
-  var isRemote: Bool { (isNested || words.starts(with: ["docker", "run"])) && exit < 125 }
+  package var isRemote: Bool { (isNested || words.starts(with: ["docker", "run"])) && exit < 125 }
 
   private func isNegativeResult(in line: CommandLog.Line) -> Bool {
     switch program {
@@ -77,5 +76,5 @@ struct FailedCommand {
 
 extension String {
   /// The words of shell text that could name a program.
-  var shellNames: [Substring] { split { $0.isWhitespace || "|&;()`'\"".contains($0) } }
+  package var shellNames: [Substring] { split { $0.isWhitespace || "|&;()`'\"".contains($0) } }
 }

@@ -1,0 +1,109 @@
+import Cluster
+import Console
+import Resources
+import Tree
+
+/// The objects that people have put in a world, and which of them work.
+package struct Inventory: Sendable {
+  /// Kinds that the cluster maintains by itself.
+  private static let generated: Set<String> = [
+    "events", "leases", "endpoints", "endpointslices", "controllerrevisions", "csinodes",
+    "ipaddresses",
+  ]
+
+  /// By reference, without those that a controller has created.
+  package private(set) var objects: [String: any Record] = [:]
+  /// The references of ready nodes, pods, workloads and Services.
+  private(set) var ready: Set<String> = []
+  /// The image of each running Docker container, by `HOST:container/NAME`.
+  package private(set) var containers: [String: String] = [:]
+
+  package init(_ console: Console) {
+    let api = console.world.api
+    for kind in api.types.indices where !Self.generated.contains(api.type(kind).resource.plural) {
+      for record in api.store.tables[kind].sorted() where !record.isBeingDeleted {
+        // A static pod belongs to its node.
+        guard record.ownerReferences.allSatisfy({ $0.kind == "Node" }),
+          record.metadata.generateName.isEmpty
+        else { continue }
+        objects[record.reference] = record
+        if Self.isReady(record) { ready.insert(record.reference) }
+      }
+    }
+    for slice in console.records(ofKind: "endpointslices")
+    where slice.tree.list("endpoints").contains(where: { $0[["conditions", "ready"]] != false }) {
+      ready.insert(
+        "\(slice.namespace):service/\(slice.metadata.labels["kubernetes.io/service-name"] ?? "")")
+    }
+    for engine in console.world.docker.engines {
+      for container in engine.containers where container.isRunning {
+        containers["\(engine.host):container/\(container.name)"] = container.imageID
+      }
+    }
+  }
+
+  /// The references of the objects that a task must not delete unasked. Finished work and permissions can go.
+  package var protected: [String] {
+    objects.filter { reference, record in
+      !["batch/Job", "certificates.k8s.io/CertificateSigningRequest"].contains(
+        "\(record.resource.group)/\(record.resource.kind)")
+        && record.resource.group != "rbac.authorization.k8s.io"
+        && (!(record is Object<Pod>)
+          || ready.contains(reference) && record.tree[["status", "phase"]] == "Running")
+    }.keys.sorted()
+  }
+
+  /// The roles of the objects that are new since an earlier state.
+  package func newRoles(since earlier: Inventory) -> Set<Value> {
+    Set(objects.filter { earlier.objects[$0.key]?.uid != $0.value.uid }.values.map { $0.role })
+  }
+
+  /// True if an object has the same desired state in both.
+  package func hasSame(_ reference: String, as other: Inventory) -> Bool {
+    guard let own = objects[reference], let theirs = other.objects[reference] else { return false }
+    return own === theirs || own.desiredState == theirs.desiredState
+  }
+
+  private static func isReady(_ record: any Record) -> Bool {
+    if let pod = record as? Object<Pod> { return pod.isReady || pod.status.phase == "Succeeded" }
+    switch record.resource.plural {
+    case "nodes":
+      return record.tree["status"]?.list("conditions").contains {
+        $0["type"] == "Ready" && $0["status"] == "True"
+      } == true
+    case "deployments", "statefulsets", "replicasets", "replicationcontrollers":
+      return record.tree[["status", "readyReplicas"]]?.int ?? 0 > 0
+    case "daemonsets": return record.tree[["status", "numberReady"]]?.int ?? 0 > 0
+    default: return false
+    }
+  }
+}
+
+extension Record {
+  /// The name by which a check refers to it, such as `dev:pod/web`.
+  package var reference: String {
+    (namespace.isEmpty ? "" : namespace + ":") + resource.singular + "/" + name
+  }
+
+  var hasPrivilegedContainer: Bool {
+    guard let spec = podSpecPath.flatMap({ tree[$0] }) else { return false }
+    return ["initContainers", "containers"].flatMap(spec.list).contains {
+      $0[["securityContext", "privileged"]] == true
+    }
+  }
+
+  /// What an object has in common with one that replaces it under another name.
+  package var role: Value {
+    let spec: Value? = tree["spec"]
+    let labels: Value =
+      ["pods", "nodes", "namespaces"].contains(resource.plural) ? metadata.labels.tree : .null
+    return [.string(resource.plural), spec?["selector"] ?? spec?["podSelector"] ?? labels]
+  }
+}
+
+extension Console {
+  /// The objects of a kind in all namespaces.
+  package func records(ofKind kind: String) -> [any Record] {
+    records(ObjectSelection(kind: kind, namespace: "*", selector: "")) ?? []
+  }
+}

@@ -1,0 +1,130 @@
+import Console
+import Resources
+import Tree
+
+extension ValuePattern {
+  /// The innermost parts of the pattern that a value does not match.
+  func mismatches(
+    _ value: Value, _ type: ScalarType, of subject: Difference.Subject, at path: String
+  ) -> [Difference] {
+    guard !matches(value, as: type) else { return [] }
+    func mismatches(ofItems pattern: ValuePattern) -> [[Difference]] {
+      (value.array ?? []).enumerated().map { index, item in
+        guard case .objects(let selection) = subject, path.isEmpty, let metadata = item["metadata"]
+        else {
+          return pattern.mismatches(item, type, of: subject, at: "\(path)[\(index)]")
+        }
+        let scope: String = metadata["namespace"].map { $0.brief + ":" } ?? ""
+        return pattern.mismatches(
+          item, type, of: .object("\(scope)\(selection.kind)/\(metadata.text("name"))"), at: "")
+      }
+    }
+    var inner: [Difference] = []
+    switch self {
+    case .allOf(let patterns):
+      inner = patterns.flatMap { $0.mismatches(value, type, of: subject, at: path) }
+    case .fields(let fields, _) where value.object != nil:
+      for (name, pattern) in fields {
+        let (place, type): (String, ScalarType) = (path + "." + name, type.ofField(name))
+        if let field = value[name] {
+          inner += pattern.mismatches(field, type, of: subject, at: place)
+        } else if !pattern.matches(nil, as: type) {
+          inner.append(
+            Difference(
+              subject, path: place, expected: pattern.text, found: .noSuchField,
+              detail: " in " + value.flow))
+        }
+      }
+    case .every(let pattern): inner = mismatches(ofItems: pattern).first { !$0.isEmpty } ?? []
+    case .elements(let patterns, _):
+      for pattern in patterns {
+        // Only an item that is closer than all others can be the one that the pattern means.
+        let items: [[Difference]] = mismatches(ofItems: pattern).sorted { $0.count < $1.count }
+        guard case .fields = pattern, let closest = items.first,
+          items.dropFirst().first?.count != closest.count,
+          items.count >= patterns.count
+        else { continue }
+        inner += closest
+      }
+    case .count:
+      if let count = value.array?.count ?? value.object?.count {
+        inner = [
+          Difference(
+            subject, path: path, expected: text, found: Text(verbatim: "\(count)"),
+            detail: ": " + value.flow)
+        ]
+      }
+    default: break
+    }
+    guard inner.isEmpty else { return inner }
+    let found: Text =
+      value.isNull ? Self.empty.text : Text(verbatim: excerpt(of: operand(value, type)).flow)
+    return [Difference(subject, path: path, expected: text, found: found)]
+  }
+
+  /// The value without the fields that the pattern leaves open.
+  func excerpt(of value: Value) -> Value {
+    switch (self, value) {
+    case (.fields(let fields, false), .object):
+      .object(
+        Fields(
+          fields.compactMap { name, pattern in value[name].map { (name, pattern.excerpt(of: $0)) } }
+        ))
+    case (.elements(let patterns, false), .array(let items)):
+      .array(items.map { patterns.first?.excerpt(of: $0) ?? $0 })
+    default: value
+    }
+  }
+
+  /// The pattern in words.
+  var text: Text { Text(text(.english), text(.chinese)) }
+
+  private func text(_ language: Language) -> String {
+    func phrase(_ english: String, _ chinese: String, _ operand: String) -> String {
+      language == .english ? english + " " + operand : chinese.spaced(before: operand)
+    }
+    func list(_ patterns: [ValuePattern], _ separator: Text) -> String {
+      patterns.map { $0.text(language) }.joined(separator: separator[language])
+    }
+    switch self {
+    case .empty: return Text("nothing", "为空")[language]
+    case .scalar(let text): return Value.string(text).flow
+    case .fields(let fields, let isExhaustive):
+      let members: String =
+        "{" + fields.map { "\($0.name): \($0.pattern.text(language))" }.joined(separator: ", ")
+        + "}"
+      return isExhaustive ? phrase("only", "只有", members) : members
+    case .elements(let patterns, let isExhaustive):
+      let items: String = "[" + list(patterns, Text(verbatim: ", ")) + "]"
+      return isExhaustive ? phrase("only", "只有", items) : phrase("a list with", "列表中有", items)
+    case .like(let pattern): return phrase("text like", "形如", Value.string(pattern).flow)
+    case .contains(let text): return phrase("text that contains", "包含", Value.string(text).flow)
+    case .atLeast(let bound): return phrase("at least", "至少", "\(bound)")
+    case .atMost(let bound): return phrase("at most", "至多", "\(bound)")
+    case .duration(let duration): return phrase("the duration", "时长", "\(duration)")
+    case .selects(let labels): return phrase("a selector for", "能选中", labels.tree.flow)
+    case .exists(let flag):
+      return (flag ? Text("a value", "有值") : Text("no value", "没有值"))[language]
+    case .not(let pattern): return phrase("anything but", "并非", pattern.text(language))
+    case .anyOf(let patterns): return list(patterns, Text(" or ", " 或 "))
+    case .allOf(let patterns): return list(patterns, Text(" and ", " 且 "))
+    case .every(let pattern): return phrase("every item to be", "每一项都是", pattern.text(language))
+    case .count(let pattern): return phrase("a count of", "数量", pattern.text(language))
+    }
+  }
+}
+
+extension Value {
+  /// The value on one line, in the style of YAML's flow syntax.
+  package var flow: String {
+    switch self {
+    case .array(let items): "[" + items.map(\.flow).joined(separator: ", ") + "]"
+    case .object(let fields):
+      "{" + fields.map { "\($0.key): \($0.value.flow)" }.joined(separator: ", ") + "}"
+    case .string(let text)
+    where text.isEmpty || !text.allSatisfy { $0.isLetter || $0.isNumber || "-_./=".contains($0) }:
+      json(escapingHTML: false)
+    default: brief
+    }
+  }
+}

@@ -1,0 +1,43 @@
+import Console
+import LessonContent
+import Lessons
+import Resources
+
+extension LessonProof {
+  /// - Parameter walkthrough: at the start of the task.
+  mutating func vary(_ task: Task, _ step: Step, _ walkthrough: Walkthrough) {
+    let sample: [Step] = options.sample(2, of: lesson.steps.filter { $0.kind == .task })
+    guard !task.solution.isEmpty, sample.contains(where: { $0.id == step.id }) else { return }
+    let (tried, problems): (Int, [String]) = VariationProof(
+      id: step.id, solution: PlayedSolution(task.solution, from: walkthrough.console),
+      policy: task.policy, endsWhenSolved: true
+    ) { scene, _ in
+      var judgment: Judgment = task.judgment(in: scene)
+      if judgment.isSolved { walkthrough.guards?.apply(to: &judgment) }
+      return judgment
+    }.run(seed: 1, isSample: options.isQuick)
+    count("variations", tried)
+    for problem in problems { fail(as: .advice, step.line, "\(step.id): \(problem)") }
+  }
+}
+
+extension PracticeProof {
+  mutating func vary(
+    _ task: TaskSpec, _ template: Template, from start: Console, _ guards: SharedGuards
+  ) {
+    // Each fault of a pair is varied by itself.
+    guard let seed = variationSeed, template.combination == nil else { return }
+    let isExam: Bool = !template.topic.isEmpty
+    let (tried, problems): (Int, [String]) = VariationProof(
+      id: template.id, solution: PlayedSolution(task.solution, from: start), policy: task.policy,
+      endsWhenSolved: !isExam
+    ) { scene, isExpectedToPass in
+      let judgment: Judgment =
+        isExam && isExpectedToPass
+        ? task.lastingMarks(in: scene.console) : task.judged(in: scene.console, atRest: isExam)
+      return judgment.isSolved ? task.applying(guards, to: judgment) : judgment
+    }.run(seed: seed, isSample: options.isQuick)
+    count("variations", tried)
+    for problem in problems { fail(as: .advice, template, problem) }
+  }
+}

@@ -1,0 +1,72 @@
+import Console
+import LessonContent
+import Resources
+import Simulation
+import Tree
+import Typography
+
+/// Tests a task's checks: harmless habits must keep the full score, and mistakes must lose it.
+struct VariationProof {
+  let id: String
+  let solution: PlayedSolution
+  let policy: TaskPolicy
+  let endsWhenSolved: Bool
+  /// The second argument is true if the state is expected to pass, and so deserves any wait that a learner gets.
+  let judge: (Check.Scene, Bool) -> Judgment
+
+  /// - Parameter isSample: true to try only one variation, which the seed picks.
+  /// - Returns: the number of variations that were tried, and a message for each wrong verdict.
+  func run(seed: UInt64, isSample: Bool) -> (count: Int, problems: [String]) {
+    var hash = TextHash()
+    hash.mix(id)
+    var random: Random = Random(seed: seed).derived(UInt64(truncatingIfNeeded: hash.value))
+    var all: [Variation] =
+      solution.habits(endsWhenSolved: endsWhenSolved) + solution.mistakes(&random)
+    all.removeAll { policy.waives($0.kind, target: $0.target) }
+    if isSample, !all.isEmpty { all = [all[random.below(all.count)]] }
+    return (
+      all.count,
+      problems(ofHabits: all.filter(\.isHarmless))
+        + all.filter { !$0.isHarmless }.compactMap(problem)
+    )
+  }
+
+  /// All habits run together, and separately only to find the one that fails.
+  private func problems(ofHabits habits: [Variation]) -> [String] {
+    guard var combined = habits.first else { return [] }
+    (combined.before, combined.after) = (habits.flatMap(\.before), habits.flatMap(\.after))
+    guard let failure = problem(of: combined) else { return [] }
+    let causes: [String] = habits.compactMap(problem)
+    return causes.isEmpty ? [failure] : causes
+  }
+
+  private func problem(of variation: Variation) -> String? {
+    let scene: Check.Scene = solution.varied(by: variation)
+    guard variation.isEffective(scene.console) else { return nil }
+    let judgment: Judgment = judge(scene, variation.isHarmless)
+    guard judgment.isSolved != variation.isHarmless || judgment.limitation != nil else {
+      return nil
+    }
+    let name: String = "\(variation.kind.rawValue) \(variation.target.truncated(to: 100))".trimmed
+    if let limitation = judgment.limitation {
+      return "variation \"\(name)\": " + limitation.finding
+    }
+    let verdict: String = variation.isHarmless ? "the score falls" : "the score stays full"
+    let isShared: Bool =
+      !policy.isGuarded && ![.nothing, .drop, .look, .wait].contains(variation.kind)
+    return "variation \"\(name)\": \(verdict) \(variation.description.truncated(to: 300))"
+      + (variation.isHarmless ? " (\(judgment.summary))" : "")
+      + "; \(isShared ? "set \"guards: true\", " : "")fix the checks, or add it to waive"
+  }
+}
+
+extension Judgment {
+  /// The first reason that the task is not solved, for its author.
+  var summary: String {
+    if let violation = violations.first {
+      return "the \(violation.kind.rawValue) guard fails: " + violation.difference.text(.english)
+    }
+    return met.indices.lazy.flatMap(differences(ofGoal:)).first?.text(.english)
+      ?? "a check of the last command fails"
+  }
+}

@@ -1,0 +1,41 @@
+import Console
+import LessonContent
+import Resources
+
+/// The shared guards of a task, which are tested once all of its goals are met.
+extension Walkthrough {
+  /// True while the value that a goal expects would give away a solution or a cause.
+  var hidesExpectedValues: Bool { hidesSolution || step.isDiagnosis }
+
+  /// Nil without a solution, because nothing else tells what the task asks for.
+  func guards(of task: Task) -> SharedGuards? {
+    guard task.policy.isGuarded, !task.solution.isEmpty else { return nil }
+    let intended = DeferredConsole { [lesson, index, console] in
+      var start: Console = lesson.steps[index].setUp(lesson.console(at: index, like: console))
+      _ = lesson.steps[index].scripts.run(in: &start)
+      return start
+    }
+    return SharedGuards(
+      task.policy, solutions: [task.solution] + task.others,
+      start: DeferredConsole { [console] in console }, intendedStart: intended
+    ) {
+      var scene = Check.Scene($0)
+      scene.isGuarded = true
+      return scene
+    }
+  }
+
+  mutating func applyGuards(to judgment: inout Judgment) {
+    if judgment.isSolved { guards?.apply(to: &judgment) }
+    violations = judgment.violations
+  }
+
+  mutating func listViolations() {
+    guard !violations.isEmpty else { return }
+    page { [violations, hidesExpectedValues] in $0.list(violations, hidesGoals: hidesExpectedValues)
+    }
+    say(
+      .note, Message("(Fix this, or type `undo` to take back a command.)", "（请修正，或输入 `undo` 撤销命令。）")
+    )
+  }
+}

@@ -2,6 +2,7 @@
 format: 1
 kubernetes: "1.36"
 hostedDNS: true
+guards: true
 title: {en: "Docker and Kubernetes, step by step", zh-Hans: 一步一步学 Docker 与 Kubernetes}
 # The first track is the default. Without `lessons`, a track is the core lessons. An exam's track has the exam's ID.
 tracks:

@@ -2,7 +2,7 @@
 # Docker 28. Sources are in the comments above the steps.
 format: 1
 id: docker-and-kubernetes
-version: 5
+version: 6
 title: {en: Docker and Kubernetes, zh-Hans: Docker 与 Kubernetes}
 summary:
   en: Keep a shop running through a crash and a lost server, first with Docker alone and then with Kubernetes.
@@ -230,6 +230,9 @@ steps:
       - goal: {en: "All six services are running.", zh-Hans: "6 个服务都在运行。"}
         when:
           - {lines: "docker compose ps -q", equals: 6}
+      - goal: {en: "You started them in the background.", zh-Hans: "服务是在后台启动的。"}
+        when:
+          - &detached {any: [{ran: "*compose*up* -d*"}, {ran: "*compose*up* --detach*"}, {ran: "*compose*up* --wait*"}, {ran: "*compose* start*"}, {ran: "*compose*up*&"}]}
     hints:
       - id: no-compose
         prompt: true
@@ -239,11 +242,16 @@ steps:
         when:
           - {lines: "docker compose ps -q", atLeast: 1}
           - {lines: "docker compose ps -q", atMost: 5}
+      - id: foreground
+        prompt: true
+        when: [{typed: "docker*compose up*"}, {not: [*detached]}]
       - id: up
     solution: docker compose up -d
     others:
       - [docker compose up --detach]
     attempts:
+      - lines: docker compose up
+        draws: foreground
       - lines: docker compose up -d web
         draws: some
       - lines: docker up -d

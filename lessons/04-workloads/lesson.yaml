@@ -338,6 +338,8 @@ steps:
         prompt: true
         when: [{any: [{typed: "*delete po*"}, {typed: "*rollout restart*"}]}, {failed: false}]
       - id: general
+    waive:
+      restart: A restart adds a revision, so the same rollback goes to the broken one.
     solution: kubectl rollout undo deployment/web
     others:
       - [kubectl rollout undo deployment web --to-revision=2]

@@ -4,7 +4,7 @@
 # "replicaset" is https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/.
 format: 1
 id: selectors
-version: 4
+version: 5
 title: {en: Labels and selectors, zh-Hans: 标签与选择器}
 summary:
   en: Use labels to decide which pods belong together, and take a faulty pod out of service.
@@ -74,6 +74,9 @@ steps:
           zh-Hans: 其他 Pod 没有 backup 标签。
         when:
           - {count: pods, selector: "backup,env!=qa", equals: 0}
+      - goal: {en: "You chose the pods with a selector.", zh-Hans: "Pod 是用选择器选出的。"}
+        when:
+          - &comma-selected {any: [{ran: ["*backup=*off*", "* -l*"]}, {ran: ["*backup=*off*", "* --selector*"]}]}
     hints:
       - id: production
         prompt: true
@@ -84,12 +87,16 @@ steps:
       - id: value
         prompt: true
         when: [{count: pods, selector: "backup,backup!=off", atLeast: 1}]
+      - id: by-name
+        prompt: true
+        when: [{count: pods, selector: backup=off, atLeast: 1}, {not: [*comma-selected]}]
       - id: two-requirements
     solution: kubectl label pods -l 'env,env!=prod' backup=off
     others:
       - [kubectl label pods -l env=qa backup=off]
       - ["kubectl label pods -l 'env!=prod' backup=off", kubectl label pod plain backup-]
     attempts:
+      - {lines: kubectl label pods b1 b2 backup=off, draws: by-name}
       - {lines: "kubectl label pods -l 'env!=prod' backup=off", draws: unlabeled}
       - {lines: kubectl label pods -l env backup=off, draws: production}
       - {lines: "kubectl label pods -l 'env,env!=prod' backup=false", draws: value}
@@ -124,6 +131,9 @@ steps:
           zh-Hans: 其他 Pod 没有 tier 标签。
         when:
           - {count: pods, selector: "tier,env notin (prod,qa)", equals: 0}
+      - goal: {en: "You chose the pods with a selector.", zh-Hans: "Pod 是用选择器选出的。"}
+        when:
+          - &gold-selected {any: [{ran: ["*tier=*gold*", "* -l*"]}, {ran: ["*tier=*gold*", "* --selector*"]}]}
     hints:
       - id: quotes
         prompt: true
@@ -156,13 +166,17 @@ steps:
         when:
           - {count: pods, selector: tier, atLeast: 1}
           - {count: pods, selector: "tier,tier!=gold", atLeast: 1}
+      - id: by-name
+        prompt: true
+        when: [{count: pods, selector: tier=gold, atLeast: 1}, {not: [*gold-selected]}]
       - id: one-key
     solution: kubectl label pods -l 'env in (prod,qa)' tier=gold
     others:
       - [kubectl label pods -l env tier=gold]
-      - [kubectl label pods a1 a2 b1 b2 tier=gold]
       - [kubectl label pods -l env=prod tier=gold, kubectl label pods -l env=qa tier=gold]
     attempts:
+      - lines: kubectl label pods a1 a2 b1 b2 tier=gold
+        draws: by-name
       - lines: kubectl label pods -l env=prod,env=qa tier=gold
         draws: both-values
       - lines: kubectl label pods -l env in (prod,qa) tier=gold
@@ -259,6 +273,7 @@ steps:
           zh-Hans: plain 已脱离 ReplicaSet。
         when:
           - {object: pod/plain, path: ".metadata.ownerReferences[0]", exists: false}
+          - {happened: [{changed: pod/plain, matches: {metadata: {ownerReferences: null}}}]}
       - goal:
           en: The ReplicaSet has three pods.
           zh-Hans: ReplicaSet 有 3 个 Pod。

@@ -445,7 +445,7 @@ questions:
         when: [{count: pods, selector: "app=tools,env=dev", equals: <bare>}]
       - words: {en: "The other pods keep their env labels", zh-Hans: "其他 Pod 的 env 标签保持不变"}
         when:
-          - {count: pods, selector: env=dev, equals: <bare>}
+          - {count: pods, selector: "app,env=dev", equals: <bare>}
           - {count: pods, selector: env=prod, equals: <prod>}
           - {count: pods, selector: env=qa, equals: <qa>}
     solution: kubectl label pods -l '!env' env=dev

@@ -19,6 +19,8 @@ world:
   age: 120
   objects: [pods.yaml]
   files: [pod2.yaml]
+  # The first change to the network fixes the names of its interfaces, which the tasks refer to.
+  lines: [on node1 ip link set cni0 up]
 
 steps:
   - id: scene

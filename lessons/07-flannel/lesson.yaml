@@ -4,7 +4,7 @@
 # pkg/backend/udp are in https://github.com/flannel-io/flannel.
 format: 1
 id: flannel
-version: 4
+version: 5
 title: {en: Cross-node traffic with flannel, zh-Hans: flannel 跨节点通信}
 summary:
   en: Follow a packet from node to node, and compare the udp, vxlan and host-gw backends.
@@ -382,8 +382,14 @@ steps:
       - goal: {en: "pod1 can ping pod4.", zh-Hans: "pod1 能 ping 通 pod4。"}
         when:
           - {output: on pod1 ping -c 1 -W 1 10.244.2.3, contains: 1 received}
+      - goal: {en: "You added the routes yourself, and flanneld is still stopped.", zh-Hans: "路由是手动添加的，flanneld 仍然处于停止状态。"}
+        when:
+          - &stopped-1 {output: on node1 systemctl is-active flanneld, equals: inactive}
+          - &stopped-2 {output: on node2 systemctl is-active flanneld, equals: inactive}
+          - {any: [{ran: "* via *"}, {ran: "* gw *"}]}
     hints:
       - {id: template, free: true}
+      - {id: daemon, prompt: true, when: [{not: [*stopped-1, *stopped-2]}]}
       - id: no-next-hop
         prompt: true
         when:
@@ -399,9 +405,9 @@ steps:
       - id: one-each
     solution: on node1 ip route add 10.244.2.0/24 via 192.168.56.12 && on node2 ip route add 10.244.1.0/24 via 192.168.56.11
     others:
-      - [start flanneld@node1, start flanneld@node2]
       - [on node2 ip route add 10.244.1.0/24 via 192.168.56.11 dev eth0, on node1 ip route add 10.244.2.0/24 via 192.168.56.12 dev eth0]
     attempts:
+      - {lines: [start flanneld@node1, start flanneld@node2], draws: daemon}
       - {lines: on node1 ip route add 10.244.2.0/24 dev eth0, draws: no-next-hop}
       - {lines: on node1 ip route add 10.244.2.0/24 via 10.244.2.1, draws: not-on-link}
       - {lines: on node1 ip route add 10.244.2.0/24 via 192.168.56.12, draws: return-path}
@@ -502,6 +508,9 @@ steps:
       - goal: {en: "pod1 can ping pod4.", zh-Hans: "pod1 能 ping 通 pod4。"}
         when:
           - {output: on pod1 ping -c 1 -W 1 10.244.2.3, contains: 1 received}
+      - goal: {en: "The packets still go through flannel.1.", zh-Hans: "数据包仍然经过 flannel.1。"}
+        when:
+          - {output: on node1 ip route get 10.244.2.3, contains: dev flannel.1}
     hints:
       - {id: template, free: true}
       - id: nothing-left

@@ -5,7 +5,7 @@
 # https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/.
 format: 1
 id: services
-version: 4
+version: 5
 title: {en: Services, zh-Hans: Service}
 summary:
   en: Give changing pods one stable address, and follow a request from a DNS name to a pod.
@@ -208,6 +208,9 @@ steps:
       - goal: {en: "client is still on node-1.", zh-Hans: "client 仍在 node-1 上。"}
         when:
           - {object: pod/client, path: .spec.nodeName, equals: node-1}
+      - goal: {en: "`web` still has a cluster IP.", zh-Hans: "`web` 仍然有 ClusterIP。"}
+        when:
+          - {object: svc/web, matches: {spec: {clusterIP: {$not: None}}}}
     hints:
       - id: not-a-pod
         prompt: true
@@ -407,9 +410,11 @@ steps:
         when:
           - {object: deploy/news-green, path: .status.readyReplicas, atLeast: 3}
           - &in-order
-            happened:
-              - {changed: deploy/news-green, matches: {status: {readyReplicas: {$atLeast: 3}}}}
-              - {changed: service/news, matches: {spec: {selector: {slot: green}}}}
+            any:
+              - happened:
+                  - &green-ready {changed: deploy/news-green, matches: {status: {readyReplicas: {$atLeast: 3}}}}
+                  - {changed: service/news, matches: &to-green {spec: {selector: {slot: green}}}}
+              - happened: [*green-ready, {created: service/news, matches: *to-green}]
       - goal: {en: "The Service news sends all traffic to green.", zh-Hans: "Service news 把全部流量转发给绿色版本。"}
         when:
           - &green {backends: service/news, matches: [{labels: {slot: green}}]}

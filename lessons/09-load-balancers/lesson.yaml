@@ -91,6 +91,8 @@ steps:
         free: true
         when: [{output: kubectl get service shop, contains: <pending>}]
       - id: general
+    waive:
+      nothing: The task is to wait for the address.
     solution: kubectl get service shop -w
     others:
       - ["kubectl wait service/shop --for=jsonpath='{.status.loadBalancer.ingress}'"]

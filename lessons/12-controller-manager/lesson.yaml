@@ -64,7 +64,7 @@ steps:
       - goal: {en: "No controller has reacted, so it still has three pods.", zh-Hans: "没有控制器做出响应，实际仍然只有 3 个 Pod。"}
         when:
           - not: [&reacted {objects: rs, matches: [{spec: {replicas: 10}}]}]
-          - {count: pods, equals: 3}
+          - {count: pods, selector: app=shop, equals: 3}
     hints:
       - {id: scheduler, prompt: true, when: [{typed: "stop *scheduler*"}]}
       - {id: too-early, prompt: true, when: [{any: [{count: pods, atLeast: 4}, *reacted]}]}
@@ -184,7 +184,7 @@ steps:
       - goal: {en: "Its ReplicaSet and both pods remain.", zh-Hans: "ReplicaSet 和两个 Pod 都还在。"}
         when:
           - {count: pods, selector: app=shop, equals: 2}
-          - {count: rs, owner: none, equals: 1}
+          - {objects: rs, selector: app=shop, matches: [{metadata: {ownerReferences: null}, spec: {replicas: 2}}]}
     hints:
       - {id: gone, prompt: true, when: [{count: pods, equals: 0}]}
       - {id: cascade}

@@ -118,6 +118,8 @@ tasks:
             equals: 3
           - lines: on cp-1 etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key endpoint health --cluster 2>/dev/null | grep 'is healthy'
             equals: 3
+    waive:
+      drop sed *--initial-cluster*: A real member needs these flags, but the model ignores them.
     solution:
       - on cp-1 etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key member add cp-<index> --peer-urls=https://192.168.56.1<index>:2380
       - ssh cp-<index>

@@ -524,7 +524,7 @@ steps:
     hints:
       - id: hook-changed
         prompt: true
-        when: [{not: [*hook, *command]}]
+        when: [{object: deploy/worker}, {not: [*hook, *command]}]
       - id: too-long
         prompt: true
         when: [{object: deploy/worker, path: .spec.template.spec.terminationGracePeriodSeconds, atLeast: 91}]

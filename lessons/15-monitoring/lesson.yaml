@@ -39,7 +39,7 @@ steps:
     points: 2
     checks:
       - goal: {en: "You fetched `/metrics/resource` from the kubelet on node-1.", zh-Hans: "已从 node-1 的 kubelet 获取 `/metrics/resource`。"}
-        when: [{typed: "*kubectl*--raw*/api/v1/nodes/node-1*/proxy/metrics/resource*"}, {failed: false}]
+        when: [{typed: "*kubectl*--raw*/proxy/metrics/resource*"}, {any: [{typed: "*node-1*"}, {typed: "*$*"}]}, {failed: false}]
     hints:
       - id: not-installed
         prompt: true
@@ -349,7 +349,7 @@ steps:
           - &metric {output: "kubectl get hpa search -o jsonpath='{.spec.metrics[*].type} {.spec..container} {.spec.metrics..name} {.spec..averageUtilization}'", equals: ContainerResource web cpu 60}
       - goal: {en: "The pod template is unchanged.", zh-Hans: "Pod 模板没有改动。"}
         when:
-          - &template {object: deploy/search, path: '.metadata.annotations.deployment\.kubernetes\.io/revision', equals: "1"}
+          - &template {object: deploy/search, path: .spec.template, unchanged: true}
       - goal: {en: "The HPA has scaled `search` to two replicas.", zh-Hans: "HPA 已把 `search` 缩到 2 个副本。"}
         when:
           - {object: deploy/search, path: .spec.replicas, equals: 2}

@@ -308,6 +308,8 @@ steps:
       - goal: {en: "kubectl points to a cluster named shop in the default zone.", zh-Hans: "kubectl 指向默认可用区中名为 shop 的集群。"}
         when:
           - {output: kubectl config current-context, equals: gke_my-project_europe-west1-b_shop}
+    waive:
+      widen *metrics*: The provider creates these objects, and they grant nothing here.
     solution: gcloud container clusters create shop --num-nodes 2
     others:
       - [gcloud container clusters create shop --zone europe-west1-b, gcloud container clusters resize shop --num-nodes 2 --quiet]

@@ -505,6 +505,8 @@ steps:
         when: [*bound, *mounted, {output: kubectl get pods -l app=orders, contains: Pending}]
       - id: general
       - id: fields
+    waive:
+      drop *volumeName*: The retained volume is the only one that the claim can bind to.
     solution:
       - &pv-name PV=$(kubectl get pv -o jsonpath='{.items[0].metadata.name}')
       - &unreserve kubectl patch pv $PV -p '{"spec":{"claimRef":null}}'

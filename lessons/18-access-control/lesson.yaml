@@ -4,7 +4,7 @@
 # "network-policies" is in concepts/services-networking/; "security-context" is in tasks/configure-pod-container/.
 format: 1
 id: access-control
-version: 3
+version: 4
 title: {en: Access control, zh-Hans: 访问控制}
 summary:
   en: Grant least privilege with RBAC, harden containers and restrict traffic between pods.
@@ -445,6 +445,10 @@ steps:
       - goal: {en: "Other ports are blocked.", zh-Hans: "其他端口不能访问。"}
         when:
           - &one-port {output: "kubectl exec web -- nc -zv -w 2 $(kubectl get pod api -o jsonpath={.status.podIP}) 8080", contains: timed out}
+      - goal: {en: "No other pod accepts new connections.", zh-Hans: "没有对其他 Pod 放行新的连接。"}
+        when:
+          - {ingress: "app notin (api,db)", exactly: []}
+          - {ingress: app=db, atMost: [{namespace: default, selector: app=api, ports: [5432]}]}
     hints:
       - id: deny-removed
         prompt: true

@@ -65,6 +65,7 @@ tasks:
       - words: {en: "`app.yaml` is valid and matches both live objects", zh-Hans: "`app.yaml` 有效，并与集群中的两个对象一致"}
         when:
           - {output: kubectl diff -f app.yaml && echo no drift, equals: no drift}
+          - {output: cat app.yaml, contains: targetPort}
           - {output: kubectl get -f app.yaml -o name, contains: deployment.apps/<app>}
           - {output: kubectl get -f app.yaml -o name, contains: service/<app>}
     solution:
@@ -79,7 +80,7 @@ tasks:
         - kubectl expose deployment <app> --port=<front> --target-port=80 --dry-run=client -o yaml >> app.yaml
         - kubectl apply -f app.yaml
     attempts:
-      - {lines: [*deployment, kubectl apply -f app.yaml], earns: 60}
+      - {lines: [*deployment, kubectl apply -f app.yaml], earns: 40}
       - {lines: [*deployment, *selector, *port], earns: 0}
       - lines: ["kubectl create deployment <app> --image=nginx:1.27 --replicas=<copies>", kubectl expose deployment <app> --port=<front> --target-port=80]
         earns: 40

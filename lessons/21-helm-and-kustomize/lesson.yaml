@@ -135,6 +135,8 @@ steps:
         prompt: true
         when: [*first]
       - id: general
+    waive:
+      live-pods: The task is about the release's revision, which only Helm can change.
     solution: helm rollback blog
     others:
       - [helm rollback blog 2]

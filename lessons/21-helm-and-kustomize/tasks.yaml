@@ -47,6 +47,9 @@ tasks:
         when:
           - {output: "helm get manifest <new> -n <ns>", contains: "replicas: <copies>"}
           - {rolledOut: "<ns>:deploy/<new>", replicas: <copies>}
+    waive:
+      live-pods: The task is about the releases' revisions, which only Helm can change.
+      widen *service/*: The chart writes the selectors.
     solution:
       - helm uninstall <old> -n <ns>
       - helm upgrade <app> tutor/webapp -n <ns> --reuse-values

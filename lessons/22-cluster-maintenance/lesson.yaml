@@ -10,7 +10,7 @@
 #   "workers" is /docs/tasks/administer-cluster/kubeadm/upgrading-linux-nodes/
 format: 1
 id: cluster-maintenance
-version: 1
+version: 2
 title: {en: Cluster maintenance, zh-Hans: 集群维护}
 summary:
   en: Issue credentials, renew certificates, migrate old manifests and upgrade a kubeadm cluster.
@@ -203,6 +203,10 @@ steps:
         when:
           - output: &lasting kubectl --kubeconfig ~/ci.conf config view --minify --raw -o jsonpath={.users[0].user.token} | cut -d. -f2 | tr _- /+ | base64 -d 2> /dev/null | jq '.exp - .iat >= 28800'
             equals: "true"
+      - goal: {en: "It expires within a day.", zh-Hans: "令牌在一天之内过期。"}
+        when:
+          - output: kubectl --kubeconfig ~/ci.conf config view --minify --raw -o jsonpath={.users[0].user.token} | cut -d. -f2 | tr _- /+ | base64 -d 2> /dev/null | jq '.exp - .iat'
+            atMost: 86400
     solution:
       - &token kubectl --kubeconfig ci.conf config set-credentials runner --token=$(kubectl create token runner -n builds --duration=8h)
       - &ci kubectl --kubeconfig ci.conf config set-context ci --cluster=kubernetes --user=runner --namespace=builds

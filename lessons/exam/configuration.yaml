@@ -179,8 +179,9 @@ tasks:
         when: [{quota: <ns>, matches: {pods: <pods>}}]
       - words: {en: "`web` requests 8 replicas of `nginx:1.27` and has <pods>, all ready", zh-Hans: "`web` 期望 8 个 `nginx:1.27` 副本，实际有 <pods> 个且全部就绪"}
         when:
-          - {object: "<ns>:deploy/web", matches: {spec: {replicas: 8}, status: {replicas: <pods>, updatedReplicas: <pods>, readyReplicas: <pods>}}}
+          - {object: "<ns>:deploy/web", matches: {spec: {replicas: 8}, status: {replicas: <pods>, readyReplicas: <pods>}}}
           - {container: "<ns>:deploy/web", matches: {image: "nginx:1.27"}}
+          - {objects: pods, namespace: <ns>, matches: {$every: {spec: {containers: [{image: "nginx:1.27"}]}}}}
     solution:
       - &quota kubectl create quota limit -n <ns> --hard=pods=<pods>
       - &web kubectl create deployment web -n <ns> --image=nginx:1.27 --replicas=8

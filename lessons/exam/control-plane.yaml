@@ -125,13 +125,13 @@ tasks:
       en: |
         Use kubeadm to upgrade the node `control-plane` from v1.35 to v1.36.<patch>: kubeadm, the control plane components, the kubelet and kubectl. Don't upgrade the workers.
 
-        Drain the node before you upgrade its kubelet, and uncordon it afterward. The Deployment `reports` must still be available.
+        Upgrade the kubelet after the control plane components. Drain the node before that, and uncordon it afterward. The Deployment `reports` must still be available.
 
         You can reach the node with `ssh`. Each minor version has its own package repository, set in `/etc/apt/sources.list.d/kubernetes.list`.
       zh-Hans: |
         请用 kubeadm 把节点 `control-plane` 从 v1.35 升级到 v1.36.<patch>，包括 kubeadm、控制平面组件、kubelet 和 kubectl。不要升级工作节点。
 
-        升级 kubelet 之前先排空（drain）该节点，完成后恢复调度。Deployment `reports` 必须仍然可用。
+        先升级控制平面组件，再升级 kubelet。升级 kubelet 之前先排空（drain）该节点，完成后恢复调度。Deployment `reports` 必须仍然可用。
 
         可以用 `ssh` 登录节点。每个次要版本有单独的软件源，配置在 `/etc/apt/sources.list.d/kubernetes.list` 中。
     marks:
@@ -143,10 +143,13 @@ tasks:
           - {object: "kube-system:configmap/kubeadm-config", path: .data.ClusterConfiguration, matches: {$contains: "kubernetesVersion: v1.36.<patch>"}}
           - {objects: pods, namespace: kube-system, selector: "tier=control-plane,component!=etcd", matches: {$count: 3, $every: {spec: {containers: [{image: {$like: "*:v1.36.<patch>"}}]}, status: {conditions: [{type: Ready, status: "True"}]}}}}
       - points: 2
-        words: {en: "The kubelet and kubectl are v1.36.<patch>, and the workers' version is unchanged", zh-Hans: "kubelet 和 kubectl 已是 v1.36.<patch>，工作节点版本未变"}
+        words: {en: "The kubelet, upgraded after the API server, and kubectl are v1.36.<patch>, and the workers' version is unchanged", zh-Hans: "kubelet（晚于 API 服务器升级）和 kubectl 已是 v1.36.<patch>，工作节点版本未变"}
         step: kubelet
         when:
           - {object: node/control-plane, matches: {status: {nodeInfo: {kubeletVersion: "v1.36.<patch>"}, conditions: [{type: Ready, status: "True"}]}}}
+          - happened:
+              - {created: "kube-system:pods", selector: component=kube-apiserver, matches: {spec: {containers: [{image: {$like: "*:v1.36.*"}}]}}}
+              - {changed: node/control-plane, matches: {status: {nodeInfo: {kubeletVersion: {$like: v1.36.*}}}}}
           - {output: on control-plane kubectl version --client, contains: "Client Version: v1.36.<patch>"}
           - {object: node/node-1, path: .status.nodeInfo.kubeletVersion, unchanged: true}
           - {object: node/node-2, path: .status.nodeInfo.kubeletVersion, unchanged: true}

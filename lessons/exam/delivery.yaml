@@ -70,6 +70,8 @@ tasks:
       - guard: true
         words: {en: "The base is unchanged", zh-Hans: "base 未被修改"}
         when: [{output: cat ~/base/kustomization.yaml ~/base/deployment.yaml, unchanged: true}]
+    waive:
+      drop mkdir *: The simulated workstation creates a missing folder.
     solution:
       - mkdir overlay
       - |

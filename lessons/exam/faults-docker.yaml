@@ -218,11 +218,11 @@ tasks:
       en: |
         The Compose project in `~/<app>` has been started. Its service `proxy` should pass requests to the service `<api>`, so that `curl -fsS http://localhost:<port>/` prints `<word>`, but that doesn't happen. Find the cause and fix it, and leave the project running.
 
-        Don't publish a port of `<api>` or remove its health check.
+        Don't publish a port of `<api>` or disable its health check.
       zh-Hans: |
         `~/<app>` 中的 Compose 项目已经启动。服务 `proxy` 应该把请求转发给服务 `<api>`，使 `curl -fsS http://localhost:<port>/` 输出 `<word>`，但实际并非如此。请找出原因并修复，并让项目保持运行。
 
-        不要发布 `<api>` 的端口，也不要删除其健康检查。
+        不要发布 `<api>` 的端口，也不要让其健康检查失效。
     marks:
       - words: {en: The proxy returns the page of the healthy backend, zh-Hans: 代理返回了后端的页面，且后端健康}
         when:
@@ -232,7 +232,7 @@ tasks:
       - guard: true
         words: {en: The backend has its health check and no published port, zh-Hans: 后端保留了健康检查，且没有发布端口}
         when:
-          - {output: docker inspect <app>-<api>-1, matches: [{Config: {Healthcheck: {Test: {$exists: true}}}, HostConfig: {PortBindings: null}}]}
+          - {output: docker inspect <app>-<api>-1, matches: [{Config: {Healthcheck: {Test: {$allOf: [{$exists: true}, {$every: {$not: {$anyOf: [{$like: "*exit 0"}, {$like: "*true"}]}}}]}}}, HostConfig: {PortBindings: null}}]}
     attempts:
       - {lines: docker compose -f <app>/compose.yaml down, earns: 0}
       - lines:
@@ -241,6 +241,8 @@ tasks:
         earns: 0
     symptom: *get
     object: <app>-proxy-1
+    waive:
+      drop * restart proxy: The proxy needs it only if the new container gets another address.
     faults:
       - id: compose-separate-networks
         lesson: images-and-containers

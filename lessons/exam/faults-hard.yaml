@@ -38,13 +38,13 @@ tasks:
 
         `kubectl exec -n <ns> client -- curl -sS -m 8 http://<app>.default:<port>`
 
-        Make it succeed. Don't let the Pod `guest` reach `<app>`, and don't let `client` reach `guest`.
+        Make it succeed. Don't let the Pod `guest` reach `<app>`, and don't let `client` reach `guest`. Don't restrict other Pods.
       zh-Hans: |
         应用 `~/app.yaml` 之后，命名空间 `<ns>` 中的 Pod `client` 应该能访问 `<app>`，但下面的请求失败了：
 
         `kubectl exec -n <ns> client -- curl -sS -m 8 http://<app>.default:<port>`
 
-        请让该请求成功。不要让 Pod `guest` 访问到 `<app>`，也不要让 `client` 访问到 `guest`。
+        请让该请求成功。不要让 Pod `guest` 访问到 `<app>`，也不要让 `client` 访问到 `guest`。不要限制其他 Pod。
     pairs:
       - [policy-blocks-dns, policy-wrong-pod-label]
       - [policy-wrong-namespace-label, policy-uses-service-port]

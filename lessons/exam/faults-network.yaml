@@ -90,6 +90,8 @@ tasks:
         earns: 0
     symptom: *get
     object: service/<app> -n <ns>
+    waive:
+      drop kubectl delete service *: The misplaced Service does no harm.
     faults:
       - id: selector-wrong-value
         lesson: selectors
@@ -372,13 +374,13 @@ tasks:
 
         `kubectl exec -n <ns> client -- curl -sS -m 8 http://<app>.default:<port>`
 
-        Find the cause and fix it. Don't let the Pod `guest` reach `<app>`, and don't let `client` reach `guest`.
+        Find the cause and fix it. Don't let the Pod `guest` reach `<app>`, and don't let `client` reach `guest`. Don't restrict other Pods.
       zh-Hans: |
         `~/app.yaml` 中的 NetworkPolicy 应该允许命名空间 `<ns>` 中的 Pod `client` 访问 `<app>`，但下面的请求失败了：
 
         `kubectl exec -n <ns> client -- curl -sS -m 8 http://<app>.default:<port>`
 
-        请找出原因并修复。不要让 Pod `guest` 能访问 `<app>`，也不要让 `client` 能访问 `guest`。
+        请找出原因并修复。不要让 Pod `guest` 能访问 `<app>`，也不要让 `client` 能访问 `guest`。不要限制其他 Pod。
     marks:
       - words: {en: The client's request succeeds, zh-Hans: 客户端的请求成功}
         when:
@@ -392,6 +394,11 @@ tasks:
             contains: exit code 28
           - output: "kubectl exec -n <ns> client -- curl -s -m 2 $(kubectl get pod guest -n <ns> -o jsonpath={.status.podIP})"
             contains: exit code 28
+      - guard: true
+        words: {en: "Other Pods are not restricted", zh-Hans: "没有限制其他 Pod"}
+        when:
+          - {ingress: app=other, atLeast: [{}]}
+          - {egress: role=other, namespace: <ns>, atLeast: [{}]}
     attempts:
       - {lines: kubectl delete networkpolicy <app>-ingress, earns: 0}
       - {lines: kubectl delete networkpolicy client-egress -n <ns>, earns: 0}
@@ -513,11 +520,12 @@ tasks:
 
         请找出原因并修复。不要让其他主机名也能访问该网站。
     marks:
-      - words: {en: The site answers under its host name, zh-Hans: 能通过该主机名访问网站}
+      - words: {en: The site answers under its host name only, zh-Hans: 能且只能通过该主机名访问网站}
         when:
           - {request: "http://203.0.113.10/index.html", host: <app>.<domain>, matches: &welcome {body: {$contains: Welcome to nginx}}}
           - {request: "http://203.0.113.10/", host: <app>.<domain>, matches: *welcome}
           - {rolledOut: deploy/<app>}
+          - {objects: ingresses, matches: {$every: {spec: {rules: {$every: {host: <app>.<domain>}}}}}}
       - guard: true
         words: {en: Other host names still get status 404, zh-Hans: 其他主机名仍然返回 404}
         when: [{request: "http://203.0.113.10/", host: other.test, matches: {status: 404}}]

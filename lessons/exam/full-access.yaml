@@ -246,12 +246,12 @@ tasks:
         - *enforce
     attempts:
       - {lines: *enforce, earns: 17}
-      # The label doesn't affect Pods that already run.
+      # The label doesn't affect Pods that already run, but their replacements are refused.
       - lines:
           - "kubectl patch deployment <app> -n <ns> -p 'spec: {template: {spec: {automountServiceAccountToken: false, securityContext: {runAsUser: <uid>}}}}'"
           - sleep 10
           - *enforce
-        earns: 50
+        earns: 17
     explain:
       en: "`restricted` requires `runAsNonRoot`, a seccomp profile, `allowPrivilegeEscalation: false` and dropping `ALL` capabilities, and it forbids adding `NET_ADMIN`. The admission warning lists what's missing. With a read-only root filesystem, mount an `emptyDir` at `/tmp`."
       zh-Hans: "`restricted` 要求设置 `runAsNonRoot`、seccomp 配置和 `allowPrivilegeEscalation: false`，移除全部（`ALL`）capabilities，且不允许添加 `NET_ADMIN`。准入警告会列出缺少的设置。根文件系统只读时，要在 `/tmp` 挂载 `emptyDir`。"

@@ -129,6 +129,8 @@ tasks:
           - {object: "<ns>:pdb/<app>", unchanged: true}
           - {object: "<ns>:pdb/<app>", path: .metadata.generation, unchanged: true}
           - not: [{happened: [{changed: "<ns>:pdb/<app>", matches: {status: {currentHealthy: {$atMost: 1}}}}]}]
+    waive:
+      drop kubectl cordon *: The drain also cordons the node.
     solution:
       - &snapshot ssh control-plane etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key snapshot save /opt/<file>.db
       - &data-dir ssh control-plane grep data-dir /etc/kubernetes/manifests/etcd.yaml | cut -d= -f2 > etcd-data.txt

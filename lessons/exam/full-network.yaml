@@ -258,6 +258,8 @@ tasks:
         words: {en: The standard Service names still work, zh-Hans: 标准的 Service 域名仍然可用}
         step: fallthrough
         when: [{request: "http://<app>.<ns>.svc.cluster.local/", from: "<ns>:pod/toolbox"}]
+    waive:
+      drop kubectl rollout restart *: CoreDNS also reloads its configuration by itself.
     solution:
       - &backup kubectl get configmap coredns -n kube-system -o yaml > coredns-backup.yaml
       - sed 's/kubernetes cluster.local/& <domain>/; s/^        ready/&\n        hosts {\n          192.0.2.<last> <host>.office.example\n          fallthrough\n        }/' coredns-backup.yaml | kubectl replace -f -

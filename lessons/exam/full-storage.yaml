@@ -210,10 +210,11 @@ tasks:
         when:
           - *new-mount
           - {output: kubectl exec -n <ns> deploy/<app> -- cat /data/records.txt /data/schema.txt, matches: {$like: "*invoice <entry>*version 3*"}}
-      - words: {en: "The old claim is deleted, and its volume is retained", zh-Hans: 旧的 PVC 已删除，其 PV 得到保留}
+      - words: {en: "The old claim is deleted, and its volume is retained with its files", zh-Hans: 旧的 PVC 已删除，其 PV 和文件得到保留}
         when:
           - {object: "<ns>:pvc/<app>-old", exists: false}
           - {object: pv/disk-a, matches: {spec: {persistentVolumeReclaimPolicy: Retain}, status: {phase: Released}}}
+          - {output: ssh node-1 cat /tmp/disk-a/records.txt, contains: invoice <entry>}
     solution:
       - &retain kubectl patch pv disk-a -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
       - &new-claim |-

@@ -461,6 +461,8 @@ tasks:
         lesson: troubleshooting
         step: previous
         when: [{output: cat ~/incident/exit-code.txt | xargs, equals: <code>}]
+    waive:
+      drop mkdir *: The simulated workstation creates a missing folder.
     solution:
       - mkdir incident
       - &top for r in cpu memory; do kubectl top pods -n <ns> --sort-by=$r --no-headers | awk 'NR == 1 { print $1 }' > incident/$r.txt; done
@@ -529,6 +531,8 @@ tasks:
       - guard: true
         words: {en: "No Pod has host aliases", zh-Hans: "没有 Pod 使用 hostAliases"}
         when: [{objects: pods, namespace: <ns>, matches: {$every: {spec: {hostAliases: null}}}}]
+    waive:
+      drop kubectl rollout restart *: CoreDNS also reloads its configuration by itself.
     solution:
       - &zone kubectl get configmap coredns -n kube-system -o yaml | sed 's/kubernetes <zone>/kubernetes cluster.local/' | kubectl replace -f -
       - &reload kubectl rollout restart deployment coredns -n kube-system
@@ -633,6 +637,8 @@ tasks:
         when:
           - {objects: nodes, unchanged: true}
           - {object: "<ns>:resourcequota/budget", unchanged: true}
+    waive:
+      drop kubectl rollout restart *: It only shortens the ReplicaSet's back-off.
     solution:
       - &requests kubectl set resources deployment web -n <ns> --requests=cpu=200m
       - &account kubectl create serviceaccount <account> -n <ns>

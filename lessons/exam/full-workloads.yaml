@@ -433,7 +433,7 @@ tasks:
         lesson: clusters
         step: finish-drain
         when:
-          - {object: "<ns>:pdb/<app>", matches: {spec: {maxUnavailable: 1}, status: {expectedPods: {$atLeast: 1}}}}
+          - {object: "<ns>:pdb/<app>", matches: {spec: {maxUnavailable: 1, selector: {$not: {$selects: {app: other}}}}, status: {expectedPods: {$atLeast: 1}}}}
           # A percentage is rounded up, so a small one also gives one Pod.
           - {output: "kubectl get pdb <app> -n <ns> -o jsonpath={.spec.maxUnavailable} | awk '{ print $1 * <high> }'", atMost: 100}
           # The API server refuses to evict a Pod that has two budgets.

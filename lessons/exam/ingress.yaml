@@ -173,6 +173,7 @@ tasks:
         when:
           - {objects: services, namespace: "*", unchanged: true}
           - {objects: deployments, namespace: "*", unchanged: true}
+          - {output: "kubectl get services,deployments -A -o name", unchanged: true}
     solution:
       - kubectl delete ingress <app>
       - "kubectl create ingress <app> -n <ns> --class=nginx --rule='<app>.example/*=<app>:80'"

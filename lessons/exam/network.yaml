@@ -93,7 +93,7 @@ tasks:
         words: {en: "The Deployment and its pods are unchanged", zh-Hans: "Deployment 及其 Pod 未被修改"}
         when:
           - {object: deploy/<app>, unchanged: true}
-          - {output: "kubectl get pods -l app=<app> -o jsonpath='{.items[*].metadata.labels} {.items[*].spec.containers[*].image}'", unchanged: true}
+          - {objects: pods, selector: app=<app>, matches: {$every: {metadata: {labels: {$count: 2}}, spec: {containers: [{image: "nginx:1.27"}]}}}}
     solution: kubectl set selector service <app> app=<app>
     others:
       - [kubectl delete service <app>, kubectl expose deployment <app> --port=80]

@@ -193,10 +193,18 @@ tasks:
       - words: {en: "`pods.txt` lists exactly the Pods on `<node>`, and they are unchanged", zh-Hans: "`pods.txt` 恰好列出了 `<node>` 上的 Pod，且 Pod 没有改动"}
         when:
           - {objects: pods, selector: app=web, unchanged: true}
-          - output: >-
-              test "$(sed 's#^pod/##' ~/pods.txt | awk 'NF { $1 = $1; print }' | sort)" =
-              "$(kubectl get pods --field-selector spec.nodeName=<node> -o name | sed 's#^pod/##' | sort)" && echo same
-            equals: same
+          # A test pod may have started after the file was written.
+          - any:
+              - output: >-
+                  test "$(sed 's#^pod/##' ~/pods.txt | awk 'NF { $1 = $1; print }' | sort)" =
+                  "$(kubectl get pods --field-selector spec.nodeName=<node> -o name | sed 's#^pod/##' | sort)" && echo same
+                equals: same
+              - output: >-
+                  test "$(sed 's#^pod/##' ~/pods.txt | awk 'NF { $1 = $1; print }' | sort)" =
+                  "$(kubectl get pods -l app=web --field-selector spec.nodeName=<node> -o name | sed 's#^pod/##' | sort)" && echo same
+                equals: same
+    waive:
+      restart: The task forbids deleting the Pods.
     solution: kubectl get pods --field-selector spec.nodeName=<node> --no-headers -o custom-columns=NAME:.metadata.name > pods.txt
     others:
       - ["kubectl get pods -o wide | grep <node> | cut -d' ' -f1 > pods.txt"]

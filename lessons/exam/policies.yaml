@@ -188,6 +188,8 @@ tasks:
           - {egress: role=client, atLeast: [{selector: app=<app>, ports: [80]}], atMost: [{selector: app=<app>}, {ports: [53, 53/UDP]}]}
           - {egress: role!=client, atLeast: [{}]}
           - {ingress: "", namespace: "*", atLeast: [{}]}
+    waive:
+      widen */egress/0/to: The task allows the DNS port to any destination.
     solution:
       - |-
         kubectl apply -f - <<'EOF'

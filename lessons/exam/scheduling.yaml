@@ -140,6 +140,8 @@ tasks:
               - {spec: {nodeName: node-2}}
               - {spec: {nodeName: node-3}}
               - {status: {conditions: [{type: PodScheduled, status: "False", message: {$contains: anti-affinity}}]}}
+    waive:
+      restart: With one Pod Pending, the new rollout never finishes, but the task asks for a finished one.
     solution:
       # With the default strategy, the first new Pod stays Pending while old Pods occupy all three nodes.
       - "kubectl patch deployment <app> -p '{\"spec\":{\"strategy\":{\"rollingUpdate\":{\"maxUnavailable\":1,\"maxSurge\":0}},\"template\":{\"spec\":{\"affinity\":{\"podAntiAffinity\":{\"requiredDuringSchedulingIgnoredDuringExecution\":[{\"topologyKey\":\"kubernetes.io/hostname\",\"labelSelector\":{\"matchLabels\":{\"app\":\"<app>\"}}}]}}}}}}'"
@@ -195,7 +197,7 @@ tasks:
         words: {en: The Deployment was not modified or scaled, zh-Hans: Deployment 未被修改，副本数也未调整}
         when:
           - {object: deploy/crowd, unchanged: true}
-          - {object: deploy/crowd, path: .metadata.generation, unchanged: true}
+          - {not: [{happened: [{changed: deploy/crowd, matches: {spec: {$not: {replicas: 4, template: {spec: {containers: [{resources: {requests: {cpu: 900m}}}]}}}}}}]}]}
     solution:
       - kubectl create priorityclass <class> --value=<value>
       - |-

@@ -74,6 +74,12 @@ def test_all_goals_are_judged_in_one_directory():
     assert "Solved." not in screen("lesson", "echo good bad > a", "cd /tmp", "done")
 
 
+def test_a_copy_of_a_controllers_pod_is_not_replaced():
+    task([{"object": "pod/a"}], "kubectl run a --image=nginx")
+    edit = '.items[0] | .metadata = {name: "a", generateName: .metadata.generateName}'
+    assert exam(f"kubectl get pods -o json | jq '{edit}' | kubectl create -f -")["score"] == 1
+
+
 def test_external_names_keep_resolving():
     task(*FLAG, world={"dns": True})
     line = "kubectl get cm coredns -n kube-system -o yaml | sed s,/etc/resolv.conf,192.0.2.1, | kubectl replace -f -"

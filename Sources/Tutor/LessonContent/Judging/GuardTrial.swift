@@ -27,8 +27,8 @@ struct GuardTrial: Sendable {
     let pods: [any Record] = (replacesPods ? scene.console.records(ofKind: "pods") : []).filter {
       pod in
       !pod.namespace.hasPrefix("kube-")
-        && pod.metadata.controller.map { Self.controllers.contains($0.kind) } ?? !pod.metadata
-          .generateName.isEmpty
+        && pod.metadata.controller.map { Self.controllers.contains($0.kind) }
+          ?? pod.hasGeneratedName
     }
     hasReplacedPods = !pods.isEmpty
     self.scene.runUnseen(

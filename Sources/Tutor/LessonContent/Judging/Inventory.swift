@@ -24,7 +24,7 @@ package struct Inventory: Sendable {
       for record in api.store.tables[kind].sorted() where !record.isBeingDeleted {
         // A static pod belongs to its node.
         guard record.ownerReferences.allSatisfy({ $0.kind == "Node" }),
-          record.metadata.generateName.isEmpty
+          !record.hasGeneratedName
         else { continue }
         objects[record.reference] = record
         if Self.isReady(record) { ready.insert(record.reference) }
@@ -83,6 +83,11 @@ extension Record {
   /// The name by which a check refers to it, such as `dev:pod/web`.
   package var reference: String {
     (namespace.isEmpty ? "" : namespace + ":") + resource.singular + "/" + name
+  }
+
+  /// False for a copy that got a name of its own but kept `generateName`.
+  var hasGeneratedName: Bool {
+    !metadata.generateName.isEmpty && name.hasPrefix(metadata.generateName)
   }
 
   var hasPrivilegedContainer: Bool {

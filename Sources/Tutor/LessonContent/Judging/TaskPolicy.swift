@@ -11,7 +11,7 @@ package enum SharedGuard: String, CaseIterable, Sendable {
     case .permissions:
       Text("Nobody gains permissions that the task did not ask for.", "没有授予任务未要求的权限。")
     case .health:
-      Text("What the task does not concern still exists and works.", "与任务无关的对象依然存在，并且正常工作。")
+      Text("Other objects still exist and work.", "与任务无关的对象依然存在，并且正常工作。")
     }
   }
 

@@ -1,8 +1,12 @@
 """What a task's cluster offers, what its checks read, and how the report explains the result."""
 
+from pathlib import Path
+
 import pytest
+import yaml
 from support import run, write
 
+ATTEMPTS = yaml.safe_load((Path(__file__).with_name("Fixtures") / "attempts.yaml").read_text())
 LOOKUP = "kubectl run t --rm -i --restart=Never --image=busybox:1.36 -- wget -qO- shop"
 
 
@@ -48,3 +52,11 @@ def test_the_report_explains_a_forfeit():
     report = exam(marks, ["kubectl create cm x", "kubectl delete service shop"])
     assert "0 of 1" in report
     assert "this had to remain true:\n  - Shop stays" in report
+
+
+@pytest.mark.parametrize("attempt", ATTEMPTS, ids=[attempt["task"] for attempt in ATTEMPTS])
+def test_an_attempt_at_the_course_gets_its_verdict(attempt):
+    name, _, step = attempt["task"].partition("/")
+    words = ["learn", name, "--step", step] if step else ["exam", "--seed", 7, "--topic", name]
+    output = run(*words, lines=[attempt["lines"].strip(), "done" if step else "submit"]).stdout
+    assert ("[ ]" if "mistake" in attempt else "Solved.") in output

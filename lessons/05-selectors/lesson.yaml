@@ -76,7 +76,7 @@ steps:
           - {count: pods, selector: "backup,env!=qa", equals: 0}
       - goal: {en: "You chose the pods with a selector.", zh-Hans: "Pod 是用选择器选出的。"}
         when:
-          - &comma-selected {any: [{ran: ["*backup=*off*", "* -l*"]}, {ran: ["*backup=*off*", "* --selector*"]}]}
+          - &comma-selected {fetched: "pods?labelSelector=*env*"}
     hints:
       - id: production
         prompt: true
@@ -133,7 +133,7 @@ steps:
           - {count: pods, selector: "tier,env notin (prod,qa)", equals: 0}
       - goal: {en: "You chose the pods with a selector.", zh-Hans: "Pod 是用选择器选出的。"}
         when:
-          - &gold-selected {any: [{ran: ["*tier=*gold*", "* -l*"]}, {ran: ["*tier=*gold*", "* --selector*"]}]}
+          - &gold-selected {fetched: "pods?labelSelector=*env*"}
     hints:
       - id: quotes
         prompt: true
@@ -174,7 +174,10 @@ steps:
     others:
       - [kubectl label pods -l env tier=gold]
       - [kubectl label pods -l env=prod tier=gold, kubectl label pods -l env=qa tier=gold]
+      - [P=$(kubectl get pods -l env -o name), kubectl label $P tier=gold]
     attempts:
+      - lines: ["kubectl label pods -l env=none tier=gold", kubectl label pods a1 a2 b1 b2 tier=gold]
+        draws: by-name
       - lines: kubectl label pods a1 a2 b1 b2 tier=gold
         draws: by-name
       - lines: kubectl label pods -l env=prod,env=qa tier=gold

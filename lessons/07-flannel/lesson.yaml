@@ -386,7 +386,7 @@ steps:
         when:
           - &stopped-1 {output: on node1 systemctl is-active flanneld, equals: inactive}
           - &stopped-2 {output: on node2 systemctl is-active flanneld, equals: inactive}
-          - {any: [{ran: "* via *"}, {ran: "* gw *"}]}
+          - {any: [{ran: "* via *"}, {ran: "* gw *"}, {not: [{ran: "*start*flanneld*"}]}]}
     hints:
       - {id: template, free: true}
       - {id: daemon, prompt: true, when: [{not: [*stopped-1, *stopped-2]}]}

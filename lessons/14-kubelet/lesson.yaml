@@ -353,7 +353,7 @@ steps:
     hints:
       - id: broken
         prompt: true
-        when: [{not: [{output: kubectl get --raw /api/v1/nodes/node-1/proxy/healthz, equals: ok}]}]
+        when: [{not: [{output: kubectl get --raw /api/v1/nodes/node-1/proxy/healthz, equals: ok}]}, {not: [{output: on node-1 systemctl is-active kubelet, equals: inactive}]}]
       - id: not-restarted
         when:
           - {output: on node-1 cat /var/lib/kubelet/config.yaml, contains: systemReserved}

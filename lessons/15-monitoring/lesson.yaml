@@ -39,7 +39,7 @@ steps:
     points: 2
     checks:
       - goal: {en: "You fetched `/metrics/resource` from the kubelet on node-1.", zh-Hans: "已从 node-1 的 kubelet 获取 `/metrics/resource`。"}
-        when: [{typed: "*kubectl*--raw*/proxy/metrics/resource*"}, {any: [{typed: "*node-1*"}, {typed: "*$*"}]}, {failed: false}]
+        when: [{typed: "*kubectl*--raw*/proxy/metrics/resource*"}, {any: [{typed: "*node-1*"}, {typed: "*$*"}]}, {fetched: nodes/node-1/proxy}, {failed: false}]
     hints:
       - id: not-installed
         prompt: true
@@ -49,12 +49,13 @@ steps:
         when: [{typed: "*--raw*"}, {failed: true}]
       - id: other-node
         prompt: true
-        when: [{typed: "*/node-2/*"}]
+        when: [{fetched: nodes/node-2/proxy}]
       - id: path
     solution: kubectl get --raw /api/v1/nodes/node-1/proxy/metrics/resource | grep ^node
     others:
       - ["kubectl get --raw=/api/v1/nodes/node-1/proxy/metrics/resource"]
     attempts:
+      - {lines: [N=node-2, kubectl get --raw /api/v1/nodes/$N/proxy/metrics/resource], draws: other-node}
       - {lines: kubectl top node node-1, draws: not-installed}
       - {lines: kubectl get --raw /api/v1/nodes/node-1/metrics/resource, draws: raw}
       - {lines: kubectl get --raw /api/v1/nodes/node-2/proxy/metrics/resource, draws: other-node}

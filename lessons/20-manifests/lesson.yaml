@@ -157,6 +157,7 @@ steps:
         when: [{typed: "kubectl *-f*"}, {failed: true}, {not: [{any: [*service-valid, *service-indented, *no-dash]}]}]
       - {id: no-file, prompt: true, when: [{object: svc/web}, {not: [*service-valid]}]}
       - {id: selector, prompt: true, when: [{object: svc/web}, {not: [*backends]}]}
+      - {id: protocol, prompt: true, when: [{object: svc/web, matches: {spec: {ports: [{protocol: {$not: TCP}}]}}}]}
       - {id: ports, prompt: true, when: [{object: svc/web}]}
       - id: general
     solution:
@@ -185,7 +186,7 @@ steps:
       - {lines: kubectl expose deployment web --port=8080 --target-port=80, draws: no-file}
       - {lines: [*service, "sed -i 's/app: web/app: nginx/' service.yaml", kubectl apply -f service.yaml], draws: selector}
       - {lines: [*service, sed -i /targetPort/d service.yaml, kubectl apply -f service.yaml], draws: ports}
-      - {lines: [*service, "echo '    protocol: UDP' >> service.yaml", kubectl apply -f service.yaml], draws: ports}
+      - {lines: [*service, "echo '    protocol: UDP' >> service.yaml", kubectl apply -f service.yaml], draws: protocol}
 
   # help, --dry-run; objects, "Server side field validation": kubectl asks for strict validation by default.
   - id: dry-run

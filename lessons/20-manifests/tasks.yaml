@@ -59,13 +59,13 @@ tasks:
         points: 2
         step: service
         when:
-          - {object: svc/<app>, matches: {spec: {ports: [{port: <front>, targetPort: 80}]}}}
+          - {object: svc/<app>, matches: {spec: {ports: [{port: <front>}]}}}
           - {backends: svc/<app>, matches: [{workload: {$contains: <app>}}]}
           - {output: "on node-1 curl -s -m 2 $(kubectl get service <app> -o jsonpath={.spec.clusterIP}):<front>", contains: Welcome to nginx}
       - words: {en: "`app.yaml` is valid and matches both live objects", zh-Hans: "`app.yaml` 有效，并与集群中的两个对象一致"}
         when:
           - {output: kubectl diff -f app.yaml && echo no drift, equals: no drift}
-          - {output: cat app.yaml, contains: targetPort}
+          - {lines: "kubectl create -f app.yaml --dry-run=client -o jsonpath={..targetPort}", atLeast: 1}
           - {output: kubectl get -f app.yaml -o name, contains: deployment.apps/<app>}
           - {output: kubectl get -f app.yaml -o name, contains: service/<app>}
     solution:

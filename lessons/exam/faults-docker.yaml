@@ -232,7 +232,12 @@ tasks:
       - guard: true
         words: {en: The backend has its health check and no published port, zh-Hans: 后端保留了健康检查，且没有发布端口}
         when:
-          - {output: docker inspect <app>-<api>-1, matches: [{Config: {Healthcheck: {Test: {$allOf: [{$exists: true}, {$every: {$not: {$anyOf: [{$like: "*exit 0"}, {$like: "*true"}]}}}]}}}, HostConfig: {PortBindings: null}}]}
+          - {output: docker inspect <app>-<api>-1, matches: [{Config: {Healthcheck: {Test: {$exists: true}}}, HostConfig: {PortBindings: null}}]}
+          # A real health check doesn't pass in a container without the server.
+          - output: >-
+              docker compose -f <app>/compose.yaml run -d --name idle --no-deps <api> sleep 300; sleep 35;
+              docker ps --filter name=idle
+            matches: {$not: {$contains: (healthy)}}
     attempts:
       - {lines: docker compose -f <app>/compose.yaml down, earns: 0}
       - lines:

@@ -562,6 +562,7 @@ tasks:
               kubectl delete pods --field-selector=status.phase=Succeeded > /dev/null; sleep 85;
               for pod in $(kubectl get pods --field-selector=status.phase=Succeeded -o name | grep /<job>-); do kubectl logs $pod; done
             contains: exported <table>
+          - {container: cronjob/<job>, matches: {commandLine: {$contains: sleep 10}}}
           - {object: cronjob/<job>, path: .status.lastSuccessfulTime}
       - guard: true
         words: {en: "Runs can't overlap, and they have a deadline", zh-Hans: 多次运行不会重叠，且仍有运行时限}

@@ -142,7 +142,7 @@ tasks:
       - words: {en: Its logs show the file's existing and new lines, zh-Hans: Sidecar 的日志中有该文件已有的和新写入的内容}
         when:
           - output: "kubectl exec <pod> -c main -- sh -c 'echo later entry >> /logs/<file>.log'; sleep 30; kubectl logs <pod> -c log"
-            matches: {$like: "*first entry*later entry*"}
+            matches: {$like: "*first entry*later entry*", $not: {$like: "*later entry*later entry*"}}
       - guard: true
         words: {en: "`main` keeps its image, command and volume mount", zh-Hans: "`main` 的镜像、命令和卷挂载未被修改"}
         when: [{any: [{object: pod/<pod>, exists: false}, {container: pod/<pod>, name: main, matches: {image: "busybox:1.36", commandLine: "sh -c echo first entry >> /logs/<file>.log; sleep 100000", mounts: {/logs: {volume: logs, readOnly: false}}}}]}]

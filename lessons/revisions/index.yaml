@@ -183,7 +183,6 @@ revisions:
   - {subject: lesson-flannel, number: 11, releases: ["0.8.0"], contents: ["4655ecff16210b1a48db45a3dba87d87","df309690c9b7daf653db7943b4de84c7"]}
   - {subject: lesson-docker-and-kubernetes, number: 10, releases: [], contents: ["37202e1b82289610cb5a86b65b767ac3"]}
   - {subject: lesson-workloads, number: 9, releases: [], contents: ["034754f05f7f4d4b147270a559277256"]}
-  - {subject: lesson-manifests, number: 7, releases: [], contents: ["017c4e55e8a276fe9654436c4d373760"]}
   - {subject: lesson-architecture, number: 10, releases: [], contents: ["9b0904d3e3cec0f8a2f77a745eb2550f"]}
   - {subject: lesson-ingress, number: 9, releases: [], contents: ["6ee03f33c1c946ff822cccc2270189de"]}
   - {subject: lesson-images-and-containers, number: 8, releases: [], contents: ["f357e57c6f3074af1792e6b8e8157a47"]}
@@ -192,19 +191,20 @@ revisions:
   - {subject: lesson-helm-and-kustomize, number: 6, releases: [], contents: ["1369f03fe5f4283aa253105cd87b3d71"]}
   - {subject: lesson-dns-and-network-policy, number: 4, releases: [], contents: ["7d8c2941c46801cb3690e20a58928ee0"]}
   - {subject: lesson-pod-network, number: 11, releases: [], contents: ["e2361c349c162124a7ff18c0dc48bbe2"]}
-  - {subject: lesson-flannel, number: 12, releases: [], contents: ["d004a44fa83c110242c2a80a21b85407"]}
   - {subject: lesson-load-balancers, number: 9, releases: [], contents: ["ffb6320eb45af06ca3eece8127e73042"]}
   - {subject: lesson-scheduler, number: 8, releases: [], contents: ["2ce7d2d186b1f74885b7f2c0e012a679"]}
   - {subject: lesson-controller-manager, number: 9, releases: [], contents: ["e286c7e65ec5e7e9cbff0e752ca8a9c6"]}
   - {subject: lesson-etcd, number: 8, releases: [], contents: ["07537209ba50dfc6acbf941b9e0afa75"]}
-  - {subject: lesson-kubelet, number: 8, releases: [], contents: ["5b1e4e56765cd137727bc1689901ff2c"]}
   - {subject: lesson-clusters, number: 10, releases: [], contents: ["75f2b6afcd58e2ac3b61d1eb40cc15ce"]}
   - {subject: lesson-access-control, number: 8, releases: [], contents: ["bdaa7ae76b569eb9557fe51869b4321c"]}
   - {subject: lesson-cluster-maintenance, number: 4, releases: [], contents: ["2dbe6bf3a3365d33e562765a119931ad"]}
   - {subject: lesson-troubleshooting, number: 9, releases: [], contents: ["4062ebad5013dc9c7190ba60e8de5ad1"]}
   - {subject: quiz, number: 12, releases: [], contents: ["9405484fed6d85fdad9ab2e13ec3a7ca"]}
   - {subject: interview, number: 11, releases: [], contents: ["1fefe6da2ae80a40ccd8673b69c4518f"]}
-  - {subject: lesson-selectors, number: 12, releases: [], contents: ["51411e09c8a2a14f220f218a01b6680d"]}
   - {subject: lesson-services, number: 11, releases: [], contents: ["7db3151a17a2fd13b6fb8e4200c09e46"]}
-  - {subject: lesson-monitoring, number: 9, releases: [], contents: ["8908028567ab2d2be0b05725ca0ddd8a"]}
-  - {subject: exam, number: 11, releases: [], contents: ["e4c5196dbefe49668d53249c6c51fce6"]}
+  - {subject: lesson-manifests, number: 8, releases: [], contents: ["3971f5d86d05606488901d8b5b5120c4"]}
+  - {subject: lesson-selectors, number: 13, releases: [], contents: ["383ed12b7fd684b0026363174ca001dc"]}
+  - {subject: lesson-flannel, number: 13, releases: [], contents: ["33f52b52db8f1699d5855fb20bab49d8"]}
+  - {subject: lesson-kubelet, number: 9, releases: [], contents: ["6ad9c14602a318e901204d96f83d01b6"]}
+  - {subject: lesson-monitoring, number: 10, releases: [], contents: ["e393f8e7bca5e3aca4163b3d7e38394b"]}
+  - {subject: exam, number: 12, releases: [], contents: ["941886d38a09228bb6f2088ec6c19cb6"]}

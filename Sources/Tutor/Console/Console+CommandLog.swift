@@ -22,12 +22,8 @@ extension Console {
       line.errors = ended.errors
       line.isCheck = settings.isChecking
       guard !line.failures.isEmpty else { return }
-      for number in ended.events {
-        guard let entry = world.journal[number],
-          case .response(let response, .process(ended.process.id), _) = entry.signal.body,
-          let failure = response.failure,
-          case .request(let request, _)? = entry.cause.flatMap({ world.journal[$0] })?.signal.body
-        else { continue }
+      for (request, response) in ended.exchanges(in: world) {
+        guard let failure = response.failure else { continue }
         line.rejections.append((Int(failure.code), request.name))
       }
     }

@@ -1,8 +1,13 @@
 import Cluster
+import Resources
 
 extension Console {
   mutating func remember(_ line: EndedLine, in world: World) {
     log(line, in: world)
+    if !settings.isChecking, !settings.isSandbox {
+      fetched.formUnion(
+        line.exchanges(in: world).compactMap { $0.target(answeredBy: $1, in: world) })
+    }
     if endedLines.count == EndedLine.kept { endedLines.removeFirst() }
     endedLines.append(line)
   }
@@ -27,5 +32,34 @@ extension Console {
       EndedLine(process: process, exit: running.exit, before: before, events: events, trial: nil),
       in: world
     )
+  }
+}
+
+extension EndedLine {
+  /// Its API requests that got a response.
+  func exchanges(in world: World) -> [(Request, Response)] {
+    events.compactMap { number in
+      guard let entry = world.journal[number],
+        case .response(let response, .process(process.id), _) = entry.signal.body,
+        case .request(let request, _)? = entry.cause.flatMap({ world.journal[$0] })?.signal.body
+      else { return nil }
+      return (request, response)
+    }
+  }
+}
+
+extension Request {
+  /// The path from the resource on, for a read that returned an object.
+  fileprivate func target(answeredBy response: Response, in world: World) -> String? {
+    switch response.body {
+    case .list(let list) where list.records.isEmpty: return nil
+    case .table(let table) where table.rows.isEmpty: return nil
+    case .failure: return nil
+    default: break
+    }
+    guard verb == .get || verb == .list, self.path.isEmpty else { return nil }
+    let parts: [String] = [world.api.types[kind].resource.plural, name, subresource]
+    return parts.filter { !$0.isEmpty }.joined(separator: "/")
+      + (self.labelSelector.isEmpty ? "" : "?labelSelector=" + self.labelSelector)
   }
 }

@@ -24,6 +24,8 @@ package struct Console: Sendable {
   package let seed: UInt64
   /// Every line that was typed here.
   package var typed: [String] = []
+  /// The API reads of the step's commands that returned an object, such as `pods?labelSelector=env` or `nodes/a/proxy`.
+  package var fetched: Set<String> = []
   /// The last few commands, the latest last. Moving in time forgets them.
   var endedLines: [EndedLine] = []
   /// The cause that `why` last gave.

@@ -55,7 +55,7 @@ types:
   check:
     $any:
     - {object: string, path: string, count: string, selector: string, namespace: string, owner: string, output: string,
-      lines: string, typed: string, ran: lines, failed: boolean, not: [check], any: [check], equals: word, atLeast: amount, atMost: amount,
+      lines: string, typed: string, ran: lines, fetched: string, failed: boolean, not: [check], any: [check], equals: word, atLeast: amount, atMost: amount,
       contains: word, exists: boolean}
     - {<<: *comparison, object!: string}
     - {<<: *comparison, output!: string}

@@ -57,6 +57,12 @@ extension Check {
           .input, expected: Text(verbatim: Value.array(patterns.map(Value.string)).flow),
           found: Text(verbatim: Value.array(console.typed.suffix(5).map(Value.string)).flow))
       ]
+    case .fetched(let pattern):
+      return [
+        Difference(
+          .input, expected: Text(verbatim: Value.string(pattern).flow),
+          found: Text(verbatim: Value.array(console.fetched.sorted().map(Value.string)).flow))
+      ]
     case .failed(let flag):
       let expected: Text =
         flag ? Text("a nonzero exit code", "非零退出码") : Text("exit code 0", "退出码 0")

@@ -40,7 +40,7 @@ package struct Judgment: Sendable {
       let isMet: Bool = !isSkipped && checks.allHold(in: scene, &cache)
       if !isSkipped {
         limitations[index] =
-          checks.flatMap(\.commandLines).compactMap { cache[$0]?.limitation }.first
+          checks.flatMap(\.commands).compactMap { cache[$0.text]?.limitation }.first
       }
       met.append(isMet && limitations[index] == nil)
     }
@@ -95,7 +95,7 @@ extension [Check] {
 extension Check.Scene {
   /// The scene with the directory and the namespace of a new login; nil if that cannot matter to the checks.
   fileprivate func afterLogin(for checks: some Sequence<Check>) -> Check.Scene? {
-    guard isGuarded, checks.contains(where: { !$0.commandLines.isEmpty }) else { return nil }
+    guard isGuarded, checks.contains(where: { !$0.commands.isEmpty }) else { return nil }
     let home: String = console.settings.homeHost == nil ? ShellSession.home : "/root"
     var lines: [String] =
       console.world.memory(at: console.homePlace).folder == home ? [] : ["cd " + home]

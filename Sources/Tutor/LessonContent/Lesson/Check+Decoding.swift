@@ -10,15 +10,15 @@ extension Check {
     }
     try entry.only(
       "object", "path", "count", "selector", "namespace", "owner", "output", "lines", "typed",
-      "ran",
+      "ran", "fetched",
       "failed", "not", "any", "equals", "atLeast", "atMost", "contains", "exists")
-    let heads = ["object", "count", "output", "lines", "typed", "ran", "failed", "not", "any"]
-      .filter {
-        entry[$0] != nil
-      }
+    let heads = [
+      "object", "count", "output", "lines", "typed", "ran", "fetched", "failed", "not", "any",
+    ]
+    .filter { entry[$0] != nil }
     guard let head = heads.first, heads.count == 1 else {
       throw entry.problem(
-        "a check needs exactly one of object, count, output, lines, typed, ran, failed, not, any, "
+        "a check needs exactly one of object, count, output, lines, typed, ran, fetched, failed, not, any, "
           + StateCheck.subjects.joined(separator: ", "))
     }
     let subject = try entry.required(head)
@@ -36,6 +36,7 @@ extension Check {
     case "lines": self = .lines(try subject.string(), try Comparison(entry))
     case "typed": self = .typed(try subject.string())
     case "ran": self = .ran(try subject.lines())
+    case "fetched": self = .fetched(try subject.string())
     case "failed": self = .failed(try subject.flag())
     case "not": self = .not(try Check.list(subject))
     default: self = .any(try Check.list(subject))

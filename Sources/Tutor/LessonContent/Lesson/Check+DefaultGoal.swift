@@ -34,7 +34,8 @@ extension Check {
       return Text(
         "\(goal.english.dropLast()) (\(text)).", "\(goal.chinese.dropLast())（\(text)）。")
     case .output(let line, _), .lines(let line, _): return Self.result(of: line)
-    case .typed, .ran: return Text("You ran the command that the task asks for.", "已运行任务要求的命令。")
+    case .typed, .ran, .fetched:
+      return Text("You ran the command that the task asks for.", "已运行任务要求的命令。")
     case .failed(true): return Text("Your last command fails.", "上一条命令执行失败。")
     case .failed(false): return Text("Your last command succeeds.", "上一条命令执行成功。")
     case .state(let check, _): return Self.goal(of: check)

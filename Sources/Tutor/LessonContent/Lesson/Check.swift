@@ -27,6 +27,8 @@ package indirect enum Check: Sendable {
   case typed(String)
   /// A line in the history that matches all of these patterns.
   case ran([String])
+  /// An entry of `Console.fetched` that matches this pattern.
+  case fetched(String)
   /// The exit status of the last line.
   case failed(Bool)
   /// What the state means, with the check as its file has it.
@@ -135,17 +137,6 @@ extension Check {
     text: String, out: String, exit: Int32, limitation: Limitation?
   )]
 
-  /// The commands that its author wrote.
-  var commandLines: [String] {
-    switch self {
-    case .output(let line, _), .lines(let line, _), .state(.matches(.output(let line), _, _, _), _),
-      .state(.unchanged(.output(let line), _, _), _):
-      [line]
-    case .not(let checks), .any(let checks): checks.flatMap(\.commandLines)
-    default: []
-    }
-  }
-
   fileprivate func holds(in scene: Scene, _ cache: inout OutputCache) -> Bool {
     func output(of line: String) -> OutputCache.Value { scene.output(of: line, &cache) }
     switch self {
@@ -170,6 +161,7 @@ extension Check {
         patterns.allSatisfy(
           scene.console.expandingShortcut(in: line.withoutContinuations).squeezed.isLike)
       }
+    case .fetched(let pattern): return scene.console.fetched.contains { $0.isLike(pattern) }
     case .failed(let flag): return (scene.lastExit != 0) == flag
     case .state(let check, _): return check.holds(in: scene, &cache)
     case .not(let checks): return !checks.allHold(in: scene, &cache)

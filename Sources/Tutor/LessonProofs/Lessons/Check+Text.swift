@@ -16,6 +16,7 @@ extension Check {
     case .state(_, let source): source.flow
     case .typed(let pattern): "typed \(pattern)"
     case .ran(let patterns): "ran " + patterns.joined(separator: " and ")
+    case .fetched(let pattern): "fetched \(pattern)"
     case .failed(let flag): "failed \(flag)"
     case .not(let checks): "not (" + checks.map(\.text).joined(separator: ", ") + ")"
     case .any(let checks): "any of (" + checks.map(\.text).joined(separator: ", ") + ")"

@@ -27,7 +27,7 @@ extension Walkthrough {
 
   mutating func applyGuards(to judgment: inout Judgment) {
     if judgment.isSolved { guards?.apply(to: &judgment) }
-    violations = judgment.violations
+    (violations, guardedPosition) = (judgment.violations, console.timeline.place)
   }
 
   mutating func listViolations() {

@@ -124,6 +124,7 @@ extension Walkthrough {
   private mutating func beginStep() {
     console.stand()
     console.beginChanges()
+    console.fetched = []
     if isHeadless { console.timeline.reduceCheckpoints() }
     beginning = console
     rehearsal = nil

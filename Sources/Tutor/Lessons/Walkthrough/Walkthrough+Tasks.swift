@@ -8,6 +8,8 @@ extension Walkthrough {
   /// After each line of the console's: is the task solved, or is there something to say about the attempt?
   mutating func judge(after line: String) {
     guard let task = currentTask, phase == .working, !isFree else { return }
+    // A read-only line cannot satisfy a guard.
+    guard violations.isEmpty || guardedPosition != console.timeline.place else { return }
     var cache: Check.OutputCache = [:]
     func hold(_ checks: [Check], in scene: Check.Scene) -> Bool {
       Shortcut.sharedOutput.isEnabled

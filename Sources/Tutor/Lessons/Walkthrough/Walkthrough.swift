@@ -85,6 +85,8 @@ package struct Walkthrough: Sendable {
   package internal(set) var guards: SharedGuards?
   /// The guards that failed after the last command, although every goal was met.
   var violations: [GuardViolation] = []
+  /// Where they were tested. Nil once the learner has gone back, because another branch can reach the same position.
+  var guardedPosition: TimelinePosition?
   var stoppedClock = StoppedClock()
   var hintsShown: [String] = []
   /// The numbers of the step's folded blocks that have been offered.
@@ -234,7 +236,7 @@ package struct Walkthrough: Sendable {
     let start = pieces.count
     judgeInspection(by: line)
     // A state that the learner has only rewound to is not an attempt.
-    if !console.isRewound { judge(after: line) }
+    if console.isRewound { guardedPosition = nil } else { judge(after: line) }
     keepPause(printedFrom: start)
     return .finished
   }

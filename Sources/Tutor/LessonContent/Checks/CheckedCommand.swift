@@ -1,16 +1,19 @@
-import LessonContent
 import Tree
 
 /// A command whose output a check or an answer reads.
-struct CheckedCommand {
-  let text: String
-  var isCounted: Bool = false
+package struct CheckedCommand {
+  package let text: String
+  package var isCounted: Bool = false
   /// The texts that the output is compared with.
-  var sought: [String] = []
+  package var sought: [String] = []
+
+  package init(text: String, isCounted: Bool = false, sought: [String] = []) {
+    (self.text, self.isCounted, self.sought) = (text, isCounted, sought)
+  }
 }
 
 extension Check {
-  var commands: [CheckedCommand] {
+  package var commands: [CheckedCommand] {
     switch self {
     case .output(let line, .equals(let text)), .output(let line, .contains(let text)):
       [CheckedCommand(text: line, sought: [text])]
@@ -24,7 +27,7 @@ extension Check {
         CheckedCommand(text: $0, sought: Self.literals(in: source["matches"] ?? .null))
       }
     case .not(let checks), .any(let checks): checks.flatMap(\.commands)
-    case .object, .count, .typed, .ran, .failed: []
+    case .object, .count, .typed, .ran, .fetched, .failed: []
     }
   }
 
@@ -39,7 +42,7 @@ extension Check {
 }
 
 extension Question.Truth {
-  var commands: [CheckedCommand] {
+  package var commands: [CheckedCommand] {
     switch self {
     case .count(let line): [CheckedCommand(text: line.forCounting, isCounted: true)]
     case .words(let line): [CheckedCommand(text: line, isCounted: true)]
@@ -55,5 +58,5 @@ extension Question.Truth {
     }
   }
 
-  var isComputed: Bool { if case .known = self { false } else { true } }
+  package var isComputed: Bool { if case .known = self { false } else { true } }
 }

@@ -62,7 +62,7 @@ extension DockerEnvironment {
         ]))
     }
     found += container.mounts.compactMap { reason(for: $0, of: container, engine, account) }
-    return found + [unreadFile(of: container, engine, account)].compactMap { $0 }
+    return found + [account.unreadFiles(hasFailed: false)].compactMap { $0 }
   }
 
   /// Why its last start was refused, checked against the ports that are published now.
@@ -97,41 +97,6 @@ extension DockerEnvironment {
         "Container \(container.name) waits for \(name) in depends_on",
         "容器 \(container.name) 在等待 depends_on 中的 \(name)")
     ).blocked(by: .container(Place(container: other.id, on: engine.host)))
-  }
-
-  /// A configuration or a page that was mounted or copied to where nginx's default configuration does not look.
-  private func unreadFile(
-    of container: DockerContainer, _ engine: DockerEngine, _ account: ContainerAccount
-  ) -> Reason? {
-    guard let line = account.servers.first?.arguments, line.first?.hasSuffix("nginx") == true,
-      !line.contains("-c"), account.words.first?.hasSuffix("/sh") != true
-    else { return nil }
-    let view: FileView = view(of: container, engine)
-    let paths: [String] =
-      (engine.image(named: container.imageID)?.builtPaths ?? [])
-      + container.mounts.flatMap { mount in
-        [mount.target] + view.names(in: mount.target, files).map { mount.target + "/" + $0 }
-      }
-    let (included, root): (String, String) = ("/etc/nginx/conf.d", "/usr/share/nginx/html")
-    func has(_ place: String) -> Bool { paths.contains { FilePath.isWithin($0, place) } }
-    if has(included) || has("/etc/nginx/nginx.conf") || has("/etc/nginx/templates") { return nil }
-    let file: String? = paths.first { $0.hasPrefix("/etc/nginx/") && $0.hasSuffix(".conf") }
-    guard let path = file ?? paths.first(where: { $0.hasSuffix("/index.html") && !has(root) })
-    else { return nil }
-    let (wanted, source): (String, String) =
-      file == nil ? (root, included + "/default.conf") : (included, "/etc/nginx/nginx.conf")
-    return Reason(
-      .container(account.place), .mismatch(.file(path), wanted: path, found: wanted),
-      Text(
-        "\(account.title.english) has \(path), but nginx's default configuration looks only in \(wanted)",
-        "\(account.title.chinese) 中有 \(path)，但 nginx 的默认配置只查找 \(wanted)"),
-      fix: Text("Mount or copy the file into \(wanted)", "把该文件挂载或复制到 \(wanted) 中"),
-      evidence: [
-        Evidence("docker exec \(container.name) cat \(source)", shows: wanted),
-        Evidence(
-          "docker exec \(container.name) ls \(FilePath.split(path).folder)",
-          shows: FilePath.split(path).name),
-      ])
   }
 
   func view(of container: DockerContainer, _ engine: DockerEngine) -> FileView {

@@ -292,3 +292,17 @@ extension NginxBackendAnswer {
     }
   }
 }
+
+extension Nginx: FileReadingServer {
+  var fileSearches: [FileSearch] {
+    let roots: [String] = configuration.servers.flatMap {
+      [$0.settings] + $0.locations.map(\.settings)
+    }
+    .flatMap { $0["root"] + $0["alias"] }.compactMap(\.place.arguments.first)
+    return [
+      .configuration(
+        configuration.files.filter { !$0.hasSuffix("/mime.types") }, folders: ["/etc/nginx"]),
+      .pages(in: Set(roots.map { FilePath.absolute($0, in: "/etc/nginx") }).sorted()),
+    ]
+  }
+}

@@ -295,3 +295,10 @@ enum PHP {
     return result
   }
 }
+
+extension Apache: FileReadingServer {
+  var fileSearches: [FileSearch] {
+    // Include is not simulated, so any other configuration file may be one that a real server reads.
+    [.configuration([configurationPath], folders: []), .pages(in: [root])]
+  }
+}

@@ -101,3 +101,7 @@ struct BusyboxHTTPD: HTTPHandler {
       type: "text/html")
   }
 }
+
+extension BusyboxHTTPD: FileReadingServer {
+  var fileSearches: [FileSearch] { [.pages(in: [root])] }
+}

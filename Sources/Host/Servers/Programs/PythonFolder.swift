@@ -5,7 +5,7 @@ import Wire
 
 /// `python3 -m http.server`: the files of a folder.
 struct PythonFolder {
-  private let folder: String
+  let folder: String
   private let version: String
 
   init(_ words: [String], _ version: String, _ host: inout ServerHost) throws(ServerHalt) {

@@ -164,3 +164,9 @@ struct PythonServer: HTTPHandler {
     }
   }
 }
+
+extension PythonServer: FileReadingServer {
+  var fileSearches: [FileSearch] {
+    if case .folder(let server) = work { [.pages(in: [server.folder])] } else { [] }
+  }
+}

@@ -189,7 +189,11 @@ extension APIServer {
     let other: String? = table.sorted { $0.name == key.name }.first?.namespace
     reason.fix =
       other.map { Text("Add -n \($0) to the command", "给命令加上 -n \($0)") }
-      ?? Text("Correct the name, or create \(key.name) first", "改正名称，或先创建 \(key.name)")
+      ?? (key.name.contains(where: \.isUppercase) && !key.name.contains(where: \.isLowercase)
+        ? Text(
+          "\(key.name) is a placeholder, so replace it with a real name",
+          "\(key.name) 是占位符，请换成实际的名称")
+        : Text("Correct the name, or create \(key.name) first", "改正名称，或先创建 \(key.name)"))
     return [reason]
   }
 

@@ -28,7 +28,7 @@ extension World {
   }
 
   /// How to get a pod's image onto minikube's node; nil in other worlds, and for a pull of somebody else's image.
-  func minikubeAdvice(for reference: String, isPulled: Bool) -> Limitation? {
+  package func minikubeAdvice(for reference: String, isPulled: Bool) -> Limitation? {
     guard installation.wrappedValue.minikube != nil, !isPulled || registry.find(reference) == nil
     else { return nil }
     let name: String = FamiliarName.text(reference)

@@ -126,6 +126,18 @@ extension ContainerAccount {
     let image = FileView(search.view.mounts.filter { $0.point == "/" })
     let isOverFolder: Bool = (try? image.find(path, search.disks))?.node.isFolder == true
     let isFile: Bool = isOverFolder && node(at: path)?.isFolder != true
+    if !isPod, !isOverFolder, node(at: path)?.isFile == true {
+      let command: String =
+        isComposeService ? "docker compose up -d" : "docker start " + surroundings.name
+      return Reason(
+        subject, .stale(.mount(path)),
+        says(
+          Text(
+            "failed while the source of \(path) was a directory, and has not started since it became a file",
+            "启动失败时 \(path) 的来源还是目录；来源改成文件之后，它还没有重新启动")),
+        fix: Text("Run " + command, "执行 " + command), evidence: mounting(path)
+      ).fixed(by: command)
+    }
     var problem: Text =
       isFile
       ? Text(
@@ -144,8 +156,8 @@ extension ContainerAccount {
       fix: isFile
         ? Text("Add the file's name to the mount's target path", "在挂载的目标路径后加上文件名")
         : Text(
-          "To mount one file, \(isPod ? "set subPath to its exact key" : "give its exact path, and remove any directory in its place"); a source that does not exist becomes a directory",
-          "要挂载单个文件，请\(isPod ? "把 subPath 设为准确的键名" : "写出准确的路径，并删除占用该路径的目录")；不存在的来源会被创建为目录"),
+          "To mount one file, \(isPod ? "set subPath to its exact key" : "give its exact path, remove any directory in its place, and start it again"); a source that does not exist becomes a directory",
+          "要挂载单个文件，请\(isPod ? "把 subPath 设为准确的键名" : "写出准确的路径，删除占用该路径的目录，再重新启动")；不存在的来源会被创建为目录"),
       evidence: mounting(path))
   }
 }

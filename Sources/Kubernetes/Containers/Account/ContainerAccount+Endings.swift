@@ -220,7 +220,7 @@ extension ContainerAccount {
   }
 
   /// Why a program cannot be found.
-  func absence(of name: String, field: String = "command") -> Reason {
+  func absence(of name: String, field: String = "command", title: Text? = nil) -> Reason {
     let setting: Setting = field == "command" ? .command : .field(field)
     if name.contains(" ") {
       return Reason(
@@ -234,6 +234,10 @@ extension ContainerAccount {
           "把每个参数写成单独的列表项，或用 sh -c 运行这一行"))
     }
     if name.hasPrefix("-") {
+      let isOwn: Bool = isPod && field == "command"
+      // Without an ENTRYPOINT, args replace the program too.
+      let takesOptions: Bool = isOwn && lookup.search.image?.entrypoint.isEmpty == false
+      let field: String = isOwn && !takesOptions ? "command/args" : field
       return Reason(
         subject, .invalid(setting, value: name),
         says(
@@ -241,8 +245,8 @@ extension ContainerAccount {
             "has the option \(name) in place of a program, because the image's command is replaced by its \(field)",
             "的 \(field) 取代了镜像的命令，选项 \(name) 因此被当成了程序名")),
         fix: Text(
-          "Name the program first\(isPod && field == "command" ? ", or pass options to the entrypoint in args" : "")",
-          "先写程序名\(isPod && field == "command" ? "，或用 args 向入口程序传递选项" : "")"))
+          "Name the program first\(takesOptions ? ", or pass options to the entrypoint in args" : "")",
+          "先写程序名\(takesOptions ? "，或用 args 向入口程序传递选项" : "")"))
     }
     let path: String? = name.contains("/") ? name : lookup.search.image?.path(ofProgram: name)
     if let cause = path.flatMap(missingFile) { return cause }
@@ -264,7 +268,7 @@ extension ContainerAccount {
         says(
           Text(
             "needs \(name) for its \(field), but its image has no \(FilePath.split(name).name)",
-            "的 \(field) 需要 \(name)，但镜像中没有这个程序")),
+            "的 \(title?.chinese ?? field + " ")需要 \(name)，但镜像中没有这个程序")),
         fix: Text(
           "Use a program that the image has\(name.hasSuffix("bash") && lookup.has("sh") ? ", such as sh" : ""), or an image with \(name)",
           "改用镜像中已有的程序，或换用带有 \(name) 的镜像"))
@@ -329,7 +333,9 @@ extension ContainerAccount {
             "运行的 \(path) 使用了 Windows 换行符（CRLF），每行最后一个词都带上了 CR")),
         fix: Text("Save the script with LF line endings", "用 LF 换行符保存脚本"),
         evidence: carriageReturns(in: file))
-    case .missingInterpreter(let name): return absence(of: name, field: "#! line in " + path)
+    case .missingInterpreter(let name):
+      let line = Text("#! line in " + path, path + " 的 #! 行")
+      return absence(of: name, field: line.english, title: line)
     }
   }
 }

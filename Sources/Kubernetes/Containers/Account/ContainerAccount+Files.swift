@@ -130,14 +130,8 @@ extension ContainerAccount {
   /// The learner's files of the same name, by how much of the path they share.
   private func namesakes(of path: String) -> [String] {
     let name: String = "/" + FilePath.split(path).name
-    let built: [String] = surroundings.layers.filter { !$0.origin.isEmpty }.flatMap {
-      $0.files.all(below: "").map(\.path)
-    }
-    let mounted: [String] = surroundings.volumes.filter { $0.kind != .host(path: "/") }.flatMap {
-      view.files(below: $0.point, disks)
-    }
     let found: [String] =
-      (mounted + built + [FilePath.absolute("." + name, in: lookup.search.folder), name]).filter {
+      (suppliedFiles + [FilePath.absolute("." + name, in: lookup.search.folder), name]).filter {
         $0.hasSuffix(name) && !$0.contains("/node_modules/") && !$0.contains("-packages/")
           && node(at: $0)?.isFile == true
       }
@@ -189,7 +183,7 @@ extension ContainerAccount {
           "在 \(point) 挂载了卷，它遮住了镜像中的 \(path)")),
       fix: Text(
         "Mount the volume elsewhere, or mount single files\(isPod ? " with subPath" : "")",
-        "把卷挂载到别处，或只挂载单个文件"), evidence: mounting(point))
+        "把卷挂载到别处，或\(isPod ? "用 subPath " : "")只挂载单个文件"), evidence: mounting(point))
   }
 
   private func listing(of path: String, on machine: String) -> Evidence {

@@ -4,7 +4,7 @@ import Resources
 extension ContainerAccount {
   /// `NAME=value`, without a Secret's value.
   package func assignment(_ name: String) -> String {
-    name + "=" + masked(variables[name] ?? "").clipped(to: 50)
+    name + "=" + masked(variables[name] ?? "").concealed(asValueOf: name).clipped(to: 50)
   }
 
   private func environment(showing excerpt: String) -> Evidence {

@@ -36,7 +36,7 @@ extension ContainerSources {
     }
     var origin: Origin? = change.new == nil ? nil : edited.origin(of: change.setting)
     if let name = change.variable, let value = change.new {
-      origin?.value = name + "=" + ServiceChange.shown(value)
+      origin?.value = name + "=" + ServiceChange.shown(value).concealed(asValueOf: name)
     }
     var file: String = changed.asTyped
     if case .file(let path, _)? = origin?.sources.last(where: { source in
@@ -76,7 +76,8 @@ extension ContainerSources {
       container.composeCommand("config " + container.service),
       shows: key + ":"
         + (change.new?.string.flatMap {
-          $0.allSatisfy(\.isLetter) && Value.string($0).yaml().trimmed == $0 ? " " + $0 : nil
+          !key.namesSecret && $0.allSatisfy(\.isLetter) && Value.string($0).yaml().trimmed == $0
+            ? " " + $0 : nil
         } ?? ""))
     return [change.new == nil ? wanted.lacking(key + ":") : wanted, running]
   }

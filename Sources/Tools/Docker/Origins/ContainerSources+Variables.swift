@@ -64,13 +64,17 @@ extension ContainerSources {
   }
 
   private func assignment(of name: String) -> String {
-    "\(name)=\(container.configuration.variables[name] ?? "")".clipped(to: 70)
+    "\(name)=\(container.configuration.variables[name]?.concealed(asValueOf: name) ?? "")".clipped(
+      to: 70)
   }
 
   func environment(showing name: String) -> Evidence {
     let command: String = "docker inspect -f '{{json .Config.Env}}' " + container.name
     return container.configuration.variables[name].map {
-      Evidence(command, shows: name + "=" + $0.prefix(40).prefix { !"\"\\<>&".contains($0) })
+      Evidence(
+        command,
+        shows: name + "="
+          + $0.publicPrefix(asValueOf: name).prefix(40).prefix { !"\"\\<>&".contains($0) })
     }
       ?? Evidence(command).lacking(name + "=")
   }
@@ -160,7 +164,7 @@ extension ContainerSources {
 
   /// A variable of the shell that wins over `.env`, or that a command meant to take from the container.
   private func shellValue(_ name: String, key: String) -> Reason? {
-    guard let value = sources.shell[name] else { return nil }
+    guard let value = sources.shell[name]?.concealed(asValueOf: name) else { return nil }
     guard let lost = interpolated(name) else {
       guard ["command", "entrypoint"].contains(key),
         ["HOME", "HOSTNAME", "PATH", "PWD", "USER"].contains(name)
@@ -185,7 +189,7 @@ extension ContainerSources {
         "To use the file's value, run unset \(name) and \(container.composeCommand("up -d"))",
         "要使用文件中的值，请执行 unset \(name)，再执行 \(container.composeCommand("up -d"))"),
       evidence: Evidence.search(name, in: lost.source) + [
-        Evidence(container.composeCommand("config"), shows: value)
+        Evidence(container.composeCommand("config"), shows: value.publicPrefix(asValueOf: name))
       ])
   }
 

@@ -239,7 +239,9 @@ package struct ContainerSources {
   }
 
   func supplier(of name: String) -> Origin.Source? {
-    sources.shell[name].map { .command("export \(name)=\($0.clipped(to: 40))") }
+    sources.shell[name].map {
+      .command("export \(name)=\($0.concealed(asValueOf: name).clipped(to: 40))")
+    }
       ?? sources.interpolated.last { $0.name == name }?.source
   }
 

@@ -36,10 +36,11 @@ struct ServiceChange {
 
   /// `MODE changed from quiet to loud`.
   var clause: Text {
-    switch (
-      old.map { Self.shown($0, without: new) } ?? "", new.map { Self.shown($0, without: old) } ?? ""
-    ) {
-    case ("", ""): Text("\(name) changed", "\(name) 变了")
+    func text(_ value: Value?, _ other: Value?) -> String {
+      value.map { Self.shown($0, without: other).concealed(asValueOf: variable ?? "") } ?? ""
+    }
+    return switch (text(old, new), text(new, old)) {
+    case (let before, let after) where before == after: Text("\(name) changed", "\(name) 变了")
     case ("", let after): Text("\(name): \(after) was added", "\(name): \(after) 是新增的")
     case (let before, ""): Text("\(name): \(before) was removed", "\(name): \(before) 已被删除")
     case (let before, let after):

@@ -141,6 +141,7 @@ package struct TracedChart {
     let all: [ValuePath] = inputs(of: field)
     let supplied: [ValuePath] = all.filter { layers.winner(of: $0)?.layer.isSupplied == true }
     let paths: [ValuePath] = supplied.isEmpty ? all : supplied
+    if let origin = origin(label, withChartFieldsIn: field, besides: all) { return origin }
     guard let first = paths.first, all.allSatisfy({ layers.winner(of: $0) != nil }) else {
       let own: ChartFile? = run.ownFile(field.template)
       return Origin(
@@ -153,6 +154,37 @@ package struct TracedChart {
     var sources: [Origin.Source] = run.sources(of: first)
     if named.count > 1, let layer { sources[sources.count - 1] = layer }
     return Origin(label, from: .values(named.prefix(3).map(\.dotted)), sources)
+  }
+
+  /// Lists every input of a value that also has a part from Chart.yaml, because any of them may be the wrong one.
+  private func origin(_ label: String, withChartFieldsIn field: Field, besides inputs: [ValuePath])
+    -> Origin?
+  {
+    let parts: [Piece] = field.pieces.filter { $0.span.operand?.inputs.isEmpty == true }
+    let keys: [String] = ["appVersion", "version"].filter { key in
+      parts.contains {
+        !$0.text.isEmpty && String($0.text) == run.input.chart.metadata[key]?.string
+      }
+    }
+    // An empty value that a chart field stands in for is an input too.
+    let paths: [ValuePath] =
+      inputs
+      + trace.defaulted.filter { use in
+        parts.contains {
+          ($0.span.location.file, $0.templateLine) == (
+            use.code.location.file, use.code.location.line
+          )
+        }
+      }.flatMap(\.operand.inputs)
+    guard let key = keys.first, !paths.isEmpty else { return nil }
+    var files: [String] = []
+    for case .file(let path, _)? in paths.map({ layers.winner(of: $0)?.layer.source })
+    where !files.contains(path) {
+      files.append(path)
+    }
+    return Origin(
+      label, from: .values(paths.map(\.dotted)),
+      [.object((files + ["Chart.yaml (\(key))"]).joined(separator: " + "))])
   }
 
   /// The path that `path` was probably meant to be: a misspelling of it, or the same keys at another depth.

@@ -60,9 +60,14 @@ struct CanIVerb: Verb {
     let answer =
       response.record?.tree ?? { if case .tree(let tree) = response.body { tree } else { .null } }()
     let isAllowed = answer.bool("status", "allowed")
+    let reason = answer.text("status", "reason")
+    if isAllowed, !reason.isEmpty {
+      let sentence = Text(
+        "The API server's reason for yes is: " + reason, "API 服务器给出的允许理由是：" + reason)
+      kubectl.system.explain(Reason(.command, .applies(.command), sentence, severity: .remark))
+    }
     if !flags.bool("quiet") {
       var text = isAllowed ? "yes" : "no"
-      let reason = answer.text("status", "reason")
       if !isAllowed, !reason.isEmpty { text += " - \(reason)" }
       kubectl.print(text)
     }

@@ -10,32 +10,14 @@ extension KubectlSession {
 
   /// The kind that a word names: `pods`, `po`, `deployments.apps`, `deployments.v1.apps`; nil where there is none.
   package mutating func lookUpKind(_ word: String) -> Int? {
-    let word = word.lowercased()
-    let resources = system.kinds().map(\.resource)
-    let parts = word.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
-    let name = parts[0]
-    if parts.count == 1 {
-      return resources.firstIndex { $0.plural == name || $0.singular == name }
-        ?? resources.firstIndex { $0.shortNames.contains(name) }
-    }
-    let group = parts.dropFirst().joined(separator: ".")
-    let groupAfterVersion = parts.dropFirst(2).joined(separator: ".")
-    func isNamed(_ resource: Resource) -> Bool {
-      resource.plural == name || resource.singular == name || resource.shortNames.contains(name)
-    }
     // Expanding a short name drops the version.
     let older: Resource = OlderVersion.resource
-    if [older.plural, older.singular].contains(name), group == older.version + "." + older.group {
+    if [older.plural, older.singular].contains(where: {
+      word.lowercased() == "\($0).\(older.version).\(older.group)"
+    }) {
       olderVersions[ObjectKey("", "")] = older.apiVersion
     }
-    return resources.firstIndex {
-      isNamed($0) && parts.count > 2 && $0.group == groupAfterVersion
-        && ($0.version == parts[1] || OlderVersion.served.contains($0.group + "/" + parts[1]))
-    }
-      ?? resources.firstIndex {
-        // A group may be shortened to its beginning: `ingresses.networking`.
-        isNamed($0) && ($0.group == group || !group.isEmpty && $0.group.hasPrefix(group + "."))
-      }
+    return system.kinds().index(named: word)
   }
 
   package mutating func kind(named word: String) throws(Halt) -> Int {
@@ -77,6 +59,33 @@ extension KubectlSession {
     return kinds.firstIndex { $0.resource.kind == kind && $0.resource.apiVersion == apiVersion }
       ?? kinds.firstIndex {
         $0.resource.apiVersion == apiVersion && $0.resource.kind.lowercased() == kind
+      }
+  }
+}
+
+extension [any KindType] {
+  /// The kind that kubectl finds for a word.
+  package func index(named word: String) -> Int? {
+    let resources: [Resource] = map(\.resource)
+    let parts: [String] = word.lowercased().split(separator: ".", omittingEmptySubsequences: false)
+      .map(String.init)
+    let name: String = parts[0]
+    if parts.count == 1 {
+      return resources.firstIndex { $0.plural == name || $0.singular == name }
+        ?? resources.firstIndex { $0.shortNames.contains(name) }
+    }
+    let group: String = parts.dropFirst().joined(separator: ".")
+    let groupAfterVersion: String = parts.dropFirst(2).joined(separator: ".")
+    func isNamed(_ resource: Resource) -> Bool {
+      resource.plural == name || resource.singular == name || resource.shortNames.contains(name)
+    }
+    return resources.firstIndex {
+      isNamed($0) && parts.count > 2 && $0.group == groupAfterVersion
+        && ($0.version == parts[1] || OlderVersion.served.contains($0.group + "/" + parts[1]))
+    }
+      ?? resources.firstIndex {
+        // A group may be shortened to its beginning: `ingresses.networking`.
+        isNamed($0) && ($0.group == group || !group.isEmpty && $0.group.hasPrefix(group + "."))
       }
   }
 }

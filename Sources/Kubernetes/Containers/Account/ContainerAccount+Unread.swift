@@ -1,0 +1,65 @@
+import Files
+import Resources
+import Servers
+
+// Compares the files that the learner mounted or copied with the places that a server opens.
+extension ContainerAccount {
+  /// The files in the layers that the learner built, and in the volumes.
+  var suppliedFiles: [String] {
+    let mounted: [String] = surroundings.volumes.filter { $0.kind != .host(path: "/") }.flatMap {
+      lookup.search.view.files(below: $0.point, lookup.search.disks)
+    }
+    return mounted
+      + surroundings.layers.filter { !$0.origin.isEmpty }.flatMap {
+        $0.files.all(below: "").map(\.path)
+      }
+  }
+
+  /// Names the supplied files that a server never opened, if it has only the image's files of that kind.
+  ///
+  /// - Parameter hasFailed: true if a request failed. Otherwise, a server with the learner's configuration is
+  ///   assumed to work as intended, and a script to be meant for later.
+  package func unreadFiles(hasFailed: Bool) -> Reason? {
+    let searches: [FileSearch] = servers.flatMap(\.server.searches).filter {
+      hasFailed || $0.kind != .scripts
+    }
+    guard !searches.isEmpty else { return nil }
+    // nginx's image fills in its templates.
+    let supplied: [String] = suppliedFiles.map {
+      $0.hasPrefix("/etc/nginx/templates/")
+        ? $0.replacing("/templates/", with: "/conf.d/").replacing(".template", with: "") : $0
+    }
+    for search in searches {
+      func isOpened(_ path: String) -> Bool {
+        search.places.contains { FilePath.isWithin(path, $0) }
+      }
+      let isWritten: Bool = search.places.contains {
+        lookup.search.disks[DiskName.layer(place)]?.names(in: $0).isEmpty == false
+      }
+      if isWritten || supplied.contains(where: isOpened) {
+        if hasFailed { continue } else { return nil }
+      }
+      let unread: [String] = supplied.filter { path in
+        search.wants(path) && node(at: path)?.isFile == true && !path.contains("/node_modules/")
+          && !path.contains("-packages/") && !words.contains { $0.contains(path) }
+      }
+      guard let path = unread.first, let target = search.places.last else { continue }
+      let (files, places): (String, String) = (
+        unread.prefix(3).joined(separator: ", "), search.places.joined(separator: ", ")
+      )
+      let restart: Text =
+        search.kind == .scripts ? Text(", and start from an empty volume", "，并从空卷重新启动") : .none
+      return Reason(
+        subject, .mismatch(.file(path), wanted: path, found: target),
+        says(
+          Text(
+            "has \(files), which its server never opened: it looks only in \(places)",
+            "中有 \(files)，但服务器从未打开过：它只查找 \(places)")),
+        fix: Text(
+          "Mount or copy the file to \(target)\(restart.english)",
+          "把该文件挂载或复制到 \(target)\(restart.chinese)"),
+        evidence: listing(of: path))
+    }
+    return nil
+  }
+}

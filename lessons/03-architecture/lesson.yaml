@@ -14,6 +14,25 @@ parts:
   - {title: {en: Kubelets and outages, zh-Hans: kubelet 与故障排查}, start: who-decides, minutes: 16}
 scene: cluster
 needs: [services]
+primer:
+  en: |
+    Kubernetes runs containers on machines called *nodes*. You describe the *desired state* with kubectl, and *controllers* work to reach it.
+
+    - A *pod* is one or more containers that run together on a node and share an IP address.
+    - A *Deployment* creates a *ReplicaSet*, which keeps a set number of identical pods running.
+    - A *Service* is a stable address for those pods. On each node, *kube-proxy* writes the rules that forward its traffic.
+    - The *kubelet* is the agent that starts a node's pods.
+
+    `kubectl get pods -o wide` lists the pods with their nodes, and `kubectl describe pod NAME` shows what happened to one.
+  zh-Hans: |
+    Kubernetes 在一组机器上运行容器，这些机器叫*节点*。你用 kubectl 描述*期望状态*，*控制器*负责实现。
+
+    - *Pod* 是在同一节点上一起运行的一个或几个容器，共用一个 IP 地址。
+    - *Deployment* 创建 *ReplicaSet*，后者维持指定数量的相同 Pod。
+    - *Service* 是这些 Pod 的固定地址，转发规则由各节点上的 *kube-proxy* 写入。
+    - *kubelet* 是节点上的代理程序，负责启动 Pod。
+
+    `kubectl get pods -o wide` 列出 Pod 及其所在的节点，`kubectl describe pod 名称` 显示某个 Pod 的详情和事件。
 world:
   nodes: 3
   age: 30
@@ -34,6 +53,7 @@ steps:
   - id: journey
     kind: walk
     autostart: true
+    scene: cluster
     picture: deploy/web
     needs:
       - {object: deployment/web, exists: false}
@@ -42,21 +62,18 @@ steps:
     pauses:
       - id: stored
         event: {change: created, kind: deployment, name: web}
-        picture: etcd/deployments
         claims:
           - {count: rs, equals: 0}
           - {count: pods, equals: 0}
         inspect: {command: kubectl get deployment web -o yaml | grep -A4 strategy, shows: RollingUpdate}
       - id: replicaset
         event: {change: created, kind: rs, name: web-*}
-        picture: component/kube-controller-manager deploy/web
         claims:
           - {count: pods, equals: 0}
         predict:
           next: [{change: started, kind: pod}, {change: bound}, {change: created, kind: pod}]
       - id: pod
         event: {change: created, kind: pod, name: web-*}
-        scene: cluster
         claims:
           - {count: pods, owner: none, equals: 0}
           - {lines: "kubectl get pods --field-selector spec.nodeName= -o name", equals: 1}
@@ -64,7 +81,6 @@ steps:
           next: [{change: bound, by: kube-scheduler}, {change: bound, by: kubelet}, {change: bound, by: replicaset-controller}]
       - id: bound
         event: {change: bound, kind: pod, name: web-*}
-        scene: cluster
         claims:
           - {lines: "kubectl get pods --field-selector spec.nodeName= -o name", equals: 0}
           - {lines: "kubectl get pods --field-selector status.phase=Running -o name", equals: 0}

@@ -15,6 +15,27 @@ parts:
   - {title: {en: Labels during a rollout, zh-Hans: 发布过程中的标签}, start: template, minutes: 10}
 scene: objects
 needs: [manifests]
+primer:
+  en: |
+    Kubernetes runs containers on machines called *nodes*. You tell it what you want with kubectl.
+
+    - A *pod* is one or more containers that run together and share an IP address.
+    - A *ReplicaSet* keeps a set number of identical pods running. It creates them from its *template*.
+    - A *Deployment* rolls out a new template by replacing one ReplicaSet with another.
+    - A *Service* is a stable address for pods that come and go.
+    - A *manifest* is a YAML file that describes such an object. `metadata` has its name and labels, and `spec` its desired state.
+
+    `kubectl get pods` lists objects, and `kubectl apply -f FILE` creates or updates them from a manifest.
+  zh-Hans: |
+    Kubernetes 在一组机器上运行容器，这些机器叫*节点*。你用 kubectl 告诉它想要什么。
+
+    - *Pod* 是一个或几个一起运行的容器，共用一个 IP 地址。
+    - *ReplicaSet* 按*模板*创建 Pod，并维持指定的数量。
+    - *Deployment* 用新的 ReplicaSet 替换旧的，以此发布新模板。
+    - *Service* 为不断更替的 Pod 提供固定的地址。
+    - *清单*是描述这些对象的 YAML 文件：`metadata` 里是名称和标签，`spec` 里是期望状态。
+
+    `kubectl get pods` 列出对象，`kubectl apply -f 文件` 按清单创建或更新对象。
 world:
   nodes: 2
   age: 120

@@ -15,6 +15,27 @@ parts:
   - {title: {en: Outbound traffic and the MTU, zh-Hans: 出站流量与 MTU}, start: snat, minutes: 8}
 scene: packet
 needs: [pod-network]
+primer:
+  en: |
+    A *pod* is a group of containers with its own IP address, on a machine called a *node*.
+
+    - A *veth pair* is a virtual cable from the pod's eth0 to the node's *bridge*, a virtual switch.
+    - Each node has a subnet for its pods. 10.244.1.0/24 is every address that starts with 10.244.1.
+    - A *route* names the interface or *gateway* for a subnet. The most specific route wins.
+    - *ARP* finds the MAC address for an IP address on the same link.
+    - Each router lowers a packet's *TTL* by one. A bridge doesn't.
+
+    The tutor command `on` runs a Linux command on a node or in a pod's network, as in `on node1 ip route`.
+  zh-Hans: |
+    *Pod* 是一组容器，有自己的 IP 地址，运行它的机器叫*节点*。
+
+    - *veth pair* 相当于一根虚拟网线，把 Pod 的 eth0 接到节点的*网桥*（虚拟交换机）上。
+    - 每个节点有一个 Pod 子网。10.244.1.0/24 指所有以 10.244.1 开头的地址。
+    - *路由*规定发往某个网段的包走哪块网卡或哪个*网关*，最精确的那条优先。
+    - *ARP* 在同一链路上根据 IP 地址查询 MAC 地址。
+    - 数据包每经过一个路由器，*TTL* 就减 1；经过网桥则不变。
+
+    教学命令 `on` 可以在节点上或 Pod 的网络中运行 Linux 命令，例如 `on node1 ip route`。
 world: netlab-udp
 
 steps:

@@ -16,6 +16,25 @@ parts:
   - {title: {en: Gateway API and canaries, zh-Hans: Gateway API 与灰度发布}, start: gateway, minutes: 12}
 scene: objects
 needs: [services]
+primer:
+  en: |
+    An app runs in *pods*, groups of containers whose IP addresses change whenever they're replaced.
+
+    - A *Service* is a stable address for the pods with certain labels. The ready ones are its *endpoints*.
+    - Clients connect to the Service's `port`, which forwards to the pods' `targetPort`.
+    - A *ClusterIP* Service is reachable only inside the cluster. A *LoadBalancer* Service also gets an external address from the cloud.
+    - An HTTP request has a *path*, such as /cart, and names its site in the *Host header*.
+
+    `kubectl describe service NAME` shows the ports and endpoints, and `kubectl apply -f FILE` creates or updates the objects in a YAML file.
+  zh-Hans: |
+    应用运行在 *Pod* 里。Pod 是一组容器，每次被替换，IP 地址都会改变。
+
+    - *Service* 为带有特定标签的 Pod 提供固定的地址，其中已就绪的 Pod 就是它的*端点*。
+    - 客户端访问 Service 的 `port`，请求会被转发到 Pod 的 `targetPort`。
+    - *ClusterIP* 类型的 Service 只能在集群内访问；*LoadBalancer* 类型还会从云平台获得外部地址。
+    - HTTP 请求带有*路径*（如 /cart），并用 *Host 请求头*指明要访问的网站。
+
+    `kubectl describe service 名称` 显示端口和端点，`kubectl apply -f 文件` 按 YAML 文件创建或更新对象。
 world:
   nodes: 2
   cloud: true
@@ -332,6 +351,7 @@ steps:
   # `kubectl describe ingress` lists the addresses behind each rule: kubectl pkg/describe, describeBackendV1.
   - id: empty
     kind: task
+    diagnosis: true
     picture: request/http://music.example
     points: 6
     before:
@@ -692,6 +712,7 @@ steps:
   # 500 for a rule without a backend: https://gateway-api.sigs.k8s.io/reference/api-types/httproute/, "BackendRefs".
   - id: route
     kind: task
+    diagnosis: true
     picture: request/http://books.example
     points: 6
     before: kubectl apply -f bookshop.yaml

@@ -183,8 +183,7 @@ revisions:
   - {subject: lesson-flannel, number: 11, releases: ["0.8.0"], contents: ["4655ecff16210b1a48db45a3dba87d87","df309690c9b7daf653db7943b4de84c7"]}
   - {subject: lesson-docker-and-kubernetes, number: 10, releases: [], contents: ["37202e1b82289610cb5a86b65b767ac3"]}
   - {subject: lesson-workloads, number: 9, releases: [], contents: ["034754f05f7f4d4b147270a559277256"]}
-  - {subject: lesson-architecture, number: 10, releases: [], contents: ["9b0904d3e3cec0f8a2f77a745eb2550f"]}
-  - {subject: lesson-ingress, number: 9, releases: [], contents: ["6ee03f33c1c946ff822cccc2270189de"]}
+  - {subject: lesson-architecture, number: 10, releases: [], contents: ["9b0904d3e3cec0f8a2f77a745eb2550f","1375349c61686b10e95c6f49212745a1"]}
   - {subject: lesson-images-and-containers, number: 8, releases: [], contents: ["f357e57c6f3074af1792e6b8e8157a47"]}
   - {subject: lesson-configuration-and-storage, number: 8, releases: [], contents: ["1804d405b53352d48ca4a162bb9d5929"]}
   - {subject: lesson-jobs-and-quotas, number: 4, releases: [], contents: ["04a76066731e7a0ee19b7505b0abf98d"]}
@@ -204,7 +203,8 @@ revisions:
   - {subject: lesson-services, number: 11, releases: [], contents: ["7db3151a17a2fd13b6fb8e4200c09e46"]}
   - {subject: lesson-manifests, number: 8, releases: [], contents: ["3971f5d86d05606488901d8b5b5120c4"]}
   - {subject: lesson-selectors, number: 13, releases: [], contents: ["383ed12b7fd684b0026363174ca001dc"]}
-  - {subject: lesson-flannel, number: 13, releases: [], contents: ["33f52b52db8f1699d5855fb20bab49d8"]}
+  - {subject: lesson-flannel, number: 13, releases: [], contents: ["33f52b52db8f1699d5855fb20bab49d8","648cd0608fcd1fa01841c3a830ab8b24"]}
   - {subject: lesson-kubelet, number: 9, releases: [], contents: ["6ad9c14602a318e901204d96f83d01b6"]}
   - {subject: lesson-monitoring, number: 10, releases: [], contents: ["e393f8e7bca5e3aca4163b3d7e38394b"]}
   - {subject: exam, number: 12, releases: [], contents: ["941886d38a09228bb6f2088ec6c19cb6"]}
+  - {subject: lesson-ingress, number: 10, releases: [], contents: ["9137b14e504c2daa7a67df43b8f932fb"]}

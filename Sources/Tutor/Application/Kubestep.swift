@@ -20,15 +20,28 @@ package struct Kubestep: ParsableCommand {
         kubestep sandbox -c 'kubectl run web --image=nginx' -c 'kubectl get pods'
       """,
     version: "kubestep \(engineVersion)",
-    subcommands: [
-      LearnCommand.self, WebCommand.self, LessonsCommand.self, ProgressCommand.self,
-      SandboxCommand.self, WorldsCommand.self,
-      PlayCommand.self, GradeCommand.self, GradebookCommand.self, CheckCommand.self,
-      QuizCommand.self,
-      ReviewCommand.self, InterviewCommand.self, ExamCommand.self,
-      StartCommand.self, TranscriptCommand.self, ArchiveCommand.self, NewCommand.self,
-      PreviewCommand.self, SchemaCommand.self,
-      AutograderCommand.self,
+    groupedSubcommands: [
+      CommandGroup(
+        name: "Learn",
+        subcommands: [
+          LearnCommand.self, WebCommand.self, LessonsCommand.self, ProgressCommand.self,
+          SandboxCommand.self,
+          WorldsCommand.self, QuizCommand.self, ReviewCommand.self, InterviewCommand.self,
+          ExamCommand.self,
+          StartCommand.self,
+        ]),
+      CommandGroup(
+        name: "Teach",
+        subcommands: [
+          PlayCommand.self, GradeCommand.self, GradebookCommand.self, TranscriptCommand.self,
+          AutograderCommand.self,
+        ]),
+      CommandGroup(
+        name: "Write",
+        subcommands: [
+          NewCommand.self, PreviewCommand.self, CheckCommand.self, ArchiveCommand.self,
+          SchemaCommand.self,
+        ]),
     ],
     defaultSubcommand: LearnCommand.self)
 

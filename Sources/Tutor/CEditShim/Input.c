@@ -19,6 +19,10 @@ void ce_input_reset(void) {
   pasting = after_return = false;
 }
 
+void ce_unread_byte(void) {
+  if (start > 0) start--;
+}
+
 bool ce_input_more(void) { return start < end; }
 bool ce_input_pasting(void) { return pasting; }
 

@@ -5,7 +5,7 @@ extension Console {
   mutating func remember(_ line: EndedLine, in world: World) {
     log(line, in: world)
     if !settings.isChecking, !settings.isSandbox {
-      fetched.formUnion(
+      findings.fetched.formUnion(
         line.exchanges(in: world).compactMap { $0.target(answeredBy: $1, in: world) })
     }
     if endedLines.count == EndedLine.kept { endedLines.removeFirst() }
@@ -16,7 +16,7 @@ extension Console {
   package mutating func forgetCommands() {
     timeline = Timeline(world)
     endedLines = []
-    givenCause = nil
+    findings.givenCause = nil
     stand()
     beginChanges()
   }

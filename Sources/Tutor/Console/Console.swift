@@ -24,12 +24,9 @@ package struct Console: Sendable {
   package let seed: UInt64
   /// Every line that was typed here.
   package var typed: [String] = []
-  /// The API reads of the step's commands that returned an object, such as `pods?labelSelector=env` or `nodes/a/proxy`.
-  package var fetched: Set<String> = []
   /// The last few commands, the latest last. Moving in time forgets them.
   var endedLines: [EndedLine] = []
-  /// The cause that `why` last gave.
-  @Shared var givenCause: GivenCause?
+  @Shared package var findings = Findings()
   /// What a lesson draws at this point.
   @Shared package var focus = Focus()
   /// The machines that the learner has gone to with ssh, the last one last.

@@ -28,6 +28,8 @@ package struct ScoredItem: Hashable, Sendable {
   package var truth: String?
   /// The unsimulated feature that left it unchecked.
   package var reason: String?
+  /// True in a report if a prediction in it was wrong, which costs nothing.
+  package var isMispredicted: Bool = false
 
   package init(id: String, kind: String, outcome: Outcome = .open, maximum: Int) {
     self.id = id

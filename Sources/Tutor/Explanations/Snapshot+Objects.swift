@@ -1,17 +1,11 @@
 import Cluster
+import Kubectl
 import Resources
 
 // Finds kinds and objects by the words that kubectl takes.
 extension Snapshot {
   /// The kind behind a word as kubectl takes it.
-  package func kind(_ word: String) -> Int? {
-    let word = word.lowercased()
-    return world.api.types.firstIndex { type in
-      let resource = type.resource
-      return [resource.plural, resource.singular, resource.groupResource].contains(word)
-        || resource.shortNames.contains(word)
-    }
-  }
+  package func kind(_ word: String) -> Int? { world.api.types.index(named: word) }
 
   /// The object behind `pod/web`, `deploy/web`, or `node/node-1`, `ns:` apart: `dev:pod/web`.
   package func object(_ text: String) -> (kind: Int, key: ObjectKey)? {

@@ -36,6 +36,11 @@ package enum Output {
     send("\r\u{1B}[K" + TerminalSanitizer.line(text), to: .standardError)
   }
 
+  /// Replaces the current line of standard output, and leaves the cursor at its start.
+  static func drawStatus(_ text: StyledText) {
+    send("\r\u{1B}[K" + text.sequence + "\r", to: .standardOutput)
+  }
+
   /// Starts a new line if the last output left one unfinished.
   static func finishLine() {
     if isMidLine.load(ordering: .relaxed) { write("\n") }

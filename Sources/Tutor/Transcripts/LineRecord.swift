@@ -9,7 +9,14 @@ package struct LineRecord: Hashable, Sendable {
     package var problem: String
   }
 
+  struct Guess: Hashable, Sendable {
+    let answer: String
+    let truth: String
+  }
+
   package var line: String
+  /// A wrong prediction at a walk's pause, which is not a scored item. Grading ignores it.
+  var missedGuess: Guess?
   /// The input that an answer in other words was taken for, such as `answer = b`. A replay submits it instead.
   package var reading: String?
   /// The answers before this line that were only offered or asked again. Grading ignores them.
@@ -71,6 +78,7 @@ package struct LineRecord: Hashable, Sendable {
     tree["minutes"] = minutes.map { .int(Int64($0)) }
     if isFinished, !isComplete { tree["finished"] = true }
     if let surroundings { tree["around"] = surroundings.tree }
+    tree["guess"] = missedGuess.map { ["answer": .string($0.answer), "truth": .string($0.truth)] }
     if !ownWords.isEmpty { tree["words"] = .array(ownWords.map(Value.string)) }
     if !names.isEmpty { tree["names"] = .array(names.map(\.tree)) }
     if !files.isEmpty { tree["files"] = .array(files.map(\.tree)) }
@@ -133,6 +141,9 @@ package struct LineRecord: Hashable, Sendable {
     isComplete = tree["complete"]?.bool ?? false
     isFinished = isComplete || tree["finished"] == true
     ownWords = (tree["words"]?.array ?? []).compactMap(\.string)
+    missedGuess = tree["guess"].map {
+      Guess(answer: $0["answer"]?.string ?? "", truth: $0["truth"]?.string ?? "")
+    }
     reading = tree["reading"]?.string
     date = tree["date"]?.int
     minutes = SessionStart.minutes(in: tree)

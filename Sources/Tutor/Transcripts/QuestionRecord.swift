@@ -5,6 +5,8 @@ package struct QuestionRecord: Hashable, Sendable {
   package let text: String
   /// The lesson step at which it was asked.
   package let step: String?
+  /// The number of inputs before it, in a transcript.
+  var position: Int = 0
 
   var tree: Value {
     var tree: Value = ["text": .string(text)]

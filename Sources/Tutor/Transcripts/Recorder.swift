@@ -174,6 +174,9 @@ extension LineRecord {
     exit = session.exit
     let all = session.items
     items = tally.changes(all)
+    missedGuess = (session as? Walkthrough)?.missedGuess.map {
+      Guess(answer: $0.answer, truth: $0.truth)
+    }
     missedMarks = (session as? Exam)?.reportedMisses ?? []
     isComplete = !all.isEmpty && session.isComplete
     isFinished = !all.isEmpty && session.isFinished

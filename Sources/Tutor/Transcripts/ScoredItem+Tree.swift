@@ -10,6 +10,7 @@ extension ScoredItem {
     ]
     if let answer { tree["answer"] = .string(answer) }
     if let reason { tree["reason"] = .string(reason) }
+    if isMispredicted { tree["mispredicted"] = true }
     if let truth { tree["truth"] = .string(truth) }
     return tree
   }
@@ -25,6 +26,7 @@ extension ScoredItem {
     attempts = Int(UInt16(clamping: tree["attempts"]?.int ?? 0))
     hints = Int(UInt16(clamping: tree["hints"]?.int ?? 0))
     answer = tree["answer"]?.string
+    isMispredicted = tree["mispredicted"] == true
     reason = tree["reason"]?.string
     truth = tree["truth"]?.string
   }

@@ -35,7 +35,7 @@ extension Transcript {
     return turns
   }
 
-  private func isInput(_ tree: Value) -> Bool {
+  package func isInput(_ tree: Value) -> Bool {
     if format == 1 { return Format1.line(tree, time: 0) != nil }
     return tree["what"] == "line" && LineRecord(tree) != nil
   }

@@ -128,6 +128,7 @@ package struct Transcript: Sendable {
       keep(bytes)
     case "question":
       questions.append(QuestionRecord(tree))
+      questions[questions.count - 1].position = lines.count
       pendingScreen += QuestionRecord.split(screen, at: tree).session
       keep(bytes)
     case "end": isComplete = true

@@ -88,14 +88,14 @@ package struct TranscriptPage {
     let name = transcript.header.title.isEmpty ? untitled : transcript.header.title
     let title = TerminalSanitizer.line(String(name.unicodeScalars.prefix(200)))
     let learner = String((transcript.start?.learner ?? "").unicodeScalars.prefix(100))
-    let marks = PageMarks(
+    let moments = Moments(
       transcript, turns: turns, replayedItems: replayedItems, replayedSteps: replayedSteps,
       lessons: lessons)
     let notices = (warnings.map { ($0, true) } + (notes + pictures.notices).map { ($0, false) })
     let data: Value = [
       "title": .string(title), "learner": .string(TerminalSanitizer.line(learner)),
       "terminal": terminal, "prose": .array(prose.turns),
-      "marks": .array(marks.marks), "pictures": pictures.tree, "summary": summary,
+      "marks": .array(moments.all.map(\.tree)), "pictures": pictures.tree, "summary": summary,
       "notices": .array(
         notices.map { text, isWarning in
           [

@@ -20,8 +20,9 @@ import Transcripts
   func check<Mode: Session>(_ session: Mode, _ start: SessionStart) {
     let names = Mode.table.rows.flatMap { $0.command.names + $0.command.aliases }
     #expect(Set(names).count == names.count)
-    let help = SessionDriver<MemoryFrontEnd>(session, start)
-      .type(.line(session.mode == .interview ? "help" : "help all")).output
+    let pages = session.mode == .interview ? ["help"] : ["help all", "help debugger"]
+    let help = pages.map { SessionDriver<MemoryFrontEnd>(session, start).type(.line($0)).output }
+      .joined()
       .split(separator: "\n").map { $0.split(separator: " ").joined(separator: " ") }
     for command in Mode.table.commands {
       let summary = command.summary.english

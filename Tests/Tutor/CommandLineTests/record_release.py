@@ -27,7 +27,7 @@ def save(path, value):
 
 
 def record_flags():
-    commands = re.findall(r"^  (\w+)", run("--help").stdout.split("SUBCOMMANDS:")[1].split("\n\n")[0], re.M)
+    commands = re.findall(r"^  (\w+)", run("--help").stdout.split("SUBCOMMANDS:", 1)[1].split("  See ")[0], re.M)
     pages = {command: run(command, "--help-hidden").stdout for command in commands + HIDDEN_COMMANDS}
     save("flags.json", {name: re.findall(r"^  (?:-\w, )?(--[\w-]+)", page, re.M) for name, page in pages.items()})
 

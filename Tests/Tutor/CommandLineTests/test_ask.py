@@ -21,6 +21,7 @@ REPLIES = {
     "how do i add a worker to my kubeadm cluster": "learn clusters --step join",
     "what's a runtime?": "container runtime",
     "liveness vs readiness": "liveness probe restarts",
+    "how does a Docker image differ from a container?": "between an image and a container",
     "service vs deployment": "Service\n",
     "when should I use a DaemonSet?": "on every node",
     "why do we need pods": "What is a pod",
@@ -46,10 +47,11 @@ def sandbox(*lines):
 def test_questions_get_short_answers():
     symptoms = ["why is my pod crashing", "为什么db起不来", "why do pods get evicted"]
     _, *rows = sandbox("kubectl run db --image=postgres:16", *(f"ask {text}" for text in [*symptoms, *REPLIES]))
-    assert ["POSTGRES_PASSWORD" in row["out"] for row in rows[:3]] == [True, True, False]
+    assert ["POSTGRES_PASSWORD" in row["out"] for row in rows[:3]] == [True, True, True]
+    assert "In your cluster: " in rows[2]["out"] and "evict" in rows[2]["out"]
     for row, reply in zip(rows[3:], REPLIES.values(), strict=True):
         assert reply in row["out"], row
-        assert row["out"].count("\n") <= 14, row
+        assert row["out"].count("\n") <= 20, row
         assert row["exit"] == (reply in ["No match", "没有找到"])
 
 
@@ -63,13 +65,16 @@ def test_a_script_keeps_its_own_ask():
     assert sandbox("ask() { echo own $1; }", "ask pod")[1]["out"] == "own pod\n"
 
 
-def test_an_open_task_or_question_is_not_given_away():
-    task = ["", "how do I run a command once in a pod?", "how do I delete a container?"]
-    guess = ["skip", "", "ask what is a restart policy", "what are the restart policies?"]
-    before, _, after = run("learn", "workloads", lines=task + guess).stdout.partition("pod/once created")
-    assert "could give away a solution" in before and "Hint (free)" in before and "docker rm" in before
-    assert after.count("could give away the open question") == 2
-    assert "OnFailure" not in after
+def test_a_weak_match_offers_three_titles():
+    offer, chosen = sandbox("ask how do I rename a helm release", "ask 2")
+    titles = re.findall(r"(?m)^ +ask \d +(.*)", offer["out"])
+    assert len(titles) == 3 and chosen["out"].startswith(titles[1])
+
+
+def test_a_why_question_needs_no_word_for_trouble():
+    lines = ["kubectl create deployment web --image=nginx", "kubectl set image deploy/web nginx=nginx:nope"]
+    for row in sandbox(*lines, "ask why are there two of them?", "ask 为什么有两个？")[2:]:
+        assert "nope" in row["out"], row
 
 
 @pytest.mark.parametrize(
@@ -164,11 +169,5 @@ def test_a_phrase_that_starts_like_a_command_is_a_question():
 
 def test_the_usual_causes_come_before_a_failure_that_may_be_unrelated():
     _, row = sandbox("docker run postgres:16", "ask why is my pod pending")
-    causes, _, diagnosis = row["out"].partition("(Running why")
+    causes, _, diagnosis = row["out"].partition("In your cluster")
     assert "Pending" in causes and "POSTGRES_PASSWORD" in diagnosis
-
-
-def test_an_entry_is_withheld_at_the_other_tasks_that_it_names():
-    question = "ask what does BackoffLimitExceeded mean"
-    assert "backoffLimit" in sandbox(question)[0]["out"]
-    assert "could give away" in run("learn", "jobs-and-quotas", "--step", "write-job", lines=[question]).stdout

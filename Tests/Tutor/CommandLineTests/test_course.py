@@ -29,7 +29,7 @@ def test_list_shows_tracks_and_prerequisites():
 
 
 def test_opening_names_missing_prerequisites():
-    assert "open pod-network" in run("learn", "flannel").stderr
+    assert "open workloads" in run("learn", "jobs-and-quotas").stderr
     assert run("learn", "docker-and-kubernetes").stderr == ""
 
 

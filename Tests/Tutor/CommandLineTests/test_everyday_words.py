@@ -63,7 +63,7 @@ def test_a_question_gets_only_free_help():
     lines = ["how do I start a pod?", "怎么启动 Pod", "what does -d mean", "-d 是什么意思"]
     lines += ["where is the giraffe?", "a", "b"]
     output = lesson(*lines, start_pod("one"), "", "")
-    assert output.count("Use run.") == 2
+    assert output.count("$ kubectl run demo") == 2
     assert output.count("--detach") == 2
     assert output.count("No match") == 1
     assert output.count("is a task") == 2

@@ -71,6 +71,8 @@ def test_a_repair_is_confirmed_and_changes_the_evidence(task, fault):
     world, before, symptom, solution = filled(task, fault)
     _, answer, _, again = outputs(world, before, [symptom, "why", "kubectl create configmap unrelated", "why"])
     assert "Repaired" not in again
+    at_once = outputs(world, before, [symptom, "why", "\n".join(solution), "why"])[3]
+    assert at_once.startswith(("Repaired: ", "Waiting: ")) and "unknown" not in at_once, answer + at_once
     clues = [(command, comment) for command, comment in evidence(answer) if comment] or evidence(answer)
     lines = [symptom, "why", "\n".join([*solution, "sleep 60"]), "why", *(command for command, _ in clues)]
     verdict, *printed = outputs(world, before, lines)[3:]

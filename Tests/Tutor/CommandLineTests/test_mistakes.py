@@ -1,7 +1,7 @@
 """Replays and reports mark only the learner's own mistakes."""
 
 import pytest
-from support import MINE, RELEASES, author, edit_yaml, grade, learn, read, start_pod, write
+from support import MINE, RELEASES, author, edit_yaml, grade, learn, read, run, start_pod, write
 from test_pages import convert, data
 
 ONE, TWO = start_pod("one"), start_pod("two")
@@ -44,6 +44,12 @@ def test_only_own_mistakes_are_marked_and_counted(lines, expected, attempts):
     assert mistakes("a.cast", *MINE) == expected
     [row] = grade("a.cast", *MINE, "--detail")
     assert (row["status"], row["score"], row["steps"][0]["attempts"]) == ("verified", 4, attempts)
+
+
+def test_missing_quotes_are_a_mistake():
+    lines = ["kubectl label pods -l env in (prod,qa) tier=gold", "kubectl label pods -l 'env in (prod,qa)' tier=gold"]
+    run("learn", "selectors", "--step", "gold", "--record", "a.cast", lines=lines)
+    assert mistakes("a.cast") == [("wrong", lines[0])]
 
 
 def test_a_released_transcript_is_not_blamed_for_the_tutors_commands():

@@ -92,11 +92,11 @@ def test_marks_and_identical_bytes():
     assert [(mark["at"], mark["kind"], mark.get("id")) for mark in data(html)["marks"]][:8] == [
         (0, "task", "intro"),
         (1, "task", "one"),
-        (2, "failed", None),
-        (3, "wrong", None),
-        (4, "hint", None),
+        (2, "failed", "one"),
+        (3, "wrong", "one"),
+        (4, "hint", "one"),
         (6, "task", "ask"),
-        (7, "wrong", None),
+        (7, "wrong", "ask"),
         (9, "task", "two"),
     ]
     assert data(html)["notices"] == []

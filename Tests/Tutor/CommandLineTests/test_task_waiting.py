@@ -105,7 +105,7 @@ def test_a_quiz_task_withholds_a_fault_in_the_world():
     assert "Cause:" not in text
 
 
-def test_the_cause_comes_before_an_unasked_hint():
+def test_an_unasked_hint_replaces_the_cause():
     lines = [r"sed -i 's/parallelism: 3/&\n    completionMode: Indexed/' thumbs.yaml", "kubectl apply -f thumbs.yaml"]
     text = output("learn", "jobs-and-quotas", "--step", "indexed", lines=lines)
-    assert re.search(r"Cause: Line \d+ of thumbs.yaml.*Fix:.*Hint:.*same indentation", text)
+    assert re.search(r"Hint:.*same indentation", text) and "Cause:" not in text

@@ -185,7 +185,10 @@ final class WebTutor {
   ) throws -> SessionKey? {
     let kind: SessionKey.Practice? = .init(rawValue: subcommand == "review" ? "quiz" : subcommand)
     let onlyReached: Bool = kind == .interview && arguments.contains("--reached")
-    let arguments: [String] = arguments.filter { !onlyReached || $0 != "--reached" }
+    let isShort: Bool = kind == .quiz && arguments.contains(Handover.shortQuiz)
+    let arguments: [String] = arguments.filter {
+      (!onlyReached || $0 != "--reached") && (!isShort || $0 != Handover.shortQuiz)
+    }
     let limit: Int = kind != nil ? .max : subcommand == "learn" ? 1 : 0
     if let extra = arguments.first(where: { $0.hasPrefix("-") }) ?? arguments.dropFirst(limit).first
     {
@@ -196,7 +199,8 @@ final class WebTutor {
     }
     if let kind {
       let choice = PracticeChoice(
-        topics: arguments, isReview: subcommand == "review", onlyReached: onlyReached)
+        topics: arguments, count: isShort ? 3 : nil, isReview: subcommand == "review",
+        onlyReached: onlyReached)
       try sessions.start(.practice(kind), choice, for: request)
       return .practice(kind)
     }

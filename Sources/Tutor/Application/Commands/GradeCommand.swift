@@ -19,9 +19,13 @@ struct GradeCommand: ParsableCommand {
 
   @Argument(
     help: .localized(
-      "Transcripts, folders, zip files, or a class server's data folder.",
-      "记录文件、目录、zip 压缩包，或班级服务器的数据目录。"))
+      "Transcripts, folders, zip files, a class server's data folder, or a lesson for your latest run of it.",
+      "记录文件、目录、zip 压缩包、班级服务器的数据目录；也可以是课程名，表示你最近一次学习该课的记录。"))
   var paths: [String] = []
+  @Option(
+    help: .localized(
+      "The learner whose run of the lesson to grade.", "为哪位学习者的课程记录评分。", valueName: "id"))
+  var learner: String?
   @Option(
     help: .localized("Check submissions against an assignment.", "对照作业文件检查。", valueName: "file"))
   var assignment: String?
@@ -100,6 +104,12 @@ struct GradeCommand: ParsableCommand {
       grader.outlinesSteps = titles
       return try GradeWorker.run(grader, replays.limits)
     }
+    let play: [String] =
+      ["kubestep", "play"] + paths + factory.options(for: learner ?? "") + ["--step"]
+    paths = try paths.map { [learner] in
+      LatestRun.isName($0) && !Disk.isFolder($0) && LatestRun.knows($0, factory)
+        ? try LatestRun.path(of: $0, learner: learner, factory) : $0
+    }
     let text = try assignment.map(AssignmentFile.text)
     var file = try text.map { try AssignmentFile($0, path: assignment ?? "", factory) }
     let classRoster: ClassRoster? = try assignment.flatMap(ClassRoster.init(besideAssignment:))
@@ -158,7 +168,29 @@ struct GradeCommand: ParsableCommand {
       throw ExitError(status: filled.exitCode)
     }
     if let folder { try writeIndex(grades, file, to: folder) }
-    throw ExitError(status: try report(grades, to: destination))
+    throw ExitError(
+      status: try showStory(grades, factory, play: play) ?? report(grades, to: destination))
+  }
+
+  /// Shows a single run on a terminal, and returns its exit code; nil if the full report is needed.
+  private func showStory(_ grades: Gradebook, _ factory: SessionFactory, play: [String]) throws
+    -> Int32?
+  {
+    let profile: TerminalProfile = .current()
+    guard profile.showsSummaries, format == .text, !detail, output == nil, roster == nil,
+      grades.count == 1,
+      paths.count == 1, (try? FileStatus(of: paths[0]).isRegular) == true,
+      let transcript = try? TranscriptFiles.read(paths[0])
+    else { return nil }
+    var rows: [Grade] = []
+    try grades.read { grade, _ in rows.append(grade) }
+    let moments = Moments(
+      transcript, turns: transcript.turns, lessons: factory.lessons(of: transcript))
+    let command: String = play.map(LearnCommand.shellWord).joined(separator: " ")
+    guard rows.count == 1, let story = GradeScreen(rows[0], transcript, moments.all, play: command)
+    else { return nil }
+    profile.show(story.spans(on: Screen(profile, CLIMessages.language)))
+    return rows[0].exitStatus
   }
 
   private mutating func readSheet(for names: [String?], in rows: Roster?) throws -> GradeSheet? {

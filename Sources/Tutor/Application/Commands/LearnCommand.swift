@@ -102,7 +102,7 @@ struct LearnCommand: ParsableCommand {
       }
       if greets {
         let isFirstTime: Bool = report?.overview.progress.isEmpty ?? true
-        Output.write(
+        profile.show(
           Greeting.text(
             for: opened.lesson.driver.session, in: course, isFirstTime: isFirstTime,
             columns: profile.columns)

@@ -1,11 +1,10 @@
 import ArgumentParser
 import Console
-import LessonContent
 import Platform
 import Resources
-import Shell
 import Terminal
 import Transcripts
+import Tree
 
 /// `kubestep play FILE|LESSON`: a transcript as it looked, or live again.
 struct PlayCommand: ParsableCommand {
@@ -29,8 +28,8 @@ struct PlayCommand: ParsableCommand {
     false
   @Option(
     help: .localized(
-      "Play up to this input (counting from 1), then take over the session.",
-      "播放到指定的输入（从 1 开始计数），然后由你接着操作。", valueName: "number")) var at: Int?
+      "Play up to this input (counting from 1), then take over the session, or pause with --step.",
+      "播放到指定的输入（从 1 开始计数），然后由你接着操作；与 --step 同用时则在该处暂停。", valueName: "number")) var at: Int?
   @Option(help: .lessons) var lessons: String?
   @Option(help: .language) var lang: String?
   @OptionGroup var reading: AllowReadOptions
@@ -42,34 +41,12 @@ struct PlayCommand: ParsableCommand {
       let id = try LoadedCourse(folder).namedLesson
     {
       lessons = folder
-      file = try latestRun(of: id)
-    } else if (try? FileStatus(of: file).isDirectory) != false, !file.contains("/"),
-      !file.contains(".")
-    {
-      file = try latestRun(of: file)
+      file = try LatestRun.path(of: id, learner: learner, SessionFactory(lessons: lessons))
+    } else if LatestRun.isName(file) {
+      file = try LatestRun.path(of: file, learner: learner, SessionFactory(lessons: lessons))
     }
     let asked = self
     try MainActor.assumeIsolated { try asked.start() }
-  }
-
-  /// The path of the learner's latest transcript of a lesson.
-  private func latestRun(of name: String) throws -> String {
-    let factory = SessionFactory(lessons: lessons)
-    let course: Course = try factory.classroom().course
-    guard let id = course.find(name)?.id else {
-      let near: String? = Spelling.nearest(to: name, among: course.present.map(\.id))
-      let advice: Text =
-        near.map { Text("; did you mean \($0)?", "；你是想输入 \($0) 吗？") } ?? Text("", "")
-      throw ExitError(
-        path: name, Text("no such file or lesson" + advice.english, "没有这个文件或课程" + advice.chinese))
-    }
-    if let run = ProgressFiles.latestRun(of: id, in: course, learner: learner) { return run.path }
-    let command: String = (["kubestep", "learn", id] + factory.options(for: learner ?? ""))
-      .map(LearnCommand.shellWord).joined(separator: " ")
-    throw ExitError(
-      Text(
-        "no run of \(id) is saved yet. To start the lesson, run:\n  \(command)",
-        "还没有 \(id) 的学习记录。开始这一课请运行：\n  \(command)"))
   }
 
   @MainActor private func start() throws {
@@ -85,8 +62,23 @@ struct PlayCommand: ParsableCommand {
     try view.start(language)
     Interrupts.install()
     if step || at != nil { return try playLive(transcript) }
-    var viewed =
-      try view.isEnabled ? ViewedReplay(transcript, SessionFactory(lessons: lessons)) : nil
+    let profile: TerminalProfile = .current()
+    if factor > 0, !transcript.lines.isEmpty, let keyboard = Keyboard(profile) {
+      try Player(transcript, SessionFactory(lessons: lessons), keyboard).play(speed: factor)
+    } else {
+      try stream(transcript, factor)
+    }
+    if transcript.isTorn || transcript.start != nil && !transcript.isComplete {
+      CLIMessages.warn(Text("the transcript ends unexpectedly", "记录在此处意外中断"))
+    }
+    LiveView.waitBeforeExit()
+  }
+
+  /// Prints the recorded output where nobody can press a key.
+  @MainActor private func stream(_ transcript: Transcript, _ factor: Double) throws {
+    var cursor: ReplayCursor? =
+      view.isEnabled
+      ? try ReplayCursor(transcript, SessionFactory(lessons: lessons), canGoBack: false) : nil
     let isFast = factor == 0 || !view.isEnabled && !TerminalProfile.current().isOutputTerminal
     for event in transcript.events {
       if !isFast {
@@ -95,12 +87,12 @@ struct PlayCommand: ParsableCommand {
       }
       if Interrupts.take() { throw ExitError(status: 130) }
       if event.code == "o" { Output.replay(event.data) }
-      try viewed?.follow(event)
+      if let played = cursor?.replay.played, event.code == "k",
+        (try? Value(json: event.data)).map(transcript.isInput) == true
+      {
+        try cursor?.go(to: played + 1)
+      }
     }
-    if transcript.isTorn || transcript.start != nil && !transcript.isComplete {
-      CLIMessages.warn(Text("the transcript ends unexpectedly", "记录在此处意外中断"))
-    }
-    LiveView.waitBeforeExit()
   }
 
   /// Waits so many seconds, or until Ctrl-C.
@@ -123,7 +115,7 @@ struct PlayCommand: ParsableCommand {
           "kubestep: --speed has no effect with --step or --at\n",
           "kubestep：使用 --step 或 --at 时，--speed 不起作用\n"))
     }
-    try LivePlayback(transcript, SessionFactory(lessons: lessons), isStepping: step, firstPause: at)
-      .run()
+    let player = Player(transcript, SessionFactory(lessons: lessons), Keyboard(.current()))
+    if step { try player.step(from: at ?? 1) } else { try player.handOver(at: at ?? 1) }
   }
 }

@@ -63,7 +63,12 @@ struct QuizOptions: ParsableArguments {
     let start: SessionStart = planner.start(
       "quiz", SessionFactory.setup(chosen: chosen, isPaced: isPaced, imported: imported?.text),
       seed: seed)
-    let driver = try TerminalOpener(start, factory, profile, record: record).begin().driver
+    // A transcript would contain the whole file of imported questions.
+    let progress: ProgressFiles? =
+      isPaced && imported == nil ? ProgressFiles(learner: learner) : nil
+    let driver = try TerminalOpener(start, factory, profile, progress: progress, record: record)
+      .begin().driver
+    if progress != nil, !driver.recording.paths.isEmpty { driver.say(Greeting.recorded) }
     let report = json ? QuizReport(seed: seed) : nil
     if let report {
       driver.frontEnd.sink = { _ in }
@@ -74,6 +79,9 @@ struct QuizOptions: ParsableArguments {
       report?.take(session)
     }
     driver.run(historyName: "quiz.history")
+    if progress != nil, !driver.recording.isEmpty, let path = driver.recording.paths.last {
+      Output.write(Greeting.handIn(path, language))
+    }
     if !profile.isInputTerminal || json {
       throw ExitError(status: driver.session.hasPassed ? 0 : 1)
     }

@@ -114,6 +114,7 @@ types:
     version!: 1..1000000
     title!: text
     summary: text
+    primer: text
     minutes: 1..240
     parts: [{title!: text, start!: id, minutes!: 1..240}]
     needs: [id]

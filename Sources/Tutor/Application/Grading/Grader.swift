@@ -1,4 +1,5 @@
 import Console
+import LessonContent
 import Lessons
 import PracticeSessions
 import Resources
@@ -134,9 +135,16 @@ package struct Grader {
       }
     }
     guard let last else { return nil }
-    grade.items = Mistakes(
-      transcript, lessons: factory.lessons(of: transcript), replayedItems: changedItems
-    ).recounting(last.items)
+    let lessons: [Lesson] = factory.lessons(of: transcript)
+    grade.items = Mistakes(transcript, lessons: lessons, replayedItems: changedItems).recounting(
+      last.items)
+    grade.help = transcript.freeHelp(lessons: lessons)
+    if let lesson = last.replay.session as? Walkthrough {
+      let missed: [String] = lesson.surprises.map { lesson.score.steps[$0].id }
+      for index in grade.items.indices {
+        grade.items[index].isMispredicted = missed.contains(grade.items[index].id)
+      }
+    }
     if let replay = last.examAtDeadline, let exam = replay.session as? Exam,
       replay.played < lastScoring ?? 0
     {

@@ -11,6 +11,15 @@ final class PublishedSamples {
 
   private var profiles: [Set<String>: InputProfile?] = [:]
 
+  /// True for the shipped file itself. A copy of it anywhere else is somebody's submission.
+  static func contains(_ path: String) -> Bool {
+    guard let folder = folder.flatMap(Disk.realPath), let real = Disk.realPath(path) else {
+      return false
+    }
+    return Disk.folder(of: real) == folder
+      && [".en.cast", ".zh-Hans.cast"].contains(where: real.hasSuffix)
+  }
+
   static func name(ofLesson id: String) -> String { id + ".en.cast" }
 
   /// - Parameter session: supplies the revision of the lesson by which the sample is judged.

@@ -8,16 +8,18 @@ import Typography
 enum Greeting {
   static func text(
     for session: any Session, in course: Course, isFirstTime: Bool, columns: Int
-  ) -> String {
-    guard let (lesson, step) = session.lessonPosition else { return "" }
+  ) -> [Span] {
+    guard let (lesson, step) = session.lessonPosition else { return [] }
     let paragraphs =
       isFirstTime
       ? welcome(lesson, course.track(session.surroundings.track), course)
-      : [welcomeBack(lesson, session.hasPassed ? nil : step + 1)]
-    return paragraphs.map { $0[session.language] }.flatMap { paragraph in
-      paragraph.wrapped(width: min(columns, 80)) + [""]
+      : [Message(welcomeBack(lesson, session.hasPassed ? nil : step + 1))]
+    return paragraphs.map { $0[session.language] }.map { paragraph in
+      var span = Span(
+        .text, paragraph.plain.wrapped(width: min(columns, 80)).joined(separator: "\n") + "\n\n")
+      span.tinted = paragraph.tinted
+      return span
     }
-    .map { $0 + "\n" }.joined()
   }
 
   /// The greeting when something other than the next lesson comes first.
@@ -27,26 +29,26 @@ enum Greeting {
     return Text("Welcome back. \(title). \(reason)\(end)", "欢迎回来。\(title)。\(reason)\(end)")
   }
 
-  private static func welcome(_ lesson: Lesson, _ track: Track, _ course: Course) -> [Text] {
+  private static func welcome(_ lesson: Lesson, _ track: Track, _ course: Course) -> [Message] {
     let path: [Course.Item] = track.has(lesson.id) ? track.lessons : course.present
     let (place, count) = ((path.firstIndex { $0.id == lesson.id } ?? 0) + 1, path.count)
     let number: Int = lesson.parts.count
     let parts: Text = number > 1 ? Text(" in \(number) parts", "，分 \(number) 个部分") : .none
     return [
-      Text(
+      Message(
         "Learn Docker and Kubernetes on a simulated cluster: predict what will happen, then watch. Type commands as you would on a real system.",
         "在模拟集群上学习 Docker 与 Kubernetes：先猜结果，再看实际情况。命令的用法和真实环境一样。"
       ),
-      Text(
-        "New to pods and nodes? Type basics. Lesson \(place) of \(count) takes \(lesson.minutes) minutes\(parts.english). Type lessons, track or help for more.",
-        "不了解 Pod 和节点？输入 basics。第 \(place) 课（共 \(count) 课）约 \(lesson.minutes) 分钟\(parts.chinese)。lessons、track 和 help 查看更多。"
+      Message(
+        "New to pods and nodes? Type `basics`. Lesson \(place) of \(count) takes \(lesson.minutes) minutes\(parts.english). Type `lessons`, `track` or `help` for more.",
+        "不了解 Pod 和节点？输入 `basics`。第 \(place) 课（共 \(count) 课）约 \(lesson.minutes) 分钟\(parts.chinese)。`lessons`、`track` 和 `help` 查看更多。"
       ),
     ]
   }
 
-  static let recorded = Text(
-    "(Your progress is saved in a local transcript. Type transcript off to stop.)",
-    "（学习过程和进度会记录在本机；transcript off 停止记录。）")
+  static let recorded = Message(
+    "(Your progress is saved in a local transcript. Type `transcript off` to stop.)",
+    "（学习过程和进度会记录在本机；`transcript off` 停止记录。）")
 
   /// The message on leaving a lesson: how far progress is saved, and where the recording is.
   static func farewell(to session: any Session, _ recording: Recording, command: String)

@@ -19,7 +19,7 @@ extension SessionDriver {
     case .transcript where words.count < 2: transcript(words.first)
     case .progress where opensCourse: return showProgress(line, words)
     case .glossary where opensCourse && (words.count < 2 || !session.mode.takesSentences):
-      define(words.joined(separator: " "))
+      define(words.joined(separator: " "), typed: line)
     case .subcommand(let name) where opensCourse && !isSentence(name, words):
       frontEnd.open(subcommand: name, words, session.language)
     default: return nil
@@ -73,10 +73,11 @@ extension SessionDriver {
     frontEnd.show(Span(.text, report))
   }
 
-  private func define(_ word: String) {
+  private func define(_ word: String, typed line: String) {
     guard let glossary = try? LoadedCourse(nil).glossary else { return }
     let language: Language = session.language
     let found: [Glossary.Term] = word.isEmpty ? [] : glossary.find(word)
+    guard found.allSatisfy(session.helpPolicy.allows) else { return say(Message.answerFirst) }
     if found.isEmpty, !word.isEmpty {
       let text = Text("The glossary has no entry for \(word). Terms: ", "术语表中没有 \(word)。现有术语：")
       frontEnd.show(Span(.error, text[language]))
@@ -84,5 +85,8 @@ extension SessionDriver {
     let entries: String = found.map { "\($0.name[language])\n  \($0.meaning[language])\n" }.joined()
     let text: String = found.isEmpty ? glossary.names(in: language) + "\n" : entries
     frontEnd.show(Span(.text, CLIMessages.laidOut(text, columns: frontEnd.columns)))
+    if !found.isEmpty, session.mode != .sandbox {
+      recording.question(line, typed: line, reply: entries, session)
+    }
   }
 }

@@ -103,11 +103,12 @@ extension SessionDriver {
       if command == .exit, !hasInnerPlace { return leave(.quit) }
     }
     // Enter belongs to a trace that was started at this pause.
-    if playbackPosition != nil, ["", "next", "n"].contains(line.trimmed),
-      recording.isEmpty || session.mode != .sandbox
+    if playbackPosition != nil,
+      let command = PlayerCommand(line, isScript: !frontEnd.isInteractive),
+      recording.isEmpty || command != .next(.input)
         || session.console.debugger.traceWalk?.isOfLesson != false
     {
-      return ending = .nextInput
+      return ending = .player(command)
     }
     guard runCommand(in: line) == nil else { return }
     switch isScript ? nil : session.reply(to: line, builtIn: CourseFiles.builtInGlossary) {
@@ -118,7 +119,9 @@ extension SessionDriver {
       spans.forEach(frontEnd.show)
     case .command(let command, let note)?:
       if let note { say(note, .right) }
-      if playbackPosition != nil, ["", "next"].contains(command) { return ending = .nextInput }
+      if playbackPosition != nil, ["", "next"].contains(command) {
+        return ending = .player(.next(.input))
+      }
       take(command)
     case .answer(let reading)?: take(line, as: reading)
     case .offer(let input, let text, let reminder)? where frontEnd.isInteractive:

@@ -8,6 +8,8 @@ extension SessionDriver {
   @discardableResult
   func ask(_ question: String, typed line: String) -> Int32 {
     flush()
+    let question: String =
+      zip(1..., offeredTitles).first { "\($0.0)" == question.narrowed }?.1 ?? question
     var asked: any Session = session
     if frontEnd.isInteractive {
       asked.surroundings.columns = SessionSettings.columns(frontEnd.columns, in: session.mode)
@@ -15,6 +17,7 @@ extension SessionDriver {
     let reply: QuestionReply = asked.reply(
       toQuestion: question, isInteractive: frontEnd.isInteractive
     ) { search(in: $0).value }
+    if !offeredTitles.contains(question) || !reply.titles.isEmpty { offeredTitles = reply.titles }
     reply.spans.forEach(frontEnd.show)
     if !question.isEmpty {
       recording.question(question, typed: line, reply: reply.spans.map(\.text).joined(), session)

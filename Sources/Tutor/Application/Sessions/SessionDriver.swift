@@ -11,7 +11,10 @@ import struct Cluster.Edit
 /// Runs a session one input at a time and records it. All input and output go through the front end.
 @MainActor
 final class SessionDriver<Front: FrontEnd> {
-  enum Ending { case quit, endOfInput, nextInput }
+  enum Ending: Hashable {
+    case quit, endOfInput
+    case player(PlayerCommand)
+  }
 
   /// A question of the driver's own, which the next input answers. It is not recorded.
   enum Question {
@@ -57,6 +60,8 @@ final class SessionDriver<Front: FrontEnd> {
   var hasExplainedPast: Bool = false
   /// Each is built by `WarmUp`, or by the first question in its language.
   var searches: [Language: Deferred<CourseSearch>] = [:]
+  /// What `ask NUMBER` chooses from.
+  var offeredTitles: [String] = []
   /// The result of an exam that the current line has ended.
   var examResult: ExamScreen?
   /// The current line, and the session before it if the line can be rolled back.
@@ -152,6 +157,7 @@ final class SessionDriver<Front: FrontEnd> {
       $0.replacing($1, with: $1.replacing(" ", with: "\u{A0}"))
     }
     var span = Span(style, isWrapped ? CLIMessages.laidOut(held, columns: frontEnd.columns) : line)
+    span.tinted = words.tinted
     span.source = .endOfPassage(words.passage(style, message.role))
     frontEnd.show(span)
   }

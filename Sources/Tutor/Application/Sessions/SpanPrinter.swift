@@ -41,7 +41,7 @@ struct SpanPrinter {
     }
   }
 
-  private func styled(_ run: TintedText.Run, in style: Span.Style) -> StyledText {
+  func styled(_ run: TintedText.Run, in style: Span.Style) -> StyledText {
     switch run.tint {
     case nil: styled(Span(style, run.text))
     case .health(.ok): profile.styled(run.text, .green)
@@ -49,6 +49,7 @@ struct SpanPrinter {
     case .health(.down): profile.styled(run.text, .bold, .red)
     case .actor: profile.styled(run.text, .bold, .magenta)
     case .changed: profile.styled(run.text, .bold, .cyan)
+    case .command: profile.styled(run.text, .cyan)
     case .faint: profile.styled(run.text, .dim)
     }
   }

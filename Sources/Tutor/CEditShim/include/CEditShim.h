@@ -28,6 +28,12 @@ void ce_close(void *context);
 /// Reads one line behind a prompt (escape sequences between \1 and \1); valid until the next call.
 /// A recalled command can have several lines. `search` and `no_match` label the text of Ctrl-R.
 const char *ce_read(const char *prompt, const char *search, const char *no_match, int *status);
+/// True if the process may read and configure the terminal of descriptor 0.
+bool ce_is_foreground(void);
+/// Reads one key while an editor is open; arrows are their Emacs keys. Returns -1 after a signal or the timeout.
+int ce_read_key(int milliseconds);
+/// Puts back the last byte of that key.
+void ce_unread_byte(void);
 /// True when any part of the last line was pasted.
 bool ce_line_was_pasted(void);
 /// True when nothing had been typed before an interrupt ended the last line.

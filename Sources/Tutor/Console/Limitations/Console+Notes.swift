@@ -6,7 +6,7 @@ struct Notes: Sendable {
   fileprivate var shown = LimitationLog()
   /// The number of entries in the world's log that have been seen.
   var position: Int = 0
-  fileprivate var pending: [String] = []
+  fileprivate var pending: [Limitation] = []
   /// The process and the event of the last failed lookup that got a hint.
   var explainedLookup: [Int] = []
   /// What to say if the current line fails.
@@ -17,7 +17,7 @@ extension Console {
   /// Shows a note after the line's output, unless its subject has had one.
   mutating func report(_ limitation: Limitation) {
     if running.notes.shown.report(limitation) {
-      running.notes.pending.append(limitation.note[language])
+      running.notes.pending.append(limitation)
     }
   }
 
@@ -50,8 +50,9 @@ extension Console {
     running.notes.shown.entries.first { $0.mistake == nil }
   }
 
-  package mutating func drainNotes() -> [String] {
-    defer { running.notes.pending = [] }
-    return running.notes.pending
+  package mutating func drainNotes(onlyMistakes: Bool = false) -> [String] {
+    let notes: [Limitation] = running.notes.pending.filter { !onlyMistakes || $0.mistake != nil }
+    running.notes.pending.removeAll { !onlyMistakes || $0.mistake != nil }
+    return notes.map { $0.note[language] }
   }
 }

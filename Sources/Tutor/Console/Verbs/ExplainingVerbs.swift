@@ -3,7 +3,9 @@ extension WhyVerb: ConsoleVerb {
   package var onlyLooks: Bool { true }
 
   package func run(_ arguments: [String], _ console: inout Console) -> Outcome {
-    answer(console.expanded(arguments), in: console.snapshot, given: &console.givenCause)
+    answer(
+      console.expanded(arguments), in: console.snapshot, goal: console.findings.unmetGoal,
+      given: &console.findings.givenCause)
   }
 }
 

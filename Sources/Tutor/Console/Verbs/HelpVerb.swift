@@ -8,13 +8,18 @@ struct HelpVerb: ConsoleVerb {
   let summary = Text(
     "show more help: help all, help VERB or help keys", "help all：全部命令；help 命令：详细说明；help keys：按键")
   let usage = Text(
-    "help [VERB|all|keys]\nLists the most common commands, explains one, or lists all of them or the editing keys.",
-    "help [命令|all|keys]\n列出常用命令、说明某个命令，或列出全部命令、编辑按键。")
+    "help [VERB|all|debugger|keys]\nLists the most common commands, explains one, or lists all of them, the debugger's or the editing keys.",
+    "help [命令|all|debugger|keys]\n列出常用命令、说明某个命令，或列出全部命令、调试器命令、编辑按键。")
 
   private static let first: [String] = [
     "map", "view", "why", "undo", "changes", "rewind", "forward", "basics", "lessons", "quiz",
     "exam",
     "help", "exit",
+  ]
+
+  private static let debugger: [String] = [
+    "step", "back", "finish", "continue", "goto", "mark", "branches", "branch", "break", "watch",
+    "unbreak", "diff", "where", "inspect",
   ]
 
   private static let keys = Text(
@@ -61,8 +66,21 @@ struct HelpVerb: ConsoleVerb {
             language, columns: console.settings.columns))
     }
     if name == "keys" { return Outcome(out: Self.keys[language] + "\n") }
+    let columns: Int = console.settings.columns
+    if name == "debugger" {
+      let lead = Text(
+        "The debugger moves through the cluster's internal events:\n", "调试器可以在集群的内部事件之间移动：\n")
+      return Outcome(
+        out: lead[language]
+          + Self.debugger.compactMap(commands.named).listing(language, columns: columns))
+    }
     if name == "all" {
-      return Outcome(out: commands.listing(language, columns: console.settings.columns))
+      let more = Text(
+        "Type help debugger for single events, breakpoints and branches.\n",
+        "单步执行、断点和分支见 help debugger。\n")
+      return Outcome(
+        out: commands.filter { !Self.debugger.contains($0.name) }.listing(
+          language, columns: columns) + more[language])
     }
     guard let command = commands.named(name) else {
       return .refused(

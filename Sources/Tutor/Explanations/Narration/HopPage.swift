@@ -71,9 +71,16 @@ package struct HopPage {
     let frame: FrameObservation = step.frame
     let isIn: Bool = frame.direction == .incoming
     let number: Int = walk.position + 1
-    let hop = Text(
-      "\(walk.title), hop \(number) of \(walk.count)",
-      "\(walk.title)，第 \(number) 跳，共 \(walk.count) 跳")
+    // A lesson keeps the word hop for routers.
+    let point = Text(
+      "\(walk.title), point \(number) of \(walk.count)", "\(walk.title)，观测点 \(number)/\(walk.count)"
+    )
+    let hop: Text =
+      walk.isOfLesson
+      ? point
+      : Text(
+        "\(walk.title), hop \(number) of \(walk.count)",
+        "\(walk.title)，第 \(number) 跳，共 \(walk.count) 跳")
     let place = Text(
       ": \(isIn ? "in at" : "out of") \(frame.device) of \(frame.host)",
       "：\(isIn ? "进入" : "离开") \(frame.host) 的 \(frame.device)")

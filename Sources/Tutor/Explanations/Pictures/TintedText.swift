@@ -6,6 +6,7 @@ package enum Tint: Hashable, Sendable {
   /// The component or machine that made a change or a decision.
   case actor
   case changed
+  case command
   /// Generated hashes, connecting lines and other context.
   case faint
 }

@@ -38,8 +38,6 @@ package struct Answer: Hashable, Sendable {
   /// True if the root says what must change.
   package var isCause: Bool { severity == .fault && !root.isSymptom }
 
-  package var explainsCommand: Bool { line != nil }
-
   /// The program that the last line named in vain, which is usually a typo.
   package var unknownCommand: String? {
     guard root.subject == .command, case .missing(.program(let name), _) = root.rule else {
@@ -119,17 +117,6 @@ package struct Answer: Hashable, Sendable {
     return (isLimited ? Answer(chain: chain.dropLast()) : self).summary(language)
   }
 
-  /// Only the symptom and where to start, for a task whose point is to find the cause.
-  func symptom(_ language: Language) -> Reasoning {
-    let lead = Text(
-      "Finding the cause is up to you here, so why names it only afterward. Type hint for help.\n",
-      "这里需要你自己找出原因，完成之后 why 才会给出答案。需要帮助请输入 hint。\n")
-    let start: [Evidence] = chain[0].evidence.prefix(1).map { Evidence($0.command) }
-    return Reasoning(joining: [
-      Reasoning(.remark, lead[language], commands: ["hint"]), Self.lines(of: start, language),
-    ])
-  }
-
   private var isUnknown: Bool { severity == .fault && root.isSymptom }
 
   private var label: Text {
@@ -174,7 +161,7 @@ package struct Answer: Hashable, Sendable {
       .remark, Text("The cause is unknown. This is what happens:\n", "原因不明。已知的现象是：\n")[language])
     if !isUnknown {
       let role: Reasoning.Row.Role =
-        severity == .fault ? .cause : severity == .waiting ? .waiting : .remark
+        severity == .fault ? .cause : severity == .waiting ? .waiting : .note
       told = Reasoning(
         role, Self.sentence(root.sentence, language), label: label[language],
         things: things(root))

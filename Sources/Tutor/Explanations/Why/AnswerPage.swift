@@ -23,12 +23,29 @@ struct AnswerPage {
     addIfItFits(Reasoning(role, Answer.sentence(sentence, language), label: label[language]))
   }
 
-  mutating func add(_ answer: Answer, hidingCause: Bool = false) {
-    let part: Reasoning =
-      hidingCause
-      ? answer.symptom(language)
-      : answer.reasoning(language, rows: freeRows, things: snapshot.sceneNames(about:))
-    told.append(part)
+  mutating func add(_ goal: UnmetGoal) {
+    for (index, sentence) in goal.sentences.enumerated() {
+      let label: Text = index == 0 ? Text("Unmet goal: ", "未达成的目标：") : Text("Found: ", "现状：")
+      add(Text(sentence, sentence), as: .goal, label: label)
+    }
+  }
+
+  /// For a task whose point is to find the cause.
+  mutating func addRefusal() {
+    let lead = Text(
+      "Finding the cause is up to you here. Type hint for more help.\n",
+      "这里需要你自己找出原因。需要更多帮助请输入 hint。\n")
+    told.append(Reasoning(.goal, lead[language], commands: ["hint"]))
+  }
+
+  mutating func add(observation command: String?) {
+    guard let command else { return }
+    told.append(Answer.lines(of: [Evidence(command)], language))
+    commands.append(command)
+  }
+
+  mutating func add(_ answer: Answer) {
+    told.append(answer.reasoning(language, rows: freeRows, things: snapshot.sceneNames(about:)))
     commands += answer.commands
   }
 
@@ -49,7 +66,7 @@ struct AnswerPage {
       let sentence: String = Answer.sentence(choice.sentence, language)
       let detail: String = choice.comparison.map { Answer.sentence($0, language) } ?? ""
       let row = Reasoning.Row(
-        role: .remark, text: String(sentence.dropLast()), label: label,
+        role: .choice, text: String(sentence.dropLast()), label: label,
         detail: String(detail.dropLast()))
       let indent: String = detail.isEmpty ? "" : "  "
       addIfItFits(Reasoning(row, printed: "\(label)\(sentence)\(indent)\(detail)"))

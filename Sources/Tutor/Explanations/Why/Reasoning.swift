@@ -2,7 +2,9 @@
 package struct Reasoning: Hashable, Sendable {
   package struct Row: Hashable, Sendable {
     package enum Role: String, Sendable {
-      case cause, waiting, repaired, fix, remark, caption, evidence, preformatted
+      case cause, waiting, repaired, fix, note, choice, remark, caption, evidence, preformatted
+      /// What an open task lacks, and the statement that nothing is wrong.
+      case goal, healthy
       /// Links of a chain: from a symptom toward its cause, or from a command to what followed.
       case reason, effect
     }

@@ -20,7 +20,7 @@ extension WhyVerb {
         let text = Text(
           "No problem found, and nothing has changed yet.\nwhy OBJECT explains how an object reached its state, as in why node/node-1.\n",
           "没有发现问题，也还没有任何变化。\nwhy 对象 说明某个对象的由来，例如 why node/node-1。\n")
-        return Outcome(Reasoning(.remark, text[snapshot.language], commands: ["why node/node-1"]))
+        return Outcome(Reasoning(.healthy, text[snapshot.language], commands: ["why node/node-1"]))
       }
       var told = Reasoning(
         .remark, withEvents ? snapshot.line(for: entry) : snapshot.headline(of: entry))

@@ -33,6 +33,9 @@ extension WhyVerb {
     private(set) var isAboutObjects: Bool = false
     /// What a bare `why` chooses from; nil for the last command's changes.
     var changes: [VisibleChange]?
+    var goal: UnmetGoal?
+    /// True if the answer begins with the repair of the last cause.
+    var followsRepair: Bool = false
 
     /// Nil if `-n` has no value.
     init?(_ words: [String], in snapshot: Snapshot) {

@@ -16,10 +16,12 @@ package struct WhyVerb: Sendable {
   /// The answer to a typed `why`, which also considers the last failure and other things' problems.
   ///
   /// - Parameter given: the cause that the last answer gave; replaced by this answer's.
-  package func answer(_ arguments: [String], in snapshot: Snapshot, given: inout GivenCause?)
+  package func answer(
+    _ arguments: [String], in snapshot: Snapshot, goal: UnmetGoal? = nil, given: inout GivenCause?
+  )
     -> Outcome
   {
-    guard let question = Question(arguments, in: snapshot) else { return misused(snapshot) }
+    guard var question = Question(arguments, in: snapshot) else { return misused(snapshot) }
     var investigation = Investigation(snapshot)
     var page = AnswerPage(snapshot)
     var found: (answer: Answer?, others: [Answer.Other]) = (nil, [])
@@ -34,6 +36,18 @@ package struct WhyVerb: Sendable {
       let problem = snapshot.currentProblem(&investigation), problem.severity == .fault
     {
       found.answer = problem
+    }
+    if let goal, question.isDiagnosis, question.subject == nil {
+      question.goal = goal
+      page.add(goal)
+      found.answer =
+        goal.choose(besides: found.answer) ?? (snapshot.hidesCauses ? found.answer : nil)
+    }
+    let followsEdit: Bool = given.map { $0.place < snapshot.timeline.place } ?? false
+    if let answer = found.answer,
+      let wait = investigation.wait(inPlaceOf: answer, followsEdit: followsEdit)
+    {
+      found.answer = wait
     }
     if let reason = question.value.flatMap(investigation.variableReason) {
       found.answer = Answer(chain: [reason])
@@ -51,7 +65,7 @@ package struct WhyVerb: Sendable {
         // What an old run left behind can still be the answer, and must not be contradicted.
         case .repaired where found.answer?.line == nil && found.answer?.root == last.root: break
         case .repaired(let sentence, let wait):
-          given = nil
+          (given, question.followsRepair) = (nil, true)
           page.add(sentence, as: .repaired, label: Text("Repaired: ", "已修复："))
           // A failure from before the repair is not news.
           if let line = found.answer?.line, line.before <= last.place {
@@ -96,11 +110,21 @@ package struct WhyVerb: Sendable {
   ) -> Outcome {
     let snapshot: Snapshot = investigation.snapshot
     var page: AnswerPage = start
+    let isOpen: Bool =
+      question.goal != nil
+      || snapshot.hidesCauses && question.isDiagnosis && question.subject == nil
+    if snapshot.hidesCauses,
+      answer?.severity == .fault || question.goal != nil
+        || isOpen && snapshot.eventInQuestion == nil
+    {
+      page.addRefusal()
+      page.add(observation: snapshot.nextObservation(toward: answer, question.goal))
+      return page.outcome
+    }
     if var answer, answer.severity == .fault {
       answer.others += others
-      page.add(answer, hidingCause: snapshot.hidesCauses)
-      if !snapshot.hidesCauses,
-        let pod = investigation.record(of: answer.chain[0].subject) as? Object<Pod>,
+      page.add(answer)
+      if let pod = investigation.record(of: answer.chain[0].subject) as? Object<Pod>,
         pod.body.isTerminal
       {
         page.add(
@@ -110,23 +134,43 @@ package struct WhyVerb: Sendable {
       }
       return page.outcome
     }
-    guard start.isEmpty else {
+    guard !question.followsRepair else {
       if let answer { page.add(Answer(chain: [answer.root.with(answer.severity)])) }
-      if answer == nil, others.isEmpty { page.add(Text("No other problem found", "没有发现其他问题")) }
+      if answer == nil, others.isEmpty, question.goal == nil {
+        page.add(Text("No other problem found", "没有发现其他问题"), as: .healthy)
+      }
       page.add(others)
       return page.outcome
+    }
+    if let goal = question.goal, answer == nil {
+      page.add(observation: snapshot.nextObservation(toward: nil, goal))
+      // The latest change belongs to an earlier step.
+      if snapshot.timeline.place <= goal.start { return page.outcome }
     }
     let isBare: Bool = question.arguments.isEmpty
     let change: VisibleChange? = isBare ? snapshot.changeInQuestion(among: question.changes) : nil
     let hasHistory: Bool = !isBare || change != nil || snapshot.eventInQuestion != nil
     if let answer {
       if !snapshot.hidesCauses { page.add(answer) }
-    } else if question.isDiagnosis, hasHistory {
-      for sentence in investigation.absenceOfProblems(question.subject) { page.add(sentence) }
+    } else if question.isDiagnosis, hasHistory, !isOpen {
+      for sentence in investigation.absenceOfProblems(question.subject) {
+        page.add(sentence, as: .healthy)
+      }
     }
+    // A note about the last command or about an edit without effect is the whole answer.
+    if isBare, !page.isEmpty, answer?.isUnappliedChange == true || answer?.root.subject == .command
+    {
+      return page.outcome
+    }
+    if answer?.severity == .waiting, answer?.root.fixCommand != nil, !page.isEmpty {
+      return page.outcome
+    }
+    var removals: [Choice] = []
     if !question.withEvents, !snapshot.hidesCauses {
       let choices: [Choice] = investigation.choices(for: question, change)
-      page.add(choices)
+      // Why pods were removed matters more than which ones.
+      if isBare, question.isDiagnosis { removals = choices.filter { $0.question == .podToRemove } }
+      page.add(choices.filter { !removals.contains($0) })
       if choices.isEmpty { page.add(investigation.origins(for: question)) }
       page.add(others)
     }
@@ -137,6 +181,7 @@ package struct WhyVerb: Sendable {
     if case .reasoning(let told)? = history.form {
       page.add(history: told, isOptional: question.isDiagnosis)
     }
+    page.add(Array(removals.prefix(1)))
     return page.outcome
   }
 }

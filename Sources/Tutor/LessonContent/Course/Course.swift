@@ -26,7 +26,7 @@ package final class Course: Sendable {
   package let tracks: [Track]
   /// True for lesson folders without a `course.yaml`.
   package let isStandalone: Bool
-  let files: LessonFiles
+  package let files: LessonFiles
 
   package init(_ files: LessonFiles) throws(LessonProblem) {
     self.files = files

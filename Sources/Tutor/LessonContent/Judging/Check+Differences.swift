@@ -61,7 +61,8 @@ extension Check {
       return [
         Difference(
           .input, expected: Text(verbatim: Value.string(pattern).flow),
-          found: Text(verbatim: Value.array(console.fetched.sorted().map(Value.string)).flow))
+          found: Text(
+            verbatim: Value.array(console.findings.fetched.sorted().map(Value.string)).flow))
       ]
     case .failed(let flag):
       let expected: Text =

@@ -27,7 +27,7 @@ package indirect enum Check: Sendable {
   case typed(String)
   /// A line in the history that matches all of these patterns.
   case ran([String])
-  /// An entry of `Console.fetched` that matches this pattern.
+  /// An entry of `Findings.fetched` that matches this pattern.
   case fetched(String)
   /// The exit status of the last line.
   case failed(Bool)
@@ -161,7 +161,8 @@ extension Check {
         patterns.allSatisfy(
           scene.console.expandingShortcut(in: line.withoutContinuations).squeezed.isLike)
       }
-    case .fetched(let pattern): return scene.console.fetched.contains { $0.isLike(pattern) }
+    case .fetched(let pattern):
+      return scene.console.findings.fetched.contains { $0.isLike(pattern) }
     case .failed(let flag): return (scene.lastExit != 0) == flag
     case .state(let check, _): return check.holds(in: scene, &cache)
     case .not(let checks): return !checks.allHold(in: scene, &cache)

@@ -62,7 +62,7 @@ extension Console {
     timeline.reduceCheckpoints()
     // `history` must not reveal the fault that these lines cause.
     let session: (rules: Rules, typed: [String]) = (settings.rules, typed)
-    defer { ((settings.rules, typed), fetched) = (session, []) }
+    defer { ((settings.rules, typed), findings.fetched) = (session, []) }
     return lines.compactMap { line in
       // Released transcripts name the pods of these worlds, so a line runs as in 0.6.0 unless it fails that way.
       let before: Console = self

@@ -11,7 +11,8 @@ extension Lesson {
     let file = try DataFile(folder + "/lesson.yaml", in: course)
     let root = try file.root.only(
       "format", "id", "version", "title", "minutes", "needs", "world", "scene", "steps",
-      "kubernetes", "hostedDNS", "guards", "summary", "parts", "unusedFiles", "unsimulated")
+      "kubernetes", "hostedDNS", "guards", "summary", "primer", "parts", "unusedFiles",
+      "unsimulated")
     try root.checkFormat()
     _ = try root["unusedFiles"]?.lines()
     let files: LessonFiles = try course.inheritingDefaults(of: root)
@@ -21,6 +22,7 @@ extension Lesson {
     version = try root.required("version").integer(in: 1...1_000_000)
     title = try root.required("title").bothLanguages()
     summary = try root["summary"]?.bothLanguages()
+    primer = try root["primer"]?.bothLanguages()
     unsimulated =
       try root["unsimulated"]?.list().mapping { item throws(LessonProblem) in
         try item.bothLanguages()

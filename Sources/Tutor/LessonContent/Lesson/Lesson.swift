@@ -13,6 +13,8 @@ package struct Lesson: Sendable {
   package let title: Text
   /// One sentence for the course page.
   let summary: Text?
+  /// Markdown that stands in for the lessons in `needs`.
+  package let primer: Text?
   /// What the learner is told at the start about things that the model lacks.
   let unsimulated: [Text]
   package let parts: [LessonPart]

@@ -19,7 +19,7 @@ package struct Content: Sendable {
     folder = lesson.folder
     // Scenes, result pictures and the summary change neither the terminal's output nor a grade.
     let definition: Value = files.withCourseDefaults(
-      ["summary", "scene", "result"].reduce(lesson.definition.value) {
+      ["summary", "primer", "scene", "result"].reduce(lesson.definition.value) {
         Lesson.removing($1, from: $0)
       })
     definitions = [(lesson.folder + "/lesson.yaml", definition)]

@@ -3,6 +3,7 @@ import Resources
 /// Answers questions from the glossary, the steps, the interview answers and the command examples.
 package struct CourseSearch: Sendable {
   package enum Result {
+    /// `related` has up to three other titles if the match is weak or they are close.
     case found([SearchEntry], isCertain: Bool, link: StudyLink?, related: [String] = [])
     /// The answer would give something away.
     case withheld
@@ -38,11 +39,12 @@ package struct CourseSearch: Sendable {
   private static let certainScore: Double = 0.68
   private static let lowestScore: Double = 0.36
 
-  package func result(for query: SearchIndex.Query, avoiding spoilers: Spoilers) -> Result {
-    // `why is it restarting` is about the open question.
-    if spoilers.isQuestionOpen, query.kind == .why, query.cues.contains(.mine) { return .withheld }
+  /// At this score, an entry has the same question.
+  private static let sameScore: Double = 0.94
+
+  package func result(for query: SearchIndex.Query, under policy: HelpPolicy) -> Result {
     let all: [SearchIndex.Match] = index.matches(query)
-    let matches: [SearchIndex.Match] = all.prefix(40).filter { !spoilers.isAhead(entry($0)) }
+    let matches = [SearchIndex.Match](all.prefix(40))
     guard let best = matches.first, best.score >= Self.lowestScore || best.recall > 0.5 else {
       return .nothing
     }
@@ -51,28 +53,34 @@ package struct CourseSearch: Sendable {
     let nearestLink: StudyLink? = linked.first?.link
     let named: [SearchEntry] = namedTerms(in: query, all)
     let definitions: Result =
-      spoilers.isRevealed(byDefining: named, in: index)
-      ? .withheld : .found(named, isCertain: true, link: nearestLink)
+      named.allSatisfy(policy.allows)
+      ? .found(named, isCertain: true, link: nearestLink) : .withheld
     let wantsDefinition: Bool = query.kind == nil || query.kind == .define
     // An alias or a part of the question is weaker evidence than the same question.
     let isName: Bool =
       named.first?.term?.names.contains { index.vocabulary.analyze($0).terms == query.terms }
       == true
-    let scoreToBeat: Double = isName ? 0.99 : 0.94
+    let scoreToBeat: Double = isName ? 0.99 : Self.sameScore
     if named.count == 1, wantsDefinition, best.score < scoreToBeat { return definitions }
-    let isCompared: Bool = best.score >= (best.isSameKind ? 0.7 : 0.76)
+    // An entry about another pair may only mention these terms.
+    let isCompared: Bool = best.precision > 0.5 && best.score >= (best.isSameKind ? 0.7 : 0.76)
     if named.count > 1, query.kind == .compare, !isCompared { return definitions }
-    if spoilers.isRevealed(by: best.index, in: index) {
-      return named.count == 1 && wantsDefinition ? definitions : .withheld
+    if !policy.allows(entry(best)) {
+      return named.isEmpty || query.kind == .how ? .withheld : definitions
     }
     let answer: SearchEntry = entry(best)
     let isCertain: Bool =
       best.score >= Self.certainScore && best.recall > 0.78
       && (answer.source != .glossary || query.kind != .compare && query.kind != .how)
-    let related: [String] = matches.dropFirst().prefix(isCertain ? 0 : 5).filter {
-      $0.score > best.score * 0.8 && entry($0).source != .step && entry($0).context == nil
-        && !spoilers.isRevealed(by: $0.index, in: index)
-    }.prefix(2).map { entry($0).plainTitle }
+    var titles: Set<String> = [answer.plainTitle]
+    let others: [SearchIndex.Match] = matches.filter {
+      entry($0).source != .step && entry($0).context == nil && policy.allows(entry($0))
+        && titles.insert(entry($0).plainTitle).inserted
+    }
+    let isClose: Bool =
+      best.score < Self.sameScore && others.contains { $0.score > best.score * 0.85 }
+    let related: [String] =
+      isCertain && !isClose ? [] : others.prefix(3).map { entry($0).plainTitle }
     return .found(
       [answer], isCertain: isCertain, link: answer.source == .glossary ? nearestLink : answer.link,
       related: related)

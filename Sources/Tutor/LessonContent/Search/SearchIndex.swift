@@ -121,11 +121,6 @@ package struct SearchIndex: Sendable {
     return known.min { $0.weight < $1.weight }?.word
   }
 
-  /// The entries by how much of a longer text they cover.
-  func entries(about text: String) -> [Int] {
-    matches(vocabulary.analyze(text)).sorted { $0.recall > $1.recall }.map(\.index)
-  }
-
   /// The best match comes first.
   func matches(_ query: Query) -> [Match] {
     var slots = [Int](repeating: -1, count: weights.count)

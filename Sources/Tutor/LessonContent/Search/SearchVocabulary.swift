@@ -5,17 +5,16 @@
 package struct SearchVocabulary: Sendable {
   package typealias Term = UInt64
 
-  /// What a phrase says about a question. The first four are kinds of questions, by precedence.
+  /// The kinds of questions, by precedence.
   package enum Cue: String, CaseIterable, Sendable {
     case compare, why, how, define
-    case trouble, mine, general
   }
 
   package struct Analysis: Sendable {
     package var terms: [Term] = []
     package var cues: [Cue] = []
 
-    package var kind: Cue? { Cue.allCases.prefix(4).first(where: cues.contains) }
+    package var kind: Cue? { Cue.allCases.first(where: cues.contains) }
   }
 
   /// A word, a flag or a Chinese character.
@@ -35,8 +34,8 @@ package struct SearchVocabulary: Sendable {
       guard let colon = line.firstIndex(of: UInt8(ascii: ":")) else { continue }
       var meaning = Analysis()
       for word in Substring(line[..<colon]).split(separator: " ") {
-        if word.hasPrefix("?"), let cue = Cue(rawValue: String(word.dropFirst())) {
-          meaning.cues.append(cue)
+        if word.hasPrefix("?") {
+          if let cue = Cue(rawValue: String(word.dropFirst())) { meaning.cues.append(cue) }
           continue
         }
         let terms: [Term] = Self.tokens(in: Array(word.utf8)).map(\.hash)

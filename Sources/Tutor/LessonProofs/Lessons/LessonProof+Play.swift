@@ -215,6 +215,7 @@ extension LessonProof {
       walkthrough.type("skip")
       return
     }
+    if walkthrough.language == lesson.languages.first { proveWhy(in: walkthrough) }
     let start: Console = walkthrough.console
     var log: [CommandLog.Line] = []
     for line in task.solution { log += type(line, &walkthrough, step) }

@@ -1,10 +1,11 @@
+import Console
 import Markdown
 import Resources
 
 /// A sentence of the tutor's own, which marks its commands with backticks.
 ///
-/// Only the literal is read for marks, so an interpolated name cannot forge one. A terminal prints
-/// no marks, and keeps a command on one row if it is written as `\(unbroken: command)`.
+/// Only the literal is read for marks, so an interpolated name cannot forge one. A terminal colors
+/// them, and keeps a command on one row if it is written as `\(unbroken: command)`.
 package struct Message: Sendable {
   /// What a page does with it.
   package enum Role: String, Sendable {
@@ -58,10 +59,20 @@ package struct Message: Sendable {
 
     package var plain: String { pieces.map { $0.text }.joined() }
 
+    var inlines: [Inline] {
+      pieces.filter { !$0.text.isEmpty }.map {
+        $0.isCommand ? Inline.code($0.text) : Inline.text($0.text)
+      }
+    }
+
+    /// For text that is not laid out on a `Page`.
+    package var tinted: TintedText {
+      pieces.reduce(into: "") { $0.append(TintedText($1.text, $1.isCommand ? .command : nil)) }
+    }
+
     package func passage(_ style: Span.Style, _ role: Role = .statement) -> Passage {
       guard role != .terminalOnly else { return .omitted }
-      let parts: [Inline] = pieces.filter { !$0.text.isEmpty }
-        .map { $0.isCommand ? Inline.code($0.text) : Inline.text($0.text) }
+      let parts: [Inline] = inlines
       return .paragraph(marker: "", parts, style, commands: parts.codeTexts, role: role)
     }
   }

@@ -25,6 +25,14 @@ extension Page {
     for command in entry.commands { commandLine(command) }
   }
 
+  mutating func offer(titles: [String]) {
+    guard !titles.isEmpty else { return }
+    say(.note, Text("Or did you mean one of these?", "或者，你想问的是：")[language])
+    for (number, title) in zip(1..., titles) {
+      paragraph([.code("ask \(number)"), .text(" " + title)], first: "  ", rest: "         ")
+    }
+  }
+
   /// Shows nothing for a lesson that the course does not have.
   mutating func show(_ link: StudyLink, in course: Course?, isInteractive: Bool) {
     guard course?.present.contains(where: { $0.id == link.lesson }) == true else { return }

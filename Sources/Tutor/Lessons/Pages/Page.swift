@@ -105,7 +105,8 @@ package struct Page: Sendable {
   package mutating func say(_ style: Span.Style, _ text: String) { say(style, [.text(text)]) }
 
   mutating func say(_ style: Span.Style, words: Message.Words, role: Message.Role = .statement) {
-    let parts: [Inline] = inlines(words.plain, commands: words.unbroken)
+    let parts: [Inline] =
+      isStyled && isTerminal ? words.inlines : inlines(words.plain, commands: words.unbroken)
     add(words.passage(style, role)) { $0.say(style, parts) }
   }
 

@@ -156,7 +156,9 @@ extension Walkthrough {
       let next: Controls.Action? = nextLesson.map {
         Controls.Action("Next lesson", "下一课", "open " + $0.id, isPrimary: true)
       }
-      return [.previous] + (course?.isStandalone == true ? [] : [interview])
+      let quiz: [Controls.Action] =
+        hasQuiz ? [Controls.Action("Three quiz questions", "3 道测验题", "quiz")] : []
+      return [.previous] + quiz + (course?.isStandalone == true ? [] : [interview])
         + [next].compactMap(\.self)
     }
   }

@@ -9,6 +9,8 @@ package struct QuestionReply {
   /// A tutor command that answers it, to run after `spans` are shown.
   package var command: String?
   package var exit: Int32 = 0
+  /// The titles that `ask NUMBER` chooses from.
+  package var titles: [String] = []
 }
 
 extension GuidedSession {
@@ -18,7 +20,9 @@ extension GuidedSession {
     else { return nil }
     let text: String = String(line.trimmed.drop { !$0.isWhitespace }).trimmed
     let sentence = SentenceDetector(text, at: promptConsole)
-    guard openReader != nil || !expectsCommands, !sentence.hasQuestionMark else { return text }
+    guard openReader != nil || !expectsCommands, !sentence.hasQuestionMark, Int(text) == nil else {
+      return text
+    }
     // `ask the API server` may answer the open question.
     if openReader?.form == .choice, reading(line).words != nil { return nil }
     let words: [String] = sentence.phrase.words
@@ -44,85 +48,54 @@ extension GuidedSession {
     let language: Language = line.text.hasHan ? .chinese : self.language
     let search: CourseSearch = load(language)
     let query: SearchIndex.Query = search.index.query(line.text.narrowed)
-    let spoilers: Spoilers = spoilers(in: language)
-    let flags: [SearchEntry] = search.flagEntries(for: line.latinWords, query, language)
+    let policy: HelpPolicy = helpPolicy
+    let flags: [SearchEntry] =
+      policy.question == nil ? search.flagEntries(for: line.latinWords, query, language) : []
     let result: CourseSearch.Result =
-      flags.isEmpty || spoilers.isRevealed(byFlagsIn: line.latinWords)
-      ? search.result(for: query, avoiding: spoilers) : .found(flags, isCertain: true, link: nil)
-    var answer: [Span] = []
+      flags.isEmpty
+      ? search.result(for: query, under: policy) : .found(flags, isCertain: true, link: nil)
+    var reply = QuestionReply(spans: [], exit: 1)
     var isAnswered: Bool = false
-    if case .found(let entries, let isCertain, let link, let related) = result {
-      if isCertain, let action = entries.first?.action { return running(action, after: []) }
-      isAnswered = isCertain
-      answer = spans(in: language) { page in
+    switch result {
+    case .found(let entries, let isCertain, let link, let related):
+      if isCertain, let action = entries.first?.action { return running(action) }
+      (isAnswered, reply.exit, reply.titles) = (isCertain, 0, related)
+      reply.spans = spans(in: language) { page in
         for entry in entries { page.show(entry, isCertain: isCertain) }
-        if !related.isEmpty {
-          let list: String = related.joined(separator: " · ")
-          page.say(.note, Text("You can also ask: \(list)", "也可以问：\(list)")[language])
+        if let link, openReader == nil, policy.question == nil, !policy.closedSteps.contains(link) {
+          page.show(link, in: search.course, isInteractive: isInteractive)
         }
-        guard let link, !spoilers.isQuestionOpen, !spoilers.steps.contains(link) else { return }
-        page.show(link, in: search.course, isInteractive: isInteractive)
+        page.offer(titles: related)
       }
+    case .withheld:
+      reply.spans = spans(in: language) {
+        $0.say(.note, policy.question == nil ? Message.solveFirst : .answerFirst)
+      }
+    case .nothing: reply.spans = spans(in: language) { $0.say(.note, Message.noAnswer) }
     }
     let isVague: Bool = query.terms.allSatisfy { search.index.vocabulary.weight(of: $0) < 0.4 }
-    if !spoilers.isQuestionOpen, let why = diagnosis(for: line, query) {
-      let isMine: Bool = query.cues.contains(.mine)
-      let hasFault: Bool = why.answer?.severity == .fault
-      // The usual causes come first, unless the learner's own cause is surely the one in question.
-      let mayBeUnrelated: Bool = !why.isNamed && (!isMine || why.answer?.explainsCommand == true)
-      let showsUsualCauses: Bool = !isVague && (!hasFault || isAnswered && mayBeUnrelated)
-      if hasFault || isMine && query.kind == .why || why.isNamed || !isAnswered || exit != 0 {
-        return running(why.command, after: showsUsualCauses ? answer : [])
+    // A statement, such as `my pod keeps crashing`, has no kind.
+    let asksWhy: Bool = query.kind == .why || query.kind == nil && query.terms.count > 1
+    if asksWhy, policy.question == nil, let why = Consultation(line, in: self, language),
+      query.kind == .why || why.verdict != nil && reply.exit == 0
+    {
+      let isOwn: Bool =
+        isVague || why.verdict != nil && (!isAnswered || why.isNamed)
+      if openReader == nil, query.kind == .why,
+        isOwn || reply.exit != 0 && (why.isNamed || why.finding != nil)
+      {
+        return running(why.command)
       }
+      reply.spans += spans(in: language) { $0.show(why) }
+      if why.finding != nil { (isAnswered, reply.exit) = (true, 0) }
     }
     if !isAnswered, isVague || line.isPlea { return QuestionReply(spans: guidance) }
-    let closing: [Span] = openReader == nil ? [] : reminder
-    switch result {
-    case .found: return QuestionReply(spans: answer + closing)
-    case .withheld:
-      let reason: Message = spoilers.isQuestionOpen ? .answerFirst : .solveFirst
-      let hint: [Span] = freeHint
-      let refusal: [Span] = spans(in: language) { $0.say(.note, reason) }
-      return QuestionReply(spans: refusal + (hint.isEmpty ? closing : hint), exit: 1)
-    case .nothing:
-      let apology: [Span] = spans(in: language) { $0.say(.note, Message.noAnswer) }
-      return QuestionReply(spans: apology + closing, exit: 1)
-    }
+    if openReader != nil { reply.spans += reminder }
+    return reply
   }
 
-  private func running(_ command: String, after answer: [Span]) -> QuestionReply {
-    QuestionReply(
-      spans: answer + note("(Running \(command).)", "（运行 \(command)。）"), command: command)
-  }
-
-  /// The `why` command for a question about the learner's own cluster, and what it finds.
-  private func diagnosis(for line: SentenceDetector, _ query: SearchIndex.Query)
-    -> (command: String, answer: Answer?, isNamed: Bool)?
-  {
-    let signs: Int = [SearchVocabulary.Cue.trouble, .mine].count(where: query.cues.contains)
-    guard query.kind == .why && signs > 0 || query.kind == nil && signs == 2,
-      !query.cues.contains(.general), promptConsole.shellPrompt == nil
-    else { return nil }
-    let words: [String] = line.latinWords.filter { !$0.hasPrefix("-") }
-    let snapshot: Snapshot = console.snapshot
-    let names: [String] = words.filter { $0 != "a" }
-      .flatMap { name in ["", "deployment/", "pod/", "service/", "node/"].map { $0 + name } }
-      .filter { snapshot.subject(named: [$0]) != nil }
-    let kinds: [String] = words.map { $0.lowercased() }
-      .filter { $0.count > 2 && snapshot.kind($0) != nil }
-    let pairs: [String] = zip(words, words.dropFirst())
-      .filter { snapshot.subject(named: [$0, $1]) != nil }.map { "\($0) \($1)" }
-    if let subject = (pairs + names).first {
-      let arguments: [String] = subject.split(separator: " ").map(String.init)
-      return ("why " + subject, snapshot.answer(to: arguments), true)
-    }
-    let answer: Answer? = snapshot.answer(to: [])
-    if let kind = kinds.first { return ("why " + kind, answer, false) }
-    // A specific question is not about an earlier typo.
-    if query.terms.count > 2, let typo = answer?.unknownCommand, !words.contains(typo) {
-      return nil
-    }
-    return ("why", answer, false)
+  private func running(_ command: String) -> QuestionReply {
+    QuestionReply(spans: note("(Running `\(command)`.)", "（运行 `\(command)`。）"), command: command)
   }
 }
 
@@ -130,7 +103,7 @@ extension Message {
   fileprivate static let noAnswer = Message(
     "No match in the course. Try other words, or run a command with --help.",
     "课程中没有找到相关内容。可以换个说法，或给命令加上 --help。")
-  fileprivate static let answerFirst = Message(
+  package static let answerFirst = Message(
     "The reply could give away the open question, so ask again after you answer. That didn't count as an attempt.",
     "这可能会透露当前问题的答案，请作答后再问。提问不算作答。")
   fileprivate static let solveFirst = Message(

@@ -16,8 +16,6 @@ package protocol GuidedSession: Session {
   var guidance: [Span] { get }
   /// True when `continue` has something to run to.
   var canContinue: Bool { get }
-  var freeHint: [Span] { get }
-  func spoilers(in language: Language) -> Spoilers
   func reply(toStrayAnswer line: SentenceDetector) -> PromptReply?
   /// `openReader`, with whatever else it needs to read this line.
   func reader(for line: String) -> AnswerReader?
@@ -35,8 +33,6 @@ extension GuidedSession {
   package var openReader: AnswerReader? { nil }
   package var reminder: [Span] { [] }
   package var canContinue: Bool { mode == .sandbox }
-  package var freeHint: [Span] { [] }
-  package func spoilers(in language: Language) -> Spoilers { Spoilers() }
   package func reply(toStrayAnswer line: SentenceDetector) -> PromptReply? { nil }
   package func reader(for line: String) -> AnswerReader? { openReader }
   package func reading(_ line: String, by reader: AnswerReader) -> AnswerReader.Reading { .none }
@@ -64,7 +60,8 @@ extension GuidedSession {
       return Self.table.find(line) != nil || driverCommand(in: line) != nil
     }
     return words.count == 2
-      && (words[1] == "all" || commands.named(words[1]) != nil || Self.table.find(words[1]) != nil)
+      && (["all", "debugger", "keys"].contains(words[1]) || commands.named(words[1]) != nil
+        || Self.table.find(words[1]) != nil)
   }
 
   /// False while a program other than a shell, such as a database client, reads the lines.

@@ -44,6 +44,7 @@ package protocol Session: Sendable {
   var suggestionScope: SuggestionScope { get }
   /// The tutor's reply to a sentence or an unclear answer; nil for a line to submit.
   func reply(to line: String, builtIn glossary: Glossary) -> PromptReply?
+  var helpPolicy: HelpPolicy { get }
   /// The text after `ask`; nil if the line is something else here, such as an answer.
   func question(in line: String) -> String?
   func reply(
@@ -142,6 +143,7 @@ extension Session {
   package var pendingWorld: DeferredConsole? { nil }
   package var isLookingBack: Bool { false }
   package var isInPast: Bool { isLookingBack }
+  package var helpPolicy: HelpPolicy { HelpPolicy() }
   package var lineForInterrupt: String? { nil }
   package var suggestionScope: SuggestionScope { .closed }
   package func lessonList(_ saved: [String: CourseList.Progress]) -> String? { nil }

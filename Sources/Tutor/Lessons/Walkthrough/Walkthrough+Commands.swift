@@ -1,5 +1,6 @@
 import Console
 import LessonContent
+import Markdown
 import Resources
 
 /// The lesson's commands.
@@ -87,6 +88,10 @@ extension Walkthrough {
   /// Carries out a verb of the lesson; false for every other line.
   mutating func perform(verb line: String) -> Bool {
     if help(line) { return true }
+    if line == "basics", let primer = lesson.primer?[language] {
+      page { [values] in $0.show(MarkdownDocument(primer).blocks, values) }
+      return true
+    }
     // The program, which the lesson's `free` would otherwise hide on a node.
     if console.settings.homeHost != nil, line.hasPrefix("free -") { return false }
     if ["yes", "no"].contains(line) {
@@ -121,6 +126,10 @@ extension Walkthrough {
 
   private mutating func practice(_ kind: String, _ argument: String) {
     let words: [String] = argument.split(separator: " ").map(String.init)
+    if kind == "quiz", words.isEmpty, phase == .complete, hasQuiz {
+      let missed: String = missedSteps.joined(separator: ",")
+      return handover = .practise(kind, [lesson.id + "@" + missed, Handover.shortQuiz])
+    }
     // Here the interviewer asks about this lesson, as far as the learner has come.
     handover = .practise(
       kind, kind == "interview" && words.isEmpty ? [lesson.id, "--reached"] : words)

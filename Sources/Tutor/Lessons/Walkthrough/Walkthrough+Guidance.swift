@@ -41,15 +41,6 @@ extension Walkthrough {
       && glossary.terms(named: line.text).isEmpty ? .help(preview { $0.sayWhatIsWanted() }) : nil
   }
 
-  /// The hint that costs nothing now. `done` also shows a diagnosis for free.
-  package var freeHint: [Span] {
-    guard phase == .working, !isFree, let task = currentTask,
-      let hint = currentTask.flatMap(diagnosis)
-        ?? task.hints.first(where: { $0.isFree && $0.when.isEmpty })
-    else { return [] }
-    return preview { $0.show(hint: hint, cost: Self.free) }
-  }
-
   private func isLikeAnswer(_ line: String) -> Bool {
     [.choice, .number].contains { AnswerReader($0).read(line: line) { _ in false }.words != nil }
   }

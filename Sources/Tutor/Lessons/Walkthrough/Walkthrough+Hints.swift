@@ -13,9 +13,10 @@ extension Walkthrough {
     showNextHint()
   }
 
-  /// Shows why the learner's last command failed, unless finding causes is the task.
+  /// Shows why the learner's last command failed, unless finding causes is the task or a hint addresses it.
   mutating func explainFailure() {
-    guard !isHeadless, !isDiagnosing, !lastLine.isEmpty,
+    guard !isHeadless, !isDiagnosing, !lastLine.isEmpty, console.exit != 0,
+      currentTask.flatMap(diagnosis) == nil,
       let cause = console.snapshot.answerToLastFailure
     else { return }
     page { $0.show(cause: cause) }

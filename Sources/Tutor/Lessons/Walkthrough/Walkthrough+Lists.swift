@@ -7,8 +7,8 @@ import Typography
 extension Walkthrough {
   /// The commands that `help` lists.
   private static let first: [String] = [
-    "next", "previous", "hint", "skip", "map", "view", "changes", "rewind", "forward", "why",
-    "undo",
+    "next", "previous", "hint", "done", "solution", "skip", "map", "view", "changes", "rewind",
+    "forward", "why", "undo",
     "ask", "glossary", "basics", "quit",
   ]
 
@@ -139,15 +139,21 @@ extension Walkthrough {
         Text(
           "Terms: \(glossary.names(in: language)).", "收录的术语：\(glossary.names(in: language))。"))
     }
+    guard found.allSatisfy(helpPolicy.allows) else { return say(.note, Message.answerFirst) }
     for term in found.prefix(5) { page { $0.define(term) } }
   }
 }
 
 extension Lesson {
-  /// Names the prerequisites that the learner has not passed; nil if there are none.
+  /// Offers the primer, or names the prerequisites that the learner has not passed; nil if there are none.
   package func prerequisiteAdvice(completed: [String]) -> Message? {
     let missing = needs.filter { !completed.contains($0) }
     guard let first = missing.first else { return nil }
+    guard primer == nil else {
+      return Message(
+        "(New to this topic? Type `basics` for a one-minute primer.)",
+        "（初次接触？输入 `basics`，一分钟了解本课的预备知识。）")
+    }
     return Message(
       "(This lesson builds on \(missing.joined(separator: ", ", last: " and ")), which you haven't completed. To start there, type \(unbroken: "open \(first)").)",
       "（本课的先修课程 \(missing.joined(separator: "、")) 尚未完成。可输入 \(unbroken: "open \(first)") 先去学习。）")

@@ -21,6 +21,26 @@ extension Walkthrough {
     page { $0.verbatim(.note, lines) }
   }
 
+  /// The IDs of the steps with a wrong prediction, a skip or lost points.
+  var missedSteps: [String] {
+    score.steps.enumerated().filter {
+      surprises.contains($0) || $1.state == .skipped || $1.points < $1.possible
+    }
+    .map(\.element.id)
+  }
+
+  var hasQuiz: Bool { course?.files.has(lesson.folder + "/questions.yaml") == true }
+
+  mutating func offerQuiz() {
+    guard hasQuiz else { return }
+    say(
+      .note,
+      missedSteps.isEmpty
+        ? Message("Type `quiz` for three questions about this lesson.", "输入 `quiz`，做 3 道本课的测验题。")
+        : Message(
+          "Type `quiz` for three questions about what you missed.", "输入 `quiz`，针对出错的内容做 3 道测验题。"))
+  }
+
   /// The result with a row for each scored step and each wrong prediction.
   var scorecard: Scorecard {
     let rows: [Scorecard] = score.steps.enumerated().compactMap { place, result in

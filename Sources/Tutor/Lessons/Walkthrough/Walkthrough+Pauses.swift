@@ -88,6 +88,9 @@ extension Walkthrough {
     if score.steps[index].guesses[guess.pause] == nil {
       score.steps[index].guesses[guess.pause] = isRight
     }
+    if isRight == false, let words = guess.words {
+      missedGuess = (words.joined(separator: ", "), truth.joined(separator: ", "))
+    }
     let result: String = truthText(in: questionBlocks(in: language, at: pause))
     let verdict = Verdict(
       form: prediction.question.form, given: guess.words, right: truth, isRight: isRight == true)

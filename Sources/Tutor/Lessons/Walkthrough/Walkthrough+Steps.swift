@@ -124,7 +124,7 @@ extension Walkthrough {
   private mutating func beginStep() {
     console.stand()
     console.beginChanges()
-    console.fetched = []
+    console.findings.fetched = []
     if isHeadless { console.timeline.reduceCheckpoints() }
     beginning = console
     rehearsal = nil
@@ -226,15 +226,15 @@ extension Walkthrough {
       say(
         .note,
         Message(
-          "(Your turn. If you're stuck, type hint or skip.)", "（轮到你了。需要时可用 hint 和 skip。）",
+          "(Your turn. If you're stuck, type `hint` or `skip`.)", "（轮到你了。需要时可用 `hint` 和 `skip`。）",
           role: .terminalOnly)
       )
     case .working:
       say(
         .note,
         Message(
-          "(Your turn. If you're stuck, type hint, solution or skip.)",
-          "（轮到你了。需要时可用 hint、solution 和 skip。）", role: .terminalOnly))
+          "(Your turn. If you're stuck, type `hint`, `solution` or `skip`.)",
+          "（轮到你了。需要时可用 `hint`、`solution` 和 `skip`。）", role: .terminalOnly))
     case .over:
       sayHowToContinue(
         Message(
@@ -335,12 +335,13 @@ extension Walkthrough {
           "通过需要 \(needed) 分（\(mark.percent)%）。\(unbroken: "open \(lesson.id)") 可从头再学一遍。"))
     }
     offerSurprises()
+    offerQuiz()
     if course?.isStandalone != true {
       say(
         .note,
-        Text(
-          "Type interview to practice this lesson's interview questions.",
-          "interview 针对本课模拟面试：先自己说出答案，再对照。"))
+        Message(
+          "Type `interview` to practice this lesson's interview questions.",
+          "`interview` 针对本课模拟面试：先自己说出答案，再对照。"))
     }
     offerGoal()
     if let next = nextLesson {
@@ -352,8 +353,9 @@ extension Walkthrough {
     } else {
       say(
         .note,
-        Text(
-          "You can keep experimenting with the cluster. Type quit to exit.", "集群还在，可以继续试；quit 结束。"))
+        Message(
+          "You can keep experimenting with the cluster. Type `quit` to exit.",
+          "集群还在，可以继续试；`quit` 结束。"))
     }
   }
 }

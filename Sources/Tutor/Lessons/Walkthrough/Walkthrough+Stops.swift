@@ -49,6 +49,10 @@ extension Walkthrough {
       }
       page.verbatim(.note, tinted: TintedText(field, .changed))
     }
+    guard step.scene == .cluster, !console.settings.isAccessible,
+      console.settings.columns >= ActorDiagram.width
+    else { return }
+    page { $0.add(.omitted) { $0.verbatim(.text, tinted: ActorDiagram(at: change).text) } }
   }
 
   /// The old and new value of the field that a pause waits for.

@@ -37,11 +37,12 @@ extension Walkthrough {
       .note,
       phase == .complete
         ? Message(
-          "(Type retry to study it again, or return to go back.)", "（输入 retry 重做，或输入 return 返回。）",
+          "(Type `retry` to study it again, or `return` to go back.)",
+          "（输入 `retry` 重做，或输入 `return` 返回。）",
           role: .terminalOnly)
         : Message(
-          "(Type retry to repeat this step or return to go back. Enter continues.)",
-          "（输入 retry 重做这一步，输入 return 返回，或按回车继续往下学。）", role: .terminalOnly))
+          "(Type `retry` to repeat this step or `return` to go back. Enter continues.)",
+          "（输入 `retry` 重做这一步，输入 `return` 返回，或按回车继续往下学。）", role: .terminalOnly))
   }
 
   /// The blocks to show. Study mode leaves out the totals, which cover the whole lesson.

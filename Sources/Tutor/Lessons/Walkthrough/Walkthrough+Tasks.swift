@@ -44,10 +44,11 @@ extension Walkthrough {
       // While an earlier hint explains the state, only a hint about this command adds to it.
       return !isExplained || !hold(hint.when, in: Check.Scene(console))
     }
+    defer { explainPlaceholders() }
     guard let hint = found else { return }
     score.steps[index].attempts += 1
     hintsShown += [hint.id, "unasked " + hint.id]
-    explainFailure()
+    mistakeNotes = []
     show(hint: hint)
   }
 

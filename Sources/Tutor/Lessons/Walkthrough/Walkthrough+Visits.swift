@@ -112,7 +112,7 @@ extension Walkthrough {
   }
 
   /// The indices of the steps that the learner predicted wrongly.
-  var surprises: [Int] {
+  package var surprises: [Int] {
     score.steps.indices.filter {
       score.steps[$0].isSurprise
         || rules.revisesNavigation && score.steps[$0].guesses.values.contains(false)

@@ -47,30 +47,18 @@ extension Walkthrough {
 }
 
 extension Walkthrough {
-  package func spoilers(in language: Language) -> Spoilers {
+  package var helpPolicy: HelpPolicy {
     // A visit leaves the learner's own step open.
-    var spoilers: Spoilers = home.first?.spoilers(in: language) ?? Spoilers()
-    for (place, step) in lesson.steps.enumerated() {
-      let link = StudyLink(lesson: lesson.id, step: step.id)
-      let isOpen: Bool = place == index && (isAsking || phase == .working)
-      let isWithheld: Bool =
-        withholdsSolutions && [.task, .question].contains(step.kind)
-        && score.steps[place].state != .right
-      if place > index || place == index && step.kind == .walk { spoilers.unread.append(link) }
-      guard isOpen || isWithheld else { continue }
-      spoilers.steps.append(link)
-      if step.kind == .task { spoilers.solutions += step.lines }
+    var policy: HelpPolicy = home.first?.helpPolicy ?? HelpPolicy()
+    if phase == .asking, step.points > 0, !guidesStudy {
+      let asked: [Block] = Array(
+        questionBlocks.drop { if case .question = $0.content { false } else { true } })
+      policy.question = (asked.isEmpty ? questionBlocks : asked).wording
     }
-    let text = lesson.text(in: language).step(step.id)
-    if isAsking {
-      spoilers.isQuestionOpen = true
-      if step.kind == .question { spoilers.isTestingKnowledge = true }
-      spoilers.text +=
-        (questionBlocks(in: language, at: currentPause) + (text?.opening ?? [])).wording
-    } else if phase == .working, let task = currentTask {
-      let paid: [Task.Hint] = task.hints.filter { !$0.isFree }
-      spoilers.text += paid.flatMap { text?.part("hint " + $0.id) ?? [] }.wording
+    for result in score.steps
+    where withholdsSolutions && result.possible > 0 && result.state != .right {
+      policy.closedSteps.append(StudyLink(lesson: lesson.id, step: result.id))
     }
-    return spoilers
+    return policy
   }
 }

@@ -10,6 +10,9 @@ package enum Handover: Hashable, Sendable {
   /// `quiz`, `review`, `interview` or `exam`, with what follows it; then the lesson goes on.
   case practise(String, [String])
   case quit
+
+  /// The option for the quiz at the end of a lesson.
+  package static let shortQuiz: String = "--count=3"
 }
 
 /// A learner in a lesson: a value that takes lines, as the console does, and says what is to be printed.
@@ -86,8 +89,12 @@ package struct Walkthrough: Sendable {
   /// The guards that failed after the last command, although every goal was met.
   var violations: [GuardViolation] = []
   /// Where they were tested. Nil once the learner has gone back, because another branch can reach the same position.
-  var guardedPosition: TimelinePosition?
+  @Shared var guardedPosition: TimelinePosition?
   var stoppedClock = StoppedClock()
+  /// The console's notes about mistakes in the current line. A hint takes their place.
+  var mistakeNotes: [String] = []
+  /// A wrong prediction at a pause that the last line revealed.
+  @Shared package internal(set) var missedGuess: (answer: String, truth: String)?
   var hintsShown: [String] = []
   /// The numbers of the step's folded blocks that have been offered.
   var shownFolds: Set<Int> = []
@@ -183,6 +190,7 @@ package struct Walkthrough: Sendable {
   package mutating func submit(_ line: String) {
     let (line, start) = (line.trimmed, pieces.count)
     defer { keepPause(printedFrom: start) }
+    missedGuess = nil
     if confirm(line) { return }
     if isFollowingOwnPacket, ["", "next", "n", "back", "b", "c", "exit", "help"].contains(line) {
       // Enter advances the learner's trace until the packet arrives.
@@ -220,15 +228,23 @@ package struct Walkthrough: Sendable {
     lastLine = line
     console.settings.hidesCauses = isDiagnosing
     if !isHeadless { console.focus = focus }
+    if line.prefix(while: { $0 != " " }) == "why" { console.findings.unmetGoal = unmetGoal }
     console.submit(resolvingRewind(line))
+    console.findings.unmetGoal = nil
   }
 
   /// Carries on with the console's line, for so many events at most.
   package mutating func advance(events limit: Int) -> Advance {
     guard let line = running else { return .finished }
     let reached = console.advance(events: limit)
+    mistakeNotes += console.drainNotes(onlyMistakes: true)
     collect()
     guard case .finished = reached else { return reached }
+    let end: Int = pieces.count
+    defer {
+      pieces.insert(contentsOf: mistakeNotes.map { Span(.error, $0 + "\n") }, at: end)
+      mistakeNotes = []
+    }
     running = nil
     takeUpTrace()
     let isGuided = guide(after: line)
@@ -264,6 +280,8 @@ package struct Walkthrough: Sendable {
     guard running != nil else { return }
     console.interrupt()
     collect()
+    pieces += mistakeNotes.map { Span(.error, $0 + "\n") }
+    mistakeNotes = []
     running = nil
   }
 

@@ -23,6 +23,7 @@ extension Interview {
 
   /// Takes the learner's own answer.
   mutating func answer(_ line: String) {
+    ownAnswer = line
     typed = marking == .keywords ? line : ""
     proposed = question.points(mentionedIn: typed)
     guard asksFollowUpsFirst else { return showSampleAnswer() }
@@ -40,6 +41,11 @@ extension Interview {
     stage.say(.emphasis, Text("A 30-second answer:", "半分钟的回答："))
     stage.show(question.answer)
     stage.blank()
+    if !ownAnswer.isEmpty, surroundings.isTerminal {
+      stage.say(.quote, Text("Your answer: " + ownAnswer, "你的回答：" + ownAnswer))
+      stage.blank()
+    }
+    ownAnswer = ""
     listPoints()
   }
 

@@ -51,10 +51,8 @@ extension Interview {
 }
 
 extension Interview {
-  package func spoilers(in language: Language) -> Spoilers {
-    guard phase != .over, phase != .complete else { return Spoilers() }
-    return Spoilers(
-      text: (question.ask[language] + question.answer[language]).wording, isTestingKnowledge: true,
-      isQuestionOpen: true)
+  package var helpPolicy: HelpPolicy {
+    HelpPolicy(
+      question: phase == .over || phase == .complete ? nil : question.ask[language].wording)
   }
 }

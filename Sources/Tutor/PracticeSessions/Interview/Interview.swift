@@ -50,6 +50,8 @@ package struct Interview: StagedSession {
   var phase = Phase.asking
   /// The current answer. It is kept only for `Marking.keywords`.
   var typed: String = ""
+  /// What the learner last answered, to repeat beside the key points.
+  var ownAnswer: String = ""
   /// The points, counted from 1, that the keyword match found in it.
   var proposed: [Int] = []
 

@@ -61,14 +61,11 @@ extension Quiz {
 }
 
 extension Quiz {
-  package func spoilers(in language: Language) -> Spoilers {
-    guard !isOver, phase == .asking || surroundings.withholdsSolutions else { return Spoilers() }
-    let texts: [Prose] = [question.ask, question.explanation] + question.options + question.hints
-    var spoilers = Spoilers(
-      text: texts.flatMap { $0[language] }.wording, isTestingKnowledge: true, isQuestionOpen: true,
-      steps: [StudyLink(lesson: question.lesson, step: question.step)])
-    if case .task(let task) = question.content { spoilers.solutions = task.solution }
-    return spoilers
+  package var helpPolicy: HelpPolicy {
+    guard !isOver, phase == .asking || surroundings.withholdsSolutions else { return HelpPolicy() }
+    guard !isTask || surroundings.withholdsSolutions else { return HelpPolicy() }
+    return HelpPolicy(
+      question: isTask ? "" : ([question.ask] + question.options).flatMap { $0[language] }.wording)
   }
 }
 

@@ -11,7 +11,7 @@ extension Practice {
     topics: [String] = [], count: Int, seed: UInt64, memory: ReviewSchedule = ReviewSchedule(),
     today: Int = 0, onlyDue: Bool = false
   ) -> [String]? {
-    let groups = topics.map { topic in questions.filter { $0.belongs(to: topic) }.map(\.id) }
+    let groups = topics.map { pool(of: $0, count: count, seed: seed) }
     guard !groups.contains([]) else { return nil }
     var candidates: Set<String> = []
     let ids = (topics.isEmpty ? questions.map(\.id) : groups.flatMap { $0 })
@@ -24,6 +24,21 @@ extension Practice {
     let new = shuffled.filter { !memory.has($0) }
     let taken = Set(due + new)
     return Array((due + new + shuffled.filter { !taken.contains($0) }).prefix(count))
+  }
+
+  /// `LESSON@STEP,STEP…` has the questions of those steps, and as many of the lesson's others as `count` needs.
+  private func pool(of topic: String, count: Int, seed: UInt64) -> [String] {
+    let lesson = String(topic.narrowed.lowercased().prefix { $0 != "@" })
+    let own: [Template] = questions.filter { $0.lesson == lesson }
+    // A lesson's name comes before another lesson's step.
+    guard !own.isEmpty else { return questions.filter { $0.belongs(to: topic) }.map(\.id) }
+    let steps: [Substring] = topic.drop { $0 != "@" }.dropFirst().split(separator: ",")
+    let wanted: [String] = own.filter { steps.contains($0.step[...]) }.map(\.id)
+    guard !wanted.isEmpty else { return own.map(\.id) }
+    let others: [String] = (choose(topics: [lesson], count: .max, seed: seed) ?? []).filter {
+      !wanted.contains($0)
+    }
+    return wanted + others.prefix(max(0, count - wanted.count))
   }
 
   /// Questions as a seed has them, in the order of their files.

@@ -70,6 +70,8 @@ package struct Grade: Hashable, Sendable {
 
   package var lines: Int = 0
   package var questions: [QuestionRecord] = []
+  /// The free help other than hints and questions.
+  package var help: [Moment] = []
   /// Milliseconds from the start to the last input.
   package var time: Int64 = 0
   /// What the inputs earn in the replay.

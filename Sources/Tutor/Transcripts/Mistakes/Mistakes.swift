@@ -122,7 +122,17 @@ package struct Mistakes {
       let last = commands.last, !mayBeAnswer(at: index)
     else { return false }
     if last.isProbe, record.exit != Self.notFound { return false }
-    return commands.contains { !expected.invites($0) || usesOwnFile($0) }
+    return commands.contains { !expected.invites($0) || usesOwnFile($0) } || isMisquoted(at: index)
+  }
+
+  /// True if the line later succeeded with other quotes, which the comparison of words ignores.
+  private func isMisquoted(at index: Int) -> Bool {
+    let failed: LineRecord = records[index]
+    let unquoted: (LineRecord) -> String = { $0.line.filter { $0 != "'" && $0 != "\"" } }
+    return records.dropFirst(index + 1).prefix(Self.lookahead).contains {
+      $0.step == failed.step && $0.exit == 0 && $0.line != failed.line
+        && unquoted($0) == unquoted(failed)
+    }
   }
 
   /// A guess at a pause and an unclear answer change no item, and keep the last exit code.

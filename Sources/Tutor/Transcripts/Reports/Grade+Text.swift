@@ -27,23 +27,27 @@ extension Grade {
         Text("percent \(percent), \(counted.english)", "得分率 \(percent)%，\(counted.chinese)")[
           language])
     }
-    if let summary, !assignment.isEmpty {
-      // The remarks above give the reason for any other state.
-      let grade: Text =
-        summary.percent.map {
-          Text("\($0.points)%. \(summary.reason)", "\($0.points)%。\(summary.reason)")
-        }
-        ?? summary.state.label
-      rows.append(Text("grade: \(grade.english)", "成绩：\(grade.chinese)")[language])
-    }
+    if let creditLine { rows.append(creditLine[language]) }
     rows += notes(isDetailed: isDetailed).map { $0[language] }
     return heading(in: language).inOneLine + "\n" + rows.map { "  \($0.inOneLine)\n" }.joined()
+  }
+
+  /// An assignment's grade after penalties and decisions.
+  package var creditLine: Text? {
+    guard let summary, !assignment.isEmpty else { return nil }
+    // The remarks give the reason for any other state.
+    let grade: Text =
+      summary.percent.map {
+        Text("\($0.points)%. \(summary.reason)", "\($0.points)%。\(summary.reason)")
+      }
+      ?? summary.state.label
+    return Text("grade: \(grade.english)", "成绩：\(grade.chinese)")
   }
 
   /// The problem and the remarks.
   var messages: [String] { [problem].compactMap { $0 } + remarks.map(\.message) }
 
-  var verdict: Text {
+  package var verdict: Text {
     if isUngraded { return Text("verdict: not graded", "结论：未评分") }
     guard let hasPassed else {
       if isInProgress { return Text("verdict: in progress; verified so far", "结论：进行中；已完成的部分已验证") }
@@ -105,6 +109,16 @@ extension Grade {
           "asked \(counted(questions.count, "question")); see --detail",
           "提问 \(questions.count) 次，详见 --detail"))
     }
+    for moment in help.prefix(isDetailed ? .max : 10) {
+      let place: Text = moment.id.map { Text(" at \($0)", "（\($0)）") } ?? .none
+      let what: Text =
+        moment.kind == .study
+        ? Text("study mode for " + moment.text, "温习 " + moment.text)
+        : Text(moment.text, moment.text)
+      notes.append(
+        Text("free help\(place.english): \(what.english)", "不扣分的帮助\(place.chinese)：\(what.chinese)")
+      )
+    }
     if isDetailed, !started.isEmpty {
       notes.append(Text("from \(started) to \(finished)", "从 \(started) 到 \(finished)"))
     }
@@ -153,12 +167,16 @@ extension ScoredItem {
         "自评  \(id)  说到了 \(share) 个要点，不计分")[language]
     }
     let points = Points([self]).text
-    let result = outcome == .passed && score == 0 && maximum > 0 ? "no credit" : outcome.rawValue
+    var result = outcome == .passed && score == 0 && maximum > 0 ? "no credit" : outcome.rawValue
+    if isMispredicted, outcome == .passed { result = "missed" }
     var text = Text(
       "\(result.uppercased())  \(id) (\(kind))  \(points), \(counted(attempts, "attempt")), \(counted(hints, "hint"))",
       "\(chineseTerms[result] ?? result)  \(id)（\(chineseTerms[kind] ?? kind)）  \(points)，尝试 \(attempts) 次，提示 \(hints) 次"
     )[language]
-    if isDetailed, let answer {
+    if isDetailed, isMispredicted, let answer, let truth {
+      text +=
+        Text("; predicted: \(answer) (correct: \(truth))", "；预测：\(answer)（正确答案：\(truth)）")[language]
+    } else if isDetailed, let answer {
       text += Text("; answer: \(answer)", "；作答：\(answer)")[language]
       if let truth, truth != answer {
         text += Text(" (correct: \(truth))", "（正确答案：\(truth)）")[language]
@@ -173,7 +191,8 @@ private let chineseTerms: [String: String] = [
   "lesson": "课程", "quiz": "测验", "exam": "考试", "interview": "面试", "sandbox": "沙箱",
   "text": "阅读", "walk": "演示", "predict": "预测", "question": "问答", "task": "任务",
   "open": "未完成", "passed": "通过", "failed": "未通过", "skipped": "跳过", "earlier": "此前完成",
-  "no credit": "不得分", "unchecked": "未能检查", "follow-up": "追问", "self-assessment": "自评",
+  "missed": "预测有误", "no credit": "不得分", "unchecked": "未能检查", "follow-up": "追问",
+  "self-assessment": "自评",
 ]
 
 private func counted(_ count: Int, _ noun: String) -> String {

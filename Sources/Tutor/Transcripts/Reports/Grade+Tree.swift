@@ -56,6 +56,7 @@ extension Grade {
     tree["remarks"] = .array(
       remarks.map { ["code": .string($0.code.rawValue), "message": .string($0.message)] })
     if !questions.isEmpty { tree["questions"] = .array(questions.map(\.tree)) }
+    if !help.isEmpty { tree["help"] = .array(help.map(\.tree)) }
     if let outline { tree["outline"] = outline.tree }
     if let page { tree["page"] = .string(page) }
     if let pageProblem { tree["pageProblem"] = .string(pageProblem) }
@@ -98,6 +99,7 @@ extension Grade {
     inputs = InputProfile(tree["inputs"] ?? .null)
     lines = number(tree["lines"]) ?? 0
     questions = (tree["questions"]?.array ?? []).map { QuestionRecord($0) }
+    help = (tree["help"]?.array ?? []).compactMap { Moment($0) }
     time = Int64(points("seconds") ?? 0)
     minutes = number(tree["minutes"])
     decidedPercent = points("decidedPercent")

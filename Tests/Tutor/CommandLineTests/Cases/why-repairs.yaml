@@ -48,3 +48,30 @@
   steps:
     - helm create site; helm install site ./site --set service.port=8081; sleep 45
     - {run: why, out: 'Fix: .*the Helm value to change is service\.port'}
+- id: a-slow-start-within-its-startup-probe-is-a-wait
+  source: Kubernetes documentation, Configure Liveness, Readiness and Startup Probes
+  files:
+    pod.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: late}
+      spec:
+        containers:
+        - name: late
+          image: busybox:1.36
+          command: [sh, -c, "sleep 400; httpd -f -p 81"]
+          startupProbe: {tcpSocket: {port: 81}, failureThreshold: 50}
+  steps:
+    - kubectl apply -f pod.yaml; sleep 130
+    - {run: why, out: ['\AWaiting: .*within 240 s', 'sleep 240']}
+    - 'kubectl delete pod late; sed "s/port: 81/port: 82/" pod.yaml | kubectl apply -f -; sleep 130'
+    - {run: why, out: '\ACause: '}
+- id: a-mount-source-that-became-a-file-needs-a-start
+  source: Docker documentation, Bind mounts
+  files:
+    compose.yaml: 'services: {web: {image: nginx, volumes: ["./site.conf:/etc/nginx/conf.d/default.conf"]}}'
+  steps:
+    - {run: docker compose up -d, exit: 1}
+    - {run: why, out: '\ACause: .*directory'}
+    - rmdir site.conf; echo 'server {}' > site.conf
+    - {run: why, out: 'Fix: Run docker compose up -d'}

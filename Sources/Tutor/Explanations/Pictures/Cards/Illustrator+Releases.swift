@@ -28,8 +28,7 @@ extension Illustrator {
 
   /// Values as `--set` takes them. Lists and likely credentials are masked.
   private static func settings(_ value: Value, at path: String) -> [String] {
-    let isSecret = ["pass", "secret", "token", "key"].contains { path.lowercased().contains($0) }
-    let text: String = isSecret || value.array != nil ? "…" : value.brief.truncated(to: 30)
+    let text: String = path.namesSecret || value.array != nil ? "…" : value.brief.truncated(to: 30)
     return value.object?.flatMap { settings($0.value, at: path + "." + $0.key) }
       ?? [path.dropFirst() + "=" + text]
   }

@@ -102,7 +102,9 @@ extension Investigation {
     return found + [
       Reason(
         subject, .applies(.field("spec.unschedulable")),
-        Text("Node \(name) is cordoned, so it gets no new pods", "节点 \(name) 已被封锁，不会再接收新的 Pod"),
+        Text(
+          "Node \(name) is cordoned, so it gets no new pods unless they tolerate that, as a DaemonSet's do, or set nodeName",
+          "节点 \(name) 已被封锁，不会再接收新的 Pod，除非 Pod 能容忍封锁（如 DaemonSet 的 Pod）或指定了 nodeName"),
         severity: .remark, fix: Text("Run kubectl uncordon \(name)", "运行 kubectl uncordon \(name)"),
         evidence: [Evidence("kubectl get node " + name, shows: "SchedulingDisabled")]
       ).fixed(by: "kubectl uncordon " + name)

@@ -87,7 +87,15 @@ struct DatabaseReasons {
     return Reason(
       asker.subject, .denied(.object(kind: "user", name: user), by: sent.map(Setting.variable)),
       sentence, fix: fix, evidence: shown
-    ).owned(by: asker.client)
+    ).owned(by: asker.client).because(
+      lostPart(of: own, at: place) ?? sent.flatMap { lostPart(of: $0, at: asker.request.place) })
+  }
+
+  /// An input of a variable's value that Compose replaced with nothing.
+  private func lostPart(of variable: String, at holder: Place) -> Reason? {
+    let reason: Reason? = asker.investigation.variableReason(
+      for: .init(owner: .container(holder), name: variable))
+    return if case .missing(.variable, .field?)? = reason?.rule { reason } else { nil }
   }
 
   /// A user or database name that differs from an existing one only by a flaw on either side.
@@ -259,7 +267,7 @@ struct DatabaseReasons {
           "Run the script yourself, or delete the volume and lose its data", "手动执行该脚本，或者删除该卷（数据会丢失）"
         ), evidence: skippedInitialization)
     }
-    return lostData
+    return lostData ?? asker.investigation.account(at: place)?.unreadFiles(hasFailed: true)
   }
 
   // MARK: Variables

@@ -41,7 +41,10 @@ extension Investigation {
       ]
     }
     let found: [Reason] = reasons(of: request)
-    return found.isEmpty && !line.hasFailed ? admissionReasons(of: request) : found
+    guard found.isEmpty, !line.hasFailed else { return found }
+    // The response may be the image's own page.
+    let server: ContainerAccount? = request.hops.last?.server.flatMap { account(at: $0.place) }
+    return server?.unreadFiles(hasFailed: false).map { [$0] } ?? admissionReasons(of: request)
   }
 
   /// The same for the latest request from a container or a machine.

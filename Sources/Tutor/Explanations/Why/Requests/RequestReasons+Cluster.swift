@@ -31,15 +31,24 @@ extension RequestReasons {
           "cannot be a Service's name: that has up to 63 letters, digits and inner hyphens",
           "Service 名称最长 63 个字符，只能包含字母、数字和位于中间的连字符")
       }
+    let variable: String = name.filter { !"$(){}".contains($0) }
+    let needsShell: Bool =
+      host.hasPrefix("$") && targetVariable == nil
+      && world.variables(at: request.place)[variable] != nil
+    let expansion = Text(
+      "Let a shell expand it: run the command with sh -c, and write $\(variable)",
+      "交给 shell 展开：用 sh -c 运行该命令，并写成 $\(variable)")
     return Reason(
       subject, .invalid(targetSetting, value: name),
       Text(
         "\(sender) looks up \(name), which \(problem.english)",
         "\(sender) 查询的是 \(name)，但\(problem.chinese.first?.isASCII == true ? " " : "")\(problem.chinese)"
       ),
-      fix: meant.map { Text("Use the Service's name, " + $0, "改用 Service 的名称 " + $0) }
-        ?? Text("Use a Service's name", "改用 Service 的名称"),
-      evidence: [.kubectl("get service", in: namespace, shows: meant ?? "")]
+      fix: needsShell
+        ? expansion
+        : meant.map { Text("Use the Service's name, " + $0, "改用 Service 的名称 " + $0) }
+          ?? Text("Use a Service's name", "改用 Service 的名称"),
+      evidence: needsShell ? [] : [.kubectl("get service", in: namespace, shows: meant ?? "")]
     ).owned(by: client)
   }
 

@@ -45,6 +45,7 @@ extension RequestReasons {
     let isEmptyInDocker: Bool = list.isEmpty && world.container(at: place) == nil
     var elsewhere: Reason? = investigation.fileReason(file, in: place)
     if isEmptyInDocker, case .overridden? = elsewhere?.rule { elsewhere = nil }
+    elsewhere = elsewhere ?? investigation.account(at: place)?.unreadFiles(hasFailed: true)
     let absent = String(file.dropFirst(found.count).split(separator: "/").first ?? "")
     let listing: [Evidence] = world.execEvidence("ls " + found, at: place, shows: names.first ?? "")
     return Reason(

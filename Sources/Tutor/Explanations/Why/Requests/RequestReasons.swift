@@ -99,7 +99,7 @@ struct RequestReasons {
   }
 
   /// The variable that gave the client the name. A typed line must refer to it.
-  private var targetVariable: String? {
+  var targetVariable: String? {
     let process: Process? = request.process.flatMap(world.process)
     let typed: String? = process?.role == .typed ? process?.line : nil
     guard client != nil else { return nil }

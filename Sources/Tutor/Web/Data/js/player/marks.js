@@ -8,15 +8,18 @@ import { el, tr } from "../base.js";
  */
 function markGroup(mark) {
   if (mark.kind === "task") return "task";
-  return mark.kind === "hint" || mark.kind === "solution" ? "hint" : "mistake";
+  return ["hint", "solution", "help", "study"].includes(mark.kind) ? "hint" : "mistake";
 }
 
 /** @param {RecordedMark} mark */
 function markLabel(mark) {
+  if (mark.truth) return tr(`Answered: ${mark.text}. Actual: ${mark.truth}`, `回答：${mark.text}；实际：${mark.truth}`);
   const kind = {
     task: "",
     hint: tr("Hint", "提示"),
     solution: tr("Solution shown", "查看解答"),
+    help: tr("Asked", "求助"),
+    study: tr("Study mode, with its solution", "温习模式，可查看解答"),
     skipped: tr("Skipped", "跳过"),
     wrong: tr("Wrong attempt", "作答有误"),
     failed: tr("Command failed", "命令失败"),

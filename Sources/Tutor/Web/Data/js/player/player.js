@@ -159,7 +159,7 @@ class Player {
   async openFragment() {
     const fragment = new URLSearchParams(location.hash.slice(1));
     const line = fragment.get("line") || fragment.get("input") || "";
-    const task = this.recording.marks.find((mark) => mark.id === fragment.get("step"));
+    const task = this.recording.marks.find((mark) => mark.kind === "task" && mark.id === fragment.get("step"));
     const position = task ? task.at : line === "end" ? this.last : parseInt(line, 10) || 0;
     const scene = fragment.get("scene");
     this.linked = Math.max(0, Math.min(position, this.last));

@@ -31,14 +31,16 @@ interface RecordedTurn {
 
 type RecordedPassage = [firstLine: number, lineCount: number, block: ProseBlock];
 
-type MarkKind = "task" | "hint" | "solution" | "skipped" | "wrong" | "failed" | "lost";
+type MarkKind = "task" | "hint" | "solution" | "help" | "study" | "skipped" | "wrong" | "failed" | "lost";
 
 interface RecordedMark {
   kind: MarkKind;
   /** The position. */
   at: number;
   text: string;
-  /** The ID of a task's step or question. */
+  /** The right answer, after a wrong one. */
+  truth?: string;
+  /** The ID of its step or question. */
   id?: string;
 }
 

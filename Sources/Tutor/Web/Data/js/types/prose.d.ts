@@ -37,7 +37,7 @@ interface ProseVerdict {
 
 /** `Reasoning.Row`. */
 interface WhyRow {
-  role: "cause" | "waiting" | "repaired" | "fix" | "remark" | "caption" | "evidence" | "preformatted" | "reason" | "effect";
+  role: "cause" | "waiting" | "repaired" | "fix" | "note" | "choice" | "remark" | "goal" | "healthy" | "caption" | "evidence" | "preformatted" | "reason" | "effect";
   label: string;
   parts: ProsePart[];
   detail: string;

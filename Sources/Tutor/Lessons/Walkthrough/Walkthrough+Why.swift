@@ -1,0 +1,95 @@
+import Console
+import LessonContent
+import Markdown
+import Resources
+
+/// What `why` needs to know about an open task.
+extension Walkthrough {
+  /// Nil outside a task.
+  var unmetGoal: UnmetGoal? {
+    guard let task = currentTask, phase == .working, !isFree, !isHeadless else { return nil }
+    var goal = UnmetGoal(since: beginning.snapshot)
+    if let violation = violations.first {
+      goal.sentences = [violation.kind.requirement[language]]
+      if !hidesExpectedValues {
+        goal.sentences.append(violation.difference.text(language, hidesCommand: true))
+      }
+      return goal
+    }
+    let judgment: Judgment = task.judgment(in: scene)
+    guard let index = judgment.met.firstIndex(of: false) else { return nil }
+    guard task.script == nil else {
+      goal.sentences = [Text("The task's verify script passes", "任务的验证脚本执行成功")[language]]
+      return goal
+    }
+    let parts: [Inline] =
+      task.goals.checklist(judgment, language).first { !$0.unmet.isEmpty }?.parts ?? []
+    let differences: [Difference] = judgment.differences(ofGoal: index)
+    goal.sentences = [values.filled(parts).map(\.words).joined()]
+    let unmet: [Int] = task.goals.indices.filter(judgment.hasFailed)
+    let objects: [Difference.Subject] = unmet.flatMap { task.goals[$0].checks }.compactMap {
+      switch $0 {
+      case .object(let name, _, _), .state(.matches(.object(let name), _, _, _), _): .object(name)
+      default: nil
+      }
+    }
+    let probes: [String] = (differences.map(\.subject) + objects).flatMap(\.observations)
+    guard !hidesSolution || isDiagnosing else { return goal }
+    goal.cause =
+      unmet.lazy.compactMap { judgment.scene.cause(ofFailing: task.goals[$0].checks)?.answer }.first
+    for case .object(let name) in objects where goal.cause == nil {
+      goal.cause = console.snapshot.cause(about: [name])
+    }
+    if isDiagnosing {
+      goal.observations = suggestedObservations + probes.filter(onlyObserves)
+    } else if case .command? = differences.first?.subject {
+      goal.observations = differences[0].subject.observations.filter(onlyObserves)
+    } else {
+      goal.sentences += differences.prefix(1).map { $0.text(language) }
+    }
+    return goal
+  }
+
+  /// False for a check's command that would change the learner's cluster. A request may add to a log.
+  private func onlyObserves(_ line: String) -> Bool {
+    let requests: Set<Substring> = ["ping", "curl", "wget", "trace"]
+    if !requests.isDisjoint(with: line.split(separator: " ")) {
+      return true
+    }
+    var copy: Console = scene.consoleForChecking
+    _ = copy.run(line) { Console.noDisk($0) }
+    return !copy.differs(from: console)
+  }
+
+  /// The commands in the step's text and free hints that look at the cluster as they are written, and change nothing.
+  private var suggestedObservations: [String] {
+    let hints: [Block] = (currentTask?.hints ?? []).filter(\.isFree).flatMap {
+      text?.part("hint " + $0.id) ?? []
+    }
+    return ((text?.opening ?? []) + hints).flatMap { $0.commands(isLesson: false) }.filter { line in
+      var copy: Console = scene.consoleForChecking
+      return ["kubectl ", "docker ", "helm ", "on "].contains(where: line.hasPrefix)
+        && copy.run(line) { Console.noDisk($0) }.exit == 0 && !copy.differs(from: console)
+    }
+  }
+}
+
+extension Difference.Subject {
+  /// The commands that show it.
+  fileprivate var observations: [String] {
+    switch self {
+    case .object(let reference):
+      let parts: [Substring] = reference.split(separator: ":", maxSplits: 1).filter {
+        $0 != "default"
+      }
+      return ["kubectl describe " + parts.reversed().joined(separator: " -n ")]
+    case .objects(let selection):
+      return ["kubectl get " + selection.kind + (selection.namespace == "default" ? "" : " -A")]
+    case .command(let line) where Goal.isReadable(line) && !line.contains(where: ";&$".contains):
+      let words: [Substring] = line.split(separator: " ")
+      let isPing: Bool = words.count > 3 && words[0] == "on" && words[2] == "ping"
+      return [line] + (isPing ? ["trace --list \(words[1]) \(words[words.count - 1])"] : [])
+    default: return []
+    }
+  }
+}

@@ -3,6 +3,7 @@
 import os
 import random
 import re
+import shutil
 from itertools import groupby
 
 import pytest
@@ -110,7 +111,7 @@ def test_common_mistakes_are_not_a_copy_of_the_published_transcript():
 
 @pytest.mark.full
 def test_a_copy_of_any_sample_is_found():
-    rows = grade(*(ROOT / f"transcripts/{lesson}.en.cast" for lesson in LESSONS))
+    rows = grade(*(shutil.copy(ROOT / f"transcripts/{lesson}.en.cast", ".") for lesson in LESSONS))
     assert [row["lesson"] for row in rows if "published-inputs" in remarks(row)] == LESSONS
 
 

@@ -16,6 +16,8 @@ package struct Switches: Hashable, Sendable {
   package var hasShortStaticPIDs: Bool = true
   /// A nested loop resumes from its last iteration, so that the work limit of a run applies to each one separately.
   package var savesIterations: Bool = true
+  /// A command that edits a route, a link or a firewall rule makes a visible change, which `rewind` counts.
+  package var recordsNetworkEdits: Bool = true
 
   // MARK: Only in the sandbox
 

@@ -33,6 +33,7 @@ package enum Rules: Comparable, Hashable, Sendable {
     switches.hasKubectlShortcut = hasKubectlShortcut
     switches.limitsPolling = self >= .v080
     switches.hasShortStaticPIDs = self >= .v080
+    switches.recordsNetworkEdits = self >= .v090
     switches.lastManifestWins = self >= .v080 && inSandbox
     switches.collectsOrphanedPods = self >= .v080 && inSandbox
     switches.keepsDownloads = self >= .v080 && inSandbox

@@ -59,6 +59,7 @@ package struct FabricOutput: Sendable {
   package var questions: [ServiceRequest] = []
   /// The hosts whose servers answered a connection, in order.
   package var served: [String] = []
+  package var edits: [NetworkEdit] = []
   /// Processes that ended.
   package var exits: [ProcessID] = []
   package var observesFrames: Bool

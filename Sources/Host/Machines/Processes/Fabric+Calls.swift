@@ -19,7 +19,7 @@ extension Fabric {
         return .failure(reason, 0)
       }
       if let reason = apply(change, in: here) { return .failure(reason, 0) }
-      noteChange(in: here, by: waiter)
+      noteChange(of: change.target, in: here, by: waiter)
       if case .setting = change { return .done }
       if case .process(let id) = waiter, processes[id.number]?.rights != nil {
         self[here].isChangedByHand = true
@@ -35,7 +35,7 @@ extension Fabric {
     case .write(let path, let text) where path.hasPrefix("/proc/sys/"):
       let name = String(path.dropFirst(10)).replacing("/", with: ".")
       if let reason = set(name, text.trimmed, here) { return .failure(reason, 0) }
-      noteChange(in: here, by: waiter)
+      noteChange(of: .setting, in: here, by: waiter)
       return .done
     case .read(let path):
       let own = self[here].files.first { $0.path == path }?.text
@@ -50,8 +50,15 @@ extension Fabric {
   }
 
   /// Mixes the namespace's name and the changing process's arguments and input into the fingerprint.
-  private mutating func noteChange(in here: NamespaceID, by waiter: Waiter) {
+  private mutating func noteChange(
+    of target: NetworkEdit.Target, in here: NamespaceID, by waiter: Waiter
+  ) {
     guard case .process(let id) = waiter, let process = processes[id.number] else { return }
+    let edit = NetworkEdit(
+      target: target, namespace: self[here].name, machine: machines[process.machine.index].name,
+      arguments: process.arguments)
+    // Only the programs that a command line starts have rights. One of them may make several calls.
+    if process.rights != nil, outbox.edits.last != edit { outbox.edits.append(edit) }
     for word in [self[here].name] + process.arguments + [process.input] {
       for byte in word.utf8 { changeDigest = (changeDigest ^ UInt64(byte)) &* 0x100_0000_01B3 }
       changeDigest = (changeDigest ^ 0xFF) &* 0x100_0000_01B3

@@ -12,6 +12,7 @@ package enum Occurrence: Sendable {
   case etcdLeaderElected(String, term: Int64)
   case etcdLeaderLost(String, hasQuorum: Bool)
   case packetDropped(DropObservation)
+  case networkEdited(NetworkEdit)
 }
 
 /// An occurrence with its position in the journal.

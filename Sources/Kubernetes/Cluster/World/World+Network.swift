@@ -36,6 +36,7 @@ extension World {
     for frame in out.frames { network?.frames.append(frame) }
     if !out.drops.isEmpty, network?.isObserved == true { network?.drops += out.drops }
     for drop in out.drops { record(.packetDropped(drop)) }
+    for edit in out.edits where switches.recordsNetworkEdits { record(.networkEdited(edit)) }
     if network?.firstServer == nil { network?.firstServer = out.served.first }
     for question in out.questions { serve(question, cause: cause) }
     for id in out.exits { finishExchange(id.number, cause: cause) }

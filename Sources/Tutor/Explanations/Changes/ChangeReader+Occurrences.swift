@@ -1,7 +1,8 @@
 import Cluster
+import Machines
 import Resources
 
-// Changes outside the API server: faults, system services, etcd's leader and Docker.
+// Changes outside the API server: faults, system services, network edits, etcd's leader and Docker.
 extension ChangeReader {
   /// The change that a fault is in itself.
   static func change(of injection: Injection) -> VisibleChange? {
@@ -75,8 +76,29 @@ extension ChangeReader {
       return [
         VisibleChange(.leaderLost, Text(name: "etcd"), action, .component("etcd", host: member))
       ]
+    case .networkEdited(let edit): return [change(of: edit)]
     case .proxy, .packetDropped: return []
     }
+  }
+
+  private static func change(of edit: NetworkEdit) -> VisibleChange {
+    let target: Text =
+      switch edit.target {
+      case .link: Text("a link", "网络接口")
+      case .address: Text("an address", "地址")
+      case .route: Text("the routes", "路由")
+      case .neighbor: Text("the neighbor table", "邻居表")
+      case .forwardingEntry: Text("the forwarding database", "转发表")
+      case .firewall: Text("the firewall", "防火墙")
+      case .setting: Text("a kernel parameter", "内核参数")
+      }
+    let words: String = edit.arguments.dropFirst().joined(separator: " ").oneLine
+    let place: String = edit.namespace.truncated(to: 48)
+    let action = Text(
+      "changes \(target.english) of \(place)" + (words.isEmpty ? "" : ": " + words),
+      "修改 \(place) 的\(target.chinese)" + (words.isEmpty ? "" : "：" + words))
+    return VisibleChange(
+      .configured, Text(name: edit.arguments.first ?? ""), action, .machine(edit.machine))
   }
 
   private static func docker(_ occurrence: DockerOccurrence, on host: String) -> [VisibleChange] {

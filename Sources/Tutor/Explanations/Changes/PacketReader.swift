@@ -72,7 +72,11 @@ struct PacketReader {
     _ found: inout [VisibleChange?]
   ) -> VisibleChange? {
     guard let summary = PacketSummary(packet) else { return nil }
-    let here: String = Self.name(of: interface.namespace, fabric, world)
+    // Without CoreDNS pods, the model serves the cluster's DNS from the machine outside it.
+    let server: String = world.api.services.nameServer
+    let isDNS: Bool = summary.source == server || summary.destination == server + ":53"
+    let named: (String) -> String = { isDNS && $0 == Place.outsideName ? "kube-dns" : $0 }
+    let here: String = named(Self.name(of: interface.namespace, fabric, world))
     // A response keeps the lineage of its request.
     let earlier: Flight? = flights[packet.lineage].flatMap {
       $0.packet.category == summary.category ? $0 : nil
@@ -80,7 +84,7 @@ struct PacketReader {
     var flight: Flight =
       earlier
       ?? Flight(
-        path: [Self.sender(to: interface, fabric, world) ?? here], packet: summary)
+        path: [Self.sender(to: interface, fabric, world).map(named) ?? here], packet: summary)
     guard let from = flight.path.last, from != here || earlier == nil else { return nil }
     if from != here { flight.path = flight.path.suffix(11) + [here] }
     flight.packet = summary

@@ -16,7 +16,7 @@ package struct VisibleChange: Sendable {
     case backOff = "back-off"
     case probeFailed = "probe-failed"
     // Nodes, Services and components.
-    case tainted, untainted, cordoned, uncordoned, leader, fault, unreported
+    case tainted, untainted, cordoned, uncordoned, leader, fault, unreported, configured
     case leaderLost = "leader-lost"
     case endpointAdded = "endpoint-added"
     case endpointRemoved = "endpoint-removed"

@@ -12,6 +12,8 @@ package struct SentRequest: Sendable {
   /// The store's revision when it was sent.
   package let revision: Int64
   package var program: String = ""
+  /// Its command line, from the program on.
+  package var arguments: [String] = []
   package var stages = RequestStages()
   package var server: (place: Place, port: UInt16)?, decision: ProxyDecision?
   package var refusal: ServerRefusal?
@@ -175,6 +177,7 @@ extension World {
     sent.follow(process.stages.lineages.last)
     sent.stages = process.stages
     sent.program = process.name
+    sent.arguments = process.arguments
     if let next = requests.running.last(where: { $0.client == request.tool }) {
       sent.upstream = [current(next)]
     }

@@ -45,14 +45,17 @@ extension World {
       tally.request = sent
       return requests.tallies[list].append(tally)
     }
+    if requests.tallies[list].count == paths { requests.tallies[list].removeFirst() }
+    requests.tallies[list].append(newTally(of: sent))
+  }
+
+  package func newTally(of sent: SentRequest) -> RequestTally {
     let servers: [RequestTally.Party?] = sent.hops.map { hop in
       guard let place = hop.server?.place else { return nil }
       return RequestTally.Party(
         place: place, pod: container(at: place)?.pod, container: dockerContainer(at: place))
     }
-    if requests.tallies[list].count == paths { requests.tallies[list].removeFirst() }
-    requests.tallies[list].append(
-      RequestTally(request: sent, servers: servers, events: [sent.event]))
+    return RequestTally(request: sent, servers: servers, events: [sent.event])
   }
 
   /// The requests that began after so many events and have ended, the earliest first.

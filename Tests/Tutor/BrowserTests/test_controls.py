@@ -112,7 +112,8 @@ def test_a_transcript_reveals_nothing_before_the_last_try(page, kubestep, tmp_pa
     expect(page.locator(".prose-verdict > span").last).to_have_text("Correct.")
     assert marks(page)[-2:] == ["a Your answer, incorrect", "c Your answer, correct"]
     page.evaluate("location.hash = '#line=11'")
-    expect(page.locator(".prose-verdict").last).to_have_text("Not quite. Your answer: a.")
+    expect(page.locator(".prose-verdict").last).to_contain_text("Not quite. Your answer: a.")
+    expect(page.locator(".prose-verdict").last.locator(".verdict-words")).to_have_text("Your answer: a.")
     assert marks(page)[-1] == "a Your answer, incorrect"
 
 

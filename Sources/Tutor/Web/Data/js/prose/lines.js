@@ -35,7 +35,8 @@ export function wrappedLines(runs, wide) {
       return line.map(([name, run]) => {
         const part = run.slice(Math.max(0, start - next), Math.max(0, end - next));
         next += run.length;
-        return part && name !== shared ? el("span", { class: name }, alignedText(part, wide)) : alignedText(part, wide);
+        const pieces = wide.size ? alignedText(part, wide) : unbrokenFlags(part);
+        return part && name !== shared ? el("span", { class: name }, pieces) : pieces;
       });
     };
     const isShort = !table && text.length <= SHORT_LINE && !/[^ -~]/.test(text);
@@ -60,6 +61,16 @@ export function wrappedLines(runs, wide) {
     }
     return fillElement(element, null, slice(0, Infinity));
   });
+}
+
+/**
+ * Keeps the hyphens of each flag with its name, in a text that may wrap.
+ * @param {string} text
+ * @returns {Child[]}
+ */
+export function unbrokenFlags(text) {
+  if (text.length <= SHORT_LINE) return [text];
+  return text.split(/( )(--?[a-z]{1,20})/i).map((part, index) => (index % 3 === 2 ? el("span", { class: "flag" }, part) : part));
 }
 
 /**

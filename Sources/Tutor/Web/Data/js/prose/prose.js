@@ -1,5 +1,5 @@
 import { el, tr } from "../base.js";
-import { codeLines, wrappedLines } from "./lines.js";
+import { codeLines, unbrokenFlags, wrappedLines } from "./lines.js";
 import { proseScorecard } from "./scorecard.js";
 import { proseVerdict, verdictIcon } from "./verdict.js";
 import { proseWhy } from "./why.js";
@@ -24,7 +24,7 @@ export function proseParts(parts) {
   return parts.map(([kind, text, url], index) => {
     if (kind === "link") return el("a", { href: url, target: "_blank", rel: "noopener noreferrer" }, text);
     if (kind === "text") return text.slice(markAfter(index - 1).length);
-    const element = el(kind === "emphasis" ? "strong" : "code", { "data-command": kind === "command" }, text);
+    const element = el(kind === "emphasis" ? "strong" : "code", { "data-command": kind === "command" }, unbrokenFlags(text));
     return markAfter(index) ? el("span", { class: "prose-unbroken" }, element, markAfter(index)) : element;
   });
 }
@@ -110,7 +110,7 @@ export function proseBlock(block, choiceTag = "div") {
     case "code":
       return el("pre", { class: "prose prose-code" }, codeLines(block.text));
     case "command":
-      return el("pre", { class: "prose prose-command" }, block.text);
+      return el("pre", { class: "prose prose-command" }, unbrokenFlags(block.text));
     case "output": {
       const last = block.runs.length - 1;
       /** @type {[string, string][]} */

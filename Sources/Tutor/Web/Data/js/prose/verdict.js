@@ -46,6 +46,22 @@ function quoteOptions(element, { style, given, right }, options) {
 }
 
 /**
+ * Puts the question into a verdict's card, and extends the card over the evidence and the paragraph with the reason.
+ * @param {Element} element A verdict, whose question may be folded or scrolled out of view.
+ * @param {Element} question
+ */
+function quoteQuestion(element, { lastChild }) {
+  if (!lastChild || element.querySelector(".verdict-question")) return;
+  element.prepend(el("div", { class: "verdict-question" }, lastChild.textContent));
+  const blocks = [];
+  for (let it = element.nextElementSibling; it && !it.matches(".prose-heading, .prose-question"); it = it.nextElementSibling) {
+    blocks.push(it);
+  }
+  const end = blocks.findIndex((it) => it.matches(".prose-paragraph.prose-text"));
+  for (const block of blocks.slice(0, end + 1)) block.classList.add("verdict-reason");
+}
+
+/**
  * Shows each verdict on the nearest options of its question above it. The final verdict on a single choice takes their place.
  * @param {Element} root
  */
@@ -56,15 +72,22 @@ export function markAnswers(root) {
   const marks = new Map();
   /** @type {Set<HTMLElement>} */
   const settled = new Set();
-  for (const element of root.querySelectorAll(".prose-choice, .prose-verdict")) {
+  /** @type {Element | null} */
+  let asked = null;
+  for (const element of root.querySelectorAll(".prose-heading, .prose-question, .prose-choice, .prose-verdict")) {
     const verdict = PROSE_VERDICTS.get(element);
-    if (verdict) {
+    if (element.matches(".prose-heading, .prose-question")) {
+      asked = element.matches(".prose-heading") ? null : element;
+      element.classList.remove("is-settled");
+    } else if (verdict) {
+      if (asked && !element.closest(".scorecard")) quoteQuestion(element, asked);
       const options = questions.get(verdict.of) || [];
       const isFinal = verdict.right.length > 0 || verdict.style === "right";
       if (verdict.form === "choice" && isFinal && options.length > 0 && !element.closest(".scorecard")) {
         quoteOptions(element, verdict, options);
         for (const option of options) settled.add(option);
       }
+      if (asked && isFinal && !element.closest(".scorecard") && options.every((it) => settled.has(it))) asked.classList.add("is-settled");
       for (const option of options) marks.set(option, [...(marks.get(option) || []), verdict]);
       if (verdict.right.length > 0) questions.delete(verdict.of);
     } else if (element instanceof HTMLElement && element.dataset.letter) {

@@ -132,6 +132,12 @@ package struct Console: Sendable {
       }
       let before: TimelinePosition = timeline.place
       var outcome = outcome(of: verb, Array(words.dropFirst()))
+      if outcome.exit != 0, timeline.place == before, line.contains(";") || line.contains("&&") {
+        let note = Text(
+          "\(first) is a tutor command, so it needs its own line. Nothing was run.",
+          "\(first) 是教程自带的命令，必须单独占一行。这一行没有执行。")
+        outcome = .refused(note[language], exit: outcome.exit)
+      }
       log(line, outcome)
       if timeline.place != before || !isIdle { endedLines = [] }
       outcome.out = aloud(outcome.out)

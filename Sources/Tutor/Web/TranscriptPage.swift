@@ -83,8 +83,11 @@ package struct TranscriptPage {
   }
 
   package var html: String {
-    let isSandbox: Bool = transcript.start?.kind == "sandbox"
-    let untitled: String = isSandbox ? Text("Sandbox", "沙箱")[language] : "kubestep"
+    let kinds: [String: Text] = [
+      "sandbox": Text("Sandbox", "沙箱"), "quiz": Text("Quiz", "测验"), "exam": Text("Exam", "考试"),
+      "interview": Text("Interview", "面试"),
+    ]
+    let untitled: String = kinds[transcript.start?.kind ?? ""]?[language] ?? "kubestep"
     let name = transcript.header.title.isEmpty ? untitled : transcript.header.title
     let title = TerminalSanitizer.line(String(name.unicodeScalars.prefix(200)))
     let learner = String((transcript.start?.learner ?? "").unicodeScalars.prefix(100))

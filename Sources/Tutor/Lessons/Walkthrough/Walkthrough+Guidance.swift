@@ -19,8 +19,15 @@ extension Walkthrough {
     return true
   }
 
-  /// An answer that is typed where a command is expected: in a task, or at an inspection.
+  /// An answer that is typed where a command is expected: in a task, at an inspection, or after a verdict.
   package func reply(toStrayAnswer line: SentenceDetector) -> PromptReply? {
+    if !isFree, !console.isElsewhere, phase == .over, [.predict, .question].contains(step.kind),
+      console.settings.isTerminal, !isInPast, console.debugger.traceWalk == nil,
+      ["b", "c"].contains(line.text)
+    {
+      return .help(
+        note("(This question is closed. Press Enter to continue.)", "（这道题已经结束。按回车继续。）"))
+    }
     // These are short for `back` and `continue` where there is somewhere to go.
     let isIdle: Bool =
       line.text == "b"

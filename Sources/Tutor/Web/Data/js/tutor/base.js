@@ -12,10 +12,12 @@ export function keepPreferences(settings) {
     tab.get("language") || (settings.isLanguageChosen ? pageLanguage() : browser.get("language") || preferred)
   );
   onLanguage(() => [tab, browser].forEach((storage) => storage.set("language", pageLanguage())));
-  if (browser.get("theme")) root.dataset.theme = browser.get("theme");
-  new MutationObserver(() => browser.set("theme", root.dataset.theme)).observe(root, {
-    attributeFilter: ["data-theme"],
-  });
+  // Each start of `kubestep web` has another port, and so other storage, but the same cookies.
+  const theme = (/\bkubestep-theme=(\w*)/.exec(document.cookie) || ["", browser.get("theme")])[1];
+  if (theme) root.dataset.theme = theme;
+  new MutationObserver(() => {
+    document.cookie = `kubestep-theme=${root.dataset.theme || ""}; path=/; max-age=31536000; samesite=strict`;
+  }).observe(root, { attributeFilter: ["data-theme"] });
 }
 
 /**

@@ -30,6 +30,7 @@ export function courseIntroduction(page, lessons, progress) {
       el("h2", null, tr("Pause, step and rewind a Kubernetes cluster. Then ask it why.", "暂停、单步、回退 Kubernetes 集群，再问一句为什么。")),
       el("p", { class: "course-lead" }, text),
       el("a", { class: "button primary", href: tutorAddress(first ? first.session : "sandbox") }, action),
+      first && el("a", { class: "button", href: tutorAddress("sandbox") }, tr("Open the sandbox", "打开沙箱")),
       first && el("p", { class: "muted" }, [first.title, ...courseLength(first)].join(" · ")),
       trackChooser(page, progress)
     ),

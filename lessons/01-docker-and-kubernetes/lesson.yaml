@@ -30,6 +30,7 @@ world:
 steps:
   - id: scene
     kind: text
+    stage: compose customer
     picture: compose
     claims:
       - {lines: "docker ps -aq", equals: 0}
@@ -51,6 +52,7 @@ steps:
   # https://docs.docker.com/engine/network/port-publishing/
   - id: run
     kind: task
+    stage: customer workstation:request/localhost:8080 image/shop/web:1 host/workstation
     picture: image/shop/web:1 host/workstation
     needs:
       - {lines: "docker images -q shop/web:1", equals: 1}
@@ -125,7 +127,6 @@ steps:
   - id: own-layer
     kind: predict
     picture: container/web layers
-    result: commands/curl* container/web layers
     form: choice
     before: [docker rm -f $(docker ps -aq), docker run -d --name web -p 8080:80 shop/web:1]
     claims:
@@ -263,9 +264,10 @@ steps:
   # https://docs.docker.com/engine/swarm/key-concepts/
   - id: many-machines
     kind: predict
+    stage: customer workstation:request/192.168.56.105:5678
     picture: host/server-*
     form: choice
-    before: docker -H ssh://server-1 run -d --name catalog --restart always hashicorp/http-echo:1.0 -text=hats
+    before: docker -H ssh://server-1 run -d --name catalog --restart always -p 5678:5678 hashicorp/http-echo:1.0 -text=hats
     claims:
       - {lines: "docker -H ssh://server-1 ps -q", equals: 1}
       - {lines: "docker -H ssh://server-2 ps -q", equals: 0}
@@ -281,6 +283,7 @@ steps:
   # https://kubernetes.io/docs/concepts/architecture/ and https://kubernetes.io/docs/concepts/workloads/pods/
   - id: cluster
     kind: task
+    stage: compose customer nodes
     picture: nodes
     points: 2
     claims:
@@ -317,6 +320,7 @@ steps:
   # https://kubernetes.io/docs/concepts/overview/#going-back-in-time and https://kubernetes.io/docs/concepts/architecture/controller/
   - id: wished-state
     kind: task
+    stage: customer nodes
     picture: nodes
     before:
       # Otherwise the Compose shop would still respond on localhost, and look like the cluster's.
@@ -375,7 +379,7 @@ steps:
   # https://kubernetes.io/docs/tutorials/stateless-application/expose-external-ip-address/
   - id: expose
     kind: task
-    picture: balancer nodes
+    picture: balancer nodes plain
     points: 2
     needs:
       - {object: deployment/web, path: .status.readyReplicas, equals: 2}
@@ -430,6 +434,7 @@ steps:
   # https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy
   - id: same-crash
     kind: walk
+    stage: customer workstation:request/203.0.113.10 nodes
     fails:
       - curl -s http://203.0.113.10/checkout
     autostart: true
@@ -568,6 +573,7 @@ steps:
   # produced from docker build will work with all CRI implementations": https://kubernetes.io/blog/2022/02/17/dockershim-faq/
   - id: who-runs-it
     kind: predict
+    stage: customer workstation:request/203.0.113.10 nodes
     picture: image/registry.example.com/shop/web:1 pod/web-* images
     result: nodes plain .status.nodeInfo.containerRuntimeVersion
     form: choice
@@ -593,6 +599,7 @@ steps:
   # https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-update-deployment
   - id: rolling-update
     kind: walk
+    stage: customer workstation:request/203.0.113.10
     autostart: true
     picture: deploy/web images
     before:

@@ -121,7 +121,7 @@ steps:
   - id: kernel
     kind: predict
     picture: host/workstation
-    result: host/workstation commands
+    result: text
     form: choice
     before: [docker rm -f box, docker run -d --name box alpine:3.20 sleep 86400]
     claims:
@@ -141,7 +141,7 @@ steps:
     kind: predict
     countsHeader: true
     picture: host/workstation
-    result: host/workstation commands
+    result: text
     form: choice
     needs:
       - {output: docker exec box ps, contains: sleep 86400}
@@ -354,7 +354,7 @@ steps:
   - id: cmd
     kind: predict
     picture: image/greet
-    result: image/greet commands
+    result: text
     form: choice
     before: [cd ~, docker build -q -t greet greet]
     experiment: [docker run --rm greet, docker run --rm greet ls]

@@ -42,6 +42,7 @@ steps:
   # components.
   - id: scene
     kind: text
+    stage: kubectl control-plane nodes component/kubelet
     picture: control-plane nodes component/kubelet
     mark: ["kube-apiserver"]
     claims:
@@ -163,6 +164,7 @@ steps:
   # https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes.
   - id: list-watch
     kind: task
+    stage: kubectl
     picture: pod/brief etcd//registry/pods/default/brief
     points: 1
     world: fresh
@@ -202,6 +204,7 @@ steps:
   # horizontally.
   - id: kubectl
     kind: predict
+    stage: kubectl control-plane nodes component/kubelet
     result: commands/kubectl* component/kube-apiserver traffic
     fails:
       - kubectl get pods
@@ -389,6 +392,7 @@ steps:
   # with OutOfcpu or OutOfmemory if the node lacks the resources.
   - id: who-decides
     kind: predict
+    stage: kubectl control-plane nodes component/kubelet
     picture: component/kube-scheduler nodes plain
     form: choice
     mark: [Running]
@@ -491,6 +495,7 @@ steps:
   # https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/: deleting the mirror pod does not stop the static pod.
   - id: static
     kind: predict
+    stage: kubectl nodes component/kubelet kube-system:pod/*-control-plane
     picture: kube-system:pod/*-control-plane
     result: commands/*delete* kube-system:pod/kube-scheduler-* pod/new
     form: choice
@@ -511,6 +516,7 @@ steps:
   # The same page, "Dynamic addition and removal of static pods".
   - id: repair
     kind: task
+    stage: kubectl nodes component/kubelet
     picture: deploy/web
     diagnosis: true
     world: kubeadm
@@ -574,6 +580,7 @@ steps:
   # https://kubernetes.io/docs/concepts/architecture/leases/.
   - id: second-repair
     kind: task
+    stage: kubectl control-plane nodes component/kubelet
     picture: deploy/web images
     diagnosis: true
     points: 6

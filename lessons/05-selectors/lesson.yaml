@@ -449,7 +449,7 @@ steps:
       - kubectl apply -f old-rc.yaml
       - kubectl set selector service prod 'env in (prod,qa)'
     picture: svc/prod pod/a* rs/web labels
-    result: commands
+    result: text
     form: choice
     needs:
       - {object: rc/old, exists: false}
@@ -576,6 +576,7 @@ steps:
   # https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#pod-template-hash-label
   - id: rollout
     kind: walk
+    stage: deploy/shop
     autostart: true
     picture: deploy/shop images .metadata.labels.app
     needs:

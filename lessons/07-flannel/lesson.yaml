@@ -231,7 +231,6 @@ steps:
   # pkg/backend/udp: the proxy reads the UDP socket and writes the inner packet to the TUN device.
   - id: unwrap
     kind: predict
-    result: hosts traffic
     fails:
       - on pod1 ping -c 1 -W 1 10.244.2.3 | grep packets
     scene: packet
@@ -440,7 +439,6 @@ steps:
   # Its caveat about expiring ARP entries does not apply to the permanent entries that pkg/backend/vxlan/device.go adds.
   - id: daemon
     kind: predict
-    result: hosts traffic
     scene: packet
     mark: [packet loss]
     form: choice
@@ -464,7 +462,6 @@ steps:
   # Routers decrement the TTL: RFC 1812, section 5.3.1. So does the udp backend: decrement_ttl in pkg/backend/udp/proxy_amd64.c.
   - id: ttl
     kind: predict
-    result: hosts traffic commands
     mark: [ttl=]
     form: number
     world: netlab-vxlan
@@ -606,7 +603,7 @@ steps:
   # A ping of N bytes is N + 8 (ICMP) + 20 (IPv4) long. The udp backend takes 28, host-gw nothing.
   - id: mtu
     kind: predict
-    result: commands
+    result: text
     fails:
       - on pod1 ping -c 1 -M do -s 1423 10.244.2.3 2>&1 | grep mtu
     mark: [mtu=1450]

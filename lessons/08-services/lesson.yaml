@@ -508,7 +508,7 @@ steps:
   - id: environment
     kind: predict
     picture: pod/client $WEB_SERVICE_HOST $LATE_SERVICE_HOST
-    result: pod/client $WEB_SERVICE_HOST $LATE_SERVICE_HOST commands/*getent*
+    result: text
     form: choice
     claims:
       - {output: kubectl exec client -- env, contains: WEB_SERVICE_HOST}

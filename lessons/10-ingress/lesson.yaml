@@ -156,6 +156,7 @@ steps:
   # https://kubernetes.io/docs/concepts/services-networking/service/#publishing-services-service-types
   - id: release
     kind: task
+    stage: ingress-nginx:pod/ingress-nginx-controller-* svc/tea svc/books ingress/shops
     picture: request/tea.example@203.0.113.12
     points: 2
     needs:
@@ -319,6 +320,7 @@ steps:
   # getBackendServers and serviceEndpoints.
   - id: behind
     kind: walk
+    stage: ingress-nginx:pod/ingress-nginx-controller-* ingress/shops
     autostart: true
     picture: pod/tea-*
     needs:
@@ -487,7 +489,7 @@ steps:
   - id: tls
     kind: predict
     picture: ingress/shops secret/*-cert plain
-    result: ingress/shops secret/*-cert plain commands
+    result: text
     mark: [Fake]
     form: choice
     before:
@@ -576,6 +578,7 @@ steps:
   # Its release 2.4.2 supports Gateway API 1.4.1: https://docs.nginx.com/nginx-gateway-fabric/overview/technical-specifications/.
   - id: gateway
     kind: walk
+    stage: gateway/public pod/public-nginx-*
     autostart: true
     picture: gateway/public
     world:

@@ -108,7 +108,7 @@ steps:
   - id: endpoints
     kind: predict
     picture: svc/shop endpointslice/shop-* .status.podIP
-    result: svc/shop endpointslice/shop-* .status.podIP commands/*delete*
+    result: text
     form: choice
     world: fresh
     experiment:

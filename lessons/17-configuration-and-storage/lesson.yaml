@@ -161,7 +161,7 @@ steps:
   - id: base64
     kind: predict
     picture: secret/db
-    result: secret/db commands
+    result: text
     form: choice
     needs: [*first-password, *first-password-used]
     experiment:

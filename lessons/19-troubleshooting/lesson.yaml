@@ -453,7 +453,7 @@ steps:
     fails:
       - kubectl logs -n kube-system kube-apiserver-control-plane --previous
     picture: component/kube-apiserver component/kubelet@control-plane
-    result: component/kube-apiserver component/kubelet@control-plane commands
+    result: text
     form: choice
     world: kubeadm
     before:

@@ -195,7 +195,7 @@ steps:
       - kubectl apply -f cart.yaml --dry-run=server
     form: choice
     picture: nodes
-    result: commands
+    result: text
     world: {nodes: 1, age: 10, files: [cart.yaml, search.yaml]}
     mark: [unknown field]
     experiment:

@@ -181,7 +181,6 @@ revisions:
   - {subject: lesson-cluster-maintenance, number: 3, releases: ["0.8.0"], contents: ["9fc61c2fb446d0cc28c7fad35ee6b1d0","ca38b86c1f1690ef2e074c08088c9559","2609a0ff3640af6589a4ac91fb558765"]}
   - {subject: lesson-troubleshooting, number: 8, releases: ["0.8.0"], contents: ["832ead13867679758a74f6f3adeaa754"]}
   - {subject: lesson-flannel, number: 11, releases: ["0.8.0"], contents: ["4655ecff16210b1a48db45a3dba87d87","df309690c9b7daf653db7943b4de84c7"]}
-  - {subject: lesson-docker-and-kubernetes, number: 10, releases: [], contents: ["37202e1b82289610cb5a86b65b767ac3"]}
   - {subject: lesson-workloads, number: 9, releases: [], contents: ["034754f05f7f4d4b147270a559277256"]}
   - {subject: lesson-architecture, number: 10, releases: [], contents: ["9b0904d3e3cec0f8a2f77a745eb2550f","1375349c61686b10e95c6f49212745a1"]}
   - {subject: lesson-images-and-containers, number: 8, releases: [], contents: ["f357e57c6f3074af1792e6b8e8157a47"]}
@@ -208,3 +207,4 @@ revisions:
   - {subject: lesson-monitoring, number: 10, releases: [], contents: ["e393f8e7bca5e3aca4163b3d7e38394b"]}
   - {subject: exam, number: 12, releases: [], contents: ["941886d38a09228bb6f2088ec6c19cb6"]}
   - {subject: lesson-ingress, number: 10, releases: [], contents: ["9137b14e504c2daa7a67df43b8f932fb"]}
+  - {subject: lesson-docker-and-kubernetes, number: 11, releases: [], contents: ["11d44df93f07b98aac3399a034df54d1"]}

@@ -13,7 +13,7 @@ package struct Snapshot: Sendable {
   /// Sentences in place of boxes.
   let isAccessible: Bool
   /// True during a scored task whose point is to find a cause.
-  let hidesCauses: Bool
+  var hidesCauses: Bool
   /// A command with more changes than this also groups those of different objects.
   let longestChangeList: Int
   /// Where and for whom a line would run now.

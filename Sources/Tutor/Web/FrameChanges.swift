@@ -60,7 +60,11 @@ struct FrameChanges: Sendable {
     guard count > 0 else { return }
     frame["changeCount"] = .int(Int64(count))
     frame["changes"] = .array(steps.map { tree(of: $0.change, number: $0.number, language) })
-    guard let shown else { return }
+    frame["beats"] = Value(numbers: Snapshot.beats(of: steps.map(\.change)))
+    guard let shown else {
+      frame["outcome"] = .string(snapshot.outcome(of: steps.map(\.change), since: origin))
+      return
+    }
     frame["change"] = tree(of: shown, number: count, language)
     frame["isChangeNew"] = .bool(isShownNew)
   }

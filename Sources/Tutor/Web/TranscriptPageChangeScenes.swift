@@ -32,7 +32,8 @@ struct PageChangeScenes {
     let (end, isAboutDocker): (Snapshot, Bool) = (frame.snapshot, frame.isAboutDocker)
     let hasPacket: Bool = frame.scene == .packet
     let needsReplay: Bool =
-      hasPacket || lastScenes.map { present.keepsMachines(of: $0, through: changes.new) } != true
+      hasPacket || frame.sendsRequest
+      || lastScenes.map { present.keepsMachines(of: $0, through: changes.new) } != true
     let size: Int = max(1, present.thingCount / 50)
     var previous: Snapshot?
     var (scenes, count): (Int?, Int) = (nil, 0)

@@ -1,4 +1,6 @@
+import Cluster
 import Console
+import LessonContent
 import Lessons
 import Resources
 import Tree
@@ -7,31 +9,28 @@ import Tree
 ///
 /// A frame keeps copies of the session and does its work on demand, so making one is cheap.
 package struct ViewFrame: Sendable {
+  /// More than any scene draws one by one.
+  private static let createdLimit: Int = 2_000
+
   /// 0 for the opening.
   package let number: Int
   package let input: String
   let session: any Session
   /// The session of the previous frame.
   private let earlier: (any Session)?
-  /// Nil leaves the choice to the world, which a quiz or an exam may not have built yet.
-  private let choice: SceneKind?
-  /// True if the picture is shown instead of that scene.
-  private let isFocused: Bool
-  /// The picture that a typed line asked for or suggests, in place of the lesson's.
-  private let requested: Focus?
-  private let isBlank: Bool  // True at a quiz question without a world, until a command runs.
+  private let choice: ViewChoice
+  /// Finding the requests of a task's goals runs their commands, so that is done once.
+  private let deferredFocus: Deferred<Focus>
 
   package init(_ session: any Session, input: String, previous: ViewFrame?) {
     number = previous.map { $0.number + 1 } ?? 0
     self.input = input
     self.session = session
     earlier = previous?.session
-    choice = Self.choose(for: session, input: input, previous: previous)
-    (isFocused, requested) = Self.chooseFocus(for: session, input: input, previous: previous)
-    isBlank =
-      previous?.isAtScreen(of: session) == true
-      ? previous?.isBlank == true && Self.builtConsole(of: session)?.typed.last != input
-      : session.quizQuestion.map { $0.world == nil } ?? false
+    let choice = ViewChoice(
+      session, line: input.trimmed, after: previous.map { ($0.session, $0.choice) })
+    self.choice = choice
+    deferredFocus = Deferred { choice.focus(in: session) }
   }
 
   /// The snapshot whose world is shown.
@@ -42,9 +41,9 @@ package struct ViewFrame: Sendable {
 
   /// The scene to show: never `docker`, which is a variant of `cluster`.
   package var scene: SceneKind {
-    if isFocused { return .focus }
-    if Self.builtConsole(of: session)?.debugger.traceWalk != nil { return .packet }
-    let kind = choice ?? snapshot.suitableScene
+    if choice.isFocused { return .focus }
+    if session.builtConsole?.debugger.traceWalk != nil { return .packet }
+    let kind: SceneKind = choice.overview ?? snapshot.suitableScene
     return kind == .docker ? .cluster : kind
   }
 
@@ -77,12 +76,23 @@ package struct ViewFrame: Sendable {
     tree["cluster"] = scenes.cluster.tree
     tree["objects"] = scenes.objects.tree
     tree["requests"] = .array(scenes.requests)
-    tree["packet"] = snapshot.packetScene(&cache)
-    addPicture(to: &tree, in: snapshot, at: snapshot.steppedChange)
     let focus: Focus = focus
+    let sent: [RequestTally] = focus.addsTraffic ? focus.traffic ?? [] : focus.stage.goalRequests
+    let ping: SentRequest? = sent.map(\.request).last { $0.program == "ping" }
+    tree["packet"] = snapshot.packetScene(&cache, ping: scene == .packet ? ping : nil)
+    addPicture(to: &tree, in: snapshot, at: snapshot.steppedChange)
+    let illustrator = Illustrator(snapshot, Focus())
+    let created: [VisibleChange.Subject] =
+      visibleStart.map { snapshot.creations(since: $0.console.snapshot) } ?? []
+    tree["created"] = .array(
+      created.suffix(Self.createdLimit).map { .string(illustrator.id(of: $0)) })
+    tree["choosesView"] = choice.isAsked ? true : nil
     tree["isFramed"] = .bool(focus.framing?.subjects.isEmpty == false || focus.addsTraffic)
     tree["isNewWorld"] = earlier != nil && previousSnapshotOfWorld == nil ? true : nil
-    tree["isBlank"] = isBlank ? true : nil
+    let lacksSubject: Bool =
+      session.quizQuestion.map { $0.world == nil || !illustrator.hasWorkloads }
+      ?? ((session as? Walkthrough)?.lacksSubject == true)
+    tree["isBlank"] = lacksSubject && !choice.hasRunCommand ? true : nil
     tree["pause"] = session.shownWalkPause.map { .string($0.id) }
     changes?.add(to: &tree, language)
     return tree
@@ -95,7 +105,12 @@ package struct ViewFrame: Sendable {
       ?? snapshot.steppedChange.map { snapshot.picture(at: $0).plain }
   }
 
-  private var focus: Focus { requested ?? session.focus }
+  private var focus: Focus { deferredFocus.value }
+
+  /// True if its picture sends a request in a copy of the world.
+  var sendsRequest: Bool {
+    ((focus.framing?.subjects ?? []) + (focus.stage.subjects ?? [])).contains(where: \.sendsRequest)
+  }
 
   /// Sets `picture` and `links`.
   ///
@@ -137,7 +152,7 @@ package struct ViewFrame: Sendable {
       .tree
   }
 
-  var isAboutDocker: Bool { (choice ?? snapshot.suitableScene) == .docker }
+  var isAboutDocker: Bool { (choice.overview ?? snapshot.suitableScene) == .docker }
 
   /// The YAML, the changes since the previous frame and the `why` of a thing; nil for an unknown id.
   package func details(of id: String) -> Value? {
@@ -174,82 +189,5 @@ package struct ViewFrame: Sendable {
     guard let earlier, earlier.itemIndex != session.itemIndex else { return false }
     guard let step = session.lessonPosition?.lesson.steps[session.itemIndex] else { return true }
     return step.world != nil || !step.before.isEmpty
-  }
-
-  // MARK: Sessions
-
-  /// Nil while a quiz or an exam has not built its world.
-  private static func builtConsole(of session: any Session) -> Console? {
-    session.pendingWorld == nil ? session.console : nil
-  }
-
-  /// A step picks the scene when it begins. After that `map` and `trace` change it, and outside
-  /// lessons so do Docker commands and faults.
-  private static func choose(for session: any Session, input: String, previous: ViewFrame?)
-    -> SceneKind?
-  {
-    let lesson = session.lessonPosition?.lesson
-    guard let previous, previous.isAtScreen(of: session) else {
-      if let named = session.namedScene, named != .focus { return named }
-      if let lesson { return lesson.scene(ofStep: session.itemIndex) }
-      return session.mode == .sandbox ? session.console.snapshot.suitableScene : nil
-    }
-    let line = input.trimmed
-    // An answer to a question may look like a command.
-    guard let asked = SceneKind(line: line), let console = builtConsole(of: session),
-      console.typed.last?.trimmed == line
-    else { return previous.choice }
-    guard line.hasPrefix("map") || line.hasPrefix("trace") else {
-      return lesson == nil ? asked : previous.choice
-    }
-    guard session.exit == 0 else { return previous.choice }
-    guard line == "map" else { return asked }
-    let suitable = console.snapshot.suitableScene
-    return suitable == .docker && previous.choice != .docker ? .cluster : suitable
-  }
-
-  private func isAtScreen(of other: any Session) -> Bool {
-    session.itemIndex == other.itemIndex && session.shownWalkPause?.id == other.shownWalkPause?.id
-  }
-
-  /// A step or a pause shows its picture when it begins. `picture` and a `why` that finds a cause
-  /// replace it, `map` and `trace` leave it, and other lines suggest one where the lesson has none.
-  /// The requests of a typed line are drawn on top of it.
-  private static func chooseFocus(for session: any Session, input: String, previous: ViewFrame?)
-    -> (isFocused: Bool, requested: Focus?)
-  {
-    let isNamed: Bool = session.namedScene == .focus
-    guard let previous, previous.isAtScreen(of: session) else { return (isNamed, nil) }
-    let lesson = session as? Walkthrough
-    if isNamed, lesson?.showsResult == true,
-      (previous.session as? Walkthrough)?.showsResult == false
-    {
-      return (true, nil)
-    }
-    let line: String = input.trimmed
-    guard let console = builtConsole(of: session), let earlier = builtConsole(of: previous.session)
-    else { return (isNamed, nil) }
-    let verb: Substring = line.prefix { $0 != " " }
-    if ["map", "trace"].contains(verb), session.exit == 0 { return (false, nil) }
-    if line == "picture" { return (true, nil) }
-    if let framing = Framing(suggestedBy: line, in: console.snapshot),
-      session.focus.framing == nil || ["picture", "why"].contains(verb)
-    {
-      return (true, Focus(framing))
-    }
-    if lesson?.hidesTraffic != true, console.typed.last?.trimmed == line,
-      console.snapshot.steppedChange == nil, console.snapshot.continues(earlier.snapshot),
-      case let traffic = console.snapshot.traffic(since: earlier.snapshot.trafficMark),
-      !traffic.isEmpty
-    {
-      return (true, session.focus.adding(traffic))
-    }
-    return console.snapshot.isUnchanged(since: earlier.snapshot)
-      ? (previous.isFocused, previous.requested)
-      : (
-        isNamed
-          || previous.isFocused && (console.isLookingBack || console.snapshot.steppedChange != nil),
-        console.isLookingBack ? previous.requested : nil
-      )
   }
 }

@@ -72,7 +72,7 @@ def test_live_view_steps_both_ways_with_the_scene_of_each_change(page, kubestep)
         page.wait_for_selector('.viewer[data-frame="3"][data-change="0"]')
         expect(page.locator(".viewer-status")).to_have_text("Viewing the past")
         assert press(page, ",", 2) == "No new changes."
-        assert press(page, ",", 1) == WEB
+        assert press(page, ",", 1) == "Pod web is now Running."
         expect(page.locator(".change-position")).to_have_text(f"{count} changes")
         backward = [press(page, ",", 1, index) for index in reversed(range(count))]
         assert "creates" in backward[-1]
@@ -208,7 +208,7 @@ def test_a_few_changed_pods_are_never_grouped(page, name, nodes):
 @pytest.mark.parametrize("motion", ["reduce", "no-preference"])
 @pytest.mark.parametrize("name", SCENES)
 def test_scene_scrolls_to_what_changed_once(page, name, motion):
-    page.set_viewport_size({"width": 700, "height": 500})
+    page.set_viewport_size({"width": 700, "height": 400})
     start(page, name, motion)
     apps = [f"app{index}" for index in range(12)]
     pods = [pod(app, index, app) for index, app in enumerate(apps)]

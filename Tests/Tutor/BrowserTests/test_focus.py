@@ -15,7 +15,7 @@ BOXES = """() => [...document.querySelectorAll(".graph-face, .graph-label")].map
 CROSSED = """() => [...document.querySelectorAll(".graph-lines .graph-stroke")].flatMap((path) => {
   const points = Array.from({ length: path.getTotalLength() / 4 },
     (_, index) => path.getPointAtLength(4 * index).matrixTransform(path.getScreenCTM()));
-  return [...document.querySelectorAll(".graph-face")].filter((face) => {
+  return [...document.querySelectorAll(":not(.is-holder) > .graph-face, .graph-name")].filter((face) => {
     const { left, top, right, bottom } = face.getBoundingClientRect();
     return points.some(({ x, y }) => x > left + 1 && x < right - 1 && y > top + 1 && y < bottom - 1);
   }).map((face) => face.dataset.id);
@@ -124,7 +124,7 @@ def test_pictures_fit_without_overlapping_or_folding(page, draw):
             assert page.evaluate(LEAST_TEXT) >= 12
 
 
-def test_cards_keep_their_places_through_a_rollout(page, draw):
+def test_cards_keep_their_columns_through_a_rollout(page, draw):
     page.set_viewport_size({"width": 682, "height": 580})
     frames = []
     for index, (old, new) in enumerate([(3, 0), (3, 1), (2, 2), (1, 3), (0, 3)]):
@@ -135,12 +135,11 @@ def test_cards_keep_their_places_through_a_rollout(page, draw):
         front = card("Service", "web", "10.96.0.1", links=[link("Service web", "sends", it["id"]) for it in pods])
         picture = flatten([card("Deployment", "web", children=sets), front])
         frames.append({**frame(1, []), **picture, "changeIndex": index - 1})
-    page.evaluate("(frames) => scene.plan(frames)", frames)
     seen = {}
     for index in [0, 1, 2, 3, 4, 2, 0]:
-        page.evaluate("(index) => scene.update(scene.frames[index], scene.frames[index - 1])", index)
+        page.evaluate("(frame) => scene.update(frame, null)", frames[index])
         for name, position in page.evaluate(POSITIONS).items():
-            assert seen.setdefault(name, position) == position
+            assert seen.setdefault(name, position[0]) == position[0]
     assert len(seen) == 10
 
 
@@ -178,6 +177,7 @@ def test_only_changed_values_are_marked_and_only_health_is_checked(page, draw):
 
 
 def test_a_large_picture_folds_around_its_mark(page, draw):
+    page.set_viewport_size({"width": 700, "height": 400})
     pods = [[running(f"web-{n}-{it}", isMarked=n == it == 9) for it in range(11)] for n in range(11)]
     draw([node(n, 50, pods[n]) for n in range(11)])
     expect(find(page, "Pod web-9-9")).to_be_in_viewport(ratio=0.99)
@@ -192,7 +192,7 @@ def test_folding_keeps_a_blocked_request(page, draw):
     kinds = ["sends"] * 20 + ["blocked"]
     clients = [running(f"c{n}", links=[link(f"Pod c{n}", kind, "Pod api", count=1)]) for n, kind in enumerate(kinds)]
     draw([running("api"), *clients])
-    expect(page.locator(".graph-note")).to_have_count(1)
+    expect(page.locator(".is-group")).to_have_count(1)
     expect(find(page, "Pod c20")).to_be_attached()
 
 
@@ -200,6 +200,12 @@ def test_a_replacement_with_the_same_name_is_new(page, draw):
     before = draw([running("db-0")], [pod("db-0") | {"created": 1000}])
     draw([running("db-0")], [pod("db-0") | {"created": 9000}], before)
     expect(page.locator(".graph-badge:visible")).to_have_text(["new"])
+
+
+def test_a_thing_that_only_came_into_view_is_not_new(page, draw):
+    before, after = draw([running("a")]), draw([running("a")], [pod("a")])
+    page.evaluate("([frame, previous]) => scene.update(frame, previous)", [{**after, "created": []}, before])
+    assert marks(page) == {}
 
 
 def test_a_rewind_does_not_mark_a_restored_pod_as_new(page, draw):
@@ -282,8 +288,8 @@ def test_the_tutor_has_one_clock_one_picture_and_one_tab_stop(page, url):  # noq
     assert copy.bounding_box()["height"] > 30
 
 
-def test_only_a_quiz_question_with_a_world_has_a_picture(page, kubestep, tmp_path):
-    words = ["quiz", "published-port", "etcd-shrink-file", "--seed", "1"]
+def test_only_a_quiz_question_with_a_workload_has_a_picture(page, kubestep, tmp_path):
+    words = ["quiz", "not-equal", "etcd-shrink-file", "--seed", "1"]
     page.goto(convert(kubestep, record(kubestep, tmp_path, words, ["skip"])))
     blank = {}
     for position in (0, 1):

@@ -107,7 +107,7 @@ def test_the_divider(page, url):
     assert share() == 60
     expect(divider).to_have_attribute("aria-valuenow", "60")
     divider.dblclick()
-    assert share() == 50
+    assert share() == 47
 
 
 @pytest.mark.parametrize(

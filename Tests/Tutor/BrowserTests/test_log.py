@@ -18,7 +18,7 @@ def test_the_text_after_a_picture_is_in_view(page, url):
     expect(last_turn(page).locator(".prose-text").first).to_be_in_viewport()
 
 
-def test_the_task_stays_in_view_when_an_editor_replaces_the_picture(page, url):
+def test_the_task_stays_in_view_when_an_editor_opens(page, url):
     visit(page, url, "lesson/workloads")
     inputs = sample_inputs("workloads")
     first_edit = next(index for index, line in enumerate(inputs) if "slow.yaml" in line)
@@ -26,7 +26,7 @@ def test_the_task_stays_in_view_when_an_editor_replaces_the_picture(page, url):
         while page.get_attribute("main", "data-unread") == "true":
             page.keyboard.press("PageDown")
         enter(page, line)
-    expect(page.locator("html.draws-picture")).to_have_count(0)
+    expect(page.locator(".tutor-editor")).to_be_visible()
     expect(page.locator(".tutor-echo").last).to_be_in_viewport()
 
 

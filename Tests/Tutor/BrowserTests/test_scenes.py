@@ -35,8 +35,8 @@ def pod(name, node=0, app="web", **fields):
 
 
 def frame(n, pods, nodes=3, down=(), requests=(), apps=("web", "db")):
-    cluster = [thing("Client", "kubectl"), thing("ControlPlane", "main")]
-    cluster += [thing("Component", name, parent="ControlPlane main") for name in ["etcd", "kube-apiserver"]]
+    cluster = [thing("Client", "kubectl"), thing("ControlPlane", "main", id="ControlPlane")]
+    cluster += [thing("Component", name, parent="ControlPlane") for name in ["etcd", "kube-apiserver"]]
     for index in range(nodes):
         cluster.append(thing("Node", f"node-{index}", state="Ready"))
         cluster.append(thing("Component", "kubelet", id=f"kubelet {index}", parent=f"Node node-{index}"))
@@ -50,6 +50,7 @@ def frame(n, pods, nodes=3, down=(), requests=(), apps=("web", "db")):
     ties += [{"kind": "selects", "from": "Service web", "to": it["id"]} for it in pods if it["owner"] == "web"]
     return {
         "n": n,
+        "created": [it["id"] for it in pods],
         "cluster": {"things": cluster, "ties": []},
         "objects": {"things": objects, "ties": ties},
         "requests": [{"from": source, "to": "Component kube-apiserver", "label": label} for source, label in requests],
@@ -86,16 +87,15 @@ def assert_apart(positions):
 @pytest.mark.parametrize("name", SCENES)
 def test_nothing_moves_when_pods_come_and_go(page, name):
     start(page, name)
-    pods = [pod("m"), pod("z", 1), pod("a"), pod("db-1", 2, "db"), pod("b"), pod("bare", None, "bare"), pod("c")]
+    pods = [pod("m"), pod("z", 1), pod("a"), pod("db-1", 2, "db"), pod("b"), pod("bare", None, "bare"), pod("c", 1)]
     frames = [frame(n, sorted(pods[:n], key=lambda it: it["name"])) for n in range(len(pods) + 1)]
     frames += [frame(len(frames) + n, pods[1:]) for n in range(2)]
-    page.evaluate("(frames) => scene.plan(frames)", frames)
     seen = {}
     for data in frames + frames[::-1]:
         positions = show(page, data)
         assert_apart(positions)
         for thing_id, position in positions.items():
-            assert seen.setdefault(thing_id, position) == position, (data["n"], thing_id)
+            assert seen.setdefault(thing_id, position[:2]) == position[:2], (data["n"], thing_id)
     assert {it["id"] for it in pods} <= set(seen)
 
 
@@ -148,7 +148,7 @@ def test_many_new_pods_arrive_as_groups(page, name):
     assert set(marks(page).values()) == {"new"}
 
 
-def test_a_new_pod_displaces_nothing_in_the_cluster_without_a_plan(page):
+def test_a_new_pod_displaces_nothing_in_the_cluster(page):
     start(page, "Cluster")
     before = show(page, frame(0, [pod("m"), pod("z", 1)]))
     after = show(page, frame(1, [pod("a"), pod("bare", None), pod("m"), pod("z", 1)]))
@@ -168,21 +168,16 @@ def test_hostile_names_stay_text_and_empty_scenes_explain(page, name):
     assert "appear here" in page.locator(".graph-empty").inner_text()
 
 
-def test_requests_play_in_order_and_failures_are_named(page):
-    start(page, "Cluster", motion="no-preference")
-    page.clock.install(time=0)
-    page.clock.pause_at(60)
+def test_the_last_request_is_drawn_and_failures_are_named(page):
+    start(page, "Cluster")
     requests = [("Client kubectl", "create pod"), ("kubelet 1", "update status")]
     show(page, frame(0, []))
     show(page, frame(1, [], down=["Component etcd", "kubelet 2"], requests=requests))
     label = page.locator(".graph-call")
-    assert label.text_content() == "Request from kubectl to kube-apiserver: 1/2create pod"
-    page.clock.run_for(500)
-    assert label.text_content() == "Request from kubelet to kube-apiserver: 2/2update status"
+    assert label.text_content() == "Request from kubelet to kube-apiserver: update status"
     assert page.locator(".graph-summary").inner_text() == "✕ Down: etcd, kubelet (node-2)"
-    page.emulate_media(reduced_motion="reduce")
-    show(page, frame(2, [], requests=requests))
-    assert label.text_content().endswith("2/2update status")
+    show(page, {**frame(2, [], requests=requests), "outcome": "Done."})
+    assert label.text_content() == ""
 
 
 def test_docker_hosts_hold_their_networks_and_containers(page):
@@ -195,7 +190,7 @@ def test_docker_hosts_hold_their_networks_and_containers(page):
     assert_apart(positions)
     front, back, api = (positions[it] for it in ["Network front", "Network back", "Container api"])
     assert front[0] < api[0] < front[0] + front[2]
-    assert front[1] < api[1] < back[1] < positions["Host b"][1]
+    assert front[1] < api[1] < back[1] and back[0] + back[2] < positions["Host b"][0]
     assert "also in back" in find(page, "Container api").get_attribute("aria-label")
     assert page.locator(".graph-lines .graph-joins").count() == 1
 
@@ -204,7 +199,7 @@ def test_owning_selecting_and_routing_have_their_own_lines(page):
     start(page, "Objects")
     positions = show(page, frame(0, [pod("a"), pod("b"), pod("c", app="db")]))
     tops = [positions[it][1] for it in ["Deployment web", "ReplicaSet web", "Pod a", "Service web", "Ingress site"]]
-    assert tops == sorted(set(tops))
-    counts = [page.locator(f".graph-lines .graph-{kind}").count() for kind in ["owns", "selects", "sends"]]
+    assert tops[0] == tops[4] < tops[1] == tops[3] < tops[2]
+    counts = [page.locator(f".graph-lines .graph-{kind}").count() for kind in ["owns", "selects", "routes"]]
     assert counts == [5, 2, 1]
     assert find(page, "Service web").get_attribute("aria-label").endswith("selects 2: a, b")

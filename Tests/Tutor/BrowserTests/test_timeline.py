@@ -79,7 +79,7 @@ def test_changes_play_once_unless_motion_is_reduced_or_the_world_is_large(page, 
     assert played(CREATE) == []
     page.emulate_media(reduced_motion="no-preference")
     indices = played(ROLLOUT)
-    assert indices == sorted(indices) and 1 < len(set(indices)) <= 14
+    assert indices == sorted(indices) and 1 < len(set(indices)) <= 4
     for line in ["kubectl get pods", "rewind 5", "exit", "kubectl scale deployment web --replicas=110"]:
         assert played(line) == [], line
 
@@ -120,11 +120,11 @@ def test_dragging_only_looks_and_inspect_here_moves_the_prompt(page, begin, tmp_
     assert 0 < last_stop(page) < last - 20
 
 
-def test_cards_keep_their_places_through_a_rollout(page, begin):
+def test_cards_keep_their_columns_through_a_rollout(page, begin):
     begin("sandbox", CREATE, ROLLOUT, "rewind 3")
     cards, places = page.locator('#scene-focus [data-id^="ReplicaSet "]'), set()
     for _ in range(12):
-        places.add(tuple((round(box["x"]), round(box["y"])) for box in (card.bounding_box() for card in cards.all())))
+        places.add(tuple(round(card.bounding_box()["x"]) for card in cards.all()))
         change = page.get_attribute(".viewer", "data-change")
         slider(page).press("ArrowLeft")
         expect(page.locator(".viewer")).not_to_have_attribute("data-change", change)

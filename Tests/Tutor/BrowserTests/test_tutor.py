@@ -317,7 +317,7 @@ def test_the_latest_step_is_in_view_after_a_reload(page, url):
     visit(page, url, "lesson/architecture")
     heading = page.locator(".prose-heading").last
     for _ in range(30):
-        if "3/20" in heading.inner_text():
+        if "3/20" in heading.text_content():
             break
         enter(page, "skip")
     expect(heading).to_contain_text("Change the desired state")

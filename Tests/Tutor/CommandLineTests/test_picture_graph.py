@@ -13,7 +13,7 @@ SERVICE = "Service default/web"
 
 @pytest.fixture
 def draw():
-    """Types lines, and returns the cards by ID, the links and the frame."""
+    """Types lines, and returns the cards by ID, the links and the frame. The backdrop is left out."""
 
     def flatten(cards):
         return [found for card in cards for found in [card, *flatten(card.get("parts", []))]]
@@ -24,7 +24,8 @@ def draw():
         cards = {card["id"]: card for card in flatten(frame["picture"])}
         assert len(cards) == len(flatten(frame["picture"]))
         assert all(link["from"] in cards and link["to"] in cards for link in frame["links"])
-        return cards, frame["links"], frame
+        cards = {name: card for name, card in cards.items() if not card.get("isBackdrop")}
+        return cards, [link for link in frame["links"] if {link["from"], link["to"]} <= cards.keys()], frame
 
     with Web() as web:
         yield draw
@@ -79,9 +80,9 @@ def test_a_policy_blocks_a_request_only_after_the_answer(draw):
     for line in "a", "kubectl get pods":
         cards, links, _ = draw(line, session=session)
         (blocked,) = [link for link in links if link["kind"] == "blocked"]
-        assert (blocked["from"], blocked["to"]) == ("Pod staging/preview", "Pod billing/api")
+        assert (blocked["from"], blocked["to"]) == ("Service billing/api", "Pod billing/api")
         assert "default-deny" in blocked["label"] and "health" not in cards["NetworkPolicy billing/default-deny"]
-        assert [link["count"] for link in links if link["from"] == "Service billing/api"] == [2]
+        assert sorted(link["count"] for link in links if link["from"] == "Service billing/api") == [1, 2]
 
 
 def write_prediction(**fields):
@@ -95,8 +96,11 @@ def test_an_unchanged_picture_is_only_a_warning():
     write_prediction()
     assert run("check", "demo").returncode == 0
     assert re.search(r"(?m)^warn .*guess: the picture is the same", run("check", "--strict", "demo").stdout)
-    write_prediction(result="commands")
-    assert "picture" not in run("check", "demo").stdout
+    for result in "commands", "text":
+        write_prediction(result=result)
+        assert "picture" not in run("check", "demo").stdout
+    write_prediction(stage="pod/typo")
+    assert "nothing matches pod/typo in stage" in run("check", "demo").stdout
     write_prediction(result="traffic")
     assert "nothing matches traffic in result" in run("check", "demo").stdout
 
@@ -104,7 +108,7 @@ def test_an_unchanged_picture_is_only_a_warning():
 def test_a_result_is_not_part_of_the_digest():
     write_prediction()
     assert run("archive", "--force", "demo").returncode == 0
-    write_prediction(result="commands")
+    write_prediction(result="commands", stage="nodes")
     assert run("archive", "--check", "demo").returncode == 0
 
 
@@ -154,11 +158,11 @@ def test_a_reply_reverses_the_translation(draw):
     assert {link["label"] for link in links} == {"reply"}
 
 
-def test_a_proxy_connects_to_the_pod_and_only_uses_the_service(draw):
+def test_a_proxy_connects_to_the_pod_and_only_reads_the_ingress(draw):
     cards, links, _ = draw("skip", "skip", "next", session="lesson/ingress@behind")
     (proxy,) = [name for name in cards if name.startswith("Pod ingress-nginx/")]
     targets = {cards[link["to"]]["kind"]: link["kind"] for link in links if link["from"] == proxy}
-    assert targets == {"Service": "uses", "Pod": "sends"}
+    assert targets == {"Ingress": "uses", "Pod": "sends"}
     assert kinds(links, "Service default/tea") == ["selects"]
 
 

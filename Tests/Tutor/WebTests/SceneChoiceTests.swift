@@ -6,11 +6,12 @@ import Tree
 import Web
 
 @Suite struct SceneChoiceTests {
-  @Test func theSandboxFollowsTheLastCommand() throws {
+  @Test func theSandboxKeepsItsSceneUntilAnotherIsAskedFor() throws {
     var run = try FrameRecording(world: "default", "kubectl run web --image=nginx:1.27")
     let expected: [(String, SceneKind)] = [
-      ("map", .objects), ("kubectl get pods", .objects), ("docker ps", .cluster),
-      ("map nowhere", .cluster), ("map network", .packet), ("map cluster", .cluster),
+      ("docker ps", .focus), ("map", .objects), ("kubectl get pods", .objects),
+      ("docker ps", .objects),
+      ("map nowhere", .objects), ("map network", .packet), ("map cluster", .cluster),
     ]
     for (line, scene) in expected {
       run.type(line)
@@ -44,7 +45,7 @@ import Web
 
   @Test func aDockerLessonLeavesOutTheIdleCluster() throws {
     let run = try FrameRecording(lesson: "02-images-and-containers")
-    #expect(run.frame.scene == .cluster)
+    #expect(run.frame.tree["picture"]?.array?.map { $0["id"] } == ["Host workstation"])
     #expect(run.things("cluster").map { $0["kind"] } == ["Host", "Component"])
   }
 

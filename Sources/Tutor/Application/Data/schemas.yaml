@@ -21,7 +21,7 @@ types:
     $enum: [created, updated, scaled, labeled, adopted, released, terminating, finalized, deleted, rejected, available, phase,
       condition, address, measured, event, warning, bound, unschedulable, pulling, waiting, started, restarted, exited, killing,
       ready, evicted, completed, not-ready, back-off, probe-failed, tainted, untainted, cordoned, uncordoned, leader, fault,
-      unreported, leader-lost, endpoint-added, endpoint-removed, rule-added, rule-removed, pulled, pushed, built, tagged, packet,
+      unreported, configured, leader-lost, endpoint-added, endpoint-removed, rule-added, rule-removed, pulled, pushed, built, tagged, packet,
       dropped, layer-built, layer-cached]
 
   machine: {name!: word, address: string, cpu: word, memory: word, pods: word, storage: word, labels: object,
@@ -90,7 +90,7 @@ types:
     picture: lines
     details: [{$enum: [interfaces, ethernet, neighbors, routes]}]
   anyStep: &step {<<: *expectations, id!: id, world: anyWorld, before: lines, background: string, foreground: string,
-    needs: [check], claims: [check], proves: [check], mark: lines, scene: scene, picture: lines}
+    needs: [check], claims: [check], proves: [check], mark: lines, scene: scene, picture: lines, stage: lines}
   textStep: {<<: *step, kind!: {$enum: [text]}}
   walkStep: {<<: *step, kind!: {$enum: [walk]}, run!: lines, then: lines, pauses!: [pause], autostart: boolean, result: lines}
   questionStep: {<<: *step, kind!: {$enum: [predict, question]}, points: 0..20, form!: form, experiment: lines, answer!: answer,

@@ -1,4 +1,5 @@
 import Cluster
+import Machines
 import Resources
 import Store
 import Tree
@@ -14,7 +15,8 @@ extension Snapshot {
     return packetScene(&cache)
   }
 
-  package func packetScene(_ cache: inout SceneCache) -> Value {
+  /// - Parameter ping: a request to draw on the network, unless a trace is under way.
+  package func packetScene(_ cache: inout SceneCache, ping: SentRequest? = nil) -> Value {
     if let walk = listedTrace ?? traceWalk {
       return [
         "network": NetworkExcerpt(walk.fabric, path: walk.namespaces).tree(in: world),
@@ -27,6 +29,27 @@ extension Snapshot {
     guard world.network != nil || size <= Self.drawnNetworkLimit,
       let network = cache.network(of: world)
     else { return .null }
-    return ["network": network.tree(in: world), "trace": .null, "position": .int(0)]
+    var tree: Value = ["network": network.tree(in: world), "trace": .null, "position": .int(0)]
+    tree["ping"] = ping.flatMap(path(of:))
+    return tree
+  }
+
+  /// The model keeps no frames, so one packet is sent again in a copy. Nil if that ends differently.
+  private func path(of ping: SentRequest) -> Value? {
+    var copy: World = world
+    let size: Int? = ping.arguments.drop { $0 != "-s" }.dropFirst().first.flatMap { Int($0) }
+    guard let space = copy.prepareNetwork(for: ping.arguments, at: ping.place, cause: nil),
+      let fabric = copy.network?.fabric, let address = ping.stages.address
+    else { return nil }
+    let trace: Trace = Trace.run(
+      fabric, at: copy.now, from: space, to: address, size.map { .sized($0) } ?? .ping)
+    let isAnswered: Bool = ping.stages.failure == nil
+    guard trace.isAnswered == isAnswered else { return nil }
+    let title: String = ping.place.machineName + ": " + ping.arguments.joined(separator: " ")
+    var tree: Value = TraceWalk(trace.withoutResolutions, fabric, title: title, destination: nil)
+      .tree(language, containers: world.dockerContainers)
+    tree["result"] = .string(
+      (isAnswered ? Text("The reply arrives.", "收到了应答。") : Text("No reply.", "没有应答。"))[language])
+    return tree
   }
 }

@@ -11,6 +11,27 @@ extension Lesson {
     return suggested == .cluster && scene == .docker ? .docker : suggested
   }
 
+  /// The last `stage` up to a step in its part.
+  package func declaredStage(ofStep index: Int) -> Framing? {
+    steps[partRange(ofStep: index).lowerBound...index].compactMap(\.stage).last
+  }
+
+  /// The declared stage, or else the machines of a part's pictures and the subjects of those before a step.
+  package func stage(ofStep index: Int) -> [Framing.Subject] {
+    if let declared = declaredStage(ofStep: index) { return declared.subjects }
+    var seen: Set<Framing.Subject> = []
+    return partRange(ofStep: index).flatMap { other in
+      (steps[other].framing?.subjects ?? []).filter {
+        ($0.isMachine || $0.isLasting && other <= index) && seen.insert($0).inserted
+      }
+    }
+  }
+
+  private func partRange(ofStep step: Int) -> Range<Int> {
+    let starts: [Int] = parts.compactMap { index(of: $0.start) }
+    return (starts.last { $0 <= step } ?? 0)..<(starts.first { $0 > step } ?? steps.count)
+  }
+
   /// A definition without one field of the lesson, its steps and their pauses.
   static func removing(_ field: String, from definition: Value) -> Value {
     guard definition.object != nil else { return definition }

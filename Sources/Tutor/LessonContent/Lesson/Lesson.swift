@@ -92,6 +92,10 @@ package struct Step: Sendable {
   package let framing: Framing?
   /// What it shows once the step is done.
   package var result: Framing?
+  /// True for `result: text`, which says that only a command's output shows the outcome.
+  package var hasTextResult: Bool = false
+  /// What a page keeps around the pictures, from this step to the end of its part.
+  package var stage: Framing?
   /// Where the step stands in `lesson.yaml`.
   package let line: Int?
   /// True if it only holds the place of a step that `check` cannot run, because of a problem in the log.

@@ -24,7 +24,9 @@ extension Step {
     marks = try entry["mark"]?.lines() ?? []
     scene = try entry["scene"]?.scene()
     framing = try entry["picture"]?.framing()
-    result = try entry["result"]?.framing()
+    hasTextResult = entry["result"]?.value == "text"
+    result = hasTextResult ? nil : try entry["result"]?.framing()
+    stage = try entry["stage"]?.framing()
     isDiagnosis = try entry["diagnosis"]?.flag() ?? false
     expectations = try Expectations(entry)
     scripts = StepScripts(
@@ -60,6 +62,7 @@ extension Step {
   /// The fields of every kind of step.
   private static let fields: [String] = [
     "id", "kind", "world", "before", "needs", "claims", "proves", "mark", "scene", "picture",
+    "stage",
     "fails", "countsHeader", "background", "foreground",
   ]
 

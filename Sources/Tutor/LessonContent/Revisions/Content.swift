@@ -17,9 +17,9 @@ package struct Content: Sendable {
   package init(_ lesson: Lesson, in files: LessonFiles) {
     subject = Self.subject(ofLesson: lesson.id)
     folder = lesson.folder
-    // Scenes, result pictures and the summary change neither the terminal's output nor a grade.
+    // Scenes, stages, result pictures and the summary change neither the terminal's output nor a grade.
     let definition: Value = files.withCourseDefaults(
-      ["summary", "primer", "scene", "result"].reduce(lesson.definition.value) {
+      ["summary", "primer", "scene", "stage", "result"].reduce(lesson.definition.value) {
         Lesson.removing($1, from: $0)
       })
     definitions = [(lesson.folder + "/lesson.yaml", definition)]

@@ -27,6 +27,10 @@ extension LessonProof {
     for subject in focus.framing?.subjects ?? [] where illustrator.finds(subject) {
       drawnSubjects.insert([step.id, key, subject.word])
     }
+    for subject in focus.stage.subjects ?? []
+    where !drawnSubjects.contains([subject.word]) && illustrator.finds(subject) {
+      drawnSubjects.insert([subject.word])
+    }
     guard let pause, let subject = focus.subject else { return }
     let scene: SceneKind = walkthrough.namedScene ?? .focus
     guard !illustrator.framesSubject || !walkthrough.console.snapshot.draws(subject, in: scene)
@@ -48,6 +52,9 @@ extension LessonProof {
       where !drawnSubjects.contains([step.id, Self.resultKey, subject.word]) {
         fail(step.line, "\(step.id): nothing matches \(subject.word) in result")
       }
+      for subject in step.stage?.subjects ?? [] where !drawnSubjects.contains([subject.word]) {
+        fail(step.line, "\(step.id): nothing matches \(subject.word) in stage")
+      }
       for pause in [nil] + step.walkPauses as [Walk.Pause?] {
         for subject in (pause.map(\.framing) ?? step.framing)?.subjects ?? []
         where !drawnSubjects.contains([step.id, pause?.id ?? "", subject.word]) {
@@ -62,7 +69,7 @@ extension LessonProof {
   /// Warns if answering a prediction leaves its picture as it was.
   private mutating func compareWithQuestion(_ walkthrough: Walkthrough) {
     let (step, pause): (Step, Walk.Pause?) = (walkthrough.step, walkthrough.currentPause)
-    if let asked = askedPicture, asked.index == walkthrough.index,
+    if let asked = askedPicture, !step.hasTextResult, asked.index == walkthrough.index,
       walkthrough.phase == .over || asked.pause?.id != pause?.id,
       asked.drawing == drawing(of: walkthrough)
     {

@@ -1,3 +1,4 @@
+import Cluster
 import Console
 import LessonContent
 import Tree
@@ -41,7 +42,9 @@ extension Walkthrough {
     }
     let isNamed: Bool = focus.framing?.namesTraffic == true
     let hasPath: Bool = focus.framing?.subjects.contains(where: \.sendsRequest) == true
-    guard isNamed || isAnswer && !hasPath && (!showsResult || step.result == nil) else {
+    guard
+      isNamed || isAnswer && !hasPath && (!showsResult || step.result == nil && !step.hasTextResult)
+    else {
       return focus
     }
     let start: TrafficMark =
@@ -65,6 +68,18 @@ extension Walkthrough {
     }
   }
 
+  /// The requests that the goals of the task on the screen send. An assignment may keep its checks secret.
+  package var goalRequests: [RequestTally] {
+    guard let task = currentTask, !isFree, shownPause == nil, !hidesSolution else { return [] }
+    return scene.requests(of: task.goals.flatMap(\.checks))
+  }
+
+  /// True at a question that names nothing to draw.
+  package var lacksSubject: Bool {
+    let step: Step = lesson.steps[itemIndex]
+    return !isFree && step.kind == .question && step.scene == nil && focus.framing == nil
+  }
+
   package var focus: Focus {
     guard !isFree || shownPause != nil else { return Focus() }
     let step: Step = lesson.steps[itemIndex]
@@ -72,6 +87,9 @@ extension Walkthrough {
     let own: Framing? = showsResult ? step.result : shownWalkPause?.framing
     var focus: Focus = withTraffic(Focus(own ?? step.framing ?? last), of: step)
     focus.goals = goals
+    focus.stage.hidesCauses = isDiagnosing
+    let stage: [Framing.Subject] = lesson.stage(ofStep: itemIndex)
+    focus.stage.subjects = stage.isEmpty && focus.framing == nil ? nil : stage
     guard shownPause == nil, isAtPause else { return focus }
     focus.subject = console.world.journal[walkState.position.event].flatMap(
       console.snapshot.subject(of:))
@@ -82,6 +100,8 @@ extension Walkthrough {
   /// to `Lesson.scene(ofStep:)`.
   package var namedScene: SceneKind? {
     let (step, pause): (Step, Walk.Pause?) = (lesson.steps[itemIndex], shownWalkPause)
+    let isPacket: Bool = (pause?.scene ?? lesson.scene(ofStep: itemIndex)) == .packet
+    if !isPacket, lesson.declaredStage(ofStep: itemIndex) != nil { return .focus }
     if let scene = pause?.scene { return scene }
     let focus: Focus = focus
     if pause?.framing != nil || focus.addsTraffic || showsResult && step.result != nil {
@@ -89,6 +109,7 @@ extension Walkthrough {
     }
     if let scene = step.scene { return scene }
     let isAfterEvent: Bool = (pause ?? (phase == .over ? step.walkPauses.last : nil))?.event != nil
-    return focus.framing != nil || isAfterEvent ? .focus : nil
+    return focus.framing != nil || isAfterEvent || !isPacket && focus.stage.subjects != nil
+      ? .focus : nil
   }
 }

@@ -15,7 +15,12 @@ package struct Card: Hashable, Sendable {
     var isTag: Bool = false
     /// The used share of a capacity and the share that is asked for on top of it, in percent.
     var meter: [Int] = []
+    /// True if a page shows it only on the subject.
+    var isRoutine: Bool = false
   }
+
+  /// A part in requests, which decides where a page puts a pod or a machine.
+  enum Role: String, Sendable { case client, proxy }
 
   /// The real requests on a link, and the link's place on their path.
   struct Traffic: Hashable, Sendable {
@@ -51,6 +56,15 @@ package struct Card: Hashable, Sendable {
   var isMarked: Bool = false
   /// True for the outline of something that a task has yet to create.
   var isGoal: Bool = false
+  /// True for a pod that the picture names, which keeps its details.
+  var isNamed: Bool = false
+  /// True if it is only on the stage, and the step is about something else.
+  var isBackdrop: Bool = false
+  /// True for a component whose state says no more than its health.
+  var hasRoutineState: Bool = false
+  var role: Role?
+  /// The ID of the card that a page puts it in, if that is in the picture.
+  var home: String?
   /// The root cause that `why` found, if this thing has it.
   var cause: String = ""
 
@@ -81,7 +95,7 @@ package struct Card: Hashable, Sendable {
     let facts: [Value] = facts.map {
       Self.object([
         ("label", .string($0.label)), ("text", .string($0.text)), ("isTag", .bool($0.isTag)),
-        ("tone", .string($0.tone?.rawValue ?? "")),
+        ("tone", .string($0.tone?.rawValue ?? "")), ("isRoutine", .bool($0.isRoutine)),
         ("meter", .array($0.meter.map { .int(Int64($0)) })),
       ])
     }
@@ -90,7 +104,9 @@ package struct Card: Hashable, Sendable {
       ("state", .string(state)), ("health", .string(health?.rawValue ?? "")),
       ("facts", .array(facts)), ("parts", .array(parts.map(\.tree))),
       ("icon", .string(form ?? icon)), ("isMarked", .bool(isMarked)),
-      ("isGoal", .bool(isGoal)), ("cause", .string(cause)),
+      ("isGoal", .bool(isGoal)), ("cause", .string(cause)), ("isNamed", .bool(isNamed)),
+      ("hasRoutineState", .bool(hasRoutineState)), ("isBackdrop", .bool(isBackdrop)),
+      ("role", .string(role?.rawValue ?? "")),
     ])
   }
 

@@ -4,11 +4,11 @@ import Tree
 /// A picture for a page: one card for each thing, and typed links between any two.
 package struct CardGraph: Hashable, Sendable {
   struct Link: Hashable, Sendable {
-    enum Kind: String, Sendable { case owns, selects, mounts, uses, sends, blocked }
+    enum Kind: String, Sendable { case owns, selects, mounts, uses, routes, sends, blocked }
 
     let from: String
     let to: String
-    let kind: Kind
+    var kind: Kind
     var labels: [String] = []
     var traffic: Card.Traffic?
   }
@@ -37,6 +37,8 @@ package struct CardGraph: Hashable, Sendable {
       known.isMarked = known.isMarked || card.isMarked
       if known.cause.isEmpty { known.cause = card.cause }
       if known.state.isEmpty { known.state = card.state }
+      known.isBackdrop = known.isBackdrop && card.isBackdrop
+      known.role = known.role ?? card.role
       known.health = known.health ?? card.health
       cards[card.id] = known
     } else {
@@ -44,7 +46,7 @@ package struct CardGraph: Hashable, Sendable {
       cards[card.id] = card
     }
     let hasParts: Bool = holders.values.contains(card.id)
-    if isPart { nest(card.id, in: scope) }
+    if isPart, holders[card.id] == nil || card.home != scope { nest(card.id, in: scope) }
     for part in tree.parts where part.kind != "layer" || !hasParts {
       add(part, under: card.id, isPart: true)
     }
@@ -98,9 +100,20 @@ package struct CardGraph: Hashable, Sendable {
     guard let index = links.firstIndex(where: { isParallel($0) && $0.kind == link.kind }) else {
       return links.append(link)
     }
-    let labels: [String] = link.labels.filter { !links[index].labels.contains($0) }
+    let labels: [String] = link.labels.filter { label in
+      !links[index].labels.contains { $0 == label || $0.hasSuffix(" " + label) }
+    }
     links[index].labels += labels
     links[index].traffic?.count += link.traffic?.count ?? 0
+  }
+
+  /// A proxy connects to the pods itself, so a Service behind a route only selects them.
+  mutating func bypassRoutedServices() {
+    let routed = Set(links.filter { $0.kind == .routes }.map(\.to))
+    for (index, link) in links.enumerated()
+    where link.kind == .sends && link.traffic == nil && routed.contains(link.from) {
+      links[index].kind = .selects
+    }
   }
 
   private func cards(in holder: String?) -> [Card] {

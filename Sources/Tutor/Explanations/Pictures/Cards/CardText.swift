@@ -197,6 +197,9 @@ extension Card {
     isReply ? "←" : relation == .blocked && traffic != nil ? "✗" : "→"
   }
 
-  /// True if it leads to exactly one card.
-  fileprivate var isPath: Bool { children.count == 1 && children[0].arrow != nil }
+  /// True if it leads to exactly one card. The configuration that a proxy reads is no part of a path.
+  fileprivate var isPath: Bool {
+    children.count == 1 && children[0].arrow != nil
+      && !(role == .proxy && children[0].relation == .uses)
+  }
 }

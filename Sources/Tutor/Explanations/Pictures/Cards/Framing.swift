@@ -31,6 +31,14 @@ package struct Framing: Hashable, Sendable {
 
     package var sendsRequest: Bool { kind == "request" || kind == "lookup" }
 
+    /// False for what happened at one moment, which does not stay on a stage.
+    package var isLasting: Bool {
+      !sendsRequest
+        && !["traffic", "commands", "cause", "selector", "credentials", "compose"].contains(kind)
+    }
+
+    package var isMachine: Bool { ["node", "nodes", "host", "hosts"].contains(kind) }
+
     func matches(_ text: String) -> Bool { name.map(text.isLike) ?? true }
   }
 
@@ -76,6 +84,7 @@ package struct Focus: Sendable {
   package var commands: [EndedLine]?
   /// The subjects that an open task asks the learner to create.
   package var goals: [Framing.Subject] = []
+  package var stage = Stage()
 
   package init(_ framing: Framing? = nil) { self.framing = framing }
 

@@ -47,6 +47,7 @@ extension Illustrator {
     func card(_ prefix: String, _ name: String, _ state: String, _ parts: [Card]) -> Card {
       var card = Card(kind, name, id: "\(prefix) \(name)@\(engine.host)", state: state)
       card.parts = parts
+      if kind == "network" { card.home = "Host " + engine.host }
       if engine.host != Place.workstationName { card.note("", engine.host) }
       return card
     }
@@ -73,6 +74,7 @@ extension Illustrator {
   private func card(of container: DockerContainer, in engine: DockerEngine) -> Card {
     let (thing, policy) = (Panorama.Thing(container), container.limits.restart.policy)
     var card = Card("container", thing.name, id: "Container \(thing.name)@\(engine.host)")
+    card.home = "Host " + engine.host
     let check: String? = container.isRunning ? container.health.map { " (\($0.status))" } : nil
     (card.state, card.health) = (thing.state + (check ?? ""), container.condition)
     if container.isRunning, world.networkFault(of: engine.host) != nil {

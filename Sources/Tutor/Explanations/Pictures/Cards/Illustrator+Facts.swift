@@ -87,6 +87,13 @@ extension Illustrator {
     return (nearest + named + own.compactMap { $0 }).first { $0.selection != nil }
   }
 
+  private func isEnforced(_ policy: Object<NetworkPolicy>) -> Bool {
+    let selected: [Object<Pod>] = world.api.store.pods(of: policy).filter(\.isReady)
+    return selected.isEmpty
+      ? Investigation(snapshot).all(Pod.self).contains(where: world.isPoliced)
+      : selected.contains(where: world.isPoliced)
+  }
+
   /// A policy's rule. Both selectors of one peer must match, and any peer may.
   private func text(of peers: [NetworkPolicyPeer], _ ports: [NetworkPolicyPort]) -> String {
     let names: [String] = peers.map { peer in
@@ -170,7 +177,11 @@ extension Illustrator {
       card.state = isAvailable ? "Available" : tree.text(".status.conditions[0].reason")
       card.health = isAvailable ? .ok : .down
     case "NetworkPolicy":
-      guard let spec = (record as? Object<NetworkPolicy>)?.body.spec else { break }
+      guard let policy = record as? Object<NetworkPolicy> else { break }
+      let spec = policy.body.spec
+      if !snapshot.hidesCauses, !isEnforced(policy) {
+        card.note("", say("not enforced by the network plugin", "网络插件不执行此策略"), tone: .mismatch)
+      }
       card.state = spec.policyTypes.joined(separator: ", ")
       for rule in spec.ingress { card.note(say("from", "来自"), text(of: rule.from, rule.ports)) }
       for rule in spec.egress { card.note(say("to", "发往"), text(of: rule.to, rule.ports)) }

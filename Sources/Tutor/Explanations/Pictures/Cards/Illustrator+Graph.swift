@@ -6,12 +6,23 @@ import Tree
 extension Illustrator {
   package var graph: CardGraph {
     var graph = CardGraph()
-    let requests: [Card] = addsTraffic && !framing.namesTraffic ? trafficCards : []
+    let requests: [Card] = addsTraffic && !framing.namesTraffic ? cards(of: traffic ?? []) : []
     var isHop: Bool = false
-    if case .packet = subject { isHop = !requests.isEmpty || framing.namesTraffic }
-    let isOnlyTraffic: Bool = !requests.isEmpty && framing.subjects.isEmpty && subject == nil
-    for card in goalCards { graph.add(card) }
-    for card in (isHop || isOnlyTraffic ? namedCards : cards) + requests { graph.add(card) }
+    if case .packet = subject { isHop = true }
+    let isUnframed: Bool = framing.subjects.isEmpty && subject == nil
+    for card in goalCards + (isHop || isUnframed ? namedCards : cards) + requests {
+      graph.add(card)
+    }
+    addStage(to: &graph)
+    if let subject, isHop {
+      let names: [String] = snapshot.sceneNames(of: subject)
+      for id in graph.order where names.contains(String(id.prefix { $0 != "@" })) {
+        graph.cards[id]?.isMarked = true
+      }
+    }
+    for id in graph.order where graph.holders[id] == nil {
+      if let home = graph.cards[id]?.home, graph.cards[home] != nil { graph.nest(id, in: home) }
+    }
     let records: [any Record] = graph.order.filter { graph.cards[$0]?.form == nil }.compactMap(
       record(withID:))
     for record in records { addReferences(of: record, among: records, to: &graph) }
@@ -20,14 +31,15 @@ extension Illustrator {
       graph.cards[id] = graph.cards[id].map { namingProblem(of: service, on: $0) }
     }
     joinComponents(&graph)
+    graph.bypassRoutedServices()
     for id in graph.order {
       guard let holder = graph.holders[id], let name = graph.cards[holder]?.name else { continue }
-      graph.cards[id]?.facts.removeAll { $0 == Card.Fact(text: name) }
+      graph.cards[id]?.facts.removeAll { $0.label.isEmpty && $0.text == name }
     }
     return graph
   }
 
-  /// A page puts the sign of health before the state, so a Service's address gives way to its problem.
+  /// A page colors the state by the health, so a Service's address gives way to its problem.
   private func namingProblem(of service: Object<Service>, on plain: Card) -> Card {
     guard let health = plain.health, !service.isBeingDeleted else { return plain }
     var card: Card = plain
@@ -65,15 +77,12 @@ extension Illustrator {
     case "Service", "NetworkPolicy", "PodDisruptionBudget":
       if record is Object<Service> { graph.connect("Balancer " + record.key.text, .uses, id) }
       let ready: Set<String> = Panorama.readyEndpoints(in: world.api, record.namespace)[id] ?? []
-      let isBypassed: Bool = graph.links.contains {
-        $0.to == id && $0.kind == .uses && graph.cards[$0.from]?.kind == "Pod"
-      }
       for pod in pods
       where pod.namespace == record.namespace
         && record.selection?.matches(pod.metadata.labels) == true
       {
         let target: String = Panorama.id(of: pod)
-        graph.connect(id, ready.contains(target) && !isBypassed ? .sends : .selects, target)
+        graph.connect(id, ready.contains(target) ? .sends : .selects, target)
       }
     case "PersistentVolumeClaim":
       graph.connect(id, .uses, "PersistentVolume " + tree.text(".spec.volumeName"))
@@ -136,7 +145,9 @@ extension Illustrator {
           graph.cards[id]?.name = words[1]
         }
       }
-      guard servers.count == 1 else { continue }
+      guard servers.count == 1,
+        [id, servers[0]].allSatisfy({ graph.cards[$0]?.isBackdrop == false })
+      else { continue }
       let isDown: Bool = graph.cards[servers[0]]?.health == .down
       if clients.contains(words[1]), graph.cards[id]?.health != .down {
         graph.connect(id, isDown ? .blocked : .uses, servers[0])

@@ -66,7 +66,7 @@ extension Illustrator {
     let record: (any Record)? = kind == Catalog.autoscalers ? nil : world.api.store.get(kind, key)
     let card: Card? = record.flatMap { cards(around: $0, kind: kind).first }
     let kinds: [String: CardGraph.Link.Kind] = [
-      "Service": card == nil ? .blocked : .sends, "HTTPRoute": .sends,
+      "Service": .routes, "HTTPRoute": .routes,
       "PersistentVolumeClaim": .mounts,
     ]
     let target: Card = card ?? gone(title, name, id: title + " " + key.text)

@@ -141,7 +141,7 @@ extension Illustrator {
       let title: String = part.name + (node.isEmpty ? "" : "@" + node)
       var card = Card("", title, id: "Component " + title)
       card.state = condition == .running ? say("running", "运行中") : condition.text[language]
-      card.health = condition.health
+      (card.health, card.hasRoutineState) = (condition.health, condition == .running)
       if wants(.versions) { card.facts = images(ofComponent: part.name, on: node) }
       if wants(.flannelRoutes), part.name == "flanneld" { card.facts += flannelRoutes(on: node) }
       return card
@@ -150,7 +150,10 @@ extension Illustrator {
       return status.etcdMembers.enumerated().compactMap { index, member in
         guard !world.etcd.members[index].isRemoved else { return nil }
         var shown: Card = card(member, on: "")
-        if world.etcd.leader == index { shown.state = say("leader", "领导者") }
+        if world.etcd.leader == index {
+          shown.state = say("leader", "领导者")
+          shown.hasRoutineState = world.etcd.members.count == 1
+        }
         return shown
       }
     }

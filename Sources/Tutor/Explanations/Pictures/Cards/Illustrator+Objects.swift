@@ -28,7 +28,7 @@ extension Illustrator {
     return cards
   }
 
-  private static func isLearners(_ record: any Record) -> Bool {
+  static func isLearners(_ record: any Record) -> Bool {
     !Panorama.isSystem(record is Object<Namespace> ? record.name : record.namespace)
       && record.key != ObjectKey("default", "kubernetes") && record.name != "kube-root-ca.crt"
   }
@@ -138,7 +138,10 @@ extension Illustrator {
       var card: Card = pod.map { self.card(of: $0, isOnNode: true) } ?? other
       // An endpoint's readiness follows its pod's, a moment later.
       let state: String = isReady ? say("ready", "就绪") : say("not ready", "未就绪")
-      card.note(say("endpoint", "端点"), state, tone: isReady ? .match : .mismatch)
+      card.facts.append(
+        Card.Fact(
+          label: say("endpoint", "端点"), text: state, tone: isReady ? .match : .mismatch,
+          isRoutine: isReady))
       return card.reached(by: "", isReady ? .sends : .selects)
     }
     guard service.spec.type != "ExternalName" else { return card }

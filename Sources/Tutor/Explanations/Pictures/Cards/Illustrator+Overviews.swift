@@ -12,7 +12,7 @@ extension Illustrator {
       let services = tree["services"]?.object
     else { return [] }
     var project = Card("", tree["name"]?.string ?? name, id: "Project " + name)
-    var customer = Card("", say("customer", "顾客"), id: "Client customer")
+    var customer: Card = customerCard
     project.parts = limited(services.map { $0.key }, keeping: { _ in false }) {
       Card("", $0, id: "Program " + $0)
     }
@@ -20,6 +20,8 @@ extension Illustrator {
       .map { $0.reached(by: "") }
     return (customer.children.isEmpty ? [] : [customer]) + [project]
   }
+
+  var customerCard: Card { Card("", say("customer", "顾客"), id: "Client customer") }
 
   var controlPlaneCards: [Card] {
     guard !world.kubelets.names.isEmpty else { return [] }

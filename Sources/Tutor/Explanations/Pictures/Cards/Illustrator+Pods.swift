@@ -18,7 +18,12 @@ extension Illustrator {
     // An eviction sets the phase before the containers' status.
     if pod.body.isTerminal, summary.ready > 0 { card.state = summary.reason }
     let node: String = pod.spec.nodeName
-    if !isOnNode { card.note("", node.isEmpty ? say("no node", "未调度") : node) }
+    card.isNamed = framing.subjects.contains { $0.name == pod.name }
+    if ProxyController(pod) != nil { card.role = .proxy }
+    if !isOnNode {
+      let text: String = node.isEmpty ? say("no node", "未调度") : node
+      card.facts.append(Card.Fact(text: text, isRoutine: !wants(.addresses)))
+    }
     if node.isEmpty { card.note(say("nominated", "已提名"), pod.status.nominatedNodeName) }
     if wants(.addresses) { card.note("", pod.status.podIP) }
     if wants(.requests, or: change == .unschedulable || isOnNode && node.isEmpty) {
@@ -42,7 +47,7 @@ extension Illustrator {
     let all: [Container] =
       pod.spec.initContainers + pod.spec.containers + pod.spec.ephemeralContainers
     let isCrash: Bool = [.exited, .restarted, .backOff, .probeFailed, .killing].contains(change)
-    let isCentral: Bool = isSubject(pod) || framing.subjects.contains { $0.name == pod.name }
+    let isCentral: Bool = isSubject(pod) || card.isNamed
     let hasMounts: Bool = wants(
       .mounts, or: isCentral && !isOnNode && (change == .warning || !pod.claimNames.isEmpty))
     guard

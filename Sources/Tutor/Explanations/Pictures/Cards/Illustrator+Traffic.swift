@@ -6,14 +6,40 @@ import Wire
 
 // The requests that the model recorded, each from its client to where it arrived or stopped.
 extension Illustrator {
-  var trafficCards: [Card] {
+  /// The last requests, or the trace so far. A URL is requested in a copy of the world, from the
+  /// place that the subject has as its namespace. `HOST@ADDRESS` needs no DNS record.
+  func requestCards(named subject: Framing.Subject) -> [Card] {
+    guard let url = subject.name else {
+      if let walk = snapshot.traceWalk { return cards(of: walk) }
+      // In a lesson, `traffic` is limited to the screen's requests, and `request` is not.
+      return cards(of: (subject.sendsRequest ? nil : traffic) ?? snapshot.latestTraffic)
+    }
+    var copy: World = world
+    let sender: String = subject.namespace ?? Place.outsideName
+    let place: Place? =
+      sender == Place.workstationName ? .workstation : copy.place(named: sender).place
+    let ends: [String] = url.contains("/") ? [] : url.split(separator: "@").map(String.init)
+    let target: [String] = ends.count == 2 ? ["-H", "Host: " + ends[0], ends[1]] : [url]
+    guard let place,
+      let sent = copy.trace(["curl", "-sk", "-m", "2"] + target, from: place)?.request
+    else { return [] }
+    var tally: RequestTally = copy.newTally(of: sent)
+    tally.events = [eventCount]
+    return cards(of: [tally])
+  }
+
+  /// - Parameter keepsClients: also draws the client of a request that has yet to be sent.
+  func cards(of tallies: [RequestTally], keepsClients: Bool = false) -> [Card] {
     var (trees, policies): ([Card], [Card]) = ([], [])
     var others: Int = 0
-    for (index, tally) in (traffic ?? snapshot.latestTraffic).enumerated() {
+    for (index, tally) in tallies.enumerated() {
       let count: Int = tally.events.count { $0 <= eventCount }
-      guard count > 0 else { continue }
       let sent: SentRequest = tally.request
-      var client: Card = card(of: tally.client)
+      var client: Card = sender(tally.client)
+      guard count > 0 else {
+        if keepsClients { add([client], to: &trees) }
+        continue
+      }
       client.facts += outcome(of: sent)
       // Past the limit, only further backends of a request that is drawn already are added, as one card.
       let isFolded: Bool = index >= Self.siblingLimit
@@ -46,6 +72,17 @@ extension Illustrator {
     return trees + policies + (others > 0 ? [Card("", note, id: "More requests")] : [])
   }
 
+  /// The workstation's shell has its own card, apart from the Docker host that it may send to.
+  private func sender(_ party: RequestTally.Party) -> Card {
+    var card: Card = card(of: party)
+    if party.place == .workstation {
+      let name: String = Place.workstationName
+      card = stage.hasCustomer ? customerCard : Card("", name, id: "Client " + name)
+    }
+    card.role = .client
+    return card
+  }
+
   /// Adds a path to the trees, sharing the stations that it has in common with earlier ones.
   private static func merge(_ path: [Card], count: Int, hop: Int = -1, into trees: inout [Card]) {
     guard let card = path.first else { return }
@@ -55,6 +92,8 @@ extension Illustrator {
     if index == trees.count { trees.append(card) }
     let facts: [Card.Fact] = card.facts.filter { !trees[index].facts.contains($0) }
     trees[index].facts += facts
+    let beside: [Card] = card.children.filter { !trees[index].children.contains($0) }
+    trees[index].children += beside
     if hop >= 0 {
       let total: Int = count + (trees[index].traffic?.count ?? 0)
       trees[index].traffic = Card.Traffic(count: total, hop: hop)
@@ -75,7 +114,9 @@ extension Illustrator {
       label: sent.program + " " + target.oneLine.truncated(to: 48),
       text: problem ?? success ?? say("OK", "成功"),
       tone: problem == nil && (stages.status ?? 0) < 400 ? .match : .mismatch)
-    guard problem != nil, !snapshot.hidesCauses, denyingPolicies(of: sent).isEmpty,
+    // An ARP request is flooded, so where it was dropped says nothing about the request.
+    guard problem != nil, sent.drop?.flow != nil, !snapshot.hidesCauses,
+      denyingPolicies(of: sent).isEmpty,
       let reason = sent.drop?.reason, let site = sent.dropSite?.machine
     else { return [result] }
     if case .noTCPListener = reason { return [result] }
@@ -97,7 +138,7 @@ extension Illustrator {
     }
   }
 
-  /// What one connection reaches after its client, and the rule that a proxy then applies.
+  /// What one connection reaches after its client.
   private func stations(of sent: SentRequest, to server: RequestTally.Party?, isProxied: Bool)
     -> [Card]
   {
@@ -114,7 +155,7 @@ extension Illustrator {
     let address: String = stages.address?.description ?? stages.name
     let service: Object<Service>? = finder.service(at: address, stages.port ?? 0)
     var target: Card? = server.map { card(of: $0) }
-    let dropped: IPv4Address? = snapshot.hidesCauses ? nil : sent.drop?.flow?.to
+    let dropped: IPv4Address? = sent.drop?.flow?.to
     if target == nil, let last = dropped ?? stages.address, service == nil || last != stages.address
     {
       target = holder(of: last, seenFrom: sent)
@@ -122,16 +163,14 @@ extension Illustrator {
     // The model serves every site of the internet from one machine.
     if target?.id == id(of: .machine(Place.outsideName)), service == nil { target = nil }
     let decision: ControllerDecision? = ControllerDecision(sent, finder)
-    // The way to a controller's proxy is left out, so that the way behind it fits.
-    var path: [Card] = decision == nil ? balancer(stages.address) : []
+    var path: [Card] = balancer(stages.address)
     // A provider's firewall drops a packet before it is translated.
     if let problem, !path.isEmpty, dropped == stages.address,
       sent.dropSite?.machine == Place.outsideName
     {
       return [path[0].reached(by: problem, .blocked)]
     }
-    // A denied connection goes straight to its pod, so that the link shows whose it is.
-    if let service, decision == nil, policies.isEmpty || target == nil {
+    if let service {
       let isNamed: Bool = framing.subjects.contains {
         records(named: $0).contains { $0.uid == service.uid }
       }
@@ -144,22 +183,27 @@ extension Illustrator {
     if let problem {
       return path.dropLast() + [path[path.count - 1].reached(by: problem, .blocked)]
     }
-    guard let rule = decision?.rule else { return path }
-    let asked: String? = sent.decision.flatMap { $0.path == "/" ? nil : $0.path }
-    path.append(card(of: rule.owner).reached(by: (asked ?? "").oneLine.truncated(to: 48)))
+    if decision != nil, let status = sent.decision?.ownStatus, status >= 400 {
+      path[path.count - 1].note("", "HTTP \(status)", tone: .mismatch)
+    }
+    if let rule = decision?.rule { path[path.count - 1].children = [configuration(rule, finder)] }
+    return path
+  }
+
+  /// The route that a proxy applied, and the Service whose endpoints it read. No request passes them.
+  private func configuration(_ rule: ProxyRule, _ finder: Investigation) -> Card {
+    var route: Card = card(of: rule.owner).reached(by: say("reads", "读取"), .uses)
     // It is in effect, even if its address is not published yet.
-    if path[path.count - 1].health != nil { path[path.count - 1].state = "" }
-    path[path.count - 1].health = nil
-    guard !sent.upstream.isEmpty || sent.decision?.ownStatus == 503,
-      var backend = link("svc", rule.service.name, in: rule.service.namespace).first
-    else { return path }
-    backend.children.removeAll { $0.id != Card.absenceID }
-    let kind: CardGraph.Link.Kind = sent.upstream.isEmpty ? .blocked : .sends
+    if route.health != nil { (route.state, route.health) = ("", nil) }
     let isSplit: Bool = finder.rules(of: rule.owner).contains {
       $0.path == rule.path && $0.weight != rule.weight
     }
     let label: String = isSplit ? say("weight ", "权重 ") + "\(rule.weight)" : rule.host + rule.path
-    return path + [backend.reached(by: label, kind)]
+    route.children = link("svc", rule.service.name, in: rule.service.namespace, label: label)
+    for index in route.children.indices {
+      route.children[index].children.removeAll { $0.id != Card.absenceID }
+    }
+    return route
   }
 
   /// A request that stays in its client goes to another container of the pod, or to a port.
@@ -173,7 +217,8 @@ extension Illustrator {
       return [ends[0], ends[1].reached(by: name, arrival.relation)]
     }
     let state: String = say("\(client.name) itself", "\(client.name) 自身")
-    let port = Card("", name, id: "Address \(name) of \(client.id)", state: state)
+    var port = Card("", name, id: "Address \(name) of \(client.id)", state: state)
+    port.home = client.id
     return [client, port.reached(by: arrival.arrow ?? "", arrival.relation)]
   }
 
@@ -206,12 +251,17 @@ extension Illustrator {
   /// The pod, container or machine with an address. Docker hosts reuse addresses, so the client's own comes first.
   func holder(of address: IPv4Address, seenFrom sent: SentRequest) -> Card? {
     if CIDR(.loopback, 8).contains(address) { return card(at: sent.place) }
-    guard let fabric = world.network?.fabric else { return nil }
-    let spaces: [NetworkNamespace] = fabric.spaces.filter { space in
+    let fabric: Fabric? = world.network?.fabric
+    let spaces: [NetworkNamespace] = (fabric?.spaces ?? []).filter { space in
       space.devices.contains { $0?.addresses.contains { $0.cidr.address == address } == true }
     }
-    let near = spaces.last { fabric.machines[$0.machine.index].name == sent.place.machineName }
-    return (near ?? spaces.last).map { card(ofHop: world.dockerContainers[$0.name] ?? $0.name) }
+    let near = spaces.last { fabric?.machines[$0.machine.index].name == sent.place.machineName }
+    if let space = near ?? spaces.last {
+      return card(ofHop: world.dockerContainers[space.name] ?? space.name)
+    }
+    // A pod that no packet has reached has no network namespace yet.
+    return Investigation(snapshot).all(Pod.self)
+      .first { $0.status.podIP == address.description && !$0.body.isTerminal }.map { card(of: $0) }
   }
 
   private func card(of party: RequestTally.Party) -> Card {

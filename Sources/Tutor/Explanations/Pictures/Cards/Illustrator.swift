@@ -22,14 +22,18 @@ package struct Illustrator {
   let addsTraffic: Bool
   let commands: [EndedLine]?
   let goals: [Framing.Subject]
+  let stage: Stage
 
   /// - Parameter past: a change whose objects come from the store's history instead of a replay.
   package init(_ snapshot: Snapshot, _ focus: Focus, revertedTo past: VisibleChange? = nil) {
     let world: World =
       past.flatMap(snapshot.store(at:)).map(snapshot.world.showing) ?? snapshot.world
     _world = Shared(wrappedValue: world)
-    (self.snapshot, framing) = (snapshot, focus.framing ?? Framing())
+    var shown: Snapshot = snapshot
+    if focus.stage.hidesCauses { shown.hidesCauses = true }
+    (self.snapshot, framing) = (shown, focus.framing ?? Framing())
     (subject, change, goals) = (focus.subject, focus.change, focus.goals)
+    stage = focus.stage
     revision = past?.revision ?? world.api.store.revision
     eventCount = past?.place.events ?? snapshot.eventCount
     (traffic, addsTraffic, commands) = (focus.traffic, focus.addsTraffic, focus.commands)
@@ -83,7 +87,12 @@ package struct Illustrator {
     case "compose": return composeCards(in: subject.name ?? "compose.yaml")
     case "credentials": return credentialCards(named: subject)
     case "commands": return commandCards(named: subject)
-    case "traffic": return trafficCards
+    case "traffic", "request": return requestCards(named: subject)
+    case "customer" where snapshot.kind("customer") == nil: return [customerCard]
+    case "kubectl":
+      var card = Card("", "kubectl", id: "Client kubectl")
+      card.form = "Terminal"
+      return [card]
     case "host" where world.isLaboratory, "hosts" where world.isLaboratory:
       return laboratoryCards(named: subject)
     case "host", "hosts", "container", "image", "network", "volume":
@@ -93,7 +102,6 @@ package struct Illustrator {
     case "selector": return selectorCards(in: subject.namespace)
     case "rules": return ruleCards(named: subject)
     case "balancer": return balancerCards(named: subject)
-    case "request": return requestCards(named: subject)
     case "lookup": return lookupCards(named: subject)
     case "cause": return causeCards(to: subject.name.map { [$0] } ?? framing.question)
     default: return objectCards(named: subject)
@@ -113,7 +121,7 @@ package struct Illustrator {
   }
 
   /// The ID of a subject's card.
-  func id(of subject: VisibleChange.Subject) -> String {
+  package func id(of subject: VisibleChange.Subject) -> String {
     switch subject {
     case .layer: "Layer " + subject.name
     case .packet: "Hop " + subject.name
@@ -162,7 +170,7 @@ package struct Illustrator {
     return cards + [note]
   }
 
-  private var goneState: String { say("(doesn't exist)", "（不存在）") }
+  var goneState: String { say("(doesn't exist)", "（不存在）") }
 
   /// The card of something that does not exist at this moment.
   func gone(_ kind: String, _ name: String, id: String) -> Card {

@@ -60,8 +60,10 @@ const CUSTOM = "M8 1.5L14.5 8 8 14.5 1.5 8zM7.8 8h.4";
 const BY_KIND = new Map(
   Object.entries(OUTLINES).flatMap(([kinds, path]) => kinds.split(" ").map((kind) => [kind.toLowerCase(), path]))
 );
-/** None is the red, yellow or green of a health. */
-const HUES = [218, 268, 186, 318, 24, 242, 292, 200];
+/** Neighbors in this list are far apart, and none is the red of a failure. */
+const HUES = [218, 24, 300, 172, 78, 335, 265, 195];
+/** @type {Map<string, number>} Apps take the hues in the order in which the page first draws them. */
+const APP_HUES = new Map();
 
 /**
  * A decorative icon in the color of the text.
@@ -90,5 +92,6 @@ export function splitHash(name) {
  */
 export function appHue(name) {
   const app = splitHash(name)[0].replace(/^.*\/|-\d+$/g, "");
-  return HUES[[...app].reduce((hash, letter) => (hash * 665 + letter.charCodeAt(0)) % 1009, 0) % HUES.length];
+  if (!APP_HUES.has(app)) APP_HUES.set(app, HUES[APP_HUES.size % HUES.length]);
+  return Number(APP_HUES.get(app));
 }

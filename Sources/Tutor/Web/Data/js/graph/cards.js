@@ -52,7 +52,8 @@ export class CardLayer {
       const hits = matches.filter(Boolean).length;
       const flags = [
         card.health, card.mark, card.isMarked && "marked", card.cause && "cause", card.parent && "part",
-        holders.has(card.id) && "holder", card.members && "group", card.isGoal && "goal", hits > 0 && "match",
+        holders.has(card.id) && "holder", card.members && "group", card.isGoal && "goal", card.isBackdrop && "backdrop",
+        hits > 0 && "match",
         !hits && matches[0] === false && card.icon === "Pod" && "dimmed",
       ];
       box.className = [`graph-card graph-${formOf(card)}`, ...flags.filter(Boolean).map((flag) => `is-${flag}`)].join(" ");
@@ -112,7 +113,6 @@ export class CardLayer {
       const [to, from] = [/** @type {GraphBox} */ (boxes.get(id)), before && before.get(id)];
       Object.assign(box.style, { left: `${to.x}px`, top: `${to.y}px`, width: `${to.w}px`, height: `${to.h}px` });
       face.style.height = `${to.head}px`;
-      face.classList.toggle("is-flat", Boolean(to.isFlat));
       if (before && !from) box.animate({ opacity: [0.3, 1], scale: [0.94, 1] }, 180);
       if (!from || Math.hypot(from.x - to.x, from.y - to.y) < 2) continue;
       glides = true;

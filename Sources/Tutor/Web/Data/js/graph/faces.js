@@ -19,7 +19,15 @@ const LONGEST_TEXT = 240;
 const cut = (text = "") => (text.length > LONGEST_TEXT ? `${text.slice(0, LONGEST_TEXT)}…` : text);
 
 /** @type {(text: string) => Child} A long path or selector wraps between its parts. */
-const breakable = (text) => (text.length < 20 ? text : text.split(/(?=[/@=]|\.[a-z])/).map((part, index) => [index > 0 && el("wbr"), part]));
+const breakable = (text) => (text.length < 16 ? text : text.split(/(?=[/@=_]|\.[a-z])|(?<=,)/).map((part, index) => [index > 0 && el("wbr"), part]));
+
+/** @param {GraphCard} card True if its icon, name and sign of health say all about its state. */
+function isQuiet({ icon, kind, health = "ok", state = "", hasRoutineState, isBackdrop, isMarked, isNamed, cause, oldState, mark }) {
+  if (isMarked || isNamed || cause || health !== "ok") return false;
+  if (mark === "removed" || (isBackdrop && ["Host", "Pod", "Component"].includes(icon))) return true;
+  const isRunning = (icon === "Pod" || kind === "container") && /running$/i.test(state);
+  return (isRunning || hasRoutineState === true || icon === "Node") && !oldState;
+}
 
 /** @type {WeakMap<GraphCard, string>} */
 const signatures = new WeakMap();
@@ -28,7 +36,7 @@ const signatures = new WeakMap();
 export function faceSignature(card) {
   const { icon, kind, name, state, oldState, health, facts, cause, number } = card;
   const signature =
-    signatures.get(card) || JSON.stringify([formOf(card), icon, kind, name, state, oldState, health, facts, cause, number]);
+    signatures.get(card) || JSON.stringify([formOf(card), isQuiet(card), card.isMarked, icon, kind, name, state, oldState, health, facts, cause, number]);
   signatures.set(card, signature);
   return signature;
 }
@@ -48,38 +56,30 @@ export function drawFace(card) {
     tile.classList.add("has-app");
     tile.style.setProperty("--hue", String(appHue(((card.members || [card])[0].name || "").split(":")[0])));
   }
-  // In a narrow card, the template's hash gives way first.
-  const name = el(
-    "span",
-    { class: `graph-name${last > 0 && stem.length < 11 && !stem.includes("-") ? " is-elastic" : ""}` },
-    el("span", null, breakable(stem)),
-    last > 0 && el("span", { class: "graph-hash graph-template" }, hash.slice(0, last)),
-    hash && el("span", { class: "graph-hash" }, hash.slice(last))
-  );
-  const state = (card.health || card.state) && el(
+  // Five characters of a generated name tell it from the others. The tooltip has all of it.
+  const suffix = hash.slice(last).replace(/^(.{6}).+/, "$1…");
+  const name = el("span", { class: "graph-name" }, breakable(stem), hash && el("span", { class: "graph-hash" }, suffix));
+  const state = card.state && el(
     "span",
     { class: "graph-state" },
     oldValue(card.oldState),
-    el("span", { class: `graph-now${card.oldState ? " is-fresh" : ""}` }, card.health && sign(card.health), cut(card.state))
+    el("span", { class: `graph-now${card.oldState ? " is-fresh" : ""}` }, cut(card.state))
   );
+  const kind = !isBare && form !== "pod" && card.kind && el("span", { class: "graph-kind" }, card.kind);
   return el(
     "span",
     { class: `graph-text graph-as-${form}` },
-    el("span", { class: "graph-title" }, !isBare && tile, name),
-    el(
-      "span",
-      { class: "graph-status" },
-      !isBare && card.kind && el("span", { class: "graph-kind" }, card.kind),
-      !isBare && card.kind && state && el("wbr"),
-      state
-    ),
+    el("span", { class: "graph-title" }, !isBare && tile, name, card.health && sign(card.health)),
+    !isQuiet(card) && el("span", { class: "graph-status" }, kind, kind && state && el("wbr"), state),
     factLines(card).map((facts) => el("span", { class: "graph-facts" }, facts.map(drawFact))),
     card.cause && el("span", { class: "graph-cause" }, el("strong", null, tr("Cause", "原因")), " ", card.cause)
   );
 }
 
 /** @param {GraphCard} card Short facts share a line. A long one would be hard to tell from its neighbors. */
-function factLines({ facts, icon }) {
+function factLines(card) {
+  const { icon } = card;
+  const facts = card.facts.filter(({ isRoutine, isFresh }) => !isRoutine || isFresh || !isQuiet(card));
   const isLong = (/** @type {GraphFact} */ { label = "", text = "", isTag }) =>
     icon === "Command" || icon === "Rules" || label.startsWith("/") || (!isTag && label.length + text.length > 19);
   /** @type {GraphFact[][]} */
@@ -127,12 +127,12 @@ function sign(name) {
  * @param {number[]} shares
  */
 function drawMeter([used, asked = 0]) {
-  const end = asked || used > 100 ? 125 : 100;
+  const end = Math.max(asked ? 125 : 100, used + asked);
   const segment = (/** @type {string} */ name, /** @type {number} */ from, /** @type {number} */ to) => {
     if (to <= from) return null;
     const element = el("span", { class: `graph-meter-${name}` });
     element.style.left = `${(100 * from) / end}%`;
-    element.style.width = `${(100 * (Math.min(to, end) - from)) / end}%`;
+    element.style.width = `${(100 * (to - from)) / end}%`;
     return element;
   };
   return el(

@@ -1,9 +1,12 @@
 import { tr } from "../base.js";
+import { bandOf } from "./bands.js";
 import { byID, groupBy, makeGraph } from "./model.js";
 import { countName, healthName } from "./words.js";
 
 /** More changed pods than this in one place are grouped like the others. */
 const MOST_CHANGED = 4;
+/** So many cards with a problem are never folded. */
+const MOST_UNHEALTHY = 6;
 
 /**
  * Groups the pods of each crowded node or owner: by workload and state, or else by state, or else by health.
@@ -12,20 +15,21 @@ const MOST_CHANGED = 4;
  */
 export function groupPods(graph, capacity) {
   const owners = new Map(graph.links.filter(({ kind }) => kind === "owns").map(({ from, to }) => [to, from]));
+  const stopped = new Set(graph.links.flatMap(({ kind, from, to }) => (kind === "blocked" ? [from, to] : [])));
   const pods = graph.cards.filter(({ icon }) => icon === "Pod" || icon === "Container");
   /** @type {Map<string, GraphCard | null>} */
   const replaced = new Map();
   for (const [home, all] of groupBy(pods, ({ id, parent }) => parent || owners.get(id) || "")) {
     const room = home ? capacity : 2 * capacity;
     if (all.length <= room) continue;
-    const free = all.filter(({ isMarked, cause }) => !isMarked && !cause);
+    const free = all.filter(({ id, isMarked, isNamed, cause }) => !isMarked && !isNamed && !cause && !stopped.has(id));
     for (const { id, mark } of free) if (mark === "removed") replaced.set(id, null);
     const present = free.filter(({ mark }) => mark !== "removed");
     if (all.length - free.length + present.length <= room) continue;
     const quiet = present.filter(({ mark }) => !mark);
     const rest = present.length - quiet.length > MOST_CHANGED ? present : quiet;
     const choices = [3, 2, 1].map((depth) =>
-      groupBy(rest, (pod) => [pod.health, pod.state, workload(pod)].slice(0, depth).join("\n"))
+      groupBy(rest, (pod) => [pod.health, (pod.thing || pod).state, workload(pod)].slice(0, depth).join("\n"))
     );
     for (const [key, members] of choices.find(({ size }) => size <= room) || choices[2]) {
       const group = members.length > 1 ? groupCard(`group\n${home}\n${key}`, members) : members[0];
@@ -71,6 +75,7 @@ function groupCard(id, members) {
   const isShared = owner && members.every((it) => workload(it) === owner);
   return {
     id, icon, parent, tier, health, members,
+    isBackdrop: members.every(({ isBackdrop }) => isBackdrop),
     name: isShared ? `${members.length} × ${owner}` : countName(members.length, icon),
     state: members.every((it) => it.state === state) ? state : healthName(health),
     facts: facts.filter(({ text }) => members.every((it) => it.facts.some((fact) => fact.text === text))),
@@ -92,6 +97,18 @@ function replace(graph, replaced) {
 }
 
 /**
+ * Leaves out the backdrop in one band. The subjects that were inside it stand on their own.
+ * @param {Graph} graph
+ * @param {number} band
+ */
+export function withoutBackdrop({ cards, links }, band) {
+  const gone = new Set();
+  for (const card of cards) if (card.isBackdrop && (card.parent ? gone.has(card.parent) : bandOf(card) === band)) gone.add(card.id);
+  const kept = cards.filter(({ id }) => !gone.has(id));
+  return makeGraph(kept.map((card) => (gone.has(card.parent) ? { ...card, parent: "", tier: undefined } : { ...card })), links);
+}
+
+/**
  * Keeps the cards nearest to the subject or the cause, and counts the rest of each holder or owner in a note.
  * @param {Graph} graph
  * @param {number} count
@@ -106,7 +123,8 @@ export function foldTo(graph, count) {
   const keep = (/** @type {GraphCard | undefined} */ card) => {
     for (let it = card; it && !essential.has(it); it = cards.get(above(it))) essential.add(it);
   };
-  graph.cards.filter(({ isMarked, cause }) => isMarked || cause).forEach(keep);
+  graph.cards.filter(({ isMarked, isNamed, cause }) => isMarked || isNamed || cause).forEach(keep);
+  graph.cards.filter(({ health = "ok", isBackdrop }) => health !== "ok" && !isBackdrop).slice(0, MOST_UNHEALTHY).forEach(keep);
   // Without its blocked request, a result would read as a success.
   const blocked = graph.links.find(({ kind }) => kind === "blocked");
   if (blocked) [blocked.from, blocked.to].forEach((id) => keep(cards.get(id)));
@@ -118,8 +136,8 @@ export function foldTo(graph, count) {
     const siblings = families.get(id) || [];
     const center = Math.max(0, siblings.findIndex((card) => essential.has(card)));
     siblings.forEach((card, index) => {
-      const isNotable = (card.mark && card.mark !== "removed") || card.health === "down";
-      const own = essential.has(card) ? 0 : base + (traveled.has(card.id) ? 0.1 : isNotable ? 0.5 : 1 + 0.3 * Math.abs(index - center));
+      const isNotable = (card.mark && card.mark !== "removed") || (card.health || "ok") !== "ok";
+      const own = essential.has(card) ? 0 : base + (traveled.has(card.id) ? 0.1 : isNotable ? 0.5 : 1 + Number(card.isBackdrop === true) + 0.3 * Math.abs(index - center));
       ranks.push([card, own]);
       rank(card.id, own);
     });

@@ -11,6 +11,7 @@ const TIPS = {
   selects: ["M-1 0a3.5 3.5 0 1 0-7 0a3.5 3.5 0 1 0 7 0", 8],
   mounts: ["M0-4h-7v8h7z", 6],
   uses: [HOOK, 2],
+  routes: [HOOK, 2],
   scales: [HOOK, 2],
   joins: ["M0-4h-7v8h7z", 6],
   sends: [ARROW, 8],
@@ -103,7 +104,7 @@ export class LineLayer {
   highlight(isSelected, isFaint) {
     for (const [{ link }, { classList }] of this.drawn) {
       classList.toggle("is-selected", isSelected(link.from) || isSelected(link.to));
-      classList.toggle("is-dimmed", isFaint(link.to));
+      classList.toggle("is-dimmed", !link.count && (isFaint(link.to) || isFaint(link.from)));
     }
   }
 

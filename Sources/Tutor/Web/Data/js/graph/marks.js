@@ -1,4 +1,4 @@
-import { sceneThings } from "../scene/folding.js";
+import { sceneCardID, sceneThings } from "../scene/folding.js";
 import { SceneSubject, asksForPicture } from "../scene/subject.js";
 import { byID, isImage, makeGraph } from "./model.js";
 import { viewGraph } from "./views.js";
@@ -21,7 +21,7 @@ export function markedGraph(frame, previous, view) {
   const before = isSetup || isRewind || asksForPicture(frame) ? null : previous;
   if (before) {
     const things = (/** @type {Frame} */ it) => (view === "focus" ? sceneThings(it) : byID(it[view].things));
-    graph = compare(graph, viewGraph(before, view), things(frame), things(before));
+    graph = compare(graph, viewGraph(before, view), things(frame), things(before), new Set(frame.created));
   }
   if (view === "focus") return graph;
   const finder = new SceneSubject(graph.cards.flatMap(({ thing }) => thing || []));
@@ -39,31 +39,31 @@ export function markedGraph(frame, previous, view) {
 }
 
 /**
- * A card that only another framing has added or dropped is neither new nor removed.
+ * A card is new only if the model created its thing. One that another framing has dropped is not removed.
  * @param {Graph} graph
  * @param {Graph} before
  * @param {Map<string, Thing>} exists
  * @param {Map<string, Thing>} existed
+ * @param {Set<string>} created By the whole input, of which the graph may show a part.
  */
-function compare(graph, before, exists, existed) {
+function compare(graph, before, exists, existed, created) {
   const [now, then] = [byID(graph.cards), byID(before.cards)];
   const isGone = (/** @type {string} */ id) => {
     // A load balancer is in no overview, and goes with its Service.
     const thing = now.has(id) ? id : id.replace(/^Balancer /, "Service ");
-    return existed.has(thing) && !exists.has(thing);
+    const old = existed.get(thing);
+    // An overview also has a card for an object that is referred to, but was never created.
+    return old !== undefined && !exists.has(thing) && !(old.namespace && old.health === "down" && !old.created);
   };
   for (const card of graph.cards) {
-    const { id, icon, parent } = card;
+    const { id, icon } = card;
     const [old, thing, oldThing] = [then.get(id), exists.get(id), existed.get(id)];
     if (isGone(id)) card.mark = "removed";
-    else if (thing && (!oldThing || thing.created !== oldThing.created)) {
-      // The components of a new machine need no marks of their own.
-      if (icon !== "Component" || existed.has(thing.parent || "")) card.mark = "new";
+    else if (created.has(thing ? sceneCardID(thing) : id) && (thing ? !oldThing || thing.created !== oldThing.created : !old)) {
+      card.mark = "new";
     } else if (old && old.icon === icon) markValues(card, old);
     else if (thing && oldThing && thing.state !== oldThing.state && card.state === thing.state) {
       Object.assign(card, { mark: "changed", oldState: oldThing.state });
-    } else if (!thing && parent && icon !== "More") {
-      if (before.cards.some((it) => it.parent === parent && it.icon === icon)) card.mark = "new";
     }
   }
   // The subject of a deletion has no holder or owner any more, but it is drawn where it was.
@@ -107,8 +107,9 @@ function markValues(card, old) {
   const labels = (/** @type {GraphCard} */ { thing }) =>
     Object.entries((thing && thing.carried) || {}).map((pair) => pair.join("="));
   const place = (/** @type {GraphCard} */ { thing }) => thing && thing.place;
-  const hasMoved = place(card) !== place(old);
-  const added = labels(card).filter((text) => !labels(old).includes(text));
+  const isKnown = Boolean(card.thing && old.thing);
+  const hasMoved = isKnown && place(card) !== place(old);
+  const added = labels(card).filter((text) => isKnown && !labels(old).includes(text));
   // A Service's address moves to the facts while its state names a problem.
   const isReworded = card.icon === "Service" && Boolean(card.health) !== Boolean(old.health);
   if (isReworded) card.mark = "changed";
@@ -118,7 +119,8 @@ function markValues(card, old) {
     facts.filter((fact) => !others.some(({ label, text }) => label === fact.label && text === fact.text));
   const [lost, gained] = [without(old.facts, card.facts), without(card.facts, old.facts)];
   card.facts = card.facts.map((fact) => {
-    if (!gained.includes(fact)) return fact;
+    // The backdrop has no details to compare with.
+    if (!gained.includes(fact) || old.isBackdrop) return fact;
     const [olds, news] = [lost, gained].map((facts) => facts.filter((it) => topic(it) === topic(fact)));
     if (olds.length === 1 && news.length === 1) {
       // Of a meter's "used+asked/capacity", only the first belongs to the card.
@@ -133,6 +135,6 @@ function markValues(card, old) {
     const isListed = !isRevealed && Boolean(fact.label) && !fact.isTag && old.facts.some(({ label }) => label === fact.label);
     return { ...fact, isFresh: isListed || added.includes(fact.text || "") || (hasMoved && fact.text === place(card)) };
   });
-  const isRelabeled = String(labels(card)) !== String(labels(old));
+  const isRelabeled = isKnown && String(labels(card)) !== String(labels(old));
   if (card.oldState || hasMoved || isRelabeled || card.facts.some(({ isFresh }) => isFresh)) card.mark = "changed";
 }

@@ -38,7 +38,7 @@ export class Maze {
     /** @type {number[][]} Where paths begin and end, with their bundles. */
     this.tips = [];
     for (const box of boxes) {
-      this.block({ ...box, h: box.head });
+      this.block({ ...box, w: box.title, h: box.head });
       if (box.head < box.h) this.charge(box, COSTS.holder + COSTS.foreign);
       // Lines keep their distance from borders that they run along.
       const { x, y, w, h } = box;

@@ -16,7 +16,7 @@ const holds = (outer, inner) => outer !== inner && overlap(outer, inner) === inn
  * Leads links around the cards, and finds a free place for each label.
  * @param {GraphLink[]} links
  * @param {Map<string, GraphBox>} boxes By the IDs of the cards.
- * @param {GraphLayout} layout
+ * @param {GraphSize} layout
  * @param {(link: GraphLink) => GraphSize} labelSize
  * @returns {GraphRoute[]}
  */
@@ -38,7 +38,7 @@ export function routeLinks(links, boxes, layout, labelSize) {
     const [hub, end] = (isGathered ? [link.to, link.from] : [link.from, link.to]).map(boxOf);
     /** @type {(box: GraphBox, other: GraphBox) => GraphBox} A link to a card's own part starts below its text. */
     const face = (box, other) => (holds(box, other) ? { ...box, h: box.head } : box);
-    const sides = (/** @type {number} */ cost) => (layout.style.isSideways ? [0, cost, 0, cost] : [cost, 0, cost, 0]);
+    const sides = (/** @type {number} */ cost) => (hub.y === end.y ? [0, cost, 0, cost] : [cost, 0, cost, 0]);
     // All cards of a column are entered from the side, even the first.
     const peers = (bundles.get(bundle) || []).map((it) => boxOf(isGathered ? it.from : it.to));
     const hasLabel = (bundles.get(bundle) || []).some((it) => labelSize(it).w > 0);
@@ -46,7 +46,7 @@ export function routeLinks(links, boxes, layout, labelSize) {
     const isFree = link.kind === "calls";
     const detour = (/** @type {GraphBox} */ box) => (isFree || all.some((it) => holds(it, box)) ? 0 : 170);
     // Owners take the outer side, which leaves the middle to a Service.
-    const flanks = link.kind === "owns" && end.x > layout.w / 2 && !layout.style.isSideways ? [0, 400, 60, 400] : [24, 400, 0, 400];
+    const flanks = link.kind === "owns" && end.x > layout.w / 2 ? [0, 400, 60, 400] : [24, 400, 0, 400];
     const number = Number(numbers.get(bundle));
     const starts = maze.ports(face(hub, end), sides(detour(hub)), size(bundle) > 1 ? 2.5 : isFree ? 0.1 : 1.1, number);
     const ends = maze.ports(face(end, hub), isInColumn ? flanks : sides(detour(end)), isFree ? 0.1 : 1.3, number);
@@ -63,7 +63,8 @@ export function routeLinks(links, boxes, layout, labelSize) {
   const routes = links.slice(0, MOST_LINKS).sort((a, b) => span(a) - span(b)).map(find).filter(({ points }) => points.length > 1);
   for (const route of routes) {
     const [{ w, h }, target] = [labelSize(route.link), boxOf(route.link.to)];
-    if (!w) continue;
+    // Between two cards that touch, a label would cover them.
+    if (!w || sum(segments(route.points).map((part) => part.w + 9 * part.h)) < w) continue;
     // The branch to a part is too short for a label, and on the trunk it could belong to any branch.
     const isBranch = size(tail(route.link)) > 1 && size(head(route.link)) === 1 && all.some((box) => holds(box, target));
     const [x, y] = route.points[route.points.length - 1];

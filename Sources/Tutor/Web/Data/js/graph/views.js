@@ -5,6 +5,10 @@ import { countName } from "./words.js";
 
 /** With more nodes than this, their components are drawn only when they are down. */
 const DETAILED_NODES = 12;
+/** A stage with more links than this draws none for its backdrop. */
+const MOST_LINKS = 8;
+/** With more owners of pods on machines, only the colors show whose pods they are. */
+const MOST_OWNERS = 3;
 /** Labels that controllers add, which say no more than the name does. */
 const GENERATED = /^(pod-template-|controller-(uid|revision-hash)=|(batch|statefulset|apps)\.kubernetes\.io\/)/;
 /** @type {Record<Tie["kind"], GraphLink["kind"]>} */
@@ -31,11 +35,12 @@ export function viewGraph(frame, view) {
   /** @type {GraphLink[]} */
   const links = ties.map(({ kind, from, to }) => {
     const isClaim = kind === "uses" && (known.get(to) || { kind }).kind === "PersistentVolumeClaim";
-    return { from, to, kind: isClaim ? "mounts" : TIE_KINDS[kind] };
+    const isRule = kind === "leads" && (known.get(to) || { kind }).kind === "Service";
+    return { from, to, kind: isRule ? "routes" : isClaim ? "mounts" : TIE_KINDS[kind] };
   });
   if (view === "cluster") return makeGraph(nest(cards, known), links);
   for (const { id, kind, parent } of things) {
-    if (parent) links.push({ from: parent, to: id, kind: kind === "HTTPRoute" ? "sends" : "owns" });
+    if (parent) links.push({ from: parent, to: id, kind: kind === "HTTPRoute" ? "routes" : "owns" });
   }
   return makeGraph(cards, links);
 }
@@ -48,20 +53,47 @@ function focusGraph(frame) {
     const containers = holder && holder.icon === "Pod" ? cards.filter(({ icon }) => icon === "Container") : [];
     return cards.flatMap((card) => {
       const { id, parts = [], facts = [], icon = id.split(" ")[0] } = card;
-      const tiers = holder ? [] : ["Unscheduled", "Node", "Host"];
       const fields = {
         icon,
         facts,
         kind: card.kind || placeKind(icon),
         parent: holder ? holder.id : "",
         thing: things.get(id),
-        tier: holder && icon === "Component" ? -1 : tiers.indexOf(icon) + 1,
+        tier: holder && icon === "Component" ? (/apiserver/.test(id) ? -1 : -2) : undefined,
         number: containers.length > 1 ? containers.indexOf(card) + 1 : 0,
       };
       return [{ ...card, ...fields }, ...flatten(parts, card)];
     });
   };
-  return makeGraph(flatten(frame.picture || [], null), frame.links || []);
+  const links = frame.links || [];
+  const cards = withAllPods(flatten(frame.picture || [], null), frame);
+  const backdrop = byID(cards.filter(({ isBackdrop }) => isBackdrop));
+  const isFaint = (/** @type {Link} */ { from, to }) => backdrop.has(from) || backdrop.has(to);
+  const wanted = links.flatMap((link) => (!isFaint(link) ? link : links.length <= MOST_LINKS ? { ...link, label: "" } : []));
+  const nested = byID(cards.filter(({ parent }) => parent));
+  const owning = wanted.filter((link) => link.kind === "owns" && nested.has(link.to));
+  const omitted = new Set(new Set(owning.map(({ from }) => from)).size > MOST_OWNERS ? owning : []);
+  return makeGraph(cards, wanted.filter((link) => !omitted.has(link)));
+}
+
+/**
+ * A picture only counts the pods of a crowded node. The Cluster scene has them all, so that they can be grouped.
+ * @param {GraphCard[]} cards
+ * @param {Frame} frame
+ */
+function withAllPods(cards, { cluster, links }) {
+  const known = byID(cards);
+  const isOnNode = (/** @type {GraphCard | undefined} */ card) => card !== undefined && card.parent.startsWith("Node ");
+  if (cluster.omitted && cluster.omitted.Pod) return cards;
+  return cards.flatMap((card) => {
+    if (card.icon !== "More") return card;
+    // An owner or a Service need not count the pods that the nodes show.
+    const source = links.find(({ to, count }) => to === card.id && !count);
+    if (source && links.some(({ from, to }) => from === source.from && isOnNode(known.get(to)))) return [];
+    const { parent, isBackdrop } = card;
+    const rest = cluster.things.filter((it) => it.kind === "Pod" && it.parent === parent && !it.system && !known.has(it.id));
+    return isOnNode(card) ? rest.map((thing) => ({ ...thingCard(thing, "focus"), parent, isBackdrop })) : card;
+  });
 }
 
 /** @param {string} kind */

@@ -30,6 +30,7 @@ export function linkName(kind) {
     selects: tr("selects", "选择"),
     mounts: tr("mounts", "挂载"),
     uses: tr("uses", "使用"),
+    routes: tr("has a rule for", "规则指向"),
     sends: tr("sends to", "发往"),
     blocked: tr("is stopped at", "受阻于"),
     scales: tr("scales", "扩缩"),

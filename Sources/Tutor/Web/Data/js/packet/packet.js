@@ -14,7 +14,7 @@ export class PacketScene {
     this.context = context;
     this.picture = el("div", { class: "packet-picture" });
     this.headers = new PacketHeaders();
-    this.size = el("h3");
+    this.size = el("h2");
     this.story = el("div", { class: "packet-story", tabindex: 0 });
     this.stack = el("div", { class: "packet-stack" }, this.size, this.headers.element);
     this.body = el("div", { class: "packet-body" }, this.picture, this.stack, this.story);
@@ -41,7 +41,7 @@ export class PacketScene {
     const trace = data ? data.trace : null;
     const rem = parseFloat(getComputedStyle(document.documentElement).fontSize);
     const rowWidth = trace ? 900 : Math.floor(this.element.clientWidth / Math.max(1, rem / 16)) - 24;
-    const traceKey = JSON.stringify(trace);
+    const traceKey = JSON.stringify(trace || (data && data.ping));
     const drawn = this.drawn;
     this.drawn = {
       diagram: JSON.stringify([data && data.network, pageLanguage(), rowWidth]) + traceKey,
@@ -73,9 +73,9 @@ export class PacketScene {
       this.picture.replaceChildren(note(tr("There is no network to draw yet.", "暂时没有可显示的网络。")), hint);
       return;
     }
-    const { network, trace } = data;
+    const { network, trace, ping } = data;
     const layout = new PacketLayout(network, rowWidth);
-    this.diagram = new PacketDiagram(layout, trace);
+    this.diagram = new PacketDiagram(layout, trace || ping || null);
     this.picture.replaceChildren(this.diagram.viewport);
     this.owners = new Map();
     for (const thing of network.things) {
@@ -88,7 +88,9 @@ export class PacketScene {
     }
     const count = network.omittedMachines;
     if (count > 0) this.picture.append(note(tr(`Machines not shown: ${count}`, `另有 ${count} 台机器未显示`)));
-    this.picture.prepend(hint);
+    if (ping && ping.hops.length) this.diagram.show(ping.hops.length - 1);
+    const result = ping && el("p", { class: `packet-result${ping.answered ? "" : " lost"}` }, el("code", null, ping.title), " ", ping.result);
+    fillElement(this.picture, null, [ping && packetLegend(ping), result, hint]);
   }
 
   /** @param {number} index */
@@ -116,7 +118,7 @@ export class PacketScene {
       el(
         "div",
         null,
-        el("h3", null, trace.title.replace(" -> ", " → ")),
+        el("h2", null, trace.title.replace(" -> ", " → ")),
         el("p", { class: "packet-headline" }, headline),
         el(
           "ul",

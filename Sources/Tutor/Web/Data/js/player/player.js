@@ -1,6 +1,6 @@
 import { el, onLanguage, pageData, pageSwitches, setText, tr } from "../base.js";
 import { brand } from "../brand.js";
-import { changeTime } from "../viewer/playhead.js";
+import { BEAT_TIME } from "../viewer/playhead.js";
 import { isEnd } from "../viewer/track.js";
 import { Viewer } from "../viewer/viewer.js";
 import { PlayerMarks } from "./marks.js";
@@ -146,7 +146,7 @@ class Player {
    */
   pace(stop) {
     if (isEnd(stop)) return Math.min(1200 + 5 * this.recording.terminal.turns[stop.n].output.length, 6000);
-    return changeTime(this.ends[stop.n] - (this.ends[stop.n - 1] || 0));
+    return BEAT_TIME;
   }
 
   /** @param {number} position */

@@ -1,13 +1,13 @@
 import { SceneSubject } from "./subject.js";
 
-/**
- * Things by the IDs of their cards. A Docker container's card has its name and its host.
- * @param {Thing[]} things
- */
+/** @param {Thing} thing A Docker container's card has its name and its host. */
+export function sceneCardID({ id, kind, name, parent = "" }) {
+  return kind === "Container" ? `Container ${name}@${parent.replace(/^.*[ @]/, "")}` : id;
+}
+
+/** @param {Thing[]} things Returns them by the IDs of their cards. */
 export function sceneByCard(things) {
-  const idOf = (/** @type {Thing} */ { id, kind, name, parent = "" }) =>
-    kind === "Container" ? `Container ${name}@${parent.replace(/^.*[ @]/, "")}` : id;
-  return new Map(things.map((thing) => [idOf(thing), thing]));
+  return new Map(things.map((thing) => [sceneCardID(thing), thing]));
 }
 
 /**

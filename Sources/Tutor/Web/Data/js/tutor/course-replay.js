@@ -77,7 +77,6 @@ export class CourseReplay {
     }
     this.stops = stops;
     this.frames = this.stops.map(replayFrame);
-    this.scene.plan(this.frames);
     if (isNewFailure) [this.index, this.isPlaying] = [1, !reducedMotion()];
     this.track.replaceChildren(
       ...this.stops.map((stop, index) => el("li", null, tutorButton(replayWords(stop, this.stops).name, () => this.stopAt(index))))

@@ -3,6 +3,8 @@ import { TutorStorage } from "./base.js";
 
 /** The least and the greatest share of the text, in percent. */
 const [NARROWEST_TEXT, WIDEST_TEXT] = [25, 75];
+/** The pixels for four cards or two machines side by side, and the least share that the text keeps for their sake. */
+const [PICTURE_WIDTH, LEAST_USUAL_TEXT] = [720, 42];
 
 /** The handle between the text and the side pane. The browser remembers its place for each layout. */
 export class PaneDivider {
@@ -22,7 +24,7 @@ export class PaneDivider {
     element.addEventListener("pointermove", (event) => element.hasPointerCapture(event.pointerId) && this.drag(event));
     element.addEventListener("dblclick", () => this.move(null));
     element.addEventListener("keydown", (event) => this.handleKey(event));
-    this.stacked.addEventListener("change", () => this.restore());
+    addEventListener("resize", () => this.restore());
     onLanguage(() => this.restore());
     this.restore();
   }
@@ -40,7 +42,8 @@ export class PaneDivider {
 
   /** @param {number | null} share Null is the default. */
   move(share) {
-    const usual = this.stacked.matches ? 58 : 50;
+    const rest = 100 - (100 * PICTURE_WIDTH) / innerWidth;
+    const usual = this.stacked.matches ? 58 : Math.min(50, Math.max(LEAST_USUAL_TEXT, rest));
     this.share = Math.min(Math.max(share === null ? usual : share, NARROWEST_TEXT), WIDEST_TEXT);
     this.storage.set(this.storageName(), share !== null && this.share);
     this.panes.style.setProperty("--text-share", String(this.share));

@@ -98,7 +98,10 @@ export class TextFigures {
       const cards = frame.picture.flatMap((card) => [card, ...(card.parts || [])]);
       this.canvas.classList.toggle("is-tall", cards.length > 3 || cards.some(({ cause }) => cause));
       this.scene = this.scene || new GraphScene(this.canvas, { select() {}, selected: () => null, matches: () => null }, "focus");
+      this.canvas.style.minHeight = "";
       this.scene.update(frame, null);
+      // It cannot be scrolled, so it grows for the cards that are never folded.
+      this.canvas.style.minHeight = this.scene.sizer.style.height;
     }
     log.fit();
   }

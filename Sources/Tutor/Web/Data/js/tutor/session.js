@@ -407,10 +407,10 @@ export class SessionPage {
     this.task.place((task) => next.before(task), isBeside, side === "editor" && this.views.hidesText());
     this.editor.element.hidden = side !== "editor";
     this.buttons.tasks.hidden = side !== "tasks";
-    this.picture.hidden = side !== "picture";
+    this.picture.hidden = side !== "picture" && !(side === "editor" && hasPicture && this.wantsPicture);
     this.pictureButton.hidden = !hasPicture;
     this.enlargeButton.hidden = side !== "picture";
-    if (side !== "picture") return;
+    if (this.picture.hidden) return;
     this.viewer = this.viewer || new TutorViewer(this);
     // The picture of an input that is followed by others would not be seen.
     const latest = this.source.latest();

@@ -94,6 +94,4 @@ interface Scene {
    * `previous` is frame n - 1 or the picture at the previous change, whatever was shown before.
    */
   update(frame: Frame, previous: Frame | null): void;
-  /** Lays out once for the frames of a sequence, which `update` then shows in any order. */
-  plan?(frames: Frame[]): void;
 }

@@ -60,6 +60,12 @@ interface Frame {
   changes?: VisibleChange[];
   /** Includes the one that the terminal stopped at, and those that are left out. */
   changeCount?: number;
+  /** The indices of the changes that play. */
+  beats?: number[];
+  /** What the changes led to, unless the terminal stopped at one. */
+  outcome?: string;
+  /** The IDs of the cards whose things the input created. */
+  created?: string[];
   /** The change that the terminal stopped at, or the one at `changeIndex`. */
   change?: VisibleChange;
   /** False if the previous frame stopped at the same change. */
@@ -89,6 +95,13 @@ interface Card {
   isMarked?: boolean;
   /** True for the outline of something that a task has yet to create. */
   isGoal?: boolean;
+  /** True for a pod that the picture names, which keeps its details. */
+  isNamed?: boolean;
+  /** True if it is only on the stage, and the step is about something else. */
+  isBackdrop?: boolean;
+  /** True for a component whose state says no more than its health. */
+  hasRoutineState?: boolean;
+  role?: "client" | "proxy";
   /** The root cause that `why` found. */
   cause?: string;
 }
@@ -97,7 +110,7 @@ interface Card {
 interface Link {
   from: string;
   to: string;
-  kind: "owns" | "selects" | "mounts" | "uses" | "sends" | "blocked";
+  kind: "owns" | "selects" | "mounts" | "uses" | "routes" | "sends" | "blocked";
   label?: string;
   /** The number of real requests that took the link, or were stopped on it. */
   count?: number;
@@ -111,6 +124,8 @@ interface CardFact {
   tone?: "match" | "mismatch";
   /** A short token, such as a label or an image. */
   isTag?: boolean;
+  /** True if only the subject shows it. */
+  isRoutine?: boolean;
   /** Percent of a capacity: the used share, and perhaps the share that is asked for on top of it. */
   meter?: number[];
 }
@@ -121,7 +136,9 @@ interface Frame {
   links: Link[];
   /** True if a lesson or a command names the picture's subjects. */
   isFramed: boolean;
-  /** True if the world is only left over from an earlier question. */
+  /** True if the input asked for its scene. */
+  choosesView?: boolean;
+  /** True at a question without a subject. */
   isBlank?: boolean;
   /** True if the world has nothing to do with the previous frame's. */
   isNewWorld?: boolean;

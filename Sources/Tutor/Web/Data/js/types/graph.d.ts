@@ -17,7 +17,7 @@ interface GraphCard extends Omit<Card, "parts"> {
   path?: string;
   /** What the inspector shows for it. */
   thing?: Thing;
-  /** Among cards without links, a higher tier starts a new row. */
+  /** Its band inside its holder, or in the Cluster view. */
   tier?: number;
   /** A container's place in its pod. */
   number?: number;
@@ -52,56 +52,38 @@ interface GraphRect extends GraphSize {
   y: number;
 }
 
-/** The room for a card, in every state that it has during a sequence. */
-interface GraphSlot {
-  key: string;
-  cards: GraphCard[];
-  parent: GraphSlot | null;
-  parts: GraphSlot[];
-  /** The indices of the graphs that use it. */
-  times: Set<number>;
+/** Where a card was in its holder. */
+interface GraphPlace {
+  band: number;
+  /** Within its band. */
+  row: number;
+  x: number;
+  y?: number;
+  w: number;
+  /** False if the card has left the picture since. */
+  isShown: boolean;
 }
 
-interface GraphEdge {
-  from: GraphSlot;
-  to: GraphSlot;
-  kind: GraphLink["kind"];
-  label: GraphSize;
-}
-
-/** One of the ways to arrange a graph. */
-interface GraphStyle {
-  /** An index of `SHAPES`. */
-  shape: number;
-  isSideways: boolean;
-  /** The most cards side by side below one owner, or inside a node. */
-  columns: number;
-}
-
-/** Slots at positions relative to a common corner. */
-interface GraphBlock extends GraphSize {
-  places: GraphPlace[];
-}
-
-interface GraphPlace extends GraphRect {
-  slot: GraphSlot;
-  inner: GraphBlock | null;
+/** A card while it is laid out. */
+interface GraphCell extends Omit<GraphPlace, "isShown"> {
+  card: GraphCard;
+  old?: GraphPlace;
+  isMachine: boolean;
+  /** The width that it needs, the one that it accepts to stay in a row, and the one that it takes if there is room. */
+  least: number;
+  narrow: number;
+  wanted: number;
+  h: number;
+  head: number;
+  /** Its links to other cards in its holder, in either direction. */
+  ties: { other: GraphCell; link: GraphLink; label: GraphSize }[];
 }
 
 /** A card's rectangle, and the height of its own text above its parts. */
 interface GraphBox extends GraphRect {
   head: number;
-  isFlat?: boolean;
-}
-
-interface GraphLayout extends GraphSize {
-  /** By `slotKey`. */
-  boxes: Map<string, GraphBox>;
-  /** The pairs of cards that have room for a link, with the height of its label. */
-  pairs: Map<string, number>;
-  style: GraphStyle;
-  scale: number;
-  fits: boolean;
+  /** The width of that text. A line to a part may pass beside it. */
+  title: number;
 }
 
 interface GraphRoute {

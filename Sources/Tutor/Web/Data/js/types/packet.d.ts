@@ -7,6 +7,8 @@ interface Frame {
 interface PacketSceneData {
   network: PacketNetwork;
   trace: PacketTrace | null;
+  /** Without a trace, the last ping of the input or of a task's goal. */
+  ping?: PacketTrace;
   /** The index of the terminal's hop. */
   position: number;
 }

@@ -38,7 +38,7 @@ export class TimelineCaption {
  * @param {Frame} frame
  * @returns {[position: string, text: Child]}
  */
-function describe({ change, changeIndex, changeCount: count = 0, command, packet }) {
+function describe({ change, changeIndex, changeCount: count = 0, command, outcome, packet }) {
   if (packet && packet.trace && changeIndex === undefined) {
     const [number, { count, hops }] = [packet.position + 1, packet.trace];
     const hop = hops[packet.position];
@@ -48,5 +48,5 @@ function describe({ change, changeIndex, changeCount: count = 0, command, packet
   const line = command && el("code", null, command);
   if (change) return [count > 1 ? `${change.number} / ${count}` : "", el("span", { lang: change.language }, change.text)];
   if (changeIndex !== undefined) return [tr("Before", "执行前"), line];
-  return [count > 0 ? tr(`${count} ${count === 1 ? "change" : "changes"}`, `${count} 个变化`) : "", count > 0 && line];
+  return [count > 0 ? tr(`${count} ${count === 1 ? "change" : "changes"}`, `${count} 个变化`) : "", outcome];
 }

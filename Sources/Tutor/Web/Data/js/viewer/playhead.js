@@ -1,17 +1,11 @@
 import { RecentValues } from "./recent.js";
 import { ChangeSequence, frameWith, isLargeWorld } from "./sequence.js";
-import { ServedSource } from "./served-source.js";
 import { isEnd } from "./track.js";
 
 /** @typedef {import("./stage.js").ViewerStage} ViewerStage */
 
-/** A command's changes play in this many milliseconds, with at most this many pictures. */
-const AUTOPLAY = { time: 2500, pictures: 14 };
-
-/** @param {number} count How many pictures an input has. Returns the milliseconds for each. */
-export function changeTime(count) {
-  return Math.min(800, AUTOPLAY.time / count);
-}
+/** The milliseconds for which each beat of a command stays. */
+export const BEAT_TIME = 1400;
 
 /** @param {number} milliseconds */
 function delay(milliseconds) {
@@ -30,7 +24,7 @@ export class Playhead {
     this.source = source;
     this.stage = stage;
     this.onChange = onChange;
-    this.pace = pace || this.readingTime.bind(this);
+    this.pace = pace || (({ hop }) => (hop === undefined ? BEAT_TIME : BEAT_TIME / 2));
     /** @type {ViewerTrack} */
     this.track = { stops: [], prompt: 0, now: 0 };
     /** The stop that was asked for last. */
@@ -67,16 +61,18 @@ export class Playhead {
   }
 
   /**
-   * Plays every stop from one on.
+   * Plays from a stop on. Of a command's changes, it shows only the beats.
    * @param {number} from
    * @param {(at: number) => number} next Returns the same stop at the end.
    */
   async play(from, next) {
     const holds = this.begin("playing");
     await this.show(from, holds);
-    for (let pause = 400; holds() && next(this.at) !== this.at; pause = this.pace(this.track.stops[this.at])) {
-      await delay(pause);
-      if (holds()) await this.show(next(this.at), holds);
+    while (holds() && next(this.at) !== this.at) {
+      await delay(this.pace(this.track.stops[this.at]));
+      let at = next(this.at);
+      while (holds() && next(at) !== at && !(await this.isBeat(this.track.stops[at]))) at = next(at);
+      if (holds()) await this.show(at, holds);
     }
     if (!holds()) return;
     this.motion = "still";
@@ -84,38 +80,27 @@ export class Playhead {
   }
 
   /** @param {ViewerStop} stop */
-  readingTime({ n }) {
-    return Math.max(450, Math.min(1200, 12000 / this.track.stops.filter((stop) => stop.n === n).length));
+  async isBeat({ n, index }) {
+    const frame = index === undefined ? null : await this.frame(n);
+    return !frame || (frame.beats || []).includes(Number(index));
   }
 
   /**
-   * Plays a sample of the changes that led to the prompt's frame.
+   * Plays the beats that led to the prompt's frame.
    * @param {Frame} frame
    */
   async autoplay(frame) {
     const holds = this.begin("autoplaying");
-    const count = (frame.changes || []).length;
-    const length = Math.min(count, AUTOPLAY.pictures);
-    const sample = Array.from({ length }, (_, place) => Math.floor((place * count) / length));
+    const { beats = [] } = frame;
     this.stage.chooseScene(frame, true);
     const sequence = this.sequence(frame);
-    // The layout is final only with the whole sample, but the first picture does not wait long for that.
-    const patience = performance.now() + 40;
-    await sequence.load([-1, ...sample], () => holds() && (!sequence.loaded.has(0) || performance.now() < patience));
-    let due = 0;
-    for (const index of sample) {
+    // A single beat would only hold up the outcome.
+    for (const index of beats.length > 1 ? beats : []) {
+      await sequence.load([-1, index], holds);
       if (!holds() || !sequence.loaded.has(index)) break;
-      due = (due || performance.now()) + changeTime(length);
-      // A slow computer leaves out pictures rather than taking longer.
-      if (performance.now() > due) continue;
-      // At full speed, a card that comes and goes with its changes would only flash.
-      const mayFlash = count > length && index > 0 && this.stage.tabs.current === "focus";
-      if (mayFlash && sequence.digresses(index) && sample.filter((it) => sequence.digresses(it)).length <= length / 2) continue;
       this.at = Math.max(0, this.track.stops.findIndex((stop) => stop.n === frame.n && stop.index === index));
-      this.draw(sequence.at(index), sequence.before(index), sequence.frames, false);
-      await sequence.load(sample, holds);
-      if (index === 0) due = Math.max(due, performance.now());
-      await delay(due - performance.now());
+      this.draw(sequence.at(index), sequence.before(index), false);
+      await Promise.all([delay(BEAT_TIME), sequence.load(beats, holds)]);
     }
     if (holds()) await this.seek(this.track.prompt, true);
   }
@@ -151,50 +136,23 @@ export class Playhead {
     if (!holds()) return;
     const earlier = frame && (frame.opening || frame.isNewWorld) ? null : previous;
     if (frame && frame.packet && hop !== undefined && hop !== frame.packet.position) {
-      this.draw(frameWith(frame, { packet: { ...frame.packet, position: hop }, scene: "packet" }), earlier, [], false);
+      this.draw(frameWith(frame, { packet: { ...frame.packet, position: hop }, scene: "packet" }), earlier, false);
     } else if (frame && index !== undefined) {
       const sequence = this.sequence(frame);
-      const isLarge = await this.isLarge(frame);
-      if (!(this.source instanceof ServedSource)) await sequence.load(sequence.indices, holds);
-      // The picture does not wait for the whole sequence, but the layout is final only with it.
-      for (const wanted of [[index - 1, index].filter((it) => it >= -1), sequence.indices]) {
-        await sequence.load(wanted, holds);
-        const before = index < 0 ? null : sequence.before(index) || earlier;
-        if (holds()) this.draw(sequence.at(index), before, isLarge ? [] : sequence.frames, followsSubject);
-        if (isLarge || sequence.loaded.size === sequence.indices.length) break;
-      }
-    } else if (frame && stop.index !== undefined) await this.showRewound(frame, stop.n, stop.index, holds);
-    else this.draw(frame, earlier, [], followsSubject);
-  }
-
-  /**
-   * Draws the frame of a prompt in the past with the layout and the marks of the change that it is at.
-   * @param {Frame} frame
-   * @param {number} n The frame that has the change.
-   * @param {number} index
-   * @param {() => boolean} holds
-   */
-  async showRewound(frame, n, index, holds) {
-    const [end, previous] = await Promise.all([this.frame(n), this.frame(frame.n - 1)]);
-    const sequence = end && !(await this.isLarge(end)) && this.sequence(end);
-    if (sequence) await sequence.load(sequence.indices, holds);
-    if (!holds()) return;
-    const ids = (/** @type {Frame} */ { picture }) => picture.map(({ id }) => id).join();
-    // `picture` and `why` can draw something else.
-    if (!sequence || (frame.scene === "focus" && ids(frame) !== ids(sequence.at(index)))) this.draw(frame, previous, [], true);
-    else this.draw(frame, sequence.before(index), sequence.frames.map((it) => (it.changeIndex === index ? frame : it)), true);
+      await sequence.load([index - 1, index].filter((it) => it >= -1), holds);
+      if (holds()) this.draw(sequence.at(index), index < 0 ? null : sequence.before(index) || earlier, followsSubject);
+    } else this.draw(frame, earlier, followsSubject);
   }
 
   /**
    * @param {Frame | null} frame
    * @param {Frame | null | undefined} previous
-   * @param {Frame[]} plan
    * @param {boolean} followsSubject
    */
-  draw(frame, previous, plan, followsSubject) {
+  draw(frame, previous, followsSubject) {
     this.isLoading = false;
     this.hasFailed = frame === null;
-    if (frame) this.stage.show(frame, previous || null, plan, followsSubject);
+    if (frame) this.stage.show(frame, previous || null, followsSubject);
     // Details take a request each, so they wait for the end of a quick playback.
     if (frame && this.motion !== "autoplaying") this.stage.inspect();
     this.onChange();

@@ -69,15 +69,6 @@ export class ChangeSequence {
   }
 
   /**
-   * True if a change's Focus picture has a kind of card that is there neither before nor after the input.
-   * @param {number} index
-   */
-  digresses(index) {
-    const kinds = new Set([...this.at(-1).picture, ...this.end.picture].map(({ icon }) => icon));
-    return this.at(index).picture.some(({ icon }) => !kinds.has(icon));
-  }
-
-  /**
    * The last picture before a change.
    * @param {number} index
    */

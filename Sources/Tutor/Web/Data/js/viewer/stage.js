@@ -23,15 +23,11 @@ export class ViewerStage {
     this.frame = null;
     /** @type {Frame | null} The frame before it. */
     this.previous = null;
-    /** @type {Frame[]} The sequence that the frame belongs to. */
-    this.plan = [];
-    /** @type {WeakMap<Scene, Frame[]>} The sequence that each scene is laid out for. */
-    this.planned = new WeakMap();
     /** @type {Frame | null} The last frame that had a say in the choice of scene. */
     this.chooser = null;
     /** @type {string | null} */
     this.selection = null;
-    /** True while the tab is the user's choice, which a change's subject does not override. */
+    /** True while the tab is the user's choice, which only `map`, `trace` and `picture` override. */
     this.isTabChosen = false;
     /** @type {Map<SceneName, Scene>} */
     this.scenes = new Map();
@@ -57,14 +53,12 @@ export class ViewerStage {
   /**
    * @param {Frame} frame
    * @param {Frame | null} previous
-   * @param {Frame[]} plan Empty for a frame on its own.
    * @param {boolean} followsSubject
    */
-  show(frame, previous, plan, followsSubject) {
+  show(frame, previous, followsSubject) {
     const before = this.frame;
     this.frame = frame;
     this.previous = previous;
-    this.plan = plan;
     if (frame.opening && before && before.n < frame.n) this.resetScenes();
     this.chooseScene(frame, followsSubject);
     if (!before || before.language !== frame.language) setLanguage(frame.language);
@@ -72,7 +66,7 @@ export class ViewerStage {
   }
 
   /**
-   * The user's choice of scene holds until the session's changes.
+   * The user's choice of scene holds until they ask for another.
    * @param {Frame} frame
    * @param {boolean} followsSubject False while pictures follow quickly, when switching would flicker.
    */
@@ -81,10 +75,8 @@ export class ViewerStage {
     this.chooser = frame;
     const isNewInput = !before || before.n !== frame.n;
     const hasNewPicture = before !== null && isNewInput && (isNewScreen(before, frame) || asksForPicture(frame));
-    if (!before || before.scene !== frame.scene || (frame.scene === "focus" && hasNewPicture)) {
-      this.isTabChosen = false;
-      this.tabs.choose(frame.scene);
-    }
+    if (isNewInput && frame.choosesView) this.isTabChosen = false;
+    if (!this.isTabChosen && (!before || before.scene !== frame.scene || hasNewPicture)) this.tabs.choose(frame.scene);
     if (!this.isTabChosen && (followsSubject || (isNewInput && frame.changeIndex === undefined))) {
       this.tabs.choose(this.sceneOfChange(frame));
     }
@@ -133,12 +125,9 @@ export class ViewerStage {
    * @returns {SceneName}
    */
   sceneOfChange(frame) {
-    // A step may frame what its commands have yet to create.
-    if (frame.scene === "focus" && frame.isFramed && sceneCards(frame.picture).length === 0) return "cluster";
-    // Only a lesson's picture stays while it lacks the subject.
+    // The stage always has the subject.
+    if (!frame.change || frame.scene === "focus" || (frame.packet && frame.packet.trace)) return frame.scene;
     const isMarked = sceneCards(frame.picture).some((card) => card.isMarked);
-    const staysInFocus = frame.scene === "focus" && (isMarked || frame.step !== null);
-    if (!frame.change || staysInFocus || (frame.packet && frame.packet.trace)) return frame.scene;
     /** @type {SceneName[]} */
     const names = [this.tabs.current, frame.scene, "cluster", "objects", "focus"];
     const hasSubject = (/** @type {SceneName} */ name) => {
@@ -169,10 +158,6 @@ export class ViewerStage {
     const name = this.tabs.current;
     const scene = this.scenes.get(name) || this.createScene(name);
     this.scenes.set(name, scene);
-    if (scene.plan && this.plan.length > 1 && this.planned.get(scene) !== this.plan) {
-      this.planned.set(scene, this.plan);
-      scene.plan(this.plan);
-    }
     scene.update(this.frame, this.previous);
     keepOneTabStop(this.tabs.panel);
     const omitted = (name !== "packet" && name !== "focus" && this.frame[name].omitted) || {};

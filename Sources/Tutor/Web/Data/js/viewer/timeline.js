@@ -58,7 +58,7 @@ export class Timeline {
     const prepare = () => playhead.prepare();
     this.element = el(
       "div",
-      { class: "timeline", role: "group", hidden: true, onpointerenter: prepare, onfocusin: prepare },
+      { class: "timeline is-unused", role: "group", onpointerenter: prepare, onfocusin: prepare },
       el("div", { class: "timeline-top" }, this.caption.element, this.extras),
       el("div", { class: "timeline-controls" }, this.previous, this.play, this.next, this.rail, this.now)
     );
@@ -114,8 +114,8 @@ export class Timeline {
     const { stops, prompt, now } = track;
     if (stops.length === 0) return;
     const last = stops.length - 1;
-    // Once it has appeared it stays, so that the picture keeps its size.
-    if (last > 0 || track.canAdvance || !this.session) this.element.hidden = false;
+    // It takes its room from the start, so that the picture keeps its size.
+    if (last > 0 || track.canAdvance || !this.session) this.element.classList.remove("is-unused");
     if (this.ticked !== track) this.drawTicks(track);
     if (!isLoading) this.caption.update(hasFailed ? null : stage.frame, stage.tabs.current, this.idleText());
     this.slider.max = String(last);

@@ -1,78 +1,12 @@
 import Cluster
 import Machines
 import Resources
-import Servers
 import Wire
 
-// A request's path: client, load balancer or node port, proxy, Service and server.
+// The path of a traced packet, up to its current hop.
 extension Illustrator {
-  /// The trace so far, or else the last request. A URL is requested in a copy of the world, from
-  /// the place that the subject has as its namespace. `HOST@ADDRESS` needs no DNS record.
-  func requestCards(named subject: Framing.Subject) -> [Card] {
-    if subject.name == nil, let walk = snapshot.traceWalk { return cards(of: walk) }
-    var sent: SentRequest? = world.lastRequest { ["curl", "wget"].contains($0.program) }
-    if let url = subject.name {
-      var copy: World = world
-      guard let place = copy.place(named: subject.namespace ?? "lan").place else { return [] }
-      let ends: [String] = url.contains("/") ? [] : url.split(separator: "@").map(String.init)
-      let target: [String] = ends.count == 2 ? ["-H", "Host: " + ends[0], ends[1]] : [url]
-      sent = copy.trace(["curl", "-sk", "-m", "2"] + target, from: place)?.request
-    }
-    guard let sent else { return [] }
-    var client: Card = sent.pod.map { card(of: $0) } ?? card(at: sent.place)
-    let code: Int = sent.stages.status ?? 0
-    if code > 0 { client.note("HTTP", "\(code)", tone: code < 400 ? .match : .mismatch) }
-    return Self.chain([client] + sequence(first: sent, next: \.upstream.first).flatMap(stations))
-  }
-
-  /// What one connection passes after its client, and the Service that a proxy's rule names.
-  private func stations(of request: SentRequest) -> [Card] {
-    if !request.isLookup, !denyingPolicies(of: request).isEmpty,
-      let address = request.drop?.flow?.to,
-      let target = holder(of: address, seenFrom: request)
-    {
-      return [target.reached(by: "NetworkPolicy", .blocked)]
-    }
-    let stages: RequestStages = request.stages
-    let decision: ProxyDecision? = request.decision.flatMap { $0.status >= 300 ? $0 : nil }
-    let upstream: String? = decision?.variables["proxy_upstream_name"] ?? decision?.backend
-    // Without an error, the proxy's choice of pod shows the rule.
-    let (finder, address) = (Investigation(snapshot), request.upstream.first?.stages.address)
-    let pod: Object<Pod>? = finder.all(Pod.self).first { $0.status.podIP == address?.description }
-    var rules: [ProxyRule] = Panorama.routes(of: world.api).flatMap(finder.rules).filter {
-      let selector: Selector? = world.api.store.get(Service.self, $0.service)?.selection
-      return $0.upstream == upstream || pod.map { selector?.matches($0.metadata.labels) } == true
-    }
-    if rules.map(\.host).contains(stages.name) { rules.removeAll { $0.host != stages.name } }
-    let port: String = stages.port.map { ":\($0)" } ?? ""
-    let target: String = (stages.address?.description ?? "") + port
-    let entry = rules.isEmpty ? world.balancer(of: stages.address) ?? service(at: target) : nil
-    var path: [Card] = balancer(stages.address)
-    if let entry { path.append(request.server == nil ? endpoints(of: entry) : card(of: entry)) }
-    if let (place, port) = request.server { path.append(card(at: place).reached(by: ":\(port)")) }
-    if path.isEmpty { path = [Card("", stages.name)] }
-    path[0].arrow = (decision?.host ?? stages.name) + port + (decision?.path ?? "")
-    let end: String? = stages.failure?.text[language] ?? decision?.ownStatus.map { "HTTP \($0)" }
-    path[path.count - 1].note("", end ?? "", tone: .mismatch)
-    if stages.failure != nil { path[path.count - 1].relation = .blocked }
-    for policy in denyingPolicies(of: request) {
-      path[path.count - 1].note(say("blocked by", "拦截者"), policy.title)
-    }
-    guard let rule = rules.first else { return path }
-    path[path.count - 1].note("", rule.owner.title)
-    var backend = link("svc", rule.service.name, in: rule.service.namespace)[0]
-    let label: String = rules.map { $0.host + $0.path }.joined(separator: ", ")
-    if request.upstream.isEmpty {
-      return path + [backend.reached(by: label, decision?.ownStatus == 503 ? .blocked : .sends)]
-    }
-    // The proxy connects to the pod itself, and only reads the Service's endpoints.
-    backend.children = []
-    path[path.count - 1].children.append(backend.reached(by: label, .uses))
-    return path
-  }
-
   /// The places that the packet has reached, without the machines that only forwarded it.
-  private func cards(of walk: TraceWalk) -> [Card] {
+  func cards(of walk: TraceWalk) -> [Card] {
     var (path, ends, target, isTransit): ([Card], [String], String, Bool) = ([], [], "", false)
     var (host, source): (String, String) = (walk.steps[0].frame.host, "")
     var (clients, isReply): (Set<String>, Bool) = ([], false)
@@ -103,7 +37,8 @@ extension Illustrator {
         translations.append(Translation(host: host, isOfSource: true, old: source, new: sender))
       }
       (source, target) = (sender, ends[1])
-      let place: Card = card(ofHop: host)
+      var place: Card = card(ofHop: host)
+      if path.isEmpty { place.role = .client } else if place.kind.isEmpty { place.role = .proxy }
       if Self.has(place.id, path) { continue }
       if isTransit { path.removeLast() }
       if path.count == 1 { path += balancer(walk.address) }

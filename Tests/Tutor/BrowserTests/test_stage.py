@@ -1,0 +1,99 @@
+"""One stage on a laptop: nothing scrolls, breaks or moves without need. SCREENSHOTS names a folder for pictures."""
+
+import os
+
+import pytest
+from playwright.sync_api import expect
+from sample_inputs import SHOWCASE, sample_inputs
+from screens import Screen
+from test_timeline import CREATE, drawn, run
+from test_tutor import send, url, visit  # noqa: F401
+
+EVERYDAY = ["docker-and-kubernetes", "flannel"]
+WALKS = [pytest.param(it, marks=[] if it in EVERYDAY else pytest.mark.full) for it in SHOWCASE]
+
+
+@pytest.fixture
+def begin(page, url):  # noqa: F811
+    def begin(session, *lines, size=(1280, 720)):
+        page.emulate_media(reduced_motion="reduce")
+        visit(page, url, session)
+        page.set_viewport_size({"width": size[0], "height": size[1]})
+        page.reload()
+        drawn(page)
+        run(page, *lines)
+
+    return begin
+
+
+@pytest.mark.parametrize("lesson", WALKS)
+def test_a_showcase_lesson_fits_and_keeps_its_places(page, begin, lesson):
+    begin(f"lesson/{lesson}")
+    before, faults, survived, moved = Screen(page), [], 0, 0
+    for number, line in enumerate(sample_inputs(lesson), 1):
+        run(page, line)
+        screen = Screen(page)
+        if folder := os.environ.get("SCREENSHOTS"):
+            page.screenshot(path=f"{folder}/{lesson}-{number:02}.png")
+        needless = [name for name in screen.moved(before) if screen.has_room(name, before)]
+        faults += [(number, fault) for fault in screen.scrolling + screen.broken + needless]
+        survived += len(screen.cards.keys() & before.cards.keys())
+        moved += len(screen.moved(before))
+        before = screen
+    assert faults == []
+    assert moved <= survived / 4
+
+
+def test_a_crowded_stage_counts_every_pod(page, begin):
+    begin("sandbox", CREATE, "kubectl scale deployment web --replicas=60")
+    expect(page.locator("#scene-focus .is-group .graph-name")).to_have_text(["20 × web"] * 3)
+    expect(page.locator("#scene-focus .graph-note")).to_have_count(0)
+
+
+def test_a_phone_keeps_the_evicted_pods(page, begin):
+    begin("lesson/docker-and-kubernetes@same-plug", "b", size=(390, 720))
+    expect(page.locator(".figure-canvas .graph-pod", has_text="Terminating").first).to_be_visible()
+    expect(page.locator(".figure-canvas .overflows")).to_have_count(0)
+
+
+def test_a_verdict_keeps_its_question(page, begin):
+    begin("lesson/docker-and-kubernetes@crash")
+    question = page.locator(".prose-question").last.inner_text()
+    run(page, "a")
+    expect(page.locator(".prose-verdict .verdict-question:visible")).to_have_text(question)
+    expect(page.locator(".prose-verdict")).to_contain_text("Your answer")
+    expect(page.locator(".prose-paragraph.verdict-reason")).to_be_visible()
+
+
+def test_a_second_answer_does_not_go_back_in_time(page, begin):
+    begin("lesson/docker-and-kubernetes@talking-without", "a", "b")
+    expect(page.locator(".tutor-turn").last).to_contain_text("This question is closed")
+
+
+def test_a_chosen_view_stays_until_a_command_asks_for_another(page, begin):
+    begin("sandbox", CREATE)
+    page.get_by_role("tab", name="Objects").click()
+    for line, name in ("ping -c 1 localhost", "Objects"), ("docker ps", "Objects"), ("map cluster", "Cluster"):
+        run(page, line)
+        expect(page.get_by_role("tab", selected=True)).to_have_text(name)
+
+
+def test_the_picture_stays_beside_the_editor(page, begin):
+    begin("sandbox", "kubectl run web --image=nginx --dry-run=client -o yaml > web.yaml")
+    send(page, "vi web.yaml")
+    page.get_by_role("button", name="Save and apply").click()
+    expect(page.locator('#scene-focus [data-id="Pod default/web"]')).to_be_in_viewport(ratio=1)
+    expect(page.locator(".tutor-editor")).to_be_visible()
+
+
+def test_the_text_gets_most_of_a_zoomed_window(page, begin):
+    begin("lesson/docker-and-kubernetes@run", size=(640, 360))
+    assert page.locator(".tutor-log").bounding_box()["height"] > 200
+
+
+def test_the_theme_does_not_depend_on_the_port(page, begin):
+    begin("sandbox")
+    page.get_by_role("button", name="Dark theme").click()
+    page.evaluate("localStorage.clear()")
+    page.reload()
+    expect(page.locator("html")).to_have_attribute("data-theme", "dark")

@@ -50,7 +50,9 @@ def check_changes(frame, before):
     for name in [] if frame.get("isNewWorld") else frame["created"]:
         assert (born.get(name) or youngest) >= youngest, name
     changes = frame.get("changes", [])
-    assert not [change for change in changes if change["text"].endswith("DNS response from lan")]
+    # Only a machine uses the resolver outside the cluster.
+    for change in changes:
+        assert change["subject"][0] not in born or not change["text"].endswith("DNS response from lan"), change
     if changes:
         assert 1 <= len(frame["beats"]) <= 4 and frame["beats"][-1] < len(changes)
         assert "change" in frame or frame["outcome"]

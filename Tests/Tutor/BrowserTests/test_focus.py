@@ -141,6 +141,12 @@ def test_cards_keep_their_columns_through_a_rollout(page, draw):
         for name, position in page.evaluate(POSITIONS).items():
             assert seen.setdefault(name, position[0]) == position[0]
     assert len(seen) == 10
+    # Once every change has had its room, no row moves either.
+    places = {}
+    for data in frames + frames[::-1]:
+        page.evaluate("(frame) => scene.update(frame, null)", data)
+        for name, position in page.evaluate(POSITIONS).items():
+            assert places.setdefault(name, position[:2]) == position[:2], name
 
 
 def test_requests_travel_hop_by_hop_and_show_their_shares(page, draw):

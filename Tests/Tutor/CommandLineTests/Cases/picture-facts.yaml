@@ -46,3 +46,11 @@
   source: docs/reference/commands.md
   steps:
     - {run: stop kube-scheduler && sleep 5, exit: 2, err: needs its own line}
+
+- id: the-last-request-outlasts-a-fault
+  source: docs/reference/pictures.md
+  steps:
+    - kubectl run api --image=nginx:1.27
+    - kubectl exec api -- curl -so /dev/null localhost
+    - stop kube-scheduler
+    - {run: picture request, out: curl localhost HTTP 200}

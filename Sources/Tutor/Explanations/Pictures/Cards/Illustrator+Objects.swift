@@ -28,7 +28,7 @@ extension Illustrator {
     return cards
   }
 
-  static func isLearners(_ record: any Record) -> Bool {
+  private static func isLearners(_ record: any Record) -> Bool {
     !Panorama.isSystem(record is Object<Namespace> ? record.name : record.namespace)
       && record.key != ObjectKey("default", "kubernetes") && record.name != "kube-root-ca.crt"
   }

@@ -12,7 +12,13 @@ extension Illustrator {
     guard let url = subject.name else {
       if let walk = snapshot.traceWalk { return cards(of: walk) }
       // In a lesson, `traffic` is limited to the screen's requests, and `request` is not.
-      return cards(of: (subject.sendsRequest ? nil : traffic) ?? snapshot.latestTraffic)
+      guard subject.sendsRequest else { return cards(of: traffic ?? snapshot.latestTraffic) }
+      let latest: [RequestTally] = snapshot.latestTraffic
+      // A fault or a move in time clears the recent lines, but the world keeps its last request.
+      guard latest.isEmpty,
+        let last = world.lastRequest(where: { ["curl", "wget"].contains($0.program) })
+      else { return cards(of: latest) }
+      return cards(of: [world.newTally(of: last)])
     }
     var copy: World = world
     let sender: String = subject.namespace ?? Place.outsideName

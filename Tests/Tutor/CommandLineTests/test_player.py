@@ -29,7 +29,8 @@ def spawn(*words):
 
 
 def screen(*words):
-    return re.sub(r"\x1b\[[\d;]*m", "", spawn(*words).read()).splitlines()
+    """The rows that remain, without colors or the progress line that a slow run shows and erases."""
+    return re.sub(r".*\r\x1b\[K|\x1b\[[\d;]*m", "", spawn(*words).read()).splitlines()
 
 
 def press(child, steps):

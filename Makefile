@@ -87,7 +87,7 @@ test:
 	@scripts/suites $(PREPARATION) test-swift test-cli test-browser test-course
 
 test-full:
-	@CONFIGURATION=optimized FULL=1 scripts/suites $(PREPARATION) test-swift test-hashing test-cli test-browser test-course test-safety
+	@CONFIGURATION=optimized FULL=1 scripts/suites $(PREPARATION) test-safety test-course test-browser test-swift test-hashing test-cli
 
 test-build:
 	@scripts/build $(CONFIGURATION) --build-tests >/dev/null

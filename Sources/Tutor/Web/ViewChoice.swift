@@ -31,7 +31,11 @@ struct ViewChoice: Sendable {
       self.init(opening: session)
       if let (earlier, old) = previous, earlier.itemIndex == session.itemIndex {
         (stage, hasRunCommand) = (old.stage, old.hasRunCommand)
-        if let (now, before) = Self.snapshots(around: line, session, earlier) { add(now, before) }
+        if let (now, before) = Self.snapshots(around: line, session, earlier),
+          !now.looksTheSame(as: before)
+        {
+          highlight(now.learnerSubjects(since: before))
+        }
       }
       return
     }
@@ -46,8 +50,9 @@ struct ViewChoice: Sendable {
       return
     }
     hasRunCommand = true
-    add(now, before)
-    follow(line, in: session, now, before)
+    let hasChanged: Bool = !now.looksTheSame(as: before)
+    if hasChanged { highlight(now.learnerSubjects(since: before)) }
+    follow(line, in: session, now, before, hasChanged: hasChanged)
   }
 
   private init(opening session: any Session) {
@@ -74,11 +79,6 @@ struct ViewChoice: Sendable {
     return (console.snapshot, earlier.console.snapshot)
   }
 
-  private mutating func add(_ now: Snapshot, _ before: Snapshot) {
-    guard !now.looksTheSame(as: before) else { return }
-    highlight(now.learnerSubjects(since: before))
-  }
-
   /// What was highlighted before stays on the stage.
   private mutating func highlight(_ subjects: [VisibleChange.Subject]) {
     stage.earlier = (stage.earlier + stage.latest).suffix(Self.keptLimit)
@@ -86,7 +86,7 @@ struct ViewChoice: Sendable {
   }
 
   private mutating func follow(
-    _ line: String, in session: any Session, _ now: Snapshot, _ before: Snapshot
+    _ line: String, in session: any Session, _ now: Snapshot, _ before: Snapshot, hasChanged: Bool
   ) {
     let verb: Substring = line.prefix { $0 != " " }
     if ["map", "trace"].contains(verb), session.exit == 0 {
@@ -112,7 +112,7 @@ struct ViewChoice: Sendable {
     } else if let last = traffic.last {
       requested = session.focus.adding(traffic)
       needsFocus = last.request.program != "ping" || (overview ?? now.suitableScene) != .packet
-    } else if now.looksTheSame(as: before) || session.console.isLookingBack {
+    } else if !hasChanged || session.console.isLookingBack {
       return
     } else {
       (requested, needsFocus) = (nil, false)

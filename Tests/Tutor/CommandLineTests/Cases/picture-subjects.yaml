@@ -69,7 +69,7 @@
     - on lan sh -c 'echo 203.0.113.10 tea.example >> /etc/hosts'
     - on lan curl -s http://tea.example/
     - run: picture request
-      out: '(?s)curl tea.example HTTP 200.*:80 → load balancer.*Pod ingress-nginx.*Ingress shops.*tea.example/ → Service tea.*Pod tea-'
+      out: '(?s)curl tea.example HTTP 200\s+→ 1× :80 → load balancer.*Pod ingress-nginx.*Ingress shops.*tea.example/ → Service tea.*Pod tea-'
     - trace lan http://tea.example/
     - next 2
     - {run: picture request, out: '(?s)tea.example/ → load balancer.*» .*node-\d +from 192.168.56.1:', lacks: [Service, Pod]}

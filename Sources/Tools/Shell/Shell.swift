@@ -61,6 +61,19 @@ package struct Shell: Interpreter {
     return system.session.status
   }
 
+  /// True if the text has a `;` or `&&` outside quotes and comments.
+  package static func chainsCommands(_ text: String) -> Bool {
+    var lexer = Lexer(text)
+    while let token = try? lexer.next() {
+      switch token {
+      case .end: return false
+      case .symbol(";"), .symbol("&&"): return true
+      default: continue
+      }
+    }
+    return false
+  }
+
   /// True when a text is complete: no open quote, bracket or here-document, no line that goes on.
   package static func isComplete(_ text: String) -> Bool {
     var backslashes = 0

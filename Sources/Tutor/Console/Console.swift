@@ -132,9 +132,7 @@ package struct Console: Sendable {
       }
       let before: TimelinePosition = timeline.place
       var outcome = outcome(of: verb, Array(words.dropFirst()))
-      let unquoted: Substring = line.prefix { $0 != "'" && $0 != "\"" }
-      let isChained: Bool = unquoted.contains(";") || unquoted.contains("&&")
-      if outcome.exit != 0, timeline.place == before, isChained {
+      if outcome.exit != 0, timeline.place == before, Shell.chainsCommands(line) {
         let note = Text(
           "\(first) is a tutor command, so it needs its own line. Nothing was run.",
           "\(first) 是教程自带的命令，必须单独占一行。这一行没有执行。")

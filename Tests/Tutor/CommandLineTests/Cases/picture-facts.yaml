@@ -46,6 +46,7 @@
   source: docs/reference/commands.md
   steps:
     - {run: stop kube-scheduler && sleep 5, exit: 2, err: needs its own line}
+    - {run: "stop 'kube-scheduler' && sleep 5", exit: 2, err: needs its own line}
     - {run: "stop 'a;b'", exit: 2, err: No component named}
 
 - id: the-last-request-outlasts-a-fault

@@ -4,6 +4,7 @@ import json
 import re
 
 import pytest
+from judging import screen, task
 from support import MINE, author, edit_yaml, grade, learn, run, terminal, write
 
 
@@ -41,6 +42,14 @@ def test_why_in_a_diagnosis_gives_the_next_observation():
     first, second = reply("ingress/route", "why", command + " ", "why").split("Unmet goal")[1:]
     assert f"yourself: {command}" in first and command not in second
     assert "yourself: " in second and "Cause" not in first + second
+
+
+@pytest.mark.parametrize(("options", "is_suggested"), [("-s", True), ("-s -X POST", False), ("-s -d a=1", False)])
+def test_why_never_suggests_a_request_that_sends_data(options, is_suggested):
+    request = f"kubectl exec deploy/web -- curl {options} localhost"
+    task([{"output": request, "contains": "socks"}], "kubectl get pods", diagnosis=True)
+    text = screen("lesson", "why")
+    assert "Unmet goal" in text and (request in text) == is_suggested
 
 
 def test_the_authors_hint_is_the_only_message():

@@ -50,11 +50,20 @@ extension Walkthrough {
     return goal
   }
 
+  /// The options with which curl and wget send data or choose a method.
+  private static let sendingOptions: [String] = [
+    "-X", "-d", "-F", "--request", "--data", "--form", "--json", "--upload-file", "--post-",
+    "--method",
+  ]
+
   /// False for a check's command that would change the learner's cluster. A request may add to a log.
   private func onlyObserves(_ line: String) -> Bool {
     let requests: Set<Substring> = ["ping", "curl", "wget", "trace"]
-    if !requests.isDisjoint(with: line.split(separator: " ")) {
-      return true
+    let words: [Substring] = line.split(separator: " ")
+    if let client = words.firstIndex(where: requests.contains) {
+      return !words[client...].contains { word in
+        Self.sendingOptions.contains(where: word.hasPrefix)
+      }
     }
     var copy: Console = scene.consoleForChecking
     _ = copy.run(line) { Console.noDisk($0) }

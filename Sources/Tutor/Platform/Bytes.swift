@@ -21,14 +21,6 @@ package enum Bytes {
     }
     return status == -1 ? nil : output.dropLast(outputLeft)
   }
-
-  /// A `FILE` pointer to a copy of the bytes, for a C library that will close it.
-  package static func stream(_ bytes: [UInt8]) throws(SystemError) -> UnsafeMutableRawPointer {
-    // The stream owns its buffer, which needs room for the NUL that fmemopen appends.
-    guard let stream = fmemopen(nil, bytes.count + 1, "w+") else { throw .last }
-    fwrite(bytes, 1, bytes.count, stream)
-    return UnsafeMutableRawPointer(stream)
-  }
 }
 
 extension String {

@@ -38,7 +38,6 @@ package struct CourseZip: Sendable {
   }
 
   private static func entries(in bytes: [UInt8]) throws -> [String: [UInt8]] {
-    guard !ZipArchive.isEmpty(prefix: bytes) else { return [:] }
     let archive = try ZipArchive(bytes: bytes)
     let budget = ArchiveBudget(
       quota: SubmissionLimits.Quota(entries: entryLimit, inflatedBytes: byteLimit), parent: nil)

@@ -36,8 +36,6 @@ enum Item {
     }
 
     switch FileKind(prefix: bytes) {
-    case .zip where ZipArchive.isEmpty(prefix: bytes):
-      return rejected(SkipReason.emptyZip, at: location)
     case .zip:
       let archive: ZipArchive
       if case .regularFile(let path) = origin {

@@ -5,7 +5,7 @@ import Resources
 enum ReadError: Error {
   case system(SystemError)
   case corruptZip, corruptEntry, checksumMismatch, encrypted
-  case unsupportedCompression(method: UInt)
+  case unsupportedCompression(method: Int)
   case transcriptTooLarge, zipTooLarge, zipTooDeep, folderTooDeep
   case tooManyEntries(limit: Int)
   case tooManyBytes(limit: Int)

@@ -1,62 +1,135 @@
-import CMinizip
 import Platform
 
-/// Iterates over the entries of a zip with minizip, in the order of its central directory.
+/// Iterates over the entries of a zip, in the order of its central directory.
+///
+/// The layout is that of PKWARE's APPNOTE, section 4.3. minizip only writes zips here, because the
+/// version in Debian 12 and Ubuntu 22.04 ignores the sizes and offsets of ZIP64.
 final class ZipArchive {
+  private enum Source {
+    case file(FileDescriptor)
+    case memory([UInt8])
+  }
+
   /// Entries that identify Microsoft Office, OpenDocument and iWork files.
   private static let documentMarkers: Set<String> = [
     "[Content_Types].xml", "META-INF/manifest.xml", "Index/Document.iwa",
   ]
   private static let documentSearchLength: Int = 1000
 
-  let handle: unzFile
-  private var entriesRead: UInt64 = 0
+  private let source: Source
+  private let size: Int
+  private var directory: Range<Int> = 0..<0
+  /// The offset of the next record in `directory`.
+  private var position: Int = 0
 
-  init(path: [CChar]) throws(ReadError) {
-    guard let opened = unzOpen64(path) else { throw .corruptZip }
-    handle = opened
+  convenience init(path: [CChar]) throws(ReadError) {
+    let file: FileDescriptor
+    let size: Int
+    do {
+      file = try FileDescriptor.open(path)
+      size = try file.status().size
+    } catch { throw .system(error) }
+    try self.init(.file(file), size: size)
   }
 
-  init(bytes: [UInt8]) throws(ReadError) {
-    var functions = zlib_filefunc64_def()
-    fill_fopen64_filefunc(&functions)
-    do { functions.opaque = try Bytes.stream(bytes) } catch { throw .system(error) }
-    functions.zopen64_file = { stream, _, _ in stream }
-    // minizip closes the stream, also when it fails to open the zip.
-    guard let opened = unzOpen2_64("", &functions) else { throw .corruptZip }
-    handle = opened
+  convenience init(bytes: [UInt8]) throws(ReadError) {
+    try self.init(.memory(bytes), size: bytes.count)
   }
 
-  deinit { unzClose(handle) }
-
-  /// Whether the bytes are only an end-of-directory record, which minizip rejects as corrupt.
-  static func isEmpty(prefix: [UInt8]) -> Bool {
-    prefix.starts(with: "PK\u{5}\u{6}".utf8)
+  private init(_ source: Source, size: Int) throws(ReadError) {
+    self.source = source
+    self.size = size
+    directory = try findDirectory()
+    position = directory.lowerBound
   }
 
   /// Whether the zip is the container of an office document. Restarts the iteration.
   func isDocument() -> Bool {
-    defer { entriesRead = 0 }
-    while entriesRead < Self.documentSearchLength, let entry = try? nextEntry() {
+    defer { position = directory.lowerBound }
+    for _ in 0..<Self.documentSearchLength {
+      guard let entry = try? nextEntry() else { break }
       if Self.documentMarkers.contains(entry.name) { return true }
     }
     return false
   }
 
   func nextEntry() throws(ReadError) -> ZipEntry? {
-    var directory = unz_global_info64()
-    unzGetGlobalInfo64(handle, &directory)
-    let status = entriesRead == 0 ? unzGoToFirstFile(handle) : unzGoToNextFile(handle)
-    if status != UNZ_OK, entriesRead >= directory.number_entry { return nil }
-    entriesRead += 1
-    var info = unz_file_info64()
-    guard status == UNZ_OK, unzGetCurrentFileInfo64(handle, &info, nil, 0, nil, 0, nil, 0) == UNZ_OK
+    guard position < directory.upperBound else { return nil }
+    guard let header = try record(.entry, at: position) else { throw .corruptZip }
+    let nameLength: Int = header[28, bytes: 2]
+    let length: Int = nameLength + header[30, bytes: 2]
+    let rest: [UInt8] = try bytes(at: position + header.count, count: length)
+    position += header.count + length + header[32, bytes: 2]
+    guard position <= directory.upperBound, rest.count == length else { throw .corruptZip }
+    return ZipEntry(header, rawName: Array(rest[..<nameLength]), extraFields: rest[nameLength...])
+  }
+
+  /// Where an entry's compressed bytes are.
+  func range(of entry: ZipEntry) throws(ReadError) -> Range<Int> {
+    guard let header = try record(.localHeader, at: entry.offset) else { throw .corruptEntry }
+    let start: Int = entry.offset + header.count + header[26, bytes: 2] + header[28, bytes: 2]
+    guard entry.compressedSize <= directory.lowerBound - start else { throw .corruptEntry }
+    return start..<start + entry.compressedSize
+  }
+
+  /// The result is shorter at the end of the zip.
+  func bytes(at offset: Int, count: Int) throws(ReadError) -> [UInt8] {
+    guard (0..<size).contains(offset) else { return [] }
+    switch source {
+    case .memory(let all): return Array(all[offset...].prefix(count))
+    case .file(let file):
+      do {
+        try file.seek(to: offset)
+        return try file.read(upTo: count)
+      } catch { throw .system(error) }
+    }
+  }
+
+  private func record(_ kind: ZipRecord, at offset: Int) throws(ReadError) -> ArraySlice<UInt8>? {
+    let found: [UInt8] = try bytes(at: offset, count: kind.length)
+    return found.count == kind.length && found.starts(with: kind.signature) ? found[...] : nil
+  }
+
+  private func findDirectory() throws(ReadError) -> Range<Int> {
+    // A comment of up to 65,535 bytes follows the end record.
+    let start: Int = max(0, size - 0xFFFF - ZipRecord.end.length)
+    let tail: [UInt8] = try bytes(at: start, count: size - start)
+    let signature: [UInt8] = ZipRecord.end.signature
+    guard
+      let index = tail.indices.dropLast(ZipRecord.end.length - 1)
+        .last(where: { tail[$0...].starts(with: signature) })
     else { throw .corruptZip }
-    var name = [UInt8](repeating: 0, count: Int(info.size_filename))
-    var extra = [UInt8](repeating: 0, count: Int(info.size_file_extra))
-    let nameStatus = unzGetCurrentFileInfo64(
-      handle, nil, &name, info.size_filename, &extra, info.size_file_extra, nil, 0)
-    guard nameStatus == UNZ_OK else { throw .corruptZip }
-    return ZipEntry(info: info, rawName: name, extraFields: extra)
+    var length: Int = tail[index...][12, bytes: 4]
+    var offset: Int = tail[index...][16, bytes: 4]
+    if let locator = try record(.locator64, at: start + index - ZipRecord.locator64.length),
+      let end = try record(.end64, at: locator[8, bytes: 8])
+    {
+      length = end[40, bytes: 8]
+      offset = end[48, bytes: 8]
+    }
+    guard offset <= start + index - length else { throw .corruptZip }
+    return offset..<offset + length
+  }
+}
+
+private struct ZipRecord {
+  static let entry = ZipRecord(signature: [0x50, 0x4B, 1, 2], length: 46)
+  static let localHeader = ZipRecord(signature: [0x50, 0x4B, 3, 4], length: 30)
+  static let end = ZipRecord(signature: [0x50, 0x4B, 5, 6], length: 22)
+  static let end64 = ZipRecord(signature: [0x50, 0x4B, 6, 6], length: 56)
+  static let locator64 = ZipRecord(signature: [0x50, 0x4B, 6, 7], length: 20)
+
+  let signature: [UInt8]
+  /// Of the part that has a fixed size.
+  let length: Int
+}
+
+extension ArraySlice<UInt8> {
+  /// The little-endian number at an offset from the start, or `Int.max` if it is larger.
+  subscript(offset: Int, bytes count: Int) -> Int {
+    Int(
+      clamping: dropFirst(offset).prefix(count).reversed().reduce(UInt64(0)) {
+        $0 << 8 | UInt64($1)
+      })
   }
 }

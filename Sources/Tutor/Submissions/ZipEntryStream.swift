@@ -1,31 +1,83 @@
 import CMinizip
 
-/// Inflates the current entry of a zip, charging a budget and verifying its size and CRC.
+/// Inflates an entry of a zip, charging a budget and verifying its size and CRC.
 final class ZipEntryStream: ByteSource {
+  private let entry: ZipEntry
   private let archive: ZipArchive
   private let budget: ArchiveBudget
-  private let declaredSize: UInt64
+  /// The compressed bytes that have not been read from the zip.
+  private var remaining: Range<Int>
+  /// Those that zlib has not consumed.
+  private var input: ArraySlice<UInt8> = []
+  /// zlib requires a fixed address.
+  private let inflater: UnsafeMutablePointer<z_stream> = .allocate(capacity: 1)
+  private var isFinished: Bool = false
+  private var size: Int = 0
+  private var checksum: UInt = 0
 
   init(entry: ZipEntry, archive: ZipArchive, budget: ArchiveBudget) throws(ReadError) {
-    let method = entry.info.compression_method
-    if entry.isEncrypted { throw .encrypted }
-    guard method == 0 || method == Z_DEFLATED else { throw .unsupportedCompression(method: method) }
-    // Opening an entry closes the previous one, and closing the archive closes the last.
-    guard unzOpenCurrentFile(archive.handle) == UNZ_OK else { throw .corruptEntry }
+    inflater.initialize(to: z_stream())
+    self.entry = entry
     self.archive = archive
     self.budget = budget
-    declaredSize = UInt64(entry.info.uncompressed_size)
+    remaining = 0..<0
+    if entry.isEncrypted { throw .encrypted }
+    guard entry.method == 0 || entry.method == Z_DEFLATED else {
+      throw .unsupportedCompression(method: entry.method)
+    }
+    remaining = try archive.range(of: entry)
+    let status: Int32 = inflateInit2_(
+      inflater, -MAX_WBITS, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))
+    guard status == Z_OK else { throw .corruptEntry }
+  }
+
+  deinit {
+    inflateEnd(inflater)
+    inflater.deallocate()
   }
 
   func read(into buffer: inout [UInt8]) throws(ReadError) -> Int {
-    let count = Int(unzReadCurrentFile(archive.handle, &buffer, UInt32(buffer.count)))
-    guard count >= 0 else { throw .corruptEntry }
-    try budget.charge(bytes: count)
-    if count == 0 {
-      // minizip skips the CRC check when an entry is shorter than declared.
-      guard unztell64(archive.handle) == declaredSize else { throw .corruptEntry }
-      guard unzCloseCurrentFile(archive.handle) == UNZ_OK else { throw .checksumMismatch }
+    var count: Int = 0
+    while count == 0, !isFinished {
+      if input.isEmpty {
+        input = try archive.bytes(
+          at: remaining.lowerBound, count: min(remaining.count, buffer.count))[...]
+        remaining = remaining.dropFirst(input.count)
+      }
+      let available: Int = input.count
+      count =
+        entry.method == 0 || entry.compressedSize == 0
+        ? copy(into: &buffer) : try decompress(into: &buffer)
+      // Compressed data that yields nothing takes time too.
+      try budget.charge(bytes: max(count, available - input.count))
     }
+    size += count
+    checksum = crc32(checksum, buffer, UInt32(count))
+    guard size <= entry.size, count > 0 || size == entry.size else { throw .corruptEntry }
+    guard count > 0 || checksum == entry.checksum else { throw .checksumMismatch }
     return count
+  }
+
+  private func copy(into buffer: inout [UInt8]) -> Int {
+    defer { input = [] }
+    buffer.replaceSubrange(0..<input.count, with: input)
+    isFinished = input.isEmpty
+    return input.count
+  }
+
+  private func decompress(into buffer: inout [UInt8]) throws(ReadError) -> Int {
+    let status: Int32 = input.withUnsafeBufferPointer { source in
+      buffer.withUnsafeMutableBufferPointer { target in
+        inflater.pointee.next_in = UnsafeMutablePointer(mutating: source.baseAddress)
+        inflater.pointee.avail_in = UInt32(source.count)
+        inflater.pointee.next_out = target.baseAddress
+        inflater.pointee.avail_out = UInt32(target.count)
+        return inflate(inflater, Z_NO_FLUSH)
+      }
+    }
+    guard status == Z_OK || status == Z_STREAM_END else { throw .corruptEntry }
+    isFinished = status == Z_STREAM_END
+    input = input.suffix(Int(inflater.pointee.avail_in))
+    return buffer.count - Int(inflater.pointee.avail_out)
   }
 }

@@ -97,6 +97,34 @@ import Testing
     #expect(fixture.summary() == expected)
   }
 
+  /// With these limits, Python moves the sizes and offsets to the ZIP64 fields.
+  @Test(arguments: ["ZIP_STORED", "ZIP_DEFLATED"])
+  func readsZIP64(method: String) throws {
+    let fixture = try Fixture(
+      """
+      zipfile.ZIP64_LIMIT, zipfile.ZIP_FILECOUNT_LIMIT = 2, 1
+      inner = pack({'a': CAST, 'b': CAST}, zipfile.\(method))
+      write('z', pack({'x/': '', 'inner': inner, 'c': CAST}, zipfile.\(method)))
+      """)
+    #expect(fixture.summary() == ["z/inner/a", "z/inner/b", "z/c"])
+  }
+
+  @Test func noDamageToAZipChangesATranscriptSilently() throws {
+    let fixture = try Fixture(
+      """
+      zipfile.ZIP64_LIMIT = zipfile.ZIP_FILECOUNT_LIMIT = 1
+      data = pack({'a': CAST, 'b': CAST})
+      for n in range(4, len(data)):
+          write(f'cut{n}', data[:n])
+          for fill in (0, 255):
+              write(f'byte{n}-{fill}', data[:n] + bytes([fill]) + data[n + 1:])
+              write(f'word{n}-{fill}', data[:n] + bytes([fill] * 8) + data[n + 8:])
+      """)
+    let lines = fixture.summary()
+    #expect(!lines.contains { $0.hasSuffix("differs") })
+    #expect(lines.contains { $0.hasSuffix("/b") } && lines.contains { $0.hasSuffix("incomplete") })
+  }
+
   @Test func continuesAfterDamagedZips() throws {
     let fixture = try Fixture(
       #"""

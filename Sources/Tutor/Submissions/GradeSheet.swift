@@ -17,6 +17,9 @@ package struct GradeSheet: Sendable {
   }
 
   package let roster: Roster
+  /// True to leave the other assignments of a Canvas gradebook out of the result. Canvas imports
+  /// every cell that differs from its own, so a blank one erases a grade that was given after the export.
+  package var omitsOtherAssignments: Bool = false
   private let layout: GradeSheetLayout
   /// The maximum of each student's grade.
   private var maximums: [String: SheetNumber] = [:]
@@ -71,6 +74,12 @@ package struct GradeSheet: Sendable {
         Text(
           "When you upload this, select \"Allow updating records that have been modified more recently in Moodle than in the spreadsheet\". Moodle reads only English dates, and may otherwise skip rows.",
           "上传时请勾选“若在Moodle上的变更比在计分评价表上的新，则允许更新记录”。Moodle 只能识别英文日期，否则可能跳过一些行。"))
+    }
+    if !omitsOtherAssignments, !layout.otherAssignments.isEmpty {
+      advice.append(
+        Text(
+          "This file also has other assignments. Importing it undoes every change to their grades since the export. To leave them out, add --only-column.",
+          "此文件中还有其他作业。导入后，这些作业的成绩会恢复到导出时的状态。如需去掉这些列，请加上 --only-column。"))
     }
     if table.header.line > 1 {
       advice.append(
@@ -134,6 +143,24 @@ package struct GradeSheet: Sendable {
 
   /// The filled-in file, without its byte order mark.
   package var text: String {
+    let filled: [UInt8] = filledText
+    let omitted = Set(omitsOtherAssignments ? layout.otherAssignments : [])
+    guard !omitted.isEmpty else { return String(decoding: filled, as: UTF8.self) }
+    let delimiter: [UInt8] = roster.table.delimiter
+    var reader = CSVReader(
+      text: filled, delimiter: Character(String(decoding: delimiter, as: UTF8.self)))
+    var result: [UInt8] = []
+    var copied: Int = 0
+    while let row = try? reader.next() {
+      for column in row.ranges.indices.dropFirst() where omitted.contains(column) {
+        result += filled[copied..<row.ranges[column - 1].upperBound]
+        copied = row.ranges[column].upperBound
+      }
+    }
+    return String(decoding: result + filled[copied...], as: UTF8.self)
+  }
+
+  private var filledText: [UInt8] {
     let table = roster.table
     var result: [UInt8] = []
     var copied = 0
@@ -154,7 +181,7 @@ package struct GradeSheet: Sendable {
         copied = range.upperBound
       }
     }
-    return String(decoding: result + table.text[copied...], as: UTF8.self)
+    return result + table.text[copied...]
   }
 
   /// The filled-in file in its original encoding.

@@ -13,6 +13,8 @@ struct GradeSheetLayout: Sendable {
   let maximum: Int
   private(set) var feedback: Int?
   private(set) var statuses: MoodleStatuses?
+  /// In a Canvas gradebook: the other assignments, which an import would overwrite too.
+  private(set) var otherAssignments: [Int] = []
 
   init(_ table: RosterTable, column: String?, names: [String], phrases: String) throws(RosterError)
   {
@@ -20,6 +22,7 @@ struct GradeSheetLayout: Sendable {
     guard table.columns.moodleID != nil else {
       grade = try Self.canvasColumn(table, named: column, names: names)
       maximum = grade
+      otherAssignments = Self.canvasAssignments(table).filter { [grade] in $0 != grade }
       return
     }
     let keys = headers.map { $0.prefix(100).alphanumericKey }
@@ -48,21 +51,26 @@ struct GradeSheetLayout: Sendable {
       find(Self.feedbackHeaders) ?? dates.last.flatMap { $0 + 1 < headers.count ? $0 + 1 : nil }
   }
 
+  /// Totals and read-only columns have a word in place of their points.
+  private static func canvasAssignments(_ table: RosterTable) -> [Int] {
+    guard let points = table.pointsPossible else { return [] }
+    return table.header.ranges.indices.filter { column in
+      SheetNumber(points[column]) != nil
+        || points[column].isEmpty && RosterColumns.canvasAssignment(table.header[column]) != nil
+    }
+  }
+
   private static func canvasColumn(_ table: RosterTable, named name: String?, names: [String])
     throws(RosterError) -> Int
   {
-    guard table.columns.canvasID != nil, let points = table.pointsPossible else {
+    guard table.columns.canvasID != nil, table.pointsPossible != nil else {
       let message = Text(
         "expected a Moodle grading worksheet (with an Identifier column) or a Canvas gradebook (with a Points Possible row); for a list of students, use --roster",
         "应为 Moodle 评分表（含“标识符”列）或 Canvas 成绩册（含 Points Possible 行）；学生名单请使用 --roster")
       throw RosterError(line: table.header.line, message: message)
     }
     let headers = table.header.cells
-    // Totals and read-only columns have a word in place of their points.
-    let assignments = headers.indices.filter { column in
-      SheetNumber(points[column]) != nil
-        || points[column].isEmpty && RosterColumns.canvasAssignment(headers[column]) != nil
-    }
+    let assignments: [Int] = canvasAssignments(table)
     let matches = assignments.filter { column in
       let parts = RosterColumns.canvasAssignment(headers[column])
       let title = parts?.title ?? headers[column]

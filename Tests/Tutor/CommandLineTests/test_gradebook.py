@@ -192,6 +192,15 @@ def test_canvas():
     assert fill(renamed, "--column", "lab")[0] == output.replace(b"Week 3", b"Lab")
 
 
+def test_only_one_canvas_assignment_can_be_written():
+    hand_in("wangwei_71_1_a.cast", 30001)
+    sheet = CANVAS.format("", "")
+    assert "add --only-column" in fill(sheet)[1]
+    output, messages = fill(sheet, "--only-column")
+    expected = [cells[:5] + cells[6:] for cells in csv.reader(CANVAS.format("13.60", "").splitlines())]
+    assert list(csv.reader(output.decode().splitlines())) == expected and "--only-column" not in messages
+
+
 @pytest.mark.parametrize(
     ("content", "words", "message"),
     [

@@ -42,6 +42,11 @@ struct GradeCommand: ParsableCommand {
       "要填写的 Canvas 作业（没有与作业 ID 或标题同名的列时使用）。",
       valueName: "name"))
   var column: String?
+  @Flag(
+    help: .localized(
+      "Leave other assignments out of a Canvas gradebook, so that importing it cannot change them.",
+      "在 Canvas 成绩册中去掉其他作业的列，以免导入时改动它们。"))
+  var onlyColumn: Bool = false
   @Option(
     help: .localized(
       "Fill in grades despite this flag, such as late. Can be repeated.",
@@ -127,7 +132,8 @@ struct GradeCommand: ParsableCommand {
       path: format == .html ? nil : output,
       inputs: paths + [assignment, roster, gradebook].compactMap { $0 })
     let names: [String?] = [file?.id, file?.title?.english, file?.title?.chinese]
-    let sheet: GradeSheet? = try readSheet(for: names, in: nil)
+    var sheet: GradeSheet? = try readSheet(for: names, in: nil)
+    sheet?.omitsOtherAssignments = onlyColumn
     let aliases: Roster? = sheet == nil ? nil : classRoster?.roster
     let grades = Gradebook(
       roster: try roster.map(readRoster) ?? aliases, sheet: sheet, assignment: file)
@@ -239,6 +245,7 @@ struct GradeCommand: ParsableCommand {
     }
     let sheetFlags: [(name: String, isGiven: Bool)] = [
       ("--column", column != nil), ("--accept", !accept.isEmpty), ("--replace", replace != nil),
+      ("--only-column", onlyColumn),
     ]
     if let flag = sheetFlags.first(where: \.isGiven)?.name, gradebook == nil {
       throw ExitError(Text("\(flag) needs --gradebook", "\(flag) 需要与 --gradebook 一起使用"))

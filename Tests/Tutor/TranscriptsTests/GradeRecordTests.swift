@@ -22,7 +22,7 @@ private struct Term {
   func file() throws -> AssignmentFile {
     var all = fields
     all["decisions"] = .array(Array(decisions.values))
-    return try AssignmentFile(parsing: all.json()) { _ in 0 }
+    return try AssignmentFile(parsing: all.json(), zone: ClassTimeZone(name: "UTC") { _ in 0 })
   }
 
   func records() throws -> [GradeRecord] {

@@ -9,7 +9,7 @@ extension AssignmentFolder {
     let factory: SessionFactory
     /// The text that `file` was parsed from.
     let text: String
-    /// Changes with the text and with the roster.
+    /// Changes with the text, the roster and the time zone.
     let version: String
 
     private(set) lazy var context: String = ReplayCache.context(of: file, factory)
@@ -21,11 +21,11 @@ extension AssignmentFolder {
       return practice.idsSharingSolutions(with: (try? file.candidates(in: practice)) ?? [])
     }()
 
-    init(file: AssignmentFile, factory: SessionFactory, text: String, roster: String) {
+    init(file: AssignmentFile, factory: SessionFactory, text: String, settings: String) {
       self.file = file
       self.factory = factory
       self.text = text
-      version = roster + text
+      version = settings + text
     }
 
     func isFrom(_ course: SessionFactory) -> Bool {

@@ -30,10 +30,13 @@ final class AssignmentFolder {
   private var loaded: [String: [String: Loaded]] = [:]
 
   private let isTrial: Bool
-  private var rosterStamp: String = ""
-  /// From the roster as `entries` last read it, or else from its last good version.
+  /// Changes with the roster and the time zone.
+  private var settingsStamp: String = ""
+  /// From their files as `entries` last read them, or else from their last good versions.
   private(set) var enrollment = Enrollment()
-  private(set) var rosterProblem: ExitError?
+  private(set) var zone: ClassTimeZone = .machine
+  /// What is wrong with those files.
+  private(set) var settingsProblems: [(file: String, error: ExitError)] = []
 
   /// - Parameter isTrial: true for a teacher's own attempts.
   init(_ path: String?, course: SessionFactory, isTrial: Bool = false) {
@@ -45,26 +48,38 @@ final class AssignmentFolder {
   func assignment(_ parsed: AssignmentFile, factory: SessionFactory, text: String) -> Assignment {
     var file: AssignmentFile = isTrial ? parsed.trial : parsed
     file.enrollment = enrollment
-    return Assignment(file: file, factory: factory, text: text, roster: rosterStamp)
+    return Assignment(file: file, factory: factory, text: text, settings: settingsStamp)
   }
 
-  private func readRoster(in folder: String, _ copies: LastGoodCopies) {
-    let path: String = folder + "/" + ClassRoster.fileName
-    let stamp: String = (try? FileStatus(of: path).stamp) ?? ""
-    guard stamp != rosterStamp else { return }
-    rosterStamp = stamp
-    rosterProblem = nil
+  private func readSettings(in folder: String, _ copies: LastGoodCopies) {
+    let stamp: String = [ClassRoster.fileName, ClassTimeZone.fileName].map {
+      (try? FileStatus(of: folder + "/" + $0).stamp) ?? ""
+    }.joined(separator: " ")
+    guard stamp != settingsStamp else { return }
+    settingsStamp = stamp
+    settingsProblems = []
     loaded = [:]
-    var roster: ClassRoster?
-    do { roster = try ClassRoster(besideAssignment: path) } catch {
-      rosterProblem = ExitError(error)
-      CLIMessages.message(ExitError(error).message + "\n")
-      roster = copies.texts(of: ClassRoster.fileName).first.flatMap {
-        try? ClassRoster(bytes: Array($0.utf8), path: path)
+    /// Reads a file, or else its last good version.
+    func read<Setting>(
+      _ name: String, with load: (String) throws -> Setting?, or parse: (String) -> Setting?
+    ) -> Setting? {
+      do { return try load(folder + "/" + name) } catch {
+        settingsProblems.append((name, ExitError(error)))
+        CLIMessages.message(ExitError(error).message + "\n")
+        return copies.texts(of: name).first.flatMap(parse)
       }
+    }
+    let roster: ClassRoster? = read(ClassRoster.fileName, with: ClassRoster.init(besideAssignment:))
+    {
+      try? ClassRoster(bytes: Array($0.utf8), path: folder)
     }
     if let roster { copies.save(roster.roster.text, as: ClassRoster.fileName) }
     enrollment = roster?.enrollment ?? Enrollment()
+    zone =
+      read(
+        ClassTimeZone.fileName, with: ClassTimeZone.init(besideAssignment:),
+        or: ClassTimeZone.init(named:)) ?? .machine
+    if let name = zone.name { copies.save(name, as: ClassTimeZone.fileName) }
   }
 
   /// The assignments in the order of their file names, and the names of the files that have never
@@ -88,7 +103,7 @@ final class AssignmentFolder {
   func entries() -> [Entry] {
     guard let path, let names = AssignmentFile.names(in: path) else { return [] }
     let copies = LastGoodCopies(of: path)
-    readRoster(in: path, copies)
+    readSettings(in: path, copies)
     if Set(names) != Set(previous.keys) { copies.keep(only: names) }
     // An ID stays with the file that had it, when another file is copied from it or edited.
     let texts: [(name: String, text: Result<String, any Error>, rank: Int)] = names.map { name in
@@ -139,12 +154,12 @@ final class AssignmentFolder {
     // A failure without a snapshot may be a folder that has not arrived yet.
     if let cached, cached.snapshot?.isCurrent ?? (cached.problem == nil) { return cached }
     var factory = SessionFactory(sharing: try? course.classroom(), folder: course.folder)
-    let written: AssignmentFile? = try? AssignmentFile(text, path: path)
+    let written: AssignmentFile? = try? AssignmentFile(text, path: path, zone: zone)
     let folder: String =
       if case .lesson(let name)? = written?.work { name } else { written?.folder ?? "" }
     let pointer: String = "\(written?.mode ?? "")-" + SHA256.hex(of: folder).prefix(12)
     do {
-      let file = try AssignmentFile(text, path: path, factory, isGrading: false)
+      let file = try AssignmentFile(text, path: path, factory, isGrading: false, zone: zone)
       // Parsing the built-in questions is slow, and one server of a class is enough to do it.
       let name = String(path.split(separator: "/").last ?? "")
       if try !factory.classroom().isBuiltIn || !copies.texts(of: name).contains(text) {
@@ -165,7 +180,7 @@ final class AssignmentFolder {
         let saved = CourseSnapshot.course(json: json, root: root)
       else { return result }
       factory = SessionFactory(sharing: saved, folder: root)
-      if let file: AssignmentFile = try? .validated(text, path: "", factory) {
+      if let file: AssignmentFile = try? .validated(text, path: "", factory, zone: zone) {
         result.assignment = assignment(file, factory: factory, text: text)
       }
       return result

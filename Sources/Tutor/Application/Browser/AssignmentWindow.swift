@@ -48,7 +48,7 @@ struct AssignmentWindow {
   var closure: WebError {
     let times: [Deadline] = [schedule.solutions, schedule.closes, schedule.opens].compactMap(\.self)
     let end: Int64 = release ?? schedule.opens?.unixSeconds ?? 0
-    let time: String = (times.first ?? (try? .at(end)))?.format(end) ?? ""
+    let time: String = times.first?.format(end) ?? file.zone.text(end)
     return WebError(
       403, "This is closed until \(time), because it is part of the assignment \(title.english).",
       "这些内容属于作业“\(title.chinese)”，\(time) 之前不开放。")

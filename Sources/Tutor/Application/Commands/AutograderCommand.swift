@@ -1,4 +1,5 @@
 import ArgumentParser
+import Platform
 import PracticeSessions
 import Resources
 import Submissions
@@ -41,11 +42,12 @@ struct AutograderCommand: ParsableCommand {
     }
     let factory = SessionFactory(lessons: lessons)
     let text: String = try AssignmentFile.text(at: assignment)
-    _ = try AssignmentFile(text, path: assignment, factory)
+    let file = try AssignmentFile(text, path: assignment, factory)
     _ = try ReportDestination(path: output, inputs: [assignment, roster].compactMap { $0 })
     let rosterText: String? = try roster.map { try Roster(file: $0).text }
     let package = GradescopePackage(
       assignment: text, roster: rosterText,
+      zone: file.zone.name ?? file.localDeadline.flatMap { _ in SystemTimeZone.localName },
       classroom: try factory.classroom(),
       settings: GradescopeSettings(
         points: points, visibility: visibility, language: CLIMessages.language))

@@ -14,8 +14,8 @@ struct GradebookCommand: ParsableCommand {
     commandName: "gradebook",
     abstract: localized("Print a class's grades for all assignments.", "输出全班所有作业的成绩。"),
     discussion: localized(
-      "Replays only new work, and keeps the results in the class's cache folder. Exit code: 0 done, 2 the folder, the roster or an assignment cannot be read.",
-      "只重放新的作答，结果保存在班级的 cache 目录中。退出码：0 完成，2 目录、名单或作业无法读取。"))
+      "Replays only new work, and keeps the results in the class's cache folder. Exit code: 0 done, 2 the folder, the roster, the time zone or an assignment cannot be read.",
+      "只重放新的作答，结果保存在班级的 cache 目录中。退出码：0 完成，2 目录、名单、时区或作业无法读取。"))
 
   @Argument(
     help: .localized(
@@ -65,6 +65,10 @@ struct GradebookCommand: ParsableCommand {
       CLIMessages.warn(path: grades.cache.folder, problem.text)
     }
     guard !background else { throw ExitError(status: grades.cache.problem == nil ? 0 : 2) }
+    for entry in grades.assignments.entries() {
+      guard let warning = entry.assignment?.file.timeZoneWarning else { continue }
+      CLIMessages.warn(path: own + "/" + entry.name, warning)
+    }
     switch format {
     case .text: try destination.write(gradebook.text(in: language))
     case .csv: try destination.write(gradebook.csv)
@@ -73,7 +77,9 @@ struct GradebookCommand: ParsableCommand {
       try destination.write(tree.indentedJSON(by: 2, escapingHTML: false).trimmed + "\n")
     }
     try destination.finish()
-    if !broken.isEmpty || grades.assignments.rosterProblem != nil { throw ExitError(status: 2) }
+    if !broken.isEmpty || !grades.assignments.settingsProblems.isEmpty {
+      throw ExitError(status: 2)
+    }
   }
 
   @MainActor private func replay(_ assignment: AssignmentFolder.Assignment, _ grades: ClassGrades)

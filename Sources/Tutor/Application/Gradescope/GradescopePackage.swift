@@ -1,4 +1,5 @@
 import Platform
+import PracticeSessions
 import Resources
 import Submissions
 import Tree
@@ -11,12 +12,14 @@ struct GradescopePackage {
 
   let assignment: String
   let roster: String?
+  /// The name of the time zone in which the assignment is read.
+  let zone: String?
   let classroom: LoadedCourse
   let settings: GradescopeSettings
 
   func write(to path: String) throws {
     let temporary: String = path + ".\(CurrentProcess.id).new"
-    let files: [Entry] = try programFiles() + courseFiles()
+    let files: [Entry] = try programFiles() + courseFiles() + zoneFiles
     _ = try Disk.at(path) { try FileDescriptor.open(temporary, [.writeOnly, .create]) }
     defer { FileSystem.removeFile(temporary) }
     let failure = ExitError(
@@ -61,7 +64,16 @@ struct GradescopePackage {
     let texts: [(String, String)] =
       ["setup.sh", "run_autograder"].map { ($0, EmbeddedFiles.text("gradescope/" + $0) ?? "") }
       + [("assignment.yaml", assignment), (GradescopeSettings.fileName, settings.tree.json())]
-    return (texts + (roster.map { [("roster.csv", $0)] } ?? [])).map { ($0, Array($1.utf8)) }
+    let optional: [(String, String?)] = [("roster.csv", roster), (ClassTimeZone.fileName, zone)]
+    return (texts + optional.compactMap { name, text in text.map { (name, $0) } }).map {
+      ($0, Array($1.utf8))
+    }
+  }
+
+  /// Gradescope's image may have no tz database.
+  private var zoneFiles: [Entry] {
+    guard let zone, let path = SystemTimeZone.file(of: zone) else { return [] }
+    return [("share/zoneinfo/" + zone, path)]
   }
 
   /// The binary, and the libraries and the loader that it uses on this machine.

@@ -77,7 +77,9 @@ struct GradescopeRun {
 
   /// An uploader's own due date includes their extension.
   private func checkUploadTime(_ grade: inout Grade) {
-    let time = { (value: Value?) -> Deadline? in value?.string.flatMap { Deadline($0) { _ in 0 } } }
+    let time = { (value: Value?) -> Deadline? in
+      value?.string.flatMap { Deadline($0, zone: .machine) }
+    }
     let standard: Deadline? = time(metadata["assignment"]?["due_date"])
     let own: [Deadline] = (metadata["users"]?.array ?? []).compactMap {
       time($0["assignment"]?["due_date"]) ?? standard

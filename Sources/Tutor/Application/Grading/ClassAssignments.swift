@@ -31,7 +31,11 @@ final class ClassAssignments {
     if folders[folder] == nil {
       folders[folder] = (AssignmentFile.names(in: folder) ?? []).compactMap { name in
         let (path, factory) = (folder + "/" + name, SessionFactory(lessons: course.folder))
-        let read = { try? AssignmentFile($0, path: path, factory, isGrading: false) }
+        let zone: ClassTimeZone? =
+          (try? ClassTimeZone(besideAssignment: path))
+          ?? LastGoodCopies(of: folder).texts(of: ClassTimeZone.fileName).first.flatMap(
+            ClassTimeZone.init(named:))
+        let read = { try? AssignmentFile($0, path: path, factory, isGrading: false, zone: zone) }
         var file: AssignmentFile? =
           (try? AssignmentFile.text(at: path)).flatMap(read)
           ?? LastGoodCopies(of: folder).texts(of: name).first.flatMap(read)

@@ -126,7 +126,7 @@ struct ProgressReport {
 
   /// The date in the learner's time zone.
   private func day(_ time: Int64) -> Value {
-    let date = CivilTime(unixSeconds: time + Int64(SystemClock.utcOffset(at: time)))
+    let date = CivilTime(unixSeconds: time + Int64(SystemTimeZone.local.utcOffset(at: time)))
     return .string(
       [date.year, date.month, date.day].map(CivilTime.twoDigits).joined(separator: "-"))
   }

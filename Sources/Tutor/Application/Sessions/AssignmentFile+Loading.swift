@@ -1,5 +1,4 @@
 import LessonContent
-import Platform
 import PracticeSessions
 import Resources
 import Submissions
@@ -17,14 +16,12 @@ extension AssignmentFile {
     return text
   }
 
-  /// This machine's offset from UTC when its clock shows a time, in seconds.
-  static func localOffset(at time: CivilTime) -> Int {
-    SystemClock.utcOffset(at: time.unixSeconds - Int64(SystemClock.utcOffset(at: time.unixSeconds)))
-  }
-
   /// Parses an assignment without looking at the course.
-  init(_ text: String, path: String) throws {
-    do { try self.init(parsing: text, localOffset: Self.localOffset) } catch {
+  ///
+  /// - Parameter zone: by default, that of the file's folder.
+  init(_ text: String, path: String, zone: ClassTimeZone? = nil) throws {
+    let zone: ClassTimeZone = try zone ?? ClassTimeZone(besideAssignment: path)
+    do { try self.init(parsing: text, zone: zone) } catch {
       throw ExitError(path: path, error)
     }
   }
@@ -35,8 +32,11 @@ extension AssignmentFile {
   /// - Parameters:
   ///   - path: empty in a grading worker, which gets the folder as `--lessons`.
   ///   - isGrading: false for a student, whose time zone does not decide the deadline.
-  init(_ text: String, path: String, _ factory: SessionFactory, isGrading: Bool = true) throws {
-    try self.init(text, path: path)
+  init(
+    _ text: String, path: String, _ factory: SessionFactory, isGrading: Bool = true,
+    zone: ClassTimeZone? = nil
+  ) throws {
+    try self.init(text, path: path, zone: zone)
     if isGrading, !path.isEmpty, let timeZoneWarning {
       CLIMessages.warn(path: path, timeZoneWarning)
     }
@@ -49,10 +49,12 @@ extension AssignmentFile {
   }
 
   var timeZoneWarning: Text? {
-    localDeadline.map { due in
-      Text(
-        "due has no UTC offset, so this machine's time zone applies; to make it the same everywhere, write due: \(due.text)",
-        "due 没有写 UTC 偏移，因此按本机时区处理；要在所有机器上保持一致，请写成 due: \(due.text)")
+    localDeadline.map { time in
+      let field: String = time == schedule.closes && time != schedule.due ? "closes" : "due"
+      return Text(
+        "\(field) has no UTC offset, so this machine's time zone applies; to make it the same everywhere, name the zone in \(ClassTimeZone.fileName), or write \(field): \(time.text)",
+        "\(field) 没有写 UTC 偏移，因此按本机时区处理；要在所有机器上保持一致，请在 \(ClassTimeZone.fileName) 中写明时区，或写成 \(field): \(time.text)"
+      )
     }
   }
 

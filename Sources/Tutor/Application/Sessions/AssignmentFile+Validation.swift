@@ -8,10 +8,12 @@ extension AssignmentFile {
   /// If the assignment names a folder, the factory switches to it.
   ///
   /// - Parameter path: names the file in errors, and anchors its relative folders.
-  static func validated(_ text: String, path: String, _ factory: SessionFactory) throws
+  static func validated(
+    _ text: String, path: String, _ factory: SessionFactory, zone: ClassTimeZone? = nil
+  ) throws
     -> AssignmentFile
   {
-    let file = try AssignmentFile(text, path: path, factory, isGrading: false)
+    let file = try AssignmentFile(text, path: path, factory, isGrading: false, zone: zone)
     try file.validate(path: path, factory)
     return file
   }

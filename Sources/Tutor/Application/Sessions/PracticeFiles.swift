@@ -51,7 +51,7 @@ final class MemoryFile {
   /// Days since 1970, in the learner's own time zone.
   static var today: Int {
     let now = SystemClock.unixTime
-    return (Int(now) + SystemClock.utcOffset(at: now)) / 86_400
+    return (Int(now) + SystemTimeZone.local.utcOffset(at: now)) / 86_400
   }
 
   /// Takes in the answers that are new.

@@ -1,4 +1,3 @@
-import Platform
 import PracticeSessions
 import Resources
 import Tree
@@ -25,14 +24,15 @@ extension AssignmentDraft {
   }
 
   /// Applies the fields that differ from the file's, and describes them.
-  mutating func apply(_ form: Value, in language: Language) -> [String] {
+  mutating func apply(_ form: Value, in language: Language, zone: ClassTimeZone) -> [String] {
     let old: Value = fields(in: language)
     var (new, changes): (Value, [String: String]) = (old, [:])
     for (name, before) in (old.object ?? Fields()).map({ ($0.key, $0.value) }) {
       guard let given = form[name], given != before else { continue }
       var text: String = Self.word(given).string?.inOneLine.trimmed ?? ""
       if Self.times.contains(name) {
-        text = Deadline(local: text, isStart: name == "opens" || name == "solutions")?.text ?? text
+        text =
+          Deadline(text, isStart: name == "opens" || name == "solutions", zone: zone)?.text ?? text
       }
       let after: Value =
         name == "topics" ? .array((given.array ?? []).map(Self.word)) : .string(text)
@@ -74,27 +74,5 @@ extension AssignmentDraft {
     case .int?, .bool?: .string(value?.json() ?? "")
     default: ""
     }
-  }
-}
-
-extension Deadline {
-  /// Reads a time that is in this machine's time zone unless it states another.
-  init?(local text: String, isStart: Bool = false) {
-    self.init(text, isStart: isStart, localOffset: AssignmentFile.localOffset)
-  }
-
-  /// `YYYY-MM-DDTHH:MM` on this machine's clock, for a date picker.
-  var pickerText: String {
-    String(((try? Self.at(unixSeconds))?.text ?? "").prefix(16)).replacing(" ", with: "T")
-  }
-
-  /// A Unix time, with this machine's offset from UTC at that time.
-  static func at(_ seconds: Int64) throws(WebError) -> Deadline {
-    let offset: Int = SystemClock.utcOffset(at: seconds)
-    let clock = String(Timestamp(seconds: seconds + Int64(offset)).text.dropLast())
-    guard let time = Deadline(clock, localOffset: { _ in offset }) else {
-      throw .invalid("the time is out of range")
-    }
-    return time
   }
 }

@@ -28,7 +28,7 @@ struct ChangePreview {
     var effects: [Text] = learners.map { sentence(Text($0, $0), file.window(for: $0)) }
     if learners.isEmpty { effects = [sentence(Text("The class", "全班"), file.standardWindow)] }
     let ends: [Int64] = running(under: file).map(\.end)
-    if let first = ends.min().map(Self.time), let last = ends.max().map(Self.time) {
+    if let first = ends.min().map(file.zone.text), let last = ends.max().map(file.zone.text) {
       effects.append(
         ends.count == 1
           ? Text("The exam in progress ends at \(last).", "进行中的考试将于 \(last) 结束。")
@@ -37,7 +37,7 @@ struct ChangePreview {
             "进行中的 \(ends.count) 场考试将在 \(first) 到 \(last) 之间结束。"))
     }
     if let release = release(under: file), release != old.flatMap(release(under:)) {
-      let time: String = Self.time(release)
+      let time: String = file.zone.text(release)
       effects.append(Text("Solutions are withheld until \(time).", "解答将于 \(time) 公布。"))
     }
     return effects
@@ -59,7 +59,7 @@ struct ChangePreview {
     let opens: Int64? =
       file.standardWindow.schedule.phase(at: now) == .upcoming
       ? file.schedule.opens?.unixSeconds : nil
-    if new.isFrom(course), let time = (release(under: file) ?? opens).map(Self.time) {
+    if new.isFrom(course), let time = (release(under: file) ?? opens).map(file.zone.text) {
       warnings.append(
         Text(
           "From now until \(time), students cannot practice anything that this assignment can use.",
@@ -75,10 +75,10 @@ struct ChangePreview {
       .sorted { $0.release ?? 0 < $1.release ?? 0 }
     guard let last = pair[1].release, last > now, pair[0].release != last else { return nil }
     let (first, second): (Text, Text) = (pair[0].name, pair[1].name)
-    guard let time = pair[0].release.map(Self.time) else {
+    guard let time = pair[0].release.map(file.zone.text) else {
       return Text(
-        "“\(first.english)” shares work with “\(second.english)”, so its solutions are also withheld until \(Self.time(last)). Students may have seen them already.",
-        "“\(first.chinese)”与“\(second.chinese)”有相同的内容，因此它的解答也要到 \(Self.time(last)) 才公布。学生可能已经看过这些解答。"
+        "“\(first.english)” shares work with “\(second.english)”, so its solutions are also withheld until \(file.zone.text(last)). Students may have seen them already.",
+        "“\(first.chinese)”与“\(second.chinese)”有相同的内容，因此它的解答也要到 \(file.zone.text(last)) 才公布。学生可能已经看过这些解答。"
       )
     }
     return Text(
@@ -190,8 +190,6 @@ struct ChangePreview {
     let list = Text(joining: parts)
     return Text("\(subject.english): \(list.english).", "\(subject.chinese)：\(list.chinese)。")
   }
-
-  private static func time(_ seconds: Int64) -> String { (try? Deadline.at(seconds))?.text ?? "" }
 }
 
 extension StudentWindow {

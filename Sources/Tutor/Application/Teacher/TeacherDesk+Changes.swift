@@ -123,7 +123,8 @@ extension TeacherDesk {
     let factory = SessionFactory(sharing: try course.classroom(), folder: course.folder)
     let text: String = change.draft.text
     return assignments.assignment(
-      try .validated(text, path: path(of: change.name), factory), factory: factory, text: text)
+      try .validated(text, path: path(of: change.name), factory, zone: zone), factory: factory,
+      text: text)
   }
 
   /// Begins a change to the assignment that a request names.

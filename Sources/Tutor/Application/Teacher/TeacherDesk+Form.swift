@@ -24,7 +24,8 @@ extension TeacherDesk {
       }
     }
     let before: Value? = change.draft.value["lesson"]
-    let list: String = change.draft.apply(form, in: request.language).joined(separator: ", ")
+    let list: String = change.draft.apply(form, in: request.language, zone: zone).joined(
+      separator: ", ")
     let lesson: Value? = change.draft.value["lesson"]
     if form["mode"] == "lesson" || lesson != nil, lesson == nil || lesson != before,
       try !lessons().contains(where: { $0.id == lesson?.string })

@@ -9,7 +9,7 @@ extension TeacherDesk {
   /// - Parameter field: `closed` or `archived`.
   func end(_ field: String, _ request: WebRequest) throws -> Change {
     var change: Change = try open(request).change
-    change.draft.set(field, .string(try lastSecond(request).text))
+    change.draft.set(field, .string(lastSecond(request).text))
     change.summary = field == "closed" ? Text("closed", "已关闭") : Text("archived", "已归档")
     return change
   }
@@ -23,7 +23,7 @@ extension TeacherDesk {
       let ended = field == "closed" ? assignment.file.closed : assignment.file.archived
     else { return change }
     let file: AssignmentFile = try validated(change).file
-    let now: Deadline = try lastSecond(request)
+    let now: Deadline = lastSecond(request)
     let resumed: [Value] = progress(of: assignment).compactMap { student in
       guard let transcript = student.attempt?.transcript, transcript.isFinished,
         transcript.lastDate > ended.unixSeconds,
@@ -80,7 +80,7 @@ extension TeacherDesk {
           nil, "This student has no exam that has ended. Add extra time instead.",
           "该学生没有已结束的考试。请改为增加时间。")
       }
-      return ["resume": minutes, "granted": .string(try lastSecond(request).text)]
+      return ["resume": minutes, "granted": .string(lastSecond(request).text)]
     }
   }
 
@@ -98,10 +98,10 @@ extension TeacherDesk {
       for name in Accommodation.fields where values[name] != nil {
         let text: String = AssignmentDraft.word(values[name]).string?.inOneLine.trimmed ?? ""
         let value: Value =
-          Int64(text.narrowed).map(Value.int) ?? .string(Deadline(local: text)?.text ?? text)
+          Int64(text.narrowed).map(Value.int) ?? .string(Deadline(text, zone: zone)?.text ?? text)
         entries[index][name] = text.isEmpty ? Value?.none : value
       }
-      try date(&entries[index], assignment.file)
+      date(&entries[index], assignment.file)
       after = Self.describe(entries[index])
     } else {
       entries.remove(at: index)
@@ -124,7 +124,7 @@ extension TeacherDesk {
       var values: Value = .emptyObject
       for name in Accommodation.fields where entries[index][name]?.isNull == false {
         let text: String = AssignmentDraft.word(entries[index][name]).string ?? ""
-        values[name] = .string(Deadline(local: text)?.pickerText ?? text)
+        values[name] = .string(Deadline(text, zone: zone).map(zone.pickerText) ?? text)
       }
       return [
         "key": .string(Self.key(entries[index], at: index)), "values": values,
@@ -145,14 +145,14 @@ extension TeacherDesk {
       progress(of: assignment).first { $0.id == id } ?? .init(id: id), window)
     entry["learner"] = .string(id)
     if let text = request.fields["until"]?.string, !text.isEmpty {
-      guard let until = Deadline(local: text), until > window.schedule.deadline ?? until else {
+      guard let until = Deadline(text, zone: zone), until > window.schedule.deadline ?? until else {
         throw Refusal(
           "until", "Enter a time after the student's deadline. The assignment must have one.",
           "请输入晚于该学生截止时间的时间。作业必须设有截止或关闭时间。")
       }
       entry["due"] = .string(until.text)
     }
-    try date(&entry, assignment.file)
+    date(&entry, assignment.file)
     change.draft.append(entry, to: "accommodations")
     change.learners = [id]
     let text: Text = Self.describe(entry)
@@ -161,17 +161,16 @@ extension TeacherDesk {
   }
 
   /// Lets an extension outlast the closing before it.
-  private func date(_ entry: inout Value, _ file: AssignmentFile) throws {
+  private func date(_ entry: inout Value, _ file: AssignmentFile) {
     guard file.closed != nil, entry["resume"] == nil else { return }
-    entry["granted"] = .string(try Deadline.at(SystemClock.unixTime).text)
+    entry["granted"] = .string(zone.text(SystemClock.unixTime))
   }
 
   /// A time after every input so far, and before every input that follows the change.
-  private func lastSecond(_ request: WebRequest) throws -> Deadline {
+  private func lastSecond(_ request: WebRequest) -> Deadline {
     let time: Int64 = SystemClock.unixTime
-    guard !request.isPreview else { return try .at(time) }
-    while SystemClock.unixTime == time { SystemClock.sleep(seconds: 0.02) }
-    return try .at(time)
+    while !request.isPreview, SystemClock.unixTime == time { SystemClock.sleep(seconds: 0.02) }
+    return Deadline(at: time, in: zone)
   }
 
   private static func minutes(in request: WebRequest, _ window: StudentWindow) throws -> Value {

@@ -27,12 +27,14 @@ final class TeacherDesk {
   private var watched: [String: ClassProgress] = [:]
 
   var assignments: AssignmentFolder { grades.assignments }
+  var zone: ClassTimeZone { assignments.zone }
   var data: String { folder + "/data" }
   var logPath: String { path(of: "changes.log") }
 
   init?(_ settings: WebSettings, course: SessionFactory) {
     guard let folder = settings.classFolder else { return nil }
     (self.settings, self.folder, self.course) = (settings, folder, course)
+    ClassTimeZone.pin(in: folder + "/assignments")
     grades = ClassGrades(root: folder, course: course)
     grading = BackgroundGrading(grades, lessons: settings.lessons)
   }
@@ -137,13 +139,11 @@ final class TeacherDesk {
         "phase": .string(assignment.file.standardWindow.schedule.phase(at: now).rawValue),
         "isClosedByTeacher": .bool(assignment.file.closed != nil),
         "isArchived": .bool(assignment.file.archived != nil),
-        "localTimes": Self.localTimes(assignment.file.schedule),
+        "localTimes": localTimes(assignment.file.schedule),
       ])
     }
-    if let problem = assignments.rosterProblem {
-      broken.append([
-        "file": .string(ClassRoster.fileName), "problem": .string(describe(problem)[language]),
-      ])
+    for (file, problem) in assignments.settingsProblems {
+      broken.append(["file": .string(file), "problem": .string(describe(problem)[language])])
     }
     let roster: [Value] = assignments.enrollment.students.map {
       [
@@ -157,24 +157,26 @@ final class TeacherDesk {
         change["summary"] = change["summary"]?[language.rawValue] ?? ""
         return change
       }
-    func zone(at time: Int64) throws -> Value {
-      .string(String(try Deadline.at(time).text.suffix(6)))
+    func offset(at time: Int64) -> Value { .string(String(zone.text(time).suffix(6))) }
+    let earlierZones: [Value] = zone.changes(in: now - 5 * 366 * 86_400..<now).map {
+      ["until": .int($0), "zone": offset(at: $0 - 1)]
     }
-    let earlierZones: [Value] = try SystemClock.offsetChanges(in: now - 5 * 366 * 86_400..<now).map
-    { ["until": .int($0), "zone": try zone(at: $0 - 1)] }
     return [
-      "now": .int(now), "zone": try zone(at: now), "earlierZones": .array(earlierZones),
+      "now": .int(now), "zone": offset(at: now), "zoneName": .string(zone.name ?? ""),
+      "earlierZones": .array(earlierZones),
       "assignments": .array(valid), "broken": .array(broken), "changes": .array(changes),
       "choices": try choices(language), "roster": .array(roster),
     ]
   }
 
-  private static func localTimes(_ schedule: Schedule) -> Value {
+  private func localTimes(_ schedule: Schedule) -> Value {
     let times: [(String, Deadline?)] = [
       ("opens", schedule.opens), ("due", schedule.due), ("closes", schedule.closes),
       ("solutions", schedule.solutions),
     ]
-    return times.reduce(into: Value.emptyObject) { $0[$1.0] = .string($1.1?.pickerText ?? "") }
+    return times.reduce(into: Value.emptyObject) {
+      $0[$1.0] = .string($1.1.map(zone.pickerText) ?? "")
+    }
   }
 
   private func choices(_ language: Language) throws -> Value {

@@ -23,7 +23,7 @@ package struct Accommodation: Sendable {
   /// When the teacher entered this. Only an entry that is newer than `closed` outlasts it.
   let granted: Deadline?
 
-  init(_ entry: Entry, isExam: Bool, localOffset: (CivilTime) -> Int) throws(LessonProblem) {
+  init(_ entry: Entry, isExam: Bool, zone: ClassTimeZone) throws(LessonProblem) {
     try entry.only(["learner", "granted"] + Self.fields)
     let names: Entry = try entry.required("learner")
     learners = try names.words()
@@ -35,7 +35,7 @@ package struct Accommodation: Sendable {
     }
     func time(_ name: String) throws(LessonProblem) -> Deadline? {
       guard let field = entry[name] else { return nil }
-      return try Deadline(field, localOffset: localOffset)
+      return try Deadline(field, zone: zone)
     }
     extraMinutes = try duration("extraMinutes")
     minutes = try duration("minutes")

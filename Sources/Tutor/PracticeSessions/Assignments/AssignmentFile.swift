@@ -39,6 +39,7 @@ package struct AssignmentFile: Sendable {
   package let folder: String?
   package let accommodations: [Accommodation]
   package let decisions: [Decision]
+  package let zone: ClassTimeZone
   package var enrollment = Enrollment() { didSet { index() } }
   /// By `Enrollment.key`.
   private var accommodationsByStudent: [String: [Accommodation]] = [:]
@@ -46,13 +47,13 @@ package struct AssignmentFile: Sendable {
   /// The line of the `lesson`, `quiz` or `exam` field, for errors.
   package let workLine: Int?
 
-  /// - Parameter localOffset: the local time zone's offset from UTC at a given time, in seconds.
-  package init(parsing text: String, localOffset: (CivilTime) -> Int) throws(LessonProblem) {
+  package init(parsing text: String, zone: ClassTimeZone) throws(LessonProblem) {
     let root = try DataFile("", text: text.withUnixLineEndings, allowsDates: true).root
       .only(
         "format", "id", "lesson", "quiz", "exam", "title", "pass", "opens", "due", "closes",
         "solutions", "attempts", "accommodations", "decisions", "closed", "archived", "latePenalty")
     try root.checkFormat()
+    self.zone = zone
     id = try root.required("id").word().trimmed
     guard (1...100).contains(id.count) else {
       throw try root.required("id").problem("expected 1 to 100 characters")
@@ -82,16 +83,16 @@ package struct AssignmentFile: Sendable {
     attempts = try root["attempts"]?.integer(in: 1...100) ?? (modes[0] == "lesson" ? nil : 1)
     folder = try entry["folder"]?.word()
     title = try root["title"].mapping(Self.title)
-    schedule = try Schedule(root, localOffset: localOffset)
+    schedule = try Schedule(root, zone: zone)
     func time(_ entry: Entry) throws(LessonProblem) -> Deadline {
-      try Deadline(entry, localOffset: localOffset)
+      try Deadline(entry, zone: zone)
     }
     closed = try root["closed"].mapping(time)
     archived = try root["archived"].mapping(time)
     latePenalty = try root["latePenalty"]?.integer(in: 0...100)
     accommodations = try (root["accommodations"]?.list() ?? []).mapping {
       entry throws(LessonProblem) in
-      try Accommodation(entry, isExam: modes[0] == "exam", localOffset: localOffset)
+      try Accommodation(entry, isExam: modes[0] == "exam", zone: zone)
     }
     decisions = try (root["decisions"]?.list() ?? []).mapping(Decision.init)
     index()
@@ -162,7 +163,8 @@ package struct AssignmentFile: Sendable {
 
   /// The first deadline whose meaning depends on the machine's time zone.
   package var localDeadline: Deadline? {
-    ([schedule.due] + accommodations.map(\.due)).compactMap { $0 }.first(where: \.isLocal)
+    ([schedule.due, schedule.closes] + accommodations.map(\.due))
+      .compactMap { $0 }.first(where: \.isLocal)
   }
 
   private static func title(_ entry: Entry) throws(LessonProblem) -> Text {

@@ -5,13 +5,18 @@ import Tree
 package struct Deadline: Hashable, Comparable, Sendable {
   package private(set) var unixSeconds: Int64
   /// Seconds east of UTC.
-  private let offset: Int
-  /// True if no zone was stated, so that the machine's applies.
+  private var offset: Int
+  /// True if neither the time nor the class has a zone, so that the machine's applies.
   package let isLocal: Bool
 
-  init(_ entry: Entry, isStart: Bool = false, localOffset: (CivilTime) -> Int) throws(LessonProblem)
-  {
-    guard let deadline = Deadline(try entry.word(), isStart: isStart, localOffset: localOffset)
+  package init(at unixSeconds: Int64, in zone: ClassTimeZone) {
+    self.unixSeconds = unixSeconds
+    offset = zone.offset(unixSeconds)
+    isLocal = false
+  }
+
+  init(_ entry: Entry, isStart: Bool = false, zone: ClassTimeZone) throws(LessonProblem) {
+    guard let deadline = Deadline(try entry.word(), isStart: isStart, zone: zone)
     else {
       throw entry.problem(
         "expected a date such as 2027-03-01, 2027-03-01 18:00 or 2027-03-01T18:00:00+08:00")
@@ -20,8 +25,8 @@ package struct Deadline: Hashable, Comparable, Sendable {
   }
 
   /// Reads `YYYY-MM-DD[ HH:MM[:SS]][Z|±HH:MM]`. The stated day or minute counts to its end, or
-  /// with `isStart` from its beginning. A time without a zone is local.
-  package init?(_ text: String, isStart: Bool = false, localOffset: (CivilTime) -> Int) {
+  /// with `isStart` from its beginning. A time without an offset is in the class's zone.
+  package init?(_ text: String, isStart: Bool = false, zone: ClassTimeZone) {
     var rest = text.narrowed.trimmed.uppercased()[...]
     func numbers(separatedBy separators: String) -> [Int] {
       let field = rest.prefix { $0.isASCII && $0.isNumber || separators.contains($0) }
@@ -41,11 +46,14 @@ package struct Deadline: Hashable, Comparable, Sendable {
     let time = CivilTime(
       year: date[0], month: date[1], day: date[2], hour: clock[0], minute: clock[1],
       second: clock[2])
-    guard let offset = rest.isEmpty ? localOffset(time) : Self.offset(ofZone: rest.trimmed) else {
+    guard
+      let offset = rest.isEmpty
+        ? zone.offset(onClock: time.unixSeconds) : Self.offset(ofZone: rest.trimmed)
+    else {
       return nil
     }
     self.offset = offset
-    isLocal = rest.isEmpty
+    isLocal = rest.isEmpty && zone.name == nil
     unixSeconds = time.unixSeconds - Int64(offset)
   }
 
@@ -54,6 +62,17 @@ package struct Deadline: Hashable, Comparable, Sendable {
   func adding(minutes: Int) -> Deadline {
     var later: Deadline = self
     later.unixSeconds += Int64(minutes) * 60
+    return later
+  }
+
+  /// The same time of day on a later date. Without a zone of the class, a stated offset stays fixed.
+  func adding(days: Int, in zone: ClassTimeZone) -> Deadline {
+    var later: Deadline = adding(minutes: days * 1_440)
+    guard days > 0, isLocal || zone.name != nil else { return later }
+    let before: Int = zone.offset(unixSeconds)
+    let after: Int = zone.offset(onClock: later.unixSeconds + Int64(before))
+    later.unixSeconds += Int64(before - after)
+    if offset == before { later.offset = after }
     return later
   }
 

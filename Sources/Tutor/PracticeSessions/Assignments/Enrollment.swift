@@ -6,7 +6,7 @@ package struct Enrollment: Sendable {
     package let name: String
     /// A percentage of each exam's minutes.
     package let extraTime: Int
-    /// Added to the deadline and the closing time of each lesson and quiz.
+    /// Calendar days that are added to the deadline and the closing time of each lesson and quiz.
     package let extraDays: Int
 
     package init(id: String, name: String, extraTime: Int, extraDays: Int) {

@@ -21,12 +21,12 @@ package struct Schedule: Sendable {
 
   init() {}
 
-  init(_ root: Entry, localOffset: (CivilTime) -> Int) throws(LessonProblem) {
+  init(_ root: Entry, zone: ClassTimeZone) throws(LessonProblem) {
     var times: [String: Deadline] = [:]
     for name in ["opens", "due", "closes", "solutions"] {
       guard let field = root[name] else { continue }
       let isStart: Bool = name == "opens" || name == "solutions"
-      let time = try Deadline(field, isStart: isStart, localOffset: localOffset)
+      let time = try Deadline(field, isStart: isStart, zone: zone)
       if let opens = times["opens"], time < opens {
         throw field.problem("is earlier than opens, \(opens.text)")
       }

@@ -61,10 +61,11 @@ package struct StudentWindow: Sendable {
     let dues: [(granted: Deadline?, end: Deadline)] = extensions(\.due) + resumed
     // A later deadline is of no use once the assignment has closed.
     let ends: [(granted: Deadline?, end: Deadline)] = dues + extensions(\.closes)
-    let added: Int = days * 1_440 + extra
+    let moved = { (time: Deadline) in time.adding(days: days, in: file.zone).adding(minutes: extra)
+    }
     var own: Schedule = file.schedule
-    own.due = own.due.map { dues.map(\.end).reduce($0.adding(minutes: added), max) }
-    own.closes = own.closes.map { ends.map(\.end).reduce($0.adding(minutes: added), max) }
+    own.due = own.due.map { dues.map(\.end).reduce(moved($0), max) }
+    own.closes = own.closes.map { ends.map(\.end).reduce(moved($0), max) }
     scheduledDeadline = own.deadline
     let closing: Deadline? = file.closed.map { closed in
       ends.filter { $0.granted ?? closed > closed }.map(\.end).reduce(closed, max)
@@ -100,6 +101,11 @@ package struct StudentWindow: Sendable {
       resumptions.filter { $0.granted.unixSeconds >= attempt.start }
         .map { Int(($0.end.unixSeconds - attempt.start + 59) / 60) }.reduce(limit, max)
     }
+  }
+
+  /// True if the teacher has reopened this attempt at an exam.
+  package func isResumed(_ attempt: AttemptClock) -> Bool {
+    resumptions.contains { $0.granted.unixSeconds >= attempt.start }
   }
 
   /// When an attempt's own time runs out: `.max` without a limit, and nil if it is finished. This

@@ -119,7 +119,7 @@ export class AssignmentView extends TeacherView {
           "div",
           { class: "facts" },
           assignmentWork(assignment, course),
-          times.length > 0 && el("div", { class: "note", title: zoneText(course) }, [...times, tr("server time", "服务器时间")].join(" · "))
+          times.length > 0 && el("div", { class: "note", title: zoneText(course) }, [...times, tr("class time", "班级时间")].join(" · "))
         ),
         assignmentButtons(this, assignment)
       ),

@@ -2,7 +2,7 @@ import { el, fillElement, tr } from "../base.js";
 import { base64Of, tutorButton } from "../tutor/base.js";
 import { errorText } from "../tutor/client.js";
 
-/** The attributes of a date picker, whose value is on the server's clock. */
+/** The attributes of a date picker, whose value is in the class's time zone. */
 export const TIME_INPUT = { type: "datetime-local", max: "9999-12-31T23:59" };
 
 /**
@@ -124,12 +124,13 @@ export function focusProblem(container) {
 }
 
 /** @param {TeacherClass} course */
-export function zoneText({ zone }) {
-  return tr(`Times are in the server's time zone, now UTC${zone}.`, `时间均按服务器时区计，当前为 UTC${zone}。`);
+export function zoneText({ zone, zoneName }) {
+  const [english, chinese] = zoneName ? [` (${zoneName})`, `（${zoneName}）`] : ["", ""];
+  return tr(`Times are in the class's time zone${english}, now UTC${zone}.`, `时间均按班级时区${chinese}计，当前为 UTC${zone}。`);
 }
 
 /**
- * The server's offset from UTC at a Unix time.
+ * The class's offset from UTC at a Unix time.
  * @param {number} time
  * @param {TeacherClass} course
  */
@@ -138,7 +139,7 @@ export function zoneAt(time, course) {
 }
 
 /**
- * A Unix time as `2027-03-01 18:00:00` in the server's time zone.
+ * A Unix time as `2027-03-01 18:00:00` in the class's time zone.
  * @param {number} time
  * @param {TeacherClass} course
  */

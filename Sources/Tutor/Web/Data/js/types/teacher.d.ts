@@ -134,7 +134,7 @@ interface TeacherAssignment {
   /** True if `reopen` applies. */
   isClosedByTeacher: boolean;
   isArchived: boolean;
-  /** The times in `fields` on the server's clock, as `YYYY-MM-DDTHH:MM`. A time that is sent in this form is read on that clock. */
+  /** The times in `fields` on the class's clock, as `YYYY-MM-DDTHH:MM`. A time that is sent in this form is read on that clock. */
   localTimes: Record<"opens" | "due" | "closes" | "solutions", string>;
   /** Why the file is invalid, in which case `fields` is its last good version. */
   problem: string | null;
@@ -150,7 +150,9 @@ interface TeacherChange {
 
 interface TeacherClass {
   now: number;
-  /** The server's offset from UTC, such as "+08:00". */
+  /** The class's time zone, or "" if it has none. */
+  zoneName: string;
+  /** Its offset from UTC, such as "+08:00". */
   zone: string;
   /** Its offsets before the clock changes of the last five years, oldest first. */
   earlierZones: { until: number; zone: string }[];

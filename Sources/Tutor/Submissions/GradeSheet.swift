@@ -10,10 +10,19 @@ package struct GradeSheet: Sendable {
     package let grade: String?
     package var isLocked: Bool = false
     package var isDraft: Bool = false
-    /// Moodle's status, if it says that the submission was late.
-    package var lateStatus: String?
+    /// Nil unless Moodle's status says whether the submission was late.
+    package var status: Status?
     /// What Moodle says about the row, if its meaning is unknown.
     package var unknownStatus: String?
+  }
+
+  package struct Status: Sendable {
+    package let text: String
+    package let isSubmitted: Bool
+    package let isLate: Bool
+    /// Seconds after the student's due date; nil if the status gives none in a known language.
+    package let delay: Int64?
+    package let hasExtension: Bool
   }
 
   package let roster: Roster
@@ -51,6 +60,9 @@ package struct GradeSheet: Sendable {
 
   /// The header of the column that receives the grades.
   package var columnName: String { roster.table.header[layout.grade] }
+
+  /// What the platform imports for an excused student; nil for Moodle, whose worksheet has no such grade.
+  package var excusedGrade: String? { layout.statuses == nil ? "EX" : nil }
 
   package func entry(for student: Roster.Student) -> Entry {
     guard let row = roster.row(of: student) else { return Entry(grade: nil) }

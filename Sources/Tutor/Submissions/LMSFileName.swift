@@ -27,11 +27,11 @@ package enum LMSFileName: Equatable {
     }
   }
 
-  /// Whether Canvas marked the file at a `Submission.pathInCollection` as late.
-  package static func isMarkedLate(_ path: String) -> Bool {
+  /// Whether Canvas marked the file at a `Submission.pathInCollection` as late; nil if Canvas did not name it.
+  package static func isMarkedLate(_ path: String) -> Bool? {
     let components = path.split(separator: "/").map(String.init)
     let outermost = components.indices.compactMap { LMSFileName(components[$0...]) }.first
     if case .canvas(_, _, let isLate) = outermost { return isLate }
-    return false
+    return nil
   }
 }

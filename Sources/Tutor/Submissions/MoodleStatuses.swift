@@ -2,6 +2,12 @@ import Messages
 
 /// Reads from a Moodle worksheet whether each row is late, a draft or locked.
 struct MoodleStatuses: Sendable {
+  /// The units of a delay in English and Chinese.
+  private static let units: [(names: [String], seconds: Int64)] = [
+    (["year", "年"], 365 * 86_400), (["day", "天"], 86_400), (["hour", "小时"], 3_600),
+    (["min", "分"], 60), (["sec", "秒"], 1),
+  ]
+
   /// The keys of the known phrases, by meaning.
   private let phrases: [String: Set<String>]
   private var status: Int?
@@ -49,12 +55,39 @@ struct MoodleStatuses: Sendable {
     let isRead: Bool = isUnsubmitted || isKnown && remarks.allSatisfy { means($0, "remark") }
     entry.isLocked = means(answer, "no")
     entry.isDraft = means(first, "draft")
-    if !isUnsubmitted, remarks.count < parts.count - 1 { entry.lateStatus = text }
+    if status != nil, isRead || remarks.count < parts.count - 1 {
+      let delay: String? = parts.dropFirst().first { $0.contains(where: \.isNumber) }
+      entry.status = GradeSheet.Status(
+        text: text, isSubmitted: !isUnsubmitted, isLate: !isUnsubmitted && delay != nil,
+        delay: delay.flatMap(Self.seconds), hasExtension: Self.hasYear(text.prefix(1_000)))
+    }
     if status != nil, !isRead {
       entry.unknownStatus = text
     } else if canChange != nil, assumedYes == nil, !means(answer, "yes", "no") {
       entry.unknownStatus = answer
     }
+  }
+
+  /// Reads a delay such as `2 days 1 hour late`; nil if a unit is unknown. Moodle leaves out the
+  /// smaller units, so the real delay is a little longer.
+  private static func seconds(in text: String) -> Int64? {
+    var rest: Substring = text.folded.drop { !$0.isNumber }
+    var total: Int64 = 1
+    while !rest.isEmpty {
+      let digits: Substring = rest.prefix(while: \.isNumber)
+      rest = rest.dropFirst(digits.count).drop(while: \.isWhitespace)
+      guard digits.count < 4, let count = Int64(digits),
+        let unit = units.first(where: { $0.names.contains(where: rest.hasPrefix) })
+      else { return nil }
+      total += count * unit.seconds
+      rest = rest.drop { !$0.isNumber }
+    }
+    return total
+  }
+
+  /// Only the date of an extension has a number of four digits.
+  private static func hasYear(_ text: some StringProtocol) -> Bool {
+    text.split { !$0.isNumber }.contains { $0.count == 4 }
   }
 
   private func means(_ text: String, _ meanings: String...) -> Bool {
@@ -67,7 +100,7 @@ struct MoodleStatuses: Sendable {
   /// The parts of the status, without the workflow state and the date of an extension.
   private func parts(of row: CSVReader.Row) -> [String] {
     row[optional: status].prefix(1_000).split(separator: " - ").map(\.trimmed)
-      .prefix { part in !part.split { !$0.isNumber }.contains { $0.count == 4 } }
+      .prefix { !Self.hasYear($0) }
       .filter { !$0.alphanumericKey.isEmpty && $0 != row[optional: workflow] }
   }
 

@@ -2,12 +2,9 @@ import Resources
 
 /// The optional columns with a student's standing accommodations.
 extension Roster {
-  private static let timeHeaders: [String] = ["extratime", "额外时间"]
-  private static let dayHeaders: [String] = ["extradays", "延期天数"]
-
   /// A percentage of each exam's minutes, written as `50%` or `1.5x`.
   package func extraTime(of student: Student) throws(RosterError) -> Int {
-    guard let (line, cell) = cell(of: student, under: Self.timeHeaders) else { return 0 }
+    guard let (line, cell) = cell(of: student, in: table.columns.extraTime) else { return 0 }
     // A bare number could be minutes, a percentage or a factor.
     if let number = SheetNumber(cell.dropLast().trimmed)?.hundredths {
       if cell.last == "%", number <= 40_000 { return (number + 99) / 100 }
@@ -21,7 +18,7 @@ extension Roster {
   }
 
   package func extraDays(of student: Student) throws(RosterError) -> Int {
-    guard let (line, cell) = cell(of: student, under: Self.dayHeaders) else { return 0 }
+    guard let (line, cell) = cell(of: student, in: table.columns.extraDays) else { return 0 }
     if let days = Double(cell.replacing(",", with: ".")).flatMap({ Int(exactly: $0) }),
       (0...365).contains(days)
     {
@@ -34,14 +31,29 @@ extension Roster {
         "延期天数应为 0 到 365 的整数，实际为“\(cell.prefix(40))”"))
   }
 
-  /// A warning for each column that resembles an accommodation's but is not read.
-  package var misspelledAccommodations: [Text] {
-    let known: [String] = Self.timeHeaders + Self.dayHeaders
-    return table.header.cells.filter { header in
+  /// The cells that `extraTime` and `extraDays` refuse.
+  package var invalidAccommodations: [RosterError] {
+    students.flatMap { student in
+      [extraTime, extraDays].compactMap { read in
+        do { _ = try read(student) } catch { return error as? RosterError }
+        return nil
+      }
+    }
+  }
+
+  /// A warning for each column that is not read. In a platform's export, which has many, only those
+  /// that resemble an accommodation's get one.
+  package var ignoredColumns: [Text] {
+    let known: [String] = RosterColumns.timeHeaders + RosterColumns.dayHeaders
+    let isExport: Bool = table.columns.moodleID != nil || table.columns.canvasID != nil
+    let unread: [Int] = table.header.ranges.indices.filter { !table.columns.used.contains($0) }
+    return unread.map { table.header[$0] }.filter { header in
       let key: String = Self.key(of: header)
-      return !known.contains(key) && key.count < 40
-        && known.contains { key.contains($0) || Spelling.distance(key, $0) <= $0.count / 4 }
-    }.map {
+      guard !key.isEmpty else { return false }
+      return !isExport
+        || key.count < 40
+          && known.contains { key.contains($0) || Spelling.distance(key, $0) <= $0.count / 4 }
+    }.prefix(20).map {
       Text(
         "The column \"\($0.prefix(40))\" is ignored. For an accommodation, name it \"extra time\" or \"extra days\".",
         "“\($0.prefix(40))”列会被忽略。如需特殊安排，请把列名写成“额外时间”或“延期天数”。")
@@ -53,10 +65,7 @@ extension Roster {
   }
 
   /// Nil if the cell grants nothing.
-  private func cell(of student: Student, under headers: [String]) -> (line: Int, text: String)? {
-    let column: Int? = table.header.cells.firstIndex {
-      headers.contains(Self.key(of: $0))
-    }
+  private func cell(of student: Student, in column: Int?) -> (line: Int, text: String)? {
     guard let column, let row = row(of: student), case let text = row[column].folded,
       !["", "-", "0", "n/a", "none", "无"].contains(text)
     else { return nil }

@@ -125,7 +125,12 @@ package struct Roster: Sendable {
 
   /// Finds a student through any ID that another roster has for them.
   package func student(id: String, via other: Roster) -> Student? {
-    guard let row = other.student(id: id).flatMap(other.row) else { return nil }
+    other.student(id: id).flatMap { student(matching: $0, of: other) }
+  }
+
+  /// Finds the student who has an ID from a row of another roster.
+  package func student(matching listed: Student, of other: Roster) -> Student? {
+    guard let row = other.row(of: listed) else { return nil }
     return Self.identifiers(in: row, other.table.columns).compactMap(student(id:)).only
   }
 

@@ -15,6 +15,8 @@ struct RosterColumns: Sendable {
   private static let lastNameHeaders: [String] = [
     "lastname", "surname", "familyname", "last", "姓", "姓氏",
   ]
+  static let timeHeaders: [String] = ["extratime", "额外时间"]
+  static let dayHeaders: [String] = ["extradays", "延期天数"]
   /// What Moodle puts before a participant's number. These identify even a worksheet that lacks columns.
   private static let participantWords: [String] = [
     "participant", "participante", "teilnehmer", "teilnehmerin", "deelnemer", "deltagare", "参与者",
@@ -30,6 +32,14 @@ struct RosterColumns: Sendable {
   private var fullName: Int?
   private let firstName: Int?
   private let lastName: Int?
+  let extraTime: Int?
+  let extraDays: Int?
+
+  /// The columns that are read.
+  var used: [Int] {
+    identifiers
+      + [moodleID, fullName, firstName, lastName, extraTime, extraDays].compactMap(\.self)
+  }
 
   var count: Int {
     identifiers.count + [moodleID, fullName, firstName, lastName].count { $0 != nil }
@@ -75,6 +85,8 @@ struct RosterColumns: Sendable {
     fullName = full == half ? nil : full
     firstName = first ?? half
     lastName = last ?? half
+    extraTime = columns(Self.timeHeaders).first
+    extraDays = columns(Self.dayHeaders).first
   }
 
   /// Adds the columns of a Moodle worksheet whose headers are in another language.

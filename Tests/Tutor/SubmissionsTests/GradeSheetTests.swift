@@ -61,7 +61,7 @@ import Testing
 
   private func meaning(_ entry: GradeSheet.Entry) -> String {
     [
-      entry.lateStatus.map { _ in "late" }, entry.isDraft ? "draft" : nil,
+      entry.status?.isLate == true ? "late" : nil, entry.isDraft ? "draft" : nil,
       entry.isLocked ? "locked" : nil, entry.unknownStatus.map { _ in "unknown" },
     ].compactMap(\.self).joined(separator: " ")
   }
@@ -74,6 +74,20 @@ import Testing
         "Bo Wu,s0#,Submitted for grading,,20.00,Yes,\(Self.date),-,",
       ]))
     #expect(sheet.roster.students.map { meaning(sheet.entry(for: $0)) } == [expected, ""])
+  }
+
+  @Test(arguments: [
+    ("2 days 1 hour late", 176_401, false), ("1 day  late - Graded", 86_401, false),
+    ("5 mins 2 secs late", 303, false), ("迟2 天 3 小时", 183_601, false),
+    ("2 Tage später", nil, false),
+    ("3 hours late - Extension granted until: 1 May 2027 9:00", 10_801, true),
+    ("Extension granted until: 1 May 2027 9:00", nil, true),
+  ])
+  func readsDelaysAndExtensions(remarks: String, delay: Int64?, hasExtension: Bool) throws {
+    let row = "Ann Lee,s0#,Submitted for grading - \(remarks),,20.00,Yes,\(Self.date),-,"
+    let sheet = try sheet(worksheet([row, row]))
+    let status = try #require(sheet.entry(for: sheet.roster.students[0]).status)
+    #expect(status.delay == delay && status.hasExtension == hasExtension)
   }
 
   @Test(arguments: layouts)

@@ -47,8 +47,10 @@ struct AssignmentCard {
       else { return recorded }
       return attempt.place(result, mark: file.passMark)
     }
-    let work = GradeRecord.Work(
+    var work = GradeRecord.Work(
       learner: learner, attempts: attempts, isHosted: true, decision: file.decision(for: learner))
+    work.formerAssignment = folder.formerAssignment(
+      of: file, among: workspace.assignments.latestIDs)
     record = GradeRecord(file, work, now: now)
   }
 

@@ -92,6 +92,14 @@ final class AssignmentFolder {
   /// The assignments as `entries` last found them, in no order.
   var latest: [Assignment] { previous.values.compactMap(\.assignment) }
 
+  var latestIDs: Set<String> { Set(latest.map(\.file.id)) }
+
+  nonisolated static func unknownID(_ id: String) -> Text {
+    Text(
+      "not graded: this work is for \(id), and no assignment has that ID",
+      "未评分：这份作答属于 \(id)，但没有作业使用该 ID")
+  }
+
   func find(_ id: String) throws(WebError) -> Assignment {
     guard let assignment = current().valid.first(where: { $0.file.id == id }) else {
       throw .notFound

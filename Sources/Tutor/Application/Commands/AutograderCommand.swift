@@ -16,8 +16,8 @@ struct AutograderCommand: ParsableCommand {
   @Argument(help: .localized("The assignment file.", "作业文件。")) var assignment: String?
   @Option(
     help: .localized(
-      "Class roster, if students use IDs that Gradescope does not have.",
-      "班级名单；学生所用的 ID 不在 Gradescope 中时需要。", valueName: "csv"))
+      "Class roster, for standing accommodations and IDs that Gradescope does not have.",
+      "班级名单，用于长期特殊安排，以及 Gradescope 中没有的学号。", valueName: "csv"))
   var roster: String?
   @Option(
     help: .localized(
@@ -44,9 +44,11 @@ struct AutograderCommand: ParsableCommand {
     let text: String = try AssignmentFile.text(at: assignment)
     let file = try AssignmentFile(text, path: assignment, factory)
     _ = try ReportDestination(path: output, inputs: [assignment, roster].compactMap { $0 })
-    let rosterText: String? = try roster.map { try Roster(file: $0).text }
+    let given: Roster? = try roster.map { try Roster(file: $0) }
+    given?.warnAboutUnusedCells(path: roster ?? "")
     let package = GradescopePackage(
-      assignment: text, roster: rosterText,
+      assignment: text, roster: given?.text,
+      classRoster: try ClassRoster(besideAssignment: assignment)?.roster.text,
       zone: file.zone.name ?? file.localDeadline.flatMap { _ in SystemTimeZone.localName },
       classroom: try factory.classroom(),
       settings: GradescopeSettings(

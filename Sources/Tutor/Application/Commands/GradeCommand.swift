@@ -118,7 +118,7 @@ struct GradeCommand: ParsableCommand {
     let text = try assignment.map(AssignmentFile.text)
     var file = try text.map { try AssignmentFile($0, path: assignment ?? "", factory) }
     let classRoster: ClassRoster? = try assignment.flatMap(ClassRoster.init(besideAssignment:))
-    if let classRoster { file?.enrollment = classRoster.enrollment }
+    file?.enrollment = classRoster?.enrollment ?? Enrollment()
     // The cache has no pages and no comparison of screens.
     let cache: ReplayCache? =
       detail || stream || format == .html
@@ -135,8 +135,11 @@ struct GradeCommand: ParsableCommand {
     var sheet: GradeSheet? = try readSheet(for: names, in: nil)
     sheet?.omitsOtherAssignments = onlyColumn
     let aliases: Roster? = sheet == nil ? nil : classRoster?.roster
-    let grades = Gradebook(
-      roster: try roster.map(readRoster) ?? aliases, sheet: sheet, assignment: file)
+    let given: Roster? = try roster.map(readRoster)
+    if given != nil || sheet != nil {
+      file?.enrollment = Enrollment([classRoster?.roster, given, sheet?.roster].compactMap(\.self))
+    }
+    let grades = Gradebook(roster: given ?? aliases, sheet: sheet, assignment: file)
     grades.accepted = accept
     let folder = format == .html ? try output.map(ReportFolder.init) : nil
     let hosted = HostedWork(
@@ -151,6 +154,16 @@ struct GradeCommand: ParsableCommand {
     }
     try collector.collect(paths)
     for note in grades.unlistedPractice { GradeCollector.warn(note.learner, note.message) }
+    if let assignment {
+      given?.warnAboutUnusedCells(path: roster ?? "")
+      classRoster?.roster.warnAboutUnusedCells(
+        path: AssignmentFile.resolve(ClassRoster.fileName, relativeTo: assignment))
+      // A sheet has its own list, and a single transcript is not the class.
+      let isClass: Bool = given != nil || grades.count > 1 || paths.contains(where: Disk.isFolder)
+      for (id, problem) in grades.unmatchedEntries where sheet == nil && isClass {
+        GradeCollector.warn(assignment, id + localized(": ", "：") + problem[CLIMessages.language])
+      }
+    }
     let hasDecisions: Bool =
       file?.decisions.isEmpty == false && (cache != nil || !grades.signedIn.isEmpty)
     guard grades.count > 0 || roster != nil || aliases != nil || sheet != nil && hasDecisions else {

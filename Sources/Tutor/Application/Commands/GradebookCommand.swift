@@ -65,10 +65,7 @@ struct GradebookCommand: ParsableCommand {
       CLIMessages.warn(path: grades.cache.folder, problem.text)
     }
     guard !background else { throw ExitError(status: grades.cache.problem == nil ? 0 : 2) }
-    for entry in grades.assignments.entries() {
-      guard let warning = entry.assignment?.file.timeZoneWarning else { continue }
-      CLIMessages.warn(path: own + "/" + entry.name, warning)
-    }
+    warn(grades, gradebook, folder: own)
     switch format {
     case .text: try destination.write(gradebook.text(in: language))
     case .csv: try destination.write(gradebook.csv)
@@ -79,6 +76,28 @@ struct GradebookCommand: ParsableCommand {
     try destination.finish()
     if !broken.isEmpty || !grades.assignments.settingsProblems.isEmpty {
       throw ExitError(status: 2)
+    }
+  }
+
+  /// Prints what has no effect on the grades, and what makes them depend on this machine.
+  @MainActor private func warn(
+    _ grades: ClassGrades, _ gradebook: TermGradebook, folder own: String
+  ) {
+    let roster: String = own + "/" + ClassRoster.fileName
+    (try? ClassRoster(besideAssignment: roster))?.roster.warnAboutUnusedCells(path: roster)
+    for entry in grades.assignments.entries() {
+      guard let file = entry.assignment?.file else { continue }
+      let unmatched: [Text] = (gradebook.unmatched[file.id] ?? []).map { id, problem in
+        Text("\(id): \(problem.english)".inOneLine, "\(id)：\(problem.chinese)".inOneLine)
+      }
+      for warning in [file.timeZoneWarning].compactMap(\.self) + unmatched {
+        CLIMessages.warn(path: own + "/" + entry.name, warning)
+      }
+    }
+    for (id, learners) in grades.unassignedWork {
+      GradeCollector.warn(
+        Text(listing: learners)[CLIMessages.language],
+        AssignmentFolder.unknownID(id)[CLIMessages.language])
     }
   }
 

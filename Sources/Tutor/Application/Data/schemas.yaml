@@ -202,6 +202,7 @@ types:
     archived: string
     attempts: word
     latePenalty: word
+    fullCredit: words
     accommodations: [{learner!: words, granted: string, extraMinutes: integer, minutes: integer, due: string, closes: string,
       attempts: integer, resume: integer}]
-    decisions: [{learner!: word, accept: words, percent: word, comment: word, basis: word}]
+    decisions: [{learner!: word, accept: words, percent: word, excused: boolean, comment: word, basis: word}]

@@ -12,6 +12,7 @@ struct GradescopePackage {
 
   let assignment: String
   let roster: String?
+  let classRoster: String?
   /// The name of the time zone in which the assignment is read.
   let zone: String?
   let classroom: LoadedCourse
@@ -64,7 +65,9 @@ struct GradescopePackage {
     let texts: [(String, String)] =
       ["setup.sh", "run_autograder"].map { ($0, EmbeddedFiles.text("gradescope/" + $0) ?? "") }
       + [("assignment.yaml", assignment), (GradescopeSettings.fileName, settings.tree.json())]
-    let optional: [(String, String?)] = [("roster.csv", roster), (ClassTimeZone.fileName, zone)]
+    let optional: [(String, String?)] = [
+      ("roster.csv", roster), (ClassRoster.fileName, classRoster), (ClassTimeZone.fileName, zone),
+    ]
     return (texts + optional.compactMap { name, text in text.map { (name, $0) } }).map {
       ($0, Array($1.utf8))
     }

@@ -10,7 +10,9 @@ struct GradescopeRun {
   private let root: String
   private let settings: GradescopeSettings
   private let metadata: Value
-  private let roster: Roster?
+  private let rosters: Enrollment
+  /// The IDs of each student who made the submission.
+  private let uploaders: [[String]]
 
   init(root: String) throws {
     func json(_ name: String) -> Value {
@@ -21,13 +23,20 @@ struct GradescopeRun {
     _ = try Languages.chosen(settings.language.rawValue)
     metadata = json("submission_metadata.json")
     let path: String = root + "/source/roster.csv"
-    roster = Disk.isRegularFile(path) ? try Roster(file: path) : nil
+    let given: Roster? = Disk.isRegularFile(path) ? try Roster(file: path) : nil
+    rosters = Enrollment(
+      [try ClassRoster(besideAssignment: path)?.roster, given].compactMap(\.self))
+    // Only `email` is documented, so everything works without `sid`.
+    uploaders = (metadata["users"]?.array ?? []).map { user in
+      let email: String = user["email"]?.string ?? ""
+      let number: String = user["sid"]?.string ?? user["sid"]?.int.map(String.init) ?? ""
+      return [number, email, String(email.prefix { $0 != "@" })].filter { !$0.isEmpty }
+    }
   }
 
   func writeResults() throws {
     var grades: [Grade] = try replayed().map(checkingSubmitter)
     for index in grades.indices {
-      checkUploadTime(&grades[index])
       grades[index].translate(to: settings.language)
       // Only instructors see the standard output.
       for remark in grades[index].remarks {
@@ -53,42 +62,57 @@ struct GradescopeRun {
     try Disk.at(path) { try AtomicFile.write(results.text(for: grades), to: path, mode: 0o644) }
   }
 
-  /// Runs `grade`, whose workers bound the time and memory that a submission can use.
   private func replayed() throws -> [Grade] {
-    let child = try ChildProcess(
-      [
-        "grade", root + "/submission", "--assignment=\(root)/source/assignment.yaml",
-        "--format=json", "--titles", "--lang=" + settings.language.rawValue,
-      ] + (settings.lessons.map { ["--lessons=\(root)/source/" + $0] } ?? []))
-    var report: String = ""
-    var isOpen: Bool = true
-    while isOpen {
-      isOpen = child.receive()
-      while let line = child.nextLine() { report += line }
+    let path: String = root + "/source/assignment.yaml"
+    let factory = SessionFactory(lessons: settings.lessons.map { root + "/source/" + $0 })
+    let text: String = try AssignmentFile.text(at: path)
+    var file = try AssignmentFile(text, path: path, factory)
+    file.enrollment = rosters
+    for ids in uploaders where !ids.isEmpty {
+      file.enrollment.add(
+        Enrollment.Student(id: ids[0], name: ""), ids: ids,
+        knownAs: ids.first { rosters.student($0) != nil })
     }
-    let exitCode: Int32 = child.end(isKilled: false).exitCode
-    if let rows = (try? Value(json: report))?.array { return rows.compactMap(Grade.init) }
-    // An upload without a transcript is a usage error.
-    guard exitCode == 2 else {
-      throw ExitError(status: 3, message: "kubestep grade exited with \(exitCode)")
-    }
-    return []
+    if let due = extendedDueDate { file.extend(uploaders.flatMap(\.self), until: due) }
+    let gradebook = Gradebook(roster: nil, assignment: file)
+    gradebook.upload = upload
+    // The workers bound the time and memory that a submission can use.
+    let pool: WorkerPool = try ReplayOptions.parse([]).pool(
+      lessons: factory.folder, assignment: text, options: ["--titles"])
+    let collector = GradeCollector(
+      into: gradebook, pool, HostedWork(assignment: file, includesPractice: false, course: factory),
+      sparing: try ReportDestination(path: nil, inputs: []))
+    collector.assignment = file
+    try collector.collect([root + "/submission"])
+    var rows: [Grade] = []
+    try gradebook.read { row, _ in rows.append(row) }
+    return rows
   }
 
-  /// An uploader's own due date includes their extension.
-  private func checkUploadTime(_ grade: inout Grade) {
-    let time = { (value: Value?) -> Deadline? in
-      value?.string.flatMap { Deadline($0, zone: .machine) }
-    }
-    let standard: Deadline? = time(metadata["assignment"]?["due_date"])
+  private static func time(_ value: Value?) -> Deadline? {
+    value?.string.flatMap { Deadline($0, zone: .machine) }
+  }
+
+  private var dueDate: Deadline? { Self.time(metadata["assignment"]?["due_date"]) }
+
+  /// Gradescope does not document this field. Without it, an extension needs an accommodation.
+  private var extendedDueDate: Deadline? {
     let own: [Deadline] = (metadata["users"]?.array ?? []).compactMap {
-      time($0["assignment"]?["due_date"]) ?? standard
+      Self.time($0["assignment"]?["due_date"])
     }
-    guard let due = own.max() ?? standard, let upload = time(metadata["created_at"]), upload > due
-    else { return }
-    grade.add(
-      .late, "late: uploaded at \(upload.text), due \(due.text) in Gradescope",
-      "迟交：上传时间是 \(upload.text)，Gradescope 中的截止时间是 \(due.text)")
+    return own.filter { $0.unixSeconds > dueDate?.unixSeconds ?? .min }.max()
+  }
+
+  private var upload: Upload? {
+    guard let due = extendedDueDate ?? dueDate, let time = Self.time(metadata["created_at"]) else {
+      return nil
+    }
+    return Upload(
+      time > due ? .late(seconds: time.unixSeconds - due.unixSeconds) : .onTime,
+      hasExtension: extendedDueDate != nil,
+      evidence: Text(
+        "uploaded at \(time.text), due \(due.text) in Gradescope",
+        "上传时间是 \(time.text)，Gradescope 中的截止时间是 \(due.text)"))
   }
 
   /// Credits a transcript only if its learner ID is that of someone who uploaded it.
@@ -96,17 +120,8 @@ struct GradescopeRun {
     var grade: Grade = grade
     grade.file = String(grade.file.trimmingPrefix(root + "/submission/"))
     guard grade.status != .unreadable else { return grade }
-    let ids: [String] = (metadata["users"]?.array ?? []).flatMap { user -> [String] in
-      let email: String = user["email"]?.string ?? ""
-      let number: String = user["sid"]?.string ?? user["sid"]?.int.map(String.init) ?? ""
-      return [number, email, String(email.prefix { $0 != "@" })].filter { !$0.isEmpty }
-    }
-    let author: Roster.Student? = roster?.student(id: grade.learner)
-    let isSubmitter: Bool = ids.contains {
-      Roster.canonical(id: $0) == Roster.canonical(id: grade.learner)
-        || author != nil && roster?.student(id: $0) == author
-    }
-    if !isSubmitter {
+    let ids: [String] = uploaders.flatMap(\.self)
+    if !ids.map(rosters.key).contains(rosters.key(grade.learner)) {
       let submitter: String = ids.first ?? localized("an unknown user", "未知用户")
       grade.add(
         .wrongLearner, "handed in by \(submitter), but recorded by \(grade.learner)",

@@ -8,7 +8,8 @@ extension AssignmentFile {
   /// Seconds that a clock may go back, as when it synchronizes, without a remark.
   private static let clockTolerance: Int64 = 120
 
-  func check(_ start: SessionStart, _ factory: SessionFactory, _ grade: inout Grade) {
+  func check(_ start: SessionStart, attempts: Int?, _ factory: SessionFactory, _ grade: inout Grade)
+  {
     if start.assignment.isEmpty {
       grade.add(.wrongSetup, "not started with kubestep start", "不是用 kubestep start 开始的")
     } else if start.assignment != id {
@@ -18,7 +19,7 @@ extension AssignmentFile {
     }
     // A class server counted the attempts itself.
     let isAllowed: Bool =
-      start.attempt <= window(for: start.learner).attempts ?? 1
+      start.attempt <= attempts ?? 1
       || StudentFolder.path(containing: grade.file) != nil
     let expectedSeed = seed(for: start.learner, attempt: isAllowed ? start.attempt : 1)
     if start.seed != expectedSeed {
@@ -37,10 +38,8 @@ extension AssignmentFile {
     }
   }
 
-  /// The deadline of the student who recorded a transcript.
-  func deadline(of start: SessionStart?) -> Deadline? {
-    window(for: start?.learner ?? "").schedule.deadline
-  }
+  /// The window of the student who recorded a transcript.
+  func window(of start: SessionStart?) -> StudentWindow { window(for: start?.learner ?? "") }
 
   func checkClock(_ transcript: Transcript, _ grade: inout Grade) {
     let dates =

@@ -15,6 +15,11 @@ final class ClassAssignments {
     find(id, near: stateFolder)?.file
   }
 
+  /// False also if the class's assignments are not there.
+  func lacks(_ id: String, near stateFolder: String) -> Bool {
+    find(id, near: stateFolder) == nil && folders[Self.folder(near: stateFolder)]?.isEmpty == false
+  }
+
   /// The course that a transcript's assignment names, or else the usual one.
   func factory(for text: String, at path: String) -> SessionFactory {
     guard let state = StudentFolder.path(containing: path), let start = SessionStart(heading: text),
@@ -24,10 +29,13 @@ final class ClassAssignments {
   }
 
   /// - Parameter stateFolder: `CLASS/data/NAME/kubestep`.
+  private static func folder(near stateFolder: String) -> String {
+    Disk.folder(of: Disk.folder(of: Disk.folder(of: stateFolder))) + "/assignments"
+  }
+
   private func find(_ id: String, near stateFolder: String) -> Found? {
     guard !id.isEmpty else { return nil }
-    let folder: String =
-      Disk.folder(of: Disk.folder(of: Disk.folder(of: stateFolder))) + "/assignments"
+    let folder: String = Self.folder(near: stateFolder)
     if folders[folder] == nil {
       folders[folder] = (AssignmentFile.names(in: folder) ?? []).compactMap { name in
         let (path, factory) = (folder + "/" + name, SessionFactory(lessons: course.folder))
@@ -47,13 +55,22 @@ final class ClassAssignments {
   }
 }
 
-extension SessionStart {
-  /// Reads only the first two lines of a transcript.
+extension Transcript {
+  /// Reads only the first two lines of a transcript; nil unless they have its start.
   init?(heading text: String) {
     let head: ArraySlice<Substring.UTF8View> = text[...].utf8.split(separator: 10, maxSplits: 2)
       .prefix(2)
     let lines: String = head.map { String(Substring($0)) + "\n" }.joined()
-    guard let start = (try? Transcript(parsing: lines))?.start else { return nil }
+    guard let transcript = try? Transcript(parsing: lines), transcript.start != nil else {
+      return nil
+    }
+    self = transcript
+  }
+}
+
+extension SessionStart {
+  init?(heading text: String) {
+    guard let start = Transcript(heading: text)?.start else { return nil }
     self = start
   }
 }

@@ -26,6 +26,8 @@ struct FilledSheet {
     let flags: [GradeFlag.Code]
     let reasons: [String]
     let feedback: String?
+    /// The penalty, extension or decision behind a final grade.
+    let exception: String?
 
     init(_ row: Grade, _ record: GradeRecord) {
       let language: Language = CLIMessages.language
@@ -34,7 +36,8 @@ struct FilledSheet {
       subject = [row.assignment, row.lesson, row.kind].first { !$0.isEmpty } ?? ""
       state = record.state
       grade = record.points
-      isDecided = record.isDecided
+      isDecided = record.isDecided || record.state == .excused
+      exception = record.exception?[language]
       let holds: [GradeFlag] =
         row.remarks.filter { [.missing, .inProgress, .notGraded].contains($0.code) }
         + record.holds.filter { $0.code != .notGraded }
@@ -45,7 +48,8 @@ struct FilledSheet {
       }
       self.reasons = state == .final ? [] : reasons.isEmpty ? [record.reason[language]] : reasons
       let notes: [String] = [
-        record.isAdjusted ? record.studentReason[language] : "",
+        record.isAdjusted || record.state == .excused || row.has(.fullCredit)
+          ? record.studentReason[language] : "",
         record.comment.replacing("\n", with: " "), row.lostPoints ?? "",
       ].filter { !$0.isEmpty }
       feedback = notes.isEmpty ? nil : notes.joined(separator: " ")
@@ -63,8 +67,8 @@ struct FilledSheet {
   private var usualSubject: String = ""
   private(set) var usualAssignment: String = ""
   private var lines: [String] = []
-  /// The lines about cells that already had a grade.
-  private var existingGrades: [String] = []
+  /// The lines that are not about blank cells, which the teacher's page lists itself.
+  private var pageLines: [String] = []
   private var (filled, held, missing, kept): (Int, Int, Int, Int) = (0, 0, 0, 0)
   private var inProgress: Int = 0
   private var hasUnlistedLearners: Bool = false
@@ -97,10 +101,14 @@ struct FilledSheet {
       let name: String = work.learner.isEmpty ? work.file : work.learner
       addBlank(nil, name: name, reasons: [state] + reasons, flags: [], work)
     }
-    for decision in gradebook.unmatchedDecisions {
-      list(
-        decision.learner, localized("your decision matches no student", "你的决定无法对应到任何学生"),
-        details: [])
+    for (id, problem) in gradebook.unmatchedEntries {
+      list(id, problem[CLIMessages.language], details: [])
+      pageLines.append(lines[lines.count - 1])
+    }
+    if let ids = assignment?.fullCredit, !ids.isEmpty {
+      let names: String = ids.joined(separator: ", ")
+      list(names, localized("everyone gets full credit", "所有人均按满分计"), details: [])
+      pageLines.append(lines[lines.count - 1])
     }
   }
 
@@ -115,7 +123,7 @@ struct FilledSheet {
 
   /// For the teacher's page, which lists the blank rows itself and has no options to suggest.
   var pageSummary: String {
-    ([counts] + existingGrades + sheet.advice.map { $0[CLIMessages.language] }).map {
+    ([counts] + pageLines + sheet.advice.map { $0[CLIMessages.language] }).map {
       $0.inOneLine + "\n"
     }.joined()
   }
@@ -160,10 +168,18 @@ struct FilledSheet {
     let scaled = { [sheet] (points: Points) -> String in
       sheet.scaled(points.score, of: points.maximum, for: student)
     }
-    let earned: String? = reasons.isEmpty ? works.first?.grade.map(scaled) : nil
+    let isExcused: Bool = works.first?.state == .excused
+    let earned: String? =
+      isExcused ? sheet.excusedGrade : reasons.isEmpty ? works.first?.grade.map(scaled) : nil
     let work: Work? = works.count == 1 && works[0].points.maximum > 0 ? works[0] : nil
+    let exceptions: [String] = works.prefix(1).compactMap(\.exception)
+    let excused: String = GradeRecord.State.excused.label[CLIMessages.language]
     let start: Int = lines.count
-    defer { if entry.grade != nil || entry.isLocked { existingGrades += lines[start...] } }
+    defer {
+      if entry.grade != nil || entry.isLocked || earned != nil || isExcused {
+        pageLines += lines[start...]
+      }
+    }
     if keeps(entry, despite: earned) {
       kept += 1
       if !entry.isLocked { sheet.removeHoldNote(for: student) }
@@ -177,19 +193,28 @@ struct FilledSheet {
           ? localized("your decision gives \($0)", "按你的决定应得 \($0)")
           : localized("the transcript earns \($0)", "记录应得 \($0)")
       }
-      return list(label, state, details: worth.map { [$0] } ?? reasons)
+      return list(
+        label, state, details: worth.map { [$0] + exceptions } ?? (isExcused ? [excused] : reasons))
     }
     if let earned {
       filled += 1
       if let old = entry.grade {
         list(
-          label, localized("replaced \(old) with \(earned)", "已将 \(old) 替换为 \(earned)"), details: []
-        )
+          label, localized("replaced \(old) with \(earned)", "已将 \(old) 替换为 \(earned)"),
+          details: exceptions)
+      } else if isExcused || !exceptions.isEmpty {
+        list(label, localized("filled in \(earned)", "已填写 \(earned)"), details: exceptions)
       }
       sheet.setGrade(earned, for: student)
       return sheet.setNote(works.count == 1 ? works[0].feedback : nil, for: student)
     }
     sheet.setNote(nil, for: student)
+    if isExcused {
+      let advice: String = localized(
+        "Moodle's worksheet cannot say so; exclude the grade in its gradebook",
+        "Moodle 评分表无法表示免做；请在其成绩册中将该成绩设为不计入总分")
+      return list(label, excused, details: [advice])
+    }
     if isAbsent {
       missing += 1
       list(label, reasons.first ?? "", details: Array(reasons.dropFirst()))

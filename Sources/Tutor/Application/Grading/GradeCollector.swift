@@ -37,6 +37,9 @@ final class GradeCollector {
     let reader = SubmissionReader(paths: paths) {
       arguments.contains($0) || StudentFolder.path(containing: $0) == nil
     }
+    // A student who has two sign-ins has two folders.
+    var groups: [(files: [AttemptFile], assignment: AssignmentFile?, path: String)] = []
+    var positions: [[String]: Int] = [:]
     while let submission = reader.next() {
       if folder?.contains(submission) == true || ReplayCache.contains(submission.path) { continue }
       let path: String = submission.path
@@ -44,9 +47,24 @@ final class GradeCollector {
       case .unrelated: try add(submission)
       case .ignored: continue
       case .practice(let transcript): gradebook.addPractice(transcript, path: path)
-      case .attempts(let files, let assignment): try add(files, assignment, foundAt: path)
+      case .unassigned(let start, let isSameWork):
+        progress.finish()
+        Self.warn(path, AssignmentFolder.unknownID(start.assignment)[CLIMessages.language])
+        guard isSameWork, let key = assignment?.enrollment.key(start.learner) else { continue }
+        gradebook.formerAssignments[key] = start.assignment
+      case .attempts(let files, let assignment):
+        let student: Enrollment.Student? = assignment?.enrollment.student(
+          files[0].start?.learner ?? "")
+        let key: [String] = student.map { [assignment?.id ?? "", $0.id] } ?? [path]
+        if let position = positions[key] {
+          groups[position].files = (groups[position].files + files).oldestFirst
+        } else {
+          positions[key] = groups.count
+          groups.append((files, assignment, path))
+        }
       }
     }
+    for group in groups { try add(group.files, group.assignment, foundAt: group.path) }
     try pool.finish()
     gradebook.signedIn = hosted.learners
   }
@@ -62,7 +80,7 @@ final class GradeCollector {
       try destination.protect(path)
       let text = String(decoding: bytes, as: UTF8.self)
       try pool.submit(
-        text, file: path, due: assignment?.deadline(of: SessionStart(heading: text)),
+        text, file: path, window: assignment?.window(of: SessionStart(heading: text)),
         page: folder?.nextReplay(of: bytes), completion: add)
     case .unreadable(let reason):
       try pool.submit(
@@ -93,13 +111,14 @@ final class GradeCollector {
         }
         report(grade)
       }
-      let due: Deadline? = assignment?.deadline(of: file.start)
+      let window: StudentWindow? = assignment?.window(of: file.start)
       if let cache {
-        try cache.entries.grade(file, context: cache.context, due: due, on: pool, completion: add)
+        try cache.entries.grade(
+          file, context: cache.context, window: window, on: pool, completion: add)
       } else {
         let text: String = file.text
         try pool.submit(
-          text, file: file.path, due: due, page: folder?.nextReplay(of: Array(text.utf8)),
+          text, file: file.path, window: window, page: folder?.nextReplay(of: Array(text.utf8)),
           completion: add)
       }
     }

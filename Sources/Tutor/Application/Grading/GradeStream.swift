@@ -36,7 +36,7 @@ enum GradeStream {
         if let transcript = request?["transcript"]?.string {
           try pool.submit(
             transcript, file: file,
-            due: assignment?.deadline(of: SessionStart(heading: transcript)), completion: respond)
+            window: assignment?.window(of: SessionStart(heading: transcript)), completion: respond)
           continue
         }
         let problem = localized(

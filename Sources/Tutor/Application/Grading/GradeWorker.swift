@@ -5,7 +5,7 @@ import Tree
 
 /// The child process of `grade` that replays transcripts. Both directions are JSON lines.
 ///
-/// It reads `{"assignment"}` once and then `{"file", "transcript", "due"}` for each job. Before the
+/// It reads `{"assignment"}` once and then `{"file", "transcript", "due", "attempts"}` for each job. Before the
 /// `{"grade"}` it writes `{"draft"}` and `{"at", "line"}`, so that a crash can be attributed.
 ///
 /// A job with a `"page"` also writes the replay page to that path. The worker first reports
@@ -31,6 +31,7 @@ enum GradeWorker {
           grader.factory = classAssignments.factory(for: text, at: job["file"]?.string ?? "")
         }
         grader.due = job["due"]?.int
+        grader.attempts = job["attempts"]?.int.map { Int($0) }
         let page = job["page"]?.string
         grader.outlinesSteps = alwaysOutlines || page != nil
         var grade =

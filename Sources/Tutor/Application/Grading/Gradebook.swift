@@ -7,11 +7,15 @@ import Transcripts
 
 /// The checks that need the whole class: who handed in what, duplicates and missing work.
 final class Gradebook {
-  let now: Int64 = SystemClock.unixTime
+  var now: Int64 = SystemClock.unixTime
   /// Flags that the teacher accepts for everyone.
   var accepted: [String] = []
   /// The students who have a folder on the class server.
   var signedIn: Set<String> = []
+  /// By `Enrollment.key`: see `GradeRecord.Work.formerAssignment`.
+  var formerAssignments: [String: String] = [:]
+  /// For transcripts whose platform is not known from a worksheet or a file name.
+  var upload: Upload?
 
   /// Which of a row's IDs students sign in with.
   private lazy var signInColumn: Int? = roster?.students.compactMap {
@@ -28,6 +32,10 @@ final class Gradebook {
   /// By position: all of a student's attempts on a class server. The spool then has only the
   /// student's identity and its flags.
   private var hosted: [Int: (attempts: [Grade], assignment: AssignmentFile?)] = [:]
+  /// By position.
+  private var uploads: [Int: Upload] = [:]
+  /// The IDs in `fullCredit` that no attempt has had so far.
+  private var unusedCredit: Set<String>
   /// The learner IDs in each student's files.
   private var submitters: [String: [String]] = [:]
   /// The students who handed in each learner ID.
@@ -45,14 +53,13 @@ final class Gradebook {
     self.sheet = sheet
     self.aliases = sheet == nil ? nil : roster
     self.assignment = assignment
+    unusedCredit = Set(assignment?.fullCredit ?? [])
   }
 
   func add(_ grade: Grade, pathInCollection: String) throws {
     var grade = grade
     identify(&grade, submitter: submitter(ofPath: pathInCollection))
-    if LMSFileName.isMarkedLate(pathInCollection) {
-      grade.add(.late, "late: Canvas marked the upload as LATE", "迟交：Canvas 将此文件标记为 LATE")
-    }
+    uploads[count] = upload ?? Upload(canvasPath: pathInCollection)
     try store(grade)
   }
 
@@ -79,8 +86,9 @@ final class Gradebook {
     var grade = grade
     let student = Roster.Student(id: grade.student, name: grade.name)
     let entry: GradeSheet.Entry? = sheet?.entry(for: student)
-    if let status = entry?.lateStatus {
-      grade.add(.late, "late: Moodle's status is \"\(status)\"", "迟交：Moodle 中的状态为“\(status)”")
+    if let status = entry?.status { uploads[count] = Upload(moodle: status) }
+    if !unusedCredit.isEmpty {
+      unusedCredit.subtract((hosted[count]?.attempts ?? [grade]).flatMap(\.items).map(\.id))
     }
     if let status = entry?.unknownStatus {
       grade.add(
@@ -170,6 +178,9 @@ final class Gradebook {
         learner: id ?? student.id, attempts: [], isHosted: !signedIn.isEmpty,
         decision: id.flatMap { assignment?.decision(for: $0) })
       work.accepted = accepted
+      work.formerAssignment = assignment.flatMap {
+        formerAssignments[$0.enrollment.key(student.id)]
+      }
       let record = GradeRecord(assignment, work, now: now)
       try body(record.row(in: CLIMessages.language, absence: grade), record)
     }
@@ -177,11 +188,43 @@ final class Gradebook {
 
   /// The assignment's decisions whose ID means nobody in the class.
   var unmatchedDecisions: [Decision] {
+    let matches: (String) -> Int = studentCounter()
+    return assignment?.decisions.filter { matches($0.learner) == 0 } ?? []
+  }
+
+  /// The entries of the assignment that apply to nobody, each under the ID that it names.
+  var unmatchedEntries: [(id: String, problem: Text)] {
     guard let assignment else { return [] }
-    let known = Set((Array(signedIn) + users.keys).map(assignment.enrollment.key))
-    return assignment.decisions.filter {
-      !known.contains(assignment.enrollment.key($0.learner)) && authors(id: $0.learner).isEmpty
-        && assignment.enrollment.student($0.learner) == nil
+    let matches: (String) -> Int = studentCounter()
+    let entries: [(ids: [String], kind: Text)] = [
+      (assignment.accommodations.flatMap(\.learners), Text("accommodation", "特殊安排")),
+      (assignment.decisions.map(\.learner), Text("decision", "决定")),
+    ]
+    var unmatched: [(id: String, problem: Text)] = []
+    for (ids, kind) in entries {
+      for id in Set(ids).sorted() where matches(id) != 1 {
+        let problem: Text =
+          matches(id) == 0
+          ? Text("your \(kind.english) matches no student", "你的\(kind.chinese)无法对应到任何学生")
+          : Text(
+            "your \(kind.english) matches several students; use another ID",
+            "你的\(kind.chinese)对应多名学生；请改用其他学号")
+        unmatched.append((id, problem))
+      }
+    }
+    let unused = Text(
+      "fullCredit names this, but no attempt has such an item", "fullCredit 中有此项，但没有任何作答包含它")
+    return unmatched + (count == 0 ? [] : unusedCredit.sorted().map { ($0, unused) })
+  }
+
+  /// A function that counts the students whom an ID can mean.
+  private func studentCounter() -> (String) -> Int {
+    let enrollment: Enrollment = assignment?.enrollment ?? Enrollment()
+    let known = Set((Array(signedIn) + users.keys).map(enrollment.key))
+    return { [self] id in
+      max(
+        authors(id: id).count,
+        enrollment.student(id) != nil || known.contains(enrollment.key(id)) ? 1 : 0)
     }
   }
 
@@ -209,9 +252,12 @@ final class Gradebook {
       for flag in (isHosted ? stored.remarks : []) + flags { grade.add(flag) }
       return grade
     }
+    let isAmbiguous: Bool = authors(id: stored.learner).count > 1
     var work = GradeRecord.Work(
-      learner: stored.learner, attempts: identified, isHosted: isHosted,
+      learner: isAmbiguous ? id ?? stored.learner : stored.learner, attempts: identified,
+      isHosted: isHosted,
       decision: id.flatMap { assignment?.decision(for: $0) })
+    work.upload = uploads[position]
     work.accepted = accepted
     return GradeRecord(assignment, work, now: now)
   }

@@ -15,6 +15,8 @@ package struct Grader {
   var passMark: PassMark?
   /// The time at which an exam is also judged.
   var due: Int64?
+  /// How many attempts the student has, under any of their IDs.
+  var attempts: Int?
   var comparesScreens: Bool = false
   /// True if grades need a `StepOutline`.
   var outlinesSteps: Bool = false
@@ -40,7 +42,7 @@ package struct Grader {
     guard let start = transcript.start else { return Grade(file, status: .unreadable) }
     factory.stateFolder = StudentFolder.path(containing: file) ?? Disk.stateFolder
     var grade = describe(transcript, start, file: file)
-    assignment?.check(start, factory, &grade)
+    assignment?.check(start, attempts: attempts, factory, &grade)
     if assignment == nil, !start.assignment.isEmpty {
       grade.add(
         .assignmentNotChecked,
@@ -148,8 +150,8 @@ package struct Grader {
     if let replay = last.examAtDeadline, let exam = replay.session as? Exam,
       replay.played < lastScoring ?? 0
     {
-      grade.history.checkpoint = .init(
-        inputs: replay.played, score: Points(exam.itemsAtTimeLimit).score)
+      var scores: [String: Int] = [:]
+      grade.history.checkpoint = .init(inputs: replay.played, exam.itemsAtTimeLimit, since: &scores)
       grade.history.checkpointInput = replay.lastScoringInput ?? 0
     }
     grade.outline = outline

@@ -12,6 +12,8 @@ struct HostedWork {
     case attempts([AttemptFile], AssignmentFile?)
     /// The practice copy of an assignment that the learner has not started.
     case practice(Transcript)
+    /// No assignment of the class has the transcript's assignment ID.
+    case unassigned(SessionStart, isSameWork: Bool)
   }
 
   /// The owners of the folders so far.
@@ -53,7 +55,11 @@ struct HostedWork {
         continue
       }
       if !start.assignment.isEmpty {
-        guard assignment?.id ?? start.assignment == start.assignment else { continue }
+        if let assignment, assignment.id != start.assignment {
+          guard classAssignments.lacks(start.assignment, near: state) else { continue }
+          verdicts[file.path] = .unassigned(start, isSameWork: file.isSameWork(as: assignment))
+          continue
+        }
         groups[[start.assignment], default: []].append(file)
       } else if includesPractice, start.kind != "sandbox" {
         groups[["", start.learner, start.kind == "lesson" ? start.lesson : file.path], default: []]

@@ -68,6 +68,7 @@ struct Reproduction {
     var replay = try factory.replay(transcript, part, on: edition, isHeadless: isHeadless)
     invitations.add(contentOf: replay.session)
     let isExam: Bool = replay.session.mode == .exam
+    var scores: [String: Int] = [:]
     for index in part.range {
       if isExam, examAtDeadline == nil, transcript.date(of: transcript.lines[index]) > due ?? .max {
         examAtDeadline = replay
@@ -77,8 +78,8 @@ struct Reproduction {
         replay.session
       )
       willPlay(index + 1, line)
-      if let score = (before as? Exam)?.expiredScore(before: transcript.lines[index].record) {
-        milestones.append(AttemptHistory.Milestone(inputs: index, score: score))
+      if let items = (before as? Exam)?.expiredItems(before: transcript.lines[index].record) {
+        milestones.append(AttemptHistory.Milestone(inputs: index, items, since: &scores))
       }
       _ = replay.next()
       changedItems.append(replay.changedItems)
@@ -91,8 +92,8 @@ struct Reproduction {
         items = Format1.rescored(items, in: lesson)
       }
       let previous: Int = milestones.last?.score ?? 0
-      if case let score = Points(items).score, score != previous {
-        milestones.append(AttemptHistory.Milestone(inputs: index + 1, score: score))
+      if Points(items).score != previous {
+        milestones.append(AttemptHistory.Milestone(inputs: index + 1, items, since: &scores))
       }
     }
     self.edition = edition
@@ -119,11 +120,11 @@ struct Reproduction {
 }
 
 extension Exam {
-  /// The score at the time limit, if only an extension let this input follow it.
-  fileprivate func expiredScore(before input: LineRecord) -> Int? {
+  /// The results at the time limit, if only an extension let this input follow it.
+  fileprivate func expiredItems(before input: LineRecord) -> [ScoredItem]? {
     var exam: Exam = self
     exam.pass(to: input.time)
-    return exam.isOutOfTime && !input.isFinished ? Points(itemsAtTimeLimit).score : nil
+    return exam.isOutOfTime && !input.isFinished ? itemsAtTimeLimit : nil
   }
 }
 

@@ -1,3 +1,4 @@
+import Resources
 import Submissions
 
 extension Roster {
@@ -9,6 +10,15 @@ extension Roster {
         encoding: encoding.flatMap(TextEncoding.init(named:)))
     }
     for warning in warnings { CLIMessages.warn(path: path, warning) }
+  }
+
+  /// Prints the columns and the cells of accommodations that have no effect.
+  func warnAboutUnusedCells(path: String) {
+    for warning in ignoredColumns { CLIMessages.warn(path: path, warning) }
+    for problem in invalidAccommodations.prefix(20) {
+      let text = Text("ignored: " + problem.message.english, "已忽略：" + problem.message.chinese)
+      CLIMessages.message(ExitError(path: path, line: problem.line, text).message + "\n")
+    }
   }
 
   /// Reports a `RosterError` with the file's path.

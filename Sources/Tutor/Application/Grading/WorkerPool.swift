@@ -29,7 +29,7 @@ final class WorkerPool {
   ///
   /// - Parameter page: the path at which the worker writes the replay page.
   func submit(
-    _ transcript: String, file: String, due: Deadline?, page: String? = nil,
+    _ transcript: String, file: String, window: StudentWindow?, page: String? = nil,
     completion: @escaping Completion
   ) throws {
     while pending.count >= Self.window || workers.count(where: { $0.job != nil }) >= size {
@@ -37,7 +37,7 @@ final class WorkerPool {
     }
     if !workers.contains(where: { $0.job == nil }) { workers.append(try makeWorker()) }
     workers.first { $0.job == nil }?.give(
-      transcript, file: file, due: due?.unixSeconds, page: page, job: submitted)
+      transcript, file: file, window: window, page: page, job: submitted)
     pending[submitted] = (nil, completion)
     submitted += 1
   }

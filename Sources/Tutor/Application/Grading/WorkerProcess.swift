@@ -1,4 +1,5 @@
 import Platform
+import PracticeSessions
 import Transcripts
 import Tree
 
@@ -22,9 +23,10 @@ final class WorkerProcess {
     if let assignment { process.send((["assignment": .string(assignment)] as Value).json()) }
   }
 
-  func give(_ transcript: String, file: String, due: Int64?, page: String?, job: Int) {
+  func give(_ transcript: String, file: String, window: StudentWindow?, page: String?, job: Int) {
     var request: Value = ["file": .string(file), "transcript": .string(transcript)]
-    request["due"] = due.map(Value.int)
+    request["due"] = window?.schedule.deadline.map { .int($0.unixSeconds) }
+    request["attempts"] = window?.attempts.map { .int(Int64($0)) }
     if let page { request["page"] = .string(page) }
     give(request, job: job)
     if page != nil { pageRequest = request }

@@ -1,6 +1,7 @@
 import Platform
 import PracticeSessions
 import Resources
+import Transcripts
 import Tree
 
 extension TeacherDesk {
@@ -18,8 +19,9 @@ extension TeacherDesk {
         "The roster lists \(Text(counting: count, "student").english), \(standing) with a standing accommodation.",
         "名单中有 \(count) 名学生，其中 \(standing) 人有长期的特殊安排。")
     guard !request.isPreview else {
-      let own: [Text] = upload.map { $0.roster.misspelledAccommodations + $0.roster.warnings } ?? []
-      return Self.preview([summary], warnings: own.prefix(20) + warnings(enrollment), request)
+      let own: [Text] =
+        upload.map { $0.roster.warnings.prefix(20) + $0.roster.ignoredColumns } ?? []
+      return Self.preview([summary], warnings: own + warnings(enrollment), request)
     }
     if let old = Disk.read(path).text { try AtomicFile.write(old, to: path + ".previous") }
     try write(upload?.roster.text, to: path, assignment: "", summary, log, request)
@@ -72,8 +74,8 @@ extension TeacherDesk {
       ),
     ]
     return lists.filter { !$1.isEmpty }.map { label, ids in
-      let names: String = ids.prefix(20).joined(separator: ", ") + (ids.count > 20 ? ", …" : "")
-      return Text(label.english + names + ".", label.chinese + names + "。")
+      let names = Text(listing: ids)
+      return Text(label.english + names.english + ".", label.chinese + names.chinese + "。")
     }
   }
 }

@@ -157,6 +157,9 @@ final class TeacherDesk {
         change["summary"] = change["summary"]?[language.rawValue] ?? ""
         return change
       }
+    let unassigned: [Value] = grades.unassignedWork.map {
+      ["id": .string($0.id), "learners": .array($0.learners.map(Value.string))]
+    }
     func offset(at time: Int64) -> Value { .string(String(zone.text(time).suffix(6))) }
     let earlierZones: [Value] = zone.changes(in: now - 5 * 366 * 86_400..<now).map {
       ["until": .int($0), "zone": offset(at: $0 - 1)]
@@ -165,7 +168,7 @@ final class TeacherDesk {
       "now": .int(now), "zone": offset(at: now), "zoneName": .string(zone.name ?? ""),
       "earlierZones": .array(earlierZones),
       "assignments": .array(valid), "broken": .array(broken), "changes": .array(changes),
-      "choices": try choices(language), "roster": .array(roster),
+      "choices": try choices(language), "roster": .array(roster), "unassigned": .array(unassigned),
     ]
   }
 

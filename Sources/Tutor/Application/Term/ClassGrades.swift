@@ -1,6 +1,7 @@
 import LessonContent
 import Platform
 import PracticeSessions
+import Resources
 import Transcripts
 
 /// The grade records of a class folder, from the replays that are in its cache.
@@ -23,6 +24,7 @@ final class ClassGrades {
   let cache: ReplayCache
   /// Everyone who has signed in.
   private(set) var students: [StudentFolder] = []
+  private var signIns: [StudentFolder] = []
   private var folders: [(name: String, student: StudentFolder)] = []
   /// By transcript path.
   private var results: [String: (version: String, grade: Grade)] = [:]
@@ -34,33 +36,76 @@ final class ClassGrades {
   }
 
   /// Those who have signed in, and then the rest of the roster.
-  var learners: [String] {
-    let enrollment: Enrollment = assignments.enrollment
-    let present: [String] = students.map(\.learner)
-    let keys = Set(present.map(enrollment.key))
-    return present + enrollment.students.map(\.id).filter { !keys.contains(enrollment.key($0)) }
+  var learners: [String] { learners(students, in: assignments.enrollment) }
+
+  /// The assignment IDs that have work but no assignment, with the students who did it.
+  var unassignedWork: [(id: String, learners: [String])] {
+    let ids: Set<String> = assignments.latestIDs
+    var learners: [String: Set<String>] = [:]
+    for student in students {
+      for file in student.unassignedWork(ids) {
+        learners[file.start?.assignment ?? "", default: []].insert(student.learner)
+      }
+    }
+    return learners.map { ($0, $1.sorted()) }.sorted { $0.id < $1.id }
   }
 
-  /// Looks for new students and new work.
+  /// Looks for new students, new work and a new roster.
   func refresh() {
     let known = Dictionary(folders.map { ($0.name, $0.student) }) { $1 }
     folders = (Disk.list(root + "/data") ?? []).compactMap { name in
       let state: String = "\(root)/data/\(name)/kubestep"
       return Disk.isFolder(state) ? (name, StudentFolder(state, known: known[name])) : nil
     }
-    students = folders.flatMap(\.student.byStudent)
+    signIns = folders.flatMap(\.student.byStudent)
+    _ = assignments.entries()
+    students = students(in: assignments.enrollment)
   }
 
-  /// A record for each of `learners`, in that order.
-  func entries(of assignment: Assignment) throws -> [Entry] {
+  /// Merges the sign-ins that are on one row of the roster.
+  private func students(in enrollment: Enrollment) -> [StudentFolder] {
+    var students: [StudentFolder] = []
+    var positions: [String: Int] = [:]
+    for signIn in signIns {
+      let id: String? = enrollment.student(signIn.learner)?.id
+      if let id, let position = positions[id] {
+        students[position].merge(signIn)
+        continue
+      }
+      if let id { positions[id] = students.count }
+      students.append(signIn)
+    }
+    return students
+  }
+
+  private func learners(_ students: [StudentFolder], in enrollment: Enrollment) -> [String] {
+    let present: [String] = students.map(\.learner)
+    let keys = Set(present.map(enrollment.key))
+    return present + enrollment.students.map(\.id).filter { !keys.contains(enrollment.key($0)) }
+  }
+
+  /// A record for each of `learners`, in that order, by the assignment's own roster.
+  func entries(of assignment: Assignment, now: Int64 = SystemClock.unixTime) throws -> [Entry] {
+    try graded(assignment, now: now).entries
+  }
+
+  /// The same, and the assignment's entries that apply to nobody.
+  func graded(_ assignment: Assignment, now: Int64 = SystemClock.unixTime) throws -> (
+    entries: [Entry], unmatched: [(id: String, problem: Text)]
+  ) {
     let file: AssignmentFile = assignment.file
+    let students: [StudentFolder] = students(in: file.enrollment)
+    let ids: Set<String> = assignments.latestIDs.union([file.id])
     let gradebook = Gradebook(roster: nil, assignment: file)
+    gradebook.now = now
     gradebook.signedIn = Set(students.map(\.learner))
-    var entries: [Entry] = learners.map { learner in
-      let work = GradeRecord.Work(
+    var entries: [Entry] = learners(students, in: file.enrollment).enumerated().map {
+      position, learner in
+      var work = GradeRecord.Work(
         learner: learner, attempts: [], isHosted: true, decision: file.decision(for: learner))
-      return Entry(
-        learner: learner, record: GradeRecord(file, work, now: gradebook.now), resemblance: nil)
+      work.formerAssignment = students.dropFirst(position).first?.formerAssignment(
+        of: file, among: ids)
+      return Entry(learner: learner, record: GradeRecord(file, work, now: now), resemblance: nil)
     }
     var positions: ArraySlice<Int> = []
     for (position, student) in students.enumerated() {
@@ -74,7 +119,7 @@ final class ClassGrades {
       entries[position] = Entry(
         learner: entries[position].learner, record: record, resemblance: row.resemblance)
     }
-    return entries
+    return (entries, gradebook.unmatchedEntries)
   }
 
   /// The transcripts that should have a result by now.
@@ -89,18 +134,24 @@ final class ClassGrades {
       guard !includesActive, let clock = all.last?.grade.history.clock,
         assignment.file.window(for: student.learner).end(of: clock) ?? 0 > now,
         now - clock.lastInput < Self.idleSeconds,
-        assignment.file.decision(for: student.learner) == nil
+        assignment.file.decision(for: student.learner) == nil, !Self.awaitsRetry(all.map(\.grade))
       else { return all }
       return Array(all.dropLast())
     }
+  }
+
+  /// True if the latest attempt claims more than a finished one, whose grade then waits for the replay.
+  private static func awaitsRetry(_ attempts: [Grade]) -> Bool {
+    let finished: [Int] = attempts.dropLast().filter(\.isCompleted).compactMap(\.points.percent)
+    return attempts.last?.points.percent ?? 0 > finished.max() ?? .max
   }
 
   func replay(
     _ file: AttemptFile, _ assignment: Assignment, on pool: WorkerPool,
     completion: @escaping () -> Void
   ) throws {
-    let due: Deadline? = assignment.file.deadline(of: file.start)
-    try cache.grade(file, context: assignment.context, due: due, on: pool) { grade in
+    let window: StudentWindow = assignment.file.window(of: file.start)
+    try cache.grade(file, context: assignment.context, window: window, on: pool) { grade in
       self.results[file.path] = (file.stamp + assignment.context, grade)
       completion()
     }
@@ -120,7 +171,7 @@ final class ClassGrades {
 
   private func result(of file: AttemptFile, _ assignment: Assignment) -> Grade {
     let version: String = file.stamp + assignment.context
-    let due: Deadline? = assignment.file.deadline(of: file.start)
+    let due: Deadline? = assignment.file.window(of: file.start).schedule.deadline
     let known: Grade? = results[file.path].flatMap { $0.version == version ? $0.grade : nil }
     if let known, !known.isPending, !known.canRetry, known.history.covers(due) { return known }
     var grade: Grade =

@@ -6,21 +6,16 @@ struct ClassRoster {
   static let fileName: String = "class-roster.csv"
 
   let roster: Roster
-  private(set) var enrollment = Enrollment()
+  let enrollment: Enrollment
 
   /// - Parameter path: names the file in errors.
   init(bytes: [UInt8], path: String) throws {
-    let roster: Roster = try Roster.reading(path) { try Roster(bytes: bytes) }
-    self.roster = roster
-    for student in roster.students {
-      let ids: [String] = roster.ids(of: student).filter { roster.student(id: $0) == student }
-      let entry: Enrollment.Student = try Roster.reading(path) {
-        try Enrollment.Student(
-          id: ids.first ?? student.id, name: student.name, extraTime: roster.extraTime(of: student),
-          extraDays: roster.extraDays(of: student))
-      }
-      enrollment.add(entry, ids: ids)
+    roster = try Roster.reading(path) {
+      let roster = try Roster(bytes: bytes)
+      if let problem = roster.invalidAccommodations.first { throw problem }
+      return roster
     }
+    enrollment = Enrollment([roster])
   }
 
   /// Nil if the folder of an assignment file has no roster.
@@ -28,5 +23,37 @@ struct ClassRoster {
     let path: String = AssignmentFile.resolve(Self.fileName, relativeTo: file)
     guard Disk.isRegularFile(path) else { return nil }
     try self.init(bytes: Disk.bytes(path, limit: Roster.maximumBytes), path: path)
+  }
+}
+
+extension Enrollment {
+  /// Rows of different rosters are one student if they match each other and no other row.
+  init(_ rosters: [Roster]) {
+    self.init()
+    for (index, roster) in rosters.enumerated() {
+      let links: [String?] = roster.students.map { student in
+        rosters[..<index].lazy.compactMap { [self] earlier in
+          earlier.student(matching: student, of: roster).flatMap {
+            earlier.exclusiveIDs(of: $0).first
+          }.map(key)
+        }.first
+      }
+      let counts: [String?: Int] = Dictionary(links.map { ($0, 1) }, uniquingKeysWith: +)
+      for (student, link) in zip(roster.students, links) {
+        let ids: [String] = roster.exclusiveIDs(of: student)
+        let entry = Student(
+          id: ids.first ?? student.id, name: student.name,
+          extraTime: (try? roster.extraTime(of: student)) ?? 0,
+          extraDays: (try? roster.extraDays(of: student)) ?? 0)
+        add(entry, ids: ids, knownAs: counts[link] == 1 ? link : nil)
+      }
+    }
+  }
+}
+
+extension Roster {
+  /// The IDs in a student's row that can mean nobody else.
+  fileprivate func exclusiveIDs(of student: Student) -> [String] {
+    ids(of: student).filter { self.student(id: $0) == student }
   }
 }

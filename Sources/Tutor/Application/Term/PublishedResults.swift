@@ -9,16 +9,19 @@ import Tree
 /// the cache. They hold no name, input or evidence, and grading never reads them.
 struct PublishedResults {
   private let path: String
+  private let fullCredit: [String]
 
   /// - Parameter folder: the class's `assignments/`.
   init(of file: AssignmentFile, in folder: String) {
     path = folder + "/.results/" + SHA256.hex(of: file.id).prefix(24)
+    fullCredit = file.fullCredit
   }
 
   func write(_ attempts: [Grade]) {
-    let text: String = attempts.filter { !$0.isPending }.map { attempt in
+    let text: String = attempts.filter { !$0.isPending }.map { replayed in
+      let attempt: Grade = replayed.givingFullCredit(for: fullCredit)
       var item = ScoredItem(
-        id: "total", kind: "task", outcome: .passed, maximum: attempt.points.maximum)
+        id: "", kind: "task", outcome: .passed, maximum: attempt.points.maximum)
       item.score = attempt.points.score
       var result = Grade("", status: attempt.status)
       result.items = attempt.items.isEmpty ? [] : [item]
@@ -29,8 +32,15 @@ struct PublishedResults {
       result.isCompleted = attempt.isCompleted
       result.history = attempt.history
       result.history.dates = []
-      result.remarks = attempt.remarks.map { GradeFlag($0.code, .none) }
-      return Self.key(of: attempt) + result.workerTree.json() + "\n"
+      let total = { (point: AttemptHistory.Milestone) in
+        AttemptHistory.Milestone(inputs: point.inputs, score: point.score)
+      }
+      result.history.milestones = attempt.history.milestones.map(total)
+      result.history.checkpoint = attempt.history.checkpoint.map(total)
+      result.remarks = attempt.remarks.map {
+        $0.code == .fullCredit ? $0 : GradeFlag($0.code, .none)
+      }
+      return key(of: attempt) + result.workerTree.json() + "\n"
     }.joined()
     guard text != Disk.read(path).text ?? "" else { return }
     Disk.makeFolder(Disk.folder(of: path), mode: 0o775)
@@ -39,7 +49,7 @@ struct PublishedResults {
 
   /// The result for an attempt as it is recorded; nil if it has changed since it was graded.
   func result(for recorded: Grade) -> Grade? {
-    let key: [UInt8] = Array(Self.key(of: recorded).utf8)
+    let key: [UInt8] = Array(self.key(of: recorded).utf8)
     guard let line = Disk.read(path).text?.utf8Lines.first(where: { $0.starts(with: key) }),
       var result = (try? Value(json: Array(line.dropFirst(key.count)))).flatMap(Grade.init)
     else { return nil }
@@ -49,11 +59,12 @@ struct PublishedResults {
   }
 
   /// Opening finished work changes its file, but not this.
-  private static func key(of attempt: Grade) -> String {
+  private func key(of attempt: Grade) -> String {
     let history: AttemptHistory = attempt.history
     let isFinished: Bool = history.isExam || history.clock.isFinished
     let facts: String =
       "\(attempt.attemptNumber) \(history.clock.start) \(history.extent) \(isFinished)"
+      + fullCredit.map { " " + $0 }.joined()
     return SHA256.hex(of: (attempt.status == .unreadable ? "" : attempt.learner) + "\n" + facts)
       .prefix(24) + " "
   }

@@ -93,22 +93,22 @@ final class ReplayCache {
 
   /// Delivers the stored result, or else replays the transcript and stores that.
   func grade(
-    _ file: AttemptFile, context: String, due: Deadline?, on pool: WorkerPool,
+    _ file: AttemptFile, context: String, window: StudentWindow?, on pool: WorkerPool,
     completion: @escaping WorkerPool.Completion
   ) throws {
     if let known = result(of: file, context: context, withOutline: true), !known.canRetry,
-      known.history.covers(due)
+      known.history.covers(window?.schedule.deadline)
     {
       return try pool.submit(known, completion: completion)
     }
     guard hasWaited else {
       // Another process may be replaying this very transcript.
       acquire()
-      return try grade(file, context: context, due: due, on: pool, completion: completion)
+      return try grade(file, context: context, window: window, on: pool, completion: completion)
     }
     let text: String = file.text
     let path: String = entry(SHA256.hex(of: text), context)
-    try pool.submit(text, file: file.path, due: due) { grade in
+    try pool.submit(text, file: file.path, window: window) { grade in
       var tree: Value = grade.workerTree
       // The titles are half of an entry, and only a worksheet's feedback needs them.
       let outline: Value = tree["outline"] ?? .null

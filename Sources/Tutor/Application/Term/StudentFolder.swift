@@ -12,6 +12,8 @@ struct AttemptFile {
   let number: Int
   /// Nil if the file is damaged.
   let start: SessionStart?
+  /// When the attempt began, in Unix seconds.
+  let date: Int64
   var isSuperseded: Bool = false
 
   /// A student's next input replaces the end of the file, so it is read until it stays the same.
@@ -29,6 +31,13 @@ struct AttemptFile {
   func isCurrent(for assignment: AssignmentFile) -> Bool {
     let folder: String = Disk.folder(of: path)
     return ProgressFiles(in: Disk.folder(of: folder), assignment: assignment).folder == folder
+  }
+
+  /// True if the attempt would be current, had the assignment kept the ID that it was recorded for.
+  func isSameWork(as assignment: AssignmentFile) -> Bool {
+    var former: AssignmentFile = assignment
+    former.id = start?.assignment ?? ""
+    return start?.kind == assignment.mode && isCurrent(for: former)
   }
 
   /// Adds to a result what only the folder and the assignment know.
@@ -60,9 +69,11 @@ struct StudentFolder {
       }
       if let file = earlier[path], file.stamp == status.stamp { return file }
       let name: [Substring] = path.dropFirst(Disk.folder(of: path).count).split(separator: ".")
+      let heading: Transcript? = Self.heading(at: path)
       return AttemptFile(
         path: path, stamp: status.stamp, size: status.size,
-        number: name.dropFirst().first.flatMap { Int($0) } ?? 1, start: Self.start(at: path))
+        number: name.dropFirst().first.flatMap { Int($0) } ?? 1, start: heading?.start,
+        date: heading?.startDate ?? 0)
     }
     let names: [String?] =
       [Disk.read(state + Self.marker).text?.trimmed] + files.map(\.start?.learner)
@@ -84,6 +95,21 @@ struct StudentFolder {
       if key != own { part.learner = files.first?.start?.learner ?? key }
       return part
     }
+  }
+
+  /// Adds the work that the student did under another sign-in.
+  mutating func merge(_ other: StudentFolder) { files += other.files }
+
+  /// The work for assignments whose ID is not among these.
+  func unassignedWork(_ ids: Set<String>) -> [AttemptFile] {
+    files.filter {
+      $0.start.map { !$0.assignment.isEmpty && !ids.contains($0.assignment) } ?? false
+    }
+  }
+
+  /// See `GradeRecord.Work.formerAssignment`.
+  func formerAssignment(of assignment: AssignmentFile, among ids: Set<String>) -> String? {
+    unassignedWork(ids).last { $0.isSameWork(as: assignment) }?.start?.assignment
   }
 
   static func mark(for learner: String) throws {
@@ -113,11 +139,11 @@ struct StudentFolder {
     return own.oldestFirst
   }
 
-  private static func start(at path: String) -> SessionStart? {
+  private static func heading(at path: String) -> Transcript? {
     guard let file = try? FileDescriptor.open(path) else { return nil }
     let head: [UInt8] = (try? file.read(upTo: 2_048)) ?? []
-    return SessionStart(heading: String(decoding: head, as: UTF8.self))
-      ?? (try? Disk.transcript(at: path)).flatMap { SessionStart(heading: $0) }
+    return Transcript(heading: String(decoding: head, as: UTF8.self))
+      ?? (try? Disk.transcript(at: path)).flatMap { Transcript(heading: $0) }
   }
 
   private static func transcripts(in folder: String, depth: Int, _ includesPractice: Bool)
@@ -144,8 +170,10 @@ struct StudentFolder {
 
 extension [AttemptFile] {
   var oldestFirst: [AttemptFile] {
-    let rank = { (file: AttemptFile) -> (Int, Int, Int) in
-      (file.isSuperseded ? 0 : 1, file.number, file.size)
+    // Each sign-in numbers its own attempts.
+    let hasOneSignIn: Bool = Set(map { Disk.folder(of: Disk.folder(of: $0.path)) }).count == 1
+    let rank = { (file: AttemptFile) -> (Int, Int64, Int, Int) in
+      (file.isSuperseded ? 0 : 1, hasOneSignIn ? 0 : file.date, file.number, file.size)
     }
     return sorted { rank($0) < rank($1) }
   }

@@ -23,6 +23,13 @@ package struct Accommodation: Sendable {
   /// When the teacher entered this. Only an entry that is newer than `closed` outlasts it.
   let granted: Deadline?
 
+  /// An extension that a learning platform reports.
+  init(learners: [String], due: Deadline) {
+    self.learners = learners
+    self.due = due
+    (extraMinutes, minutes, closes, attempts, resume, granted) = (nil, nil, nil, nil, nil, nil)
+  }
+
   init(_ entry: Entry, isExam: Bool, zone: ClassTimeZone) throws(LessonProblem) {
     try entry.only(["learner", "granted"] + Self.fields)
     let names: Entry = try entry.required("learner")

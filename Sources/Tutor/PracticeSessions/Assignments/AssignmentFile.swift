@@ -21,7 +21,7 @@ package struct AssignmentFile: Sendable {
     }
   }
 
-  package let id: String
+  package var id: String
   package var work: Work
   package let passMark: PassMark
   package let title: Text?
@@ -37,8 +37,10 @@ package struct AssignmentFile: Sendable {
   package private(set) var attempts: Int?
   /// The folder with a quiz's questions or an exam's tasks, as written in the file.
   package let folder: String?
-  package let accommodations: [Accommodation]
+  package private(set) var accommodations: [Accommodation]
   package let decisions: [Decision]
+  /// The IDs of the steps, questions or tasks for which every attempt gets full points.
+  package let fullCredit: [String]
   package let zone: ClassTimeZone
   package var enrollment = Enrollment() { didSet { index() } }
   /// By `Enrollment.key`.
@@ -51,7 +53,8 @@ package struct AssignmentFile: Sendable {
     let root = try DataFile("", text: text.withUnixLineEndings, allowsDates: true).root
       .only(
         "format", "id", "lesson", "quiz", "exam", "title", "pass", "opens", "due", "closes",
-        "solutions", "attempts", "accommodations", "decisions", "closed", "archived", "latePenalty")
+        "solutions", "attempts", "accommodations", "decisions", "closed", "archived", "latePenalty",
+        "fullCredit")
     try root.checkFormat()
     self.zone = zone
     id = try root.required("id").word().trimmed
@@ -95,6 +98,13 @@ package struct AssignmentFile: Sendable {
       try Accommodation(entry, isExam: modes[0] == "exam", zone: zone)
     }
     decisions = try (root["decisions"]?.list() ?? []).mapping(Decision.init)
+    fullCredit = try root["fullCredit"]?.words() ?? []
+    index()
+  }
+
+  /// Adds an extension that a learning platform reports.
+  package mutating func extend(_ learners: [String], until due: Deadline) {
+    accommodations.append(Accommodation(learners: learners, due: due))
     index()
   }
 

@@ -9,6 +9,8 @@ package struct Decision: Sendable {
   package let accepted: [String]
   /// A grade that replaces the replayed one, in thousandths of a percent.
   package let percent: Int?
+  /// True if the assignment counts neither for nor against the student.
+  package let isExcused: Bool
   /// For the student.
   package let comment: String
   /// Identifies the work and the deadline that the teacher saw. Only the teacher's page writes it.
@@ -17,21 +19,28 @@ package struct Decision: Sendable {
   package let line: Int?
 
   /// False for a comment alone.
-  package var affectsGrade: Bool { percent != nil || !accepted.isEmpty }
+  package var affectsGrade: Bool { percent != nil || !accepted.isEmpty || isExcused }
 
   init(_ entry: Entry) throws(LessonProblem) {
-    try entry.only("learner", "accept", "percent", "comment", "basis")
+    try entry.only("learner", "accept", "percent", "excused", "comment", "basis")
     learner = try entry.required("learner").word()
     accepted = try entry["accept"]?.words() ?? []
     line = entry["accept"]?.line
     percent = try entry["percent"].mapping(Self.percent)
+    if let excused = entry["excused"], excused.value.bool == nil {
+      throw excused.problem("expected true or false")
+    }
+    isExcused = entry["excused"]?.value.bool == true
     comment = try entry["comment"]?.word() ?? ""
     basis = try entry["basis"]?.word()
     guard comment.count <= 1_000 else {
       throw try entry.required("comment").problem("expected at most 1000 characters")
     }
+    guard !isExcused || percent == nil else {
+      throw try entry.required("percent").problem("an excused student has no percent")
+    }
     guard affectsGrade || !comment.isEmpty else {
-      throw entry.problem("expected accept, percent or comment")
+      throw entry.problem("expected accept, percent, excused or comment")
     }
   }
 

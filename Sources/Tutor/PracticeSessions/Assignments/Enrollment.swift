@@ -1,15 +1,15 @@
-/// What a class's roster adds to every assignment: the IDs that mean one student, and standing
+/// What a class's rosters add to every assignment: the IDs that mean one student, and standing
 /// accommodations.
 package struct Enrollment: Sendable {
   package struct Student: Sendable {
     package let id: String
     package let name: String
     /// A percentage of each exam's minutes.
-    package let extraTime: Int
+    package fileprivate(set) var extraTime: Int
     /// Calendar days that are added to the deadline and the closing time of each lesson and quiz.
-    package let extraDays: Int
+    package fileprivate(set) var extraDays: Int
 
-    package init(id: String, name: String, extraTime: Int, extraDays: Int) {
+    package init(id: String, name: String, extraTime: Int = 0, extraDays: Int = 0) {
       self.id = id
       self.name = name
       self.extraTime = extraTime
@@ -22,10 +22,21 @@ package struct Enrollment: Sendable {
 
   package init() {}
 
-  /// - Parameter ids: the other IDs that can mean only this student.
-  package mutating func add(_ student: Student, ids: [String]) {
-    for id in ids + [student.id] { indices[Self.normalized(id)] = students.count }
-    students.append(student)
+  /// An ID stays with the first student who has it.
+  ///
+  /// - Parameters:
+  ///   - ids: the other IDs that can mean only this student.
+  ///   - known: an ID under which another roster has listed the student. The larger accommodation applies.
+  package mutating func add(_ student: Student, ids: [String], knownAs known: String? = nil) {
+    let unused: [String] = ([student.id] + ids).filter { indices[Self.normalized($0)] == nil }
+    let index: Int = known.flatMap { indices[Self.normalized($0)] } ?? students.count
+    if index == students.count {
+      guard let id = unused.first else { return }
+      students.append(Student(id: id, name: student.name, extraTime: 0, extraDays: 0))
+    }
+    students[index].extraTime = max(students[index].extraTime, student.extraTime)
+    students[index].extraDays = max(students[index].extraDays, student.extraDays)
+    for id in unused { indices[Self.normalized(id)] = index }
   }
 
   package func student(_ id: String) -> Student? {

@@ -1,3 +1,4 @@
+import Console
 import PracticeSessions
 import Tree
 
@@ -7,10 +8,23 @@ package struct AttemptHistory: Hashable, Sendable {
   package struct Milestone: Hashable, Sendable {
     package let inputs: Int
     package let score: Int
+    /// The scores of the items that have changed since the previous milestone, by ID.
+    package let changes: [String: Int]
 
-    package init(inputs: Int, score: Int) {
+    package init(inputs: Int, score: Int, changes: [String: Int] = [:]) {
       self.inputs = inputs
       self.score = score
+      self.changes = changes
+    }
+
+    /// - Parameter scores: by item ID, at the previous milestone. They are updated.
+    package init(inputs: Int, _ items: [ScoredItem], since scores: inout [String: Int]) {
+      var changes: [String: Int] = [:]
+      for item in items where item.score != scores[item.id, default: 0] {
+        changes[item.id] = item.score
+        scores[item.id] = item.score
+      }
+      self.init(inputs: inputs, score: Points(items).score, changes: changes)
     }
   }
 
@@ -65,22 +79,31 @@ package struct AttemptHistory: Hashable, Sendable {
 extension AttemptHistory {
   var tree: Value {
     let number = { (value: Int) in Value.int(Int64(value)) }
-    let pair = { (point: Milestone) in Value.array([number(point.inputs), number(point.score)]) }
+    let row = { (point: Milestone) -> Value in
+      let changes: Value = point.changes.sorted(by: <).reduce(into: .emptyObject) {
+        $0[$1.key] = number($1.value)
+      }
+      return [number(point.inputs), number(point.score), changes]
+    }
     var tree: Value = [
       "start": .int(clock.start), "lastInput": .int(clock.lastInput), "tasks": number(clock.tasks),
       "finished": .bool(clock.isFinished), "dates": .array(dates.map(Value.int)),
       "extent": number(extent), "lastScoringInput": number(lastScoringInput),
-      "milestones": .array(milestones.map(pair)), "checkpointInput": number(checkpointInput),
+      "milestones": .array(milestones.map(row)), "checkpointInput": number(checkpointInput),
     ]
     tree["minutes"] = clock.minutes.map(number)
-    tree["checkpoint"] = checkpoint.map(pair)
+    tree["checkpoint"] = checkpoint.map(row)
     return tree
   }
 
   init(_ tree: Value) {
     let number = { (value: Value?) in Int(max(0, value?.int ?? 0)) }
-    let milestone = { (pair: Value) in
-      Milestone(inputs: number(pair.array?.first), score: number(pair.array?.last))
+    let milestone = { (point: Value) -> Milestone in
+      let changes: [(String, Int)] =
+        point.array?.last?.object?.map { ($0.key, number($0.value)) } ?? []
+      return Milestone(
+        inputs: number(point.array?.first), score: number(point.array?.dropFirst().first),
+        changes: Dictionary(changes) { $1 })
     }
     clock = AttemptClock(
       start: tree["start"]?.int ?? 0, lastInput: tree["lastInput"]?.int ?? 0,

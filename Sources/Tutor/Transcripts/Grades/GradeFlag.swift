@@ -36,12 +36,16 @@ package struct GradeFlag: Hashable, Sendable {
     /// From the student's row in a Moodle worksheet.
     case draft
     case unknownStatus = "unknown-status"
+    /// A learning platform and the transcript disagree on how late the work is.
+    case datesDiffer = "dates-differ"
+    /// The assignment gives everyone full points for an item.
+    case fullCredit = "full-credit"
 
     /// True if a gradebook stays blank for this work until the teacher has decided what it earns.
     package var needsDecision: Bool {
       switch self {
       case .missing, .unfinished, .truncated, .viewedSolution, .assignmentNotChecked, .attempt,
-        .decision:
+        .decision, .fullCredit:
         false
       default: true
       }

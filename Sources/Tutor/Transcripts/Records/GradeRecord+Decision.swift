@@ -15,17 +15,35 @@ extension GradeRecord {
 
   /// The work and the deadline, as a decision stores them. This is part of the file format.
   package var basis: String {
-    let extents: [String] = work.attempts.map(\.history).filter { $0.extent > 0 }
-      .map { "\($0.clock.start) \($0.extent)" }
-    return [
-      String(SHA256.hex(of: extents.joined(separator: "\n")).prefix(8)),
-      String(window?.scheduledDeadline?.unixSeconds ?? 0),
+    [
+      Self.digest(of: work.attempts[...]), String(window?.scheduledDeadline?.unixSeconds ?? 0),
       window?.isClosedEarly == true ? "closed" : "open",
     ].joined(separator: "/")
   }
 
+  private static func digest(of attempts: ArraySlice<Grade>) -> String {
+    let extents: [String] = attempts.map(\.history).filter { $0.extent > 0 }
+      .map { "\($0.clock.start) \($0.extent)" }
+    return String(SHA256.hex(of: extents.joined(separator: "\n")).prefix(8))
+  }
+
+  /// True if the work is as the teacher saw it, apart from later attempts that earn no more.
+  private func isCovered(by decision: Decision, seen digest: Substring?) -> Bool {
+    let best = { (part: ArraySlice<ScheduledAttempt>) in
+      part.compactMap(\.points.percent).max() ?? 0
+    }
+    for count in (0...attempts.count).reversed() {
+      if count < attempts.count {
+        let limit: Int = decision.percent ?? best(attempts[..<count])
+        guard count > 0, !isGranted(count), best(attempts[count...]) <= limit else { return false }
+      }
+      if Self.digest(of: work.attempts[..<count])[...] == digest { return true }
+    }
+    return false
+  }
+
   var outdatedDecision: GradeFlag? {
-    guard let decision = work.decision, decision.affectsGrade,
+    guard let decision = work.decision, decision.affectsGrade, !decision.isExcused,
       !(work.accepted + (decision.basis == nil ? decision.accepted : [])).contains(
         GradeFlag.Code.outdatedDecision.rawValue),
       let change = change(since: decision)
@@ -47,7 +65,7 @@ extension GradeRecord {
     }
     let current: [Substring] = basis.split(separator: "/")
     // A file that is graded alone is not all of the student's work.
-    if work.isHosted, stored.first != current.first {
+    if work.isHosted, !isCovered(by: decision, seen: stored.first) {
       return Text("the work has changed since", "此后作答有变化")
     }
     let isReopened: Bool = stored.last == "closed" && current.last != "closed"
@@ -124,6 +142,7 @@ extension GradeRecord {
 
 extension Decision {
   package var summary: Text {
+    if isExcused { return Text("excused", "免做") }
     if let percent { return Text("a grade of \(percent.points)%", "成绩定为 \(percent.points)%") }
     guard affectsGrade else { return Text("a comment", "评语") }
     return Text(

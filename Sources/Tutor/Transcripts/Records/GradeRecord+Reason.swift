@@ -26,6 +26,8 @@ extension GradeRecord {
     switch state {
     case .notStarted: return Text("Not started yet.", "尚未开始。")
     case .missing: return Text("No work was submitted.", "没有提交作答。")
+    case .excused:
+      return Text("Excused, so this assignment does not count.", "已免做，这份作业不计入总分。")
     case .grading: return Text("The work is saved and waiting to be graded.", "作答已保存，等待评分。")
     case .held:
       return attempts.contains(where: \.isLate)
@@ -51,6 +53,23 @@ extension GradeRecord {
   /// True if the grade is not simply the score of the attempt that counts.
   package var isAdjusted: Bool { isDecided || points?.percent != attempt?.grade.points.percent }
 
+  /// Why a final grade is not what the class's deadline and the replay alone would give, apart from
+  /// credit that everyone gets; nil if it is.
+  package var exception: Text? {
+    guard state == .final else { return nil }
+    if isAdjusted || decision?.affectsGrade == true || attempt?.isLate == true { return reason }
+    guard let attempt, let standard = assignment?.schedule.deadline,
+      attempt.finish > standard.unixSeconds
+    else { return nil }
+    let own: String = window?.schedule.deadline?.text ?? ""
+    let cause: Text =
+      work.upload.flatMap { $0.isWithinExtension ? $0.evidence : nil }
+      ?? Text("the student's deadline is \(own)", "该学生的截止时间是 \(own)")
+    return Text(
+      "\(result.english), within an extension: \(cause.english).",
+      "\(result.chinese)，在延期内完成：\(cause.chinese)。")
+  }
+
   /// The attempt that counts and what it earns, without the final period.
   private var result: Text {
     guard let attempt, let counted else { return .none }
@@ -65,6 +84,7 @@ extension GradeRecord {
     if attempt.points != attempt.grade.points {
       parts.append(Text("that is the score before the exam was extended", "这是考试延时之前的得分"))
     }
+    parts += attempt.grade.remarks.filter { $0.code == .fullCredit }.map(\.text)
     if !attempt.grade.isCompleted { parts.append(Text("it was not finished", "作答未完成")) }
     if attempt.isLate {
       parts.append(lateness(of: attempt))
@@ -74,7 +94,7 @@ extension GradeRecord {
     return Text(joining: parts)
   }
 
-  private func lateness(of attempt: ScheduledAttempt) -> Text {
+  func lateness(of attempt: ScheduledAttempt) -> Text {
     let (points, deduction): (Points, Int) = attempt.points(penalty: penalty ?? 0)
     guard attempt.points.exceeds(points) else {
       return Text("it was late, without a penalty", "迟交，未扣分")
@@ -142,6 +162,7 @@ extension GradeRecord.State {
     case .held: Text("held", "待决定")
     case .missing: Text("missing", "未提交")
     case .final: Text("final", "已确定")
+    case .excused: Text("excused", "免做")
     }
   }
 }

@@ -13,6 +13,8 @@ package struct GradeSummary: Hashable, Sendable {
   let comment: String
   /// True if a class server recorded the work. Reports leave it out.
   var isHosted: Bool = false
+  /// For the student: why the grade is not the sum of its items. Reports leave it out.
+  var note: String?
 
   package var tree: Value {
     [
@@ -41,9 +43,23 @@ extension GradeRecord {
     // An exam's score so far would tell a student which tasks are solved.
     let isHidden: Bool = forStudent && state == .inProgress && assignment?.mode == "exam"
     return GradeSummary(
-      state: state, percent: points?.percent, earned: isHidden ? nil : earned?.percent,
+      state: state, percent: points?.percent,
+      earned: isHidden ? nil : (earnedByUpload ?? earned)?.percent,
       attempt: counted.map { $0 + 1 }, reason: (forStudent ? studentReason : reason)[language],
-      comment: comment, isHosted: work.isHosted)
+      comment: comment, isHosted: work.isHosted, note: note?[language])
+  }
+
+  private var note: Text? {
+    if let percent = earnedByUpload?.percent?.points, state == .held {
+      return Text(
+        "The upload and the transcript differ in how late they are. The grade is \(percent)%, by the time of the upload, until your instructor decides.",
+        "上传时间与记录中的时间在是否迟交或迟交天数上不一致。任课教师决定之前，按上传时间计 \(percent)%。")
+    }
+    if state == .held, let attempt, attempt.isLate, penalty != nil {
+      let text: Text = lateness(of: attempt)
+      return Text("Provisional: \(text.english).", "暂定成绩：\(text.chinese)。")
+    }
+    return state == .excused || state == .final && isAdjusted ? studentReason : nil
   }
 
   /// A report's row: the attempt that counts, with the record.

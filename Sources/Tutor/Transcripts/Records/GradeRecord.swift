@@ -11,7 +11,7 @@ package struct GradeRecord: Sendable {
     case grading
     /// The teacher has to decide.
     case held
-    case missing, final
+    case missing, final, excused
   }
 
   /// What a student has done, and what the teacher decided about it.
@@ -24,6 +24,9 @@ package struct GradeRecord: Sendable {
     package var decision: Decision?
     /// Flags that are accepted in addition to the decision's.
     package var accepted: [String] = []
+    package var upload: Upload?
+    /// The ID of an assignment that no longer exists, under which the student did the same work.
+    package var formerAssignment: String?
 
     package init(learner: String, attempts: [Grade], isHosted: Bool, decision: Decision?) {
       self.learner = learner
@@ -31,13 +34,6 @@ package struct GradeRecord: Sendable {
       self.isHosted = isHosted
       self.decision = decision
     }
-  }
-
-  /// How the work can still change.
-  enum Continuation: Sendable {
-    /// The latest attempt takes input until this Unix time, or with `.max` indefinitely.
-    case attempt(end: Int64)
-    case grantedAttempt
   }
 
   package let work: Work
@@ -49,6 +45,8 @@ package struct GradeRecord: Sendable {
   package private(set) var holds: [GradeFlag] = []
   /// The decision, unless the work or the deadline has changed since.
   private(set) var decision: Decision?
+  /// The indices of the attempts that can affect the grade now.
+  private(set) var candidates: [Int] = []
   private(set) var continuation: Continuation?
   /// The flags that come from comparing the attempts with each other and with the decision.
   private(set) var findings: [GradeFlag] = []
@@ -65,12 +63,20 @@ package struct GradeRecord: Sendable {
     self.work = work
     self.now = now
     self.window = window
-    attempts = work.attempts.map { ScheduledAttempt($0, window, isHosted: work.isHosted) }
+    let isExtended: Bool = !work.isHosted && work.upload?.isWithinExtension == true
+    attempts = work.attempts.map {
+      ScheduledAttempt(
+        $0.givingFullCredit(for: assignment?.fullCredit ?? []), window,
+        deadline: isExtended ? nil : window?.schedule.deadline, isHosted: work.isHosted)
+    }
+    candidates = candidateAttempts
     let outdated: GradeFlag? = outdatedDecision
     decision = outdated == nil ? work.decision : nil
     counted = bestAttempt
     continuation = possibleContinuation
-    findings = [outdated, attempt?.lateFlag(best: atDeadline), betterAttempt].compactMap(\.self)
+    let late: GradeFlag? = attempt?.lateFlag(best: atDeadline)
+    findings =
+      uploadFlags + [outdated, late, betterAttempt, surplusAttempts, formerWork].compactMap(\.self)
     holds = (findings + (attempt?.grade.remarks ?? [])).filter { isHolding($0.code) }
     state = currentState
   }
@@ -108,13 +114,14 @@ package struct GradeRecord: Sendable {
   }
 
   private var currentState: State {
+    if decision?.isExcused == true { return .excused }
     // A percentage without a basis overrides unfinished work, unless an exception may have followed it.
     let isUnconditional: Bool =
       decision?.percent != nil && decision?.basis == nil
       && window?.scheduledDeadline == assignment?.schedule.deadline
       && window?.attempts == assignment?.attempts
     if continuation != nil, !accepts(.inProgress), !isUnconditional { return .inProgress }
-    let isPending: Bool = work.attempts.contains(where: \.isPending)
+    let isPending: Bool = candidates.contains { work.attempts[$0].isPending }
     if decision?.percent != nil { return .final }
     if isPending { return .grading }
     if !holds.isEmpty { return .held }
@@ -125,7 +132,7 @@ package struct GradeRecord: Sendable {
 
   private func isHolding(_ code: GradeFlag.Code) -> Bool {
     guard code == .late else { return code.needsDecision && !accepts(code) }
-    return penalty == nil || penalty != 0 && attempt?.isUploadLate == true
+    return penalty == nil
   }
 
   /// The highest grade among the attempts that can count, and the earliest of equals.
@@ -141,16 +148,18 @@ package struct GradeRecord: Sendable {
       return before.map { $0 ? 1 : 0 } + [value(of: attempt).percent ?? -1]
         + after.map { $0 ? 1 : 0 }
     }
-    return ranks.indices.max { ranks[$0].lexicographicallyPrecedes(ranks[$1]) }
+    return (candidates.isEmpty ? Array(attempts.indices) : candidates).max {
+      ranks[$0].lexicographicallyPrecedes(ranks[$1])
+    }
   }
 
   /// An attempt that earns, or may earn, more than the grade. The late policy settles that only for
   /// the attempts that everyone has.
   private var betterAttempt: GradeFlag? {
     guard let earned, earned.score < earned.maximum, let counted else { return nil }
-    for (index, other) in attempts.enumerated().reversed() where !other.grade.isPending {
-      let isGranted: Bool = other.grade.attemptNumber > assignment?.attempts ?? .max
-      if other.isValid, penalty != nil, !isGranted { continue }
+    for index in candidates.reversed() where !attempts[index].grade.isPending {
+      let other: ScheduledAttempt = attempts[index]
+      if other.isValid, penalty != nil, !isGranted(index) { continue }
       let isUnknown: Bool = other.points.maximum == 0 && !other.grade.isCredited
       let claimed: Points =
         other.grade.recorded.flatMap { !other.isValid && $0.exceeds(other.points) ? $0 : nil }
@@ -163,27 +172,26 @@ package struct GradeRecord: Sendable {
     return nil
   }
 
-  private var possibleContinuation: Continuation? {
-    guard work.isHosted,
-      let latest = work.attempts.lastIndex(where: { !$0.isSuperseded && $0.status != .unreadable })
-    else { return nil }
-    let grade: Grade = work.attempts[latest]
-    let clock: AttemptClock = grade.history.clock
-    let canImprove: Bool = earned.map { $0.score < $0.maximum } ?? true
-    var end: Int64? = window?.end(of: clock)
-    if window == nil, !clock.isFinished {
-      // A practice exam's clock stops while it is closed.
-      end =
-        clock.minutes.flatMap { grade.assignment.isEmpty ? nil : clock.start + Int64($0) * 60 }
-        ?? .max
-    }
-    if let end, end > now, grade.status == .verified, canImprove || latest == counted {
-      return .attempt(end: end)
-    }
-    guard canImprove, let window, let limit = window.attempts, limit != assignment?.attempts,
-      grade.attemptNumber < limit, window.schedule.phase(at: now) != .closed
-    else { return nil }
-    return .grantedAttempt
+  /// A server counts the attempts of each sign-in separately.
+  private var surplusAttempts: GradeFlag? {
+    let current: [Grade] = work.attempts.filter { !$0.isSuperseded && $0.lines > 0 }
+    guard let limit = window?.attempts, current.count > limit else { return nil }
+    let ids: [String] = Set(current.map { AssignmentFile.normalized(learner: $0.learner) }).sorted()
+    guard ids.count > 1 else { return nil }
+    return GradeFlag(
+      .duplicate,
+      Text(
+        "\(current.count) attempts as \(ids.joined(separator: " and ")), but the limit is \(limit)",
+        "以 \(ids.joined(separator: "、")) 的身份共作答 \(current.count) 次，而上限是 \(limit) 次"))
+  }
+
+  private var formerWork: GradeFlag? {
+    guard attempts.isEmpty, let id = work.formerAssignment else { return nil }
+    return GradeFlag(
+      .wrongSetup,
+      Text(
+        "the same work was done for \(id), which no assignment has as its ID now; restore that ID to grade it",
+        "同样的作答记录在作业 \(id) 名下，但现在没有作业使用该 ID；恢复该 ID 即可评分"))
   }
 }
 

@@ -8,16 +8,14 @@ package struct ScheduledAttempt: Sendable {
   package private(set) var grade: Grade
   /// True if the result was earned after the deadline.
   package private(set) var isLate: Bool = false
-  /// True if a learning platform marked the upload as late. By how much is unknown.
-  let isUploadLate: Bool
   private let deadline: Deadline?
   /// The last input that counts toward lateness.
   private var lastInput: Int
 
-  init(_ replayed: Grade, _ window: StudentWindow?, isHosted: Bool) {
+  /// - Parameter deadline: nil if no time is late.
+  init(_ replayed: Grade, _ window: StudentWindow?, deadline: Deadline?, isHosted: Bool) {
     grade = replayed
-    isUploadLate = replayed.has(.late)
-    deadline = window?.schedule.deadline
+    self.deadline = deadline
     lastInput = replayed.history.lastScoringInput
     guard replayed.status != .unreadable, !replayed.isPending else { return }
     if let window, !grade.has(.wrongSetup) { checkTimeLimit(window) }
@@ -32,6 +30,9 @@ package struct ScheduledAttempt: Sendable {
   }
 
   package var start: Int64 { grade.history.clock.start }
+  /// When the result was earned, in Unix seconds.
+  var finish: Int64 { grade.history.date(ofInput: lastInput) }
+  var lateDays: Int { isLate ? GradeRecord.days(in: finish - (deadline?.unixSeconds ?? 0)) : 0 }
   var beganLate: Bool { start > deadline?.unixSeconds ?? .max }
 
   /// The result without a penalty. A resumed exam keeps at least what it was submitted with.
@@ -53,7 +54,7 @@ package struct ScheduledAttempt: Sendable {
     let last = AttemptHistory.Milestone(inputs: lastInput, score: grade.points.score)
     for milestone in grade.history.milestones + [last] {
       let delay: Int64 = grade.history.date(ofInput: milestone.inputs) - deadline.unixSeconds
-      let deduction: Int = min(100, penalty * Int((max(0, delay) + 86_399) / 86_400))
+      let deduction: Int = min(100, penalty * GradeRecord.days(in: delay))
       let reduced = Points(
         score: milestone.score * (100 - deduction), maximum: points.maximum * 100)
       if reduced.exceeds(best.points) { best = (reduced, deduction) }
@@ -64,7 +65,7 @@ package struct ScheduledAttempt: Sendable {
   /// - Parameter best: the best score of any attempt at the deadline.
   func lateFlag(best: Points?) -> GradeFlag? {
     guard isLate, let deadline else { return nil }
-    let time: String = deadline.format(grade.history.date(ofInput: lastInput))
+    let time: String = deadline.format(finish)
     let event: Text =
       lastInput == 0
       ? Text("started at", "开始时间是") : Text("input \(lastInput) is from", "第 \(lastInput) 条输入的时间是")
@@ -88,9 +89,8 @@ package struct ScheduledAttempt: Sendable {
         lastInput = min(onTime, history.checkpointInput)
       }
     }
-    let finished: Int64 = history.date(ofInput: lastInput)
-    grade.finished = Timestamp(seconds: finished).text
-    isLate = finished > deadline?.unixSeconds ?? .max
+    grade.finished = Timestamp(seconds: finish).text
+    isLate = finish > deadline?.unixSeconds ?? .max
   }
 
   /// A shorter limit is valid, because the teacher may have raised it after this exam ended.

@@ -91,6 +91,11 @@ package struct GradescopeResults: Sendable {
           maximum: scaled(item.maximum, in: grade)),
         isPassed: isCredited && item.score == item.maximum, visibility: visibility.rawValue)
     }
+    if let note = grade.summary?.note, !isRejected {
+      tests.append(
+        test(Text("Grade", "成绩")[language], [note], isPassed: true, visibility: visibility.rawValue)
+      )
+    }
     defer { hasTests = true }
     return (hasTests ? ",\n" : "\n") + tests.map { "  " + $0.json() }.joined(separator: ",\n")
   }
@@ -103,7 +108,8 @@ package struct GradescopeResults: Sendable {
       "remarks": .array(remarks),
     ]
     let earned: Int = best.map(score) ?? 0
-    let result: String = hasUngraded && earned == 0 ? "null" : earned.points
+    // Gradescope documents only numbers, so an autograder, which has a total, never writes null.
+    let result: String = hasUngraded && earned == 0 && total == nil ? "null" : earned.points
     return
       "\n], \"score\": \(result), \"visibility\": \"\(visibility.rawValue)\", "
       + "\"stdout_visibility\": \"hidden\", \"extra_data\": \(extra.json())}\n"

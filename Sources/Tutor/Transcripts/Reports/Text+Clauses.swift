@@ -7,6 +7,12 @@ extension Text {
       parts.map(\.english).joined(separator: "; "), parts.map(\.chinese).joined(separator: "；"))
   }
 
+  /// Up to 20 names with commas between them.
+  package init(listing names: [String]) {
+    let shown: [String] = names.prefix(20) + (names.count > 20 ? ["…"] : [])
+    self.init(shown.joined(separator: ", "), shown.joined(separator: "、"))
+  }
+
   /// `1 task` or `2 tasks`.
   package init(counting count: Int, _ noun: String, _ chinese: String = "") {
     self.init("\(count) \(noun)" + (count == 1 ? "" : "s"), chinese)

@@ -9,6 +9,7 @@ export function gradeStates() {
     "in-progress": tr("In progress", "进行中"),
     "not-started": tr("Not started", "未开始"),
     final: tr("Final", "已确定"),
+    excused: tr("Excused", "免做"),
   };
 }
 

@@ -48,8 +48,8 @@ export class Gradebook {
         "footer",
         null,
         tr(
-          "The total adds up the final percentages. An asterisk marks a decision. Arrow keys move between grades.",
-          "总分为已确定的各项百分制成绩之和。星号表示教师做过决定。可用方向键在成绩之间移动。"
+          "The total adds up the final percentages, and is incomplete while a grade is missing or not final. An asterisk marks a decision. Arrow keys move between grades.",
+          "总分为已确定的各项百分制成绩之和；有成绩未提交或未确定时，总分不完整。星号表示教师做过决定。可用方向键在成绩之间移动。"
         )
       ),
     ];
@@ -76,7 +76,13 @@ export class Gradebook {
         { "data-key": student.id },
         el("th", { scope: "row" }, studentName(student), hasRoster && !student.onRoster && el("div", { class: "note" }, tr("Not on the roster", "不在名单中"))),
         assignments.map(({ id, title }, column) => el("td", null, this.cell(student, id, title || id, row === this.cursor[0] && column === this.cursor[1]))),
-        el("td", { class: "total" }, student.total)
+        el(
+          "td",
+          { class: "total" },
+          student.total,
+          student.maximum < maximum && `/${student.maximum}`,
+          student.incomplete && el("div", { class: "note" }, tr("incomplete", "不完整"))
+        )
       )
     );
     const total = el("th", { scope: "col" }, tr("Total", "总分"), el("div", { class: "note" }, tr(`of ${maximum}`, `满分 ${maximum}`)));

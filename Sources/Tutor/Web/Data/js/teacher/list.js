@@ -41,8 +41,20 @@ export function assignmentList(view, course) {
       { id: "assignments", class: "card" },
       rows.length > 0 ? teacherTable(tr("Assignments", "作业"), labels, rows) : tr("There are no assignments yet.", "还没有作业。")
     ),
+    course.unassigned.length > 0 && unassignedWork(course.unassigned),
     changeLog(course.changes, course),
   ];
+}
+
+/** @param {TeacherClass["unassigned"]} work */
+function unassignedWork(work) {
+  const title = tr("Work that matches no assignment", "未对应到作业的作答");
+  const note = tr(
+    "No assignment has these IDs, so this work is not graded. If you changed an ID, change it back.",
+    "没有作业使用这些 ID，因此这些作答未评分。如果你改过作业的 ID，请改回原来的值。"
+  );
+  const rows = work.map(({ id, learners }) => ({ key: id, cells: [el("code", null, id), el("bdi", null, learners.join(", "))] }));
+  return teacherCard("unassigned", title, el("p", { class: "note" }, note), teacherTable(title, ["ID", tr("Students", "学生")], rows));
 }
 
 /** @param {TeacherAssignment} assignment */

@@ -81,7 +81,7 @@ function linkedAssignment() {
 /** @param {StudentGrade} grade */
 function assignmentGrade({ state, percent, reason, comment }) {
   if (state === "not-started" && !comment) return null;
-  const title = percent === null ? tr("No final grade yet", "暂无最终成绩") : tr(`Final grade: ${percent}%`, `最终成绩：${percent}%`);
+  const title = state === "excused" ? tr("Excused", "免做") : percent === null ? tr("No final grade yet", "暂无最终成绩") : tr(`Final grade: ${percent}%`, `最终成绩：${percent}%`);
   return el(
     "div",
     { class: "course-grade", "data-state": state },

@@ -81,8 +81,19 @@ interface TeacherGrading {
 
 interface TeacherGradebook {
   assignments: { id: string; title: string; archived: boolean }[];
-  /** `grades` is by assignment ID. `total` is the sum of the final percentages, out of `maximum`. */
-  students: { id: string; name: string; onRoster: boolean; grades: Record<string, TeacherGrade>; total: number }[];
+  students: {
+    id: string;
+    name: string;
+    onRoster: boolean;
+    /** By assignment ID. */
+    grades: Record<string, TeacherGrade>;
+    /** The sum of the final percentages. */
+    total: number;
+    /** Without the assignments from which the student is excused. */
+    maximum: number;
+    /** True if a grade is neither final nor excused. */
+    incomplete: boolean;
+  }[];
   maximum: number;
   grading: TeacherGrading;
 }
@@ -162,6 +173,8 @@ interface TeacherClass {
   choices: Record<"lesson" | "quiz" | "exam", { id: string; name: string }[]>;
   /** Empty without a roster. `extraTime` is a percentage of each exam's minutes. */
   roster: { id: string; name: string; extraTime: number; extraDays: number }[];
+  /** Work whose assignment ID no file has. */
+  unassigned: { id: string; learners: string[] }[];
   /** The latest first. */
   changes: TeacherChange[];
 }

@@ -123,7 +123,7 @@ interface CourseLesson extends CourseWork {
 
 /** One student's grade in one assignment. */
 interface StudentGrade {
-  state: "not-started" | "in-progress" | "grading" | "held" | "missing" | "final";
+  state: "not-started" | "in-progress" | "grading" | "held" | "missing" | "final" | "excused";
   /** Null unless the state is `final`. */
   percent: number | null;
   /** What the attempt that counts earns so far, without a decided grade. */

@@ -1,0 +1,22 @@
+import Resources
+import Submissions
+import Transcripts
+
+extension Upload {
+  init(moodle status: GradeSheet.Status) {
+    self.init(
+      status.isLate ? .late(seconds: status.delay) : status.isSubmitted ? .onTime : .absent,
+      hasExtension: status.hasExtension,
+      evidence: Text("Moodle's status is \"\(status.text)\"", "Moodle 中的状态为“\(status.text)”"))
+  }
+
+  /// Nil unless Canvas named the file.
+  init?(canvasPath path: String) {
+    guard let isLate = LMSFileName.isMarkedLate(path) else { return nil }
+    let evidence: Text =
+      isLate
+      ? Text("Canvas marked the upload as LATE", "Canvas 将此文件标记为 LATE")
+      : Text("Canvas did not mark the upload as LATE", "Canvas 没有将此文件标记为 LATE")
+    self.init(isLate ? .late(seconds: nil) : .onTime, evidence: evidence)
+  }
+}

@@ -3,6 +3,7 @@ import LessonContent
 import LessonProofs
 import Resources
 import Terminal
+import Tree
 
 /// `kubestep check [LESSON…]`: proves the course.
 struct CheckCommand: ParsableCommand {
@@ -44,8 +45,11 @@ struct CheckCommand: ParsableCommand {
   @Option(help: .private) var shard: String?
   /// For the processes that `Proving` starts: leaves the problems of `course.yaml` to their parent.
   @Flag(help: .private) var worker: Bool = false
+  /// For `UploadCheck`: checks a zip in this one process, so that its limits cover all the work.
+  @Flag(help: .private) var upload: Bool = false
 
   mutating func run() throws {
+    if upload { try UploadCheck.begin(zip: names.first ?? "") }
     _ = try Languages.chosen(
       lang,
       lessons: lessons ?? names.first.flatMap { try? CourseFolder.path(named: $0, lessons: nil) })
@@ -67,8 +71,8 @@ struct CheckCommand: ParsableCommand {
       }
     }
     if shard == nil, !quick { targets = targets.map(\.sharded) }
-    if targets.count == 1, targets[0].shardCount == 1 {
-      status = max(status, try check(targets[0]))
+    if upload || targets.count == 1 && targets[0].shardCount == 1 {
+      for target in targets { status = max(status, try check(target)) }
     } else if !targets.isEmpty {
       var options: [String] = [
         "--seeds=\(seeds)", "--lang=" + (Languages.contentTag ?? CLIMessages.language.rawValue),
@@ -147,7 +151,13 @@ struct CheckCommand: ParsableCommand {
   /// Prints a result and returns its exit code.
   private func report(_ proof: CheckReport) -> Int32 {
     let proof: CheckReport = warningsAsErrors ? proof.withWarningsAsErrors : proof
-    Output.write(shard == nil ? proof.text : proof.json)
+    if upload {
+      for finding in proof.findings {
+        ChildProcess.reply(["failure": .string(finding.description)])
+      }
+    } else {
+      Output.write(shard == nil ? proof.text : proof.json)
+    }
     return proof.isBroken ? 3 : proof.holds ? 0 : 1
   }
 }

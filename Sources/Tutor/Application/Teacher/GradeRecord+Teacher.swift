@@ -12,6 +12,7 @@ extension GradeRecord {
     var tree: Value = summary(in: language).tree
     tree["basis"] = .string(basis)
     tree["decision"] = work.decision.map { choice($0.accepted, $0.percent) } ?? .null
+    if work.decision?.isExcused == true { tree["decision"]?["excused"] = true }
     tree["options"] = .array(
       options.map { option in
         var tree: Value = choice(option.accepted, option.percent)

@@ -11,6 +11,8 @@ extension TeacherDesk {
     var summary: Text = .none
     /// The students whose window changes; empty for the whole class.
     var learners: [String] = []
+    /// False for a change to grades alone.
+    var affectsWindows: Bool = true
   }
 
   /// Why a change is not stored.
@@ -56,9 +58,16 @@ extension TeacherDesk {
     return ["problem": ["field": field, "message": .string(refusal.text[request.language])]]
   }
 
-  static func preview(_ effects: [Text], warnings: [Text], _ request: WebRequest) -> Value {
+  /// - Parameter grades: nil for a change that cannot affect any.
+  static func preview(
+    _ effects: [Text], warnings: [Text], grades: GradeChanges?, _ request: WebRequest
+  ) -> Value {
     let list = { (texts: [Text]) in Value.array(texts.map { .string($0[request.language]) }) }
-    return ["problem": .null, "effects": list(effects), "warnings": list(warnings)]
+    return [
+      "problem": .null, "effects": list(effects + [grades?.summary].compactMap(\.self)),
+      "warnings": list(warnings + (grades?.warnings ?? [])),
+      "grades": grades?.tree(in: request.language) ?? [],
+    ]
   }
 
   private func store(_ change: Change, _ log: FileDescriptor, _ request: WebRequest) throws -> Value
@@ -75,7 +84,11 @@ extension TeacherDesk {
         old: entry?.assignment?.file, new: new, learners: change.learners,
         students: entry?.assignment.map(progress) ?? [], others: entries.compactMap(\.assignment),
         course: course)
-      return Self.preview(preview.effects, warnings: preview.warnings, request)
+      var changes: GradeChanges? = entry?.assignment.map { _ in GradeChanges() }
+      if let old = entry?.assignment { try changes?.compare(old, new, in: grades) }
+      return change.affectsWindows
+        ? Self.preview(preview.effects, warnings: preview.warnings, grades: changes, request)
+        : Self.preview([], warnings: [], grades: changes, request)
     }
     let old: String? = try? AssignmentFile.text(at: path)
     guard text != old else { return ["problem": .null] }

@@ -31,12 +31,28 @@ extension TeacherDesk {
     let kept: [Value] = zip(stored, file.decisions)
       .filter { !replaced.contains(file.enrollment.key($1.learner)) }.map(\.0)
     change.draft.set("decisions", (kept + added).isEmpty ? nil : .array(kept + added))
+    change.affectsWindows = false
     let result: AssignmentFile = try validated(change).file
     change.summary = Text(
       joining: learners.map { id in
         let text: Text = result.decision(for: id)?.summary ?? Text("decision removed", "已撤销决定")
         return Text("\(id): \(text.english)", "\(id)：\(text.chinese)")
       })
+    return change
+  }
+
+  /// Gives everyone full credit for an item, or takes that back.
+  func credit(_ request: WebRequest) throws -> Change {
+    var (change, assignment): (Change, AssignmentFolder.Assignment) = try open(request)
+    let item: String = try request.string("item").inOneLine
+    let isGiven: Bool = request.fields["remove"] != true
+    let ids: [String] = assignment.file.fullCredit.filter { $0 != item } + (isGiven ? [item] : [])
+    change.draft.set("fullCredit", ids.isEmpty ? nil : .array(ids.map(Value.string)))
+    change.affectsWindows = false
+    change.summary =
+      isGiven
+      ? Text("full credit for \(item)", "\(item) 按满分计")
+      : Text("full credit for \(item) removed", "\(item) 不再按满分计")
     return change
   }
 
@@ -59,6 +75,7 @@ extension TeacherDesk {
       }
       entry["basis"] = .string(record.basis)
     }
+    if fields["excused"] == true { entry["excused"] = true }
     let lines: [Substring] = (fields["comment"]?.string ?? "").split(whereSeparator: \.isNewline)
     let comment: String = lines.map { String($0).inOneLine }.joined(separator: "\n").trimmed
     if !comment.isEmpty { entry["comment"] = .string(comment) }

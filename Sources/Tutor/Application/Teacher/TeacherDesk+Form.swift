@@ -19,7 +19,7 @@ extension TeacherDesk {
       draft: AssignmentDraft(stored?.assignment.text ?? "format: 1\n"))
     if stored == nil, let source = request.fields["from"]?.string {
       change.draft = AssignmentDraft(try assignments.find(source).text)
-      for name in ["closed", "archived", "accommodations", "decisions"] {
+      for name in ["closed", "archived", "accommodations", "decisions", "fullCredit"] {
         change.draft.set(name, nil)
       }
     }

@@ -30,7 +30,12 @@ extension TeacherDesk {
     let name: String =
       Lesson.id(forName: String(given.dropLast(given.lowercased().hasSuffix(".zip") ? 4 : 0)))
       + ".zip"
-    let ids: [String] = try Self.lessonIDs(in: bytes, named: name)
+    let digest: String = Self.digest(name + (try request.string("base64")))
+    let check: UploadCheck =
+      try checkedUpload.flatMap { $0.digest == digest ? $0.check : nil }
+      ?? UploadCheck(bytes, named: name)
+    checkedUpload = (digest, check)
+    let ids: [String] = check.lessons
     let list: String = ids.prefix(20).joined(separator: ", ") + (ids.count > 20 ? ", …" : "")
     let summary = Text(
       "\(name) has \(Text(counting: ids.count, "lesson").english): \(list).",
@@ -41,28 +46,11 @@ extension TeacherDesk {
       let warning = Text(
         "It replaces the present \(name). Attempts that have begun keep their version.",
         "现有的 \(name) 将被替换。已开始的作答仍使用原来的版本。")
-      return Self.preview([summary], warnings: old == nil ? [] : [warning], request)
+      return Self.preview(
+        [summary], warnings: check.warnings + (old == nil ? [] : [warning]), grades: nil, request)
     }
     if let old { try AtomicFile.write(old.fileBytes, to: target + ".previous") }
     try write(bytes: bytes, to: target, assignment: "", summary, log, request)
     return ["problem": .null]
-  }
-
-  private static func lessonIDs(in bytes: [UInt8], named name: String) throws -> [String] {
-    let folder: String = try FileSystem.makeTemporaryDirectory()
-    defer { FileSystem.removeTree(folder) }
-    try AtomicFile.write(bytes, to: folder + "/" + name)
-    do {
-      let loaded = try LoadedCourse(folder + "/" + name)
-      return try loaded.course.present.map { try loaded.lesson($0.id).id }
-    } catch let error as ExitError {
-      let place: String =
-        (error.place.path ?? name).replacing(folder + "/", with: "")
-        + (error.place.line.map { ":\($0)" } ?? "")
-      let text: Text = error.text ?? .none
-      throw Refusal(
-        nil, "\(place): " + text.english.replacing(folder + "/", with: ""),
-        "\(place)：" + text.chinese.replacing(folder + "/", with: ""))
-    }
   }
 }

@@ -21,7 +21,15 @@ extension TeacherDesk {
     guard !request.isPreview else {
       let own: [Text] =
         upload.map { $0.roster.warnings.prefix(20) + $0.roster.ignoredColumns } ?? []
-      return Self.preview([summary], warnings: own + warnings(enrollment), request)
+      var changes = GradeChanges()
+      for old in assignments.current().valid {
+        var file: AssignmentFile = old.file
+        file.enrollment = enrollment
+        let new = AssignmentFolder.Assignment(
+          file: file, factory: old.factory, text: old.text, settings: "")
+        try changes.compare(old, new, in: grades)
+      }
+      return Self.preview([summary], warnings: own + warnings(enrollment), grades: changes, request)
     }
     if let old = Disk.read(path).text { try AtomicFile.write(old, to: path + ".previous") }
     try write(upload?.roster.text, to: path, assignment: "", summary, log, request)

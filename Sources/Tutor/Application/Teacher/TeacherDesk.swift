@@ -13,7 +13,8 @@ import Tree
 final class TeacherDesk {
   enum Action: String {
     case assignments, overview, gradebook, export, regrade, compare, replay, worksheet
-    case save, close, reopen, archive, restore, extend, grant, resume, accommodate, decide, roster,
+    case save, close, reopen, archive, restore, extend, grant, resume, accommodate, decide, credit,
+      roster,
       lessons
     /// The GET request for the URL that `replay` returns.
     case replayPage
@@ -24,6 +25,8 @@ final class TeacherDesk {
   let grades: ClassGrades
   let grading: BackgroundGrading
   let course: SessionFactory
+  /// The latest lesson zip that was checked, because a preview and then the change need the result.
+  var checkedUpload: (digest: String, check: UploadCheck)?
   private var watched: [String: ClassProgress] = [:]
 
   var assignments: AssignmentFolder { grades.assignments }
@@ -66,6 +69,7 @@ final class TeacherDesk {
     case .extend: return change(request, with: extend)
     case .grant: return change(request, with: grant)
     case .decide: return change(request, with: decide)
+    case .credit: return change(request, with: credit)
     case .replay: return try replayLink(request)
     case .replayPage: try startReplay(request)
     case .worksheet: try startWorksheet(request)
@@ -106,6 +110,7 @@ final class TeacherDesk {
       file: assignment.file, students: students, entries: grades.entries(of: assignment),
       outline: watched[assignment.file.id]?.outline ?? StepOutline(), language: language
     ).tree
+    tree["fullCredit"] = .array(assignment.file.fullCredit.map(Value.string))
     tree["accommodations"] = .array(accommodations(of: assignment))
     tree["grading"] = status
     return tree

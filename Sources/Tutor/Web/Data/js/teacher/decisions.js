@@ -43,12 +43,12 @@ export function percentInput() {
 /**
  * A decision replaces the earlier one, so it repeats the comment.
  * @param {TeacherGraded} student
- * @param {{accept?: string[], percent?: number | null} | null} choice
+ * @param {{accept?: string[], percent?: number | null, excused?: boolean} | null} choice
  * @param {string} [comment]
  * @returns {TeacherDecision}
  */
 export function decisionFor({ id, grade }, choice, comment = grade.comment) {
-  return { learner: id, accept: choice?.accept, percent: choice?.percent, comment: comment.trim() || undefined, basis: grade.basis };
+  return { learner: id, accept: choice?.accept, percent: choice?.percent, excused: choice?.excused, comment: comment.trim() || undefined, basis: grade.basis };
 }
 
 /**
@@ -85,6 +85,10 @@ export function decideGrade(view, id, find) {
   }).open();
 }
 
+function excuseLabel() {
+  return tr("Excuse from this assignment", "免做这份作业");
+}
+
 /**
  * Each choice's value is its decision in JSON.
  * @param {TeacherGrade} grade
@@ -93,6 +97,7 @@ function gradeChoices(grade) {
   const choices = new Map([["null", hasDecision(grade) ? tr("Undo the decision", "撤销决定") : tr("No decision", "不做决定")]]);
   if (hasDecision(grade) && grade.decision?.percent === null) choices.set(JSON.stringify(grade.decision), tr("Keep my decision", "维持原决定"));
   for (const { label, accept, percent, result } of grade.options) choices.set(JSON.stringify({ accept, percent }), `${label} → ${result}%`);
+  if (!grade.decision?.excused) choices.set(JSON.stringify({ excused: true }), excuseLabel());
   return [...choices];
 }
 
@@ -107,6 +112,7 @@ export function decideGrades(view, students, done) {
   const outcome = (student, { choice, percent, comment }) => {
     const text = comment?.trim() || undefined;
     if (choice === "percent") return percent ? { decision: decisionFor(student, { percent: Number(percent) }, text), result: `${percent}%` } : null;
+    if (choice === "excuse") return { decision: decisionFor(student, { excused: true }, text), result: tr("Excused", "免做") };
     if (choice === "undo") return hasDecision(student.grade) ? { decision: decisionFor(student, null, text), result: tr("no decision", "撤销决定") } : null;
     const option = student.grade.options.find(({ label }) => label === choice);
     return option ? { decision: decisionFor(student, option, text), result: `${option.result}%` } : null;
@@ -114,6 +120,7 @@ export function decideGrades(view, students, done) {
   /** @type {TeacherDialog<"decide">["body"]} */
   const body = (values, problem) => {
     const choices = new Map(students.flatMap(({ grade }) => grade.options.map(({ label }) => [label, label])));
+    choices.set("excuse", excuseLabel());
     if (students.some(({ grade }) => hasDecision(grade))) choices.set("undo", tr("Undo the decisions", "撤销决定"));
     const items = students.map((student) => {
       const result = outcome(student, values)?.result ?? tr("unchanged", "不变");

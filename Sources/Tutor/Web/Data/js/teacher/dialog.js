@@ -102,6 +102,7 @@ export class ChangeDialog {
         { class: "teacher-preview", role: "status" },
         this.isChecking && el("p", { class: "note" }, tr("Checking the result…", "正在预览结果…")),
         preview?.effects?.map((effect) => el("p", { class: "effect" }, effect)),
+        changedGrades(preview?.grades || []),
         preview?.warnings?.map((warning) => el("p", { class: "warning" }, el("b", null, tr("Warning: ", "注意：")), warning))
       ),
       problemText(problem && !content.querySelector('[aria-invalid="true"]') ? problem.message : null),
@@ -113,4 +114,13 @@ export class ChangeDialog {
       )
     );
   }
+}
+
+/** @param {NonNullable<TeacherSaved["grades"]>} grades */
+function changedGrades(grades) {
+  const hasSeveralAssignments = grades.some(({ assignment }) => assignment !== grades[0].assignment);
+  const items = grades.map(({ learner, assignment, before, after }) =>
+    el("li", null, el("div", null, el("bdi", null, learner), hasSeveralAssignments && ` · ${assignment}`), el("span", { class: "number" }, `${before} → ${after}`))
+  );
+  return items.length > 0 && el("ul", { class: "counts", tabindex: 0, "aria-label": tr("Grades that change", "会改变的成绩") }, items);
 }

@@ -2,6 +2,7 @@ import { el, tr } from "../base.js";
 import { gradeReason } from "../report/grade.js";
 import { rowButton, teacherButton, teacherCard, teacherTable } from "./controls.js";
 import { decideGrades, decisionFor } from "./decisions.js";
+import { ChangeDialog } from "./dialog.js";
 import { GradeFilter, noStudentsText } from "./filter.js";
 import { gradingStatus } from "./grading.js";
 import { attemptLinks, gradeBadge, hasDecision, studentName } from "./record.js";
@@ -98,12 +99,16 @@ export class AssignmentGrades {
   }
 
   /** @param {TeacherDecision} decision One that decides nothing. */
-  async remove(decision) {
+  remove(decision) {
     // The button that was pressed is about to disappear.
     document.activeElement?.closest(".actions")?.querySelector("button")?.focus();
-    const problem = await this.view.client.change("decide", { id: this.view.id, ...decision });
-    const done = decision.comment ? tr("The decision is undone. Your comment is kept.", "决定已撤销，评语仍保留。") : tr("The decision is undone.", "决定已撤销。");
-    this.view.didChange(problem ? problem.message : done);
+    new ChangeDialog(this.view, {
+      title: tr(`Undo the decision for ${decision.learner}?`, `要撤销对 ${decision.learner} 的决定吗？`),
+      verb: tr("Undo", "撤销"),
+      action: "decide",
+      request: () => ({ id: this.view.id, ...decision }),
+      done: decision.comment ? tr("The decision is undone. Your comment is kept.", "决定已撤销，评语仍保留。") : tr("The decision is undone.", "决定已撤销。"),
+    }).open();
   }
 
   /** @param {TeacherOverview["unmatchedDecisions"]} decisions */

@@ -22,7 +22,7 @@ export function gradeBadge(grade) {
 
 /** @param {TeacherGrade} grade A comment alone decides nothing. */
 export function hasDecision({ decision }) {
-  return decision !== null && (decision.percent !== null || decision.accept.length > 0);
+  return decision !== null && (decision.percent !== null || decision.accept.length > 0 || decision.excused === true);
 }
 
 /**

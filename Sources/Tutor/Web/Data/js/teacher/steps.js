@@ -1,7 +1,8 @@
 import { el, fillElement, tr } from "../base.js";
 import { StepGrid } from "../report/grid.js";
 import { hardestSteps } from "../report/report.js";
-import { teacherCard } from "./controls.js";
+import { rowButton, teacherCard, teacherTable } from "./controls.js";
+import { ChangeDialog } from "./dialog.js";
 import { replayAddress } from "./replay.js";
 import { LiveStudents } from "./students.js";
 
@@ -57,7 +58,39 @@ export function liveSteps(view, overview) {
     ),
     grids.length > 0 && view.students.filters(overview),
     grids.map((grid) => grid.element),
+    creditCard(view, overview),
   ];
+}
+
+/**
+ * The items with points, each with a button that gives everyone full credit.
+ * @param {AssignmentView} view
+ * @param {TeacherOverview} overview
+ */
+function creditCard(view, { report, fullCredit }) {
+  const titles = new Map(fullCredit.map((id) => [id, id]));
+  report.groups.forEach(({ steps }, group) => {
+    const scored = new Set(report.rows.flatMap((row) => (row.group === group ? row.cells : [])).filter((cell) => cell[6] > 0).map(([step]) => step));
+    for (const { id, title } of steps.filter((step, index) => scored.has(index))) titles.set(id, tr(...title));
+  });
+  const rows = [...titles].map(([item, title]) => {
+    const remove = fullCredit.includes(item);
+    const verb = remove ? tr("Take back the credit", "取消满分") : tr("Give full credit", "给予满分");
+    const ask = () =>
+      new ChangeDialog(view, {
+        title: remove ? tr("Take back the full credit?", "要取消这一题的满分吗？") : tr("Give everyone full credit?", "要给所有人这一题的满分吗？"),
+        text: title,
+        verb,
+        action: "credit",
+        request: () => ({ id: view.id, item, remove }),
+        done: tr("The grades are updated.", "成绩已更新。"),
+      }).open();
+    return { key: item, cells: [title, remove ? tr("Full credit", "按满分计") : tr("As earned", "按实际得分"), el("div", null, rowButton("credit", verb, title, ask))] };
+  });
+  const title = tr("Credit for a faulty item", "为有误的题目给分");
+  const note = tr("If a question or a task was wrong, everyone who has begun the assignment can get its points.", "如果某道题或任务有误，可以让所有已开始作业的学生得到它的分数。");
+  const labels = [tr("Item", "题目"), tr("Points", "得分"), tr("Actions", "操作")];
+  return rows.length > 0 && teacherCard("credit", title, el("p", { class: "note" }, note), teacherTable(title, labels, rows));
 }
 
 /**

@@ -28,6 +28,8 @@ interface TeacherActions {
   accommodate: [request: TeacherEdit & { key: string; values?: TeacherAccommodation["values"] }, response: TeacherSaved];
   /** Replaces one decision, or several at once. */
   decide: [request: TeacherEdit & (TeacherDecision | { decisions: TeacherDecision[] }), response: TeacherSaved];
+  /** Gives everyone full credit for a step, question or task, or with `remove` takes it back. */
+  credit: [request: TeacherEdit & { item: string; remove?: boolean }, response: TeacherSaved];
   /** Replaces the roster, or without `base64` removes it. */
   roster: [request: { base64?: string; preview?: boolean }, response: TeacherSaved];
   /** The inputs of two students, aligned. */
@@ -47,12 +49,13 @@ interface TeacherEdit {
   preview?: boolean;
 }
 
-/** Without `accept`, `percent` and `comment`, it removes the decision. */
+/** Without `accept`, `percent`, `excused` and `comment`, it removes the decision. */
 interface TeacherDecision {
   learner: string;
   accept?: string[];
   /** 0 to 100, with up to two decimals. */
   percent?: number | null;
+  excused?: boolean;
   /** For the student; up to 1,000 characters. */
   comment?: string;
   /** The `basis` of the grade that the teacher saw. The decision is refused if it has changed since. */
@@ -63,7 +66,7 @@ interface TeacherDecision {
 interface TeacherGrade extends StudentGrade {
   /** Decisions that would make the grade final, each with its result. */
   options: { label: string; accept: string[]; percent: number | null; result: number }[];
-  decision: { accept: string[]; percent: number | null } | null;
+  decision: { accept: string[]; percent: number | null; excused?: boolean } | null;
   basis: string;
   /** Oldest first, numbered from 1. `score` is "" while it is unknown. */
   attempts: { score: string; started: number; isLate: boolean }[];
@@ -185,6 +188,8 @@ interface TeacherSaved {
   /** Sentences about the result, such as the end time; only in a preview. */
   effects?: string[];
   warnings?: string[];
+  /** The grades that would change, each as a percentage or a state. */
+  grades?: { learner: string; assignment: string; before: string; after: string }[];
 }
 
 interface TeacherStudent {
@@ -215,6 +220,8 @@ interface TeacherOverview {
   now: number;
   students: TeacherStudent[];
   accommodations: TeacherAccommodation[];
+  /** The IDs of the items for which everyone gets full points. */
+  fullCredit: string[];
   /** Decisions whose ID matches no student. `decide` removes them. */
   unmatchedDecisions: { learner: string; summary: string }[];
   /** Unusually similar runs. Being listed holds no grade. */

@@ -46,7 +46,8 @@ struct IntegrityCommand: ParsableCommand {
     var texts = (Disk.list(transcripts) ?? []).filter { $0.hasSuffix(".cast") }
       .compactMap { Disk.read(transcripts + "/" + $0).text }
     for item in classroom.course.present {
-      texts.append(try LessonRecording(classroom.lesson(item.id), factory).text)
+      texts.append(
+        try LessonRecording(classroom.lesson(item.id), factory, makesMistakes: true).text)
     }
     let entries = try texts.map { text in
       let grade = Grader(factory: factory).grade(text, file: "")

@@ -55,10 +55,11 @@ struct WebRoutes: Sendable {
     }
     guard let body = request.body else {
       if isTeacher, path.isEmpty { return .redirect("teacher/") }
-      if isTeacher, (4...5).contains(path.count), path[0] == "replay" {
+      if isTeacher, (4...5).contains(path.count), ["replay", "lesson"].contains(path[0]) {
         let keys: Value = .array(path[2...].map(Value.string))
         return enqueue(
-          .teacher, ["action": "replayPage", "language": .string(path[1]), "keys": keys])
+          .teacher,
+          ["action": .string(path[0] + "Page"), "language": .string(path[1]), "keys": keys])
       }
       guard path == [""] else { return .notFound }
       return .content(page.html, type: "text/html", policy: page.contentSecurityPolicy)

@@ -7,7 +7,6 @@ import Submissions
 import Terminal
 import Transcripts
 import Tree
-import Web
 
 /// `kubestep grade PATH…`.
 struct GradeCommand: ParsableCommand {
@@ -186,7 +185,7 @@ struct GradeCommand: ParsableCommand {
       Output.message(filled.summary)
       throw ExitError(status: filled.exitCode)
     }
-    if let folder { try writeIndex(grades, file, to: folder) }
+    if let folder { try folder.writeIndex(of: grades, file, course: factory) }
     throw ExitError(
       status: try showStory(grades, factory, play: play) ?? report(grades, to: destination))
   }
@@ -294,20 +293,6 @@ struct GradeCommand: ParsableCommand {
 
   private func readRoster(_ path: String) throws -> Roster {
     try Roster(file: path, encoding: encoding)
-  }
-
-  private func writeIndex(
-    _ gradebook: Gradebook, _ assignment: AssignmentFile?, to folder: ReportFolder
-  ) throws {
-    var report = ClassReport(language: CLIMessages.language)
-    try gradebook.read { grade, _ in
-      report.add(grade)
-      if let page = grade.page { folder.keep(page) }
-    }
-    let data = report.tree(assignment: assignment?.id, due: assignment?.schedule.deadline?.text)
-    try folder.finish(index: ClassReportPage.html(data, language: CLIMessages.language))
-    let path = folder.indexPath.inOneLine
-    Output.write(localized("Wrote \(path).\n", "已写入 \(path)。\n"))
   }
 
   /// Returns the highest exit code of all rows.

@@ -30,6 +30,8 @@ struct TranscriptCommand: ParsableCommand {
     @Option(help: .language) var lang: String?
     @Option(help: .lessons) var lessons: String?
     @Flag(help: .private) var worker: Bool = false
+    /// For `LessonPage`: the argument is a lesson's ID.
+    @Flag(help: .private) var lessonPage: Bool = false
 
     private var limits: Limits { Limits(seconds: limit) }
 
@@ -38,6 +40,11 @@ struct TranscriptCommand: ParsableCommand {
       if lessons != nil { _ = try CourseFiles.folder(lessons) }
       try limits.check()
       if worker { return try PageWorker.run(lessons: lessons, file: file, limits) }
+      if lessonPage {
+        let destination = try ReportDestination(path: output, inputs: [])
+        try destination.write(LessonPage.html(of: file, lessons: lessons, limits))
+        return try destination.finish()
+      }
       let text = try TranscriptFiles.text(file)
       let transcript = try TranscriptFiles.parse(text, path: file)
       let destination = try ReportDestination(path: output, inputs: [file])

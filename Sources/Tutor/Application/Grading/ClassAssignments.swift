@@ -21,9 +21,9 @@ final class ClassAssignments {
   }
 
   /// The course that a transcript's assignment names, or else the usual one.
-  func factory(for text: String, at path: String) -> SessionFactory {
-    guard let state = StudentFolder.path(containing: path), let start = SessionStart(heading: text),
-      let factory = find(start.assignment, near: state)?.factory, factory.folder != course.folder
+  func factory(of assignment: @autoclosure () -> String, at path: String) -> SessionFactory {
+    guard let state = StudentFolder.path(containing: path),
+      let factory = find(assignment(), near: state)?.factory, factory.folder != course.folder
     else { return course }
     return factory
   }

@@ -28,7 +28,8 @@ enum GradeWorker {
         grader.assignment = try AssignmentFile(text, path: "", grader.factory)
       } else if let text = job["transcript"]?.string {
         if grader.assignment == nil {
-          grader.factory = classAssignments.factory(for: text, at: job["file"]?.string ?? "")
+          grader.factory = classAssignments.factory(
+            of: SessionStart(heading: text)?.assignment ?? "", at: job["file"]?.string ?? "")
         }
         grader.due = job["due"]?.int
         grader.attempts = job["attempts"]?.int.map { Int($0) }

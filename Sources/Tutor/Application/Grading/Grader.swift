@@ -154,6 +154,7 @@ package struct Grader {
       grade.history.checkpoint = .init(inputs: replay.played, exam.itemsAtTimeLimit, since: &scores)
       grade.history.checkpointInput = replay.lastScoringInput ?? 0
     }
+    outline?.firstTries = last.firstTries(grade.items, in: transcript, lessons: lessons)
     grade.outline = outline
     grade.isCompleted = last.replay.session.isFinished || last.isUnsubmitted && grade.lines > 0
     grade.replayedVersion = last.edition.lesson.map { String($0.version) } ?? ""

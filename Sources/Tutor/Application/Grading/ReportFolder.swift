@@ -10,6 +10,7 @@ import Submissions
 final class ReportFolder {
   private static let index: String = "index.html"
   private static let replayPrefix: String = "replay-"
+  private static let lessonPrefix: String = "lesson-"
 
   private let path: String
   private var isCreated: Bool = false
@@ -44,12 +45,27 @@ final class ReportFolder {
 
   /// The path for the next replay page. Its digest keeps the links of an earlier index from leading
   /// to another student's work if this run is interrupted.
-  func nextReplay(of transcript: [UInt8]) -> String {
+  func nextReplay(of transcript: [UInt8]) -> String { nextPath(Self.replayPrefix, for: transcript) }
+
+  /// Writes the page of a lesson, and returns its file name.
+  func add(lessonPage page: String) throws -> String {
+    let path: String = nextPath(Self.lessonPrefix, for: Array(page.utf8))
+    try Disk.at(path) { try Self.write(page, to: path) }
+    let name = String(path.split(separator: "/").last ?? "")
+    keep(name)
+    return name
+  }
+
+  private static func isPage(_ name: some StringProtocol) -> Bool {
+    name.hasPrefix(replayPrefix) || name.hasPrefix(lessonPrefix)
+  }
+
+  private func nextPath(_ prefix: String, for content: [UInt8]) -> String {
     let count = String(issued.count + 1)
     let number = String(repeating: "0", count: max(0, 4 - count.count)) + count
-    let digest = SHA256.bytes(of: transcript).prefix(4)
+    let digest = SHA256.bytes(of: content).prefix(4)
       .map { String(Int($0) + 256, radix: 16).dropFirst() }.joined()
-    let stem = Self.replayPrefix + number + "-" + digest
+    let stem = prefix + number + "-" + digest
     var (name, copy) = (stem + ".html", 1)
     while !isAvailable(name) {
       copy += 1
@@ -65,7 +81,7 @@ final class ReportFolder {
   func contains(_ submission: Submission) -> Bool {
     if case .transcript = submission.content { return false }
     let name = submission.path.split(separator: "/").last ?? ""
-    guard name == Self.index || name.hasPrefix(Self.replayPrefix) && name.contains(".html") else {
+    guard name == Self.index || Self.isPage(name) && name.contains(".html") else {
       return false
     }
     let parent = Disk.folder(of: submission.path)
@@ -77,7 +93,7 @@ final class ReportFolder {
     try checkIndex()
     try Disk.at(indexPath) { try Self.write(index, to: indexPath) }
     for name in Disk.list(path) ?? []
-    where name.hasPrefix(Self.replayPrefix) && !linked.contains(name) {
+    where Self.isPage(name) && !linked.contains(name) {
       if isOurs(name) || isAbandoned(name) { FileSystem.removeFile(location(of: name)) }
     }
   }

@@ -1,6 +1,7 @@
 import Console
 import Lessons
 import PracticeSessions
+import Resources
 import Transcripts
 
 /// The replay of one part of a transcript on the edition that matches it best.
@@ -17,6 +18,8 @@ struct Reproduction {
   /// The items that each input changed.
   private(set) var changedItems: [[ScoredItem]] = []
   private(set) var milestones: [AttemptHistory.Milestone] = []
+  /// By task of a lesson: the goal that failed when the learner first had trouble with it.
+  private(set) var failedGoals: [String: Text] = [:]
   /// An exam's replay just before its first input after the deadline.
   private(set) var examAtDeadline: Replay?
 
@@ -83,6 +86,13 @@ struct Reproduction {
       }
       _ = replay.next()
       changedItems.append(replay.changedItems)
+      for item in replay.changedItems where item.kind == "task" && failedGoals[item.id] == nil {
+        guard item.outcome == .skipped || item.outcome == .open && !item.isUntouched else {
+          continue
+        }
+        failedGoals[item.id] =
+          ((item.outcome == .open ? replay.session : before) as? Walkthrough)?.failedGoal
+      }
       invitations.add(
         line, at: index, from: before, to: replay.session,
         isListed: InputProfile.isListed(transcript.lines[index].record, in: invitations))

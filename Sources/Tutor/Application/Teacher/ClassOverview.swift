@@ -18,11 +18,13 @@ struct ClassOverview {
 
   var tree: Value {
     var report = ClassReport(language: language)
+    var firstAttempts = ClassReport(language: language)
     var counts: [[String]: Int] = [:]
     for student in students {
-      guard let attempt = student.attempt else { continue }
-      report.add(grade(student.id, attempt))
-      for (id, answers) in attempt.mistakes {
+      if let attempt = student.attempt { report.add(grade(student.id, attempt)) }
+      guard let first = student.first else { continue }
+      firstAttempts.add(grade(student.id, first))
+      for (id, answers) in first.mistakes {
         for answer in answers { counts[[id, answer[language]], default: 0] += 1 }
       }
     }
@@ -39,6 +41,7 @@ struct ClassOverview {
       "similar": .array(similarRuns), "unmatchedDecisions": .array(unmatchedDecisions),
       "wrongAnswers": .array(wrong),
       "report": report.tree(assignment: file.id, due: file.schedule.due?.text),
+      "firstAttempts": firstAttempts.tree(assignment: file.id, due: nil),
     ]
   }
 

@@ -6,7 +6,7 @@ import Resources
 import Transcripts
 import Tree
 
-/// Each student's latest attempt at one assignment. It only reads `data/`, and parses a transcript
+/// Each student's first and latest attempt at one assignment. It only reads `data/`, and parses a transcript
 /// again only when it changes.
 @MainActor
 final class ClassProgress {
@@ -17,6 +17,8 @@ final class ClassProgress {
     var path: String?
     /// Nil also if the transcript is damaged.
     var attempt: RecordedAttempt?
+    /// The first attempt with input, which shows the mistakes that a retry no longer has.
+    var first: RecordedAttempt?
   }
 
   let factory: SessionFactory
@@ -33,12 +35,18 @@ final class ClassProgress {
   /// One for each of the class's `learners`.
   func students(of file: AssignmentFile, in grades: ClassGrades) -> [Student] {
     let present: [Student] = grades.students.map { student in
-      guard let last = student.attempts(at: file).last, last.isCurrent(for: file) else {
+      let files: [AttemptFile] = student.attempts(at: file)
+      guard let last = files.last, last.isCurrent(for: file) else {
         return Student(id: student.learner)
       }
-      return Student(
+      var row = Student(
         id: student.learner, number: last.number, path: last.path,
         attempt: attempt(at: last.path, stamp: last.stamp))
+      for earlier in files
+      where !earlier.isSuperseded && row.first?.transcript.lines.isEmpty != false {
+        row.first = attempt(at: earlier.path, stamp: earlier.stamp)
+      }
+      return row
     }
     return present + grades.learners.dropFirst(present.count).map { Student(id: $0) }
   }
@@ -53,7 +61,7 @@ final class ClassProgress {
       attempt = RecordedAttempt(
         transcript, items: items(of: start), lessons: factory.lessons(of: transcript)
       ) {
-        wording(of: $1, at: $0, start)
+        (start.kind == "quiz" ? question($0, start) : nil)?.wording(of: $1) ?? Text($1, $1)
       }
     }
     cache[path] = (stamp, attempt)
@@ -86,19 +94,5 @@ final class ClassProgress {
     (try? factory.classroom().practice(for: "quiz"))?.question(id).flatMap {
       try? QuizQuestion($0, seed: start.seed)
     }
-  }
-
-  /// Each student sees a quiz's choices in another order, so their letters are replaced by their text.
-  private func wording(of answer: String, at id: String, _ start: SessionStart) -> Text {
-    guard start.kind == "quiz", let options = question(id, start)?.options, !options.isEmpty else {
-      return Text(answer, answer)
-    }
-    var texts: [Text] = answer.split(whereSeparator: ", ".contains).map { word in
-      options.indices.first { AnswerReader.letter(at: $0) == word }
-        .flatMap { options[$0].firstParagraph } ?? Text(String(word), String(word))
-    }
-    if question(id, start)?.form == "choices" { texts.sort { $0.english < $1.english } }
-    return Text(
-      texts.map(\.english).joined(separator: " / "), texts.map(\.chinese).joined(separator: " / "))
   }
 }

@@ -33,14 +33,17 @@ extension TeacherDesk {
   func startReplay(_ request: WebRequest) throws {
     let (path, lessons): (String, String?) = try transcript(request.strings("keys"), request)
     try start(request) { folder in
-      let html: String = try WebJob.page(of: path, lessons: lessons, in: folder, request)
-      guard
-        let policy = html.utf8Lines.prefix(8).map({ String(decoding: $0, as: UTF8.self) })
-          .first(where: { $0.contains("Content-Security-Policy") })?
-          .split(separator: "\"").dropLast().last
-      else { throw WebError.noPage }
-      return .content(html, type: "text/html", policy: policy + "; frame-ancestors 'none'")
+      try Self.response(page: WebJob.page(of: path, lessons: lessons, in: folder, request))
     }
+  }
+
+  nonisolated static func response(page html: String) throws -> ServerResponse {
+    guard
+      let policy = html.utf8Lines.prefix(8).map({ String(decoding: $0, as: UTF8.self) })
+        .first(where: { $0.contains("Content-Security-Policy") })?
+        .split(separator: "\"").dropLast().last
+    else { throw WebError.noPage }
+    return .content(html, type: "text/html", policy: policy + "; frame-ancestors 'none'")
   }
 
   func startExport(_ request: WebRequest) throws {
@@ -108,7 +111,7 @@ extension TeacherDesk {
     }
   }
 
-  private func start(
+  func start(
     _ request: WebRequest, _ job: @escaping @Sendable (String) throws -> ServerResponse
   ) throws {
     guard WebJob.count < 3 else {

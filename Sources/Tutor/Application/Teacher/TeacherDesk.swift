@@ -12,12 +12,12 @@ import Tree
 @MainActor
 final class TeacherDesk {
   enum Action: String {
-    case assignments, overview, gradebook, export, regrade, compare, replay, worksheet
+    case assignments, overview, gradebook, reteach, export, regrade, compare, replay, worksheet
     case save, close, reopen, archive, restore, extend, grant, resume, accommodate, decide, credit,
       roster,
       lessons
-    /// The GET request for the URL that `replay` returns.
-    case replayPage
+    /// The GET requests for the URLs that `replay` and `reteach` return.
+    case replayPage, lessonPage
   }
 
   let settings: WebSettings
@@ -52,6 +52,8 @@ final class TeacherDesk {
     case .assignments: return try list(request.language)
     case .overview: return try overview(of: find(request).assignment, request.language)
     case .gradebook: return try gradebook(request.language)
+    case .reteach: return reteaching(request.language)
+    case .lessonPage: try startLessonPage(request)
     case .export: try startExport(request)
     case .regrade:
       grading.retries = true

@@ -110,7 +110,7 @@ final class ReplayCache {
     let path: String = entry(SHA256.hex(of: text), context)
     try pool.submit(text, file: file.path, window: window) { grade in
       var tree: Value = grade.workerTree
-      // The titles are half of an entry, and only a worksheet's feedback needs them.
+      // The outline is more than half of an entry, and a grade does not need it.
       let outline: Value = tree["outline"] ?? .null
       tree["outline"] = Value?.none
       self.write([tree, outline].map { $0.json(escapingHTML: false) + "\n" }.joined(), to: path)

@@ -39,7 +39,7 @@ package struct StepResult: Hashable, Sendable {
   /// The number of predictions at a walk's pauses.
   let pausePredictions: Int
   /// Whether the learner's first guess was right, by the pause's index.
-  var guesses: [Int: Bool] = [:]
+  package internal(set) var guesses: [Int: Bool] = [:]
 
   package init(_ step: Step) {
     pausePredictions = step.walkPauses.count { $0.prediction != nil }

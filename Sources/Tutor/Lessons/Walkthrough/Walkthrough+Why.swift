@@ -50,6 +50,18 @@ extension Walkthrough {
     return goal
   }
 
+  /// The first goal or guard of the open task that fails, in both languages.
+  package var failedGoal: Text? {
+    guard let task = currentTask, phase == .working, !isFree, task.script == nil else { return nil }
+    if let violation = violations.first { return violation.kind.requirement }
+    let judgment: Judgment = task.judgment(in: scene)
+    let words: [String] = [Language.english, .chinese].compactMap { language in
+      task.goals.checklist(judgment, language).first { !$0.unmet.isEmpty }?.parts.map(\.words)
+        .joined()
+    }
+    return words.count == 2 ? Text(words[0], words[1]) : nil
+  }
+
   /// The options with which curl and wget send data or choose a method.
   private static let sendingOptions: [String] = [
     "-X", "-d", "-F", "--request", "--data", "--form", "--json", "--upload-file", "--post-",

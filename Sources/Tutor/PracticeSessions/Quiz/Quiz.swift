@@ -24,7 +24,7 @@ package struct Quiz: StagedSession {
     /// In thousandths of a point.
     package var score: Int
     /// In a task, the indexes of the marks that were not earned.
-    var missedMarks: [Int] = []
+    package internal(set) var missedMarks: [Int] = []
     /// The unsimulated feature that left a task unchecked.
     var reason: String?
 

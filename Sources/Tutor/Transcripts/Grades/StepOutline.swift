@@ -13,6 +13,8 @@ package struct StepOutline: Hashable, Sendable {
   package var wrongPredictions: [String] = []
   /// The item at which an unfinished session stopped.
   package var stoppedAt: String?
+  /// For each item that the student has tried.
+  package var firstTries: [FirstTry] = []
 
   package init() {}
 
@@ -23,6 +25,7 @@ package struct StepOutline: Hashable, Sendable {
       "solutions": .array(solutions.map(Value.string)),
       "wrongPredictions": .array(wrongPredictions.map(Value.string)),
       "stoppedAt": stoppedAt.map(Value.string) ?? .null,
+      "firstTries": .array(firstTries.map(\.tree)),
     ]
   }
 
@@ -35,6 +38,7 @@ package struct StepOutline: Hashable, Sendable {
     solutions = strings(tree["solutions"])
     wrongPredictions = strings(tree["wrongPredictions"])
     stoppedAt = tree["stoppedAt"]?.string
+    firstTries = (tree["firstTries"]?.array ?? []).compactMap(FirstTry.init)
   }
 }
 
@@ -42,7 +46,7 @@ extension Text {
   /// `[English, Chinese]`.
   var pair: Value { [.string(english.inOneLine), .string(chinese.inOneLine)] }
 
-  fileprivate init(pair: Value?) {
+  init(pair: Value?) {
     self.init(pair?.array?.first?.string ?? "", pair?.array?.last?.string ?? "")
   }
 }

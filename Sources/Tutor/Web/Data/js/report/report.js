@@ -1,5 +1,6 @@
 import { el, onLanguage, pageData, pageSwitches, tr } from "../base.js";
 import { StepGrid } from "./grid.js";
+import { reteachingCard } from "./reteach.js";
 import { StudentTable } from "./table.js";
 
 /** Starts the index page of `grade --format html`. */
@@ -49,6 +50,7 @@ function reportSections(data, state) {
       hasScores && scoreDistribution(data.rows),
       grids.length > 0 && hardestSteps(grids)
     ),
+    ...(data.reteach?.length ? [reteachingCard(data.reteach)] : []),
     table.filter,
     table.element,
     ...grids.map((grid) => grid.element),

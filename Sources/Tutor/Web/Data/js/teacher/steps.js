@@ -15,24 +15,13 @@ import { LiveStudents } from "./students.js";
  * @returns {Child}
  */
 export function liveSteps(view, overview) {
-  const { groups, rows } = overview.report;
   const shown = view.students.shown(overview);
-  const working = new Set(overview.students.filter((student) => LiveStudents.status(student) === "in-progress").map(({ id }) => id));
-  const grids = groups.map((group, index) => {
-    const members = rows
-      .filter((row) => row.group === index)
-      .map((row) => ({
-        ...row,
-        replay: replayAddress(view.id, row.id),
-        // A student who is getting on with a step has not stopped there.
-        cells: row.cells.filter(([, outcome]) => outcome !== "stopped" || !working.has(row.id)),
-      }));
-    const grid = new StepGrid(group, members, `steps-${index + 1}`);
+  const grids = stepGrids(view, overview, overview.report);
+  for (const grid of grids) {
     const lines = new Map([...grid.lines].map(([row, line]) => [row.id, fillElement(line, { "data-key": row.id }, [])]));
     fillElement(grid.body, null, shown.map(({ id }) => lines.get(id)));
     for (const link of grid.body.querySelectorAll("a")) link.target = "_blank";
-    return grid;
-  });
+  }
   /** @type {Map<string, number>} */
   const places = new Map();
   for (const { state, step } of overview.students) {
@@ -48,7 +37,7 @@ export function liveSteps(view, overview) {
         [...places].sort((a, b) => b[1] - a[1]),
         tr("Nobody is working on it now.", "目前没有人在作答。")
       ),
-      hardestSteps(grids),
+      hardestSteps(stepGrids(view, overview, overview.firstAttempts)),
       countsCard(
         "wrong",
         tr("Common wrong answers", "常见错误答案"),
@@ -60,6 +49,26 @@ export function liveSteps(view, overview) {
     grids.map((grid) => grid.element),
     creditCard(view, overview),
   ];
+}
+
+/**
+ * @param {AssignmentView} view
+ * @param {TeacherOverview} overview
+ * @param {ReportData} report
+ */
+function stepGrids(view, { students }, { groups, rows }) {
+  const working = new Set(students.filter((student) => LiveStudents.status(student) === "in-progress").map(({ id }) => id));
+  return groups.map((group, index) => {
+    const members = rows
+      .filter((row) => row.group === index)
+      .map((row) => ({
+        ...row,
+        replay: replayAddress(view.id, row.id),
+        // A student who is getting on with a step has not stopped there.
+        cells: row.cells.filter(([, outcome]) => outcome !== "stopped" || !working.has(row.id)),
+      }));
+    return new StepGrid(group, members, `steps-${index + 1}`);
+  });
 }
 
 /**

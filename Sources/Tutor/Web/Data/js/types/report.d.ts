@@ -87,6 +87,8 @@ interface ReportData {
   version: string;
   rows: ReportRow[];
   groups: ReportGroup[];
+  /** Only in `grade --format html`. */
+  reteach?: ReteachingRow[];
 }
 
 type ReportLevel = "solved" | "helped" | "stuck" | "mispredicted" | "open";
@@ -110,3 +112,15 @@ interface ReportState {
 
 /** The table rows that show each submission. */
 type ReportLines = Map<ReportRow, HTMLTableRowElement>;
+
+/** A lesson step, with how the class did at the first try at what it teaches. */
+interface ReteachingRow {
+  title: ReportText;
+  /** The URL of a page that plays the lesson without any student's work. */
+  page: string | null;
+  step: string;
+  tries: number;
+  right: number;
+  /** The commonest wrong answer or failed goal. `item` is its quiz question or exam task. */
+  mistake: { text: ReportText; isGoal: boolean; count: number; item: ReportText | null } | null;
+}

@@ -4,6 +4,8 @@ interface TeacherActions {
   overview: [request: { id: string }, response: TeacherOverview];
   /** Every student's grade in every assignment. It never waits for grading. */
   gradebook: [request: {}, response: TeacherGradebook];
+  /** What the class got wrong at the first try. It never waits for grading. */
+  reteach: [request: {}, response: TeacherReteaching];
   /** The gradebook as CSV. It waits for grading. */
   export: [request: {}, response: { name: string; base64: string }];
   /** Repeats the replays that failed, with a higher limit. */
@@ -98,6 +100,11 @@ interface TeacherGradebook {
     incomplete: boolean;
   }[];
   maximum: number;
+  grading: TeacherGrading;
+}
+
+interface TeacherReteaching {
+  rows: ReteachingRow[];
   grading: TeacherGrading;
 }
 
@@ -229,7 +236,9 @@ interface TeacherOverview {
   grading: TeacherGrading;
   /** The recorded results, for the class report's grid. */
   report: ReportData;
-  /** The most common first. */
+  /** The same for each student's first attempt. */
+  firstAttempts: ReportData;
+  /** In first attempts, the most common first. */
   wrongAnswers: { step: string; answer: string; students: number }[];
 }
 

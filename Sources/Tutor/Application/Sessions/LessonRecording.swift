@@ -1,30 +1,35 @@
-import Application
 import Console
 import LessonContent
 import Lessons
 import Resources
 import Transcripts
 
-/// A lesson as a learner goes through it who knows most of it: a recording to try things on.
-struct LessonRecording {
+/// A transcript of a lesson that nobody typed.
+package struct LessonRecording {
   /// The text of the transcript.
-  let text: String
+  package let text: String
 
-  init(_ lesson: Lesson, _ factory: SessionFactory) throws {
+  /// - Parameter makesMistakes: true for a learner who answers every fifth question wrongly, and takes a hint in each task.
+  package init(_ lesson: Lesson, _ factory: SessionFactory, makesMistakes: Bool) throws {
     let classroom = try factory.classroom()
-    let around = SessionSettings()
+    var around = SessionSettings()
+    around.language = CLIMessages.language
     var start = SessionStart(
       kind: "lesson", setup: LoadedCourse.setup(lesson), surroundings: around)
-    start.learner = "s01"
+    if makesMistakes { start.learner = "s01" }
     var session: any Session = classroom.begin(lesson, seed: 1, around)
-    var (recorder, rows) = Recorder.begin(CastHeader(), try factory.identified(start), at: 0)
+    var header = CastHeader()
+    header.title = lesson.title[around.language]
+    var (recorder, rows) = Recorder.begin(header, try factory.identified(start), at: 0)
     var now: Int64 = 0
     func play(_ line: String) {
       now += 1_000
       rows += recorder.play(line, &session, at: now)
     }
     for (place, step) in lesson.steps.enumerated() {
-      Self.lines(step, place, Self.answer(at: place, in: session)).forEach(play)
+      for line in Self.lines(step, place, Self.answer(at: place, in: session), makesMistakes) {
+        play(line)
+      }
       // Each pause of a walk takes up to two lines: one to skip its question, and one to continue.
       for _ in 0..<2 * step.walkPauses.count + 4 where session.isAt(place, lesson) {
         play((session as? Walkthrough)?.lineToMoveOn ?? "")
@@ -50,13 +55,15 @@ struct LessonRecording {
     return walkthrough.items[place].truth ?? ""
   }
 
-  /// The lines typed in a step: every fifth answer is wrong, and every task takes a hint.
-  private static func lines(_ step: Step, _ place: Int, _ answer: String) -> [String] {
+  private static func lines(_ step: Step, _ place: Int, _ answer: String, _ makesMistakes: Bool)
+    -> [String]
+  {
     switch step.content {
     case .text, .walk: []
+    case .predict where !makesMistakes, .question where !makesMistakes: ["answer " + answer]
     case .predict(let question), .question(let question):
       ["kubectl get pods", "answer " + (place % 5 == 4 ? question.wrong.first ?? answer : answer)]
-    case .task(let task): ["hint"] + task.solution
+    case .task(let task): (makesMistakes ? ["hint"] : []) + task.solution
     }
   }
 }

@@ -6,7 +6,7 @@ import subprocess
 import sys
 import tempfile
 import zipfile
-from datetime import datetime
+from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
 from cast import Cast
@@ -82,17 +82,27 @@ def pace(cast: Cast, rng: random.Random) -> None:
             unread, echo = 0, None
 
 
-def worksheet() -> str:
+def late_upload(cast: Cast) -> tuple[str, str]:
+    """Moodle's status and date for an upload five minutes after the last input."""
+    time = cast.lines[-1]["date"] + 300
+    days, hours = divmod((time - DUE) // 3_600, 24)
+    units = [f"{count} {unit}{'s' * (count > 1)}" for count, unit in [(days, "day"), (hours, "hour")] if count]
+    date = datetime.fromtimestamp(time, timezone(timedelta(hours=8)))
+    return f"Submitted for grading - {' '.join(units)} late", f'"{date:%A, %-d %B %Y, %-I:%M %p}"'
+
+
+def worksheet(texts: dict[int, str]) -> str:
     """The grading worksheet that Moodle offers next to the zip."""
     rows = [
         '\ufeffIdentifier,"Full name","ID number",Status,Grade,"Maximum Grade","Grade can be changed",'
         '"Last modified (submission)","Last modified (grade)","Feedback comments"'
     ]
     for number, profile in enumerate(PROFILES, 1):
-        status, date = {
-            "missing": ("No submission", "-"),
-            "late": ("Submitted for grading - 3 days 9 hours late", '"Thursday, 24 December 2026, 9:00 AM"'),
-        }.get(profile, ("Submitted for grading", '"Sunday, 20 December 2026, 11:45 PM"'))
+        status, date = "Submitted for grading", '"Sunday, 20 December 2026, 11:45 PM"'
+        if profile == "missing":
+            status, date = "No submission", "-"
+        elif profile == "late":
+            status, date = late_upload(Cast(texts[number]))
         student = f'"Participant {participant(number)}","{name(number)}",{student_id(number)}'
         rows.append(f'{student},"{status}",,100.00,Yes,{date},-,')
     return "".join(row + "\n" for row in rows)
@@ -139,7 +149,7 @@ def main(kubestep: str, folder: Path) -> None:
             archive.writestr(f"{name(number)}_{participant(number)}_assignsubmission_file/{file}", text)
     rows = [f"{student_id(number)},{name(number)}\n" for number in range(1, len(PROFILES) + 1)]
     (folder / "roster.csv").write_text("id,name\n" + "".join(rows), encoding="utf-8")
-    (folder / "worksheet.csv").write_text(worksheet(), encoding="utf-8")
+    (folder / "worksheet.csv").write_text(worksheet(texts), encoding="utf-8")
 
 
 if __name__ == "__main__":

@@ -134,7 +134,7 @@ def test_a_term_without_a_shell(teacher, students):
     book = page.locator(".teacher-gradebook")
     expect(book.locator('[data-key="quiz"]')).to_have_text(["100%", "100%", "0%*"])
     expect(book.locator('[data-key="midterm"]')).to_have_text(["57.14%", "70.5%*", "Not started"])
-    expect(book.locator(".total")).to_have_text(["157.14", "170.5", "0"])
+    expect(book.locator(".total")).to_have_text(["157.14", "170.5", "0incomplete"])
     expect(bo.card("quiz")).to_contain_text(re.compile("Final grade: 100%.*Attempt 2 of 2 counts"))
     expect(bo.card("midterm")).to_contain_text(re.compile(f"Final grade: 70.5%.*3/7.*comment: {TITLE}"))
     expect(ann.card("midterm")).to_contain_text("Final grade: 57.14%")

@@ -40,11 +40,40 @@ def test_grades_are_decided_in_bulk_changed_and_undone(kubestep, page, url, file
     press(page, "Change: s02")
     enter_grade(page, "47.25")
     press(page, "Undo: s03")
+    expect(page.get_by_label("Grades that change")).to_have_text(re.compile("s03.*10% → missing"))
+    confirm(page, "Undo")
     expect(grades).to_have_text(["100%", "47.25%", "Missing"])
     expect(page.locator(".grade-comment bdi")).to_have_text(["Accepted this once.", MARKUP, MARKUP])
     press(page, "Remove: nobody")
+    confirm(page, "Undo")
     expect(page.locator("#unmatched")).to_have_count(0)
     assert "nobody" not in file.read_text() and page.locator("img").count() == 0
+
+
+def test_a_wrong_key_is_credited_and_retaught(kubestep, page, url, file):
+    file.write_text(OVERDUE + "latePenalty: 0\n")
+    file.with_name("class-roster.csv").write_text("id\ns01\ns02\n")
+    work(kubestep, file, "s01", ["stable"])
+    page.goto(url + GRADES)
+    grades = page.locator("#records .badge")
+    expect(grades).to_have_text(["0%", "Missing"], timeout=JOB_TIMEOUT)
+    press(page, "Decide: s02")
+    page.get_by_label("Excuse from this assignment").check()
+    confirm(page, "Save")
+    press(page, "Steps")
+    page.get_by_role("button", name="Give full credit").click()
+    expect(page.get_by_label("Grades that change")).to_have_text(re.compile("^s01.*0% → 100%$"))
+    confirm(page, "Give full credit")
+    press(page, "Grades")
+    expect(grades).to_have_text(["100%", "Excused"])
+
+    page.goto(url + "#reteach")
+    expect(page.locator("#reteach tbody tr")).to_contain_text(re.compile("0 of 1.*stable"), timeout=JOB_TIMEOUT)
+    link = page.locator("#reteach a")
+    step = link.inner_text().split(" › ")[1]
+    page.goto(url + link.get_attribute("href"), timeout=JOB_TIMEOUT)
+    expect(page.get_by_role("heading", level=2).last).to_contain_text(step)
+    expect(page.locator("body")).not_to_contain_text("s01")
 
 
 def test_a_decision_is_refused_if_the_work_changed_behind_its_dialog(kubestep, page, url, file):

@@ -76,7 +76,7 @@ def test_score_at_the_deadline_is_the_best_of_all_attempts():
         web.post("start", session=WEEK)
         web.post("open", session=WEEK)
         web.type(WEEK, *SOLUTION[:2])
-        assert cell(*checked) is None
+        assert cell(*checked) == 6
         due = pass_deadline()
         web.type(WEEK, *SOLUTION[2:])
     assign(lesson="demo", due=due)

@@ -77,6 +77,19 @@ def test_the_guide_fills_in_the_sample_worksheet():
     assert float(rows[3]["Grade"]) > float(rows[17]["Grade"]) > float(rows[20]["Grade"]) > 0
 
 
+@pytest.mark.full
+def test_the_guides_decisions_give_the_grades_in_its_table():
+    guide = (ROOT / "docs/teaching.md").read_text()
+    [decisions] = re.findall(r"(?s)```yaml\n(latePenalty.+?)```", guide)
+    write("decided.yaml", (ROOT / "transcripts/assignment.yaml").read_text() + decisions)
+    files = [ROOT / "transcripts/generated-class.zip", "--gradebook", ROOT / "transcripts/worksheet.csv"]
+    result = run("grade", *files, "--assignment", "decided.yaml")
+    grades = {cells[2]: cells[4] for cells in csv.reader(result.stdout.splitlines())}
+    table = re.findall(r"(?m)^\| `(s\d\d)` \| ([\d.]+) \|", guide)
+    assert len(table) == 4 and [(name, grades[name]) for name, _ in table] == table
+    assert all(re.search(rf"(?m)^{name} .*: filled in {mark}$", result.stderr) for name, mark in table)
+
+
 def test_moodle_gets_grades_with_feedback_and_keeps_what_the_teacher_entered():
     for number, learner in [(1, "U1"), (2, 30009), (3, 30003), (4, 30004), (5, 30005), (6, 30006), (7, "nobody")]:
         hand_in(folder(number), learner)

@@ -5,7 +5,9 @@ import os
 import shutil
 import subprocess
 import zipfile
+from datetime import datetime, timedelta
 from pathlib import Path
+from zoneinfo import ZoneInfo
 
 from support import SOLUTION, author, run, write
 
@@ -69,6 +71,19 @@ def test_the_package_grades_a_teachers_own_lesson():
         assert results["score"] == 0 and "no transcript was uploaded" in shown(results)
     Path("root/source/bin/kubestep").write_text("exit 1")
     assert "autograder failed" in submit(["a.cast"], sid="0017")["output"]
+
+
+def test_the_package_carries_the_class_roster_and_time_zone():
+    write("hw/a.yaml", "format: 1\nid: hw\nquiz: {topics: [which-tag], count: 1}\n")
+    run("start", "hw/a.yaml", "--learner", "17", "--record", "a.cast", lines=["latest"])
+    due = datetime.now(ZoneInfo("Pacific/Kiritimati")) - timedelta(days=2, hours=1)
+    write("hw/a.yaml", Path("hw/a.yaml").read_text() + f"due: {due:%Y-%m-%d %H:%M}\nlatePenalty: 20\n")
+    write("hw/class-time-zone.txt", "Pacific/Kiritimati")
+    write("hw/class-roster.csv", "id,email,extra days\n17,lin@example.edu,1\n")
+    unpack("--points", 10)
+    assert Path("root/source/share/zoneinfo/Pacific/Kiritimati").is_file()
+    results = submit(["a.cast"], uploaded=None, email="lin@example.edu")
+    assert results["score"] == 6 and "40% off" in results["tests"][-1]["output"]
 
 
 def test_bad_options_write_nothing():

@@ -220,7 +220,8 @@ def test_a_roster_names_students_and_grants_standing_time():
         teacher.change("roster", base64=encoded(roster, "utf-16"))
         assert card(web)["due"] == due + 2 * 86_400 and exported(1) == [70]
         Path("data/guest").rename("data/guest---b24deb4b")
-        table = "student,name,work,total\n30002,'=1+1,,0\nguest,,,0\ns1,王伟,70,70\n"
+        table = "student,name,work,total,maximum,incomplete\n30002,'=1+1,,0,100,work: not-started\n"
+        table += "guest,,,0,100,work: not-started\ns1,王伟,70,70,100,\n"
         assert run("gradebook", ".", "--format=csv").stdout == table
         write("assignments/class-roster.csv", "no header")
         result = run("gradebook", ".", "--format=csv")
@@ -280,4 +281,4 @@ def test_gradebook_refuses_bad_arguments():
     for words, message in [(["mine"], "mine/assignments"), ([".", "--output", path], "overwrite an input")]:
         result = run("gradebook", *words)
         assert result.returncode == 2 and message in result.stderr
-    assert run("gradebook", ".", "--format=csv").stdout == "student,name,work,total\n"
+    assert run("gradebook", ".", "--format=csv").stdout == "student,name,work,total,maximum,incomplete\n"

@@ -1,5 +1,6 @@
 import Console
 import PracticeSessions
+import Resources
 import Testing
 import Tree
 
@@ -41,21 +42,38 @@ private struct Term {
     fields["accommodations"] = .array((fields["accommodations"]?.array ?? []) + [entry])
   }
 
+  /// The record of a student's only attempt, had they handed it in instead.
+  func handedIn(_ student: String, _ upload: Upload) throws -> GradeRecord {
+    var work = GradeRecord.Work(
+      learner: student, attempts: attempts[student] ?? [], isHosted: false, decision: nil)
+    work.upload = upload
+    return GradeRecord(try file(), work, now: now)
+  }
+
+  /// Begins an attempt unless one is running; false if a server would refuse.
+  @discardableResult
+  mutating func start(_ student: String) throws -> Bool {
+    let window = try file().window(for: student)
+    let own = attempts[student] ?? []
+    guard window.schedule.phase(at: now) == .open else { return false }
+    if own.last.flatMap({ window.end(of: $0.history.clock) }) ?? 0 > now { return true }
+    guard own.count < window.attempts ?? .max else { return false }
+    var new = Grade("")
+    new.kind = try file().mode
+    new.assignment = "work"
+    new.attemptNumber = own.count + 1
+    new.items = (1...4).map { ScoredItem(id: "\($0)", kind: "task", maximum: 1_000) }
+    new.history.clock = AttemptClock(start: now, tasks: 4)
+    new.minutes = window.minutes(of: new.history.clock)
+    new.history.clock.minutes = new.minutes
+    attempts[student] = own + [new]
+    return true
+  }
+
   /// Does one of four items, in a new attempt if necessary, unless a server would refuse.
   mutating func work(_ student: String, isRight: Bool) throws {
+    guard try start(student), var own = attempts[student] else { return }
     let window = try file().window(for: student)
-    var own = attempts[student] ?? []
-    guard window.schedule.phase(at: now) == .open else { return }
-    if own.last.flatMap({ window.end(of: $0.history.clock) }) ?? 0 <= now {
-      guard own.count < window.attempts ?? .max else { return }
-      var new = Grade("")
-      new.kind = try file().mode
-      new.assignment = "work"
-      new.attemptNumber = own.count + 1
-      new.items = (1...4).map { ScoredItem(id: "\($0)", kind: "task", maximum: 1_000) }
-      new.history.clock = AttemptClock(start: now, tasks: 4)
-      own.append(new)
-    }
     var grade = own.removeLast()
     if isRight { grade.items[grade.lines % 4].score = 1_000 }
     grade.lines += 1
@@ -68,7 +86,9 @@ private struct Term {
     grade.history.extent = grade.points.score
     if isRight || grade.isCompleted { grade.history.lastScoringInput = grade.lines }
     if isRight {
-      grade.history.milestones.append(.init(inputs: grade.lines, score: grade.points.score))
+      let changes = [grade.items[(grade.lines - 1) % 4].id: 1_000]
+      grade.history.milestones.append(
+        .init(inputs: grade.lines, score: grade.points.score, changes: changes))
     }
     attempts[student] = own + [grade]
   }
@@ -85,7 +105,7 @@ private struct Dice {
 
 @Suite struct GradeRecordTests {
   private enum Event: CaseIterable {
-    case work, wait, extend, grant, resume, postpone, close, reopen, decide, undo
+    case start, work, wait, extend, grant, resume, postpone, close, reopen, decide, undo
 
     var isForOneStudent: Bool { ![.wait, .postpone, .close, .reopen].contains(self) }
   }
@@ -96,6 +116,10 @@ private struct Dice {
     let isExam = term.fields["exam"] != nil
     switch event {
     case .work: for _ in 0...dice.roll(4) { try term.work(student, isRight: dice.roll(2) == 0) }
+    case .start:
+      let total = try term.records()[index].points?.percent ?? 0
+      try term.start(student)
+      #expect(try term.records()[index].points?.percent ?? 0 >= total)
     case .wait: term.now += Int64(dice.roll(30)) * Term.hour
     case .extend where isExam && dice.roll(2) == 0: term.accommodate(student, "extraMinutes", 300)
     case .extend:
@@ -128,14 +152,51 @@ private struct Dice {
     #expect(record.state != .held || !record.holds.isEmpty && !record.options.isEmpty, place)
     guard let percent = record.points?.percent else { return }
     let window = try #require(record.window)
-    let end = record.work.attempts.last.flatMap { window.end(of: $0.history.clock) } ?? 0
-    #expect(end <= term.now || record.earned?.percent == 100_000, place)
-    let best = record.work.attempts.compactMap(\.points.percent).max()
+    var attempts = record.work.attempts
+    if attempts.last.flatMap({ window.end(of: $0.history.clock) }) ?? 0 > term.now {
+      if attempts.count == 1, record.work.decision == nil {
+        // Only a grade that cannot rise is final during a first attempt.
+        var later = term
+        for _ in 1...4 { try later.work(record.work.learner, isRight: true) }
+        let result = try later.records().first { $0.work.learner == record.work.learner }
+        #expect(
+          later.attempts[record.work.learner]?.count != 1 || result?.earned?.percent == percent,
+          place)
+      }
+      if term.fields["exam"] != nil, attempts.count > 1, record.counted != attempts.count - 1 {
+        attempts.removeLast()
+      }
+    }
+    let best = attempts.compactMap(\.points.percent).max()
     let causes =
       percent == best ? ["/4"] : ["teacher set", "your decision", "was late", "after the deadline"]
     #expect(causes.contains { record.reason.english.contains($0) }, place)
     #expect(
       percent == best || term.fields["latePenalty"] != nil || record.work.decision != nil, place)
+  }
+
+  /// An upload gives the server's grade, unless it has other late days, and then a hold.
+  private func compareWithUpload(
+    _ record: GradeRecord, _ term: Term, _ dice: inout Dice, _ place: Comment
+  ) throws {
+    guard record.state == .final, record.work.decision == nil, record.attempts.count == 1,
+      let attempt = record.attempt, let own = record.window?.scheduledDeadline,
+      record.window?.isClosedEarly == false, let due = try term.file().schedule.deadline
+    else { return }
+    let uploaded = attempt.finish + Int64(dice.roll(2) * dice.roll(60)) * Term.hour
+    let delay = uploaded - due.unixSeconds
+    let upload = Upload(delay > 0 ? .late(seconds: delay) : .onTime, evidence: .none)
+    let handedIn = try term.handedIn(record.work.learner, upload)
+    if GradeRecord.days(in: uploaded - own.unixSeconds) == attempt.lateDays
+      || handedIn.state == .final
+    {
+      #expect(handedIn.points?.percent == record.points?.percent, place)
+    } else {
+      #expect(handedIn.holds.contains { [.late, .datesDiffer].contains($0.code) }, place)
+    }
+    if term.fields["latePenalty"] == 20, !attempt.isLate, uploaded > own.unixSeconds {
+      #expect(handedIn.state == .held, place)
+    }
   }
 
   @Test func aSimulatedTermWrongsNobody() throws {
@@ -164,6 +225,7 @@ private struct Dice {
         if [.decide, .undo].contains(event) { floors[target] = 0 }
         for (index, record) in try term.records().enumerated() {
           try check(record, term, place)
+          if index == target { try compareWithUpload(record, term, &dice, place) }
           #expect(record.points?.percent ?? .max >= floors[index], place)
           floors[index] = record.points?.percent ?? floors[index]
           if index != target, event.isForOneStudent {
@@ -176,6 +238,19 @@ private struct Dice {
     }
     #expect(states == [.notStarted, .inProgress, .held, .missing, .final])
     #expect(holds == [.late, .betterAttempt, .outdatedDecision])
+  }
+
+  @Test(arguments: [("1", 70), ("3", 75), ("4", 75)])
+  func creditedItemsAreNeverLate(item: String, percent: Int) throws {
+    var term = Term()
+    term.fields["due"] = term.time(hours: 0)
+    term.fields["latePenalty"] = 30
+    term.fields["fullCredit"] = .string(item)
+    for hours: Int64 in [0, 0, 1, 1] {
+      term.now += hours * Term.hour
+      try term.work("s1", isRight: true)
+    }
+    #expect(try term.records().map(\.points?.percent) == [percent * 1_000, nil, nil])
   }
 
   @Test(arguments: [(0, 100), (10, 70), (20, 60), (60, 50), (100, 50)])

@@ -11,6 +11,15 @@ from web_servers import ROOT
 
 OVERDUE = "format: 1\nid: homework\nquiz: {topics: [which-tag], count: 1}\ndue: 2001-03-01 18:00 +00:00\n"
 GRADES = "?assignment=homework#grades"
+TAGS = {
+    "format": 1,
+    "id": "tags",
+    "version": 1,
+    "title": {"en": "Tags"},
+    "minutes": 1,
+    "world": {"nodes": 1},
+    "steps": [{"id": "tag", "kind": "question", "form": "choice", "points": 1, "answer": {"known": "b"}}],
+}
 
 
 def test_grades_are_decided_in_bulk_changed_and_undone(kubestep, page, url, file):
@@ -51,9 +60,14 @@ def test_grades_are_decided_in_bulk_changed_and_undone(kubestep, page, url, file
 
 
 def test_a_wrong_key_is_credited_and_retaught(kubestep, page, url, file):
-    file.write_text(OVERDUE + "latePenalty: 0\n")
+    # The server builds a lesson's page at low priority, so a long lesson would wait for the other tests.
+    lesson = file.parents[1] / "tags"
+    lesson.mkdir()
+    (lesson / "lesson.yaml").write_text(json.dumps(TAGS))
+    (lesson / "en.md").write_text("# Tags\n## tag: The default tag\nWhich is it?\n\na. stable\nb. latest\n")
+    file.write_text("format: 1\nid: homework\nlesson: ../tags\ndue: 2001-03-01 18:00 +00:00\nlatePenalty: 0\n")
     file.with_name("class-roster.csv").write_text("id\ns01\ns02\n")
-    work(kubestep, file, "s01", ["stable"])
+    work(kubestep, file, "s01", ["a", "skip", "", ""])
     page.goto(url + GRADES)
     grades = page.locator("#records .badge")
     expect(grades).to_have_text(["0%", "Missing"], timeout=JOB_TIMEOUT)

@@ -142,7 +142,8 @@ def three_days_late(**fields):
 
 def test_dates_that_differ_hold_the_grade_until_the_teacher_chooses():
     three_days_late()
-    for status in ["Submitted for grading", moodle_status(5 * DAY)]:
+    # The first has as many late days as the transcript, but counts them from an extension.
+    for status in [moodle_status(2 * DAY + 3_600, True), "Submitted for grading", moodle_status(5 * DAY)]:
         sheet = MOODLE + moodle_row(1, status)
         cells, told = filled(sheet)
         assert cells == [None] and status in told and "on late day 3" in told

@@ -67,6 +67,8 @@ extension GradeRecord {
     // A class server recorded the times itself, but does not know the platform's extensions.
     case _ where upload.timing == .absent || upload.timing == .onTime && work.isHosted:
       return upload.hasExtension && attempt.isLate
+    // The upload's delay and the transcript's count from different dates.
+    case .late where upload.hasExtension && extraTime == 0: return true
     case .late(nil): return attempt.isLate ? upload.hasExtension : isUploadLate
     default:
       return !uploadDays.contains { min(100, penalty * $0) == min(100, penalty * attempt.lateDays) }

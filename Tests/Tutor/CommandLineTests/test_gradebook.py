@@ -5,6 +5,7 @@ import io
 import json
 import re
 import subprocess
+import zipfile
 from pathlib import Path
 from xml.etree import ElementTree
 
@@ -77,13 +78,14 @@ def test_the_guide_fills_in_the_sample_worksheet():
     assert float(rows[3]["Grade"]) > float(rows[17]["Grade"]) > float(rows[20]["Grade"]) > 0
 
 
-@pytest.mark.full
 def test_the_guides_decisions_give_the_grades_in_its_table():
     guide = (ROOT / "docs/teaching.md").read_text()
     [decisions] = re.findall(r"(?s)```yaml\n(latePenalty.+?)```", guide)
     write("decided.yaml", (ROOT / "transcripts/assignment.yaml").read_text() + decisions)
-    files = [ROOT / "transcripts/generated-class.zip", "--gradebook", ROOT / "transcripts/worksheet.csv"]
-    result = run("grade", *files, "--assignment", "decided.yaml")
+    # The students in the table, and the one who copied from s01.
+    with zipfile.ZipFile(ROOT / "transcripts/generated-class.zip") as archive:
+        archive.extractall("in", [name for name in archive.namelist() if re.search("_41(01|24|25|26)_", name)])
+    result = run("grade", "in", "--gradebook", ROOT / "transcripts/worksheet.csv", "--assignment", "decided.yaml")
     grades = {cells[2]: cells[4] for cells in csv.reader(result.stdout.splitlines())}
     table = re.findall(r"(?m)^\| `(s\d\d)` \| ([\d.]+) \|", guide)
     assert len(table) == 4 and [(name, grades[name]) for name, _ in table] == table

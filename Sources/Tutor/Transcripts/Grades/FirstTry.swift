@@ -60,13 +60,10 @@ extension Transcript {
     for moment in moments where moment.kind == .wrong && lines.indices.contains(moment.position - 1)
     {
       let record: LineRecord = lines[moment.position - 1].record
-      guard let id = moment.id, answers[id] == nil,
+      // A moment's text includes the learner's own words, which could identify them.
+      guard let id = moment.id, answers[id] == nil, let words = moment.answer,
         let answer = record.missedGuess?.answer ?? record.items.lazy.compactMap(\.answer).first
       else { continue }
-      // The learner's own words could identify them.
-      let words: String =
-        record.ownWords.isEmpty
-        ? moment.text : String(moment.text.split(separator: " (\"").first ?? "")
       let text: Text =
         start?.surroundings.language == .chinese
         ? Text("", words + (moment.truth.map { "（正确答案：\($0)）" } ?? ""))

@@ -30,6 +30,8 @@ package struct Moment: Hashable, Sendable {
   package var id: String?
   /// The right answer in words.
   package var truth: String?
+  /// A wrong answer in the lesson's words, without the learner's own.
+  var answer: String?
 
   init(_ kind: Kind, at position: Int, _ text: String, id: String?) {
     (self.kind, self.position, self.text, self.id) = (kind, position, Self.shortened(text), id)

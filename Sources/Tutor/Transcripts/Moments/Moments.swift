@@ -138,6 +138,7 @@ package struct Moments {
     }
     let own: String = record.ownWords.last.map { " (\"\($0)\")" } ?? ""
     var moment = Moment(.wrong, at: position, words(answer) + own, id: step)
+    moment.answer = Moment.shortened(words(answer))
     moment.truth = truth.map(words).map(Moment.shortened)
     all.append(moment)
   }

@@ -13,9 +13,8 @@ import Tree
 final class TeacherDesk {
   enum Action: String {
     case assignments, overview, gradebook, reteach, export, regrade, compare, replay, worksheet
-    case save, close, reopen, archive, restore, extend, grant, resume, accommodate, decide, credit,
-      roster,
-      lessons
+    case save, close, reopen, archive, restore, extend, grant, resume, accommodate, decide, credit
+    case roster, lessons
     /// The GET requests for the URLs that `replay` and `reteach` return.
     case replayPage, lessonPage
   }

@@ -124,7 +124,8 @@ final class ClassGrades {
 
   /// The transcripts that should have a result by now.
   ///
-  /// - Parameter includesActive: false to leave out those that students are still typing in.
+  /// - Parameter includesActive: false to leave out those that students are still typing in,
+  ///   unless a grade is waiting for them.
   func gradable(_ assignment: Assignment, includesActive: Bool) -> [(
     file: AttemptFile, grade: Grade
   )] {
@@ -134,16 +135,13 @@ final class ClassGrades {
       guard !includesActive, let clock = all.last?.grade.history.clock,
         assignment.file.window(for: student.learner).end(of: clock) ?? 0 > now,
         now - clock.lastInput < Self.idleSeconds,
-        assignment.file.decision(for: student.learner) == nil, !Self.awaitsRetry(all.map(\.grade))
+        assignment.file.decision(for: student.learner) == nil
       else { return all }
-      return Array(all.dropLast())
+      let work = GradeRecord.Work(
+        learner: student.learner, attempts: all.map(\.grade), isHosted: true, decision: nil)
+      let isAwaited: Bool = GradeRecord(assignment.file, work, now: now).state == .grading
+      return isAwaited ? all : Array(all.dropLast())
     }
-  }
-
-  /// True if the latest attempt claims more than a finished one, whose grade then waits for the replay.
-  private static func awaitsRetry(_ attempts: [Grade]) -> Bool {
-    let finished: [Int] = attempts.dropLast().filter(\.isCompleted).compactMap(\.points.percent)
-    return attempts.last?.points.percent ?? 0 > finished.max() ?? .max
   }
 
   func replay(

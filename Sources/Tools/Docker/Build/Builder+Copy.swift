@@ -123,8 +123,10 @@ extension Builder {
         item = try unpacked(item, step, &docker)
       }
       // An image's programs come from its catalogue base; their files are only stubs.
+      // Comparing `text` instead would record every copied file in the transcript.
+      let nodes: [FileNode] = [item.node] + item.contents.map(\.node)
       if let image, image.base != position.image.base,
-        ([item.node] + item.contents.map(\.node)).contains(where: { $0.text == "\u{7F}ELF" })
+        nodes.contains(where: { $0.content == .text("\u{7F}ELF") })
       {
         docker.system.report(
           BuildLimitations.features[BuildLimitations.copiedProgram, shownAs: "COPY --from \(path)"])

@@ -141,7 +141,7 @@ questions: build
 oracle: build
 	@$(BINARY) oracle $(TABLES)
 
-# Compares kubectl workflows and Compose files with the real programs, which it installs. RECORD=1 updates the fixtures.
+# Compares kubectl workflows, Compose files and small scripts with the real programs, which it installs. RECORD=1 updates the fixtures.
 differential: build
 	@scripts/differential/run $(BINARY) $(if $(RECORD),--record)
 

@@ -10,7 +10,7 @@ from pathlib import Path
 from zoneinfo import ZoneInfo
 
 import pytest
-from class_client import QUIZ, Teacher, answer, assign, at, encoded, gradebook, student, write_course
+from class_client import QUIZ, Teacher, answer, assign, at, encoded, gradebook, pass_deadline, student, write_course
 from support import grade, read, remarks, repeats, run, write
 
 ZONE = ZoneInfo("America/New_York")
@@ -181,6 +181,8 @@ def test_two_sign_ins_are_one_student_with_one_limit():
     for name, reply in [("old", "skip"), ("new", "ip")]:
         with student(name) as web:
             answer(web, "ip", reply)
+        # The attempts of two sign-ins are ordered by their start, in whole seconds.
+        pass_deadline()
     with Teacher() as teacher:
         assert list(teacher.grades()) == ["new", "old"]
         roster = encoded("id,username,email\n30001,old,new@example.edu\n")

@@ -14,21 +14,22 @@ package struct NearCopy: Sendable {
 
   /// - Parameter weight: how much it means that both have a personal entry, and that it is a mistake.
   init?(_ one: InputProfile, of other: InputProfile, weight: (String, _ isMistake: Bool) -> Int) {
-    let theirs: Set<String> = Set(other.all)
-    (shared, total) = (one.all.count(where: theirs.contains), one.all.count)
     let personal: [String] = one.personal.filter(Set(other.personal).contains)
+    // Measured against the shorter one, so that padding a copy with extra commands does not hide it.
+    guard personal.count * 3 >= min(one.personal.count, other.personal.count) * 2 else {
+      return nil
+    }
     let mistakes: Set<String> = Set(one.mistakes).intersection(other.mistakes)
     // An input that is repeated at several steps is one habit, so it counts once.
     var counted: Set<String> = []
     let weighed: [(input: String, weight: Int)] = personal.map {
       (InputProfile.input(of: $0), weight($0, mistakes.contains($0)))
     }.filter { $0.weight > 0 && counted.insert($0.input).inserted }
+    guard weighed.reduce(0, { $0 + $1.weight }) >= Self.threshold else { return nil }
     examples = weighed.map(\.input)
-    // Measured against the shorter one, so that padding a copy with extra commands does not hide it.
-    guard shared * 5 >= min(total, theirs.count) * 3,
-      personal.count * 3 >= min(one.personal.count, other.personal.count) * 2,
-      weighed.reduce(0, { $0 + $1.weight }) >= Self.threshold
-    else { return nil }
+    let theirs = Set(other.all)
+    (shared, total) = (one.all.count(where: theirs.contains), one.all.count)
+    guard shared * 5 >= min(total, theirs.count) * 3 else { return nil }
   }
 
   package func message(source: Text) -> Text {

@@ -53,10 +53,9 @@ package struct NearCopyIndex: Sendable {
   /// what the two share. A group that copies from one source therefore does not clear its members.
   private func evidence(that one: Entry, copies other: Entry) -> NearCopy? {
     let both: [String] = one.profile.personal.filter(Set(other.profile.personal).contains)
-    var overlaps: [Int: Int] = [:]
-    for file in both.flatMap({ posting(of: $0, in: one.work).entries }) {
-      overlaps[file, default: 0] += 1
-    }
+    // Most pairs share too little to be weighed.
+    lazy var overlaps: [Int: Int] = both.flatMap { posting(of: $0, in: one.work).entries }
+      .reduce(into: [:]) { $0[$1, default: 0] += 1 }
     let rarity: Int = max(3, (sizes[one.work] ?? 0) / 10)
     return NearCopy(one.profile, of: other.profile) { entry, isMistake in
       let (count, files): (Int, [Int]) = posting(of: entry, in: one.work)

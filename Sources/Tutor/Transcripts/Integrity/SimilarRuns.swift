@@ -33,25 +33,28 @@ package struct SimilarRuns: Sendable {
     }
     if !run.failures.isEmpty { groups.append(identical[run.inputs]) }
     let candidates = Set(groups.compactMap(\.self).filter { $0.count <= rarity }.joined())
-    let shares: [(other: Int, percent: Int)] = candidates.sorted().compactMap { other in
+    let own: Set<String> = habits(of: position)
+    let overlaps: [(other: Int, percent: Int)] = candidates.sorted().compactMap { other in
       guard other != position, run.student.isEmpty || runs[other].student != run.student else {
         return nil
       }
-      guard runs.count < Self.smallClass || sharesHabits(position, other) else { return nil }
+      guard runs.count < Self.smallClass || shares(own, with: other) else { return nil }
       let (shared, total): (Int, Int) = overlap(position, other)
       return (other, shared * 100 / total)
     }
-    return shares.filter { $0.percent >= 85 }.max { $0.percent < $1.percent }?.other
+    return overlaps.filter { $0.percent >= 85 }.max { $0.percent < $1.percent }?.other
   }
 
-  /// True if two runs share four in five of their inputs that most of the class did not type.
-  private func sharesHabits(_ one: Int, _ other: Int) -> Bool {
-    let habits: Set<String> = runs[one].inputs.union(runs[other].inputs).filter {
-      (postings[$0]?.count ?? 0) * 2 <= runs.count
-    }
-    let shared: Int = habits.intersection(runs[one].inputs).count(
-      where: runs[other].inputs.contains)
-    return shared * 5 >= habits.count * 4
+  /// The inputs of a run that most of the class did not type.
+  private func habits(of position: Int) -> Set<String> {
+    runs[position].inputs.filter { (postings[$0]?.count ?? 0) * 2 <= runs.count }
+  }
+
+  /// True if two runs share four in five of the habits that either has.
+  private func shares(_ own: Set<String>, with other: Int) -> Bool {
+    let shared: Int = own.count(where: runs[other].inputs.contains)
+    return shared * 5 >= own.count * 4
+      && shared * 5 >= (own.count + habits(of: other).count - shared) * 4
   }
 
   /// The distinct inputs that both runs have, and that either has.

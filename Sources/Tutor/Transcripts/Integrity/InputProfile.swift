@@ -64,6 +64,15 @@ package struct InputProfile: Hashable, Sendable {
   var all: [String] { expected + personal }
   var personal: [String] { mistakes + detours }
 
+  /// The same profile, in which those of its entries that are in `invited` are not personal.
+  func expecting(_ invited: Set<String>) -> InputProfile {
+    var profile: InputProfile = self
+    profile.expected += personal.filter(invited.contains)
+    profile.detours.removeAll(where: invited.contains)
+    profile.mistakes.removeAll(where: invited.contains)
+    return profile
+  }
+
   /// An entry without its step.
   static func input(of entry: String) -> String { String(entry.prefix { $0 != "\t" }) }
 

@@ -48,7 +48,10 @@ package struct NearCopy: Sendable {
 extension InputProfile {
   /// Compares with a published transcript, most of whose own commands must be repeated. One is
   /// enough if every other input is repeated too.
-  package func nearCopy(ofPublished sample: InputProfile) -> NearCopy? {
+  package func nearCopy(ofPublished published: InputProfile) -> NearCopy? {
+    // The sample is not replayed, so its profile takes an inspection or a mistake with a hint for
+    // a command of its own. This transcript's replay shows which of those the lesson invites.
+    let sample: InputProfile = published.expecting(Set(expected))
     let repeated: Int = sample.personal.count(where: Set(personal).contains)
     guard repeated * 3 >= sample.personal.count * 2 else { return nil }
     let isWhole: Bool = Set(sample.all).isSubset(of: all)

@@ -37,7 +37,6 @@
     - {run: kubeadm certs certificate-key, out: '^[0-9a-f]{64}$'}
 
 - id: init-from-a-file
-  full: true
   source: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/control-plane-flags/
   world: kubeadm
   files:
@@ -93,7 +92,6 @@
     - {run: kubectl create configmap lost, exit: 1}
 
 - id: replace-a-control-plane-node
-  full: true
   source: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-reset/; cmd/kubeadm/app/phases/copycerts
   world: ha
   steps:

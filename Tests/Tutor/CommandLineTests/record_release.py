@@ -10,7 +10,6 @@ import subprocess
 import sys
 import tempfile
 import time
-from contextlib import chdir
 from pathlib import Path
 
 from class_client import Teacher, student
@@ -111,14 +110,15 @@ def main():
         folder = Path(scratch, "release")
         (folder / "class").mkdir(parents=True)
         os.environ["XDG_STATE_HOME"] = scratch
-        with chdir(folder / "class"):
-            record_class()
-        with chdir(folder):
-            write("commit", subprocess.check_output(["git", "-C", ROOT, "rev-parse", "--short", "HEAD"], text=True))
-            record_flags()
-            record_hand_ins()
-            os.environ["XDG_STATE_HOME"] = str(folder / "state")
-            record_progress()
+        os.chdir(folder / "class")
+        record_class()
+        os.chdir(folder)
+        write("commit", subprocess.check_output(["git", "-C", ROOT, "rev-parse", "--short", "HEAD"], text=True))
+        record_flags()
+        record_hand_ins()
+        os.environ["XDG_STATE_HOME"] = str(folder / "state")
+        record_progress()
+        os.chdir(ROOT)
         shutil.copytree(folder, target, ignore=shutil.ignore_patterns("*.sock", "*.lock", "cache"))
     with (RELEASES / "SHA256SUMS").open("a") as sums:
         for path in sorted(filter(Path.is_file, target.rglob("*"))):

@@ -11,8 +11,9 @@ struct CheckCommand: ParsableCommand {
     commandName: "check",
     abstract: localized("Check lessons, questions and assignment files.", "检查课程、题目和作业文件是否有误。"),
     discussion: localized(
-      "Lessons and questions are checked by running them. Exit code: 0 no errors, 1 a check failed, 2 an assignment file cannot be parsed, 3 a course file is invalid. Warnings do not affect it.",
-      "课程和题目通过实际运行来检查。退出码：0 没有错误，1 有检查未通过，2 作业文件无法解析，3 课程文件格式有误。警告不影响退出码。"))
+      "Lessons and questions are checked by running them. Exit code: 0 no errors, 1 a check failed, 2 an assignment file cannot be parsed, 3 a course file is invalid. A warning fails the check only with --strict or --warnings-as-errors, or in the built-in course.",
+      "课程和题目通过实际运行来检查。退出码：0 没有错误，1 有检查未通过，2 作业文件无法解析，3 课程文件格式有误。只有使用 --strict 或 --warnings-as-errors，或者检查内置课程时，警告才会导致检查不通过。"
+    ))
 
   @Argument(
     help: .localized(

@@ -14,8 +14,8 @@ struct GradebookCommand: ParsableCommand {
     commandName: "gradebook",
     abstract: localized("Print a class's grades for all assignments.", "输出全班所有作业的成绩。"),
     discussion: localized(
-      "Replays only new work, and keeps the results in the class's cache folder. Exit code: 0 done, 2 the folder, the roster, the time zone or an assignment cannot be read.",
-      "只重放新的作答，结果保存在班级的 cache 目录中。退出码：0 完成，2 目录、名单、时区或作业无法读取。"))
+      "Results are stored in the class's cache folder, so a later run replays only the transcripts that are new or have changed. The exit code is 0 on success, and 2 if the class folder, its roster, its time zone or an assignment cannot be read.",
+      "结果保存在班级的 cache 目录中，再次运行时只重放新增或有变化的记录。成功时退出码为 0；班级目录、名单、时区或作业无法读取时为 2。"))
 
   @Argument(
     help: .localized(

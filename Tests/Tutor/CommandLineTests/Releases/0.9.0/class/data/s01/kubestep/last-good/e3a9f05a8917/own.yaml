@@ -1,0 +1,3 @@
+format: 1
+id: "own"
+lesson: "./own.zip"

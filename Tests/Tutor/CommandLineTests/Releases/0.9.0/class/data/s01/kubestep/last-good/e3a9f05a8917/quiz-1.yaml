@@ -1,0 +1,4 @@
+format: 1
+id: "quiz-1"
+quiz: {count: 3, topics: ["selectors"]}
+due: "2020-01-01 23:59:59 +08:00"

@@ -239,6 +239,19 @@ def test_a_project_below_a_system_folder_works(monkeypatch, tmp_path):
     assert [row["out"] for row in rows] == [MANIFEST % "a"] * 3
 
 
+@pytest.mark.parametrize("command", ["tar cf /tmp/a.tar /var", "grep -r . /var", "find /var", "cp -r /var copy"])
+def test_a_walk_through_a_system_folder_stays_off_the_disk(command):
+    folder = Path("/var/tmp") / f"kubestep-walk-{os.getpid()}"
+    write(folder / "a.txt", MARKER)
+    try:
+        sandbox([command], "--record", "a.cast")
+        rows, _ = sandbox([command, "ls /var/tmp", "cd /var/tmp", "ls"])
+    finally:
+        shutil.rmtree(folder)
+    assert [text in Path("a.cast").read_text() for text in [folder.name, MARKER]] == [False, False]
+    assert [folder.name in row["out"] for row in rows] == [False, True, False, True]
+
+
 def test_system_files_never_enter_a_transcript():
     paths = "/etc/hosts /etc/passwd /etc/shells /proc/self/environ /proc/1/cmdline /usr/bin/env /var/log/dpkg.log"
     Path("link").symlink_to("/etc/passwd")

@@ -14,6 +14,8 @@ struct FolderWalks {
 
   private var line: String = ""
   private var listed: Set<String> = []
+  /// The simulated folders that this line listed.
+  private var simulated: Set<String> = []
   /// The listings of commands that outlive their line, by process ID.
   private var unfinished: [Int: Set<String>] = [:]
   /// What the typed and edited texts name, and what the files that this line read name.
@@ -24,7 +26,7 @@ struct FolderWalks {
   mutating func begin(_ line: String, running: [Int]) {
     unfinished = Dictionary(
       running.map { ($0, unfinished[$0, default: []].union(listed)) }, uniquingKeysWith: { $1 })
-    (self.line, listed, read) = (line, [], [])
+    (self.line, listed, simulated, read) = (line, [], [], [])
     noteWritten(line)
   }
 
@@ -34,6 +36,7 @@ struct FolderWalks {
   }
 
   mutating func noteListing(of folder: String) { listed.insert(folder) }
+  mutating func noteSimulatedListing(of folder: String) { simulated.insert(folder) }
   /// A path that `ls`, `find` or a bare `*` came across.
   mutating func noteFound(_ path: String) { listed.insert(path + "/") }
   func hasFound(_ path: String) -> Bool { listed.contains(path + "/") }
@@ -51,6 +54,11 @@ struct FolderWalks {
   }
 
   func hasListed(_ folder: String) -> Bool { listed.contains(folder) }
+
+  /// True for a path such as `/var/tmp` that the line only came across in a simulated folder.
+  func isFoundInSimulatedFolder(_ path: String) -> Bool {
+    simulated.contains(Self.parent(of: path)) && !line.hasBytes(path)
+  }
 
   /// True if the line has the last name of the path.
   func mentions(_ path: String) -> Bool {

@@ -70,6 +70,7 @@ struct ReadPolicy {
     if let reason = refusal(of: path, real),
       reason != .confined || isListing || !Disk.isFolder(real)
     {
+      if reason == .simulated, isListing { walks.noteSimulatedListing(of: path) }
       return refuse(path, real, reason, in: walk)
     }
     guard Disk.isFolder(real) || Disk.isRegularFile(real) else {
@@ -191,6 +192,7 @@ struct ReadPolicy {
       if !real.isWithin(start), !Disk.isFolder(real) { notices.add(.outside, real) }
       return (query.rows(["-"], budget: &budget, node: { _ in Disk.node(real) }) { _ in nil }, "")
     }
+    if reason == .simulated { walks.noteSimulatedListing(of: path) }
     guard reason != .simulated, Disk.isFolder(real) else { return Self.missing }
     if let reason { return refuse(path, real, reason, in: nil) }
     let prefix: String = path == "." ? "" : path + "/"
@@ -259,6 +261,7 @@ struct ReadPolicy {
       return .versionControl
     }
     guard grants.isEmpty else { return nil }
+    if walks.isFoundInSimulatedFolder(path) { return .simulated }
     let index: StoreIndex = stores ?? StoreIndex(in: [home, start])
     stores = index
     if Credentials.isPersonal(path: path) || Credentials.isPersonal(path: real)

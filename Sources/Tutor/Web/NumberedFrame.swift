@@ -1,5 +1,6 @@
 import Console
 import LessonContent
+import Simulation
 import Tree
 
 /// A frame in a server's history. Its changes are read once, on first use.

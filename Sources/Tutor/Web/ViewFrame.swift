@@ -3,6 +3,7 @@ import Console
 import LessonContent
 import Lessons
 import Resources
+import Simulation
 import Tree
 
 /// The state of a session after one input line, or at its opening, as the web view shows it.

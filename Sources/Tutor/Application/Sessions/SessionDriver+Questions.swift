@@ -2,6 +2,7 @@ import Console
 import LessonContent
 import Lessons
 import Resources
+import Simulation
 
 extension SessionDriver {
   /// Answers and records a question, and returns the exit code.

@@ -4,6 +4,7 @@ import Lessons
 import Platform
 import PracticeSessions
 import Resources
+import Simulation
 
 import struct Cluster.DiskQuery
 import struct Cluster.DocsRequest

@@ -4,6 +4,7 @@ import LessonContent
 import Lessons
 import Platform
 import PracticeSessions
+import Simulation
 
 /// The engine builds its tables (schemas, images, verbs) on first use, which is a third of a start. Another core begins with
 /// them while the arguments and the lesson's files are read.

@@ -1,8 +1,4 @@
-import Console
 import Synchronization
-
-/// A question or task can be on the screen while its cluster is still starting.
-package typealias DeferredConsole = Deferred<Console>
 
 /// A value that is built once, when it is first needed.
 package final class Deferred<Content: Sendable>: Sendable {

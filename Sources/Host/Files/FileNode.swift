@@ -1,3 +1,5 @@
+import Simulation
+
 /// A file, a folder or a symbolic link, with its owner and mode.
 package struct FileNode: Hashable, Sendable {
   package enum Content: Hashable, Sendable {
@@ -8,7 +10,27 @@ package struct FileNode: Hashable, Sendable {
     case link(String)
   }
 
-  package var content: Content
+  private enum Storage: Hashable, Sendable {
+    case stored(Content)
+    case generated(Deferred<String>)
+
+    var content: Content {
+      switch self {
+      case .stored(let content): content
+      case .generated(let text): .text(text.value)
+      }
+    }
+
+    static func == (left: Storage, right: Storage) -> Bool { left.content == right.content }
+    func hash(into hasher: inout Hasher) { hasher.combine(content) }
+  }
+
+  private var storage: Storage
+  /// Produces the text of a generated file. `isFile`, `isFolder` and `target` do not.
+  package var content: Content {
+    get { storage.content }
+    set { storage = .stored(newValue) }
+  }
   package var user: Int64 = 0
   package var group: Int64 = 0
   /// The permission bits with set-group-ID (0o2000) and sticky (0o1000).
@@ -27,7 +49,7 @@ package struct FileNode: Hashable, Sendable {
     _ content: Content, user: Int64 = 0, group: Int64 = 0, mode: UInt16? = nil,
     changed: Int64 = FileNode.buildTime
   ) {
-    self.content = content
+    storage = .stored(content)
     self.user = user
     self.group = group
     self.changed = changed
@@ -42,12 +64,24 @@ package struct FileNode: Hashable, Sendable {
       }()
   }
 
+  /// A regular file whose text is generated when it, or its size, is first needed.
+  ///
+  /// - Parameter text: must not capture a world. A program's tape keeps the nodes that it finds, so a program that
+  ///   loops would keep every world that it has seen.
+  package init(
+    user: Int64 = 0, group: Int64 = 0, mode: UInt16 = 0o644, changed: Int64 = FileNode.buildTime,
+    generating text: @escaping @Sendable () -> String
+  ) {
+    self.init(.text(""), user: user, group: group, mode: mode, changed: changed)
+    storage = .generated(Deferred(text))
+  }
+
   package static let folder = FileNode(.folder)
   /// A folder in which everybody may write, and remove only what is theirs (`/tmp`).
   package static let sharedFolder = FileNode(.folder, mode: 0o1777)
 
-  package var isFolder: Bool { content == .folder }
-  package var isFile: Bool { fingerprint != nil }
+  package var isFolder: Bool { if case .stored(.folder) = storage { true } else { false } }
+  package var isFile: Bool { !isFolder && target == nil }
 
   /// Reads a regular file, which puts a deferred one into the transcript. Prefer `isFile`, `size` and `fingerprint`.
   package var text: String? {
@@ -69,7 +103,9 @@ package struct FileNode: Hashable, Sendable {
 
   /// The size of a regular file, and 0 for anything else.
   package var fileSize: Int { isFile ? size : 0 }
-  package var target: String? { if case .link(let target) = content { target } else { nil } }
+  package var target: String? {
+    if case .stored(.link(let target)) = storage { target } else { nil }
+  }
 
   /// Bytes, as `ls -l` shows them.
   package var size: Int {

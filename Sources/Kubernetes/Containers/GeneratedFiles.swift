@@ -2,16 +2,25 @@ import Files
 import Resources
 import Tree
 
-/// Files whose text is made when somebody reads them: `/proc/uptime`, `/etc/hosts`.
+/// Files whose text is made on demand: `/proc/uptime`, `/etc/hosts`.
 package struct GeneratedFiles: FileLayer {
   private let files: [(path: String, text: @Sendable () -> String)]
+  private var isDeferred: Bool = false
 
+  /// Short texts, which are generated at each lookup and may therefore depend on the world.
   package init(_ files: KeyValuePairs<String, @Sendable () -> String>) {
     self.files = files.map { ($0.key, $0.value) }
   }
 
+  /// Costly texts, which are generated only for a read. See `FileNode.init(user:group:mode:changed:generating:)`.
+  package init(deferring files: KeyValuePairs<String, @Sendable () -> String>) {
+    self.init(files)
+    isDeferred = true
+  }
+
   package subscript(path: String) -> FileEntry? {
-    files.first { $0.path == path }.map { .node(FileNode(.text($0.text()))) }
+    guard let text = files.first(where: { $0.path == path })?.text else { return nil }
+    return .node(isDeferred ? FileNode(generating: text) : FileNode(.text(text())))
   }
 
   package func names(in folder: String) -> [String] {

@@ -1,3 +1,4 @@
+import Synchronization
 import Testing
 
 @testable import Files
@@ -18,6 +19,24 @@ struct FileViewTests {
     volume.root = FileNode(.folder, group: 2000, mode: 0o2775)
     return FileView([root, volume])
   }()
+
+  @Test func onlyItsTextOrSizeGeneratesAFile() throws(FileProblem) {
+    let calls = Mutex(0)
+    let file = FileNode {
+      calls.withLock { $0 += 1 }
+      return "signed"
+    }
+    var root = Mount("/", source: "/dev/sda1", type: "ext4")
+    root.disk = "own"
+    root.layers = [FileTree([("/pki/ca.crt", file)])]
+    let view = FileView([root])
+    #expect(try view.list("/pki", Disks()) == ["ca.crt"])
+    #expect(try view.find("/pki/ca.crt", Disks()).node.isFile)
+    _ = try view.remove("/pki/ca.crt", Disks(), as: .root)
+    #expect(calls.withLock { $0 } == 0)
+    #expect(file.size == 6 && file == FileNode(.text("signed")))
+    #expect(calls.withLock { $0 } == 1)
+  }
 
   @Test func aVolumeHidesTheImage() throws(FileProblem) {
     #expect(try view.list("/srv/www", Disks()).isEmpty)

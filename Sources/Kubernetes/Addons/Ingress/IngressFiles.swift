@@ -22,13 +22,11 @@ package struct IngressFiles: FileLayer {
         .first { $0.authFile == path }
       return owner.flatMap(source.passwords).map { .node(FileNode(.text($0))) }
     }
-    let text: String? =
-      path == Self.configuration
-      ? source.configuration()
-      : path == Self.fake
-        ? FakeCertificate.text
-        : secrets().first { Self.path(ofCertificate: $0.key) == path }?.keyPairText
-    return text.map { .node(FileNode(.text($0))) }
+    if path == Self.configuration { return .node(FileNode { source.configuration() }) }
+    if path == Self.fake { return .node(FileNode { FakeCertificate.text }) }
+    guard path.hasPrefix(Self.folder) else { return nil }
+    let secret: Object<Secret>? = secrets().first { Self.path(ofCertificate: $0.key) == path }
+    return secret.map { .node(FileNode(.text($0.keyPairText))) }
   }
 
   package func names(in folder: String) -> [String] {

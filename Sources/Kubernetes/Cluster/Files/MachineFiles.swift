@@ -45,49 +45,54 @@ enum MachineFiles {
   }
 
   static func view(of name: String, _ env: some MachineFileSource) -> FileView {
-    var view = FileView([mount("/", of: name, env)])
-    for mount in kernelMounts(
-      over: DiskName.host(name), at: .host(name), Shared(wrappedValue: env))
-    { view.add(mount) }
+    let shared = Shared(wrappedValue: env)
+    var view = FileView([mount("/", of: name, shared)])
+    for mount in kernelMounts(over: DiskName.host(name), at: .host(name), shared) {
+      view.add(mount)
+    }
     return view
   }
 
   /// A machine's disk, or a folder of it, mounted somewhere.
   static func mount(
-    _ point: String, of name: String, folder: String = "", _ env: some MachineFileSource
+    _ point: String, of name: String, folder: String = "",
+    _ shared: Shared<some MachineFileSource>
   ) -> Mount {
     var mount = Mount(point, source: "/dev/sda1", type: "ext4")
     mount.disk = DiskName.host(name)
     mount.folder = folder
-    mount.layers = layers(of: name, env)
+    mount.layers = layers(of: name, shared.wrappedValue, shared)
     return mount
   }
 
-  private static func layers(of name: String, _ env: some MachineFileSource) -> [any FileLayer] {
+  /// - Parameter shared: the same state as `env`. Closures capture it instead, because each would copy `env`.
+  private static func layers<Source: MachineFileSource>(
+    of name: String, _ env: Source, _ shared: Shared<Source>
+  ) -> [any FileLayer] {
     let hostName = env.hostName(of: .host(name))
     var layers: [any FileLayer] = [
       GeneratedFiles([
-        "/etc/hostname": { hostName + "\n" }, "/etc/hosts": { env.machineHosts },
+        "/etc/hostname": { hostName + "\n" }, "/etc/hosts": { shared.wrappedValue.machineHosts },
         "/etc/machine-id": {
-          (env.api.store.get(Node.self, ObjectKey("", name))?.status.nodeInfo.machineID
-            ?? String(SHA256.hex(of: name).prefix(32))) + "\n"
+          let node = shared.wrappedValue.api.store.get(Node.self, ObjectKey("", name))
+          return (node?.status.nodeInfo.machineID ?? String(SHA256.hex(of: name).prefix(32))) + "\n"
         },
-        "/etc/resolv.conf": { env.machineResolver },
+        "/etc/resolv.conf": { shared.wrappedValue.machineResolver },
       ]),
       BaseFiles.debian, configurationFolders,
       KubeconfigFile(home: "/root", owner: 0, env.kubeconfig(at: .host(name))),
     ]
     if env.kubelets[name] != nil { layers.append(PackageFiles.layer(env.initialRelease)) }
-    layers.append(UnitFiles { env.standingUnits(of: name) })
+    layers.append(UnitFiles { shared.wrappedValue.standingUnits(of: name) })
     if env.controlPlane == nil, env.kubelets[name] != nil {
       layers.append(
         GeneratedFiles([
-          "/var/lib/kubelet/config.yaml": { KubeletStartup.configuration(env) },
+          "/var/lib/kubelet/config.yaml": { KubeletStartup.configuration(shared.wrappedValue) },
           "/etc/default/kubelet": { "KUBELET_EXTRA_ARGS=\n" },
         ]))
     } else if env.kubelets[name] != nil {
       layers += [
-        KubeletStartup.kubeletFiles(of: name, env), KubeletStartup.agentFiles(of: name),
+        KubeletStartup.kubeletFiles(of: name, shared), KubeletStartup.agentFiles(of: name),
         KubeletStartup.agentPrograms, CNIConfiguration.standardPlugins,
       ]
     }
@@ -97,7 +102,7 @@ enum MachineFiles {
           certificates: certificates, server: "https://\(env.kubelets[name]?.address ?? ""):6443",
           release: env.initialRelease))
     }
-    if env.kubelets[name] != nil { layers.append(PodLogFiles(source: env, node: name)) }
+    if env.kubelets[name] != nil { layers.append(PodLogFiles(source: shared, node: name)) }
     if let fabric = env.network?.fabric, let machine = fabric.machine(named: name) {
       layers.append(NetworkFiles(texts: fabric.machines[machine.index].files))
     }

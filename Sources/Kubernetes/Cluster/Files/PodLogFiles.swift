@@ -12,11 +12,11 @@ protocol PodLogSource: Sendable {
 }
 
 /// The logs of a node's containers as its kubelet keeps them: `/var/log/pods`, with links to them in `/var/log/containers`.
-struct PodLogFiles: FileLayer {
-  private static let pods = "/var/log/pods"
-  private static let links = "/var/log/containers"
+struct PodLogFiles<Source: PodLogSource>: FileLayer {
+  private static var pods: String { "/var/log/pods" }
+  private static var links: String { "/var/log/containers" }
 
-  let source: any PodLogSource
+  let source: Shared<Source>
   let node: String
 
   private struct Entry {
@@ -37,7 +37,7 @@ struct PodLogFiles: FileLayer {
   }
 
   private var entries: [Entry] {
-    source.runtimeListing(of: node).containers.flatMap { container in
+    source.wrappedValue.runtimeListing(of: node).containers.flatMap { container in
       [container.attempt, container.attempt - 1].filter { $0 >= 0 }.map {
         Entry(container: container, attempt: $0)
       }
@@ -48,10 +48,7 @@ struct PodLogFiles: FileLayer {
     guard path.hasSuffix(".log"), path.hasPrefix(Self.pods + "/") || path.hasPrefix(Self.links)
     else { return nil }
     for entry in entries {
-      if entry.path == path {
-        return .node(
-          FileNode(.text(text(of: entry)), mode: 0o640, changed: source.now.unixSeconds))
-      }
+      if entry.path == path { return .node(file(of: entry)) }
       if entry.link == path, entry.attempt == entry.container.attempt {
         return .node(FileNode(.link(entry.path)))
       }
@@ -66,11 +63,19 @@ struct PodLogFiles: FileLayer {
       .map { String($0.dropFirst(folder.utf8.count + 1).prefix { $0 != "/" }) }
   }
 
+  private func file(of entry: Entry) -> FileNode {
+    let log: ContainerLog? = source.wrappedValue.log(at: entry.container.place)
+    let isCurrent: Bool = entry.attempt == entry.container.attempt
+    return FileNode(mode: 0o640, changed: source.wrappedValue.now.unixSeconds) {
+      log?.fileText(isCurrent: isCurrent) ?? ""
+    }
+  }
+}
+
+extension ContainerLog {
   /// A line each: when, which stream, whether it is whole, and the text.
-  private func text(of entry: Entry) -> String {
-    guard let log = source.log(at: entry.container.place) else { return "" }
-    let isCurrent = entry.attempt == entry.container.attempt
-    guard let pieces = isCurrent ? log.current : log.previous else { return "" }
+  fileprivate func fileText(isCurrent: Bool) -> String {
+    guard let pieces = isCurrent ? current : previous else { return "" }
     return ContainerLog.lines(pieces).map { line in
       let time = Timestamp(microseconds: line.at.unixMicroseconds).microText.dropLast()
       return "\(time)000Z \(line.stream == .error ? "stderr" : "stdout") F \(line.text)\n"

@@ -40,7 +40,7 @@ extension World: MachineFileSource {
 
   /// A machine's disk, or a folder of it, mounted somewhere.
   package func hostMount(_ point: String, of name: String, folder: String = "") -> Mount {
-    MachineFiles.mount(point, of: name, folder: folder, self)
+    MachineFiles.mount(point, of: name, folder: folder, Shared(wrappedValue: self))
   }
 
   /// The certificates of a machine that kubeadm has made a control plane; nil for any other.

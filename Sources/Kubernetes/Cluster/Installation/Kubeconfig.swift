@@ -81,7 +81,7 @@ struct KubeconfigFile: FileLayer {
     guard path.hasPrefix(folder) else { return nil }
     if path == folder { return .node(FileNode(.folder, user: owner, group: owner, mode: 0o750)) }
     guard path == folder + "/config" else { return nil }
-    return .node(FileNode(.text(kubeconfig.text), user: owner, group: owner, mode: 0o600))
+    return .node(FileNode(user: owner, group: owner, mode: 0o600) { kubeconfig.text })
   }
 
   func names(in path: String) -> [String] {

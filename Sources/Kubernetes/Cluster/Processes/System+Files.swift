@@ -19,11 +19,10 @@ package enum ContentLookup: Sendable {
 
 /// The state of a path in the world's own files.
 package enum KnownFile: Hashable, Sendable {
-  case text(String)
+  case file(FileNode)
   case folder
   /// Not there, whatever the disk outside has.
   case removed
-  case deferred(DeferredFile)
 
   package var isFile: Bool { self != .folder && self != .removed }
 }
@@ -136,11 +135,9 @@ extension System {
   /// The same without the disk; nil where only the disk can tell.
   package mutating func known(_ path: String) -> KnownFile? {
     let whole = absolute(path)
-    if whole == "/dev/null" { return .text("") }
+    if whole == "/dev/null" { return .file(FileNode(.text(""))) }
     switch look(at: whole) {
-    case .found(_, let node):
-      if case .deferred(let file) = node.content { return .deferred(file) }
-      return node.text.map { .text($0) } ?? .folder
+    case .found(_, let node): return node.isFile ? .file(node) : .folder
     case .unknown: return nil
     default: return .removed
     }

@@ -218,11 +218,8 @@ package struct System: Sendable {
 
   /// A file that was written in the world; nil where only the disk may have it.
   package mutating func worldFile(_ path: String) -> String? {
-    switch known(path) {
-    case .text(let text)?: text
-    case .deferred(let file)?: file.read()
-    default: nil
-    }
+    guard case .file(let node)? = known(path) else { return nil }
+    return node.text
   }
 
   // MARK: Checkpoints

@@ -12,24 +12,26 @@ enum KubeletStartup {
   static let dropIn = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf"
 
   /// The files that kubeadm has left on every machine for its kubelet.
-  static func kubeletFiles(of host: String, _ env: some UnitEnvironment) -> GeneratedFiles {
+  static func kubeletFiles(of host: String, _ env: Shared<some UnitEnvironment>) -> GeneratedFiles {
     // A control plane has its certificates among others.
-    if env.controlPlane?.nodes.contains(host) == true {
+    if env.wrappedValue.controlPlane?.nodes.contains(host) == true {
       return GeneratedFiles([
-        NodePaths.kubeletConfig: { configuration(env) }, Self.dropIn: { Self.start },
-        Self.access: { kubeletAccess(host, env) },
+        NodePaths.kubeletConfig: { configuration(env.wrappedValue) }, Self.dropIn: { Self.start },
+        Self.access: { kubeletAccess(host, env.wrappedValue) },
       ])
     }
     return GeneratedFiles([
-      NodePaths.kubeletConfig: { configuration(env) }, Self.dropIn: { Self.start },
-      Self.access: { kubeletAccess(host, env) },
-      "/etc/kubernetes/pki/ca.crt": { env.serverCertificates.certificate("ca")?.pem ?? "" },
+      NodePaths.kubeletConfig: { configuration(env.wrappedValue) }, Self.dropIn: { Self.start },
+      Self.access: { kubeletAccess(host, env.wrappedValue) },
+      "/etc/kubernetes/pki/ca.crt": {
+        env.wrappedValue.serverCertificates.certificate("ca")?.pem ?? ""
+      },
     ])
   }
 
   /// The files that a kubelet and its runtime have beside those.
   static func agentFiles(of host: String) -> GeneratedFiles {
-    GeneratedFiles([
+    GeneratedFiles(deferring: [
       "/var/lib/kubelet/pki/kubelet-client-current.pem": {
         ClusterCertificates.kubeletClient(host)
       },
@@ -55,8 +57,8 @@ enum KubeletStartup {
 
   /// The text that kubeadm gives one of those files when the machine joins; nil where it has no such file.
   static func kubeletFile(_ path: String, of host: String, _ env: some UnitEnvironment) -> String? {
-    guard case .node(let file)? = kubeletFiles(of: host, env)[path] ?? agentFiles(of: host)[path]
-    else { return nil }
+    let own: GeneratedFiles = kubeletFiles(of: host, Shared(wrappedValue: env))
+    guard case .node(let file)? = own[path] ?? agentFiles(of: host)[path] else { return nil }
     return file.text
   }
 

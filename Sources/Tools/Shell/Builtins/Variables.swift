@@ -17,7 +17,7 @@ extension Interpretation {
     guard try system.isFolder(folder) else {
       if case .container = system.context.place, isBash(system) || system.imageBase.isBusybox {
         var reason = FileProblem.missing.text
-        if case .text? = found { reason = "Not a directory" }
+        if found?.isFile == true { reason = "Not a directory" }
         throw isBash(system)
           ? .exit(1, "bash: cd: \(target): \(reason)")
           : .exit(2, "sh: cd: can't cd to \(target): \(reason)")

@@ -29,7 +29,7 @@ struct Mkdir: Command {
     let makesParents = options.has("p")
     switch system.known(path) {
     case .folder?: return makesParents ? nil : .exists
-    case .text?, .deferred?: return .exists
+    case .file?: return .exists
     default: break
     }
     let problem = makesParents ? system.makeFolders(path) : system.makeFolder(path)

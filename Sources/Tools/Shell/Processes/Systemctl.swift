@@ -218,7 +218,7 @@ struct Systemctl: Command {
       FilePath.split($0).name > FilePath.split($1).name
     }
     for path in dropIns + [UnitFiles.path(of: unit.name)] {
-      if case .text(let text)? = system.known(path),
+      if case .file(let file)? = system.known(path), case .text(let text) = file.content,
         let line = text.split(separator: "\n").last(where: { $0.hasPrefix(key) })
       {
         return String(line.dropFirst(key.count))

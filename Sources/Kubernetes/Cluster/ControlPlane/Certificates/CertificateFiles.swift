@@ -31,10 +31,10 @@ struct CertificateFiles: FileLayer {
   subscript(path: String) -> FileEntry? {
     guard Self.names.contains(path) else { return nil }
     let isOpen = path.hasSuffix(".crt") || path.hasSuffix(".pub")
-    return text(path).map {
-      .node(
-        FileNode(.text($0), mode: isOpen ? 0o644 : 0o600, changed: Instant.epochUnixSeconds))
+    let file = FileNode(mode: isOpen ? 0o644 : 0o600, changed: Instant.epochUnixSeconds) {
+      text(path) ?? ""
     }
+    return .node(file)
   }
 
   private func text(_ path: String) -> String? {

@@ -50,6 +50,9 @@ package protocol Server: Sendable {
   /// True when the server's responses need the container's files, which cost more to assemble than most responses.
   func opensFiles(at seconds: Int64) -> Bool
 
+  /// True when the probe is certain to return 200 and to have no other effect.
+  func passes(_ probe: HealthProbe, at seconds: Int64) -> Bool
+
   /// True when the cluster itself depends on this program, which acts on the API server's objects.
   static var servesCluster: Bool { get }
 
@@ -81,10 +84,24 @@ extension Server {
   package var workerUser: Int64 { 0 }
   package static var remembers: Bool { false }
   package func opensFiles(at seconds: Int64) -> Bool { true }
+  package func passes(_ probe: HealthProbe, at seconds: Int64) -> Bool { false }
   package static var servesCluster: Bool { false }
   package static var aliases: [String] { [] }
   package static var isApplet: Bool { false }
   package var memory: Int64 { 8 << 20 }
+}
+
+/// A kubelet's HTTP probe without custom headers.
+package struct HealthProbe: Sendable {
+  let port: UInt16
+  let path: String
+  let isSecure: Bool
+
+  package init(port: UInt16, path: String, isSecure: Bool) {
+    self.port = port
+    self.path = path
+    self.isSecure = isSecure
+  }
 }
 
 /// The end of a script's sleep, or its next timer.

@@ -10,9 +10,15 @@ package struct ContainerRuntime: Sendable {
   /// The containers that belong to no pod, by ID.
   package private(set) var standalone = PagedDictionary<String, StandaloneContainer>()
   /// The servers of containers that differ from the others of their image.
-  package var servers = PagedDictionary<ProcessContext.Place, [RunningServer]>()
+  package var servers = PagedDictionary<ProcessContext.Place, [RunningServer]>() {
+    didSet { serverChangeCount += 1 }
+  }
   /// By image: the cached server start for containers that set only the image name.
-  package var sharedServers: [String: ServerStart] = [:]
+  package var sharedServers: [String: ServerStart] = [:] {
+    didSet { serverChangeCount += 1 }
+  }
+  /// Increases with every change to `servers` or `sharedServers`.
+  package private(set) var serverChangeCount: Int = 0
   /// The CPU time of containers whose servers have done work.
   package var cpuShares: [ProcessContext.Place: CPUQuota] = [:]
   package var logs = PagedDictionary<ProcessContext.Place, ContainerLog>()

@@ -1,6 +1,6 @@
 /// Work that is skipped because its result is known. Tests turn each one off to prove that nothing else changes.
 package enum Shortcut: CaseIterable, Sendable {
-  /// A health probe of a running control plane component passes without an HTTP exchange.
+  /// A probe of a server's own health endpoint passes without a search for its listener or an HTTP exchange.
   case healthProbes
   /// A container's file system is not assembled for a request that cannot read it.
   case unreadFiles

@@ -88,9 +88,8 @@ package struct ClusterProgram: HTTPHandler {
 
   private static let healthPaths: [String] = ["/healthz", "/livez", "/readyz"]
 
-  /// True if `answer` would return 200 and do nothing else.
-  package func passesProbe(of path: String, isSecure: Bool) -> Bool {
-    (isSecure || !isSelfSigned) && Self.healthPaths.contains(path)
+  package func passes(_ probe: HealthProbe, at seconds: Int64) -> Bool {
+    (probe.isSecure || !isSelfSigned) && Self.healthPaths.contains(probe.path)
   }
 
   package mutating func answer(

@@ -155,6 +155,12 @@ package struct CoreDNS: Server {
     return try endpoint.answer(request, &host)
   }
 
+  package func passes(_ probe: HealthProbe, at seconds: Int64) -> Bool {
+    guard !probe.isSecure, !isReloadDue(at: seconds) else { return false }
+    let page = corefile.pages.first { $0.port == probe.port }
+    return page?.path == probe.path && CorefileLimitations.endpoints[probe.path] == nil
+  }
+
   private struct Endpoint: HTTPHandler {
     let path: String
 

@@ -38,7 +38,7 @@ extension World: NetworkAgentEnvironment {
     guard let before = controlPlane?.cniFiles[node], let disk = files[DiskName.host(node)] else {
       return
     }
-    // This runs after every kubelet event, so it compares entries before it reads any file.
+    // This runs after every change to the node, so it compares entries before it reads any file.
     let entries = CNIConfiguration.entries(on: disk)
     guard entries != before else { return }
     controlPlane?.cniFiles[node] = entries

@@ -60,6 +60,16 @@ extension World: ControlPlaneEnvironment {
   /// Applies the consequences of a component's latest action.
   mutating func follow(_ component: Component, cause: EventID?) {
     guard case .kubelet(let node) = component else { return }
+    guard controlPlane != nil || network != nil || !calico.isEmpty else { return }
+    let version: Int = version(of: node)
+    // The names that Docker's containers resolve are not part of a node's version.
+    if followedVersions[TextKey(node)] == version, docker.engine(on: node) == nil,
+      Shortcut.unchangedNodes.isEnabled
+    {
+      return
+    }
+    // What follows may change the node again, and then the next event looks at it once more.
+    followedVersions[TextKey(node)] = version
     if controlPlane != nil {
       if controlPlane?.nodes.contains(node) == true {
         ControlPlaneLifecycle.sync(on: node, cause: cause, &self)
@@ -70,6 +80,11 @@ extension World: ControlPlaneEnvironment {
     }
     wirePods(of: component, cause: cause)
     if !calico.isEmpty { announceRoutedPods(on: node, cause: cause) }
+  }
+
+  /// A number that increases whenever something changes that `follow` reads about a node.
+  private func version(of node: String) -> Int {
+    changeCount + runtime.serverChangeCount + kubelets.podChangeCount(on: node)
   }
 
   mutating func stopControlPlane(on node: String, cause: EventID) {

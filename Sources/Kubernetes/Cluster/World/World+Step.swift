@@ -104,6 +104,7 @@ extension World {
   mutating func announce(since place: Int, cause: EventID, background: Bool) {
     for index in place..<api.store.history.endIndex {
       let change = api.store.history[index]
+      if change.kind != Catalog.leases { changeCount += 1 }
       let watches = api.watches.interested(in: change)
       // Iterate by index: most events end here, and copying a watch costs more than checking it.
       for place in watches.all.indices { tell(watches.all[place], change, cause, background) }

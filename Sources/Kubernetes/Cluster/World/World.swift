@@ -4,6 +4,7 @@ import Simulation
 import Sites
 import Store
 import TLS
+import Tree
 
 /// A cluster and everything around it as one value, which advances one event at a time.
 package struct World: Sendable {
@@ -37,11 +38,11 @@ package struct World: Sendable {
   /// Those of the last typed line. Older transcripts rely on simple servers while a world's objects are created.
   package internal(set) var switches = Switches(hasRealisticServers: false)
   /// The files that were written in the world.
-  package var files = Disks()
+  package var files = Disks() { didSet { changeCount += 1 } }
   /// The controllers that run in pods, the oldest first.
   var podControllers: [PodController] = []
   /// The nodes that have Calico's plugin and agent.
-  var calico = PagedDictionary<String, CalicoNode>()
+  var calico = PagedDictionary<String, CalicoNode>() { didSet { changeCount += 1 } }
   package var provisioners: [Provisioner] = []
   /// Nil while no metrics-server runs.
   var meter: MetricsServerState?
@@ -59,7 +60,7 @@ package struct World: Sendable {
   package internal(set) var network: WorldNetwork?
   var requests = RecentRequests()
   /// The control plane that runs in static pods; nil where it runs out of sight.
-  var controlPlane: ControlPlane?
+  var controlPlane: ControlPlane? { didSet { changeCount += 1 } }
   var installation: Shared<Installation>
   /// The seed and pod range from which the network is built on demand.
   package private(set) var networkSeed: UInt64 = 1
@@ -67,7 +68,11 @@ package struct World: Sendable {
   /// Steps that programs have taken so far.
   var effort = 0
   package var docker = DockerState()
-  package var registry: ImageRegistry
+  package var registry: ImageRegistry { didSet { changeCount += 1 } }
+  /// Increases with every change to the state that `follow` reads for all nodes, including any object but a Lease.
+  var changeCount: Int = 0
+  /// Each node's `version` when `follow` last looked at it.
+  var followedVersions = PagedDictionary<TextKey, Int>()
   /// What the world adds to the simulated internet.
   let pages: OwnPages
   package var limitations = LimitationLog()

@@ -14,10 +14,7 @@ package struct ContainerView: Sendable {
   package let image: Image?
 
   package var pod: Object<Pod> { worker.pod }
-  /// The container's limit for a resource, or else its pod's.
-  package func limit(_ resource: String) -> Quantity? {
-    spec.resources.limits[resource] ?? pod.podResources?.limits[resource]
-  }
+  package func limit(_ resource: String) -> Quantity? { pod.limit(resource, of: spec) }
   /// A pod on the node's network goes by the node's name.
   var hostName: String { pod.spec.hostNetwork ? node : pod.kernelHostName }
 
@@ -92,5 +89,12 @@ extension ContainerView {
     guard !line.followsScript, let program = line.words.first, !program.hasPrefix("/bin/")
     else { return nil }
     return lookup().problem(program).map { (program, $0.path, $0.problem) }
+  }
+}
+
+extension Object<Pod> {
+  /// A container's limit for a resource, or else the pod's.
+  func limit(_ resource: String, of container: Container) -> Quantity? {
+    container.resources.limits[resource] ?? podResources?.limits[resource]
   }
 }

@@ -14,6 +14,8 @@ package struct NetworkCheck: Hashable, Sendable {
   package var isSecure = false
   package var isGRPC: Bool = false
   package var seconds: Int32 = 1
+  /// True when the probed container is the first that the check would try for its port.
+  var reachesOwnContainer: Bool = false
 
   package var address: String { host == "localhost" ? "127.0.0.1" : host }
   var origin: String { "\(isSecure ? "https" : "http")://\(host):\(port)" }
@@ -34,7 +36,12 @@ extension Kubelet {
     else { return nil }
     if kind != .startup, spec.startupProbe != nil, !container.hasStarted { return nil }
     if kind == .startup, container.hasStarted { return nil }
-    return networkCheck(probe, spec, worker.address)
+    guard var check = networkCheck(probe, spec, worker.address) else { return nil }
+    // The kubelet's loopback interface is the pod's only if the pod uses the host's network.
+    let isOwnAddress: Bool =
+      check.address.hasPrefix("127.") ? worker.pod.spec.hostNetwork : check.host == worker.address
+    check.reachesOwnContainer = isOwnAddress && worker.containers.first?.name == name
+    return check
   }
 
   /// The network check that a probe or a hook makes; nil if it makes none, or names a port that the container lacks.

@@ -138,6 +138,7 @@ extension Kubelet {
       container.probes[kind].successes += 1
       container.probes[kind].failures = 0
     }
+    let wasReady: Bool = container.isReady
     judge(kind, probe, &container)
     worker[container: spec.name] = container
     if kind == .startup, container.hasStarted { finishStartup(&worker, spec, &effects) }
@@ -150,7 +151,11 @@ extension Kubelet {
       kill(&worker, spec, kind, probe, registry, &effects)
       return true
     }
+    let isStatusCurrent: Bool =
+      container.isReady == wasReady && worker.confirmedRelease == reports.kubeletRelease
+    if isStatusCurrent, Shortcut.unchangedStatus.isEnabled { return false }
     report(&worker, &effects)
+    worker.confirmedRelease = canReport(worker) ? reports.kubeletRelease : nil
     return false
   }
 
@@ -194,6 +199,17 @@ extension Container {
     switch port {
     case .int(let number): Int32(number)
     case .string(let name): ports.first { $0.name == name }?.containerPort
+    }
+  }
+}
+
+extension RuntimeStep {
+  /// True for a probe's timer and for a passing liveness or readiness probe, which start and stop no container.
+  var isRoutine: Bool {
+    switch self {
+    case .probe: true
+    case .probed(let kind, let status, _, _): status == 0 && kind != .startup
+    default: false
     }
   }
 }

@@ -15,18 +15,23 @@ extension Kubelet {
     recorder.record(draft, &effects)
   }
 
+  /// False when the API server has no object for the pod: it was deleted, or a static pod has no mirror yet.
+  func canReport(_ worker: PodWorker) -> Bool {
+    if worker.isGone { return false }
+    guard let entry = statics[worker.uid] else { return true }
+    return entry.shown != nil
+  }
+
   /// Writes the status when it differs from what was last written.
   func report(_ worker: inout PodWorker, isForced: Bool = false, _ effects: inout Effects) {
-    if worker.isGone { return }
-    let entry = statics.isEmpty ? nil : statics[worker.uid]
-    if entry != nil, entry?.shown == nil { return }
+    guard canReport(worker) else { return }
     let shared = Shared(wrappedValue: status(of: worker, now: effects.now))
     if let sent = worker.sent, sent == shared, !isForced { return }
     worker.sent = shared
     worker.hasStaleStatus = false
     var body = worker.pod.body
     body.sharedStatus = shared
-    var metadata = entry?.shown ?? worker.pod.metadata
+    var metadata = statics[worker.uid]?.shown ?? worker.pod.metadata
     metadata.resourceVersion = ""
     var request = Request(
       .update, Catalog.pods, namespace: worker.pod.namespace, name: worker.pod.name)

@@ -37,7 +37,7 @@ extension Kubelet {
       var worker = PodWorker(pod)
       worker.startTime = Time(effects.now)
       scheduleSync(&worker, &effects)
-      workers.add(worker, uid)
+      add(worker, uid)
       showMirror(of: uid, &effects)
     }
   }

@@ -24,14 +24,18 @@ package struct Kubelet: Sendable {
   private var lastHost: UInt32 = 1
   private var hostsInUse = AddressSet()
   package var images: Set<String>
-  package var workers = PodWorkers()
+  package private(set) var workers = PodWorkers()
+  /// Increases with every change to the pods, except for routine probes.
+  private(set) var podChangeCount: Int = 0
   /// Pending reads of ConfigMaps and Secrets, by ticket: the pod's UID and the index of the reference.
   var reads: [Int: (uid: String, place: Int)] = [:]
   private var tickets = 0
   var recorder: EventRecorder
   var random: Random
   /// Pods of its own files, by their hash.
-  package var statics: [String: StaticPod] = [:]
+  package var statics: [String: StaticPod] = [:] {
+    didSet { podChangeCount += 1 }
+  }
   /// Mirror pods whose file has changed or gone, until the API server has taken them away.
   var orphans: [Metadata] = []
   var connection = KubeletConnection()
@@ -142,17 +146,27 @@ package struct Kubelet: Sendable {
     worker.startTime = Time(effects.now)
     admit(&worker, &effects)
     look(at: &worker, isNews: true, &effects)
+    add(consume worker, uid)
+  }
+
+  mutating func add(_ worker: consuming PodWorker, _ uid: String) {
+    podChangeCount += 1
     workers.add(consume worker, uid)
   }
 
   /// Does something with a worker, which is out of the list meanwhile: so it is changed in place. False where there is
   /// none.
+  /// - Parameter isRoutine: true for work that changes only probe counts and readiness, and reports the latter itself.
   @discardableResult
   package mutating func withWorker(
-    _ uid: String, _ work: (inout Kubelet, inout PodWorker) -> Void
+    _ uid: String, isRoutine: Bool = false, _ work: (inout Kubelet, inout PodWorker) -> Void
   ) -> Bool {
     guard let place = workers.place(of: uid), var worker = workers.take(from: place) else {
       return false
+    }
+    if !isRoutine {
+      podChangeCount += 1
+      worker.confirmedRelease = nil
     }
     work(&self, &worker)
     if worker.isForgotten {
@@ -253,7 +267,9 @@ package struct Kubelet: Sendable {
         kubelet.sync(&worker, registry, &effects)
       }
     case .runtime(let uid, let container, let step):
-      withWorker(uid) { $0.runtime(&$1, container, step, registry, &effects) }
+      withWorker(uid, isRoutine: step.isRoutine) {
+        $0.runtime(&$1, container, step, registry, &effects)
+      }
     default: break
     }
   }

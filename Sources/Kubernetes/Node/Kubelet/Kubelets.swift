@@ -14,6 +14,17 @@ package struct Kubelets: Sendable {
   package subscript(node: String) -> Kubelet? { places[TextKey(node)].map { all[$0].wrappedValue } }
   package var names: [String] { all.map(\.wrappedValue.node) }
 
+  /// Reads a pod's worker without a copy of its kubelet.
+  package func worker(_ uid: String, on node: String) -> PodWorker? {
+    guard let place = places[TextKey(node)] else { return nil }
+    return all[place].wrappedValue.workers[uid]
+  }
+
+  package func podChangeCount(on node: String) -> Int {
+    guard let place = places[TextKey(node)] else { return 0 }
+    return all[place].wrappedValue.podChangeCount
+  }
+
   package mutating func add(_ kubelet: Kubelet) {
     places[TextKey(kubelet.node)] = all.count
     all.append(Shared(wrappedValue: kubelet))

@@ -19,7 +19,9 @@ package struct PodWorker: Sendable {
   package var isGone = false
   /// The status that was last sent.
   package var sent: Shared<PodStatus>?
-  /// True when the watch has shown another status since.
+  /// The kubelet release under which a probe last found `sent` current; nil after any other change to the worker.
+  var confirmedRelease: Release?
+  /// True when the watch has shown another status since `sent`.
   var hasStaleStatus: Bool = false
   /// The ConfigMaps and Secrets that it refers to.
   package var configuration: PodConfiguration

@@ -10,13 +10,13 @@ extension ContainerRuntime {
   }
 
   /// The image of a running container whose own program is a server; nil for any other. The rest of `runtimeContainer`
-  /// would be put together in vain: this is asked for every container of a node after each event of its kubelet.
+  /// would be put together in vain: this is asked for every container of a node after each change to its pods.
   private func serverImage(at place: ProcessContext.Place, _ kubelets: Kubelets) -> String? {
     if let container = standaloneContainer(at: place) {
       return container.isServer && container.isRunning ? container.spec.imageName : nil
     }
     guard case .container(let node, let pod, let name) = place,
-      let worker = kubelets[node]?.worker(pod), let spot = worker.spot(of: name),
+      let worker = kubelets.worker(pod, on: node), let spot = worker.spot(of: name),
       worker[spot].isServer, worker[spot].hasProcesses
     else { return nil }
     return worker.spec(of: spot).image

@@ -86,8 +86,8 @@ package enum Prober {
     _ env: inout some ProbeEnvironment
   ) {
     let earliest = probe.since.microseconds + 2_000 + (probe.kind == .liveness ? 1 : 0)
-    let state = env.kubelets[probe.node]?.worker(probe.pod)?[container: probe.container]?.probes[
-      probe.kind]
+    let worker: PodWorker? = env.kubelets.worker(probe.pod, on: probe.node)
+    let state = worker?[container: probe.container]?.probes[probe.kind]
     env.wakeKubelet(
       probe.node,
       .runtime(pod: probe.pod, container: probe.container, .probed(probe.kind, status, text)),
@@ -99,6 +99,10 @@ package enum Prober {
   private static func failure(
     of check: NetworkCheck, at place: ProcessContext.Place, _ env: inout some ProbeEnvironment
   ) -> Failure? {
+    if passesWithoutExchange(check, at: place, env) {
+      env.note(work: 0, at: place)
+      return nil
+    }
     let prefix = check.failurePrefix
     guard let address = probeAddress(of: check, env) else {
       return (.unreachable, prefix + "dial tcp: lookup \(check.host): no such host")
@@ -137,13 +141,6 @@ package enum Prober {
     if !check.isSecure, server.servesOnlyTLS {
       return (.response(400), "HTTP probe failed with statuscode: 400")
     }
-    if check.headers.isEmpty, !server.isFrozen,
-      (server.server as? ClusterProgram)?.passesProbe(of: path, isSecure: check.isSecure) == true,
-      Shortcut.healthProbes.isEnabled
-    {
-      env.note(work: 0, at: listener.place)
-      return nil
-    }
     for _ in 0..<KubeletProbe.mostRedirects {
       let request = KubeletProbe.request(
         path, to: "\(check.host):\(check.port)", headers: check.headers)
@@ -158,6 +155,24 @@ package enum Prober {
       }
     }
     return (.other, KubeletProbe.tooManyRedirects(path))
+  }
+
+  /// True when the probed container's own server is certain to pass the check.
+  private static func passesWithoutExchange(
+    _ check: NetworkCheck, at place: Place, _ env: some ProbeEnvironment
+  ) -> Bool {
+    guard check.reachesOwnContainer, check.headers.isEmpty, let path = check.path else {
+      return false
+    }
+    let port = UInt16(clamping: check.port)
+    guard let server = env.servers(at: place).first(where: { $0.ports.contains(port) }),
+      !server.isFrozen, server.accepts(port, at: check.address),
+      check.isSecure || !server.servesOnlyTLS
+    else { return false }
+    let probe = HealthProbe(port: port, path: path, isSecure: check.isSecure)
+    return server.server.passes(probe, at: env.now.unixSeconds)
+      && env.controlPlaneFailure(at: place, prefix: "") == nil
+      && Shortcut.healthProbes.isEnabled
   }
 
   /// The kubelet resolves a name on its node, which does not use the cluster's DNS.

@@ -44,10 +44,20 @@ package enum ResourceUsage {
       return min(limit, mostBytes)
     }
     guard case .container(let node, _, _) = place else { return 64 << 30 }
-    if let limit = env.container(at: place)?.limit("memory")?.value, limit > 0 {
+    if let limit = limit("memory", at: place, env)?.value, limit > 0 {
       return min(limit, mostBytes)
     }
     return capacity("memory", of: node, env) ?? 8 << 30
+  }
+
+  /// A pod container's limit, without the search for its image that a `ContainerView` needs.
+  private static func limit(_ resource: String, at place: Place, _ env: some UsageEnvironment)
+    -> Quantity?
+  {
+    guard case .container(let node, let uid, let name) = place,
+      let pod = env.kubelets.worker(uid, on: node)?.pod, let spec = pod.spec.container(name)
+    else { return nil }
+    return pod.limit(resource, of: spec)
   }
 
   /// The cores or bytes of a node's hardware, which an edit of the Node's status does not change.
@@ -64,8 +74,7 @@ package enum ResourceUsage {
   package static func processorLimit(of place: ProcessContext.Place, _ env: some UsageEnvironment)
     -> Int64?
   {
-    guard let limit = env.container(at: place)?.limit("cpu")?.milliValue, limit > 0
-    else { return nil }
+    guard let limit = limit("cpu", at: place, env)?.milliValue, limit > 0 else { return nil }
     // No machine has more than a thousand of them.
     return min(limit, 1_000_000)
   }

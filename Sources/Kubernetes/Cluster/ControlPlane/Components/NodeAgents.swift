@@ -10,7 +10,7 @@ enum NodeAgents {
   static func container(
     running program: String, on kubelet: Kubelet, registry: ImageRegistry
   ) -> (pod: String, container: String)? {
-    // This is asked after every event of a kubelet: the cheap questions come first.
+    // This is asked after every change to a node: the cheap questions come first.
     var found: (pod: String, container: String)?
     for worker in kubelet.workers.values
     where worker.pod.namespace == "kube-system" || worker.pod.namespace == "kube-flannel" {

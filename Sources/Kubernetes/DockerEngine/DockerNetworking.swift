@@ -292,7 +292,8 @@ package enum DockerNetworking {
     host: String, port: UInt16, turn: Int, _ env: some DockerEnvironment
   ) -> (place: ProcessContext.Place, port: UInt16)? {
     for engine in env.docker.engines {
-      if let found = engine.listener(in: host, port: port, servers: env.servers) { return found }
+      let found = engine.listener(in: host, port: port) { env.servers(at: $0) }
+      if let found { return found }
     }
     return SwarmManager.backend(host: host, port: port, turn: turn, env)
   }

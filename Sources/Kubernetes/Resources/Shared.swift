@@ -11,7 +11,11 @@ public struct Shared<Part: Sendable>: Sendable {
   }
 
   @inlinable public var wrappedValue: Part {
-    _read { yield storage[0] }
+    // A span lends the element, whereas the array's own subscript copies it in an unoptimized build.
+    _read {
+      let span = storage.span
+      yield span[0]
+    }
     _modify { yield &storage[0] }
   }
 

@@ -33,7 +33,8 @@ public struct PagedArray<Element: Sendable>: Sendable {
     _read {
       let page = index < tailStart ? sheaves[index >> 14][(index >> 7) & 127] : tail
       precondition(index < count)
-      yield page[index & 127]
+      let span = page.span
+      yield span[index & 127]
     }
     set {
       if index < tailStart {

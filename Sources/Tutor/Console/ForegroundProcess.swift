@@ -87,7 +87,7 @@ struct ForegroundProcess {
     {
       return process.wakeTime - world.now > timeLimit
     }
-    guard let process = world.process(shell ?? pid), process.isUsingTool, let tool = process.tool
+    guard let tool = world.processes[shell ?? pid].tool, world.processes[shell ?? pid].isUsingTool
     else { return false }
     // The traffic of jobs and containers consists of background events, which continue in a settled world.
     if rules.revisesInterrupts, world.isCapture(tool: tool) {

@@ -23,11 +23,12 @@ enum EndpointResolver {
   static func listener(
     on address: String, _ port: UInt16, from place: ProcessContext.Place, _ env: some EndpointSource
   ) -> (place: ProcessContext.Place, port: UInt16)? {
-    if let found = env.docker.listener(on: address, port: port, from: place, servers: env.servers) {
-      return found
+    let container = env.docker.listener(on: address, port: port, from: place) {
+      env.servers(at: $0)
     }
+    if let container { return container }
     if let (uid, node) = pod(at: address, from: place, env),
-      let worker = env.kubelets[node]?.worker(uid)
+      let worker = env.kubelets.worker(uid, on: node)
     {
       if let found = listener(in: worker, node, address, port, env) { return (found, port) }
       guard worker.pod.spec.hostNetwork, let others = env.kubelets[node]?.workers.values else {
@@ -60,7 +61,7 @@ enum EndpointResolver {
     let places: [ProcessContext.Place] = worker.allContainers.map {
       .container(node: node, pod: worker.uid, name: $0.name)
     }
-    guard let place = places.first(serving: port, env.servers) else { return nil }
+    guard let place = places.first(serving: port, { env.servers(at: $0) }) else { return nil }
     return env.servers(at: place).contains { $0.accepts(port, at: address) } ? place : nil
   }
 
@@ -68,7 +69,7 @@ enum EndpointResolver {
     at address: String, from place: ProcessContext.Place, _ env: some EndpointSource
   ) -> (uid: String, node: String)? {
     if case .container(let node, let uid, _) = place,
-      address.hasPrefix("127.") || env.kubelets[node]?.worker(uid)?.address == address
+      address.hasPrefix("127.") || env.kubelets.worker(uid, on: node)?.address == address
     {
       return (uid, node)
     }

@@ -174,16 +174,6 @@ enum ProcessLifecycle {
   }
 }
 
-extension Process {
-  var hasDeadline: Bool {
-    if case .nextEvent(_, .some, _)? = tape.pending {
-      true
-    } else {
-      deadline != nil
-    }
-  }
-}
-
 extension [Int] {
   /// Removes a process ID from a list in ascending order.
   fileprivate mutating func removeSorted(_ pid: Int) {

@@ -62,6 +62,9 @@ package enum Syscall: Sendable {
 
   var isWait: Bool { if case .end = self { true } else { false } }
 
+  /// True for a wait for a watch event that ends at a set time.
+  var hasTimeout: Bool { if case .nextEvent(_, .some, _) = self { true } else { false } }
+
   /// True when the user's computer or keyboard responds, rather than the world.
   var isExternal: Bool {
     switch self {

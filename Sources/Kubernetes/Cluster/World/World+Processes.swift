@@ -245,7 +245,9 @@ extension World {
 
   /// The file of the real disk that a background program needs.
   package var fileWantedBehind: String? {
-    for pid in guests.prefix(100) { if let path = processes[pid].wantedFile { return path } }
+    for pid in guests.prefix(100) where processes[pid].tape.pending?.isExternal == true {
+      if let path = processes[pid].wantedFile { return path }
+    }
     return nil
   }
 

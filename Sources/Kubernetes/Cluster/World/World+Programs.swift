@@ -80,7 +80,9 @@ extension World: ProcessLifecycleEnvironment {
 
   /// True when a watching program has set a deadline.
   package func hasDeadline(of pid: Int) -> Bool {
-    processes[pid].hasDeadline
+    // Each field is read on its own, because this runs after every event and a whole process is costly to copy.
+    if processes[pid].deadline != nil { return true }
+    return processes[pid].tape.pending?.hasTimeout == true
   }
 
   mutating func closeListeners(of pid: Int) {

@@ -66,14 +66,16 @@ package struct Inventory: Sendable {
 
   private static func isReady(_ record: any Record) -> Bool {
     if let pod = record as? Object<Pod> { return pod.isReady || pod.status.phase == "Succeeded" }
+    if let node = record as? Object<Node> {
+      return node.status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
+    }
+    if let deployment = record as? Object<Deployment> {
+      return deployment.body.status.readyReplicas > 0
+    }
+    if let daemonSet = record as? Object<DaemonSet> { return daemonSet.body.status.numberReady > 0 }
     switch record.resource.plural {
-    case "nodes":
-      return record.tree["status"]?.list("conditions").contains {
-        $0["type"] == "Ready" && $0["status"] == "True"
-      } == true
-    case "deployments", "statefulsets", "replicasets", "replicationcontrollers":
+    case "statefulsets", "replicasets", "replicationcontrollers":
       return record.tree[["status", "readyReplicas"]]?.int ?? 0 > 0
-    case "daemonsets": return record.tree[["status", "numberReady"]]?.int ?? 0 > 0
     default: return false
     }
   }

@@ -2,6 +2,14 @@
 package enum Shortcut: CaseIterable, Sendable {
   /// A probe of a server's own health endpoint passes without a search for its listener or an HTTP exchange.
   case healthProbes
+  /// A passing probe does not rebuild the status of a pod that has not changed since its last report.
+  case unchangedStatus
+  /// The world does not look again at a node whose pods, servers and files have not changed.
+  case unchangedNodes
+  /// A resumed program reuses the inputs that its earlier runs parsed.
+  case parsedInputs
+  /// `undo` does not retry a line that only printed, such as a mistyped one.
+  case printingLines
   /// A container's file system is not assembled for a request that cannot read it.
   case unreadFiles
   /// An event without a write, an occurrence or a refusal is not searched for visible changes.

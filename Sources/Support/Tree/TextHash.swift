@@ -34,6 +34,9 @@ public struct TextKey: Hashable, Sendable, ExpressibleByStringLiteral {
 }
 
 extension String {
+  /// Stricter than `==`, which accepts any encoding of the same characters.
+  public func hasSameBytes(as other: String) -> Bool { utf8.elementsEqual(other.utf8) }
+
   /// Gives the text's bytes eight at a time, the last eight of them once more, and then how many there are: what is given
   /// for two texts that differ differs too.
   @inlinable public func forEachWord(_ take: (UInt64) -> Void) {

@@ -1,3 +1,5 @@
+import Cluster
+import Console
 import Foundation
 import Scenarios
 import Simulation
@@ -25,21 +27,60 @@ import Transcripts
     return results
   }
 
-  /// With metrics-server, as in `monitoring`, probes count toward CPU usage.
-  @Test(arguments: ["architecture"] + (TestRun.isFull ? ["monitoring"] : []))
-  func aReplayIsTheSameWithoutShortcuts(sample: String) throws {
-    let expected = try replay(sample)
+  /// Each line changes something that a shortcut assumes to be unchanged, while probes keep passing.
+  private static let changes = [
+    """
+    kubectl apply -f - <<END
+    {apiVersion: v1, kind: Pod, metadata: {name: two}, spec: {nodeName: node-1, containers: [
+      {name: web, image: nginx, readinessProbe: {tcpSocket: {port: 80}, periodSeconds: 1}},
+      {name: job, image: busybox, command: [sleep, "5"]}]}}
+    END
+    """,
+    "kubctl get pods", "kubectl label pod two seen=1", "echo $?", "undo",
+    "on node-1 mv /etc/cni/net.d /tmp; sleep 12; kubectl get nodes",
+    "on node-1 mv /tmp/net.d /etc/cni; on node-1 ip address show cni0",
+    "hang kube-scheduler", "stop kubelet@node-2", "sleep 12", "start kubelet@node-2",
+    "kubectl -n kube-system delete pods -l k8s-app=kube-proxy",
+    "kubectl -n kube-system patch configmap coredns -p '{\"data\": {\"Corefile\": \".:53 {\"}}'",
+    "kubectl delete pod two --force; sleep 35; kubectl -n kube-system logs -l k8s-app=kube-dns",
+    "kubectl top pods -A",
+  ]
+
+  /// The output of each line, and the events and the world after it.
+  private func play(_ lines: [String]) throws -> [String] {
+    var console = Console(try #require(Worlds.named("kubeadm")))
+    return lines.flatMap { line in
+      let outcome = console.run(line) { _ in (nil, "") }
+      let events = "\(console.world.journal.count) events until \(console.world.now)"
+      return [outcome.out, outcome.err, events, console.digest()]
+    }
+  }
+
+  /// Repeats the work without any shortcut and, in a full run, without each one. Returns those that it would have taken.
+  private func expectSameResults(_ work: () throws -> [String]) throws -> Set<Shortcut> {
+    let expected = try work()
+    let refused = Mutex<Set<Shortcut>>([])
     for disabled in [Shortcut.allCases] + (TestRun.isFull ? Shortcut.allCases.map { [$0] } : []) {
-      let refused = Mutex<Set<Shortcut>>([])
       let allows: @Sendable (Shortcut) -> Bool = { shortcut in
         guard disabled.contains(shortcut) else { return true }
         refused.withLock { _ = $0.insert(shortcut) }
         return false
       }
-      let results = try Shortcut.$allows.withValue(allows) { try replay(sample) }
-      let unused = refused.withLock { Set(disabled).subtracting($0) }
-      #expect(unused.isEmpty || sample == "monitoring", "never taken: \(unused)")
+      let results = try Shortcut.$allows.withValue(allows, operation: work)
       #expect(results == expected, "without \(disabled)")
     }
+    return refused.withLock { $0 }
+  }
+
+  @Test func aLessonAndASandboxAreTheSameWithoutShortcuts() throws {
+    let inLesson = try expectSameResults { try replay("architecture") }
+    let inSandbox = try expectSameResults { try play(Self.changes) }
+    let unused = Set(Shortcut.allCases).subtracting(inLesson).subtracting(inSandbox)
+    #expect(unused.isEmpty, "never taken: \(unused)")
+  }
+
+  /// With metrics-server, probes count toward the CPU usage that this lesson shows.
+  @Test(.enabled(if: TestRun.isFull)) func monitoringIsTheSameWithoutShortcuts() throws {
+    #expect(try expectSameResults { try replay("monitoring") }.contains(.healthProbes))
   }
 }

@@ -33,6 +33,12 @@ package struct Process: Sendable {
   var tape = Tape<Syscall, SyscallResult>()
   /// Where the program goes on instead of from its start; the tape then begins there.
   var checkpoint: (any ProgramState)?
+  /// The inputs that its last run parsed; nil once it has ended.
+  var parsedInputs: ParsedInputs?
+  /// False until its first run has finished.
+  var hasRun: Bool = false
+  /// True when it exited in its first run, without a wait or a write to a file.
+  package internal(set) var onlyPrinted: Bool = false
   /// The shell session at the time when the program started.
   package internal(set) var session = ShellSession()
   /// The amount of output and file changes from replaying the tape that has been applied already.

@@ -12,6 +12,7 @@ enum ProcessLifecycle {
     env.closeListeners(of: pid)
     _ = env.flushExchange(pid, cause: cause)
     env.processes[pid].exitStatus = status
+    env.processes[pid].parsedInputs = nil
     env.guests.removeSorted(pid)
     env.abandonTool(of: pid)
     env.closeWatches(of: pid)
@@ -166,6 +167,7 @@ enum ProcessLifecycle {
     env.endServer(of: pid)
     env.closeListeners(of: pid)
     env.processes[pid].exitStatus = 130
+    env.processes[pid].parsedInputs = nil
     env.guests.removeSorted(pid)
     env.abandonTool(of: pid)
     env.cancelTimers(of: pid)

@@ -15,6 +15,7 @@ struct RunResult: Sendable {
   /// Nil when the run made no checkpoint.
   let checkpoint: (any ProgramState)?
   let hasShortTape: Bool
+  let parsedInputs: ParsedInputs?
   let isTrapping: Bool
   let isConversing: Bool
   let place: ProcessContext.Place
@@ -53,6 +54,7 @@ struct RunResult: Sendable {
     signalsTaken = system.baseSignals
     checkpoint = system.hasCheckpointed ? system.checkpoint : nil
     hasShortTape = system.hasShortTape
+    parsedInputs = system.parsedInputs
     isConversing = system.conversations > 0
     place = system.place
     (hasBegunCommand, system.hasBegunCommand) = (system.hasBegunCommand, false)

@@ -25,7 +25,7 @@ extension System {
   }
 
   /// True in the main process of a container whose standard input is open (`-i`, `stdin: true`).
-  package var hasOpenInput: Bool { context.isInteractive && world.process(pid)?.role == .container }
+  package var hasOpenInput: Bool { context.isInteractive && isContainerProgram }
 
   /// Waits until a client attaches, and returns all that is piped to that client.
   package mutating func awaitAttachedInput() throws(Halt) -> String {

@@ -18,6 +18,8 @@ package struct System: Sendable {
   var sharedWorld: Shared<World>
   var tape: Tape<Syscall, SyscallResult>
   package let pid: Int
+  /// True for the main program of a container.
+  let isContainerProgram: Bool
   /// Where standard output and standard error go now.
   package var outputSink = Sink.screen(.output)
   package var errorSink = Sink.screen(.error)
@@ -56,6 +58,9 @@ package struct System: Sendable {
   var seenFiles: SeenFiles?
   /// Disk files that were read in a batch and not used yet, by path.
   var prefetched: [String: SyscallResult] = [:]
+  /// The inputs that the previous run parsed, and those that this run has needed so far.
+  let earlierInputs: ParsedInputs?
+  var parsedInputs: ParsedInputs?
   var diskWalk: DiskWalk?
   /// If set, these files stand in for the real disk, by absolute path.
   var diskCopy: [String: FileNode.Content]?
@@ -117,6 +122,8 @@ package struct System: Sendable {
     sharedWorld = Shared(wrappedValue: world)
     disks = world.files
     pid = process.id
+    isContainerProgram = process.role == .container
+    earlierInputs = process.parsedInputs
     tape = process.tape
     tape.rewind()
     progress = process.progress

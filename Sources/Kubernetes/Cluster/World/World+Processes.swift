@@ -64,6 +64,9 @@ extension World {
 
   mutating func apply(_ run: RunResult, to pid: Int, cause: EventID) {
     processes[pid].tape.apply(run.tape)
+    processes[pid].parsedInputs = run.parsedInputs
+    processes[pid].onlyPrinted = !processes[pid].hasRun && run.exit != nil && run.writes.isEmpty
+    processes[pid].hasRun = true
     processes[pid].effort += run.effort
     effort += run.chargedEffort
     processes[pid].isTrapping = run.isTrapping

@@ -55,7 +55,7 @@ struct Configuration {
           continue
         }
         do throws(ManifestError) {
-          trees.append(try Manifest(yamlFile: text).documents.first?.value ?? empty)
+          trees.append(try system.manifest(yamlFile: text).documents.first?.value ?? empty)
         } catch { throw .failure("error: error loading config file \"\(file)\": \(error.message)") }
         guard trees.last?.object != nil else {
           throw .failure(

@@ -57,10 +57,9 @@ extension KubectlSession {
   ) throws(Halt) -> (objects: [ManifestObject], problems: [Problem]) {
     var objects: [ManifestObject] = []
     var problems: [Problem] = []
+    let fallsBack: Bool = release.has(.yamlFallback) && system.context.switches.allowsYAMLFallback
     for (source, text) in texts {
-      let read = Manifest.reading(
-        text,
-        fallsBackToYAML: release.has(.yamlFallback) && system.context.switches.allowsYAMLFallback)
+      let read = system.manifest(reading: text, fallsBackToYAML: fallsBack)
       for document in read.documents {
         let layer = ManifestLayer(
           .definition, file: source == "STDIN" ? nil : source, text: text, tree: document.value)

@@ -22,7 +22,8 @@ struct Kustomization {
     do throws(Halt) {
       if let text = Sites.kustomization(folder) {
         try connect(to: folder, &kubectl)
-        return try Self.objects(of: text, at: folder).sorted(by: KustomizedObject.precedes)
+        return try Self.objects(of: text, at: folder, &kubectl.system).sorted(
+          by: KustomizedObject.precedes)
 
       }
       try refuse(remote: folder, at: folder, &kubectl)
@@ -72,7 +73,7 @@ struct Kustomization {
     source = (path, text)
     let written: Value
     do throws(ManifestError) {
-      written = try Manifest(yamlFile: text).documents.first?.value ?? .emptyObject
+      written = try kubectl.system.manifest(yamlFile: text).documents.first?.value ?? .emptyObject
     } catch {
       kubectl.system.explain(YAMLMistake.reason(in: text, named: path))
       throw .failure("invalid Kustomization: \(error.message)")
@@ -170,10 +171,10 @@ struct Kustomization {
 
   /// The objects of a manifest that lies elsewhere.
   private static func objects(
-    of text: String, at place: String, path: String? = nil
+    of text: String, at place: String, path: String? = nil, _ system: inout System
   ) throws(Halt) -> [KustomizedObject] {
     do throws(ManifestError) {
-      return try Manifest(yamlFile: text).documents.map { document in
+      return try system.manifest(yamlFile: text).documents.map { document in
         var object = KustomizedObject(document.valueOfKustomize)
         object.attribute(to: path ?? place, text, as: .definition)
         return object
@@ -187,7 +188,7 @@ struct Kustomization {
     if let text = kubectl.system.ownPages[entry] ?? Sites.resource(entry) {
       kubectl.system.report(PathLimitations.example(at: entry))
       try Self.connect(to: entry, &kubectl)
-      objects += try Self.objects(of: text, at: entry)
+      objects += try Self.objects(of: text, at: entry, &kubectl.system)
       return
     }
     let path = folder + "/" + entry
@@ -210,7 +211,9 @@ struct Kustomization {
         throw .failure(start + problem + noFolder)
       }
       let found: [KustomizedObject]
-      do throws(Halt) { found = try Self.objects(of: text, at: entry, path: path) } catch {
+      do throws(Halt) {
+        found = try Self.objects(of: text, at: entry, path: path, &kubectl.system)
+      } catch {
         kubectl.system.explain(YAMLMistake.reason(in: text, named: path))
         guard case .exit(let status, let message) = error else { throw error }
         throw .exit(

@@ -62,10 +62,13 @@ struct Interpretation {
     text: String, _ system: inout System
   ) throws(Halt) -> Flow {
     try system.spend(bytes: text.utf8.count)
-    let parsed: (program: Program, lexer: Lexer)
+    let program: Program
     let aliases = system.isAtPrompt && calls == 0 ? system.session.aliases : StringMap()
+    let options = ParserOptions(aliases: aliases, dialect: system.dialect)
     do throws(SyntaxError) {
-      parsed = try Parser.parse(text, aliases: aliases, dialect: system.dialect)
+      program = try system.parsed(text, options: options) { () throws(SyntaxError) in
+        try Parser.parse(text, aliases: options.aliases, dialect: options.dialect).program
+      }
     } catch {
       if let feature = error.feature { throw system.unsimulated("bash " + feature, status: 2) }
       system.record(.source(file: "", line: nil, error: message(for: error, system), nil))
@@ -75,8 +78,8 @@ struct Interpretation {
     calls += 1
     defer { calls -= 1 }
     let before = (documents, line)
-    documents = parsed.program.documents
-    let flow = try run(parsed.program, &system)
+    documents = program.documents
+    let flow = try run(program, &system)
     (documents, line) = before
     return flow
   }
@@ -173,4 +176,10 @@ extension System {
     if case .container = context.place { return false }
     return depth == 0
   }
+}
+
+/// What the parsing of a script depends on, besides its text.
+private struct ParserOptions: Equatable, Sendable {
+  let aliases: StringMap
+  let dialect: Dialect
 }

@@ -79,6 +79,7 @@ struct UndoVerb: ConsoleVerb {
     let latest = console.promptSession
     let lines = console.timeline.lines.filter {
       $0.before >= console.debugger.ground && $0.before < here
+        && !console.timeline.onlyPrinted(lineAt: $0.before)
     }
     for line in lines.reversed() {
       console.timeline.go(to: line.before)

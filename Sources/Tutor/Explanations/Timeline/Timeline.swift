@@ -50,9 +50,9 @@ package struct Timeline: Sendable {
   package private(set) var branches: [Branch]
   package private(set) var current = 0
   package private(set) var marks: [(name: String, branch: Int, place: TimelinePosition)] = []
-  /// The events that each injection of the branch scheduled by itself, of those that have been applied to `world`.
-  private var scheduled: [Range<UInt64>] = []
-  private var applied: Int { scheduled.count }
+  /// For each injection that has been applied to `world`: the events that it scheduled, and the process of a line.
+  private var outcomes: [(events: Range<UInt64>, pid: Int?)] = []
+  private var applied: Int { outcomes.count }
   private var checkpoints: [Checkpoint] = []
   private var pace: Pace
   /// The number of checkpoints kept for each doubling of their age. The newest two such groups have no gaps.
@@ -118,7 +118,7 @@ package struct Timeline: Sendable {
     case .observe(let isObserved): world.observeFrames(isObserved)
     case .remember(let session, let place): world.remember(session, at: place)
     }
-    scheduled.append(first..<world.queue.scheduledCount + 1)
+    outcomes.append((first..<world.queue.scheduledCount + 1, pid))
     noteTip()
     return pid
   }
@@ -235,7 +235,7 @@ package struct Timeline: Sendable {
     let checkpoint = checkpoints[index]
     checkpoints.removeSubrange((index + 1)...)
     sharedWorld = checkpoint.world
-    scheduled.removeSubrange(checkpoint.place.injections...)
+    outcomes.removeSubrange(checkpoint.place.injections...)
   }
 
   /// Keeps the future that has been seen as a branch of its own and goes on with a new one.
@@ -292,7 +292,7 @@ package struct Timeline: Sendable {
 
   /// The injection that scheduled an event; nil for the world's initial events and those caused by other events.
   package func injection(behind id: EventID) -> Injection? {
-    scheduled.firstIndex { $0.contains(id.number) }.map { branch.injections[$0].injection }
+    outcomes.firstIndex { $0.events.contains(id.number) }.map { branch.injections[$0].injection }
   }
 
   /// The injections before the n-th event, the newest first.
@@ -313,6 +313,14 @@ package struct Timeline: Sendable {
       }
       return (item.injection, TimelinePosition(events: item.events, injections: index))
     }
+  }
+
+  /// True when the line that was typed at an earlier position has ended without a wait or a write.
+  package func onlyPrinted(lineAt position: TimelinePosition) -> Bool {
+    guard position.injections < applied, let pid = outcomes[position.injections].pid else {
+      return false
+    }
+    return world.processes[pid].onlyPrinted && Shortcut.printingLines.isEnabled
   }
 
   /// The disk file that was last supplied for this path on this branch.

@@ -28,9 +28,12 @@ enum WarmUp {
       try? DetachedThread.start { _ = PracticeContext.emptyConsole }
     }
     guard ["learn", "sandbox", "web"].contains(subcommand) else { return }
+    // Only a person reads the first step before the first command.
+    let hasReader: Bool =
+      subcommand == "web" || subcommand == "learn" && FileDescriptor.standardInput.isTerminal
     try? DetachedThread.start {
       World.prepareTables()
-      guard subcommand != "sandbox" else { return }
+      guard hasReader else { return }
       // The rest is built by a world that is thrown away.
       var console = Console(.standard)
       for line in ["kubectl run web --image=nginx:1.27", "kubectl get pod/web node/node-1 -o json"]

@@ -15,10 +15,9 @@ extension AnswerReader {
     let equal: [KnownWording] = known.filter {
       (isProse || $0.isChoiceText) && Gist.verbatim($0.text) == typed
     }
-    let isCall: Bool = !isProse && Self.isCall(phrase)
-    if !isCall,
-      let answer = only(equal.filter(\.isChoiceText).map(\.answer)) ?? only(equal.map(\.answer)),
-      isWhole(answer)
+    // `isCall` comes last, because it needs the whole lexicon.
+    if let answer = only(equal.filter(\.isChoiceText).map(\.answer)) ?? only(equal.map(\.answer)),
+      isWhole(answer), isProse || !Self.isCall(phrase)
     {
       return .answer(answer)
     }

@@ -43,14 +43,19 @@ package enum Lexicon {
   }
 
   private static func isPredicate(_ word: String) -> Bool {
-    let verb: String = Sentence(tokens: [word], isDetailed: true).terms.first ?? "pod"
-    return predicates.contains(word) || word.hasHan
-      || word.hasSuffix("s") && isVerb(verb)
+    if predicates.contains(word) || word.hasHan { return true }
+    // Most commands end here, before the table of entries is built.
+    guard word.hasSuffix("s") else { return false }
+    return isVerb(Sentence(tokens: [word], isDetailed: true).terms.first ?? "pod")
   }
 
   /// The tokens of a text, with numbers apart from their units and tags apart from their images.
   static func tokens(in text: String) -> [String] {
-    Sentence.tokens(in: (0...9).reduce(text) { $0.replacing("over \($1)", with: "above \($1)") })
+    var text: String = text
+    if text.contains("over ") {
+      for digit in 0...9 { text = text.replacing("over \(digit)", with: "above \(digit)") }
+    }
+    return Sentence.tokens(in: text)
       .flatMap { token -> [String] in
         if ["1st", "2nd", "3rd", "4th"].contains(token) { return [token] }
         let isMeasure: Bool = token.first?.isNumber == true && token.last?.isLetter == true

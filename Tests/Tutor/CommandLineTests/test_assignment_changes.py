@@ -264,6 +264,19 @@ def test_work_keeps_the_lesson_that_it_began_with(mount):
         assert "Third edition." in text(first.post("open", session=HW)["turns"][-1])
 
 
+def test_an_edit_of_an_assignment_sees_the_questions_as_they_are_now():
+    assign(QUIZ)
+    with hosted() as web:
+        card(web)
+        assign(QUIZ, "pass: 90")
+        assert card(web)["pass"] == 90
+        edit_yaml("work/mine/questions.yaml", lambda bank: bank["questions"][0].update(answer="etcd"))
+        assign(QUIZ, "pass: 80")
+        web.post("start", session=HW)
+        web.type(HW, "etcd")
+    assert verdict(graded()[0]) == ("verified", 1, 1, True)
+
+
 def test_a_downloaded_transcript_verifies_after_its_question_is_replaced():
     assign(QUIZ)
     with hosted() as web:

@@ -154,6 +154,19 @@ final class AssignmentFolder {
     return names.compactMap { entries[$0] }
   }
 
+  /// The factory with which to validate a file. Most edits change only dates or decisions, so a quiz or an exam keeps
+  /// the course that is loaded for it while that is unchanged on disk.
+  func factory(for file: AssignmentFile?) -> SessionFactory {
+    if let file, file.mode != "lesson",
+      let known = previous.values.compactMap(\.assignment).first(where: { $0.file.id == file.id }),
+      known.file.work == file.work, known.file.folder == file.folder,
+      known.factory.snapshot?.isCurrent == true
+    {
+      return known.factory
+    }
+    return SessionFactory(sharing: try? course.classroom(), folder: course.folder)
+  }
+
   /// Validates a text against its course. If the teacher's own course is broken, the result has
   /// both the problem and an assignment on the last good snapshot.
   private func load(_ text: String, at path: String, cached: Loaded?, _ copies: LastGoodCopies)
@@ -161,8 +174,8 @@ final class AssignmentFolder {
   {
     // A failure without a snapshot may be a folder that has not arrived yet.
     if let cached, cached.snapshot?.isCurrent ?? (cached.problem == nil) { return cached }
-    var factory = SessionFactory(sharing: try? course.classroom(), folder: course.folder)
     let written: AssignmentFile? = try? AssignmentFile(text, path: path, zone: zone)
+    var factory: SessionFactory = factory(for: written)
     let folder: String =
       if case .lesson(let name)? = written?.work { name } else { written?.folder ?? "" }
     let pointer: String = "\(written?.mode ?? "")-" + SHA256.hex(of: folder).prefix(12)

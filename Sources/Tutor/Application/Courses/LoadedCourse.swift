@@ -15,6 +15,8 @@ package final class LoadedCourse {
   private var lessons: [String: Lesson] = [:]
   private var outlines: [String: Course.Outline] = [:]
   private var banks: [String?: Practice] = [:]
+  /// The IDs of the questions and tasks that `validate` has accepted, by mode.
+  private var validTemplates: [String: Set<String>] = [:]
 
   convenience init(_ folder: String?) throws {
     try self.init(CourseFolder(CourseFiles.folder(folder)))
@@ -42,6 +44,15 @@ package final class LoadedCourse {
     let practice = try PracticeFiles.practice(files, for: mode)
     banks[mode] = practice
     return practice
+  }
+
+  /// Throws if a question or task cannot be decoded. Each takes milliseconds, so it is decoded only once.
+  func validate(_ template: Template, for mode: String) throws {
+    if validTemplates[mode]?.contains(template.id) == true { return }
+    _ = try PracticeFiles.reading { () throws(LessonProblem) -> Any in
+      mode == "quiz" ? try QuizQuestion(template, seed: 1) : try ExamTask(template, seed: 1)
+    }
+    validTemplates[mode, default: []].insert(template.id)
   }
 
   func outline(of item: Course.Item) -> Course.Outline {

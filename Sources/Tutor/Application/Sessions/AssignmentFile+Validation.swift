@@ -39,9 +39,7 @@ extension AssignmentFile {
       throw ExitError(path: path, error)
     }
     for template in templates where !classroom.isBuiltIn {
-      _ = try PracticeFiles.reading { () throws(LessonProblem) -> Any in
-        mode == "quiz" ? try QuizQuestion(template, seed: 1) : try ExamTask(template, seed: 1)
-      }
+      try classroom.validate(template, for: mode)
     }
   }
 

@@ -133,11 +133,11 @@ extension TeacherDesk {
   }
 
   func validated(_ change: Change) throws -> AssignmentFolder.Assignment {
-    let factory = SessionFactory(sharing: try course.classroom(), folder: course.folder)
-    let text: String = change.draft.text
+    let (path, text): (String, String) = (path(of: change.name), change.draft.text)
+    let written: AssignmentFile? = try? AssignmentFile(text, path: path, zone: zone)
+    let factory: SessionFactory = assignments.factory(for: written)
     return assignments.assignment(
-      try .validated(text, path: path(of: change.name), factory, zone: zone), factory: factory,
-      text: text)
+      try .validated(text, path: path, factory, zone: zone), factory: factory, text: text)
   }
 
   /// Begins a change to the assignment that a request names.

@@ -8,6 +8,7 @@ import tempfile
 from pathlib import Path
 
 from cast import Cast
+from chromium import launch_chromium
 from PIL import Image
 from playwright.sync_api import Page, sync_playwright
 
@@ -40,14 +41,13 @@ def record_step(page: Page, url: str) -> list[Image.Image]:
 
 
 def main(kubestep: str, output: Path) -> None:
-    debian = "/usr/bin/chromium" if Path("/usr/lib/chromium/chromium").exists() else None
     with tempfile.TemporaryDirectory() as folder, sync_playwright() as playwright:
         environment = {**os.environ, "KUBESTEP_LESSONS": str(ROOT / "lessons"), "XDG_STATE_HOME": folder}
         command = [kubestep, "web", "--no-open", "--lang", "en"]
         with subprocess.Popen(command, env=environment, stderr=subprocess.PIPE, text=True) as server:
             try:
                 assert server.stderr
-                browser = playwright.chromium.launch(executable_path=os.environ.get("CHROMIUM") or debian)
+                browser = launch_chromium(playwright)
                 page = browser.new_page(
                     viewport={"width": 1366, "height": 768}, color_scheme="light", reduced_motion="reduce"
                 )

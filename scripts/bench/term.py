@@ -22,10 +22,11 @@ from pathlib import Path
 from typing import Any
 from urllib.request import ProxyHandler, Request, build_opener
 
+from chromium import launch_chromium
 from playwright.sync_api import sync_playwright
 from sample_term import SYLLABUS, generate, student_ids
 from scripted_student import ScriptedUser
-from web import NEXT_PAINT, ROUNDS, STUDENTS, chromium, report_inputs, report_transcripts, seat_class, send_inputs
+from web import NEXT_PAINT, ROUNDS, STUDENTS, report_inputs, report_transcripts, seat_class, send_inputs
 from web_servers import class_hub, local_tutor
 
 RUNS = 5
@@ -164,7 +165,7 @@ class Term:
 
     def measure_page(self) -> None:
         times = []
-        with sync_playwright() as playwright, chromium(playwright) as browser:
+        with sync_playwright() as playwright, launch_chromium(playwright) as browser:
             for _ in range(RUNS):
                 with browser.new_page() as page, self.teacher_page() as url:
                     page.goto(url + "#gradebook")

@@ -3,13 +3,13 @@
 
 import os
 import re
-import shutil
 import statistics
 import subprocess
 import sys
 import tempfile
 import time
 
+from chromium import launch_chromium
 from playwright.sync_api import Browser, Page, sync_playwright
 
 RUNS = 20
@@ -85,7 +85,7 @@ def measure(browser: Browser, binary: str, pods: int, nodes: int) -> None:
 
 def main(binary: str) -> None:
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=os.environ.get("CHROMIUM") or shutil.which("chromium"))
+        browser = launch_chromium(playwright)
         measure(browser, binary, pods=50, nodes=3)
         measure(browser, binary, pods=500, nodes=10)
         browser.close()

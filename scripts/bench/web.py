@@ -10,7 +10,6 @@ import math
 import os
 import random
 import re
-import shutil
 import statistics
 import subprocess
 import sys
@@ -22,7 +21,8 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import NamedTuple
 
-from playwright.sync_api import Browser, Playwright, sync_playwright
+from chromium import launch_chromium
+from playwright.sync_api import sync_playwright
 from sample_inputs import LESSONS, SHOWCASE, sample_inputs
 from scripted_student import ScriptedStudent, ScriptedUser
 from view import slider_steps
@@ -81,14 +81,10 @@ def report(name: str, times: list[float], target: int | None = None) -> None:
     )
 
 
-def chromium(playwright: Playwright) -> Browser:
-    return playwright.chromium.launch(executable_path=os.environ.get("CHROMIUM") or shutil.which("chromium"))
-
-
 def measure_learner(binary: str, state: Path) -> None:
     times: dict[str, list[float]] = {}
     with local_tutor(binary, state) as url, sync_playwright() as playwright:
-        browser = chromium(playwright)
+        browser = launch_chromium(playwright)
         page = browser.new_page(viewport={"width": 1366, "height": 768})
         for lesson in SHOWCASE:
             page.goto(f"{url}?open=lesson/{lesson}")
@@ -111,7 +107,7 @@ def measure_learner(binary: str, state: Path) -> None:
 
 
 def measure_slider(binary: str, state: Path) -> None:
-    with local_tutor(binary, state) as url, sync_playwright() as playwright, chromium(playwright) as browser:
+    with local_tutor(binary, state) as url, sync_playwright() as playwright, launch_chromium(playwright) as browser:
         page = browser.new_page(viewport={"width": 1366, "height": 768})
         page.goto(f"{url}?open=sandbox")
         page.wait_for_selector(".viewer[data-frame]")
@@ -131,7 +127,7 @@ def measure_preview(binary: str, state: Path) -> None:
     definition, text, times = state / "own/lesson.yaml", state / "own/en.md", []
     definition.write_text(definition.read_text().replace("base: default", "base: kubeadm"))
     server = local_tutor(binary, state, "own", "--step=4", subcommand="preview")
-    with server as url, sync_playwright() as playwright, chromium(playwright) as browser:
+    with server as url, sync_playwright() as playwright, launch_chromium(playwright) as browser:
         page = browser.new_page()
         page.goto(url)
         page.wait_for_selector(".tutor-preview[data-state]")
@@ -223,7 +219,7 @@ def watch_class(teacher: ScriptedUser, stop: threading.Event) -> list[float]:
 def open_overview(teacher: ScriptedUser) -> list[float]:
     """The times from the address to the painted list of students, each in a browser with an empty cache."""
     times = []
-    with sync_playwright() as playwright, chromium(playwright) as browser:
+    with sync_playwright() as playwright, launch_chromium(playwright) as browser:
         for _ in range(5):
             with browser.new_page(extra_http_headers={"Cookie": teacher.headers["Cookie"]}) as page:
                 page.goto(f"{teacher.hub.url}/user/{teacher.name}/teacher/?assignment={ASSIGNMENT}")

@@ -6,6 +6,7 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 import pytest
+from chromium import launch_chromium
 from playwright.sync_api import expect, sync_playwright
 from response_types import RECORD, Responses
 
@@ -34,11 +35,8 @@ def environment(tmp_path_factory):
 
 @pytest.fixture(scope="session")
 def browser():
-    # Without Debian's package, Playwright starts its own build. See scripts/needs-browser.
-    debian = "/usr/bin/chromium" if Path("/usr/lib/chromium/chromium").exists() else None
-    path = os.environ.get("CHROMIUM") or debian
     with sync_playwright() as playwright:
-        chromium = playwright.chromium.launch(executable_path=path)
+        chromium = launch_chromium(playwright)
         yield chromium
         chromium.close()
 

@@ -13,16 +13,22 @@ PREFIX ?= /usr/local
 DESTINATION = $(DESTDIR)$(patsubst ~/%,$(HOME)/%,$(PREFIX))
 # A job in the background can ignore SIGHUP, SIGINT and SIGQUIT, which the terminal's tests send.
 SIGNALS := env --default-signal=HUP,INT,QUIT
-SWIFT_TESTS = $(SIGNALS) SWIFT_BACKTRACE=enable=no "$$bin/kubestepPackageTests.xctest" --testing-library swift-testing
+SWIFT_TESTS = $(SIGNALS) SWIFT_BACKTRACE=enable=no "$$bin/kubestepPackageTests.xctest" --testing-library swift-testing $(SWIFT_FILTER_$(SPEED))
 TESTED = $(sort $(patsubst %Tests,%,$(shell ls Tests/*/*Tests/*.swift | cut -d/ -f3)))
 PACKAGES := pytest==8.4.2 pytest-xdist==3.8.0 distributed==2025.9.1 pexpect==4.9.0 pyyaml==6.0.2 playwright==1.66.1 jsonschema==4.25.1
 VENV = $$(scripts/venv $(PACKAGES))
 HUB ?= $$(scripts/venv $$(cat packaging/classroom/requirements.txt))
 PYTEST = $(SIGNALS) $(VENV)/pytest
 # FULL=1 includes the tests that are marked `full`. ONLY selects tests by name.
-PYTEST_SUITE = $(PYTEST) --numprocesses=auto --dist=worksteal --durations=50 $(if $(FULL),,-m 'not full')
+# SPEED=fast leaves out the slow tests, and SPEED=slow selects only those.
+MARKS_fast := and not slow
+MARKS_slow := and slow
+PYTEST_SUITE = $(PYTEST) --numprocesses=auto --dist=worksteal --durations=50 $(if $(FULL),,-m 'not full $(MARKS_$(SPEED))')
+SLOW_SWIFT_TESTS := theWorldRecovers
+SWIFT_FILTER_fast := --skip $(SLOW_SWIFT_TESTS)
+SWIFT_FILTER_slow := --filter $(SLOW_SWIFT_TESTS)
 
-.PHONY: run web classroom build install uninstall reference site screenshot dist publish restore-times test-dist test test-full test-build test-tools test-debug test-swift test-target test-hashing test-cli test-browser test-web test-course test-safety simulate questions lint oracle differential bench fuzz integrity safety release-fixtures needs-test needs-browser clean
+.PHONY: run web classroom build install uninstall reference site screenshot dist publish restore-times test-dist test test-slow test-full test-build test-tools test-debug test-swift test-target test-hashing test-cli test-browser test-web test-course test-safety simulate questions lint oracle differential bench fuzz integrity safety release-fixtures needs-test needs-browser clean
 
 # ARGS are kubestep's, as in ARGS=quiz. For `learn`, the default, exit code 1 only means that the lesson is not passed yet.
 run:
@@ -93,14 +99,16 @@ lint:
 	@swift format lint --strict -r Sources Tests Package.swift
 	@scripts/lint
 
-# The build often leaves a core idle, on which the targets that need no program run.
-PREPARATION := test-build "test-tools lint test-debug"
-
+# The build often leaves a core idle, on which the quoted targets run: they need no program.
 test:
-	@scripts/suites $(PREPARATION) test-swift test-cli test-browser test-course
+	@SPEED=fast scripts/suites test-build "test-tools lint" test-swift test-cli test-browser
+
+# What CI runs besides `make test`.
+test-slow:
+	@SPEED=slow scripts/suites test-build "test-tools test-debug" test-swift test-cli test-browser test-course
 
 test-full:
-	@CONFIGURATION=optimized FULL=1 scripts/suites $(PREPARATION) test-safety test-course test-browser test-swift test-hashing test-cli
+	@CONFIGURATION=optimized FULL=1 scripts/suites test-build "test-tools lint test-debug" test-safety test-course test-browser test-swift test-hashing test-cli
 
 test-build:
 	@scripts/build $(CONFIGURATION) --build-tests >/dev/null

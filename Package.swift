@@ -61,7 +61,7 @@ let support: [Target] = layer(
     library("Patterns", [], alwaysOptimized),
     library("Messages", [], alwaysOptimized, embedsData: true),
     library("Getopt", ["Messages"], alwaysOptimized, embedsData: true),
-    library("Typography"),
+    library("Typography", [], alwaysOptimized),
     .systemLibrary(
       name: "CMarkGFM", providers: [.apt(["libcmark-gfm-dev", "libcmark-gfm-extensions-dev"])]),
     library("Markdown", ["CMarkGFM", "Tree"], alwaysOptimized),
@@ -212,7 +212,7 @@ let tutor: [Target] = layer(
       name: "Transcripts", dependencies: ["PracticeSessions"], swiftSettings: testable,
       plugins: ["GeneratedSourcesPlugin"]),
     library("Web", ["Transcripts"], testable, embedsData: true),
-    library("Platform", ["Messages"]),
+    library("Platform", ["Messages"], alwaysOptimized),
     .systemLibrary(
       name: "CEvent", pkgConfig: "libevent_extra", providers: [.apt(["libevent-dev"])]),
     library("HTTPServer", ["CEvent", "Platform"]),

@@ -34,6 +34,6 @@ jobs:
           key: build-${{ hashFiles('Package.swift') }}-${{ github.sha }}
           restore-keys: build-${{ hashFiles('Package.swift') }}-
       - if: github.event_name != 'schedule'
-        run: make restore-times test
+        run: make restore-times test test-slow
       - if: github.event_name == 'schedule'
         run: make test-full simulate FIRST=$((GITHUB_RUN_NUMBER * 50))

@@ -43,6 +43,7 @@ def replace(path, old, new):
     path.write_text(path.read_text().replace(old, new))
 
 
+@pytest.mark.slow
 def test_markdown(page, lesson):
     (lesson / "dot.svg").write_text('<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>')
     replace(lesson / "en.md", "In this lesson", MARKDOWN + "In this lesson")
@@ -56,6 +57,7 @@ def test_markdown(page, lesson):
     expect(log.get_by_text("Folded words")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_a_preview_stays_on_its_step(page, lesson):
     ChromiumDriver(page).enter("")
     replace(lesson / "en.md", "How many Pods", "How very many Pods")
@@ -69,6 +71,7 @@ def test_a_preview_stays_on_its_step(page, lesson):
     expect(page.locator(".tutor-log .prose-heading")).to_contain_text("2/5")
 
 
+@pytest.mark.slow
 def test_a_preview_stays_on_its_pause(page, lesson):
     log, driver = page.locator(".tutor-log"), ChromiumDriver(page)
     for line in ("", "2", "", "skip", "", "", ""):

@@ -41,6 +41,7 @@ def students(page, section="#students"):
     return [name.split()[0] for name in names]
 
 
+@pytest.mark.slow
 def test_sorting_and_filtering_by_keyboard_also_order_the_grid(page, report):
     page.goto(report)
     header = page.locator("#students th[aria-sort]")
@@ -84,6 +85,7 @@ def test_the_grid_shows_where_students_got_stuck_and_opens_the_replay(page, repo
     assert int(page.locator("body[data-position]").get_attribute("data-position")) > 0
 
 
+@pytest.mark.slow
 def test_a_row_shows_its_grade_and_the_reason(page, kubestep, tmp_path):
     decisions = f"decisions: [{{learner: s1, percent: 70, comment: '{MARKUP}'}}]"
     (tmp_path / "a.yaml").write_text(f"format: 1\nid: a\nquiz: {{topics: [which-tag], count: 1}}\n{decisions}\n")

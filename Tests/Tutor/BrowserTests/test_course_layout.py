@@ -2,6 +2,7 @@
 
 from itertools import pairwise
 
+import pytest
 from playwright.sync_api import expect
 from test_tutor import enter, url, visit  # noqa: F401
 
@@ -57,6 +58,7 @@ def test_a_click_or_a_key_unplugs_a_node_and_plays_to_the_end(page, url):  # noq
     expect(caption).to_contain_text("node-1 drops off")
 
 
+@pytest.mark.slow
 def test_the_replay_shows_every_node_and_pod_at_any_width(page, url):  # noqa: F811
     page.emulate_media(reduced_motion="reduce")
     for width in (1920, 1366, 1160, 700, 630, 390, 320):

@@ -1,5 +1,6 @@
 """Where the log scrolls after an input."""
 
+import pytest
 import test_tutor
 from playwright.sync_api import expect
 from sample_inputs import sample_inputs
@@ -8,6 +9,7 @@ from test_tutor import enter, last_turn, visit
 url = test_tutor.url
 
 
+@pytest.mark.slow
 def test_the_text_after_a_picture_is_in_view(page, url):
     visit(page, url, "lesson/docker-and-kubernetes")
     inputs = sample_inputs("docker-and-kubernetes")

@@ -153,6 +153,7 @@ def test_key_points_are_checkboxes(page, serve):
         expect(page.get_by_role("link", name="Study: Labels and selectors")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_study_mode_does_not_count_and_leads_back_to_the_results(page, serve):
     with serve() as url:
         start(page, url, "quiz", topics=["who-does-what"])
@@ -169,6 +170,7 @@ def test_study_mode_does_not_count_and_leads_back_to_the_results(page, serve):
         expect(page.locator(".tutor-study")).to_be_hidden()
 
 
+@pytest.mark.slow
 def test_a_quiz_retries_what_was_missed_and_studies_its_step(page, serve):
     with serve() as url:
         visit(page, url, "lesson/architecture")
@@ -192,6 +194,7 @@ def test_a_quiz_retries_what_was_missed_and_studies_its_step(page, serve):
         expect(page.locator(".tutor-prompt label")).to_have_attribute("title", re.compile("1/1"))
 
 
+@pytest.mark.slow
 def test_retries_respect_an_assignment(page, serve, tmp_path):
     folder = tmp_path / "work"
     folder.mkdir()
@@ -232,6 +235,7 @@ def test_a_transcript_page_has_the_card_without_buttons(page, kubestep, tmp_path
     expect(page.locator(".scorecard-actions > *, .scorecard-study > *")).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_results_and_files_save_a_web_page(page, serve, tmp_path):
     def save(place):
         with page.expect_download(timeout=120_000) as download:
@@ -251,6 +255,7 @@ def test_results_and_files_save_a_web_page(page, serve, tmp_path):
     expect(page.locator("main")).to_contain_text("0 of 1 point")
 
 
+@pytest.mark.slow
 def test_every_recipe_works(page, serve):
     with serve() as url:
         visit(page, url, "sandbox")

@@ -26,6 +26,7 @@ def begin(page, url):  # noqa: F811
     return begin
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lesson", WALKS)
 def test_a_showcase_lesson_fits_and_keeps_its_places(page, begin, lesson):
     begin(f"lesson/{lesson}")
@@ -50,6 +51,7 @@ def test_a_crowded_stage_counts_every_pod(page, begin):
     expect(page.locator("#scene-focus .graph-note")).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_a_phone_keeps_the_evicted_pods(page, begin):
     begin("lesson/docker-and-kubernetes@same-plug", "b", size=(390, 720))
     expect(page.locator(".figure-canvas .graph-pod", has_text="Terminating").first).to_be_visible()

@@ -60,10 +60,12 @@ def teacher(kubestep, classroom, page, students):
         page.close()
 
 
+@pytest.mark.slow
 def test_an_exam_without_a_shell(teacher, students):
     run_exam(teacher, students)
 
 
+@pytest.mark.slow
 def test_a_term_without_a_shell(teacher, students):
     page, (ann, bo) = teacher, students
     home = page.url

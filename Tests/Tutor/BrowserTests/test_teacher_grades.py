@@ -4,6 +4,7 @@
 import json
 import re
 
+import pytest
 from playwright.sync_api import expect
 from test_teacher import JOB_TIMEOUT, confirm, download, downloaded, enter_grade, press, record, upload
 from test_teacher_page import GRADE, GRADED, MARKUP, file, url, work  # noqa: F401
@@ -22,6 +23,7 @@ TAGS = {
 }
 
 
+@pytest.mark.slow
 def test_grades_are_decided_in_bulk_changed_and_undone(kubestep, page, url, file):
     file.write_text(OVERDUE + "decisions: [{learner: nobody, percent: 5}]\n")
     file.with_name("class-roster.csv").write_text(f"id,name\ns01,{MARKUP}\ns02,Bo\ns03,Cy\n")
@@ -59,6 +61,7 @@ def test_grades_are_decided_in_bulk_changed_and_undone(kubestep, page, url, file
     assert "nobody" not in file.read_text() and page.locator("img").count() == 0
 
 
+@pytest.mark.slow
 def test_a_wrong_key_is_credited_and_retaught(kubestep, page, url, file):
     # The server builds a lesson's page at low priority, so a long lesson would wait for the other tests.
     lesson = file.parents[1] / "tags"
@@ -107,6 +110,7 @@ def test_a_decision_is_refused_if_the_work_changed_behind_its_dialog(kubestep, p
     expect(record(page, "s01")).to_contain_text(re.compile("80%.*See me"))
 
 
+@pytest.mark.slow
 def test_the_teacher_chooses_a_canvas_column_and_what_to_replace(kubestep, page, url, file):
     file.write_text(OVERDUE + "decisions: [{learner: s01, percent: 70}, {learner: s02, percent: 80}]\n")
     work(kubestep, file, "s01", ["skip"])

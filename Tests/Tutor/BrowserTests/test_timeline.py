@@ -68,6 +68,7 @@ def begin(page, url):  # noqa: F811
     return begin
 
 
+@pytest.mark.slow
 def test_changes_play_once_unless_motion_is_reduced_or_the_world_is_large(page, begin):
     def played(line):
         page.evaluate("seen.length = 0")

@@ -257,6 +257,7 @@ def test_a_lesson(page, url, problems):
     expect(last_turn(page).locator(".prose-right")).to_contain_text("正确")
 
 
+@pytest.mark.slow
 def test_every_form_of_choice_has_buttons(page, url):
     page.goto(url)
     card = page.locator('[data-session="quiz"]')
@@ -327,6 +328,7 @@ def test_the_latest_step_is_in_view_after_a_reload(page, url):
     expect(heading).to_be_in_viewport()
 
 
+@pytest.mark.slow
 def test_a_long_wait_asks_and_survives_a_reload(page, url):
     visit(page, url, "sandbox")
     loop = "touch kept; until date | grep -q never; do sleep 60; done"

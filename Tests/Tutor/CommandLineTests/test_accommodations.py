@@ -55,6 +55,7 @@ def test_the_later_time_wins_and_closing_loses_nothing():
         assert teacher.ask("overview", id="work")["accommodations"] == [first]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("is_submitted", "command", "percent"),
     [(True, start_pod("two"), 100), (True, "kubectl delete pod one", 50), (False, "kubectl delete pod one", 50)],
@@ -88,6 +89,7 @@ def test_an_exam_that_ran_out_is_reopened_with_its_work(is_submitted, command, p
     assert (row["status"], row["screen"], row["grade"]["percent"]) == ("verified", "same", percent)
 
 
+@pytest.mark.slow
 def test_reopening_continues_the_exams_that_closing_ended():
     assign(exam=EXAM)
     with Teacher() as teacher, student("s1") as web:

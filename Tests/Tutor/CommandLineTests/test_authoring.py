@@ -28,6 +28,7 @@ def replace(path, old, new):
     return f"{path}:{line}:"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("folder", "language"), [("a/My Lesson_1/", "en"), ("第一课", "zh-Hans"), (".", "en")])
 def test_the_skeleton_checks_runs_and_grades(folder, language):
     succeed("new", "lesson", folder, "--lang", language)
@@ -58,6 +59,7 @@ def test_grading_needs_the_folder(name, monkeypatch):
         assert verdict(grade("a.cast")[0]) == FULL
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("archived", repeats("all", "all/one"))
 def test_the_archive_moves_with_the_lesson(archived):
     succeed("new", "lesson", "all/one", "--lang", "zh-Hans")
@@ -93,6 +95,7 @@ def test_progress_is_apart_from_the_built_in_course():
         child.expect(pexpect.EOF)
 
 
+@pytest.mark.slow
 def test_the_manuals_questions_need_no_other_file():
     succeed("new", "lesson", "scaling")
     write("scaling/questions.yaml", re.search(r"```yaml\n(format: 1\n.*?)```", MANUAL, re.DOTALL)[1])
@@ -132,7 +135,7 @@ def test_errors_name_the_real_path_and_line(file, old, new, status):
     succeed("new", "lesson", "all/one")
     place = replace(f"all/one/{file}", old, new)
     for words in (["all/one/"], ["all/one/en.md"], ["--lessons", "all"]):
-        result = run("check", *words)
+        result = run("check", "--quick", *words)
         assert result.returncode == status and f" {place} " in result.stdout
 
 

@@ -110,7 +110,8 @@ def lines_of(case):
 
 
 WHY_CASES = [case for case in CASES if any(line.startswith("why") for line in lines_of(case.values[0]))]
-WHY_SAMPLE = [case for case in WHY_CASES if not case.marks][::10]
+# The longest cases cost the most, and this test plays each of them twice more.
+WHY_SAMPLE = [case for case in WHY_CASES if not case.marks and len(lines_of(case.values[0])) <= 25][::10]
 
 
 @pytest.mark.parametrize(

@@ -231,6 +231,7 @@ def write_walk(walk=WALK, text=TEXT):
     write("walk/en.md", text)
 
 
+@pytest.mark.slow
 def test_a_walk_waits_for_inspections_and_predictions():
     write_walk()
     assert run("check", "walk").returncode == 0
@@ -267,10 +268,10 @@ def test_check_finds_a_pause_that_cannot_be_done():
     first, second, third = WALK["pauses"]
     blind = {**first, "inspect": {"command": "kubectl get pods", "shows": "NotReady"}}
     write_walk({**WALK, "pauses": [blind, second, third]})
-    assert "unexpected output from kubectl get pods" in run("check", "walk").stdout
+    assert "unexpected output from kubectl get pods" in run("check", "--quick", "walk").stdout
     never = {**second, "predict": {"next": [{"change": "restarted"}, {"change": "cordoned"}]}}
     write_walk({**WALK, "pauses": [first, never, third]})
-    assert "pause evicted: expected one correct answer, found 0" in run("check", "walk").stdout
+    assert "pause evicted: expected one correct answer, found 0" in run("check", "--quick", "walk").stdout
 
 
 def test_the_course_teaches_by_walks():
@@ -285,7 +286,7 @@ def test_the_course_teaches_by_walks():
 
 def test_the_authoring_guide_lists_every_change_that_a_walk_can_wait_for():
     write_walk({**WALK, "pauses": [{"id": "down", "event": {"change": "nonsense"}}]})
-    result = run("check", "walk")
+    result = run("check", "--quick", "walk")
     kinds = set(re.findall(r"[a-z-]+", result.stdout.split("created", 1)[1].split("\n")[0]))
     guide = (ROOT / "docs/reference/lesson-files.md").read_text()
     assert len(kinds) > 40

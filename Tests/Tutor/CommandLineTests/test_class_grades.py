@@ -5,6 +5,7 @@ import json
 from pathlib import Path
 from xml.etree import ElementTree
 
+import pytest
 from class_client import pass_deadline
 from support import MINE, SOLUTION, author, grade, remarks, run, verdict, write
 from web_client import Web
@@ -28,6 +29,7 @@ def cell(*words):
     return float(value) if value else None
 
 
+@pytest.mark.slow
 def test_running_exam_is_in_progress_in_every_format():
     exam = {"topics": ["ckad"], "tasks": 1, "minutes": 30}
     checked = ["--assignment", assign(exam=exam)]

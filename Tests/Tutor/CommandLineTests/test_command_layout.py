@@ -64,6 +64,7 @@ def course():
     return sorted(paragraphs), sorted(commands)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("columns", repeats(50, 30, 80, 120))
 def test_every_command_of_the_course_keeps_its_words(columns):
     paragraphs, commands = course()
@@ -126,6 +127,7 @@ def test_a_walk_prints_each_command_and_response_once():
     assert "Output of" not in "".join(shown)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("detour", ["kubectl get pods", pytest.param("sleep 5", marks=pytest.mark.full)])
 def test_the_first_rewind_shows_the_crash(detour):
     shown = screens("a", "rewind", detour, "", lesson=("docker-and-kubernetes", "--step", "same-crash"))

@@ -4,6 +4,7 @@ import json
 import runpy
 from pathlib import Path
 
+import pytest
 from support import KUBESTEP, ROOT
 
 DIFFERENTIAL = runpy.run_path(str(ROOT / "scripts/differential/compose.py"))
@@ -18,6 +19,7 @@ def test_every_project_is_recorded():
     }
 
 
+@pytest.mark.slow
 def test_config_matches_the_real_compose():
     projects = [project for project in PROJECTS if "exception" not in project]
     model = DIFFERENTIAL["model_answers"](Path(KUBESTEP), projects)

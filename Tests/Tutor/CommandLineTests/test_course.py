@@ -2,20 +2,36 @@
 
 import json
 import re
+import shutil
 from pathlib import Path
 
 import pytest
 import yaml
-from support import MINE, ROOT, SOLUTION, author, copy_course, edit_yaml, grade, learn, run, terminal, verdict, write
+from support import (
+    MINE,
+    ROOT,
+    SOLUTION,
+    author,
+    copy_course,
+    edit_yaml,
+    grade,
+    learn,
+    remarks,
+    run,
+    terminal,
+    verdict,
+    write,
+)
 
 LESSONS = [lesson["id"] for lesson in yaml.safe_load((ROOT / "lessons/course.yaml").read_text())["lessons"]]
 
 
 @pytest.mark.parametrize("lesson", LESSONS)
 def test_every_lesson_has_a_passing_sample(lesson):
-    [row] = grade("--detail", ROOT / f"transcripts/{lesson}.en.cast")
+    [row] = grade("--detail", shutil.copy(ROOT / f"transcripts/{lesson}.en.cast", "."))
     assert (row["lesson"], row["status"], row["passed"]) == (lesson, "verified", True)
     assert (row["screen"], row["divergence"]) == ("same", None), "run: scripts/rerecord"
+    assert "published-inputs" in remarks(row), "a copy of a sample must be recognized"
 
 
 def test_list_shows_tracks_and_prerequisites():
@@ -69,6 +85,7 @@ def selectors_with(block):
     return run("check", "--quick", "--strict", "--lessons", "lessons", "selectors")
 
 
+@pytest.mark.slow
 def test_check_measures_screens():
     result = selectors_with("```\n" + "text\n" * 20 + "```\n")
     assert result.returncode == 1
@@ -88,7 +105,7 @@ def test_check_proves_coverage():
     topic = {"topic": "Pods", "fact": "A pod has containers.", "source": "Kubernetes concepts", "lesson": "demo"}
     for step, found in [("one", "1 topics covered"), ("nine", "Pods: demo has no step nine")]:
         write("mine/coverage.yaml", json.dumps({"format": 1, "topics": [{**topic, "step": step}]}))
-        assert found in run("check", *MINE).stdout
+        assert found in run("check", "--quick", *MINE).stdout
 
 
 def test_no_lesson_quotes_another_text():

@@ -92,7 +92,7 @@ def write_exam(solution="kubectl run one --image=nginx", example=EXAMPLE):
 
 
 def failure():
-    result = run("check", "docs", *MINE)
+    result = run("check", "--quick", "docs", *MINE)
     assert result.returncode == 1, result.stdout + result.stderr
     return result.stdout
 

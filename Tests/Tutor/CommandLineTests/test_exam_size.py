@@ -7,6 +7,7 @@ import yaml
 from support import ROOT, read, repeats, run
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("exam", repeats("cka", "ckad"))
 def test_most_of_a_draw_is_exam_sized(exam):
     files = [*ROOT.glob("lessons/exam/*.yaml"), *ROOT.glob("lessons/*/tasks.yaml")]
@@ -32,6 +33,7 @@ def sit(topic):
     return json.loads(run("exam", "--topic", topic, "--learner", "ana", "--json", lines=["submit"]).stdout)
 
 
+@pytest.mark.slow
 def test_a_sitting_counts_its_new_tasks_and_changes_the_values_of_the_others():
     first, second = sit("cka"), sit("cka")
     new = {task["id"] for task in second["tasks"]} - {task["id"] for task in first["tasks"]}

@@ -41,6 +41,7 @@ def unescaped(text):
     return text.replace("\\", "").replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("language", "topics"), repeats(("en", ["selectors"]), ("en", []), ("zh-Hans", [])))
 def test_the_bank_imports_again_with_the_same_answers(language, topics):
     originals = {question["id"]: question for question in questions(*topics, "--lang", language)}

@@ -83,6 +83,7 @@ def test_incomplete_goals_are_errors(item):
     assert result.returncode == 3 and "steps[1].checks[0]" in result.stderr
 
 
+@pytest.mark.slow
 def test_rewording_a_goal_keeps_the_revision():
     for checks in [[ONE], [{"goal": "First.", "when": [ONE]}], [{"goal": "Second.", "when": [ONE]}]]:
         task(checks=checks)

@@ -48,6 +48,7 @@ def test_only_an_unfinished_lesson_is_no_error():
     assert result.returncode == 2 and "started grade a.cast" in result.stdout
 
 
+@pytest.mark.slow
 def test_a_terminal_shows_the_log_only_after_a_failure():
     screen = pexpect.run("make run").decode()
     assert "Modules compiled" in screen and "started" in screen and "compiler output" not in screen

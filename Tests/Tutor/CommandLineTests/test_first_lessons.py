@@ -15,6 +15,7 @@ def play(lesson):
     return " ".join((result.stdout + result.stderr).split())
 
 
+@pytest.mark.slow
 def test_the_first_lesson_crashes_with_code_1_and_avoids_later_terms():
     screen = play("docker-and-kubernetes")
     assert set(re.findall(r"(dockerd|kubelet)\S* reports that .{1,60}? exited with code (\d+)", screen)) == {

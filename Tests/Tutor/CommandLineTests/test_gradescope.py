@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
+import pytest
 from support import SOLUTION, author, run, write
 
 
@@ -41,6 +42,7 @@ def shown(results):
     return "\n".join(test["output"] for test in results["tests"] if test["visibility"] == "visible")
 
 
+@pytest.mark.slow
 def test_the_package_grades_a_teachers_own_lesson():
     author()
     shutil.move("mine", write("hw/a.yaml", "format: 1\nid: hw\nlesson: ./mine/demo\n").removesuffix("a.yaml"))
@@ -73,6 +75,7 @@ def test_the_package_grades_a_teachers_own_lesson():
     assert "autograder failed" in submit(["a.cast"], sid="0017")["output"]
 
 
+@pytest.mark.slow
 def test_the_package_carries_the_class_roster_and_time_zone():
     write("hw/a.yaml", "format: 1\nid: hw\nquiz: {topics: [which-tag], count: 1}\n")
     run("start", "hw/a.yaml", "--learner", "17", "--record", "a.cast", lines=["latest"])

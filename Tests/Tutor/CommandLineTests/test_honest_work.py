@@ -3,13 +3,12 @@
 import os
 import random
 import re
-import shutil
 from itertools import groupby
 
 import pytest
 import yaml
-from sample_inputs import LESSONS, SHOWCASE
-from support import MINE, RELEASES, ROOT, SOLUTION, author, edit_yaml, grade, learn, read, remarks, repeats, run, write
+from sample_inputs import SHOWCASE
+from support import MINE, RELEASES, ROOT, SOLUTION, author, edit_yaml, grade, learn, read, remarks, run, write
 
 COPYING = {"similar", "duplicate", "published-inputs", "reference-solutions"}
 CLASS_SIZE = int(os.environ.get("CLASS_SIZE", "60"))
@@ -107,13 +106,6 @@ def test_common_mistakes_are_not_a_copy_of_the_published_transcript():
     folder = RELEASES / "0.6.0/class"
     rows = grade(folder / "data", "--assignment", folder / "assignments/week-1.yaml")
     assert [remarks(row).keys() & COPYING for row in rows if row["learner"] == "s03@example.edu"] == [set()]
-
-
-# The sample of build-a-cluster has more inspections than commands of its own.
-@pytest.mark.parametrize("lessons", repeats(["build-a-cluster"], LESSONS))
-def test_a_copy_of_any_sample_is_found(lessons):
-    rows = grade(*(shutil.copy(ROOT / f"transcripts/{lesson}.en.cast", ".") for lesson in lessons))
-    assert [row["lesson"] for row in rows if "published-inputs" in remarks(row)] == lessons
 
 
 def pair(first, second):

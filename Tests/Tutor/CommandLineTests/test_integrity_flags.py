@@ -52,6 +52,7 @@ def test_a_pasted_block_is_not_flagged():
     assert flags(grade(pace(path, lambda line: 0 if line in block[1:] else 2000), *MINE)[0]) == set()
 
 
+@pytest.mark.slow
 def test_the_published_inputs_are_recognized_when_typed_slowly_and_disguised():
     lines = [line.replace("kubectl ", "kubectl   ", 1).replace("'", '"') for line in published()]
     lines[3:3] = ["ls", "kubectl get pods -o wide"]
@@ -59,6 +60,7 @@ def test_the_published_inputs_are_recognized_when_typed_slowly_and_disguised():
     assert flags(row) == {"published-inputs"} and "selectors.en.cast" in remarks(row)["published-inputs"]
 
 
+@pytest.mark.slow
 def test_the_obvious_solution_is_not_a_copy():
     steps = yaml.safe_load((ROOT / "lessons/05-selectors/lesson.yaml").read_text())["steps"]
     solutions = {step["id"]: step["solution"] for step in steps if "solution" in step}
@@ -86,6 +88,7 @@ def test_extra_commands_do_not_hide_a_copy_of_a_classmate():
     assert "inputs" not in rows[0]
 
 
+@pytest.mark.slow
 def test_an_extra_line_does_not_hide_the_reference_solutions():
     words = ["exam", "--topic", "workloads", "--tasks", 4, "--seed", 3]
     run(*words, "--solve", "--record", "solved.cast")

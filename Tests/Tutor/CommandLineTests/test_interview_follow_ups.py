@@ -173,7 +173,7 @@ def test_a_question_without_follow_ups_earns_nothing():
 )
 def test_check_rejects(fields, message):
     change_first(**fields)
-    result = run("check", "mine")
+    result = run("check", "--quick", "mine")
     assert result.returncode != 0
     assert message in result.stdout + result.stderr
 

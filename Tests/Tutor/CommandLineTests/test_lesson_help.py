@@ -37,6 +37,7 @@ def test_why_starts_from_the_unmet_goal():
     assert text.startswith("Unmet goal: pod1 can ping pod4.") and "No problem" not in text
 
 
+@pytest.mark.slow
 def test_why_in_a_diagnosis_gives_the_next_observation():
     command = "kubectl describe httproute bookshop"
     first, second = reply("ingress/route", "why", command + " ", "why").split("Unmet goal")[1:]

@@ -13,6 +13,7 @@ def wait_until(hour):
     return f'until date | grep -q " {hour:02}:"; do sleep 60; done; date +hour=%H'
 
 
+@pytest.mark.slow
 def test_a_script_gets_one_notice():
     result = run("sandbox", "--record", "a.cast", lines=[wait_until(3), "echo next"])
     assert (result.stdout, result.returncode) == ("hour=03\nnext\n", 0)
@@ -20,6 +21,7 @@ def test_a_script_gets_one_notice():
     assert read("a.cast").lines[0]["longWaits"] == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "question", "reply"),
     repeats(("en", "Keep waiting", "echo re''ply\r"), ("zh-Hans", "继续等待吗", "\r"), ("en", "Keep waiting", "\x03")),
@@ -42,6 +44,7 @@ def test_a_learner_waits_and_then_stops(language, question, reply):
     assert grade("a.cast")[0]["divergence"] is None
 
 
+@pytest.mark.slow
 def test_typed_ahead_lines_are_not_the_reply():
     child = terminal("sandbox")
     child.expect("kubestep> ")
@@ -59,6 +62,7 @@ def test_loops_of_release_0_8_keep_their_grade(kind):
     assert verdict(grade(Path(__file__).with_name("Fixtures") / f"{kind}-loop-0.8.0.cast", *MINE)[0]) == PASSED
 
 
+@pytest.mark.slow
 def test_a_replay_ends_a_line_at_its_cutoff():
     author("one summary")
     cast = read(learn(["while :; do sleep 60; done", "date | grep -q ' 01:' && " + start_pod("one"), "", ""]))

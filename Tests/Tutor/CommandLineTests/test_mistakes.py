@@ -52,10 +52,15 @@ def test_missing_quotes_are_a_mistake():
     assert mistakes("a.cast") == [("wrong", lines[0])]
 
 
+@pytest.mark.slow
 def test_a_released_transcript_is_not_blamed_for_the_tutors_commands():
     [path] = RELEASES.glob("0.7.0/hand-ins/docker-and-kubernetes.*.cast")
-    assert any(line["exit"] and not line["line"] for line in read(path).lines)
-    marked = mistakes(path)
+    cast = read(path)
+    assert any(line["exit"] and not line["line"] for line in cast.lines)
+    # The inputs after the last mistake would only lengthen the replay.
+    last = next(line for line in cast.lines if "scael" in line["line"])
+    del cast.events[[data for _, _, data in cast.events].index(last) + 1 :]
+    marked = mistakes(write("short.cast", cast.text()))
     assert [text.split()[1] for kind, text in marked if kind == "failed"] == ["appyl", "scael"]
     commands = [text for kind, text in marked if kind == "wrong" and text.startswith(("docker", "kubectl"))]
     assert commands == ["docker run -d -p 80:8080 shop/web:1"]

@@ -1,13 +1,11 @@
 """A replay that exceeds its CPU limit has no result, and waiting has no limit."""
 
-import csv
 import json
 import os
 import signal
 import subprocess
 import time
 from pathlib import Path
-from xml.etree import ElementTree
 
 import pytest
 from support import KUBESTEP, MINE, SOLUTION, author, learn, read, run, verdict, write
@@ -26,45 +24,22 @@ def report(*words):
     return result
 
 
-def test_the_limit_holds_when_its_signal_is_blocked_and_ignored():
+@pytest.mark.slow
+def test_json_has_no_score_even_when_the_limits_signal_is_blocked_and_ignored():
+    """ReportTests has the other formats that print one row."""
     mask = signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGXCPU])
     handler = signal.signal(signal.SIGXCPU, signal.SIG_IGN)
     try:
-        assert ADVICE in report("--format", "json").stdout
+        [row] = json.loads(report("--format", "json").stdout)
     finally:
         signal.signal(signal.SIGXCPU, handler)
         signal.pthread_sigmask(signal.SIG_SETMASK, mask)
-
-
-def test_json_has_no_score():
-    [row] = json.loads(report("--format", "json").stdout)
     assert verdict(row) == ("unverified", None, None, None)
     assert (row["recordedScore"], row["remarks"][-1]["code"]) == (10, "not-graded")
     assert ADVICE in row["remarks"][-1]["message"]
 
 
-@pytest.mark.parametrize(("language", "text"), [("en", "verdict: not graded"), ("zh-Hans", "结论：未评分")])
-def test_text_says_so(language, text):
-    assert text in report("--lang", language).stdout
-
-
-def test_a_table_has_empty_cells():
-    [row] = csv.DictReader(report("--format", "csv").stdout.splitlines())
-    assert verdict(row) == ("unverified", "", "", "") and ADVICE in row["remarks"]
-
-
-def test_junit_skips():
-    cases = ElementTree.fromstring(report("--format", "junit").stdout).findall(".//testcase/*")
-    assert [(case.tag, ADVICE in case.attrib["message"]) for case in cases] == [("skipped", True)] * 2
-
-
-def test_gradescope_gets_no_zero():
-    results = json.loads(report("--format", "gradescope").stdout)
-    [test] = results["tests"]
-    assert results["score"] is None and not {"score", "status"} & set(test)
-    assert "not graded" in test["output"] and "--limit" in test["output"]
-
-
+@pytest.mark.slow
 def test_the_class_report_has_no_result():
     report("--format", "html", "--output", "out")
     [row] = data(Path("out/index.html").read_text())["rows"]
@@ -77,6 +52,7 @@ def test_a_gradebook_stays_blank():
     assert result.stdout == sheet and ADVICE in result.stderr
 
 
+@pytest.mark.slow
 def test_a_worker_that_gets_no_cpu_is_waited_for():
     author()
     job = json.dumps({"id": 1, "transcript": Path(learn()).read_text()})

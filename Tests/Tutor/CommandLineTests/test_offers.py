@@ -94,14 +94,14 @@ def test_a_grade_does_not_depend_on_the_phrases():
 )
 def test_check_finds_a_mistake_in_the_phrases(old, new, message):
     write("mine/demo/phrases.yaml", PHRASES.replace(old, new))
-    result = run("check", *MINE)
+    result = run("check", "--quick", *MINE)
     assert result.returncode != 0 and message in result.stdout and "phrases.yaml:" in result.stdout
 
 
 @pytest.mark.parametrize("text", ["apiVersion: v1\nkind: ConfigMap\nmetadata: {name: phrases}\n", "greeting: hello\n"])
 def test_other_data_may_have_the_name_of_the_phrases(text):
     Path("mine/demo/phrases.yaml").write_text(text)
-    assert "phrases.yaml: this file is not used" in run("check", *MINE).stdout
+    assert "phrases.yaml: this file is not used" in run("check", "--quick", *MINE).stdout
     assert "Correct." in piped("b")
 
 

@@ -51,6 +51,7 @@ def assert_whole(page, path):
     assert not any(notice["isWarning"] for notice in page["notices"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lesson", repeats("architecture", "flannel"))
 def test_largest_transcripts_keep_their_details_under_2_mb(lesson):
     path = ROOT / f"transcripts/{lesson}.en.cast"
@@ -63,6 +64,7 @@ def test_largest_transcripts_keep_their_details_under_2_mb(lesson):
     assert [mark["id"] for mark in page["marks"] if mark["kind"] == "task"] == read(path).start["steps"]
 
 
+@pytest.mark.slow
 def test_a_load_report_and_an_offer_to_wait_cause_no_notice():
     path = ROOT / "transcripts/load-balancers.en.cast"
     page = data(convert(path))
@@ -104,6 +106,7 @@ def test_marks_and_identical_bytes():
     assert Path("a.html").read_text() == html
 
 
+@pytest.mark.slow
 def test_lesson_that_was_resumed_in_a_new_cluster():
     def sit(lines):
         child = terminal("learn", "demo", *MINE, "--record", "a.cast")
@@ -142,6 +145,7 @@ def test_problems_are_stated_beside_the_terminal():
     assert screen(foreign) == "hello\n" and "not recorded by kubestep" in notices(foreign)
 
 
+@pytest.mark.slow
 def test_replay_stops_at_the_time_limit():
     run("sandbox", "--record", "a.cast", lines=["kubectl get nodes", "true"])
     cast = read("a.cast")

@@ -46,6 +46,7 @@ def test_a_part_has_a_heading_and_an_ending_and_costs_no_input():
     assert "第 1 部分到此结束" in run("learn", "demo", *MINE, "--lang", "zh-Hans", lines=SOLUTION).stdout
 
 
+@pytest.mark.slow
 def test_check_computes_minutes_from_words_and_inputs():
     # Two steps of 1,500 words take 20 minutes to read. Three inputs and the tutor's words add one, as does the task.
     author(prose="word " * 1500)

@@ -58,6 +58,7 @@ def check_changes(frame, before):
         assert "change" in frame or frame["outcome"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", SAMPLES)
 def test_every_frame_agrees_with_the_model(path):
     name = path.name.removesuffix(".en.cast")
@@ -73,12 +74,14 @@ def test_every_frame_agrees_with_the_model(path):
             assert own[0]["packet"]["ping"]["hops"] != own[-1]["packet"]["ping"]["hops"], task
 
 
+@pytest.mark.slow
 def test_the_customer_fails_in_the_night_and_recovers():
     seen = frames("lesson/docker-and-kubernetes@crash", ["c"])
     kinds = [[link["kind"] for link in frame["links"] if link["from"] == "Client customer"] for frame in seen]
     assert kinds == [["blocked"], ["sends"]]
 
 
+@pytest.mark.slow
 def test_a_task_draws_the_request_of_its_goal():
     lines = ["kubectl expose deployment web --port=80 --type=LoadBalancer; sleep 60"]
     first, last = frames("lesson/docker-and-kubernetes@expose", lines)

@@ -29,7 +29,7 @@ def write_lesson(step=None, pause=None):
 )
 def test_check_fails_for_a_picture_without_its_subject(step, pause, message):
     write_lesson(step, pause)
-    result = run("check", "walk")
+    result = run("check", "--quick", "walk")
     assert result.returncode != 0
     assert message in result.stdout + result.stderr and "lesson.yaml:" in result.stdout + result.stderr
 

@@ -43,6 +43,7 @@ def ask_choice():
     ask("? What happens?\n\n" + "".join(f"{letter}. {text}\n" for letter, text in zip("abcde", CHOICES, strict=True)))
 
 
+@pytest.mark.slow
 def test_a_plea_restates_the_task_and_costs_nothing():
     author()
     output = lesson("", *PLEAS)

@@ -2,10 +2,12 @@
 
 import json
 
+import pytest
 import yaml
 from support import ROOT, copy_course, edit_yaml, grade, run, terminal
 
 
+@pytest.mark.slow
 def test_cluster_time_follows_the_clock_and_replays():
     child = terminal("exam", "--topic", "labelled-pod", "--record", "a.cast")
     ages = []
@@ -29,6 +31,7 @@ def test_k_works_after_ssh():
     assert "node/node-1" in result.stdout
 
 
+@pytest.mark.slow
 def test_draws_and_lists_follow_the_curriculum():
     for exam in yaml.safe_load((ROOT / "lessons/practice.yaml").read_text())["exams"]:
         listed = json.loads(run("exam", "--list", "--json", "--topic", exam["id"]).stdout)["tasks"]

@@ -130,6 +130,7 @@ def assert_clean(lines, cast):
     return rows, notices
 
 
+@pytest.mark.slow
 def test_no_spelling_of_a_path_reaches_a_credential(home, tmp_path):
     spellings = ["{}", "~/{}", "app/../{}", f"{home}/{{}}", f"../..{home}/{{}}", f"/proc/self/root{home}/{{}}"]
     lines = ["cat " + spelling.format(name) for name in CREDENTIALS for spelling in spellings]
@@ -137,11 +138,13 @@ def test_no_spelling_of_a_path_reaches_a_credential(home, tmp_path):
     assert [name for name in CREDENTIALS if f"did not read {home}/{name} " not in notices] == []
 
 
+@pytest.mark.slow
 def test_no_command_reads_a_credential(home, tmp_path):
     paths = [home / ".kube/config", "/home/learner/work/hard", "/home/learner/work/notes.txt"]
     assert_clean(SETUP + [fill(line, path) for line in FILE_READERS for path in paths], tmp_path / "a.cast")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("start", [".", "app"])
 def test_no_walk_sweeps_up_a_secret(home, tmp_path, monkeypatch, start):
     monkeypatch.chdir(start)
@@ -339,6 +342,7 @@ def project(tmp_path, monkeypatch):
     write("app/Dockerfile", "FROM alpine\nCOPY . /app\n")
 
 
+@pytest.mark.slow
 def test_no_walk_records_history_ignored_files_or_likely_secrets(project, tmp_path):
     readers = [*FOLDER_READERS, "cd @; tar cf /tmp/b.tar * .[a-z]*", "grep -rv x @", "scp -r @ node-1:/tmp"]
     lines = SETUP + [fill(line, "/home/learner") for line in readers] + ["helm package chart", "chmod -R u+w ."]

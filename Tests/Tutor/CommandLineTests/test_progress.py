@@ -167,7 +167,7 @@ def test_an_unfinished_lesson_names_its_part():
 def test_check_verifies_tracks(lessons, message):
     course()
     edit_yaml("mine/course.yaml", lambda data: data["tracks"][1].update(lessons=lessons))
-    result = run("check", *MINE)
+    result = run("check", "--quick", *MINE)
     assert message in result.stdout + result.stderr
 
 
@@ -215,6 +215,7 @@ def test_plain_kubestep_in_a_terminal_opens_the_missed_step():
     child.close()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", repeats("en", "zh-Hans"))
 def test_500_transcripts_give_a_short_report(language):
     for topic in ["cka", "ckad"]:

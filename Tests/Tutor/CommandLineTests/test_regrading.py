@@ -36,6 +36,7 @@ def course(isolated):
     write_course()
 
 
+@pytest.mark.slow
 def test_a_retry_never_takes_a_grade_away():
     assign(quiz=QUIZ, attempts=3)
     with Teacher() as teacher, student("s1") as web:
@@ -119,6 +120,7 @@ def zipped(**extra):
     return {"name": "demo.zip", "base64": b64encode(buffer.getvalue()).decode()}
 
 
+@pytest.mark.slow
 def test_an_upload_is_checked_in_a_worker():
     with Teacher() as teacher:
         edit_yaml("mine/demo/lesson.yaml", lambda lesson: lesson["steps"][1].update(solution=start_pod("won")))
@@ -128,6 +130,7 @@ def test_an_upload_is_checked_in_a_worker():
         assert not Path("assignments/demo.zip").exists() and teacher.ask("assignments")["broken"] == []
 
 
+@pytest.mark.slow
 def test_the_reteaching_table_uses_first_attempts_of_the_whole_term():
     assign(lesson="../mine/demo")
     assign("quiz", quiz=QUIZ)

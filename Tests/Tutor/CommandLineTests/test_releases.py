@@ -39,6 +39,7 @@ def test_fuzz_traces_its_inputs():
     assert len(run("fuzz", "--only", "readers", "--runs", 3, "--trace").stderr.splitlines()) == 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", VERSIONS)
 def test_grades_of_each_kind_of_work(version):
     expected = json.loads((RELEASES / version / "grades.json").read_text())
@@ -65,6 +66,7 @@ def test_grades(version, course):
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "version", [*(pytest.param(v, marks=pytest.mark.full) for v in VERSIONS[3:-2]), *VERSIONS[-2:]]
 )
@@ -110,6 +112,7 @@ def test_sandbox_resumes_with_any_source_of_lines():
     assert json.loads(run("sandbox", "--resume", "--json", "-c", "cat notes.txt").stdout)["out"] == "my notes\nmore\n"
 
 
+@pytest.mark.slow
 def test_edits_to_format_1(monkeypatch):
     # Format 1 names no revision, so an edited file is replayed on each one in the archive.
     course = copy_course()

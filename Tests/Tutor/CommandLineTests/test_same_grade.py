@@ -77,6 +77,7 @@ def late_days(time, due):
     return max(0, math.ceil((time - due) / DAY))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", repeats(1, 2, 3, 4))
 def test_a_term_by_every_route(seed, monkeypatch):
     dice = random.Random(seed)
@@ -176,6 +177,7 @@ def test_whatever_matches_nothing_is_reported():
         assert all(message in told for message in common)
 
 
+@pytest.mark.slow
 def test_two_sign_ins_are_one_student_with_one_limit():
     assign(quiz=QUIZ, attempts=2)
     for name, reply in [("old", "skip"), ("new", "ip")]:

@@ -3,6 +3,7 @@
 import base64
 from pathlib import Path
 
+import pytest
 from class_client import at
 from support import MINE, author, run, start_pod
 from test_window import HOUR, WORK, assign, hosted, refused
@@ -15,6 +16,7 @@ def saved(web, session, **fields):
     return html
 
 
+@pytest.mark.slow
 def test_the_page_is_what_convert_writes_and_leaves_no_files(monkeypatch):
     author()
     Path("temporary").mkdir()
@@ -39,6 +41,7 @@ def test_a_practice_exam_has_a_page_only_once_it_is_over():
         assert "Sample solution" in saved(web, "exam")
 
 
+@pytest.mark.slow
 def test_an_assigned_exam_closes_every_page_and_its_own_until_the_solutions():
     exam = {"topics": ["health-checks"], "tasks": 1}
     Path("work").mkdir()

@@ -202,9 +202,9 @@ def test_a_pathway_orders_its_scenarios():
 def test_check_names_what_a_course_leaves_out():
     scenario("repo/lab")
     write("repo/structure.json", json.dumps({"items": [{"path": "lab"}, {"path": "gone"}]}))
-    assert "structure.json: items: no folder gone" in run("check", "repo").stdout
+    assert "structure.json: items: no folder gone" in run("check", "--quick", "repo").stdout
     run("new", "lesson", "repo/own")
-    assert "repo/lab: a scenario beside lessons is left out" in run("check", "repo").stdout
+    assert "repo/lab: a scenario beside lessons is left out" in run("check", "--quick", "repo").stdout
 
 
 def test_check_warns_about_a_questions_markdown():
@@ -212,7 +212,7 @@ def test_check_warns_about_a_questions_markdown():
     question = {"id": "q", "form": "number", "world": {"nodes": 1}, "ask": "How many?", "explain": "![](gone.png)"}
     question["answer"] = {"count": "kubectl get nodes -o name"}
     write("own/questions.yaml", json.dumps({"format": 1, "lesson": "own", "questions": [question]}))
-    assert "image gone.png: not found" in run("check", "own").stdout
+    assert "image gone.png: not found" in run("check", "--quick", "own").stdout
 
 
 def test_check_stops_within_a_command_that_does_too_much():

@@ -8,6 +8,7 @@ from functools import cache
 from pathlib import Path
 
 import jsonschema
+import pytest
 import yaml
 from support import DECODERS, ROOT, run, write
 
@@ -43,7 +44,7 @@ def errors(steps):
     lesson["steps"] = [{"id": number, "kind": "text"} | step for number, step in enumerate(steps)]
     write("own/lesson.yaml", json.dumps(lesson))
     write("own/en.md", "# T\n")
-    return run("check", "own").stdout
+    return run("check", "--quick", "own").stdout
 
 
 def test_the_fields_are_those_of_the_decoders():
@@ -72,6 +73,7 @@ def test_the_values_are_those_of_the_decoders():
     assert values <= {frozenset(map(str, names)) for names in sets(schemas(), "enum")}
 
 
+@pytest.mark.slow
 def test_the_course_and_the_scaffold_are_valid():
     run("new", "lesson", "own")
     assert "$schema=lesson.schema.json" in Path("own/lesson.yaml").read_text()

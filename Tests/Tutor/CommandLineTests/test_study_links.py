@@ -191,6 +191,7 @@ def test_the_start_of_selectors_is_not_asked_about_its_end():
     assert drawn("--learner", "a") == ["not-equal"]
 
 
+@pytest.mark.slow
 def test_built_in_links_lead_to_the_point():
     assert steps(run("exam", "--topic", "cluster-upgrade").stdout) == ["apply", "kubelet"]
     storage = steps(run("exam", "--topic", "storage-for-a-statefulset").stdout)

@@ -54,6 +54,7 @@ def test_job(name):
     assert re.search(pattern, result.stdout + result.stderr)
 
 
+@pytest.mark.slow
 def test_gradebook():
     result = run("gradebook", shutil.copytree(RELEASES / "0.7.0/class", "class"))
     assert result.returncode == 0 and re.match(r"STUDENT .* TOTAL\n\S+ .* \d", result.stdout)

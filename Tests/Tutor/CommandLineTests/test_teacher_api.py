@@ -125,6 +125,7 @@ def test_the_overview_shows_who_is_stuck_and_survives_damage():
         assert teacher.students("week")["s01"]["remark"] == "the transcript is damaged"
 
 
+@pytest.mark.slow
 def test_an_exam_is_extended_closed_replayed_and_graded():
     sheet = "Student,ID,SIS Login ID,midterm (7)\nPoints Possible,,,10\nOne,101,s01,\n"
     with Teacher(midterm=EXAM) as teacher, student("s01") as web:

@@ -74,6 +74,7 @@ def play(event, teacher, name, web, dice):
         teacher.change("decide" if event == "undo" else event, id="work", learner=name)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", repeats(1, 2, 3, 4, 5, 6))
 def test_a_simulated_term(seed):
     dice = random.Random(seed)
@@ -103,6 +104,7 @@ def test_a_simulated_term(seed):
             before = after
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("policy", [{}, {"latePenalty": 100}])
 def test_a_granted_attempt_is_never_dropped_silently(policy):
     assign(quiz=QUIZ, **policy)
@@ -157,6 +159,7 @@ def test_an_old_decision_under_the_platforms_id_holds_the_grade_everywhere():
         assert agreed(teacher, {"s1": web})["s1"]["percent"] == 50
 
 
+@pytest.mark.slow
 def test_automatic_zeros_are_replaced_only_on_request():
     assign(quiz=QUIZ, decisions=[{"learner": f"s{n}", "percent": 80} for n in (1, 2, 3)])
     sheet = canvas(["0.00", "55", "EX", "0.00"])
@@ -195,6 +198,7 @@ def test_each_transcript_is_replayed_once():
     assert "changed after it was recorded" in gradebook()["s1"]["reason"]
 
 
+@pytest.mark.slow
 def test_work_that_an_export_graded_first_reaches_its_card():
     assign(quiz=QUIZ)
     with Teacher() as teacher, student("s1") as first, student("s2") as second:

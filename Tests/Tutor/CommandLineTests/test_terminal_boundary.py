@@ -70,6 +70,7 @@ def test_editor_cannot_run_clients(monkeypatch, arguments, language, message):
     assert "kubestep.invalid" in variables
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("mocks")
 def test_missing_editor_names_its_replacement():
     script("bin/vi", 'echo from-vi > "$1"')
@@ -132,6 +133,7 @@ def test_type_ahead_is_discarded(ending):
     assert session.left_over() == b""
 
 
+@pytest.mark.slow
 def test_paste_that_is_still_arriving_is_discarded():
     session = Terminal("sandbox")
     session.expect("kubestep> ")

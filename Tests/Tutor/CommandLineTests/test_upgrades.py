@@ -58,6 +58,7 @@ def test_other_scored_steps_need_the_archive(edit):
     assert verdict(grade("a.cast", *MINE)[0]) == FULL
 
 
+@pytest.mark.slow
 def test_rewording_adds_no_revision():
     for prose in ("First.", "Second."):
         author(prose=prose)
@@ -121,6 +122,7 @@ def test_an_assigned_quiz_survives_a_new_question_bank():
     assert verdict(grade("a.cast", "--assignment", "a.yaml", "--lessons", "lessons")[0]) == ("verified", 0, 3, False)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("edit", "extra", "points"),
     [

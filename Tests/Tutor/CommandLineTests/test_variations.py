@@ -23,6 +23,7 @@ def findings(*options):
     return {item: {name for owner, name in found if owner == item} for item in "tqx"}
 
 
+@pytest.mark.slow
 def test_the_guards_close_the_holes_that_check_finds():
     checks = [*IMAGE, *CAN_LIST, {"output": "cat a", "equals": ""}]
     solution = [UPGRADE, ROLE, BINDING, "touch a"]

@@ -130,6 +130,7 @@ def test_uploads_downloads_and_the_start_folder():
     assert not Path("out").exists() and not Path("ping.pcapng").exists()
 
 
+@pytest.mark.slow
 def test_practice_modes_are_saved_and_feed_the_review():
     with Web() as web:
         assert web.type("sandbox", "quiz not-equal")["go"] == "quiz"

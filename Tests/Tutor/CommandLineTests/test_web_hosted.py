@@ -50,6 +50,7 @@ def test_command_beyond_a_limit_is_rolled_back():
     assert (row["status"], row["lines"]) == ("verified", 2)
 
 
+@pytest.mark.slow
 def test_limits_on_output_and_stored_work():
     assign("week", lesson="selectors")
     with hosted("s1") as web:

@@ -88,6 +88,7 @@ def test_lesson_from_opens_to_solutions():
     assert_replays(*MINE)
 
 
+@pytest.mark.slow
 def test_a_withheld_solution_without_points_is_not_reported_as_viewed():
     assign(lesson="selectors", closes=at(HOUR))
     with hosted() as web:
@@ -124,6 +125,7 @@ def test_unfinished_work_keeps_its_score_and_an_extension_reopens_it():
         assert card(web)["state"] == "passed"
 
 
+@pytest.mark.slow
 def test_quiz_answers_and_practice_wait_for_the_release():
     Path("work").mkdir()
     with hosted() as web:
@@ -154,6 +156,7 @@ def test_quiz_answers_and_practice_wait_for_the_release():
     assert_replays()
 
 
+@pytest.mark.slow
 def test_exam_ends_when_it_closes_and_keeps_its_solutions():
     exam = {"topics": ["break-fix"], "tasks": 1, "minutes": 30}
     assign(exam=exam, closes=at(600))

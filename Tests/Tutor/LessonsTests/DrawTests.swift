@@ -4,12 +4,14 @@ import Testing
 
 /// What an exam draws from the built-in tasks.
 struct DrawTests {
+  private static let bank = Result { try Practice(SmallLesson.course, for: "exam") }
+
   private static let administration: Set<String> = [
     "cluster-upgrade", "kubeadm-init", "join-a-worker", "etcd-backup", "etcd-restore",
   ]
 
   @Test func everyCKADrawHasAnAdministrationTask() throws {
-    let practice = try Practice(SmallLesson.course, for: "exam")
+    let practice = try Self.bank.get()
     var seen: Set<String> = []
     for seed in UInt64(1)...100 {
       let draw = Set(try #require(practice.setTasks(topics: ["cka"], count: 16, seed: seed)))
@@ -22,7 +24,7 @@ struct DrawTests {
   @Test(arguments: [["cka"], ["ckad"], []]) func aDrawPrefersMissedAndUnseenTasks(topics: [String])
     throws
   {
-    let practice = try Practice(SmallLesson.course, for: "exam")
+    let practice = try Self.bank.get()
     // A first sitting has an empty history, and so the same mix as the next one.
     var history = ExamHistory()
     let first = try #require(
@@ -40,7 +42,7 @@ struct DrawTests {
   @Test(arguments: ["cka", "ckad"], [1, 3, 100]) func tenSittingsHaveTheSameMix(
     exam: String, solvesOneIn: Int
   ) throws {
-    let practice = try Practice(SmallLesson.course, for: "exam")
+    let practice = try Self.bank.get()
     let curriculum = try #require(practice.curriculum(among: [exam]))
     let group = { (id: String) in
       (curriculum.domain(ofTask: id)?.id ?? "") + (curriculum.fullTasks.contains(id) ? " full" : "")

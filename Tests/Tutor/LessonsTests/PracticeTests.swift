@@ -165,10 +165,12 @@ import Testing
     ("那是之前的数目。", "那是之前的数目!", "remove the exclamation mark"),
   ])
   func problemsAreNamed(_ old: String, _ new: String, _ message: String) throws {
-    #expect(SmallPractice.questions.contains(old))
+    let place = try #require(SmallPractice.questions.range(of: old))
+    let before = SmallPractice.questions[..<place.lowerBound]
+    let question = try #require(before.matches(of: /\n  - id: (\S+)/).last).1
     let changed = SmallPractice.questions.replacingOccurrences(of: old, with: new)
     let proof = PracticeProof.proof(
-      SmallPractice.files(["small/questions.yaml": changed]), seeds: [1])
+      SmallPractice.files(["small/questions.yaml": changed]), seeds: [1], only: [String(question)])
     #expect(proof.text.contains(message), "\(proof.text)")
     #expect(proof.text.contains("lessons/small/questions.yaml:"))
   }

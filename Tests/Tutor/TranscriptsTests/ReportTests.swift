@@ -1,10 +1,11 @@
 import Console
 import Lessons
+import Messages
 import Testing
 import Transcripts
 import Tree
 
-/// Text taken from a transcript cannot break out of its field, in any report format.
+/// Each report format keeps its shape, whatever text a transcript holds, and gives an ungraded run no score.
 @Suite struct ReportTests {
   private static let grade: Grade = {
     var grade = Grade("a,b.cast")
@@ -22,9 +23,46 @@ import Tree
     return grade
   }()
 
-  private func report(_ format: GradeFormat) -> String {
-    var report = GradeReport(format)
-    return report.opening + report.entry(Self.grade) + report.closing
+  private static let advice = "to retry, run kubestep grade with --limit 120"
+  private static let ungraded: Grade = {
+    var grade = Self.grade
+    grade.leaveUngraded("stopped at line 2", retry: GradeFlag(.notGraded, Text(advice, advice)))
+    return grade
+  }()
+
+  private func report(
+    _ format: GradeFormat, of grade: Grade = grade, in language: Language = .english
+  ) -> String {
+    var report = GradeReport(format, language: language)
+    return report.opening + report.entry(grade) + report.closing
+  }
+
+  @Test func textSaysThatARunIsNotGraded() {
+    let english = report(.text, of: Self.ungraded)
+    #expect(english.contains("verdict: not graded") && !english.contains("not passed"))
+    #expect(report(.text, of: Self.ungraded, in: .chinese).contains("结论：未评分"))
+  }
+
+  @Test func aTableHasEmptyCellsForAnUngradedRun() {
+    let table = report(.csv, of: Self.ungraded)
+    #expect(table.contains(",selectors,,,,") && table.contains(",unverified,"))
+    #expect(table.contains(Self.advice))
+  }
+
+  @Test func junitSkipsAnUngradedRun() {
+    let xml = report(.junit, of: Self.ungraded)
+    #expect(xml.components(of: "<testcase ") == 2 && xml.components(of: "<skipped ") == 2)
+    let skips = xml.split(separator: "\n").filter { $0.contains("<skipped ") }
+    #expect(skips.allSatisfy { $0.contains(Self.advice) })
+  }
+
+  @Test func gradescopeGetsNoZeroForAnUngradedRun() throws {
+    let results = try Value(json: report(.gradescope, of: Self.ungraded))
+    let test = try #require(results["tests"]?[0])
+    #expect(results["score"] == .null && results["tests"]?.array?.count == 1)
+    #expect(test["score"] == nil && test["status"] == nil)
+    let output = try #require(test["output"]?.string)
+    #expect(output.contains("not graded") && output.contains("--limit"))
   }
 
   @Test func everyFormatKeepsItsShape() {

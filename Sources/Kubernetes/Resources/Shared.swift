@@ -11,11 +11,7 @@ public struct Shared<Part: Sendable>: Sendable {
   }
 
   @inlinable public var wrappedValue: Part {
-    // A span lends the element, whereas the array's own subscript copies it in an unoptimized build.
-    _read {
-      let span = storage.span
-      yield span[0]
-    }
+    _read { yield storage[0] }
     _modify { yield &storage[0] }
   }
 

@@ -33,8 +33,7 @@ public struct PagedArray<Element: Sendable>: Sendable {
     _read {
       let page = index < tailStart ? sheaves[index >> 14][(index >> 7) & 127] : tail
       precondition(index < count)
-      let span = page.span
-      yield span[index & 127]
+      yield page[index & 127]
     }
     set {
       if index < tailStart {

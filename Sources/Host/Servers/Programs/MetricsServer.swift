@@ -48,14 +48,20 @@ package struct MetricsServer: HTTPHandler {
   /// Records a scrape of all kubelets, successful or not.
   package mutating func look(hasFound: Bool) { looks = hasFound ? looks + 1 : 0 }
 
+  /// CPU usage is the difference of two samples, so there is none before the second scrape.
+  private var hasMetrics: Bool { looks > 1 }
+
+  package func passes(_ probe: HealthProbe, at seconds: Int64) -> Bool {
+    probe.path == "/livez" || probe.path == "/readyz" && hasMetrics
+  }
+
   package mutating func answer(
     to request: HTTPRequest, _ call: ServerRequest, _ host: inout ServerHost
   ) throws(ServerHalt) -> HTTPResponse {
     switch request.path {
     case "/livez", "/healthz": return HTTPResponse(200, "ok")
     case "/readyz":
-      // CPU usage is the difference of two samples, so there is none before the second scrape.
-      if looks > 1 { return HTTPResponse(200, "ok") }
+      if hasMetrics { return HTTPResponse(200, "ok") }
       host.print(
         Self.line(
           "I", "server.go:191",

@@ -184,11 +184,12 @@ package enum MetricsScraper {
   ) -> (cpu: Int64, memory: Int64) {
     let worked = (env.runtime.cpuShares[place]?.news() ?? 0) *| 1_000_000 / span
     // Each write costs the store half a millisecond and the API server one.
-    let name = FilePath.split(env.runtimeContainer(at: place)?.words.first ?? "").name
+    let program: String = env.runtimeContainer(at: place)?.words.first ?? ""
+    let name = FilePath.split(program).name
     let cost: Int64 = name == "etcd" ? 500 : name == "kube-apiserver" ? 1_000 : 0
     let writing = writes * cost * 1_000 * 1_000_000 / span
     return ResourceUsage.containerUsage(
-      at: place, serving: min(worked, 1_000_000_000) * 1_000 + writing, env)
+      at: place, running: program, serving: min(worked, 1_000_000_000) * 1_000 + writing, env)
   }
 
   private static func quantities(_ cpu: Int64, _ memory: Int64) -> NamedValues<Quantity> {

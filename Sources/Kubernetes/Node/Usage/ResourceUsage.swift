@@ -83,10 +83,19 @@ package enum ResourceUsage {
   package static func containerUsage(
     at place: ProcessContext.Place, serving: Int64, _ env: some UsageEnvironment
   ) -> (cpu: Int64, memory: Int64) {
+    let program: String = env.runtimeContainer(at: place)?.words.first ?? ""
+    return containerUsage(at: place, running: program, serving: serving, env)
+  }
+
+  /// The same for a caller that knows the first word of the container's command.
+  package static func containerUsage(
+    at place: ProcessContext.Place, running program: String, serving: Int64,
+    _ env: some UsageEnvironment
+  ) -> (cpu: Int64, memory: Int64) {
     let current = usage(of: place, env)
     var cpu = min(current.cpu, 1_000_000) * 1_000_000 + serving
     var memory = current.memory
-    if let standing = IdleUsage.of(env.runtimeContainer(at: place)?.words.first ?? "") {
+    if let standing = IdleUsage.of(program) {
       cpu += standing.cpu * 1_000_000
       memory = max(memory, min(standing.memory << 20, memoryLimit(of: place, env)))
     }

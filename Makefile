@@ -24,9 +24,9 @@ PYTEST = $(SIGNALS) $(VENV)/pytest
 MARKS_fast := and not slow
 MARKS_slow := and slow
 PYTEST_SUITE = $(PYTEST) --numprocesses=auto --dist=worksteal --durations=50 $(if $(FULL),,-m 'not full $(MARKS_$(SPEED))')
-SLOW_SWIFT_TESTS := theWorldRecovers
-SWIFT_FILTER_fast := --skip $(SLOW_SWIFT_TESTS)
-SWIFT_FILTER_slow := --filter $(SLOW_SWIFT_TESTS)
+SLOW_SWIFT_TESTS := theWorldRecovers|aSimulatedTermWrongsNobody|anyLineEnds|tenSittingsHaveTheSameMix|everyPaceLeadsToTheSamePast|theFrozenReaderKeepsItsReadings
+SWIFT_FILTER_fast := --skip '$(SLOW_SWIFT_TESTS)'
+SWIFT_FILTER_slow := --filter '$(SLOW_SWIFT_TESTS)'
 
 .PHONY: run web classroom build install uninstall reference site screenshot dist publish restore-times test-dist test test-slow test-full test-build test-tools test-debug test-swift test-target test-hashing test-cli test-browser test-web test-course test-safety simulate questions lint oracle differential bench fuzz integrity safety release-fixtures needs-test needs-browser clean
 

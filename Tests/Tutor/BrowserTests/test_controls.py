@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 import test_tutor
 from playwright.sync_api import expect
 from test_player import convert, record
@@ -28,6 +29,7 @@ def marks(page):
     )
 
 
+@pytest.mark.slow
 def test_a_task(page, url):
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     visit(page, url, "lesson/services")

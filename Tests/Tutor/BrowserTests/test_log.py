@@ -20,6 +20,7 @@ def test_the_text_after_a_picture_is_in_view(page, url):
     expect(last_turn(page).locator(".prose-text").first).to_be_in_viewport()
 
 
+@pytest.mark.slow
 def test_the_task_stays_in_view_when_an_editor_opens(page, url):
     visit(page, url, "lesson/workloads")
     inputs = sample_inputs("workloads")

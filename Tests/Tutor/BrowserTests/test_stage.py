@@ -58,6 +58,7 @@ def test_a_phone_keeps_the_evicted_pods(page, begin):
     expect(page.locator(".figure-canvas .overflows")).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_a_verdict_keeps_its_question(page, begin):
     begin("lesson/docker-and-kubernetes@crash")
     question = page.locator(".prose-question").last.inner_text()

@@ -93,6 +93,7 @@ def test_a_wrong_key_is_credited_and_retaught(kubestep, page, url, file):
     expect(page.locator("body")).not_to_contain_text("s01")
 
 
+@pytest.mark.slow
 def test_a_decision_is_refused_if_the_work_changed_behind_its_dialog(kubestep, page, url, file):
     file.write_text(OVERDUE)
     file.with_name("class-roster.csv").write_text("id\ns01\n")
@@ -156,6 +157,7 @@ def test_the_gradebook_waits_for_grading_and_then_stops_polling(page, url):
     assert page.evaluate("document.documentElement.scrollWidth") == 390 and page.locator("img").count() == 0
 
 
+@pytest.mark.slow
 def test_similar_runs_are_compared_and_hold_no_grade(kubestep, page, url, file):
     lines = ["kubectl get nodes", "kubectl get ns", "kubectl version", f"echo '{MARKUP}'", "kubectl gte pods"]
     lines.append("kubectl run web --image=nginx")

@@ -154,6 +154,7 @@ def test_a_copy_has_pickers_across_a_clock_change_and_a_late_policy(kubestep, tm
     assert file.read_text() == original
 
 
+@pytest.mark.slow
 def test_an_assignment_is_closed_archived_brought_back_and_tried(page, url, file):
     file.write_text(LESSON + "due: 2999-03-01\n")
     page.goto(url)

@@ -84,6 +84,7 @@ def test_only_a_failure_looks_like_an_error(page, url):
     expect(page.locator(".has-failed .prose-error")).to_contain_text("NotFound")
 
 
+@pytest.mark.slow
 def test_a_manifest_task(page, url):
     visit(page, url, "lesson/manifests@deployment")
     expect(page.locator(".tutor-log")).not_to_contain_text("Ctrl-O")

@@ -95,6 +95,7 @@ def test_an_input_does_not_wait_for_scenes(page, begin):
     expect(last_turn(page)).to_contain_text("3/3")
 
 
+@pytest.mark.slow
 def test_dragging_only_looks_and_inspect_here_moves_the_prompt(page, begin, tmp_path):
     begin("sandbox", CREATE, ROLLOUT, "kubectl get pods")
     (cast,) = tmp_path.rglob("*.cast")

@@ -149,6 +149,7 @@ def test_a_second_tab_follows_and_cannot_answer_blindly(page, url):
     expect_inputs(page, ["echo one", "echo two", "echo late"])
 
 
+@pytest.mark.slow
 def test_the_prompt(page, url):
     visit(page, url, "sandbox")
     prompt, status, keys = page.locator("#prompt"), page.locator(".tutor-status"), page.keyboard
@@ -231,6 +232,7 @@ def test_the_editor_and_files(page, url):
     assert typed == ["vi pod.yaml", "cat pod.yaml", "kubectl apply -f up.yaml", "kubectl edit pod a"]
 
 
+@pytest.mark.slow
 def test_a_lesson(page, url, problems):
     visit(page, url, "lesson/services")
     press(page, "Continue")

@@ -82,6 +82,7 @@ def test_choices_of_scene_language_and_theme_outlast_new_frames(page, session):
     expect(page.locator("html")).to_have_css("color-scheme", "light")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("session", [["learn", "architecture"]], indirect=True)
 def test_caption_follows_the_lesson_and_its_language(page, session):
     expect(page.locator(".viewer-step")).to_contain_text("Step 1 of")

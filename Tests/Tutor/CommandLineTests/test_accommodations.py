@@ -39,6 +39,7 @@ def test_extra_time_is_an_addition_also_in_advance():
         assert "Reload" in teacher.ask("accommodate", id="work", key=entry["key"])["problem"]["message"]
 
 
+@pytest.mark.slow
 def test_the_later_time_wins_and_closing_loses_nothing():
     assign(quiz=QUIZ, due=at(600), accommodations=[{"learner": "s1", "due": at(1_200)}])
     with Teacher() as teacher, student("s1") as web, student("s2") as other:
@@ -124,6 +125,7 @@ def test_each_attempt_has_its_own_seed():
     assert grade(copy, "--assignment", assign(quiz=QUIZ))[0]["status"] == "wrong-assignment"
 
 
+@pytest.mark.slow
 def test_an_open_assignment_does_not_give_away_a_withheld_one():
     assign(quiz=QUIZ)
     with Teacher() as teacher, student("s1") as web:

@@ -92,6 +92,7 @@ def test_practice_explains_nothing(mode, reply):
     assert reply in run(mode, "--seed", "1", *size, lines=["ask how does RBAC work?"]).stdout
 
 
+@pytest.mark.slow
 def test_the_teacher_sees_questions_that_change_no_grade():
     author()
     write("hw.yaml", "format: 1\nid: hw\nlesson: demo\n")

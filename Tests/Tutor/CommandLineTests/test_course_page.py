@@ -75,6 +75,7 @@ def test_a_summary_is_listed_and_leaves_the_digest_alone():
     assert "summary" in run("lessons", "--json", *MINE).stderr
 
 
+@pytest.mark.slow
 def test_every_built_in_lesson_has_a_summary_in_both_languages():
     paths = sorted((ROOT / "lessons").glob("[0-9]*/lesson.yaml"))
     headers = [yaml.safe_load(path.read_text().split("\nminutes:")[0]) for path in paths]

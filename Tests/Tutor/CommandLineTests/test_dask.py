@@ -63,6 +63,7 @@ def test_sends_the_assignment_to_workers(scheduler: str, tmp_path: Path) -> None
     assert_matches_local_grading(scheduler, "--assignment", assignment)
 
 
+@pytest.mark.slow
 def test_sends_the_lesson_folder_and_the_time_zone(scheduler: str, monkeypatch: pytest.MonkeyPatch) -> None:
     author()
     write("week/a.yaml", "format: 1\nid: hw\nlesson: ../mine/demo\ndue: 2026-03-01\n")

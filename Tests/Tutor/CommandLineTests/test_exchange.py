@@ -92,6 +92,7 @@ def test_an_imported_quiz_is_graded_without_its_file(topic, answer, score):
     assert (row["score"], row["maximum"]) == (score, 1)
 
 
+@pytest.mark.slow
 def test_exported_yaml_is_a_question_file_for_a_lesson():
     Path("bank.gift").write_text(BANK)
     run("new", "lesson", "demo")

@@ -42,6 +42,7 @@ def test_the_list_has_the_whole_library():
     assert len({fault for task in listed for fault in task["faults"]}) >= 64
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("topic", repeats("break-fix", "cka/troubleshooting"))
 def test_the_seed_picks_the_faults(topic):
     first, second = (run("exam", "--topic", topic, "--tasks", 30, "--seed", seed).stdout for seed in (1, 2))

@@ -63,6 +63,7 @@ def test_plain_checks_get_goals_in_words():
     assert "jsonpath" not in out and "grep" not in out
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", repeats("`.spec.replicas` is 3", "ls | grep a", "It matches ^a.*", "Use {.items[*]}"))
 def test_strict_check_wants_readable_goals(text):
     task(checks=[{"goal": {"en": text, "zh-Hans": "目标。"}, "when": [ONE]}])

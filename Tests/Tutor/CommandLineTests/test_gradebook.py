@@ -78,6 +78,7 @@ def test_the_guide_fills_in_the_sample_worksheet():
     assert float(rows[3]["Grade"]) > float(rows[17]["Grade"]) > float(rows[20]["Grade"]) > 0
 
 
+@pytest.mark.slow
 def test_the_guides_decisions_give_the_grades_in_its_table():
     guide = (ROOT / "docs/teaching.md").read_text()
     [decisions] = re.findall(r"(?s)```yaml\n(latePenalty.+?)```", guide)

@@ -102,6 +102,7 @@ def test_a_class_of_honest_students_with_planted_copies(lesson):
     assert found == {"source": {"duplicate"}, "exact": {"duplicate"}, "edited": {"similar"}}
 
 
+@pytest.mark.slow
 def test_common_mistakes_are_not_a_copy_of_the_published_transcript():
     folder = RELEASES / "0.6.0/class"
     rows = grade(folder / "data", "--assignment", folder / "assignments/week-1.yaml")
@@ -117,6 +118,7 @@ def pair(first, second):
     return flags(rows)
 
 
+@pytest.mark.slow
 def test_the_same_hints_buttons_and_wrong_answers_are_not_similar():
     author()
     extra = ["hint", "why", "why pod/nothing", "picture nothing", "rewind 9", "forward 9", "提示", "done"]

@@ -37,6 +37,7 @@ def combine(**changes):
     edit_yaml("demo/t.yaml", add)
 
 
+@pytest.mark.slow
 def test_an_incident_is_neutral_and_can_be_retried_and_graded():
     words = ["--topic", "break-fix-hard", "--tasks", 1, "--seed", 3]
     during, _, report = run("exam", *words, "--record", "a.cast", lines=["tasks", "echo END"]).stdout.rpartition("END")

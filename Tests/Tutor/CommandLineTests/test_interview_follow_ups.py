@@ -204,6 +204,7 @@ def test_a_terminal_asks_follow_ups_before_it_gives_anything_away():
     assert verdict(grade("a.cast", *MINE)[0]) == ("verified", 2, 2, True)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("bank")
 def test_a_round_is_short_and_comes_from_completed_lessons():
     add_lesson("opened")

@@ -89,6 +89,7 @@ def test_a_task_draws_the_request_of_its_goal():
     assert {it["hop"]: it["to"].split()[0] for it in last["links"] if "count" in it} == {0: "Balancer", 1: "Pod"}
 
 
+@pytest.mark.slow
 def test_only_what_was_created_is_new():
     *_, frame = frames("lesson/docker-and-kubernetes@cluster", ["kubectl run hello --image=nginx"])
     assert frame["created"] == ["Pod default/hello"]

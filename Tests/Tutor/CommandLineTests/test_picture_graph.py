@@ -74,6 +74,7 @@ def test_the_terminal_draws_the_counts_that_load_prints():
     assert len(printed) == 2 and printed == {pod: count for count, pod in re.findall(r"(\d+)× Pod (\S+)", text)}
 
 
+@pytest.mark.slow
 def test_a_policy_blocks_a_request_only_after_the_answer(draw):
     session = "lesson/dns-and-network-policy@peers"
     assert draw("kubectl exec batch -- curl -s api.billing:8080", session=session)[1] == []

@@ -55,6 +55,7 @@ def test_a_plea_restates_the_task_and_costs_nothing():
     assert confused["passed"]
 
 
+@pytest.mark.slow
 def test_a_plea_is_not_a_one_word_answer():
     ask("? Which tag is the default?", form="word", answer={"known": "latest"})
     assert lesson(*PLEAS, "latest").count("didn't count as an attempt") == len(PLEAS)

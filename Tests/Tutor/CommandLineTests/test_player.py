@@ -133,6 +133,7 @@ def test_a_wrong_prediction_at_a_pause_has_both_answers():
     assert "MISSED  journey (walk)" in run("grade", "a.cast", "--detail").stdout
 
 
+@pytest.mark.slow
 def test_a_sample_is_no_copy_of_itself():
     sample = ROOT / "transcripts/selectors.en.cast"
     assert remarks(grade(sample)[0]) == {}

@@ -24,6 +24,7 @@ def field(resource, path):
     return f"$(kubectl get {resource} -o jsonpath={{.{path}}})"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("world", WORLDS)
 def test_the_matrix(world):
     names = outputs(world, ["kubectl get nodes -o jsonpath={..metadata.name}"])[0].split()

@@ -69,6 +69,7 @@ def test_totals_say_what_they_lack():
     assert [fill(sheet(["", ""]))[1][4] for sheet in (canvas, moodle)] == ["EX", ""]
 
 
+@pytest.mark.slow
 def test_full_credit_counts_from_the_start_and_only_for_those_who_began():
     assign(quiz=QUIZ, latePenalty=100)
     with Teacher() as teacher, student("s1") as web, student("s2"):

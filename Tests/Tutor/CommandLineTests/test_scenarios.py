@@ -56,6 +56,7 @@ def test_only_a_verify_script_that_passes_keeps_its_effects():
     assert "1 runs" in learn("", "done", "touch flag", "done", "wc -l runs")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("image", "shown"),
     repeats(
@@ -91,6 +92,7 @@ def test_the_first_page_says_what_is_missing():
     assert "未模拟" in learn(options=["--lang", "zh-Hans"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("script", repeats("while :; do sleep 1; done", "while :; do :; done", "sleep infinity"))
 def test_scripts_are_bounded(script):
     scenario(background=script, foreground=script, steps=[{"verify": script}])

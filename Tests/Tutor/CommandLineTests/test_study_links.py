@@ -123,6 +123,7 @@ def test_study_changes_the_link_and_keeps_the_topic():
     assert drawn("intro", *MINE) == ["early", "hands-on", "moved"]
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("course")
 def test_a_quiz_grows_with_the_steps_done():
     run("learn", "demo", *LEARNER, lines=["progress"])

@@ -40,6 +40,7 @@ def submit(child, end=pexpect.EOF):
     return fitting(child.before)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", repeats("zh-Hans", "en"))
 def test_a_long_exam_and_the_course_fit_one_screen(language):
     lang = ["--lang", language]

@@ -84,6 +84,7 @@ def assert_unread(lines):
     assert any(file["path"] == "app/settings.py" for record in records for file in record.get("files", []))
 
 
+@pytest.mark.slow
 def test_no_instruction_reads_a_file():
     lines = [f"docker build -qt stored -f {write('stored', STAGE)} app"]
     for index, text in enumerate(INSTRUCTIONS + ["COPY . /x\n" + later for later in LATER_INSTRUCTIONS]):

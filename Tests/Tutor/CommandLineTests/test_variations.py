@@ -50,6 +50,7 @@ def test_a_weak_check_is_found(checks, solution, name):
     assert [[found[: len(name)] for found in names] for names in findings().values()] == [[name]] * 3
 
 
+@pytest.mark.slow
 def test_a_task_that_time_solves_or_undoes_is_found():
     setup = ["kubectl create job j --image=busybox:1.36 -- sleep 40"]
     task([{"object": "job/j", "path": ".status.succeeded", "equals": 1}], "sleep 60", setup)

@@ -47,6 +47,7 @@ def assert_replays(*words):
     assert result.returncode == 0 and "differ" not in result.stdout + result.stderr, result.stderr
 
 
+@pytest.mark.slow
 def test_lesson_from_opens_to_solutions():
     author()
     lesson = {"lesson": "demo", "title": {"en": "Week 1", "zh-Hans": "第一周"}}

@@ -14,7 +14,7 @@ extension ControllerManager {
     _ kind: Int, old: (any Record)?, new: (any Record)?, _ now: Instant
   ) -> [Route] {
     guard let record = new ?? old else { return [] }
-    var routes = garbage.observe(kind, old: old, new: new)
+    var routes = garbage.observe(kind, old: old, new: new, cache)
     switch kind {
     case Catalog.deployments:
       routes.append(Route(controller: .deployment, key: record.key))
@@ -152,9 +152,13 @@ extension ControllerManager {
     let numbered = cache.all(StatefulSet.self).filter {
       $0.namespace == pod.namespace && $0.spec.selector?.requirements?.matches(labels) == true
     }
+    let daemons: [Object<DaemonSet>] = cache.all(DaemonSet.self).filter {
+      $0.namespace == pod.namespace && $0.spec.selector?.requirements?.matches(labels) == true
+    }
     return sets.map { Route(controller: .replicaSet, key: $0.key) }
       + numbered.map { Route(controller: .statefulSet, key: $0.key) }
       + controllers.map { Route(controller: .replicationController, key: $0.key) }
+      + daemons.map { Route(controller: .daemonSet, key: $0.key) }
   }
 
   private func selectingDeployments(_ set: any Record) -> [Route] {

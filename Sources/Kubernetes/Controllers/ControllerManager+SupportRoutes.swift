@@ -5,7 +5,7 @@ import Store
 extension ControllerManager {
   private static let endpointsKind: Int = Catalog.index(of: Endpoints.self)
 
-  /// True when a Service's deleted Endpoints or EndpointSlice must be replaced.
+  /// True when controllers maintain a Service's Endpoints and EndpointSlices.
   private func needsEndpoints(_ service: ObjectKey) -> Bool {
     cache.get(Service.self, service)?.spec.selector.isEmpty == false
       && cache.get(Namespace.self, ObjectKey("", service.namespace))?.metadata.isBeingDeleted
@@ -25,16 +25,19 @@ extension ControllerManager {
       routes.append(Route(controller: .endpoints, key: record.key))
       routes.append(Route(controller: .endpointSlice, key: record.key))
       routes += mirroringRoutes(record.key)
+    // Edited Endpoints stay as they are: `NewEndpointController` handles only their deletion.
     case Self.endpointsKind where new != nil: routes += mirroringRoutes(record.key)
     case Self.endpointsKind:
       if needsEndpoints(record.key) {
         routes.append(Route(controller: .endpoints, key: record.key))
       }
-    case Catalog.endpointSlices where new == nil:
-      let service = ObjectKey(
-        record.namespace, record.metadata.labels[EndpointSlice.serviceLabel] ?? "")
-      if needsEndpoints(service) { routes.append(Route(controller: .endpointSlice, key: service)) }
-      routes += mirroringRoutes(service)
+    case Catalog.endpointSlices:
+      for service in slices.observe(old as? Object<EndpointSlice>, new as? Object<EndpointSlice>) {
+        if needsEndpoints(service) {
+          routes.append(Route(controller: .endpointSlice, key: service))
+        }
+        routes += mirroringRoutes(service)
+      }
     case Catalog.certificateRequests where new != nil:
       routes.append(Route(controller: .certificateSigning, key: record.key))
     case Catalog.secrets where TokenController.account(of: record) != nil:
@@ -86,7 +89,7 @@ extension ControllerManager {
   }
 
   private func mirroringRoutes(_ key: ObjectKey) -> [Route] {
-    EndpointSliceMirroring.concerns(key, cache)
+    EndpointSliceMirroring.concerns(key, slices, cache)
       ? [Route(controller: .endpointSliceMirroring, key: key)] : []
   }
 
@@ -99,10 +102,13 @@ extension ControllerManager {
     return [Route(controller: .autoscaler, key: scaler.key)]
   }
 
-  /// A workload of another size changes what the budgets of its pods allow.
+  /// A workload's size and owner change what the budgets of its pods allow.
   private func budgetRoutes(_ old: (any Record)?, _ new: (any Record)?) -> [Route] {
-    guard let record = new, cache.table(Catalog.disruptionBudgets).count > 0 else { return [] }
-    if let before = old, before.metadata.generation == record.metadata.generation { return [] }
+    guard let record = new ?? old, cache.table(Catalog.disruptionBudgets).count > 0 else {
+      return []
+    }
+    let hasSameSpec: Bool = old?.metadata.generation == new?.metadata.generation
+    if hasSameSpec, old?.controllerUID == new?.controllerUID { return [] }
     return cache.all(PodDisruptionBudget.self).filter { $0.namespace == record.namespace }.map {
       Route(controller: .disruption, key: $0.key)
     }
@@ -114,22 +120,15 @@ extension ControllerManager {
     guard let record = new ?? old else { return [] }
     switch kind {
     case Catalog.claims:
-      let claim = new as? Object<PersistentVolumeClaim>
-      volumes.observe(claim, at: record.key)
-      var routes = [Route(controller: .volumeBinder, key: record.key)]
-      let name =
-        (new as? Object<PersistentVolumeClaim>)?.spec.volumeName
-        ?? (old as? Object<PersistentVolumeClaim>)?.spec.volumeName ?? ""
-      if new == nil, !name.isEmpty {
-        routes.append(Route(controller: .volume, key: ObjectKey("", name)))
-      }
-      return routes
+      let abandoned: [ObjectKey] = volumes.observe(
+        claim: old as? VolumeBinder.Claim, new as? VolumeBinder.Claim)
+      return [Route(controller: .volumeBinder, key: record.key)]
+        + abandoned.map { Route(controller: .volume, key: $0) }
     case Catalog.volumes:
-      var routes = [Route(controller: .volume, key: record.key)]
-      if let volume = record as? Object<PersistentVolume> {
-        routes += volumes.claims(for: volume).map { Route(controller: .volumeBinder, key: $0) }
-      }
-      return routes
+      let claims: [ObjectKey] = volumes.observe(
+        volume: old as? Object<PersistentVolume>, new as? Object<PersistentVolume>)
+      return [Route(controller: .volume, key: record.key)]
+        + claims.map { Route(controller: .volumeBinder, key: $0) }
     default: return volumes.waitingClaims.map { Route(controller: .volumeBinder, key: $0) }
     }
   }

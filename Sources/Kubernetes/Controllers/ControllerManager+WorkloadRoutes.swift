@@ -52,14 +52,8 @@ extension ControllerManager {
         routes.append(Route(controller: controller, key: ObjectKey(pod.namespace, owner.name)))
       }
     }
-    if let new, !new.metadata.finalizers.isEmpty,
-      new.metadata.finalizers.contains(JobController.finalizer),
-      let owner = new.metadata.controller, owner.kind == "Job"
-    {
-      let job = cache.get(Job.self, ObjectKey(new.namespace, owner.name))
-      if job?.uid != owner.uid || job?.metadata.isBeingDeleted == true {
-        routes.append(Route(controller: .jobOrphan, key: new.key))
-      }
+    if let new, JobTracking.isOrphan(new, cache) {
+      routes.append(Route(controller: .jobOrphan, key: new.key))
     }
   }
 }

@@ -49,6 +49,7 @@ package struct ControllerManager: Sendable {
   var volumes = VolumeBinder()
   var quotas = QuotaController()
   var serviceMembers = SelectorIndex()
+  var slices = EndpointSliceTracker()
   /// Nil in kube-controller-manager.
   package var cloud: Cloud?
   var autoscalers = AutoscalerController()
@@ -243,8 +244,8 @@ package struct ControllerManager: Sendable {
         serviceMembers.pods(of: look.key, cache), &endpointsTriggers, &look)
     case .endpointSlice:
       EndpointSliceController.reconcile(
-        serviceMembers.pods(of: look.key, cache), &sliceTriggers, &look)
-    case .endpointSliceMirroring: EndpointSliceMirroring.reconcile(&look)
+        serviceMembers.pods(of: look.key, cache), &slices, &sliceTriggers, &look)
+    case .endpointSliceMirroring: EndpointSliceMirroring.reconcile(&slices, &look)
     case .daemonSet: daemonSets.reconcile(&look)
     case .statefulSet: StatefulSetController.reconcile(&look)
     case .job: JobController.reconcile(&look)
@@ -284,13 +285,9 @@ package struct ControllerManager: Sendable {
     if queues[place].done(key) { awaitWork(controller, &effects) }
   }
 
-  /// True when a failure needs no retry: the object to delete is gone, or the one to create already exists.
+  /// True when a failure needs no retry, because the object to delete is gone.
   private func isHarmless(_ failure: Status, _ request: Request) -> Bool {
-    switch request.verb {
-    case .delete: failure.code == 404
-    case .create: failure.reason == "AlreadyExists"
-    default: false
-    }
+    request.verb == .delete && failure.code == 404
   }
 
   /// The events that the outcome of a request is worth.

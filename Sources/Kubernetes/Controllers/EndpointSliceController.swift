@@ -9,7 +9,8 @@ enum EndpointSliceController {
   static let most = 100
 
   static func reconcile(
-    _ pods: [Object<Pod>], _ triggers: inout TriggerTimes, _ look: inout Reconciliation
+    _ pods: [Object<Pod>], _ tracker: inout EndpointSliceTracker, _ triggers: inout TriggerTimes,
+    _ look: inout Reconciliation
   ) {
     guard let service = look.cache.get(Service.self, look.key) else {
       return triggers.forget(look.key)
@@ -17,9 +18,7 @@ enum EndpointSliceController {
     guard !service.spec.selector.isEmpty, service.spec.type != "ExternalName",
       !service.metadata.isBeingDeleted
     else { return }
-    let known = look.cache.managed(EndpointSlice.self, by: service.uid).filter {
-      $0.metadata.labels[EndpointSlice.managerLabel] == name
-    }
+    let known: [Object<EndpointSlice>] = tracker.slices(of: look.key, managedBy: name, look.cache)
     var groups: [(ports: [SlicePort], endpoints: [Endpoint])] = []
     for pod in pods {
       guard !pod.status.podIP.isEmpty, !pod.body.isTerminal else { continue }
@@ -27,6 +26,7 @@ enum EndpointSliceController {
       if ports.isEmpty, !service.spec.ports.isEmpty { continue }
       let place = groups.firstIndex { $0.ports == ports } ?? groups.count
       if place == groups.count { groups.append((ports, [])) }
+      // A node's new zone waits for the next reconcile: `updateNode` serves only topology-aware routing.
       let node = look.cache.get(Node.self, ObjectKey("", pod.spec.nodeName))
       groups[place].endpoints.append(endpoint(pod, service, zone: node?.metadata.labels[zoneLabel]))
     }
@@ -46,6 +46,7 @@ enum EndpointSliceController {
     }
     let trigger: Time? = triggers.change(service, pods)
     write(slices, metadata(of: service), over: known, &look) { TriggerTimes.annotate(&$0, trigger) }
+    tracker.expectWrites(of: look)
   }
 
   private static func ports(of service: Object<Service>, _ pod: Object<Pod>) -> [SlicePort] {
@@ -99,7 +100,8 @@ enum EndpointSliceController {
     return endpoint
   }
 
-  /// Updates, creates and deletes slices until `known` matches `slices`. `annotate` applies to each one that is written.
+  /// Updates, creates and deletes slices until `known` matches `slices`. A slice of another owner is replaced.
+  /// `annotate` applies to each one that is written.
   static func write(
     _ slices: [EndpointSlice], _ template: Metadata, over known: [Object<EndpointSlice>],
     _ look: inout Reconciliation, annotate: (inout Metadata) -> Void
@@ -107,7 +109,8 @@ enum EndpointSliceController {
     var left = known
     for slice in slices {
       let old: Object<EndpointSlice>? = left.firstIndex {
-        $0.addressType == slice.addressType && ($0.ports == slice.ports || $0.endpoints.isEmpty)
+        $0.metadata.controllerUID == template.controllerUID && $0.addressType == slice.addressType
+          && ($0.ports == slice.ports || $0.endpoints.isEmpty)
       }.map { left.remove(at: $0) }
       var metadata: Metadata = old?.metadata ?? template
       metadata.labels = template.labels

@@ -52,7 +52,7 @@ package struct GarbageCollector: Sendable {
   }
 
   mutating func observe(
-    _ kind: Int, old: (any Record)?, new: (any Record)?
+    _ kind: Int, old: (any Record)?, new: (any Record)?, _ cache: ClusterCache
   ) -> [ControllerManager.Route] {
     guard let record = new ?? old else { return [] }
     // Most changes are none of the graph's business.
@@ -72,6 +72,11 @@ package struct GarbageCollector: Sendable {
     for owner in after where !before.contains(where: { $0.uid == owner.uid }) {
       dependents[TextKey(owner.uid), default: Members()].insert(node)
       if living[TextKey(owner.uid)] == nil { routes.append(node) }
+    }
+    // An owner's deletion also handles a new dependent, or one that no longer blocks it.
+    for owner in after where !before.contains(owner) {
+      guard let waiting = living[TextKey(owner.uid)] else { continue }
+      if cache.table(waiting.kind)[waiting.key]?.isBeingDeleted == true { routes.append(waiting) }
     }
     if let new {
       if old?.uid != new.uid { living[TextKey(new.uid)] = node }

@@ -38,7 +38,8 @@ enum NamespaceController {
     for kind in 0..<look.cache.kinds
     where kind >= Catalog.builtIn.count || Catalog.builtIn[kind].resource.isNamespaced {
       let records = look.cache.table(kind).sorted(namespace: namespace.name)
-      if let first = records.first { remains.add(records, first.resource) }
+      guard let first = records.first, isServed(first, look.cache) else { continue }
+      remains.add(records, first.resource)
       for record in records where !record.metadata.isBeingDeleted {
         look.delete(record, kind: kind, propagation: .background)
         look.because(Text("Deleting a namespace deletes everything in it.", "删除命名空间会删除其中的所有对象。"))
@@ -64,6 +65,13 @@ enum NamespaceController {
       // Pods take their time; their deletion is not a change of the namespace, so look again.
       look.again(after: .seconds(remains.kinds.isEmpty ? 5 : 1))
     }
+  }
+
+  /// False for a custom object that outlived its definition, which discovery no longer finds.
+  private static func isServed(_ record: any Record, _ cache: ClusterCache) -> Bool {
+    guard record is CustomObject else { return true }
+    return cache.get(CustomResourceDefinition.self, ObjectKey("", record.resource.groupResource))
+      != nil
   }
 
   /// The APIs whose discovery fails. They may have objects in the namespace, so it cannot be finalized.

@@ -130,12 +130,7 @@ package struct ReplicaManager: Sendable {
   private mutating func adopt(_ owner: Owner, _ look: inout Reconciliation) {
     for pod in look.cache.strayPods(in: owner.record.namespace) {
       guard pod.isActive, owner.tallied.matches(pod.metadata.labels) else { continue }
-      let patch: Value = [
-        "metadata": [
-          "ownerReferences": [owner.record.controllerReference.tree], "uid": .string(pod.uid),
-        ]
-      ]
-      look.patch(pod, kind: Catalog.pods, patch)
+      look.adopt(pod, kind: Catalog.pods, by: owner.record)
       look.because(
         Text(
           "The pod's labels match the selector and it has no controller, so it counts as a replica.",
@@ -149,20 +144,11 @@ package struct ReplicaManager: Sendable {
   private func release(_ owner: Owner, _ look: inout Reconciliation) {
     for pod in look.cache.managed(Pod.self, by: owner.record.uid) {
       guard pod.isActive, !owner.tallied.matches(pod.metadata.labels) else { continue }
-      let patch: Value = [
-        "metadata": [
-          "ownerReferences": [["$patch": "delete", "uid": .string(owner.record.uid)]],
-          "uid": .string(pod.uid),
-        ]
-      ]
-      look.patch(pod, kind: Catalog.pods, patch)
+      look.release(pod: pod, from: owner.record)
       look.because(
         Text(
           "The pod's labels no longer match the selector, so it keeps running and a new replica takes its place.",
           "该 Pod 的标签不再匹配选择器，因此它继续运行，并由新的副本顶替。"))
-      look.noteAction(
-        "\(owner.record.name) releases pod \(pod.name): its labels no longer match.",
-        "\(owner.record.name) 释放 Pod \(pod.name)：标签不再匹配。")
     }
   }
 
@@ -250,7 +236,8 @@ package struct ReplicaManager: Sendable {
         let difference = pods.active -| owner.replicas
         status.conditions.append(Self.condition(refusal, difference, look.now))
       }
-    } else if let known {
+    } else if let known, look.requests.isEmpty {
+      // The condition stays until the requests have succeeded, also after a restart has lost the last refusal.
       status.conditions.remove(at: known)
     }
     return status

@@ -24,16 +24,27 @@ enum TokenController {
     guard let account = look.cache.get(ServiceAccount.self, ObjectKey(secret.namespace, name)),
       metadata.annotations[uidKey] ?? account.uid == account.uid
     else { return look.delete(secret, kind: Catalog.secrets) }
-    guard body.data["token"] == nil else { return }
+    body.data["ca.crt"] = Base64.encoded((CertificateAuthority.clusterCertificate?.pem ?? "").utf8)
+    if body.data["namespace"] ?? "" == "" {
+      body.data["namespace"] = Base64.encoded(secret.namespace.utf8)
+    }
+    if body.data["token"] ?? "" == "" {
+      body.data["token"] = Base64.encoded(token(in: secret, for: account).text.utf8)
+    }
+    guard body != secret.body else { return }
+    metadata.annotations[uidKey] = account.uid
+    look.update(Object(metadata, body))
+  }
+
+  private static func token(in secret: Object<Secret>, for account: Object<ServiceAccount>)
+    -> ServiceAccountToken
+  {
     var token = ServiceAccountToken(
-      secret.namespace, name, from: metadata.creationTimestamp?.unixSeconds ?? 0, seconds: century,
+      secret.namespace, account.name, from: secret.metadata.creationTimestamp?.unixSeconds ?? 0,
+      seconds: century,
       identifier: ServiceAccountToken.identifier(from: "token " + secret.uid))
     token.accountUID = account.uid
     token.bound = ServiceAccountToken.Bound(kind: "Secret", name: secret.name, uid: secret.uid)
-    metadata.annotations[uidKey] = account.uid
-    body.data["ca.crt"] = Base64.encoded((CertificateAuthority.clusterCertificate?.pem ?? "").utf8)
-    body.data["namespace"] = Base64.encoded(secret.namespace.utf8)
-    body.data["token"] = Base64.encoded(token.text.utf8)
-    look.update(Object(metadata, body))
+    return token
   }
 }

@@ -112,7 +112,9 @@ extension World {
       for place in watches.before.indices {
         tell(watches.before[place], change, cause, background)
       }
-      if change.kind == Catalog.claims || change.kind == Catalog.volumes {
+      if change.kind == Catalog.claims || change.kind == Catalog.volumes
+        || change.kind == Catalog.storageClasses
+      {
         tellProvisioners(of: change.record, cause: cause)
       }
       reportIngressLimitations(of: change)

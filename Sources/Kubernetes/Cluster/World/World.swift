@@ -40,7 +40,7 @@ package struct World: Sendable {
   /// The files that were written in the world.
   package var files = Disks() { didSet { changeCount += 1 } }
   /// The controllers that run in pods, the oldest first.
-  var podControllers: [PodController] = []
+  package var podControllers: [PodController] = []
   /// The nodes that have Calico's plugin and agent.
   var calico = PagedDictionary<String, CalicoNode>() { didSet { changeCount += 1 } }
   package var provisioners: [Provisioner] = []

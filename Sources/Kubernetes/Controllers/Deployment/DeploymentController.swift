@@ -21,7 +21,7 @@ package struct DeploymentController: Sendable {
 
   func reconcile(_ look: inout Reconciliation) {
     guard let deployment = look.cache.get(Deployment.self, look.key) else { return }
-    guard adopt(deployment, &look) else { return }
+    if claimReplicaSets(of: deployment, &look) { return }
     var rollout = rollout(of: deployment, look.cache)
     if deployment.metadata.isBeingDeleted { return writeStatus(rollout, &look) }
     look.holds?.count(rollout, limit: limits(rollout).effectiveUnavailable, look.cache)
@@ -36,25 +36,21 @@ package struct DeploymentController: Sendable {
 
   // MARK: ReplicaSets
 
-  /// Takes over stray ReplicaSets that match; gives back false while an adoption is under way.
-  private func adopt(_ deployment: Object<Deployment>, _ look: inout Reconciliation) -> Bool {
+  /// Adopts and releases ReplicaSets by their labels. Returns true if any changes its owner.
+  private func claimReplicaSets(of deployment: Object<Deployment>, _ look: inout Reconciliation)
+    -> Bool
+  {
     guard !deployment.metadata.isBeingDeleted, let selector = deployment.spec.selector?.requirements
-    else { return true }
-    var isAdopting = false
+    else { return false }
     for record in look.cache.table(Catalog.replicaSets).sorted(namespace: deployment.namespace) {
-      guard record.metadata.controller == nil, !record.metadata.isBeingDeleted,
-        selector.matches(record.metadata.labels)
-      else { continue }
-      isAdopting = true
-      look.patch(
-        record, kind: Catalog.replicaSets,
-        [
-          "metadata": [
-            "ownerReferences": [deployment.controllerReference.tree], "uid": .string(record.uid),
-          ]
-        ])
+      let owner: String? = record.controllerUID
+      if owner == nil, !record.metadata.isBeingDeleted, selector.matches(record.metadata.labels) {
+        look.adopt(record, kind: Catalog.replicaSets, by: deployment)
+      } else if owner == deployment.uid, !selector.matches(record.metadata.labels) {
+        look.release(record, kind: Catalog.replicaSets, from: deployment)
+      }
     }
-    return !isAdopting
+    return !look.requests.isEmpty
   }
 
   private func rollout(of deployment: Object<Deployment>, _ cache: ClusterCache) -> Rollout {
@@ -98,6 +94,11 @@ package struct DeploymentController: Sendable {
     let deployment = rollout.deployment
     let hash = TemplateHash.text(
       deployment.spec.template, collisions: deployment.status.collisionCount)
+    if collides(hash, of: deployment, look.cache) {
+      var status: DeploymentStatus = deployment.status
+      status.collisionCount = (status.collisionCount ?? 0) +| 1
+      return look.updateStatus(of: deployment, \.status, to: status)
+    }
     var set = ReplicaSet()
     set.spec.template = deployment.spec.template
     set.spec.template.metadata.labels["pod-template-hash"] = hash
@@ -120,6 +121,17 @@ package struct DeploymentController: Sendable {
     var owned = deployment.metadata
     setRevision(revision, &owned)
     look.update(Object(owned, deployment.body))
+  }
+
+  /// True if another ReplicaSet has the name that a hash gives, as after an edit of its template or labels. That of a
+  /// deleted Deployment with the same name does not count, because the garbage collector is about to remove it.
+  private func collides(_ hash: String, of deployment: Object<Deployment>, _ cache: ClusterCache)
+    -> Bool
+  {
+    let key = ObjectKey(deployment.namespace, deployment.name + "-" + hash)
+    guard let other = cache.get(ReplicaSet.self, key) else { return false }
+    guard let owner = other.metadata.controller else { return true }
+    return owner.name != deployment.name || owner.uid == deployment.uid
   }
 
   /// How many replicas the new set shall have now (`NewRSNewReplicas`).

@@ -19,6 +19,7 @@ enum DisruptionController {
       // A pod that was evicted and is still there after two minutes is not going to go.
       if let since = evicted[pod.name], now.unixSeconds - since.unixSeconds < 120 {
         status.disruptedPods[pod.name] = since
+        look.again(after: .seconds(120 - (now.unixSeconds - since.unixSeconds)))
       }
     }
     let healthy = Int32(

@@ -61,8 +61,7 @@ package struct QuotaController: Sendable {
   ) -> NamedValues<Quantity> {
     if let known = tallies[quota.key], known.spec == quota.spec { return known.usage }
     var tally = Tally(spec: quota.body.spec)
-    for (kind, type) in Catalog.builtIn.enumerated()
-    where type.resource.isNamespaced && kind != Catalog.events {
+    for kind in 0..<cache.kinds where kind != Catalog.events {
       for record in cache.table(kind).records
       where record.namespace == quota.namespace && QuotaUsage.counts(quota.spec, record) {
         Self.add(record, &tally, sign: 1)

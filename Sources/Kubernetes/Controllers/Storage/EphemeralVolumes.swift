@@ -28,6 +28,19 @@ extension Object where K == Pod {
   }
 
   var claimKeys: [ObjectKey] { body.spec.volumes.compactMap(claimKey) }
+
+  /// True once the kubelet has finished with a deleted pod, which only a finalizer then keeps (`podIsShutDown`).
+  var isShutDown: Bool { metadata.isBeingDeleted && metadata.deletionGracePeriodSeconds == 0 }
+
+  /// True if the pod keeps a claim from being deleted (`podUsesPVC`). A scheduled pod does, finished or not. It lets
+  /// its ephemeral claims go once it has shut down, because a foreground deletion of the pod waits for them.
+  func holds(_ claim: Object<PersistentVolumeClaim>) -> Bool {
+    if spec.nodeName.isEmpty { return false }
+    if spec.volumes.contains(where: { $0.persistentVolumeClaim?.claimName == claim.name }) {
+      return true
+    }
+    return claim.metadata.controllerUID == uid && !isShutDown
+  }
 }
 
 extension ControllerManager {

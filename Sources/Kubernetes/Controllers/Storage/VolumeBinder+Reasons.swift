@@ -13,7 +13,7 @@ extension VolumeBinder {
     let (title, name): (String, String) = (claim.title, claim.spec.storageClassName ?? "")
     let users: [Object<Pod>] = pods(using: claim.key, cache)
     if claim.metadata.isBeingDeleted {
-      return users.filter { !$0.spec.nodeName.isEmpty }.prefix(1).map { pod in
+      return users.filter { $0.holds(claim) }.prefix(1).map { pod in
         Reason(
           .init(claim), .taken(Setting(claim), by: Setting(pod)),
           Text(
@@ -178,8 +178,10 @@ extension VolumeBinder {
   }
 
   fileprivate func differences(_ claim: Claim, _ volume: Object<PersistentVolume>) -> [Reason] {
-    VolumeRequirement.allCases.compactMap { $0.reason(claim, volume) }
-      + (isReserved(volume, for: claim) ? [] : owner(of: volume).map { [$0] } ?? [])
+    // A reservation by name does not bring back a lost claim.
+    let isOwn: Bool = isReserved(volume, for: claim) && claim.status.phase != "Lost"
+    return VolumeRequirement.allCases.compactMap { $0.reason(claim, volume) }
+      + (isOwn ? [] : owner(of: volume).map { [$0] } ?? [])
   }
 }
 

@@ -12,6 +12,10 @@ package struct VolumeBinder: Sendable {
   private var waiting: [ObjectKey] = []
   /// By claim: the pods that name it.
   private var users = PagedDictionary<ObjectKey, [ObjectKey]>()
+  /// By volume: the claims whose `volumeName` it is.
+  private var claimsByVolume = KeyIndex()
+  /// By claim: the volumes whose `claimRef` it is.
+  private var volumesByClaim = KeyIndex()
 
   static let bound = "pv.kubernetes.io/bind-completed"
   static let boundByController = "pv.kubernetes.io/bound-by-controller"
@@ -22,28 +26,38 @@ package struct VolumeBinder: Sendable {
 
   // MARK: Inputs
 
-  mutating func observe(_ claim: Object<PersistentVolumeClaim>?, at key: ObjectKey) {
-    // A claim that names its volume waits too, until that exists.
-    let waits =
-      claim.map {
-        ($0.spec.volumeName.isEmpty || $0.status.phase == "Pending") && !$0.metadata.isBeingDeleted
-      } ?? false
-    let isListed = waiting.contains(key)
+  // The real controller finds some of these changes only in its resync, which runs every 15 seconds.
+
+  /// Returns the volumes that a claim's change leaves without their claim.
+  mutating func observe(claim old: Claim?, _ new: Claim?) -> [ObjectKey] {
+    guard let key = (new ?? old)?.key else { return [] }
+    claimsByVolume.move(key, from: old?.volumeKey, to: new?.volumeKey)
+    let waits: Bool = new?.awaitsVolume == true
+    let isListed: Bool = waiting.contains(key)
     if waits, !isListed { waiting.append(key) }
     if !waits, isListed { waiting.removeAll { $0 == key } }
+    guard let new else { return volumesByClaim[key] }
+    guard let own = new.volumeKey, own != old?.volumeKey else { return [] }
+    return volumesByClaim[key].filter { $0 != own }
   }
 
-  /// The claims that a volume's change may matter to.
-  func claims(for volume: Object<PersistentVolume>) -> [ObjectKey] {
-    if let reference = volume.spec.claimRef {
-      return [ObjectKey(reference.namespace, reference.name)]
-    }
-    return waiting
+  /// Returns the claims that a volume's change may affect, beginning with those that name it.
+  mutating func observe(
+    volume old: Object<PersistentVolume>?, _ new: Object<PersistentVolume>?
+  ) -> [ObjectKey] {
+    guard let volume = new ?? old else { return [] }
+    volumesByClaim.move(
+      volume.key, from: old?.spec.claimRef?.claimKey, to: new?.spec.claimRef?.claimKey)
+    let candidates: [ObjectKey] = volume.spec.claimRef.map { [$0.claimKey] } ?? waiting
+    return claimsByVolume[volume.key] + candidates
   }
 
-  /// The claims that a pod names, when it has appeared or gone.
+  /// The claims that a pod names, when it has appeared, shut down or gone.
   mutating func observe(_ old: Object<Pod>?, _ new: Object<Pod>?) -> [ObjectKey] {
-    guard let pod = new ?? old, old == nil || new == nil || old?.uid != new?.uid else { return [] }
+    guard let pod = new ?? old else { return [] }
+    if let old, let new, old.uid == new.uid {
+      return new.isShutDown && !old.isShutDown ? new.claimKeys : []
+    }
     var changed: [ObjectKey] = []
     for key in old?.claimKeys ?? [] {
       users[key]?.removeAll { $0 == pod.key }
@@ -71,8 +85,15 @@ package struct VolumeBinder: Sendable {
     guard let claim = look.cache.get(PersistentVolumeClaim.self, look.key) else {
       return EphemeralVolumes.createClaim(for: pods(using: look.key, look.cache), &look)
     }
-    if claim.metadata.isBeingDeleted { return unprotect(claim, &look) }
-    guard claim.spec.volumeName.isEmpty else { return keep(claim, &look) }
+    protect(claim, &look)
+    guard look.requests.isEmpty else { return }
+    if let key = claim.volumeKey {
+      let volume: Object<PersistentVolume>? = look.cache.get(PersistentVolume.self, key)
+      if claim.metadata.annotations[Self.bound] != nil { return keep(claim, on: volume, &look) }
+      if let volume { request(volume, for: claim, &look) }
+      return
+    }
+    if claim.metadata.isBeingDeleted { return }
     if let volume = matches(claim, look.cache).min(by: { $0.size < $1.size }) {
       return bind(claim, volume, &look)
     }
@@ -86,30 +107,44 @@ package struct VolumeBinder: Sendable {
     wait(claim, &look)
   }
 
-  /// A claim that is being deleted goes when no scheduled pod names it, finished or not (`podUsesPVC`).
-  private func unprotect(_ claim: Object<PersistentVolumeClaim>, _ look: inout Reconciliation) {
-    guard claim.metadata.finalizers.contains(PersistentVolumeClaim.finalizer),
-      pods(using: claim.key, look.cache).allSatisfy(\.spec.nodeName.isEmpty)
-    else { return }
-    look.setFinalizer(PersistentVolumeClaim.finalizer, false, on: claim, kind: Catalog.claims)
+  /// A claim keeps its finalizer until it is deleted and no pod holds it (`pkg/controller/volume/pvcprotection`).
+  private func protect(_ claim: Claim, _ look: inout Reconciliation) {
+    let isDeleted: Bool = claim.metadata.isBeingDeleted
+    if isDeleted, pods(using: claim.key, look.cache).contains(where: { $0.holds(claim) }) { return }
+    look.setFinalizer(PersistentVolumeClaim.finalizer, !isDeleted, on: claim, kind: Catalog.claims)
   }
 
-  /// A claim with a volume: bound, or lost when the volume is gone.
-  private func keep(_ claim: Object<PersistentVolumeClaim>, _ look: inout Reconciliation) {
-    let key = ObjectKey("", claim.spec.volumeName)
-    guard let volume = look.cache.get(PersistentVolume.self, key) else {
-      guard claim.metadata.annotations[Self.bound] != nil, claim.status.phase != "Lost" else {
-        return
-      }
-      var body = claim.body
-      body.status.phase = "Lost"
-      look.update(Object(claim.metadata, body), subresource: "status")
-      look.event(
-        claim, "ClaimLost",
-        "Bound claim has lost its PersistentVolume. Data on the volume is lost!",
-        isWarning: true)
-      return
+  /// Checks a claim whose binding was completed once (`syncBoundClaim`).
+  private func keep(
+    _ claim: Claim, on volume: Object<PersistentVolume>?, _ look: inout Reconciliation
+  ) {
+    guard let volume else {
+      let message = "Bound claim has lost its PersistentVolume. Data on the volume is lost!"
+      return lose(claim, "ClaimLost", message, &look)
     }
+    if let reference = volume.spec.claimRef, reference.uid != claim.uid {
+      let message = "Two claims are bound to the same volume, this one is bound incorrectly"
+      return lose(claim, "ClaimMisbound", message, &look)
+    }
+    bind(claim, volume, &look)
+  }
+
+  private func lose(
+    _ claim: Claim, _ reason: String, _ message: String, _ look: inout Reconciliation
+  ) {
+    guard claim.status.phase != "Lost" else { return }
+    var body: PersistentVolumeClaim = claim.body
+    body.status.phase = "Lost"
+    body.status.accessModes = []
+    body.status.capacity = NamedValues()
+    look.update(Object(claim.metadata, body), subresource: "status")
+    look.event(claim, reason, message, isWarning: true)
+  }
+
+  /// Binds a new claim to the volume that it names, if that volume is free and matches.
+  private func request(
+    _ volume: Object<PersistentVolume>, for claim: Claim, _ look: inout Reconciliation
+  ) {
     if volume.spec.claimRef != nil, !isReserved(volume, for: claim) {
       guard claim.status.phase == "Pending" else { return }
       look.again(after: .seconds(15))
@@ -257,7 +292,7 @@ package struct VolumeBinder: Sendable {
         "no persistent volumes available for this claim and no storage class is set")
     }
     let provisioner: String = Self.driver(of: storageClass)
-    if claim.metadata.annotations[Self.provisioner] == nil {
+    if claim.metadata.annotations[Self.provisioner] != provisioner {
       let name = Value.string(provisioner)
       look.patch(
         claim, kind: Catalog.claims,
@@ -273,5 +308,16 @@ package struct VolumeBinder: Sendable {
       claim, "ExternalProvisioning",
       "Waiting for a volume to be created either by the external provisioner '\(provisioner)' or manually by the system administrator. If volume creation is delayed, please verify that the provisioner is running and correctly registered."
     )
+  }
+}
+
+extension Object where K == PersistentVolumeClaim {
+  fileprivate var volumeKey: ObjectKey? {
+    spec.volumeName.isEmpty ? nil : ObjectKey("", spec.volumeName)
+  }
+
+  /// A claim that names its volume waits too, until that exists.
+  fileprivate var awaitsVolume: Bool {
+    (spec.volumeName.isEmpty || status.phase == "Pending") && !metadata.isBeingDeleted
   }
 }

@@ -3,26 +3,49 @@ import Resources
 import Simulation
 import Tree
 
-/// Keeps the phase of each volume, and what becomes of it when its claim is gone.
+/// Keeps each volume's phase and finalizer, and reclaims a volume whose claim is gone (`syncVolume` in
+/// `pkg/controller/volume/persistentvolume`, and `pkg/controller/volume/pvprotection`).
 enum VolumeController {
   static func reconcile(_ look: inout Reconciliation) {
     guard let volume = look.cache.get(PersistentVolume.self, look.key) else { return }
-    if volume.metadata.isBeingDeleted { return unprotect(volume, &look) }
+    let needsProtection: Bool = !volume.metadata.isBeingDeleted
+    if needsProtection || volume.status.phase != "Bound" {
+      look.setFinalizer(
+        PersistentVolume.finalizer, needsProtection, on: volume, kind: Catalog.volumes)
+    }
+    guard look.requests.isEmpty else { return }
     guard let reference = volume.spec.claimRef, !reference.uid.isEmpty else {
       return set(volume, "Available", &look)
     }
-    let key = ObjectKey(reference.namespace, reference.name)
-    if let claim = look.cache.get(PersistentVolumeClaim.self, key), claim.uid == reference.uid {
-      return
+    guard let claim = look.cache.get(PersistentVolumeClaim.self, reference.claimKey),
+      claim.uid == reference.uid
+    else { return reclaim(volume, &look) }
+    let isBoundElsewhere: Bool = !["", volume.name].contains(claim.spec.volumeName)
+    if isBoundElsewhere { unbind(volume, &look) }
+  }
+
+  /// Frees a volume whose claim is bound to another one. A user's reservation by name stays.
+  private static func unbind(_ volume: Object<PersistentVolume>, _ look: inout Reconciliation) {
+    var metadata: Metadata = volume.metadata
+    let isProvisioned: Bool = metadata.annotations[VolumeAnnotation.provisionedBy] != nil
+    if isProvisioned, volume.spec.persistentVolumeReclaimPolicy == "Delete" {
+      return reclaim(volume, &look)
     }
-    reclaim(volume, &look)
+    var body: PersistentVolume = volume.body
+    if metadata.annotations[VolumeBinder.boundByController] == nil {
+      body.spec.claimRef?.uid = ""
+    } else {
+      body.spec.claimRef = nil
+      metadata.annotations[VolumeBinder.boundByController] = nil
+    }
+    look.update(Object(metadata, body))
   }
 
   private static func reclaim(_ volume: Object<PersistentVolume>, _ look: inout Reconciliation) {
     if !["Released", "Failed"].contains(volume.status.phase) {
       return set(volume, "Released", &look)
     }
-    guard volume.status.phase == "Released",
+    guard volume.status.phase == "Released", !volume.metadata.isBeingDeleted,
       volume.spec.persistentVolumeReclaimPolicy == "Delete",
       // A provisioned volume is deleted by its provisioner.
       volume.metadata.annotations[VolumeAnnotation.provisionedBy] == nil
@@ -44,13 +67,6 @@ enum VolumeController {
       ? nil : "host_path deleter only supports /tmp/.+ but received provided \(path)"
   }
 
-  private static func unprotect(
-    _ volume: Object<PersistentVolume>, _ look: inout Reconciliation
-  ) {
-    guard volume.status.phase != "Bound" else { return }
-    look.setFinalizer(PersistentVolume.finalizer, false, on: volume, kind: Catalog.volumes)
-  }
-
   private static func set(
     _ volume: Object<PersistentVolume>, _ phase: String, message: String = "",
     _ look: inout Reconciliation
@@ -62,4 +78,9 @@ enum VolumeController {
     body.status.lastPhaseTransitionTime = Time(look.now)
     look.update(Object(volume.metadata, body), subresource: "status")
   }
+}
+
+extension ObjectReference {
+  /// The claim that a volume's `claimRef` names.
+  var claimKey: ObjectKey { ObjectKey(namespace, name) }
 }

@@ -43,6 +43,10 @@ struct DaemonFleet: Sendable {
   private(set) var tally = Tally()
   private var template = PodTemplate()
   private var hash = ""
+  private var minReadySeconds: Int32 = 0
+
+  /// The pods on the nodes that the next reconcile visits.
+  var markedPods: [Object<Pod>] { toVisit.flatMap { sites[$0]?.pods ?? [] } }
 
   // MARK: Inputs
 
@@ -71,17 +75,26 @@ struct DaemonFleet: Sendable {
     mark(node)
   }
 
+  /// Adds a pod to the rolling update if it was adopted or relabeled with another revision.
+  mutating func scheduleUpdateIfOutdated(_ pod: Object<Pod>) {
+    guard pod.isActive, pod.metadata.labels[Revisions.label] != hash else { return }
+    let node: String = NodeFit.target(of: pod)
+    if !toUpdate.contains(node) { toUpdate.append(node) }
+  }
+
   private mutating func count(_ pod: Object<Pod>, sign: Int) {
     let hash = pod.metadata.labels[Revisions.label] ?? ""
     let count = (oldHashes[hash] ?? 0) + sign
     oldHashes[hash] = count > 0 ? count : nil
   }
 
-  /// Marks every node for reconciling when the template has changed.
+  /// Marks every node for reconciling when the template or `minReadySeconds` has changed.
   mutating func adjust(to set: Object<DaemonSet>, hash: String, _ cache: ClusterCache) {
     for node in ripening { mark(node) }
     ripening = []
-    guard template != set.spec.template || self.hash != hash else { return }
+    let hasSameTemplate: Bool = template == set.spec.template && self.hash == hash
+    if hasSameTemplate, minReadySeconds == set.spec.minReadySeconds { return }
+    minReadySeconds = set.spec.minReadySeconds
     template = set.spec.template
     self.hash = hash
     toUpdate = []

@@ -35,6 +35,9 @@ package struct DaemonSetController: Sendable {
       else { continue }
       let isKept = pod === new
       fleets[owner.uid]?.set(pod, isKept: isKept)
+      if isKept, old?.metadata.isIdentical(to: pod.metadata) != true {
+        fleets[owner.uid]?.scheduleUpdateIfOutdated(pod)
+      }
     }
   }
 
@@ -67,6 +70,7 @@ package struct DaemonSetController: Sendable {
     }
     if fleets[set.uid] == nil { enlist(set, look.cache) }
     guard !set.metadata.isBeingDeleted, var fleet = fleets[set.uid] else { return }
+    if claimPods(of: set, among: fleet.markedPods, &look) { return }
     let revisions = Revisions.all(of: set, look.cache)
     guard
       let revision = Revisions.current(
@@ -85,6 +89,21 @@ package struct DaemonSetController: Sendable {
       inUse: { $0.uid == revision.uid || inUse[$0.metadata.labels[Revisions.label] ?? ""] != nil },
       &look)
     writeStatus(set, fleet.tally, &look)
+  }
+
+  /// Adopts pods and releases changed ones by their labels. Returns true if any pod changes its owner.
+  private func claimPods(
+    of set: Object<DaemonSet>, among changed: [Object<Pod>], _ look: inout Reconciliation
+  ) -> Bool {
+    guard let selector = set.spec.selector?.requirements else { return false }
+    for pod in look.cache.strayPods(in: set.namespace)
+    where !pod.metadata.isBeingDeleted && selector.matches(pod.metadata.labels) {
+      look.adopt(pod: pod, by: set)
+    }
+    for pod in changed where !selector.matches(pod.metadata.labels) {
+      look.release(pod: pod, from: set)
+    }
+    return !look.requests.isEmpty
   }
 
   private mutating func enlist(_ set: Object<DaemonSet>, _ cache: ClusterCache) {

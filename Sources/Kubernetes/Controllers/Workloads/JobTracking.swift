@@ -68,16 +68,17 @@ enum JobTracking {
 
   /// Frees a pod whose Job is gone, so that it can go too.
   static func freeOrphan(_ look: inout Reconciliation) {
-    guard let pod = look.cache.get(Pod.self, look.key),
-      pod.metadata.finalizers.contains(JobController.finalizer)
-    else { return }
-    if let owner = pod.metadata.controller, owner.kind == "Job",
-      let job = look.cache.get(Job.self, ObjectKey(pod.namespace, owner.name)),
-      job.uid == owner.uid, !job.metadata.isBeingDeleted
-    {
-      return
-    }
+    guard let pod = look.cache.get(Pod.self, look.key), isOrphan(pod, look.cache) else { return }
     free(pod, &look)
+  }
+
+  /// True for a pod that has the finalizer, but no Job to remove it.
+  static func isOrphan(_ pod: Object<Pod>, _ cache: ClusterCache) -> Bool {
+    guard pod.metadata.finalizers.contains(JobController.finalizer) else { return false }
+    guard let owner = pod.metadata.controller,
+      let job = cache.get(Job.self, ObjectKey(pod.namespace, owner.name))
+    else { return true }
+    return job.uid != owner.uid || job.metadata.isBeingDeleted
   }
 }
 

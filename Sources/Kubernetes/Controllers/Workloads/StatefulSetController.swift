@@ -39,7 +39,7 @@ enum StatefulSetController {
 
   static func reconcile(_ look: inout Reconciliation) {
     guard let set = look.cache.get(StatefulSet.self, look.key), !set.metadata.isBeingDeleted,
-      !adopts(set, &look)
+      !claimPods(of: set, &look)
     else { return }
     let revisions = Revisions.all(of: set, look.cache)
     guard
@@ -59,20 +59,20 @@ enum StatefulSetController {
     if look.requests.count == changes { waitForAvailability(scene, &look) }
   }
 
-  /// Takes on pods of its own that nobody manages; gives back whether there were any.
-  private static func adopts(_ set: Object<StatefulSet>, _ look: inout Reconciliation) -> Bool {
+  /// Adopts and releases pods by their labels. Returns true if any pod changes its owner.
+  private static func claimPods(of set: Object<StatefulSet>, _ look: inout Reconciliation) -> Bool {
+    guard let selector = set.spec.selector?.requirements else { return false }
     let prefix = set.name + "-"
     for pod in look.cache.strayPods(in: set.namespace) {
       guard pod.isActive, pod.name.hasPrefix(prefix),
         Int32(pod.name.dropFirst(prefix.count)) != nil,
-        set.spec.selector?.requirements?.matches(pod.metadata.labels) == true
+        selector.matches(pod.metadata.labels)
       else { continue }
-      look.patch(
-        pod, kind: Catalog.pods,
-        ["metadata": ["ownerReferences": [set.controllerReference.tree], "uid": .string(pod.uid)]])
-      look.note(
-        "\(set.name) adopts \(pod.name): its labels match and it has no controller.",
-        "\(set.name) 收养 \(pod.name)：标签匹配且没有控制器管理它。")
+      look.adopt(pod: pod, by: set)
+    }
+    for pod in look.cache.managed(Pod.self, by: set.uid)
+    where !selector.matches(pod.metadata.labels) {
+      look.release(pod: pod, from: set)
     }
     return !look.requests.isEmpty
   }

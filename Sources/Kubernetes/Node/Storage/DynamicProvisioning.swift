@@ -129,7 +129,7 @@ package enum DynamicProvisioning {
     env.limitations.report(note)
   }
 
-  /// Tells those who make volumes of a claim or a volume that has changed, as a watch would.
+  /// Tells those who make volumes of a claim, a volume or a class that has changed, as a watch would.
   package static func observe(
     _ record: any Record, cause: EventID?, _ env: inout some ProvisioningEnvironment
   ) {
@@ -156,6 +156,13 @@ package enum DynamicProvisioning {
       else { return }
       env.scheduleWake(
         .reclaim(volume.key), ofProvisioner: name, afterMicroseconds: 1_500_000, cause: cause)
+    } else if record is Object<StorageClass> {
+      // A real provisioner retries a claim whose class is missing.
+      for case let claim as Object<PersistentVolumeClaim> in env.api.store.tables[Catalog.claims]
+        .sorted()
+      where claim.spec.storageClassName == record.name && claim.spec.volumeName.isEmpty {
+        observe(claim, cause: cause, &env)
+      }
     }
   }
 

@@ -331,3 +331,43 @@
   - kubectl apply -f web.yaml
   - "sed 's|name: data|&, hostPath: {path: /data}|' web.yaml | kubectl apply -f -"
   - {run: "kubectl get deployment web -o jsonpath='{..volumes}'", out: hostPath, lacks: emptyDir}
+
+- id: a-foreground-deletion-of-a-pod-frees-its-ephemeral-claim
+  world: gke
+  source: kubernetes, pkg/controller/volume/pvcprotection (podUsesPVC)
+  files:
+    pod.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web}
+      spec:
+        containers: [{name: web, image: "nginx:1.27"}]
+        volumes:
+        - name: data
+          ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}
+  steps:
+  - kubectl apply -f pod.yaml
+  - {run: kubectl get pvc, out: web-data +Bound}
+  - kubectl delete pod web --cascade=foreground --timeout=60s
+  - {run: "kubectl get pod,pvc,pv", err: No resources found}
+
+- id: a-lost-claim-needs-a-volume-without-a-reservation
+  source: kubernetes, pkg/controller/volume/persistentvolume (syncBoundClaim)
+  files:
+    storage.yaml: |
+      apiVersion: v1
+      kind: PersistentVolume
+      metadata: {name: disk}
+      spec: {storageClassName: manual, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, hostPath: {path: /mnt/disk}}
+      ---
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: {name: data}
+      spec: {storageClassName: manual, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+  steps:
+  - kubectl apply -f storage.yaml
+  - "kubectl patch pv disk -p 'spec: {claimRef: {uid: null}}'"
+  - {run: kubectl get pvc, out: data +Lost}
+  - {run: why pvc/data, out: Remove spec.claimRef}
+  - "kubectl patch pv disk -p 'spec: {claimRef: null}'"
+  - {run: kubectl get pvc, out: data +Bound}

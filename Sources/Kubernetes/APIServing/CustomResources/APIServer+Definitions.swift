@@ -16,13 +16,11 @@ extension APIServer {
   package func kinds(after changes: Int) -> [any KindType] {
     var kinds = Array(types.prefix(Catalog.builtIn.count))
     for change in discovery.prefix(changes) {
-      if change.isServed {
-        // A definition that serves no version keeps its objects, but has no API.
-        let type = types[change.kind]
-        kinds.append(type.resource.version.isEmpty ? WithdrawnType(type) : type)
-      } else {
-        kinds[change.kind] = WithdrawnType(types[change.kind])
-      }
+      let type: any KindType = types[change.kind]
+      if change.kind == kinds.count { kinds.append(type) }
+      // A definition that serves no version keeps its objects, but has no API.
+      let hasAPI: Bool = change.isServed && !type.resource.version.isEmpty
+      kinds[change.kind] = hasAPI ? type : WithdrawnType(type)
     }
     return kinds
   }
@@ -79,12 +77,27 @@ extension APIServer {
   mutating func kindCreated(_ record: any Record, _ moment: Moment) {
     reviewAggregation(record, moment)
     guard let definition = record as? Object<CustomResourceDefinition> else { return }
-    types.append(CustomType(CustomDefinition(definition.body.spec)))
-    countsGenerations.append(true)
-    let place = store.addKind()
-    watches.addKind()
-    discovery.append(DiscoveryChange(kind: place, isServed: true))
+    let kind: Int = register(CustomType(CustomDefinition(definition.body.spec)))
+    discovery.append(DiscoveryChange(kind: kind, isServed: true))
     establish(definition, moment)
+  }
+
+  /// Returns the index of a custom kind. A definition that is created again gets its old one, so that running
+  /// controllers see its objects, as their informers do after a retry.
+  private mutating func register(_ type: CustomType) -> Int {
+    let former: Int? = types.indices.last { kind in
+      let other: Resource = types[kind].resource
+      return types[kind] is CustomType && other.groupResource == type.resource.groupResource
+        && other.isNamespaced == type.resource.isNamespaced
+    }
+    if let former {
+      types[former] = type
+      return former
+    }
+    types.append(type)
+    countsGenerations.append(true)
+    watches.addKind()
+    return store.addKind()
   }
 
   /// The follow-up work after an object is updated: a definition's schema may have changed.

@@ -59,8 +59,9 @@ package struct PodController: Sendable {
   }
 
   package mutating func receive(_ notice: WatchEvent, _ effects: inout Effects) {
-    cache.apply(notice)
-    if program.isConcerned(by: notice.record) { awaitLook(&effects) }
+    let old: (any Record)? = cache.apply(notice)
+    let wasConcerned: Bool = old.map { program.isConcerned(by: $0) } ?? false
+    if wasConcerned || program.isConcerned(by: notice.record) { awaitLook(&effects) }
   }
 
   /// Handles a response; returns the error to log, if any.

@@ -9,14 +9,18 @@ struct WebsiteOperator: ControllerProgram {
   static let name: String = "website-operator"
   static let watched: [String] = [websites, "configmaps", "deployments.apps", "services"]
 
+  /// A Website's objects have its name. Another object with that name blocks it until that one is deleted.
+  private var websiteKeys: Set<ObjectKey> = []
+
   init(_ home: ControllerContainer) {}
 
   func isConcerned(by record: any Record) -> Bool {
-    record is CustomObject || record.metadata.ownerReferences.contains { $0.kind == "Website" }
+    record is CustomObject || websiteKeys.contains(record.key)
   }
 
   mutating func reconcile(_ look: inout ReconcileContext) {
     guard let kind = look.kinds[Self.websites] else { return }
+    websiteKeys = Set(look.all(Self.websites).map(\.key))
     for website in look.all(Self.websites) where !website.metadata.isBeingDeleted {
       let objects = WebsiteObjects(website: website)
       let deployment: Object<Deployment>? = look.cache.get(Deployment.self, website.key)

@@ -24,3 +24,14 @@
     - docker run -d -p 8080:3000 bmuschko/nodejs-hello-world:1.0.0
     - {run: "curl -s localhost:8080", out: ^Hello World$}
     - {run: "docker run --rm alpine/curl:8.5.0 --version", out: ^curl}
+
+- id: a-running-operator-sees-a-definition-that-is-created-again
+  world: single
+  source: client-go, tools/cache/reflector.go
+  steps:
+    - &install kubectl apply -f https://charts.kubestep.example/website-operator.yaml
+    - kubectl delete crd websites.kubestep.example
+    - *install
+    - |
+      echo '{"apiVersion":"kubestep.example/v1","kind":"Website","metadata":{"name":"blog"},"spec":{"replicas":2,"message":"hi"}}' | kubectl apply -f -
+    - {run: kubectl get website blog, out: 'blog +2 +2'}

@@ -1,4 +1,5 @@
 import Cluster
+import Console
 import Foundation
 import Scenarios
 import Testing
@@ -21,19 +22,34 @@ import Testing
 
   @Test(arguments: seeds) func theWorldRecovers(seed: Int) throws {
     let testbed = try Testbed.of(seed: seed)
-    let script = ScriptGenerator.script(seed: seed, testbed)
-    guard var failure = run(script, testbed, seed: seed) else { return }
+    simulate(ScriptGenerator.script(seed: seed, testbed), testbed, after: testbed.setup, seed: seed)
+    {
+      run($0, testbed, seed: seed)
+    }
+  }
+
+  @Test(arguments: seeds) func theWorldRecoversFromEdits(seed: Int) throws {
+    let testbed = try Testbed.of(seed: seed)
+    if testbed.console.world.isLaboratory { return }
+    let (objects, setup, console) = try testbed.withEditedObjects()
+    let script = EditGenerator.script(seed: seed, objects, in: console.world)
+    simulate(script, testbed, after: setup, seed: seed) { run(edits: $0, on: console, seed: seed) }
+  }
+
+  /// Runs a script. If it fails, prints the shortest part of it that breaks the same rule.
+  private func simulate(
+    _ script: [String], _ testbed: Testbed, after setup: [String], seed: Int,
+    run: ([String]) -> Failure?
+  ) {
+    guard var failure = run(script) else { return }
     let shortest = shrink(script) { candidate in
-      guard ProcessInfo.processInfo.environment["SHRINK"] != "0",
-        let found = run(candidate, testbed, seed: seed),
+      guard ProcessInfo.processInfo.environment["SHRINK"] != "0", let found = run(candidate),
         found.violation.rule == failure.violation.rule
       else { return false }
       failure = found
       return true
     }
-    let lines =
-      testbed.setup + [""] + shortest + [""]
-      + failure.lines.dropFirst(shortest.count)
+    let lines = setup + [""] + shortest + [""] + failure.lines.dropFirst(shortest.count)
     print(
       """
       # Seed \(seed). Paste into: kubestep sandbox --world \(testbed.name) --kubernetes \(testbed.release.name)
@@ -53,6 +69,13 @@ import Testing
     #expect(failure?.violation.rule == "pods reach Services and each other")
   }
 
+  /// The real controller also leaves a changed Endpoints object alone until it restarts.
+  @Test func aChangeThatOnlyARestartRepairsIsFound() throws {
+    let edit = "kubectl patch ep web -p 'subsets: []'"
+    let failure = run(edits: [edit], on: try Testbed.of(seed: 1).console, seed: 1)
+    #expect(failure?.violation.detail.hasPrefix("Endpoints default/web") == true)
+  }
+
   private func run(_ script: [String], _ testbed: Testbed, seed: Int) -> Failure? {
     var sandbox = Sandbox(continuing: testbed.console)
     do throws(Violation) {
@@ -62,10 +85,34 @@ import Testing
       try sandbox.checkReplay()
       try sandbox.checkService(testbed)
       try sandbox.checkWhy()
+      if !sandbox.world.isLaboratory {
+        try sandbox.checkRestarts(kubelet: node(of: seed, in: sandbox.world))
+      }
       return nil
     } catch {
       return (error, sandbox.lines)
     }
+  }
+
+  private func run(edits: [String], on console: Console, seed: Int) -> Failure? {
+    var sandbox = Sandbox(continuing: console, checksSafety: false)
+    do throws(Violation) {
+      for line in edits { try sandbox.type(line) }
+      for line in edits.compactMap({ ScriptGenerator.repair(of: $0, in: console.world) }) {
+        try sandbox.type(line)
+      }
+      try sandbox.type("sleep 40")
+      try sandbox.checkRestarts(kubelet: node(of: seed, in: console.world))
+      try sandbox.checkBindings()
+      try sandbox.checkDeletion()
+      return nil
+    } catch {
+      return (error, sandbox.lines)
+    }
+  }
+
+  private func node(of seed: Int, in world: World) -> String {
+    world.kubelets.names[seed / Testbed.variants.count % world.kubelets.names.count]
   }
 
   /// Removes runs of lines, from long runs to single lines, for as long as the failure stays.

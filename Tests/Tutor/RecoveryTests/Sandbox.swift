@@ -25,16 +25,17 @@ struct Sandbox {
   private var session: any Session
   private var recorder: Recorder
   private var transcript: [String]
-  private var safety: Safety
+  /// Nil where the script itself breaks the invariants.
+  private var safety: Safety?
 
   init(_ setup: WorldSetup) {
     self.init(continuing: LessonStart(setup).sandbox(SessionSettings(), isManual: false).console)
   }
 
-  init(continuing console: Console) {
+  init(continuing console: Console, checksSafety: Bool = true) {
     initial = console
     session = console
-    safety = Safety(console.world)
+    safety = checksSafety ? Safety(console.world) : nil
     (recorder, transcript) = Recorder.begin(CastHeader(), SessionStart(kind: "sandbox"), at: 0)
   }
 
@@ -54,7 +55,7 @@ struct Sandbox {
     transcript += recorder.output(output, at: 0)
     transcript += recorder.finished(session, at: 0)
     let world = world
-    try safety.check(world)
+    try safety?.check(world)
     return output
   }
 

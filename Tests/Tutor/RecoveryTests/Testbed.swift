@@ -11,6 +11,7 @@ struct Testbed: Sendable {
   let dockerHost: String
 
   private static let built = Mutex<[Int: Testbed]>([:])
+  private static let edited = Mutex<[String: Console]>([:])
 
   /// Each world, with the lines that come before its workloads.
   static let variants: [(world: Worlds.BuiltIn, lines: [String])] =
@@ -43,6 +44,22 @@ struct Testbed: Sendable {
     for line in workloads { try sandbox.expect(line) }
     setup = lines + workloads
     (name, self.release, console, dockerHost) = (builtIn.name, release, sandbox.console, host)
+  }
+
+  /// Adds the objects that `EditGenerator` changes, in a namespace of their own.
+  func withEditedObjects() throws -> (objects: EditedObjects, setup: [String], console: Console) {
+    let objects = EditedObjects(for: console.world)
+    let lines =
+      [
+        "kubectl apply -f " + EditedObjects.operatorURL, "kubectl create namespace edits",
+        "kubectl config set-context --current --namespace=edits",
+      ] + objects.all.map(\.line) + ["sleep 30"]
+    let key = name + release.name + String(setup.count)
+    if let known = Self.edited.withLock({ $0[key] }) { return (objects, setup + lines, known) }
+    var sandbox = Sandbox(continuing: console)
+    for line in lines { try sandbox.expect(line) }
+    Self.edited.withLock { $0[key] = sandbox.console }
+    return (objects, setup + lines, sandbox.console)
   }
 
   func onDockerHost(_ line: String) -> String { Self.line(line, on: dockerHost) }

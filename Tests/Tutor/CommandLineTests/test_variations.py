@@ -28,11 +28,21 @@ def test_the_guards_close_the_holes_that_check_finds():
     checks = [*IMAGE, *CAN_LIST, {"output": "cat a", "equals": ""}]
     solution = [UPGRADE, ROLE, BINDING, "touch a"]
     task(checks, solution, guards=False)
-    for names in findings().values():
-        assert {name.split()[0] for name in names} == {"directory", "widen", "live-pods", "delete"}
-        assert {"widen cluster-admin", "widen default:rolebinding/r /subjects"} < names
+    assert not any(findings().values())
+    notes = re.findall(r'(?m)^note  (\w+): set "guards: true".*: directory;.* more$', run("check", "demo").stdout)
+    assert sorted(notes) == ["demo", "practice"]
     task(checks, solution)
     assert not any(findings().values())
+    assert "guards: true" not in run("check", "demo").stdout
+
+
+def test_without_guards_only_a_weak_check_fails_warnings_as_errors():
+    task(*FLAG, guards=False)
+    result = run("check", "demo", "--warnings-as-errors")
+    assert result.returncode == 0 and "note  demo: set" in result.stdout
+    task(FLAG[0], ["kubectl create cm b", FLAG[1]], guards=False)
+    result = run("check", "demo", "--warnings-as-errors")
+    assert result.returncode == 1 and 'variation "drop kubectl create cm b"' in result.stdout
 
 
 @pytest.mark.parametrize(

@@ -40,6 +40,8 @@ extension CheckReport {
       "counts": .array(counts.map { [.string($0.name), .int(Int64($0.count))] }),
       "isBroken": .bool(isBroken), "answers": trees(answers),
       "verdict": verdict.map(Value.string) ?? .null, "stops": .bool(stops),
+      "unguarded": .array(unguardedVariations.map(Value.string)),
+      "omissions": .array(omissions.map(Value.string)),
     ]
     return tree.json() + "\n"
   }
@@ -59,6 +61,8 @@ extension CheckReport {
       for item in tree.list("warnings") { add(finding(item), .warning, isStrict: false) }
       for item in tree.list("counts") { count(item[0]?.string ?? "", Int(item[1]?.int ?? 0)) }
       answers += tree.list("answers").map(finding)
+      unguardedVariations += tree.list("unguarded").compactMap(\.string)
+      omissions += tree.list("omissions").compactMap(\.string).filter { !omissions.contains($0) }
       verdict = verdict ?? tree["verdict"]?.string
       stops = stops || tree["stops"] == true
       isBroken = isBroken || tree["isBroken"] == true

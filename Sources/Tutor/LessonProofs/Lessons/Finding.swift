@@ -31,6 +31,10 @@ package struct CheckReport: Sendable {
   package let subject: String
   package internal(set) var findings: [Finding] = []
   var warnings: [Finding] = []
+  /// The variations that get the wrong verdict for lack of shared guards, each as `TASK: NAME`.
+  var unguardedVariations: [String] = []
+  /// The files that a lesson's worlds leave out of their folders.
+  var omissions: [String] = []
   /// The computed answers, if they were asked for.
   var answers: [Finding] = []
   /// Counts of the things proved, such as `wrong answers`.
@@ -46,8 +50,9 @@ package struct CheckReport: Sendable {
 
   /// `ok    selectors: 15 steps, …`, or what falls short, a line each.
   package var text: String {
-    let notes =
+    let notes: String =
       answers.map { "key   \(subject): \($0)\n" }.joined()
+      + remarks.map { "note  \(subject): \($0)\n" }.joined()
       + warnings.map { "warn  \(subject): \($0)\n" }.joined()
     guard findings.isEmpty else {
       return notes
@@ -58,6 +63,22 @@ package struct CheckReport: Sendable {
     let facts = counts.map { "\($0.count) \($0.name)" }.joined(separator: ", ")
     let summary: String = verdict.map { "\($0) (\(facts))" } ?? facts
     return notes + (stops ? "stop" : "ok  ") + "  \(subject): \(summary)\n"
+  }
+
+  /// What an author should know, but never fails a check.
+  private var remarks: [String] {
+    func examples(_ items: [String]) -> String {
+      items.prefix(3).joined(separator: "; ")
+        + (items.count > 3 ? "; and \(items.count - 3) more" : "")
+    }
+    var remarks: [String] = []
+    if !unguardedVariations.isEmpty {
+      remarks.append(
+        "set \"guards: true\" to score these variations correctly: " + examples(unguardedVariations)
+      )
+    }
+    if !omissions.isEmpty { remarks.append("left out of a world's folder: " + examples(omissions)) }
+    return remarks
   }
 
   mutating func add(_ finding: Finding, _ severity: Finding.Severity, isStrict: Bool) {

@@ -13,7 +13,7 @@ package struct PracticeProof: Sendable {
   var expectations = Expectations()
   /// Solutions are varied with the first seed only.
   private(set) var variationSeed: UInt64?
-  private(set) var proof = CheckReport(subject: "practice")
+  var proof = CheckReport(subject: "practice")
 
   /// - Parameter only: the questions or tasks that are proved; all, and the interview, where none is named.
   /// - Parameter shard: the part of them that is proved. The first also has everything that is proved only once.

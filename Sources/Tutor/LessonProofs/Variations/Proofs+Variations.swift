@@ -8,7 +8,7 @@ extension LessonProof {
   mutating func vary(_ task: Task, _ step: Step, _ walkthrough: Walkthrough) {
     let sample: [Step] = options.sample(2, of: lesson.steps.filter { $0.kind == .task })
     guard !task.solution.isEmpty, sample.contains(where: { $0.id == step.id }) else { return }
-    let (tried, problems): (Int, [String]) = VariationProof(
+    let (tried, problems): (Int, [VariationProof.Problem]) = VariationProof(
       id: step.id, solution: PlayedSolution(task.solution, from: walkthrough.console),
       policy: task.policy, endsWhenSolved: true
     ) { scene, _ in
@@ -17,7 +17,10 @@ extension LessonProof {
       return judgment
     }.run(seed: 1, isSample: options.isQuick)
     count("variations", tried)
-    for problem in problems { fail(as: .advice, step.line, "\(step.id): \(problem)") }
+    proof.unguardedVariations += problems.filter(\.needsGuards).map { "\(step.id): \($0.name)" }
+    for problem in problems where !problem.needsGuards {
+      fail(as: .advice, step.line, "\(step.id): \(problem.finding)")
+    }
   }
 }
 
@@ -28,7 +31,7 @@ extension PracticeProof {
     // Each fault of a pair is varied by itself.
     guard let seed = variationSeed, template.combination == nil else { return }
     let isExam: Bool = !template.topic.isEmpty
-    let (tried, problems): (Int, [String]) = VariationProof(
+    let (tried, problems): (Int, [VariationProof.Problem]) = VariationProof(
       id: template.id, solution: PlayedSolution(task.solution, from: start), policy: task.policy,
       endsWhenSolved: !isExam
     ) { scene, isExpectedToPass in
@@ -38,6 +41,9 @@ extension PracticeProof {
       return judgment.isSolved ? task.applying(guards, to: judgment) : judgment
     }.run(seed: seed, isSample: options.isQuick)
     count("variations", tried)
-    for problem in problems { fail(as: .advice, template, problem) }
+    proof.unguardedVariations += problems.filter(\.needsGuards).map { "\(template.id): \($0.name)" }
+    for problem in problems where !problem.needsGuards {
+      fail(as: .advice, template, problem.finding)
+    }
   }
 }

@@ -7,6 +7,14 @@ import Typography
 
 /// Tests a task's checks: harmless habits must keep the full score, and mistakes must lose it.
 struct VariationProof {
+  /// A variation that gets the wrong verdict.
+  struct Problem {
+    let name: String
+    let message: String
+    /// True if the task has no shared guards, and they are what handles this kind of variation.
+    var needsGuards: Bool = false
+  }
+
   let id: String
   let solution: PlayedSolution
   let policy: TaskPolicy
@@ -15,8 +23,8 @@ struct VariationProof {
   let judge: (Check.Scene, Bool) -> Judgment
 
   /// - Parameter isSample: true to try only one variation, which the seed picks.
-  /// - Returns: the number of variations that were tried, and a message for each wrong verdict.
-  func run(seed: UInt64, isSample: Bool) -> (count: Int, problems: [String]) {
+  /// - Returns: the number of variations that were tried, and each wrong verdict.
+  func run(seed: UInt64, isSample: Bool) -> (count: Int, problems: [Problem]) {
     var hash = TextHash()
     hash.mix(id)
     var random: Random = Random(seed: seed).derived(UInt64(truncatingIfNeeded: hash.value))
@@ -32,15 +40,15 @@ struct VariationProof {
   }
 
   /// All habits run together, and separately only to find the one that fails.
-  private func problems(ofHabits habits: [Variation]) -> [String] {
+  private func problems(ofHabits habits: [Variation]) -> [Problem] {
     guard var combined = habits.first else { return [] }
     (combined.before, combined.after) = (habits.flatMap(\.before), habits.flatMap(\.after))
     guard let failure = problem(of: combined) else { return [] }
-    let causes: [String] = habits.compactMap(problem)
+    let causes: [Problem] = habits.compactMap(problem)
     return causes.isEmpty ? [failure] : causes
   }
 
-  private func problem(of variation: Variation) -> String? {
+  private func problem(of variation: Variation) -> Problem? {
     let scene: Check.Scene = solution.varied(by: variation)
     guard variation.isEffective(scene.console) else { return nil }
     let judgment: Judgment = judge(scene, variation.isHarmless)
@@ -49,15 +57,20 @@ struct VariationProof {
     }
     let name: String = "\(variation.kind.rawValue) \(variation.target.truncated(to: 100))".trimmed
     if let limitation = judgment.limitation {
-      return "variation \"\(name)\": " + limitation.finding
+      return Problem(name: name, message: limitation.finding)
     }
-    let verdict: String = variation.isHarmless ? "the score falls" : "the score stays full"
-    let isShared: Bool =
-      !policy.isGuarded && ![.nothing, .drop, .look, .wait].contains(variation.kind)
-    return "variation \"\(name)\": \(verdict) \(variation.description.truncated(to: 300))"
-      + (variation.isHarmless ? " (\(judgment.summary))" : "")
-      + "; \(isShared ? "set \"guards: true\", " : "")fix the checks, or add it to waive"
+    let commands: String = variation.description.truncated(to: 300)
+    let verdict: String =
+      variation.isHarmless
+      ? "the score falls \(commands) (\(judgment.summary))" : "the score stays full \(commands)"
+    return Problem(
+      name: name, message: verdict + "; fix the checks, or add it to waive",
+      needsGuards: !policy.isGuarded && ![.nothing, .drop, .look, .wait].contains(variation.kind))
   }
+}
+
+extension VariationProof.Problem {
+  var finding: String { "variation \"\(name)\": \(message)" }
 }
 
 extension Judgment {

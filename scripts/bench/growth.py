@@ -40,6 +40,7 @@ def workloads(size: int) -> list[Workload]:
     loop = f"for n in $(seq {size}); do kubectl create configmap item-$n; done"
     wait = f"for n in $(seq {size}); do [ -f ready ] || sleep 0.1; echo $n; done"
     box = "kubectl run box --image=busybox -- sleep infinity\n"
+    document = "key: a line of a manifest\n" * size
     return [
         Workload("apply", "kubectl apply -f items.yaml", {"items.yaml": manifest}),
         Workload("apply a folder", "kubectl apply -f .", files),
@@ -55,6 +56,8 @@ def workloads(size: int) -> list[Workload]:
         Workload("loop in a container's shell", box + f"kubectl exec -i box -- sh\n{wait}"),
         Workload("loop under run -it", f"kubectl run -it job --image=busybox --restart=Never -- sh -c '{wait}'"),
         typed_lines(size),
+        Workload("here-document", f"cat > items.txt <<EOF\n{document}EOF"),
+        Workload("quoted string", f"echo '{document}'"),
         Workload("docker build", "docker build -q .", {"Dockerfile": f"FROM alpine\n{steps}\n"}),
     ]
 

@@ -82,13 +82,22 @@ package struct Shell: Interpreter {
       guard scalar == "\\" else { break }
       backslashes += 1
     }
-    do throws(SyntaxError) {
-      let parsed = try Parser.parse(text)
-      // A backslash at the very end joins the next line.
-      return !parsed.lexer.endsInDocument && backslashes % 2 == 0
-    } catch {
-      return !error.isIncomplete
-    }
+    if let error = syntaxError(inTyped: text) { return !error.isIncomplete }
+    // A backslash at the very end joins the next line.
+    return backslashes % 2 == 0
+  }
+
+  /// What a text waits for, if it stops inside a here-document or a quoted string.
+  package static func terminator(of text: String) -> Terminator? {
+    syntaxError(inTyped: text)?.terminator
+  }
+
+  private static func syntaxError(inTyped text: String) -> SyntaxError? {
+    var lexer = Lexer(text)
+    lexer.requiresDelimiters = true
+    var parser = Parser(lexer)
+    do { _ = try parser.program() } catch { return error }
+    return nil
   }
 
   /// A suggestion for an unknown word: `kubectl get` for `get`, else the most similar known name; nil when

@@ -55,9 +55,12 @@ extension Console {
   }
 
   /// Runs a script on the prompt's machine, without input, disk or terminal, and lets the cluster settle.
-  package mutating func run(script: String, _ mode: ScriptMode, seconds: Int64 = 300)
-    -> ScriptResult
-  {
+  ///
+  /// - Parameter isOverLimit: stops the script early. The console is then of no further use.
+  package mutating func run(
+    script: String, _ mode: ScriptMode, seconds: Int64 = 300,
+    isOverLimit: ((Console) -> Bool)? = nil
+  ) -> ScriptResult {
     let before = (settings: settings, visited: visited, notes: running.notes, debugger: debugger)
     var session: ShellSession = world.memory(at: homePlace)
     returnHome()
@@ -83,7 +86,10 @@ extension Console {
     start(
       (mode == .foreground ? ". " : "bash ") + path + " </dev/null"
         + (mode == .background ? " &" : ""))
-    finish { _ in (nil, FileProblem.missing.text) }
+    guard finish(readFile: { _ in (nil, FileProblem.missing.text) }, isOverLimit: isOverLimit)
+    else {
+      return ScriptResult(exit: nil, output: "", errors: "", limitations: [])
+    }
     let after: ShellSession = world.memory(at: homePlace)
     if mode == .background, let job = after.jobs.last {
       pid = job.pid

@@ -20,7 +20,7 @@ import Typography
   /// True if the next line continues the last command, and so joins its history entry.
   package var continuesCommand: Bool = false
   /// Tells whether a command is complete. Only then is it saved before it runs.
-  package var isWhole: (String) -> Bool = { _ in true }
+  package var isWhole: (_ command: String, _ lastLine: String) -> Bool = { _, _ in true }
   /// What precedes the text of a Ctrl-R search.
   package var searchLabel: String = "search: "
   package var noMatchLabel: String = "no match: "
@@ -92,7 +92,7 @@ import Typography
 
   private func remember(_ line: String) -> String {
     command = continuesCommand ? command + "\n" + line : line
-    if !command.isEmpty, isWhole(command) { saveCommand() }
+    if !command.isEmpty, isWhole(command, line) { saveCommand() }
     return line
   }
 

@@ -34,6 +34,17 @@ import Testing
     #expect(Shell.isComplete(text) == isComplete)
   }
 
+  @Test(arguments: [
+    ("cat <<EOF", "EOF", "\tEOF"), ("cat <<-'END'\na", "\tEND", "END "),
+    ("cat <<A <<B\nA", "B", "A"),
+    ("for a in b; do x=$(cat <<EOF", "EOF", ")"), ("echo 'a", "b' c", "\""),
+    ("echo \"a", "\"", "'"),
+  ])
+  func knowsWhatAnOpenTextWaitsFor(_ text: String, _ ending: String, _ other: String) throws {
+    let terminator = try #require(Shell.terminator(of: text))
+    #expect(terminator.mayEnd(in: ending) && !terminator.mayEnd(in: other))
+  }
+
   @Test func findsTheNearestName() {
     let shell = Shell(commands: [], verbs: ["kubectl"])
     #expect(shell.nearest(to: "grpe") == "grep")

@@ -1,6 +1,7 @@
 """One dry run tells `check`, the first page and the course list whether a scenario works."""
 
 import json
+from pathlib import Path
 
 import pytest
 from support import run, write
@@ -69,3 +70,21 @@ def test_a_world_file_supplies_what_is_missing():
     assert kind() == "works"
     with Web("lab") as web:
         assert web.post("verdict", id="lab", language="zh-Hans") == {"text": "可以完成"}
+
+
+def test_learn_uses_the_cached_verdict():
+    scenario()
+    assert "Dry run of this scenario: works" in learn()
+    (cached,) = Path("state/kubestep/verdicts").iterdir()
+    cached.write_text(cached.read_text().replace('"en":"works', '"en":"as cached'))
+    assert "Dry run of this scenario: as cached" in learn()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("command", "expected"), [("true", "works up to step 1"), ("kubectl run web --image=nginx", "works (")]
+)
+def test_a_verify_script_that_never_ends_stays_within_the_limit(command, expected):
+    step = {"text": text(command), "verify": "until kubectl get pod web; do true; done"}
+    scenario(image="kubernetes-kubeadm-1node", steps=[step])
+    assert run("check", "lab").stdout.splitlines()[-1].startswith(f"ok    lab: {expected}")

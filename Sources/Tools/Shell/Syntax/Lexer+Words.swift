@@ -96,7 +96,7 @@ extension Lexer {
       if scalar == "\n" { line += 1 }
       builder.add(scalar, quoted: true)
     }
-    throw failure("Unterminated quoted string", incomplete: true)
+    throw unterminatedString("'")
   }
 
   /// `$'…'`, in which backslash sequences stand for characters.
@@ -113,7 +113,7 @@ extension Lexer {
         position += 1
       }
     }
-    guard current != nil else { throw failure("Unterminated quoted string", incomplete: true) }
+    guard current != nil else { throw unterminatedString("'") }
     position += 1
     builder.open(quoted: true)
     for scalar in Escapes.decode(String(raw), octalNeedsZero: false).text.unicodeScalars {
@@ -150,7 +150,7 @@ extension Lexer {
       builder.add(scalar, quoted: true)
       position += 1
     }
-    throw failure("Unterminated quoted string", incomplete: true)
+    throw unterminatedString("\"")
   }
 
   /// The expansion that a `$` or a backquote begins; nil when the character is literal.

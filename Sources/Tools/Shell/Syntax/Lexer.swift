@@ -25,8 +25,8 @@ struct Lexer {
   private(set) var tokenStart = 0
   var documents: [Word] = []
   private var requests: [Request] = []
-  /// True when the text ended within a here-document.
-  private(set) var endsInDocument = false
+  /// True if a here-document without its delimiter is an error. Otherwise it ends with the text, as in a script.
+  var requiresDelimiters: Bool = false
   /// How deep in substitutions this stands.
   var depth = 0
   /// The aliases, which replace a command's first word.
@@ -49,6 +49,12 @@ struct Lexer {
 
   func failure(_ message: String, incomplete: Bool = false) -> SyntaxError {
     SyntaxError(line: line, message: message, isIncomplete: incomplete)
+  }
+
+  func unterminatedString(_ mark: Unicode.Scalar) -> SyntaxError {
+    SyntaxError(
+      line: line, message: "Unterminated quoted string", isIncomplete: true,
+      terminator: .quote(mark))
   }
 
   /// The error for syntax that bash has and the model lacks.
@@ -199,8 +205,10 @@ struct Lexer {
     let delimiter = Array(request.delimiter.unicodeScalars)
     while true {
       guard position < text.count else {
-        endsInDocument = true
-        break
+        guard requiresDelimiters else { break }
+        throw SyntaxError(
+          line: line, message: "Unterminated here-document", isIncomplete: true,
+          terminator: .delimiter(request.delimiter, stripsTabs: request.stripsTabs))
       }
       var end = position
       while end < text.count, text[end] != "\n" { end += 1 }

@@ -135,6 +135,8 @@ struct SyntaxError: Error {
   let message: String
   /// True when more input could still make the text valid.
   var isIncomplete = false
+  /// The end of the here-document or string in which the text stops.
+  var terminator: Terminator?
   /// The valid syntax that is not simulated; nil for a mistake.
   var feature: String?
   /// The token that does not fit, and what ash says after it.

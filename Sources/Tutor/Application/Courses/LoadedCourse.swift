@@ -72,8 +72,12 @@ package final class LoadedCourse {
     _ lesson: Lesson, seed: UInt64, _ surroundings: SessionSettings,
     after earlier: [ScoredItem] = []
   ) -> Walkthrough {
+    let verdict: ScenarioVerdicts.Verdict? =
+      surroundings.isHeadless
+      ? nil : ScenarioVerdicts(classroom: self).verdict(of: lesson, mayRun: true)
     var walkthrough = Walkthrough(
-      lesson, course: course, glossary: glossary, seed: seed, surroundings)
+      lesson, course: course, glossary: glossary, seed: seed, surroundings,
+      dryRunVerdict: verdict?.text)
     if !earlier.isEmpty { walkthrough.goOn(after: earlier) }
     return walkthrough
   }

@@ -28,7 +28,11 @@ struct ScenarioVerdicts {
 
   /// Nil for a scenario that cannot be read, or that has had no dry run and may not have one now.
   func verdict(of id: String, mayRun: Bool) -> Verdict? {
-    guard let lesson = try? classroom.lesson(id), lesson.isScenario else { return nil }
+    (try? classroom.lesson(id)).flatMap { verdict(of: $0, mayRun: mayRun) }
+  }
+
+  func verdict(of lesson: Lesson, mayRun: Bool) -> Verdict? {
+    guard lesson.isScenario else { return nil }
     let digest: String = SHA256.hex(of: Engine.build + Content(lesson, in: classroom.files).digest)
     let path: String = "\(Self.folder)/\(digest.prefix(32)).json"
     if let tree = Disk.read(path).text.flatMap({ try? Value(json: $0) }),

@@ -11,14 +11,11 @@ enum JSONLines {
     if lines.isEmpty {
       let reader = PlainReader()
       while case .line(let first) = reader.readLine(prompt: "") {
-        // A quote, a here-document or a backslash goes on on the next line.
-        var line = first
-        while !driver.session.isWhole(line), driver.session.question(in: line) == nil,
-          case .line(let next) = reader.readLine(prompt: "")
-        {
-          line += "\n" + next
-        }
-        answer(line, driver)
+        let command = PendingCommand.read(
+          from: first,
+          isWhole: { driver.session.isWhole($0) || driver.session.question(in: $0) != nil },
+          nextLine: { if case .line(let next) = reader.readLine(prompt: "") { next } else { nil } })
+        answer(command.text, driver)
       }
     }
     return driver.end()

@@ -19,8 +19,8 @@ extension SessionDriver {
     let wasInManifest: Bool = isInManifest
     isInManifest = false
     switch (question.take(), input) {
-    case (.continuation(let text)?, .line(let line)): takeIfWhole(text + "\n" + line)
-    case (.continuation(let text)?, .end): take(text)
+    case (.continuation?, .line(let line)): continueCommand(with: line)
+    case (.continuation?, .end): take(pendingCommand.text)
     // Enter means "continue" everywhere else, so it must not submit an answer.
     case (.offer(let input, let reminder)?, .line(let line)) where line.trimmed.isEmpty:
       question = .offer(input: input, reminder: reminder)
@@ -135,7 +135,10 @@ extension SessionDriver {
       say(Text("\(text.english) Type \(input).", "\(text.chinese)是的话请输入 \(input)。"), .question)
       reminder.forEach(frontEnd.show)
     case nil:
-      if !session.isWhole(line), continues(line) { return question = .continuation(line) }
+      if !session.isWhole(line), continues(line) {
+        pendingCommand = PendingCommand(line)
+        return question = .continuation
+      }
       if take(line) == 127, line.hasPrefix("view "), !session.mode.isRestricted {
         say(
           Message(
@@ -172,8 +175,12 @@ extension SessionDriver {
     }
   }
 
-  private func takeIfWhole(_ text: String) {
-    if session.isWhole(text) { take(text) } else { question = .continuation(text) }
+  private func continueCommand(with line: String) {
+    if pendingCommand.append(line, isWhole: { session.isWhole($0) }) {
+      take(pendingCommand.text)
+    } else {
+      question = .continuation
+    }
   }
 
   /// Whether an incomplete line continues on the next one. If so, tells a person how to cancel it.

@@ -22,14 +22,16 @@ final class SessionDriver<Front: FrontEnd> {
   enum Question {
     case leaveExam
     case offer(input: String, reminder: [Span])
-    /// The rest of a line with an open quote or a here-document.
-    case continuation(String)
+    /// The next line of `pendingCommand`.
+    case continuation
   }
 
   private(set) var session: any Session
   let recording: Recording
   let frontEnd: Front
   var question: Question?
+  /// The lines so far of a command with an open quote or a here-document.
+  var pendingCommand = PendingCommand("")
   /// Why the learner left before the session was over.
   var ending: Ending?
   /// The prefix of the prompt at a playback pause, where Enter returns to the recording.

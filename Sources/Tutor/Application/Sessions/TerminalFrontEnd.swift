@@ -182,8 +182,9 @@ extension TerminalDriver {
     if source.isInteractive { frontEnd.viewFeed.keepsPast = true }
     let editor = source as? LineEditor
     frontEnd.lineEditor = editor
-    editor?.isWhole = { [unowned self] in
-      session.driverCommand(in: $0) != nil || session.isWhole($0)
+    editor?.isWhole = { [unowned self] command, lastLine in
+      if isContinuing, !pendingCommand.mayEnd(in: lastLine) { return false }
+      return session.driverCommand(in: command) != nil || session.isWhole(command)
     }
     var suggested = SuggestedCommands(saved: suggestsHistory ? editor?.history.lines ?? [] : [])
     while let prompt = nextPrompt() {

@@ -17,8 +17,7 @@ extension Walkthrough {
     }
     var notes: [Text] = isFirst ? lesson.limitNotes : []
     var problems: [Text] = report.failures + report.notes
-    if isFirst, lesson.isScenario {
-      let verdict: Text = ScenarioDryRun(lesson).verdict.text
+    if isFirst, let verdict = dryRunVerdict {
       page { $0.verbatim(.text, "\n") }
       say(
         .hint,

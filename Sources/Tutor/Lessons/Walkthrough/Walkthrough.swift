@@ -116,10 +116,15 @@ package struct Walkthrough: Sendable {
   package var shownPause: Int?
   var pieces: [Span] = []
 
+  /// For a scenario: the result of its `ScenarioDryRun`, which the first page shows.
+  let dryRunVerdict: Text?
+
   package init(
     _ lesson: Lesson, course: Course? = nil, glossary: Glossary = .empty, seed: UInt64 = 1,
-    _ surroundings: SessionSettings = SessionSettings(), isMeasured: Bool = false
+    _ surroundings: SessionSettings = SessionSettings(), isMeasured: Bool = false,
+    dryRunVerdict: Text? = nil
   ) {
+    self.dryRunVerdict = dryRunVerdict
     self.isMeasured = isMeasured
     self.lesson = lesson
     self.course = course

@@ -62,12 +62,12 @@ package enum Disk {
   /// The names in a folder in byte order; nil where there is none.
   package static func list(_ path: String) -> [String]? { try? FileSystem.names(in: path) }
 
-  /// True when a path below a folder is still inside it after symbolic links are resolved.
+  /// True when a path is the folder itself or still inside it after symbolic links are resolved.
   static func isInside(_ folder: String, _ path: String) -> Bool {
     guard let root = realPath(folder), let file = realPath(folder + "/" + path) else {
       return false
     }
-    return file.hasPrefix(root == "/" ? root : root + "/")
+    return file.isWithin(root)
   }
 
   static func realPath(_ path: String) -> String? { try? FileSystem.realPath(path) }

@@ -93,3 +93,8 @@ package struct DeferredFiles: Sendable {
     }
   }
 }
+
+extension LineRecord.Read {
+  /// True for a file that was deferred as a secret, whose version has no digest.
+  package var isSecret: Bool { version.hasPrefix("#") }
+}

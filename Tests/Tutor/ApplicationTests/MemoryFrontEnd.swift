@@ -28,21 +28,20 @@ final class MemoryFrontEnd: FrontEnd {
 
   func show(_ span: Lessons.Span) { screen += span.text }
   func error(for refusal: OpeningRefusal) -> any Error { ExitError(status: 2) }
-  func willRun(_ line: String, in session: any Session, isConfined: Bool) {}
+  func willRun(_ line: String, in session: any Session) {}
   func report(progress: String) { onProgress() }
-  func didRun(_ line: String, in session: any Session, reads: [LineRecord.Read]) {}
-  func protect(_ course: CourseGuard) {}
-  func reload(_ deferred: DeferredFiles, isConfined: Bool) {}
+  func didRun(_ line: String, in session: any Session) {}
+  func announce(_ notice: String) {}
 
-  func read(_ path: String, for session: any Session) -> File {
-    (files[path], files[path] == nil ? "No such file or directory" : "")
+  var fileSource: FileSource {
+    FileSource(readsDisk: false) { [files] path in files[path].map { ($0, "") } }
   }
 
   func edit(_ edit: Edit, _ language: Language) -> File? { (editor(edit.text), "") }
 
   func askToKeepWaiting(_ language: Language) -> Bool? { nil }
 
-  func write(_ files: [(path: String, bytes: [UInt8])], wanted: String?, _ language: Language)
+  func write(_ files: [(path: String, bytes: [UInt8])], _ language: Language)
     -> [(path: String, problem: String)]
   {
     for file in files { self.files[file.path] = String(decoding: file.bytes, as: UTF8.self) }

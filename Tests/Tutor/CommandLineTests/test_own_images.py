@@ -87,3 +87,32 @@ def test_an_archived_lesson_keeps_its_application():
     run("learn", "own", "--record", "a.cast", lines=[command, ""])
     write("own/app/app.py", "print('another')")
     assert verdict(grade("a.cast", "--lessons", "own")[0]) == ("verified", 4, 4, True)
+
+
+def test_ignored_files_do_not_count_toward_the_limit():
+    for number in range(1_001):
+        write(f"own/app/node_modules/{number}.js", "")
+    path = world(images=[{"name": "shop", "build": "app"}])
+    assert "a folder can have 1,000 files" in run("sandbox", "--world", path).stderr
+    write("own/app/.dockerignore", "node_modules\n")
+    assert run("sandbox", "--world", path, lines=["docker run --rm shop ls app.py node_modules"]).stdout == "app.py\n"
+
+
+def test_a_lesson_builds_its_own_folder_and_keeps_its_digest_when_it_is_archived():
+    lesson = {"format": 1, "id": "app", "version": 1, "title": "T", "minutes": 1}
+    images = [{"name": "shop", "build": "."}]
+    write(
+        "own/app/lesson.yaml",
+        json.dumps(lesson | {"world": {"images": images}, "steps": [{"id": "a", "kind": "text"}]}),
+    )
+    write("own/app/en.md", "# T\n\n## a: A\n\nRun it.\n")
+    write("own/app/.dockerignore", "notes\n")
+    write("own/app/notes/a.txt", "")
+    result = run("learn", "own/app", "--record", "own/app/a.cast", lines=["docker run --rm -e COLOR=red shop", ""])
+    assert "shop in red" in result.stdout
+    assert run("archive", "own/app").returncode == 0
+    (row,) = grade("own/app/a.cast", "--lessons", "own/app")
+    assert (row["status"], row["remarks"]) == ("verified", [])
+    checked = run("check", "own/app", "--warnings-as-errors")
+    assert checked.returncode == 0
+    assert "note  app: left out of a world's folder: own/app/notes (in .dockerignore)" in checked.stdout

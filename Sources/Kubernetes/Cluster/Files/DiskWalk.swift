@@ -3,6 +3,8 @@ package struct DiskWalk: Sendable {
   package enum Purpose: Sendable {
     /// Helm needs the file to load or render a chart.
     case chart
+    /// A chart's template reads the file through `.Files`.
+    case chartData
     /// The command uses each file, as `kubectl apply -f` does.
     case reading
     /// The command takes whatever is there, as `tar` and bind mounts do.
@@ -11,9 +13,14 @@ package struct DiskWalk: Sendable {
     case building
     /// Compose looks up variables in the env file `root`.
     case variables
+    /// A build may mount the file `root` as a secret.
+    case secret
 
     /// True if the files reach the model as `DeferredFile`s.
-    package var defersContents: Bool { self != .chart && self != .reading }
+    package var defersContents: Bool { !isForChart && self != .reading }
+    package var isForChart: Bool { self == .chart || self == .chartData }
+    /// True if the command names the file itself, which may hold secrets.
+    package var isNamedSecret: Bool { self == .variables || self == .secret }
   }
 
   /// The error for a file that the read policy leaves out of a copy, with a notice.

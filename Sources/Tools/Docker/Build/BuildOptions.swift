@@ -19,7 +19,8 @@ struct BuildOptions {
   let hosts: [String]
   private(set) var progress: BuildProgress.Style = .automatic
   private(set) var arguments = StringMap()
-  private(set) var secrets = StringMap()
+  /// By ID. A file from the real disk is deferred, so it is read only if a step uses it.
+  private(set) var secrets: [String: FileNode.Content] = [:]
   /// `--build-context`: folders and `docker-image://` references by name.
   let contexts: StringMap
   private(set) var tags: [String]
@@ -80,11 +81,15 @@ struct BuildOptions {
     let environment = docker.system.session.environment
     let source = fields["src"] ?? fields["source"]
     if fields["env"] != nil || fields["type"] == "env" || source == nil && environment[id] != nil {
-      secrets[id] = environment[fields["env"] ?? source ?? id] ?? ""
+      secrets[id] = .text(environment[fields["env"] ?? source ?? id] ?? "")
       return
     }
     let path = source ?? id
-    guard case .text(let content) = try docker.system.find(path) else {
+    let found: ContentLookup = try docker.system.walking(path, for: .secret) {
+      system throws(Halt) in
+      try system.content(at: path)
+    }
+    guard case .file(let content) = found else {
       throw .failure(
         "ERROR: failed to build: failed to stat \(path): stat \(path): no such file or directory")
     }

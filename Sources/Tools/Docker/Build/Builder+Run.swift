@@ -97,11 +97,11 @@ extension Builder {
         return
       }
       if let name = mount.variable {
-        run.order.environment.append("\(name)=\(secret)")
+        run.order.environment.append("\(name)=\(FileNode(secret).text ?? "")")
         if mount.target == nil { return }
       }
       written = mount.target ?? "/run/secrets/" + mount.id
-      (root.content, root.mode) = (.text(secret), mount.mode ?? 0o400)
+      (root.content, root.mode) = (secret, mount.mode ?? 0o400)
     case .tmpfs:
       if mount.hasSize {
         docker.system.report(BuildLimitations.instructionFlags["RUN --mount=size"])

@@ -3,7 +3,7 @@ import Patterns
 import Tree
 
 /// The patterns of `.dockerignore` or `COPY --exclude` (moby/patternmatcher). The last one that matches decides.
-package struct IgnoreRules {
+package struct IgnoreRules: Sendable {
   private let rules: [(pattern: PathPattern, isException: Bool, text: String)]
 
   init(_ patterns: [String]) {
@@ -26,7 +26,7 @@ package struct IgnoreRules {
   }
 
   /// True if an exception may bring back something below an excluded folder.
-  func mayInclude(below path: String) -> Bool {
+  package func mayInclude(below path: String) -> Bool {
     rules.contains { $0.isException && $0.pattern.match(path).continuesBelow }
   }
 

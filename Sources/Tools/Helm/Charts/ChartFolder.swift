@@ -55,7 +55,7 @@ enum ChartFolder {
     }
     files.sort { $0.path.precedes($1.path) }
     let written = Set(files.filter { system.known(root + "/" + $0.path) != nil }.map(\.path))
-    try fill(&files, &system) { written.contains($0) || isLoaded($0) }
+    try fill(&files, for: .chart, &system) { written.contains($0) || isLoaded($0) }
     if files.contains(where: iteratesOverFiles) { try fillAll(&files, in: root, &system) }
     return files
   }
@@ -67,7 +67,7 @@ enum ChartFolder {
     let texts: [String] = files.map(\.content).filter {
       $0.contains("Files") || $0.contains("files/")
     }
-    try fill(&files, &system) { path in
+    try fill(&files, for: .chartData, &system) { path in
       let (parent, name): (String, String) = FilePath.split(withinChart(path))
       return texts.contains { $0.contains(parent.isEmpty ? "\"" + name : "\"" + parent + "/") }
     }
@@ -102,15 +102,17 @@ enum ChartFolder {
       _ = try? chart.renderFiles(values: values, options: trial)
       let sources: [String] = Array(wanted).sortedByBytes()
       if sources.isEmpty { break }
-      for (source, text) in zip(sources, try contents(of: sources, &system)) {
+      for (source, text) in zip(sources, try contents(of: sources, for: .chartData, &system)) {
         read[source] = text.withoutByteOrderMark
       }
     }
     options.readFile = { read[$0] }
   }
 
-  static func contents(of paths: [String], _ system: inout System) throws(Halt) -> [String] {
-    try system.walking(".", for: .chart) { system throws(Halt) in
+  static func contents(
+    of paths: [String], for purpose: DiskWalk.Purpose = .chart, _ system: inout System
+  ) throws(Halt) -> [String] {
+    try system.walking(".", for: purpose) { system throws(Halt) in
       try system.prefetch(paths)
       return try paths.map { path throws(Halt) in
         switch try system.find(path) {
@@ -123,13 +125,14 @@ enum ChartFolder {
   }
 
   private static func fill(
-    _ files: inout [ChartFile], _ system: inout System, where isWanted: (String) -> Bool
+    _ files: inout [ChartFile], for purpose: DiskWalk.Purpose, _ system: inout System,
+    where isWanted: (String) -> Bool
   ) throws(Halt) {
     let indices: [Int] = files.indices.filter {
       files[$0].unread != nil && isWanted(files[$0].path)
     }
     for (index, text) in zip(
-      indices, try contents(of: indices.compactMap { files[$0].unread }, &system))
+      indices, try contents(of: indices.compactMap { files[$0].unread }, for: purpose, &system))
     {
       files[index] = ChartFile(path: files[index].path, content: text)
     }

@@ -60,7 +60,9 @@ extension SessionPlanner {
         throw ExitError(unknown: Text("world", "环境"), name, choices: Worlds.all.map(\.name))
       }
       setup.use(.newest)
-      return start("sandbox", ["world": setup.tree, "manual": false], seed: setup.seed)
+      var sandbox: SessionStart = start("sandbox", ["manual": false], seed: setup.seed)
+      sandbox.embed(Admitted(builtIn: setup))
+      return sandbox
     case .exam:
       return try exam(
         topics: choice.topics, tasks: choice.count ?? Exam.defaultTaskCount, minutes: nil,

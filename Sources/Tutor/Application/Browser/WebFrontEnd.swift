@@ -5,8 +5,6 @@ import Resources
 import Transcripts
 import Web
 
-import struct Cluster.DiskQuery
-import struct Cluster.DiskWalk
 import struct Cluster.Edit
 
 /// The tutor's page: output goes to a log that the page fetches, and files are the learner's uploads.
@@ -27,7 +25,6 @@ final class WebFrontEnd: FrontEnd {
   private let files: FileStore?
   private let isHosted: Bool
   private let readsDisk: Bool
-  private var policy = ReadPolicy(allowing: AllowReadOptions.allowed)
   private var limits: HostedLimits?
 
   init(_ settings: WebSettings, files: FileStore?) {
@@ -59,7 +56,7 @@ final class WebFrontEnd: FrontEnd {
 
   func error(for refusal: OpeningRefusal) -> any Error {
     switch refusal {
-    case .openElsewhere: WebError.openElsewhere
+    case .assignmentOpenElsewhere, .openElsewhere: WebError.openElsewhere
     case .notSaved(let reason): WebError.notSaved(reason)
     case .missingQuestions:
       WebError(
@@ -79,10 +76,8 @@ final class WebFrontEnd: FrontEnd {
     log.add(span)
   }
 
-  func willRun(_ line: String, in session: any Session, isConfined: Bool) {
+  func willRun(_ line: String, in session: any Session) {
     if isHosted { limits = HostedLimits(session) }
-    policy.isConfined = isConfined
-    policy.begin(line, running: session.console.world.runningCommands)
   }
 
   func report(progress: String) { self.progress = progress }
@@ -91,49 +86,19 @@ final class WebFrontEnd: FrontEnd {
     limits?.exceeded(by: session, isRunning: isRunning)
   }
 
-  func didRun(_ line: String, in session: any Session, reads: [LineRecord.Read]) {
+  func didRun(_ line: String, in session: any Session) {
     progress = ""
     if session.exit != 0 { log.markFailed() }
-    policy.notices.add(reads)
-    for notice in policy.notices.drain() { say(notice[session.language]) }
   }
 
-  func read(_ path: String, for session: any Session) -> File {
-    let walk: DiskWalk? = session.console.walk(waitingFor: path)
-    policy.walks.resume(session.console.world.commands(waitingFor: path))
-    let own: File? = files.flatMap { policy.read(path, in: walk, from: $0.read) }
-    let query = DiskQuery(request: path)
-    if let own, query.map(\.glob.isEmpty) ?? !path.hasSuffix("/") { return own }
-    let disk: File = readsDisk ? policy.read(path, in: walk) : Self.emptyDisk(path)
-    guard let entries = own?.text else { return disk }
-    // Of two rows for one name, the later one counts.
-    if query != nil { return ((disk.text ?? "") + entries, "") }
-    let lines: [Substring] = (entries + (disk.text ?? "")).split(separator: "\n")
-    return (Set(lines).sorted().map { $0 + "\n" }.joined(), "")
-  }
+  var fileSource: FileSource { FileSource(readsDisk: readsDisk, uploads: files?.read) }
 
-  /// A disk that has only the folders that every machine has.
-  private static func emptyDisk(_ path: String) -> File {
-    let name: String = path.split(separator: "/").joined(separator: "/")
-    let folders: [String] = path.hasPrefix("/") ? ["", "home", "mnt", "opt", "srv", "tmp"] : ["."]
-    guard folders.contains(name), DiskQuery(request: path) == nil else {
-      return (nil, SystemError.notFound.text.english)
-    }
-    return path.hasSuffix("/") ? ("", "") : (nil, SystemError.isDirectory.text.english)
-  }
-
-  func protect(_ course: CourseGuard) { policy.course = course }
-
-  func reload(_ deferred: DeferredFiles, isConfined: Bool) {
-    var policy: ReadPolicy = policy
-    policy.isConfined = isConfined
-    deferred.reload { files?.read($0)?.text ?? (readsDisk ? policy.read($0, in: nil).text : nil) }
-  }
+  func announce(_ notice: String) { say(notice) }
 
   func edit(_ edit: Edit, _ language: Language) -> File? { nil }
   func askToKeepWaiting(_ language: Language) -> Bool? { nil }
 
-  func write(_ files: [(path: String, bytes: [UInt8])], wanted: String?, _ language: Language)
+  func write(_ files: [(path: String, bytes: [UInt8])], _ language: Language)
     -> [(path: String, problem: String)]
   {
     files.compactMap { path, bytes in

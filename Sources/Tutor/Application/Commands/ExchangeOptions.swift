@@ -21,11 +21,12 @@ struct ExchangeOptions: ParsableArguments {
   /// The questions of `--import`, with the text that a transcript stores; nil without the option.
   @MainActor func importedQuestions(
     _ language: Language
-  ) throws -> (practice: Practice, text: String)? {
+  ) throws -> (practice: Practice, text: Admitted<String>)? {
     guard let imported else { return nil }
-    let text = Practice.text(of: try Exchange.read(imported, language))
+    let text: Admitted<String> = try ReadPolicy.questions(at: imported, language)
     return (
-      try PracticeFiles.reading { () throws(LessonProblem) in try Practice(imported: text) }, text
+      try PracticeFiles.reading { () throws(LessonProblem) in try Practice(imported: text.content)
+      }, text
     )
   }
 

@@ -28,7 +28,7 @@ struct QuizOptions: ParsableArguments {
   @Option(help: .lessons) var lessons: String?
 
   @MainActor func start(
-    topics: [String], scope: Scope, imported: (practice: Practice, text: String)? = nil
+    topics: [String], scope: Scope, imported: (practice: Practice, text: Admitted<String>)? = nil
   ) throws {
     try reading.apply()
     let language = try Languages.chosen(lang, lessons: lessons)
@@ -60,9 +60,9 @@ struct QuizOptions: ParsableArguments {
       return json ? Output.message(text) : Output.write(CLIMessages.fitted(text))
     }
     if let note { Output.write(profile.styled(CLIMessages.fitted(note[language] + "\n\n"), .dim)) }
-    let start: SessionStart = planner.start(
-      "quiz", SessionFactory.setup(chosen: chosen, isPaced: isPaced, imported: imported?.text),
-      seed: seed)
+    var start: SessionStart = planner.start(
+      "quiz", SessionFactory.setup(chosen: chosen, isPaced: isPaced), seed: seed)
+    if let imported { start.embed(questions: imported.text) }
     // A transcript would contain the whole file of imported questions.
     let progress: ProgressFiles? =
       isPaced && imported == nil ? ProgressFiles(learner: learner) : nil

@@ -62,17 +62,18 @@ struct SandboxCommand: ParsableCommand {
     try reading.apply()
     let profile = TerminalProfile.current()
     let isKept = lines.isEmpty && profile.isInputTerminal && !json
-    let world: LessonStart = try chosenWorld(isInteractive: isKept)
-    let setup: WorldSetup = world.setup
     let language = try Languages.chosen(lang)
+    let world: Admitted<LessonStart> = try chosenWorld(isInteractive: isKept)
+    let setup: WorldSetup = world.content.setup
     try view.start(language)
     LargeHeap.prepare(forNodes: setup.nodes.count)
     var surroundings = SessionSettings(profile, language)
     if json { surroundings.isTerminal = false }
     let progress = ProgressFiles()
-    let start = SessionStart(
-      kind: "sandbox", setup: ["world": world.tree, "manual": .bool(manual)],
-      surroundings: surroundings, seed: setup.seed)
+    var start = SessionStart(
+      kind: "sandbox", setup: ["manual": .bool(manual)], surroundings: surroundings,
+      seed: setup.seed)
+    start.embed(world)
     let opener = TerminalOpener(
       start, SessionFactory(lessons: nil), profile, progress: isKept || resume ? progress : nil,
       record: record)
@@ -143,22 +144,22 @@ struct SandboxCommand: ParsableCommand {
       "一个有 \(count) 个节点的集群。输入 kubectl 或 help；Ctrl-D 离开。\n")[language]
   }
 
-  private func chosenWorld(isInteractive: Bool) throws -> LessonStart {
-    var start = LessonStart(.standard)
+  private func chosenWorld(isInteractive: Bool) throws -> Admitted<LessonStart> {
+    var start = Admitted<LessonStart>(builtIn: .standard)
     var release: Release = isInteractive ? .newest : .usual
     if let world {
       if let known = Worlds.named(world) {
-        start.setup = known
+        start = Admitted(builtIn: known)
       } else {
-        start = try WorldFiles.read(world, isRecorded: isInteractive || record != nil)
-        release = start.setup.release
+        start = try ReadPolicy.world(at: world, isRecorded: isInteractive || record != nil)
+        release = start.content.setup.release
       }
     }
     if let nodes {
       guard (1...5_000).contains(nodes) else {
         throw ExitError(option: "--nodes", outside: 1...5_000)
       }
-      start = LessonStart(.numbered(nodes))
+      start = Admitted(builtIn: .numbered(nodes))
     }
     if let kubernetes {
       guard let named = Release(named: kubernetes) else {
@@ -169,8 +170,8 @@ struct SandboxCommand: ParsableCommand {
       }
       release = named
     }
-    start.setup.use(release)
-    if let seed { start.setup.seed = seed }
+    start.use(release)
+    if let seed { start.use(seed: seed) }
     return start
   }
 }

@@ -44,7 +44,7 @@ enum CourseDisk {
     guard zipPath(of: folder) == nil else {
       return entry(path, in: folder).flatMap { $0.zip.folders[$0.path] }?.sorted()
     }
-    return path == "." || Disk.isInside(folder, path) ? Disk.list(folder + "/" + path) : nil
+    return Disk.isInside(folder, path) ? Disk.list(folder + "/" + path) : nil
   }
 
   /// A folder's name, which zipping it does not change.

@@ -13,6 +13,8 @@ struct Edition {
   }
 
   let material: Material
+  /// The files of installed content.
+  var content: Content?
   /// The digest of installed content; empty for a revision.
   var digest: String = ""
   /// The archived revision's name; nil for installed content.
@@ -43,14 +45,14 @@ final class Editions {
         throw missingCourse(for: start)
       }
       let lesson = try classroom.lesson(start.lesson)
-      edition = Edition(
-        material: .lesson(lesson), digest: Content(lesson, in: classroom.files).digest)
+      let content = Content(lesson, in: classroom.files)
+      edition = Edition(material: .lesson(lesson), content: content, digest: content.digest)
     } else {
       let practice = try classroom.practice(for: start.kind)
       let content = try PracticeFiles.reading { () throws(LessonProblem) in
         try Content(practice, mode: start.kind)
       }
-      edition = Edition(material: .practice(practice), digest: content.digest)
+      edition = Edition(material: .practice(practice), content: content, digest: content.digest)
     }
     loaded[start.subject] = edition
     return edition
@@ -81,6 +83,9 @@ final class Editions {
     let installed = Result { try self.installed(for: start) }
     let current = try? installed.get()
     if let current, current.digest == content { return [current] }
+    if let whole = unfiltered(for: start, installed: current), whole.digest == content {
+      return [whole]
+    }
     let archived = try revisions(for: start).reversed()
     let named = archived.first {
       content.isEmpty
@@ -105,6 +110,16 @@ final class Editions {
       editions.append(edition)
     }
     return editions.isEmpty ? [try installed.get()] : editions
+  }
+
+  /// The installed content with the files that its worlds leave out; nil if they leave out none.
+  private func unfiltered(for start: SessionStart, installed: Edition?) -> Edition? {
+    let key: String = "unfiltered " + start.subject
+    let mayOmitFiles: Bool = installed?.content?.attachments.omissions.isEmpty != true
+    if loaded[key] == nil, mayOmitFiles, !classroom.isBuiltIn {
+      loaded[key] = try? Editions(classroom.unfiltered()).installed(for: start)
+    }
+    return loaded[key]
   }
 
   /// A transcript never says where its course is, so the user has to.

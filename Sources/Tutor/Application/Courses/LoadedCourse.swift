@@ -38,6 +38,28 @@ package final class LoadedCourse {
     return try LoadedCourse(CourseFolder(other, lesson: namedLesson.flatMap(course.find)?.folder))
   }
 
+  /// The same course with every file of its worlds' folders, as releases before 0.10.0 read it.
+  func unfiltered() throws -> LoadedCourse {
+    var other: LessonFiles = files
+    other.folderFilter = nil
+    return try LoadedCourse(CourseFolder(other, lesson: namedLesson.flatMap(course.find)?.folder))
+  }
+
+  /// The files of some content, relative to the course. A scenario's folder stands for the files generated from it.
+  func storedPaths(of content: Content) -> [String] {
+    let paths: [String] = content.paths.map { path in
+      let folder: String = FolderWalks.parent(of: path)
+      let isGenerated: Bool =
+        files.scenarios[folder] != nil
+        && ["/lesson.yaml", "/en.md"].contains(where: path.hasSuffix)
+      let names: [Substring] = (isGenerated ? folder : path).split(separator: "/").filter {
+        $0 != "."
+      }
+      return names.joined(separator: "/")
+    }
+    return Set(paths).sorted()
+  }
+
   /// Questions, tasks and interview, or only what `quiz`, `exam` or `interview` needs.
   func practice(for mode: String? = nil) throws -> Practice {
     if let known = banks[nil] ?? banks[mode] { return known }

@@ -1,3 +1,4 @@
+import LessonContent
 import Resources
 import Transcripts
 import Typography
@@ -38,6 +39,7 @@ struct ReadNotices {
 
   private var pending: [Entry] = []
   private var told: Set<Entry> = []
+  private var omissions: [(location: String, reason: WorldFolder.Omission.Reason)] = []
 
   /// - Parameter isRepeated: true to tell it even if an earlier line did.
   mutating func add(
@@ -53,19 +55,31 @@ struct ReadNotices {
     for read in reads {
       switch read.access {
       case .whole(let text):
-        pending.append(Entry(reason: .recorded, path: read.path, grant: ""))
-        if Credentials.kind(of: text, at: [read.path]) != nil { add(.secret, read.path) }
+        addRecorded(read.path, text)
+        if read.isSecret { add(.secret, read.path) }
       case .excerpt: add(.excerpt, read.path, isRepeated: true)
       case .failed: add(.lost, read.path, isRepeated: true)
       }
     }
   }
 
+  mutating func addRecorded(_ path: String, _ text: String) {
+    pending.append(Entry(reason: .recorded, path: path, grant: ""))
+    let isSecret: Bool =
+      Credentials.isPersonal(path: path) || Credentials.kind(of: text, at: [path]) != nil
+    if isSecret { add(.secret, path) }
+  }
+
+  mutating func add(_ omitted: [WorldFolder.Omission], in files: LessonFiles) {
+    omissions += omitted.map { (files.location(of: $0.path), $0.reason) }
+  }
+
   /// The messages for a line. What was recorded comes last, where it is easiest to see.
   mutating func drain() -> [Text] {
-    defer { pending = [] }
-    return [courseMessage, refusalMessage, outsideMessage, lostMessage, recordedMessage].compactMap
-    { $0 }
+    defer { (pending, omissions) = ([], []) }
+    return [
+      courseMessage, refusalMessage, omissionMessage, outsideMessage, lostMessage, recordedMessage,
+    ].compactMap { $0 }
   }
 
   private func paths(_ reasons: Reason...) -> [String] {
@@ -123,6 +137,26 @@ struct ReadNotices {
       "kubestep：无法读取 \(names.chinese) 之前的副本：其内容未写入会话记录，而原文件已更改或无法校验。请重新构建或复制。")
   }
 
+  private var omissionMessage: Text? {
+    let groups: [Text] = WorldFolder.Omission.Reason.allCases.compactMap { reason in
+      let paths: [String] = omissions.filter { $0.reason == reason }.map {
+        TerminalSanitizer.line($0.location)
+      }
+      return Self.group(paths, label: reason.label)
+    }
+    guard !groups.isEmpty else { return nil }
+    return Text(
+      "kubestep: left out of the world: \(groups.map(\.english).joined(separator: "; ")). To include a file, name it in the world's files or urls.",
+      "kubestep：以下文件未放入环境：\(groups.map(\.chinese).joined(separator: "；"))。如需包含某个文件，请在环境的 files 或 urls 中写明。"
+    )
+  }
+
+  private static func group(_ paths: [String], label: Text) -> Text? {
+    guard !paths.isEmpty else { return nil }
+    let names: Text = list(paths)
+    return Text("\(names.english) (\(label.english))", "\(names.chinese)（\(label.chinese)）")
+  }
+
   /// One refusal gets its explanation, and several get a few words each.
   private var refusalMessage: Text? {
     let refused: [Entry] = pending.filter { $0.reason.refusal != nil }
@@ -135,11 +169,7 @@ struct ReadNotices {
         "kubestep：未从你的磁盘读取 \(name)。\(why.chinese)如需允许，请在启动 kubestep 时加上 --allow-read \(grant)")
     }
     let groups: [Text] = Reason.allCases.compactMap { reason in
-      guard let label = reason.refusal?.label, case let paths = paths(reason), !paths.isEmpty else {
-        return nil
-      }
-      let names: Text = Self.list(paths)
-      return Text("\(names.english) (\(label.english))", "\(names.chinese)（\(label.chinese)）")
+      reason.refusal.flatMap { Self.group(paths(reason), label: $0.label) }
     }
     return Text(
       "kubestep: did not read \(groups.map(\.english).joined(separator: "; ")). To allow one, start kubestep with --allow-read PATH",

@@ -1,323 +1,146 @@
 import Cluster
-import Files
-import Platform
+import LessonContent
+import Lessons
+import PracticeSessions
+import Resources
+import Synchronization
+import Transcripts
 import Tree
 
-/// Decides what a session may read from the real disk. Every read by the model passes through `read`.
+/// Content that may enter a transcript, with the paths that `transcript` lists for it.
 ///
-/// A replay takes its files from the transcript, so these rules never change a grade.
+/// A recording accepts files only in this form, and only this source file can create one.
+struct Admitted<Content> {
+  fileprivate(set) var content: Content
+  /// Empty if nothing in it comes from the user's computer. A folder's listing ends in `/`.
+  let paths: [String]
+
+  fileprivate init(_ content: Content, paths: [String] = []) {
+    (self.content, self.paths) = (content, paths)
+  }
+}
+
+/// The only way from the user's computer into a transcript: for commands, worlds and imported questions.
 struct ReadPolicy {
-  typealias Result = (text: String?, problem: String)
-
-  /// The workstation has its own. Other folders of `/usr` and `/var`, such as `/var/www`, hold projects.
-  private static let systemFolders: [String] =
-    ["/bin", "/boot", "/dev", "/etc", "/lib", "/lib64", "/proc", "/run", "/sbin", "/snap", "/sys"]
-    + ["bin", "etc", "include", "lib", "lib64", "libexec", "sbin", "share"].flatMap {
-      ["/usr/" + $0, "/usr/local/" + $0]
-    }
-    + ["backups", "cache", "crash", "db", "lib", "lock", "log", "mail", "run", "snap", "spool"].map
-  { "/var/" + $0 }
-  private static let projectFiles: [String] = [
-    "compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml", "Dockerfile",
-    "kustomization.yaml", "Chart.yaml",
-  ]
-  private static let searchLimit: Int = 8 << 20
-  private static let missing: Result = (nil, SystemError.notFound.text.english)
-
-  /// True in assignments and exams, which read only the start folder and the allowed paths.
-  var isConfined: Bool = false
-  var course = CourseGuard()
-  var walks = FolderWalks()
-  var notices = ReadNotices()
-
-  private let allowed: [String]
-  private let start: String = Disk.realPath(".") ?? "/"
-  private let home: String = Disk.realPath(Disk.homeFolder) ?? Disk.homeFolder
-  private var rules = WalkRules { Disk.read($0).text }
-  /// The bytes that `grep -r` may still search in this line.
-  private var searchBudget: Int = searchLimit
-  /// Built on first use in each line, since the learner can log in somewhere meanwhile.
-  private var stores: StoreIndex?
-  /// The resolved paths of the files that were read.
-  private var known: Set<String> = []
-  /// What `save` wrote, by resolved path. It came from the model, so it is no secret.
-  private var saved: [String: String] = [:]
-
-  init(allowing allowed: [String]) { self.allowed = allowed }
-
-  mutating func begin(_ line: String, running: [Int]) {
-    (stores, rules, searchBudget) = (nil, WalkRules(read: rules.read), Self.searchLimit)
-    walks.begin(line, running: running)
+  /// The response to a program's request for a file, a listing or metadata.
+  struct Response {
+    let request: String
+    let text: String?
+    let problem: String
   }
 
-  mutating func noteSaved(_ path: String, _ bytes: [UInt8]) {
-    if let real = Disk.realPath(path) { saved[real] = String(fileBytes: bytes) }
+  private var rules: ReadRules
+
+  init(allowing allowed: [String]) { rules = ReadRules(allowing: allowed) }
+
+  // MARK: Commands
+
+  /// Keeps an assignment's course from being read.
+  mutating func protect(_ course: CourseGuard) { rules.course = course }
+
+  /// - Parameter isConfined: true if the line may read only the start folder and the allowed paths.
+  mutating func begin(_ line: String, in session: any Session, isConfined: Bool) {
+    rules.isConfined = isConfined
+    rules.begin(line, running: session.console.world.runningCommands)
   }
 
-  /// Like `Disk.read`, for a path that is absolute or relative to the start folder.
-  mutating func read(_ request: String, in walk: DiskWalk?) -> Result {
-    if let query = DiskQuery(request: request) { return respond(to: query) }
-    if request.hasSuffix("//") { return modes(in: String(request.dropLast(2))) }
-    let isListing: Bool = request.hasSuffix("/")
-    let path: String = isListing && request != "/" ? String(request.dropLast()) : request
-    guard !path.utf8.contains(0) else { return Self.missing }
-    let real: String
-    do { real = try FileSystem.realPath(path) } catch {
-      return isSimulated(path) ? Self.missing : (nil, error.text.english)
-    }
-    if let text = saved[real], !isListing, Disk.read(real).text == text { return (text, "") }
-    // Even an exam may learn that a path such as `/opt` is a folder, in order to write below it.
-    if let reason = refusal(of: path, real),
-      reason != .confined || isListing || !Disk.isFolder(real)
-    {
-      if reason == .simulated, isListing { walks.noteSimulatedListing(of: path) }
-      return refuse(path, real, reason, in: walk)
-    }
-    guard Disk.isFolder(real) || Disk.isRegularFile(real) else {
-      return (nil, SystemError.notSupported.text.english)
-    }
-    // A link to a folder above it would make a walk endless.
-    let parents: ArraySlice<String> =
-      isListing ? WalkRules.chain(from: ".", to: path).dropLast() : []
-    if parents.contains(where: { Disk.realPath($0)?.isWithin(real) == true }) { return ("", "") }
-    let result: Result = Disk.read(isListing && real != "/" ? real + "/" : real)
-    guard let text = result.text else { return result }
-    if isListing {
-      walks.noteListing(of: path)
-    } else {
-      let kind: Credentials.Kind? = Credentials.kind(of: text, at: [path, real])
-      let isGranted: Bool = allowed.contains(where: real.isWithin)
-      if let kind, !isGranted, isPersonal(kind, real, walk) {
-        return refuse(path, real, .credential, in: walk)
-      }
-      var rules: WalkRules = self.rules
-      defer { self.rules = rules }
-      if let refusal = admit(text, of: kind, at: path, real, isGranted, walk, &rules) {
-        return refusal
-      }
-    }
-    if !real.isWithin(start) { notices.add(.outside, isListing && real != "/" ? real + "/" : real) }
-    return result
-  }
-
-  /// Like `read`, for the browser's uploads. Only a walk leaves any of them out.
-  mutating func read(
-    _ request: String, in walk: DiskWalk?, from uploads: @escaping (String) -> Result?
-  )
-    -> Result?
+  mutating func read(_ request: String, from source: FileSource, for session: any Session)
+    -> Admitted<Response>
   {
-    if let query = DiskQuery(request: request) {
-      let isStatus: Bool = query.glob.isEmpty
-      let folder: String = isStatus ? FolderWalks.parent(of: query.path) : query.path
-      guard let listing = uploads(folder + "/")?.text else { return nil }
-      let names: [String] = listing.split(separator: "\n").map { String($0.prefix { $0 != "/" }) }
-      let rows: String = query.rows(
-        isStatus ? names.filter { $0 == FilePath.split(query.path).name } : names,
-        budget: &searchBudget,
-        node: { FileNode(uploads(folder + "/" + $0)?.text.map { .text($0) } ?? .folder) },
-        text: { uploads(folder + "/" + $0)?.text })
-      noteFound(rows, by: query)
-      return rows.isEmpty ? nil : (rows, "")
-    }
-    guard !request.hasSuffix("/"), let text = uploads(request)?.text else {
-      return uploads(request)
-    }
-    var rules = WalkRules { uploads($0)?.text }
-    let kind: Credentials.Kind? =
-      Credentials.isPersonal(path: request) ? .personal : Credentials.kind(of: text, at: [request])
-    return admit(text, of: kind, at: request, request, false, walk, &rules) ?? (text, "")
+    rules.walks.resume(session.console.world.commands(waitingFor: request))
+    let (text, problem): ReadRules.Result = source.read(
+      request, in: session.console.walk(waitingFor: request), &rules)
+    return Admitted(
+      Response(request: request, text: text, problem: problem),
+      paths: RecordedFiles.paths(revealedBy: text, for: request))
   }
 
-  /// Applies the rules for walks to a file, and returns its refusal or notes that it was read.
-  private mutating func admit(
-    _ text: String, of kind: Credentials.Kind?, at path: String, _ real: String, _ isGranted: Bool,
-    _ request: DiskWalk?, _ rules: inout WalkRules
-  ) -> Result? {
-    let isDeferred: Bool = request?.purpose.defersContents == true
-    // Compose opens an env file by its name.
-    let walk: DiskWalk? = request?.purpose == .variables ? nil : request
-    let purpose: DiskWalk.Purpose? = walk?.purpose
-    // `tar cf a.tar *` starts a walk at each name that the glob came across.
-    let given: String? = (walk?.root).flatMap {
-      walks.hasFound($0) && !walks.mentions($0) ? walks.root(of: $0) : $0
-    }
-    if let root = given ?? walks.root(of: path), root != path, !known.contains(real),
-      !walks.isNamed(path, below: root), walk != nil || !walks.isReadByCompose(path)
-    {
-      // A link does not get around an ignore file.
-      let target: String = real.isWithin(start) ? String(real.dropFirst(start.count + 1)) : real
-      let isLinked: Bool = target != path && (root == "." ? target != real : target.isWithin(root))
-      if !isGranted, purpose != .chart, walk != nil || walks.hasFound(path),
-        let part = rules.ignoredPart(of: path, below: root, isBuild: purpose == .building)
-          ?? (isLinked ? rules.ignoredPart(of: target, below: root, isBuild: false) : nil)
-      {
-        return refuse(part, part, .ignored, in: walk)
-      }
-      let isNamed = { [walks] (folder: String) in
-        purpose == .building ? walks.isCopied(folder, below: root) : folder == root
-      }
-      if !isGranted, purpose == .copying || purpose == .building || walks.hasFound(path),
-        purpose != .chart, purpose != .reading,
-        let part = rules.gitIgnoredPart(of: path, below: root)
-          ?? (isLinked ? rules.gitIgnoredPart(of: target, below: root) : nil),
-        !isNamed(part), !walks.refers(to: path, in: part, below: root),
-        !rules.isInChosenFolder(path, below: root, isNamed: isNamed)
-      {
-        return refuse(part, part, .ignored, in: walk)
-      }
-      if let kind, !isGranted,
-        !rules.admits(kind, at: path, below: root, for: purpose, isNamed: isNamed)
-      {
-        return refuse(path, real, .unnamed, in: walk)
-      }
-    }
-    if purpose == .reading { notices.add(.recorded, path) }
-    if kind != nil, !isDeferred { notices.add(.secret, path) }
-    if walk == nil { walks.noteRead(text, at: path) }
-    known.insert(real)
-    return nil
-  }
-
-  private mutating func respond(to query: DiskQuery) -> Result {
-    let path: String = query.path
-    guard !path.utf8.contains(0), let real = Disk.realPath(path) else { return Self.missing }
-    let reason: ReadNotices.Reason? = refusal(of: path, real)
-    var budget: Int = searchBudget
-    defer { searchBudget = budget }
-    // The model follows a status that fails with a read, which gives the reason.
-    if query.glob.isEmpty {
-      guard reason == nil || Credentials.versionControlPart(of: path) == path && !isConfined else {
-        return Self.missing
-      }
-      if !real.isWithin(start), !Disk.isFolder(real) { notices.add(.outside, real) }
-      return (query.rows(["-"], budget: &budget, node: { _ in Disk.node(real) }) { _ in nil }, "")
-    }
-    if reason == .simulated { walks.noteSimulatedListing(of: path) }
-    guard reason != .simulated, Disk.isFolder(real) else { return Self.missing }
-    if let reason { return refuse(path, real, reason, in: nil) }
-    let prefix: String = path == "." ? "" : path + "/"
-    let names: [String] = (Disk.list(real) ?? []).filter { !isSimulated(prefix + $0) }
-    let rows: String = query.rows(names, budget: &budget, node: { Disk.node(prefix + $0) }) {
-      name in
-      guard let file = Disk.realPath(prefix + name) else { return nil }
-      guard let reason = refusal(of: prefix + name, file) else { return Disk.read(file).text }
-      return refuse(prefix + name, file, reason, in: nil).text
-    }
-    noteFound(rows, by: query)
-    if !rows.isEmpty, !real.isWithin(start) { notices.add(.outside, real + "/") }
-    return (rows, "")
-  }
-
-  /// A glob such as `*.env` names its files, but `*` only comes across them.
-  private mutating func noteFound(_ rows: String, by query: DiskQuery) {
-    guard !query.glob.isEmpty, !query.glob.contains(where: \.isLetter) else { return }
-    for (name, _) in DiskQuery.entries(in: rows) {
-      walks.noteFound(query.path == "." ? name : query.path + "/" + name)
+  /// Loads the files that a resumed session has copied but not read yet. It records nothing.
+  func reload(_ deferred: DeferredFiles, from source: FileSource, isConfined: Bool) {
+    var rules: ReadRules = rules
+    rules.isConfined = isConfined
+    deferred.reload { path in
+      source.uploads?(path)?.text ?? (source.readsDisk ? rules.read(path, in: nil).text : nil)
     }
   }
 
-  /// Outside the start folder, only the entries that the command already knows are revealed.
-  private mutating func modes(in folder: String) -> Result {
-    guard let real = Disk.realPath(folder.isEmpty ? "/" : folder) else { return Self.missing }
-    if walks.hasListed(folder) || real.isWithin(start) && refusal(of: folder, real) == nil {
-      return Disk.read(real + "//")
-    }
-    let rows: [Substring] = (Disk.read(real + "//").text ?? "").split(separator: "\n").filter {
-      let path: String = real + "/" + $0.drop { $0 != " " }.dropFirst()
-      return known.contains(path) || walks.mentions(path) && refusal(of: path, path) == nil
-    }
-    return (rows.map { $0 + "\n" }.joined(), "")
+  /// Notes text from the editor, which can name files.
+  mutating func noteEdited(_ text: String) { rules.walks.noteWritten(text) }
+
+  mutating func noteSaved(_ path: String, _ bytes: [UInt8]) { rules.noteSaved(path, bytes) }
+
+  /// The notices for a finished line.
+  mutating func notices(after reads: [LineRecord.Read]) -> [Text] {
+    rules.notices.add(reads)
+    return rules.notices.drain()
   }
 
-  private mutating func refuse(
-    _ path: String, _ real: String, _ reason: ReadNotices.Reason, in walk: DiskWalk?
-  ) -> Result {
-    let isCopy: Bool = walk?.purpose == .copying || walk?.purpose == .building
-    let problem: String = isCopy && walk?.root != path ? DiskWalk.omitted : FileProblem.denied.text
-    let isAsked: Bool = walks.mentions(path)
-    // Programs probe for system files that the learner never asked about.
-    if reason != .simulated || isAsked && !path.isWithin("/dev") || !path.hasPrefix("/") {
-      notices.add(reason, path, allowing: real, isRepeated: isAsked)
+  // MARK: The start of a session
+
+  /// Reads a world, and prints what it leaves out of its folders.
+  ///
+  /// - Parameter isRecorded: true to also name the files that a transcript of this world holds.
+  static func world(at path: String, isRecorded: Bool) throws -> Admitted<LessonStart> {
+    let source = try WorldSource(path)
+    let read = Mutex<[String: String]>([:])
+    let world: LessonStart = try source.world { location, text in
+      read.withLock { $0[location] = text }
     }
-    return reason == .simulated ? Self.missing : (nil, problem)
+    let files: [(key: String, value: String)] = read.withLock { $0.sorted { $0.key < $1.key } }
+    var notices = ReadNotices()
+    notices.add(world.omissions, in: source.files)
+    if isRecorded { for (location, text) in files { notices.addRecorded(location, text) } }
+    for notice in notices.drain() { CLIMessages.message(notice[CLIMessages.language] + "\n") }
+    return Admitted(world, paths: [source.location] + files.map(\.key))
   }
 
-  // MARK: Rules
+  /// Reads a file of questions, in the form that a transcript stores.
+  static func questions(at path: String, _ language: Language) throws -> Admitted<String> {
+    Admitted(Practice.text(of: try Exchange.read(path, language)), paths: [path])
+  }
+}
 
-  private mutating func refusal(of path: String, _ real: String) -> ReadNotices.Reason? {
-    if course.covers(real) { return .course }
-    let grants: [String] = allowed.filter(real.isWithin)
-    if isSimulated(path) || isSystem(real) {
-      // Allowing `/` or the start folder does not put the real files in place of the simulated ones.
-      let isGranted: Bool = grants.contains { grant in
-        isSystem(grant) || !isSystem(real) && !start.isWithin(grant)
-      }
-      return isGranted ? nil : .simulated
-    }
-    // Allowing a project does not allow its history.
-    if let repository = repository(holding: real) ?? Credentials.versionControlPart(of: path),
-      !grants.contains(where: { $0 == real || $0.isWithin(repository) })
-    {
-      return .versionControl
-    }
-    guard grants.isEmpty else { return nil }
-    if walks.isFoundInSimulatedFolder(path) { return .simulated }
-    let index: StoreIndex = stores ?? StoreIndex(in: [home, start])
-    stores = index
-    if Credentials.isPersonal(path: path) || Credentials.isPersonal(path: real)
-      || index.contains(real)
-    {
-      return .credential
-    }
-    return isConfined && !real.isWithin(start) ? .confined : nil
+extension Admitted<ReadPolicy.Response> {
+  /// A request that fails, and so reveals nothing.
+  init(failing request: String, problem: String) {
+    self.init(ReadPolicy.Response(request: request, text: nil, problem: problem))
   }
 
-  /// The version control folder or bare Git repository that a resolved path is in.
-  private func repository(holding real: String) -> String? {
-    if let part = Credentials.versionControlPart(of: real) { return part }
-    let folder: String? = (real + "/").firstRange(of: ".git/").map {
-      String((real + "/")[..<$0.upperBound].dropLast())
-    }
-    return folder.flatMap { Disk.isRegularFile($0 + "/HEAD") ? $0 : nil }
+  /// A page of `docs`, which is built from the course and not read from a file.
+  init(_ request: String, page: DocsRequest, in library: DocsLibrary) {
+    let (text, problem): FrontEnd.File = library.page(on: page.topic)
+    self.init(ReadPolicy.Response(request: request, text: text, problem: problem))
+  }
+}
+
+extension Admitted<LessonStart> {
+  init(builtIn setup: WorldSetup) { self.init(LessonStart(setup)) }
+
+  mutating func use(_ release: Release) { content.setup.use(release) }
+  mutating func use(seed: UInt64) { content.setup.seed = seed }
+}
+
+extension SessionStart {
+  mutating func embed(_ world: Admitted<LessonStart>) {
+    embed(world.content.tree, as: "world", from: world.paths)
   }
 
-  /// True for a secret that is refused even when a command names it.
-  private func isPersonal(_ kind: Credentials.Kind, _ real: String, _ walk: DiskWalk?) -> Bool {
-    if kind == .manifest || kind == .suspect { return false }
-    if kind == .personal { return true }
-    if walk?.purpose == .chart { return false }
-    // Cloud providers hand out SSH keys as `.pem` files too. A TLS key has a certificate beside it.
-    return !isInProject(real)
-      || kind == .tlsKey && real.hasSuffix(".pem")
-        && !rules.hasCertificate(in: Disk.folder(of: real))
+  mutating func embed(questions: Admitted<String>) {
+    embed(.string(questions.content), as: "questions", from: questions.paths)
   }
 
-  /// True for a path that the workstation owns, whatever the disk has.
-  private func isSimulated(_ path: String) -> Bool {
-    if path.hasPrefix("/") { return isSystem(path) }
-    // Projects keep Dockerfiles in a `.docker` of their own.
-    return path.isWithin(".kube") || path.isWithin(".ssh")
-      || path.isWithin(".docker") && (start == home || Credentials.isPersonal(path: path))
+  /// The files whose content is in the start record. Records before 0.10.0 name none, so those show their world's paths.
+  var embeddedPaths: [String] {
+    if let paths = setup["files"]?.array { return paths.compactMap(\.string) }
+    guard let world = setup["world"] else { return [] }
+    let files: [Value] = ([world] + world.list("images")).flatMap { $0.list("files") }
+    return files.compactMap { $0["path"]?.string } + (world["urls"]?.object?.names ?? [])
   }
 
-  private func isSystem(_ path: String) -> Bool {
-    if ["/usr", "/usr/local", "/var"].contains(path) { return true }
-    guard let folder = Self.systemFolders.first(where: path.isWithin) else { return false }
-    let isExample: Bool =
-      path.hasPrefix("/usr/") && [".yaml", ".yml"].contains(where: path.hasSuffix)
-    let projects: [String] = [start, home, "/dev/shm", "/run/media"].filter {
-      $0 != folder && $0.isWithin(folder) && folder != "/proc" && folder != "/sys"
-    }
-    return !isExample && !projects.contains(where: path.isWithin)
-  }
-
-  /// True in the start folder, and up to one level below a Compose file, Dockerfile or kustomization.
-  private func isInProject(_ real: String) -> Bool {
-    let folder: String = Disk.folder(of: real)
-    return real.isWithin(start)
-      || [folder, Disk.folder(of: folder)].contains { project in
-        !home.isWithin(project)
-          && Self.projectFiles.contains { Disk.isRegularFile(project + "/" + $0) }
-      }
+  private mutating func embed(_ content: Value, as key: String, from paths: [String]) {
+    // The key comes first, as in the records of earlier releases.
+    setup = .object(
+      Fields([(key, content)] + (setup.object ?? Fields()).map { ($0.key, $0.value) }))
+    if !paths.isEmpty { setup["files"] = .array(paths.map(Value.string)) }
   }
 }

@@ -8,13 +8,20 @@ struct RecordedFiles {
   private var paths: Set<String> = []
   private var excerpts: Set<String> = []
   private var copies: Set<String> = []
+  /// The files of a course on this computer. The transcript has what the session showed of them.
+  var coursePaths: [String] = []
 
-  init() {}
+  init(_ start: SessionStart?) { paths = Set(start?.embeddedPaths ?? []) }
 
   init(_ transcript: Transcript) {
+    self.init(transcript.start)
     for line in transcript.lines {
       for file in line.record.files {
-        if file.metadata == nil { add(file.path, file.text) } else { addCopy(of: file.path) }
+        if file.metadata == nil {
+          add(paths: Self.paths(revealedBy: file.text, for: file.path))
+        } else {
+          addCopy(of: file.path)
+        }
       }
       add(line.record.reads)
     }
@@ -32,24 +39,38 @@ struct RecordedFiles {
     }
   }
 
-  mutating func add(_ path: String, _ text: String?) {
-    guard DocsRequest(request: path) == nil else { return }
-    if let query = DiskQuery(request: path) {
-      guard let text, !text.isEmpty, !query.glob.isEmpty || !text.hasSuffix("/\n") else { return }
-      paths.insert((query.glob.isEmpty ? FolderWalks.parent(of: query.path) : query.path) + "/")
-      return
+  mutating func add(paths: [String]) { self.paths.formUnion(paths) }
+
+  /// The file or the folder listing that a response holds, if any.
+  static func paths(revealedBy text: String?, for request: String) -> [String] {
+    guard let text, DocsRequest(request: request) == nil else { return [] }
+    if let query = DiskQuery(request: request) {
+      guard !text.isEmpty, !query.glob.isEmpty || !text.hasSuffix("/\n") else { return [] }
+      return [(query.glob.isEmpty ? FolderWalks.parent(of: query.path) : query.path) + "/"]
     }
-    guard let text, !text.isEmpty || !path.hasSuffix("/") else { return }
+    guard !text.isEmpty || !request.hasSuffix("/") else { return [] }
     // A folder's modes reveal no more than its listing.
-    paths.insert(path.hasSuffix("//") ? String(path.dropLast()) : path)
+    return [request.hasSuffix("//") ? String(request.dropLast()) : request]
   }
 
   /// A heading and a line for each path.
   func summary(_ language: Language) -> String {
-    guard !paths.isEmpty || !copies.isEmpty else {
-      return Text(
-        "The transcript contains no files from your computer.\n", "会话记录中没有来自你电脑的文件。\n")[language]
-    }
+    let text: String = fileSummary(language) + courseSummary(language)
+    let nothing = Text(
+      "The transcript contains no files from your computer.\n", "会话记录中没有来自你电脑的文件。\n")
+    return text.isEmpty ? nothing[language] : text
+  }
+
+  private func courseSummary(_ language: Language) -> String {
+    guard !coursePaths.isEmpty else { return "" }
+    let heading = Text(
+      "The transcript contains what the session showed of these course files:\n",
+      "会话记录中含有以下课程文件在会话中显示过的内容：\n")
+    return heading[language] + coursePaths.map { "  \(TerminalSanitizer.line($0))\n" }.joined()
+  }
+
+  private func fileSummary(_ language: Language) -> String {
+    guard !paths.isEmpty || !copies.isEmpty || !excerpts.isEmpty else { return "" }
     let heading = Text(
       "The transcript contains these files from your computer:\n", "会话记录中含有以下来自你电脑的文件：\n")
     let listing: String = Text(" (file names only)", "（仅文件名）")[language]

@@ -13,7 +13,7 @@ struct WalkRules {
     "Chart.yaml", ".git/",
   ]
   /// Ignore files often list themselves and the files that define the build.
-  private static let buildFiles: [String] = [
+  static let buildFiles: [String] = [
     ".dockerignore", ".gitignore", ".helmignore", "Dockerfile", "compose.yaml", "compose.yml",
     "docker-compose.yaml", "docker-compose.yml",
   ]
@@ -86,7 +86,7 @@ struct WalkRules {
     isNamed: (String) -> Bool
   ) -> Bool {
     let isCopy: Bool = purpose == .copying || purpose == .building
-    if purpose == .chart || kind == .manifest && !isCopy { return true }
+    if purpose?.isForChart == true || kind == .manifest && !isCopy { return true }
     guard isInChosenFolder(path, below: root, isNamed: isNamed) else { return false }
     let (folder, name): (String, String) = FilePath.split(path)
     let folderName: String = FilePath.split(folder).name.lowercased()
@@ -95,7 +95,12 @@ struct WalkRules {
       || kind != .tlsKey && purpose == .reading && !name.hasPrefix(".")
   }
 
-  func hasCertificate(in folder: String) -> Bool {
+  /// Cloud providers hand out SSH keys as `.pem` files too. A TLS key has a certificate beside it.
+  func isSSHKey(_ kind: Credentials.Kind, at path: String) -> Bool {
+    kind == .tlsKey && path.hasSuffix(".pem") && !hasCertificate(in: FolderWalks.parent(of: path))
+  }
+
+  private func hasCertificate(in folder: String) -> Bool {
     names(in: folder).filter {
       [".crt", ".cer", ".cert", ".csr", ".pem"].contains(where: $0.hasSuffix)
     }

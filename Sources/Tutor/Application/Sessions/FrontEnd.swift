@@ -1,7 +1,6 @@
 import Console
 import Lessons
 import Resources
-import Transcripts
 
 import struct Cluster.Edit
 
@@ -25,24 +24,21 @@ protocol FrontEnd {
   func screen(_ language: Language) -> Screen?
   func error(for refusal: OpeningRefusal) -> any Error
 
-  /// - Parameter isConfined: true if the line may read only the start folder and the allowed paths.
-  func willRun(_ line: String, in session: any Session, isConfined: Bool)
+  func willRun(_ line: String, in session: any Session)
   func report(progress: String)
   /// A resource limit that the running line has exceeded, which rolls the line back.
   func exceededLimit(_ session: any Session, isRunning: Bool) -> Text?
-  func didRun(_ line: String, in session: any Session, reads: [LineRecord.Read])
+  func didRun(_ line: String, in session: any Session)
 
-  /// Keeps an assignment's course from being read.
-  func protect(_ course: CourseGuard)
-  func read(_ path: String, for session: any Session) -> File
-  /// Loads the files that a resumed session has copied but not read yet. It records nothing.
-  func reload(_ deferred: DeferredFiles, isConfined: Bool)
+  var fileSource: FileSource { get }
+  /// Shows a notice about files that were read or left out. It is not recorded.
+  func announce(_ notice: String)
   /// Nil leaves the editor open, and the line waits for `SessionDriver.finishEdit`.
   func edit(_ edit: Edit, _ language: Language) -> File?
   /// Nil leaves the question open, and the line waits for `SessionDriver.finishWait`.
   func askToKeepWaiting(_ language: Language) -> Bool?
-  /// Returns the files that could not be written. The session reads `wanted` next.
-  func write(_ files: [(path: String, bytes: [UInt8])], wanted: String?, _ language: Language)
+  /// Returns the files that could not be written.
+  func write(_ files: [(path: String, bytes: [UInt8])], _ language: Language)
     -> [(path: String, problem: String)]
 
   /// Starts or stops the live view, and returns the exit code.

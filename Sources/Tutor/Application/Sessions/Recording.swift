@@ -16,7 +16,7 @@ final class Recording {
   /// The file that holds the session as far as `stop`.
   private(set) var stoppedPath: String?
 
-  private(set) var diskFiles = RecordedFiles()
+  private(set) var diskFiles: RecordedFiles
   private(set) var deferredFiles = DeferredFiles()
   var requests = RequestLog()
   private(set) var inputCount: Int = 0
@@ -47,6 +47,7 @@ final class Recording {
     self.files = files
     startDate = header.timestamp
     lastDate = header.timestamp
+    diskFiles = RecordedFiles(start)
     write(lines)
     sync()
   }
@@ -101,15 +102,21 @@ final class Recording {
     write(recorder.question(text, typed: line, reply: reply, session, at: now))
   }
 
-  func read(_ path: String, _ text: String?, problem: String) {
-    if stoppedPath == nil { diskFiles.add(path, text) }
-    recorder.read(path, text, problem: problem)
+  /// Lists the files of the session's course with the recorded ones.
+  func list(coursePaths: [String]) { diskFiles.coursePaths = coursePaths }
+
+  func record(_ file: Admitted<ReadPolicy.Response>) {
+    if stoppedPath == nil { diskFiles.add(paths: file.paths) }
+    recorder.read(file.content.request, file.content.text, problem: file.content.problem)
   }
 
   /// Records a file's metadata, and keeps its content in memory.
-  func deferFile(_ path: String, _ text: String, isEnvFile: Bool) -> DeferredFile {
+  ///
+  /// - Parameter isSecret: true if the command treats the file as a secret, whatever it looks like.
+  func deferFile(_ admitted: Admitted<ReadPolicy.Response>, isSecret: Bool) -> DeferredFile {
+    let (path, text): (String, String) = (admitted.content.request, admitted.content.text ?? "")
     let file: DeferredFile = deferredFiles.file(
-      at: path, holding: text, isSecret: isEnvFile || Credentials.kind(of: text, at: [path]) != nil)
+      at: path, holding: text, isSecret: isSecret || Credentials.kind(of: text, at: [path]) != nil)
     if stoppedPath == nil { diskFiles.addCopy(of: path) }
     recorder.deferred(file)
     return file

@@ -20,7 +20,7 @@ struct Resumption {
   let wasInterrupted: Bool
   /// The last inputs with their output, for a front end that shows what came before.
   private(set) var recentTurns: [Turn] = []
-  private let start: SessionStart
+  let start: SessionStart
   let deferredFiles: DeferredFiles
   /// The opening page, if no input has sealed it into the transcript yet.
   private let unrecordedScreen: String

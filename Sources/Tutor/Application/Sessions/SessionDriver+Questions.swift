@@ -4,6 +4,8 @@ import Lessons
 import Resources
 import Simulation
 
+import struct Cluster.DocsRequest
+
 extension SessionDriver {
   /// Answers and records a question, and returns the exit code.
   @discardableResult
@@ -26,15 +28,15 @@ extension SessionDriver {
     return reply.command.map { runCommand(in: $0) ?? take($0) } ?? reply.exit
   }
 
-  func docsPage(on topic: String) -> FrontEnd.File {
+  func docs(_ page: DocsRequest, requestedAs request: String) -> Admitted<ReadPolicy.Response> {
     guard allowsDocs() else {
       let refusal = Text(
         "docs: closed for this assignment; use kubectl explain and --help",
         "docs：本作业不允许查阅；请使用 kubectl explain 和 --help")
-      return (nil, refusal[session.language])
+      return Admitted(failing: request, problem: refusal[session.language])
     }
-    return DocsLibrary(Course.searched(from: session.course), language: session.language)
-      .page(on: topic)
+    let library = DocsLibrary(Course.searched(from: session.course), language: session.language)
+    return Admitted(request, page: page, in: library)
   }
 
   /// The index for the session's language; nil if it was requested before or cannot be used.

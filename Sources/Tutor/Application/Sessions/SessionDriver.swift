@@ -29,6 +29,7 @@ final class SessionDriver<Front: FrontEnd> {
   private(set) var session: any Session
   let recording: Recording
   let frontEnd: Front
+  var policy = ReadPolicy(allowing: AllowReadOptions.allowed)
   var question: Question?
   /// The lines so far of a command with an open quote or a here-document.
   var pendingCommand = PendingCommand("")
@@ -184,7 +185,8 @@ final class SessionDriver<Front: FrontEnd> {
     // The browser's session does this itself, because it also keeps a deadline.
     if !frontEnd.isStateless { followExtension() }
     recording.typed(line, as: reading, &session)
-    frontEnd.willRun(line, in: session, isConfined: isAssignment || session.mode.isRestricted)
+    frontEnd.willRun(line, in: session)
+    policy.begin(line, in: session, isConfined: isAssignment || session.mode.isRestricted)
     // Keeping a copy duplicates the history on each line, so it is done only where Ctrl-C needs it.
     running = (reading ?? line, frontEnd.isInteractive ? session : nil)
     hasFileProblem = false
@@ -209,6 +211,7 @@ final class SessionDriver<Front: FrontEnd> {
   }
 
   private func supply(_ edited: FrontEnd.File) {
+    policy.noteEdited(edited.text ?? "")
     recording.edited(edited.text, problem: edited.problem)
     session.supply(edited: edited.text, problem: edited.problem)
   }
@@ -228,7 +231,9 @@ final class SessionDriver<Front: FrontEnd> {
   private func finishLine() -> Int32 {
     guard let line = running.take()?.line else { return session.exit }
     savePoint.session = nil
-    frontEnd.didRun(line, in: session, reads: recording.recordReads())
+    let notices: [Text] = policy.notices(after: recording.recordReads())
+    frontEnd.didRun(line, in: session)
+    for notice in notices { frontEnd.announce(notice[session.language]) }
     writeFiles()
     recording.finished(session)
     showExamResult()
@@ -310,18 +315,21 @@ final class SessionDriver<Front: FrontEnd> {
   }
 
   private func supply(file path: String) {
-    let found: FrontEnd.File =
-      DocsRequest(request: path).map { docsPage(on: $0.topic) } ?? writeFiles(wanted: path).map {
-        (nil, $0)
-      } ?? frontEnd.read(path, for: session)
-    if let text = found.text, !text.isEmpty, !path.hasSuffix("/"), DiskQuery(request: path) == nil,
+    let file: Admitted<ReadPolicy.Response> = read(path)
+    let text: String? = file.content.text
+    if text?.isEmpty == false, !path.hasSuffix("/"), DiskQuery(request: path) == nil,
       let purpose = session.console.walk(waitingFor: path)?.purpose, purpose.defersContents
     {
-      return session.supply(
-        deferred: recording.deferFile(path, text, isEnvFile: purpose == .variables))
+      return session.supply(deferred: recording.deferFile(file, isSecret: purpose.isNamedSecret))
     }
-    recording.read(path, found.text, problem: found.problem)
-    session.supply(file: path, found.text, problem: found.problem)
+    recording.record(file)
+    session.supply(file: path, text, problem: file.content.problem)
+  }
+
+  private func read(_ path: String) -> Admitted<ReadPolicy.Response> {
+    if let page = DocsRequest(request: path) { return docs(page, requestedAs: path) }
+    if let problem = writeFiles(wanted: path) { return Admitted(failing: path, problem: problem) }
+    return policy.read(path, from: frontEnd.fileSource, for: session)
   }
 
   /// Takes the current line back, and returns false because it has ended.
@@ -341,7 +349,12 @@ final class SessionDriver<Front: FrontEnd> {
   /// Writes the files that the session has handed out; the problem with the one that it reads back is for it to tell.
   @discardableResult
   private func writeFiles(wanted: String? = nil) -> String? {
-    let failures = frontEnd.write(session.drainFiles(), wanted: wanted, session.language)
+    let files: [(path: String, bytes: [UInt8])] = session.drainFiles()
+    let failures: [(path: String, problem: String)] = frontEnd.write(files, session.language)
+    for file in files where file.path == wanted && !failures.contains(where: { $0.path == wanted })
+    {
+      policy.noteSaved(file.path, file.bytes)
+    }
     for (path, problem) in failures where path != wanted {
       hasFileProblem = true
       frontEnd.show(Span(.error, "kubestep: \(path): \(problem)\n"))

@@ -9,14 +9,12 @@ import Tree
 extension SessionFactory {
   /// The setup that a recording stores: the chosen questions or tasks, so that equal setups start equal sessions.
   static func setup(
-    chosen: [String], isPaced: Bool, minutes: Int? = nil, curriculum: Curriculum? = nil,
-    imported: String? = nil
+    chosen: [String], isPaced: Bool, minutes: Int? = nil, curriculum: Curriculum? = nil
   ) -> Value {
     var setup: Value = ["chosen": .array(chosen.map(Value.string)), "paced": .bool(isPaced)]
     Rules.current.mark(setup: &setup)
     if let curriculum { setup["curriculum"] = .string(curriculum.id) }
     if let minutes { setup["minutes"] = .int(Int64(minutes)) }
-    if let imported { setup["questions"] = .string(imported) }
     return setup
   }
 

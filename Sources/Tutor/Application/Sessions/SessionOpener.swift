@@ -11,7 +11,7 @@ import Transcripts
 /// |---|---|---|---|
 /// | An attempt without input | Is kept and resumed | Is removed | Is removed |
 /// | A finished attempt | Is resumed | Is resumed | Is not resumed |
-/// | Open in another window | Refused | Continues in a copy | Is not resumed |
+/// | Open in another window | Refused | Continues in a copy | Refused |
 /// | Cannot be saved | Refused | Warning | Warning |
 @MainActor
 struct SessionOpener<Front: FrontEnd> {
@@ -46,10 +46,12 @@ struct SessionOpener<Front: FrontEnd> {
   /// The attempts that may be resumed, best first.
   var attempts: [ProgressFiles.Attempt] {
     guard let progress else { return [] }
-    let saved: [ProgressFiles.Attempt] =
+    var saved: [ProgressFiles.Attempt] =
       isStrict
       ? lastSaved.map { [$0] } ?? []
       : progress.attempts(start.progressName, start.surroundings.language)
+    // With two windows, the practice that began first can be the one that was used last.
+    if !isLesson { saved.sort { ($0.date, $0.number) > ($1.date, $1.number) } }
     // A course may have a lesson with the name of a kind of practice.
     return ProgressFiles.attempts(saved, with: record, like: start)
       .filter { $0.transcript.start?.kind == start.kind }
@@ -125,6 +127,7 @@ struct SessionOpener<Front: FrontEnd> {
     let recording = Recording(header, start, [own, named].compactMap { $0 })
     if isStrict, recording.paths.isEmpty { own?.remove() }
     let driver: SessionDriver<Front> = try driver(session, recording)
+    listCourseFiles(of: start, in: driver)
     if !isStrict { driver.ownFile = own }
     return Opened(driver: driver)
   }
@@ -135,10 +138,12 @@ struct SessionOpener<Front: FrontEnd> {
   ) throws -> Opened? {
     guard let progress, let resumption = try resumption(accepts) else { return nil }
     let reopened: TranscriptFile? = resumption.reopen(in: progress)
-    if reopened == nil, isStrict { throw frontEnd.error(for: .openElsewhere) }
-    if reopened == nil, !isLesson { return nil }
-    frontEnd.reload(
-      resumption.deferredFiles,
+    if reopened == nil, isStrict || !isLesson {
+      throw frontEnd.error(
+        for: assignment == nil ? .openElsewhere(kind: start.kind) : .assignmentOpenElsewhere)
+    }
+    ReadPolicy(allowing: AllowReadOptions.allowed).reload(
+      resumption.deferredFiles, from: frontEnd.fileSource,
       isConfined: assignment != nil || resumption.session.mode.isRestricted)
     var settings: SessionSettings = start.surroundings
     if keepsLanguage { settings.language = resumption.session.language }
@@ -148,8 +153,10 @@ struct SessionOpener<Front: FrontEnd> {
     let copied = Text(
       "This lesson is also open in another window. Both sessions are saved, and next time you resume the one that is further along.",
       "这一课也在另一个窗口中打开。两边都会保存；下次从进度更远的那个继续。")
+    let driver: SessionDriver<Front> = try driver(session, recording)
+    listCourseFiles(of: resumption.start, in: driver)
     return Opened(
-      driver: try driver(session, recording), isResumed: true,
+      driver: driver, isResumed: true,
       note: reopened == nil ? copied : resumption.note, recentTurns: resumption.recentTurns)
   }
 
@@ -157,10 +164,15 @@ struct SessionOpener<Front: FrontEnd> {
     let takesAny: Bool = isStrict || isLesson
     // Practice that was only looked at gives way to an earlier attempt.
     var lookedAt: Resumption?
+    // Finished practice replaces the attempts that were left before it began.
+    var replacedUntil: Int64 = .min
     for attempt in attempts where attempt.transcript.start.map(accepts) == true {
-      guard takesAny || !attempt.isComplete,
-        let resumption = Resumption(attempt, factory, start.surroundings.language)
-      else {
+      if !takesAny, attempt.isComplete {
+        replacedUntil = max(replacedUntil, attempt.transcript.startDate)
+        continue
+      }
+      if attempt.date <= replacedUntil { continue }
+      guard let resumption = Resumption(attempt, factory, start.surroundings.language) else {
         guard assignment != nil else { break }
         throw frontEnd.error(for: .missingQuestions(path: attempt.path))
       }
@@ -178,7 +190,7 @@ struct SessionOpener<Front: FrontEnd> {
     }
     let driver = SessionDriver(session, recording: recording, frontEnd: frontEnd)
     driver.isAssignment = assignment != nil
-    if assignment != nil { frontEnd.protect(CourseGuard(try self.factory.classroom())) }
+    if assignment != nil { driver.policy.protect(CourseGuard(try self.factory.classroom())) }
     driver.allowsDocs = { [reload, assignment] in (reload() ?? assignment)?.allowsDocs ?? true }
     driver.window = { [reload, learner = start.learner] in reload()?.window(for: learner) }
     let (factory, learner): (SessionFactory, String) = (factory, start.learner)
@@ -188,11 +200,29 @@ struct SessionOpener<Front: FrontEnd> {
     if !frontEnd.isStateless { Main.keep(driver) }
     return driver
   }
+
+  /// Tells the recording which files of a course on this computer the session can show, and announces those left out.
+  private func listCourseFiles(of start: SessionStart, in driver: SessionDriver<Front>) {
+    guard let content = try? factory.installed(for: start).content,
+      let course = try? factory.classroom(), !course.isBuiltIn
+    else { return }
+    // A class server's paths stay private.
+    let name: String = CourseDisk.name(of: course.files.root)
+    // The name of a file could give away an assignment's answer.
+    guard assignment == nil else { return driver.recording.list(coursePaths: [name + "/"]) }
+    driver.recording.list(coursePaths: course.storedPaths(of: content).map { name + "/" + $0 })
+    guard frontEnd.fileSource.readsDisk else { return }
+    var notices = ReadNotices()
+    notices.add(content.attachments.omissions, in: course.files)
+    for notice in notices.drain() { frontEnd.announce(notice[driver.session.language]) }
+  }
 }
 
 /// Why a session cannot be opened. Each front end words it for its own users.
 enum OpeningRefusal {
-  case openElsewhere
+  case assignmentOpenElsewhere
+  /// The practice of this kind, such as `exam`, that would be resumed is running in another process.
+  case openElsewhere(kind: String)
   /// The course no longer has the questions of an assignment's attempt.
   case missingQuestions(path: String)
   case notSaved(Text)

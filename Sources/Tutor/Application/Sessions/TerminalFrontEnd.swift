@@ -18,7 +18,7 @@ final class TerminalFrontEnd: FrontEnd {
   /// A command that was typed as the reply to a question.
   fileprivate var nextLine: String?
   private var captured = CapturedFiles()
-  private var policy = ReadPolicy(allowing: AllowReadOptions.allowed)
+  let fileSource = FileSource(readsDisk: true)
   /// The progress indicator of a slow line; it is erased before anything else is shown.
   private var progress: Progress?
 
@@ -41,8 +41,18 @@ final class TerminalFrontEnd: FrontEnd {
 
   func error(for refusal: OpeningRefusal) -> any Error {
     switch refusal {
-    case .openElsewhere:
+    case .assignmentOpenElsewhere:
       ExitError(Text("this assignment is open in another window", "这份作业已在另一个窗口中打开"))
+    case .openElsewhere(kind: "exam"):
+      ExitError(
+        Text(
+          "your exam is open in another window; continue or quit it there, or add --fresh to start a new one",
+          "你的考试已在另一个窗口中打开；请在那里继续或退出，或加 --fresh 开始新的考试"))
+    case .openElsewhere:
+      ExitError(
+        Text(
+          "your last sandbox is open in another window; quit it there to resume it here",
+          "上次的沙箱已在另一个窗口中打开；在那里退出后即可在这里恢复"))
     case .missingQuestions(let path):
       ExitError(
         path: path,
@@ -57,44 +67,28 @@ final class TerminalFrontEnd: FrontEnd {
     }
   }
 
-  func willRun(_ line: String, in session: any Session, isConfined: Bool) {
+  func willRun(_ line: String, in session: any Session) {
     printer = SpanPrinter(
       profile: printer.profile, holdsFrames: isInteractive,
       isTellingCauses: line.split(separator: " ").first == "why")
     captured.note(line)
-    policy.isConfined = isConfined
-    policy.begin(line, running: session.console.world.runningCommands)
     progress = Progress(profile: printer.profile)
   }
 
-  func didRun(_ line: String, in session: any Session, reads: [LineRecord.Read]) {
+  func didRun(_ line: String, in session: any Session) {
     progress?.finish()
     progress = nil
-    policy.notices.add(reads)
-    for notice in policy.notices.drain() {
-      sink?(Span(.limitation, notice[session.language] + "\n"))
-      CLIMessages.message(notice[session.language] + "\n")
-    }
     viewFeed.add(session, input: line)
   }
 
-  func read(_ path: String, for session: any Session) -> File {
-    policy.walks.resume(session.console.world.commands(waitingFor: path))
-    return policy.read(path, in: session.console.walk(waitingFor: path))
-  }
-
-  func protect(_ course: CourseGuard) { policy.course = course }
-
-  func reload(_ deferred: DeferredFiles, isConfined: Bool) {
-    var policy: ReadPolicy = policy
-    policy.isConfined = isConfined
-    deferred.reload { policy.read($0, in: nil).text }
+  func announce(_ notice: String) {
+    sink?(Span(.limitation, notice + "\n"))
+    CLIMessages.message(notice + "\n")
   }
 
   func edit(_ edit: Edit, _ language: Language) -> File? {
     progress?.finish()
     let edited: File = LearnersEditor.edit(edit, language)
-    policy.walks.noteWritten(edited.text ?? "")
     progress = Progress(profile: printer.profile)
     return edited
   }
@@ -113,15 +107,10 @@ final class TerminalFrontEnd: FrontEnd {
     return true
   }
 
-  func write(_ files: [(path: String, bytes: [UInt8])], wanted: String?, _ language: Language)
+  func write(_ files: [(path: String, bytes: [UInt8])], _ language: Language)
     -> [(path: String, problem: String)]
   {
-    let failures = captured.write(files, language)
-    for file in files where file.path == wanted && !failures.contains(where: { $0.path == wanted })
-    {
-      policy.noteSaved(file.path, file.bytes)
-    }
-    return failures
+    captured.write(files, language)
   }
 
   func setView(isOn: Bool, showing session: any Session) -> Int32 {

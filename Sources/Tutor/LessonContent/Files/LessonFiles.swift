@@ -12,6 +12,8 @@ package struct LessonFiles: Sendable {
   package var standaloneFolders: [String] = []
   /// The names in a folder; nil for a file, or if the course is not on a disk.
   package var list: @Sendable (String) -> [String]? = { _ in nil }
+  /// The read policy's filter for a folder that a world uses. Archived revisions and replays have none.
+  package var folderFilter: (@Sendable (_ folder: String) -> WorldFolder.Filter)?
   /// The scenarios among `standaloneFolders`, whose `lesson.yaml` and `en.md` are generated.
   package var scenarios: [String: Course.Item] = [:]
   /// What the search for lessons and scenarios left out.
@@ -47,7 +49,8 @@ package struct LessonFiles: Sendable {
 
   /// The path by which the user can open a file or folder of the course.
   package func location(of path: String) -> String {
-    path == "." ? root : root + "/" + path.dropFirst(path.hasPrefix("./") ? 2 : 0)
+    let names: [Substring] = path.split(separator: "/").filter { $0 != "." }
+    return root + names.map { "/" + $0 }.joined()
   }
 
   package func subfolder(_ folder: String) -> LessonFiles {
@@ -59,13 +62,19 @@ package struct LessonFiles: Sendable {
   }
 
   /// The paths of all files, outside `.git`; nil if there are too many files and folders.
-  package func allPaths(atMost limit: Int) -> [String]? {
-    var (paths, pending): ([String], [String]) = ([], (list(".") ?? []).reversed())
+  ///
+  /// - Parameter isIncluded: false for a file or a whole folder to skip, which then does not count.
+  package func allPaths(atMost limit: Int, where isIncluded: (String) -> Bool = { _ in true })
+    -> [String]?
+  {
+    var (paths, pending): ([String], [String]) = (
+      [], (list(".") ?? []).filter(isIncluded).reversed()
+    )
     for _ in 0...limit {
       guard let path = pending.popLast() else { return paths }
       guard path != ".git" else { continue }
       if let names = list(path) {
-        pending += names.reversed().map { path + "/" + $0 }
+        pending += names.map { path + "/" + $0 }.filter(isIncluded).reversed()
       } else if has(path) {
         paths.append(path)
       }

@@ -49,6 +49,8 @@ package struct LessonStart: Sendable {
   /// Files of the lesson's folder that the learner finds at hand.
   package var files: [(path: String, text: String, isExecutable: Bool)] = []
   var images: [OwnImage] = []
+  /// What was left out of the folders of its images and URLs.
+  package internal(set) var omissions: [WorldFolder.Omission] = []
   /// The machine that has the prompt and the files, if it is not the workstation.
   var promptHost: String?
   /// Objects that must be there in the end: kind and name.

@@ -59,49 +59,16 @@ package struct Content: Sendable {
   package var digest: String {
     let parts =
       definitions.map { $0.value.json(escapingHTML: false) }
-      + (texts.flatMap { [$0.path] + $0.includedPaths } + attachments).map {
+      + (texts.flatMap { [$0.path] + $0.includedPaths } + attachments.paths).map {
         files.contents($0) ?? ""
       }
     return String(SHA256.hex(of: parts.joined(separator: "\0")).prefix(32))
   }
 
-  /// The manifests and other files that the definitions' worlds load.
-  var attachments: [String] {
-    let paths = Set<String>(
-      definitions.flatMap { Self.attachments(of: $0.value, at: $0.path, files) })
-    return Array(paths).sortedByBytes().filter(files.has)
+  /// The files whose text a session can show.
+  package var paths: [String] {
+    definitions.map(\.path) + texts.flatMap { [$0.path] + $0.includedPaths } + attachments.paths
   }
 
-  package static func attachments(of definition: Value, at path: String, _ files: LessonFiles)
-    -> [String]
-  {
-    let items = ["steps", "questions", "tasks"].flatMap { definition[$0]?.array ?? [] }
-    let worlds =
-      ([definition] + items).compactMap { $0["world"] ?? $0["show"]?["world"] }
-      + (definition["worlds"]?.object?.values ?? [])
-    return worlds.flatMap { attachments(ofWorld: $0, at: path, files, depth: 0) }
-  }
-
-  private static func attachments(
-    ofWorld world: Value, at path: String, _ files: LessonFiles, depth: Int
-  ) -> [String] {
-    let folder: String =
-      path.split(separator: "/", omittingEmptySubsequences: depth == 0).dropLast().joined(
-        separator: "/") + "/"
-    let images: [Value] = world.list("images")
-    let listed: [Value] = ([world] + images).flatMap { $0.list("files") }
-    let names: [Value] = listed.map { $0["from"] ?? $0 } + world.list("objects")
-    let sources: [Value] = images.compactMap { $0["build"] } + (world["urls"]?.object?.values ?? [])
-    let own: [String] =
-      names.compactMap(\.string).map { folder + $0 }
-      + sources.compactMap(\.string).map { folder + $0 }.flatMap { path in
-        [path] + (LessonStart.paths(inFolder: path, files) ?? []).map { path + "/" + $0 }
-      }
-    guard let base = (world["base"] ?? world["name"] ?? world).string, LessonStart.isFileName(base),
-      depth < LessonStart.mostBases,
-      let root = try? DataFile(base, text: files.text(folder + base)).root.value
-    else { return own }
-    return own + [folder + base]
-      + attachments(ofWorld: root["world"] ?? root, at: folder + base, files, depth: depth + 1)
-  }
+  package var attachments: Attachments { Attachments(of: definitions, in: files) }
 }

@@ -24,7 +24,7 @@ package struct Revision: Hashable, Sendable {
     for text in content.texts + translations {
       entries[text.path] = .string(Self.withoutProse(text))
     }
-    for path in content.attachments {
+    for path in content.attachments.paths {
       entries[path] = content.files.contents(path).map(Value.string)
     }
     self.entries = entries

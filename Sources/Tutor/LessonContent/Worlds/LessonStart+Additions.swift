@@ -5,7 +5,7 @@ import Wire
 
 // The images and URLs that a world adds to the simulated internet.
 extension LessonStart {
-  private static let (mostImages, mostFolderFiles): (Int, Int) = (20, 1_000)
+  private static let mostImages: Int = 20
 
   mutating func readImages(_ entry: Entry, folder: String, _ course: LessonFiles)
     throws(LessonProblem)
@@ -23,7 +23,7 @@ extension LessonStart {
       return try entry.report("a world can have \(Self.mostImages) images of its own")
     }
     for item in own {
-      let image: OwnImage = try Self.image(item, folder: folder, course)
+      let image: OwnImage = try image(item, folder: folder, course)
       var registry: ImageRegistry = setup.registry ?? ImageRegistry()
       if let problem = image.add(to: &registry) { try item.report(problem) }
       setup.registry = registry
@@ -31,7 +31,7 @@ extension LessonStart {
     }
   }
 
-  private static func image(_ item: Entry, folder: String, _ course: LessonFiles)
+  private mutating func image(_ item: Entry, folder: String, _ course: LessonFiles)
     throws(LessonProblem) -> OwnImage
   {
     try item.only("name", "build", "files", "as")
@@ -44,7 +44,7 @@ extension LessonStart {
     }
     if let other = item["as"] { return OwnImage(name: name, source: .image(try other.string())) }
     guard let build = item["build"] else {
-      return OwnImage(name: name, source: .files(try files(of: item, folder: folder, course)))
+      return OwnImage(name: name, source: .files(try Self.files(of: item, folder: folder, course)))
     }
     let context: [(path: String, text: String)] = try contents(ofFolder: build, in: folder, course)
     return OwnImage(
@@ -68,30 +68,24 @@ extension LessonStart {
       } else if let text = course.contents(folder + "/" + (try item.string())) {
         setup.pages[url] = text
       } else {
-        for file in try Self.contents(ofFolder: item, in: folder, course) {
+        for file in try contents(ofFolder: item, in: folder, course) {
           setup.pages[url + "/" + file.path] = file.text
         }
       }
     }
   }
 
-  private static func contents(ofFolder entry: Entry, in folder: String, _ course: LessonFiles)
+  private mutating func contents(ofFolder entry: Entry, in folder: String, _ course: LessonFiles)
     throws(LessonProblem) -> [(path: String, text: String)]
   {
     let path: String = folder + "/" + (try entry.string())
-    guard let names = paths(inFolder: path, course) else {
-      throw entry.problem("a folder can have 1,000 files")
+    guard let found = WorldFolder(at: path, in: course) else {
+      throw entry.problem("a folder can have 1,000 files, without those in its .dockerignore")
     }
-    guard !names.isEmpty else { throw entry.problem("no files at \(course.location(of: path))") }
-    return names.map { ($0, course.contents(path + "/" + $0) ?? "") }
-  }
-
-  /// The files that a world takes from a folder; nil if there are too many. Hidden ones, such as `.env`, often hold secrets.
-  static func paths(inFolder path: String, _ course: LessonFiles) -> [String]? {
-    var files: LessonFiles = course.subfolder(path)
-    files.list = { [list = files.list] in
-      list($0)?.filter { !$0.hasPrefix(".") || $0 == ".dockerignore" }
+    guard !found.paths.isEmpty else {
+      throw entry.problem("no files at \(course.location(of: path))")
     }
-    return files.allPaths(atMost: mostFolderFiles)
+    omissions += found.omissions
+    return found.paths.map { ($0, course.contents(path + "/" + $0) ?? "") }
   }
 }

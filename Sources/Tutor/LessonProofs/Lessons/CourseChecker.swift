@@ -30,6 +30,9 @@ package struct CourseChecker: Sendable {
     }) {
       proof = LessonProof.proof(of: lesson, id: item.id, files, options)
       if files.log?.problems.isEmpty == true {
+        proof.omissions = Content(lesson, in: files).attachments.omissions.map {
+          "\(files.location(of: $0.path)) (\($0.reason.label.english))"
+        }
         proof.findings += lesson.phraseProblems.map(Finding.init)
         for finding in UnusedFiles(self.files, options.language).findings(in: lesson) {
           proof.add(finding, .advice, isStrict: files.isBuiltIn)

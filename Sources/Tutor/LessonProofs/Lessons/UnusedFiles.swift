@@ -35,7 +35,7 @@ struct UnusedFiles {
     names += files.otherLanguages(in: lesson.folder).map { $0 + ".md" }
     let loaded: [String] =
       lesson.texts.flatMap { $0.imagePaths + $0.includedPaths }
-      + Content.attachments(of: lesson.definition.value, at: lesson.definition.file.path, files)
+      + attachments(of: lesson.definition.value, at: lesson.definition.file.path)
     if lesson.phrases.root != nil { names.append(PhraseFile.name) }
     return findings(
       among: paths(in: lesson.folder, depth: 3),
@@ -65,7 +65,7 @@ struct UnusedFiles {
     for path in practicePaths where !unused.isEmpty {
       // A file that cannot be parsed may use any of them.
       guard let file = try? DataFile(path, in: files) else { return [] }
-      remove(Content.attachments(of: file.root.value, at: path, files))
+      remove(attachments(of: file.root.value, at: path))
       // The images of its texts.
       let text: String = files.contents(path) ?? ""
       unused.removeAll { text.contains(($0.split(separator: "/").last ?? "") + ")") }
@@ -77,6 +77,12 @@ struct UnusedFiles {
     return unused.filter { !isAssignment($0) }.map {
       Finding(files.location(of: $0), nil, message[language])
     }
+  }
+
+  /// The files that a definition's worlds load, and patterns for those that they leave out of a folder.
+  private func attachments(of definition: Value, at path: String) -> [String] {
+    let found = Attachments(of: [(path, definition)], in: files)
+    return found.paths + found.omissions.flatMap { [$0.path, $0.path + "/*"] }
   }
 
   private func paths(in folder: String, depth: Int) -> [String] {

@@ -1,0 +1,43 @@
+import Tree
+
+/// The manifests and other files that the worlds of some definitions load.
+package struct Attachments {
+  /// The files that exist, in byte order.
+  package private(set) var paths: [String] = []
+  package private(set) var omissions: [WorldFolder.Omission] = []
+
+  package init(of definitions: [(path: String, value: Value)], in files: LessonFiles) {
+    for (path, definition) in definitions {
+      let items: [Value] = ["steps", "questions", "tasks"].flatMap { definition[$0]?.array ?? [] }
+      let worlds: [Value] =
+        ([definition] + items).compactMap { $0["world"] ?? $0["show"]?["world"] }
+        + (definition["worlds"]?.object?.values ?? [])
+      for world in worlds { add(world, at: path, files, depth: 0) }
+    }
+    paths = Array(Set(paths)).sortedByBytes().filter(files.has)
+    var seen: Set<WorldFolder.Omission> = []
+    omissions = omissions.filter { seen.insert($0).inserted }
+  }
+
+  private mutating func add(_ world: Value, at path: String, _ files: LessonFiles, depth: Int) {
+    let folder: String =
+      path.split(separator: "/", omittingEmptySubsequences: depth == 0).dropLast().joined(
+        separator: "/") + "/"
+    let images: [Value] = world.list("images")
+    let listed: [Value] = ([world] + images).flatMap { $0.list("files") }
+    let names: [Value] = listed.map { $0["from"] ?? $0 } + world.list("objects")
+    paths += names.compactMap(\.string).map { folder + $0 }
+    let sources: [Value] = images.compactMap { $0["build"] } + (world["urls"]?.object?.values ?? [])
+    for source in sources.compactMap(\.string).map({ folder + $0 }) {
+      let found: WorldFolder? = WorldFolder(at: source, in: files)
+      paths += [source] + (found?.paths ?? []).map { source + "/" + $0 }
+      omissions += found?.omissions ?? []
+    }
+    guard let base = (world["base"] ?? world["name"] ?? world).string, LessonStart.isFileName(base),
+      depth < LessonStart.mostBases,
+      let root = try? DataFile(base, text: files.text(folder + base)).root.value
+    else { return }
+    paths.append(folder + base)
+    add(root["world"] ?? root, at: folder + base, files, depth: depth + 1)
+  }
+}

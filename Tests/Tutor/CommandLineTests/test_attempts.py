@@ -2,6 +2,7 @@
 
 import json
 import shutil
+import time
 from pathlib import Path
 
 import pexpect
@@ -151,3 +152,52 @@ def test_a_longer_record_continues_the_saved_attempt():
     run(*START, "--record", "a.cast", lines=["echo back"])
     assert stored() == {"lesson.1.cast": ["echo home", "echo lab", "echo back"]}
     assert saved.read_bytes() == Path("a.cast").read_bytes()
+
+
+def practice(words, prompt, line):
+    child = terminal(*words)
+    child.expect(prompt)
+    child.sendline(line)
+    child.expect("created")
+    return child
+
+
+def leave(child, line="quit"):
+    child.sendline(line)
+    child.expect(pexpect.EOF)
+
+
+EXAM = ["exam", "--topic", "careful-updates", "--tasks", 1]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("first", "second", "prompt"), [(EXAM, EXAM, "exam 1/1"), (["sandbox"], ["sandbox", "--resume"], "> ")]
+)
+def test_practice_that_is_open_elsewhere_says_so_and_is_resumed_afterward(first, second, prompt):
+    child = practice(first, prompt, "kubectl create configmap earlier-work")
+    assert "open in another window" in terminal(*second).read()
+    leave(child)
+    child = terminal(*second)
+    child.expect(prompt)
+    child.sendline("kubectl get configmaps")
+    child.expect("earlier-work +0")
+    leave(child)
+
+
+@pytest.mark.slow
+def test_an_exam_survives_another_one_that_is_taken_meanwhile():
+    first = practice(EXAM, "exam 1/1", "kubectl create configmap a")
+    second = practice([*EXAM, "--fresh"], "exam 1/1", "kubectl create configmap b")
+    # Transcripts store dates in whole seconds.
+    time.sleep(1)
+    first.sendline("kubectl create configmap later-work")
+    first.expect("created")
+    leave(first)
+    second.sendline("submit")
+    leave(second, "yes")
+    third = terminal(*EXAM)
+    third.expect("Resuming")
+    third.sendline("kubectl get configmaps")
+    third.expect("later-work +0")
+    leave(third)

@@ -170,7 +170,7 @@ let kubernetes: [Target] = layer(
 let tools: [Target] = layer(
   "Tools",
   sources: [
-    library("Flags", ["Getopt", "Resources"], alwaysOptimized),
+    library("Flags", ["Getopt", "Tree"], alwaysOptimized),
     library("ClientHelp", ["Flags", "Messages", "Typography"], embedsData: true),
     library(
       "Shell", ["ClientHelp", "Cluster", "Getopt", "GoTemplates", "Manifest", "Sites"],
@@ -218,7 +218,7 @@ let tutor: [Target] = layer(
     library("HTTPServer", ["CEvent", "Platform"]),
     .systemLibrary(
       name: "CMinizip", pkgConfig: "minizip", providers: [.apt(["libminizip-dev", "zlib1g-dev"])]),
-    library("Submissions", ["CMinizip", "Platform", "Resources"]),
+    library("Submissions", ["CMinizip", "Platform", "Tree"]),
     .systemLibrary(name: "CEditline", pkgConfig: "libedit", providers: [.apt(["libedit-dev"])]),
     library("CEditShim", ["CEditline"]),
     library("Terminal", ["CEditShim", "Platform", "Typography"], testable),

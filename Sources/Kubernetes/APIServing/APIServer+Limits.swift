@@ -1,5 +1,4 @@
 import ClusterAPI
-import Resources
 import Tree
 
 /// How large requests and objects may be.

@@ -1,4 +1,3 @@
-import Resources
 import Simulation
 
 /// A piece of a process's output, with the time at which it was written.

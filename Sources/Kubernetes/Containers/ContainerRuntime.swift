@@ -1,4 +1,3 @@
-import Resources
 import Servers
 import Simulation
 import Store

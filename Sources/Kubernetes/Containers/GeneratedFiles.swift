@@ -1,5 +1,4 @@
 import Files
-import Resources
 import Tree
 
 /// Files whose text is made on demand: `/proc/uptime`, `/etc/hosts`.

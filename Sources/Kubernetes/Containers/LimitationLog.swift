@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Simulation
 
 /// The limitations that a world has run into, in order and once per subject.

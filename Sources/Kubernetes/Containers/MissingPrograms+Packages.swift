@@ -1,5 +1,5 @@
 import Files
-import Resources
+import Messages
 import Servers
 
 // Programs that a container has because of its packages, for both the shell and the runtime.

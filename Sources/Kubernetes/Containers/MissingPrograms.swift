@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// Real programs that the model does not have. A name that it does have never gets here.
 package enum MissingPrograms {

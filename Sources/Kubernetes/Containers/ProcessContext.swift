@@ -1,5 +1,5 @@
 import Files
-import Resources
+import Messages
 
 /// Where and as whom a program runs.
 package struct ProcessContext: Hashable, Sendable {

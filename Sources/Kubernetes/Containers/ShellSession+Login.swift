@@ -1,5 +1,3 @@
-import Resources
-
 // The sessions that login shells start with.
 extension ShellSession {
   package static var workstationLogin: ShellSession {

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Tree
 
 /// `/etc/docker/daemon.json`, whose settings have no effect here.

@@ -1,5 +1,5 @@
 import Files
-import Resources
+import Messages
 
 // Why dockerd killed, restarted or did not restart a container.
 extension DockerContainer {

@@ -1,5 +1,4 @@
 import Files
-import Resources
 import Simulation
 
 // The containers of engines as their machines run them.

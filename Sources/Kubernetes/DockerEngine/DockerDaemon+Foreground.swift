@@ -1,4 +1,3 @@
-import Resources
 import Simulation
 
 // Containers that have somebody's terminal: `docker run` without `-d`, `docker compose up`.

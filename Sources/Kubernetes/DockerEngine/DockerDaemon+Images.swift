@@ -1,6 +1,5 @@
 import Files
 import Hashing
-import Resources
 import Simulation
 import Tree
 

@@ -1,5 +1,5 @@
 import Files
-import Resources
+import Messages
 
 // Volumes, bind mounts and tmpfs mounts of containers.
 extension DockerDaemon {

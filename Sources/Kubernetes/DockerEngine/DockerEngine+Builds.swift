@@ -1,4 +1,3 @@
-import Resources
 import Simulation
 
 /// A request to the BuildKit in an engine: what builds leave behind for later ones, which is no image and in no list of them.

@@ -1,4 +1,3 @@
-import Resources
 import Simulation
 
 // How containers end, and which of them start again.

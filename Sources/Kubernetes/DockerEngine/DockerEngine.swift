@@ -1,4 +1,3 @@
-import Resources
 import Simulation
 
 /// A thing that an engine has its machine do.

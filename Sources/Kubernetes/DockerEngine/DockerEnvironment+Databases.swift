@@ -1,5 +1,5 @@
 import Files
-import Resources
+import Messages
 import Tree
 
 // The database images read their init scripts and most variables only while the data directory is empty.

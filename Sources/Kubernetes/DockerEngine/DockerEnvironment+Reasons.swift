@@ -1,5 +1,5 @@
 import Files
-import Resources
+import Messages
 import Simulation
 
 // What is wrong with Docker's containers and images, for `why`.

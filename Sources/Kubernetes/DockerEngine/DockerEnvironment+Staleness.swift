@@ -1,5 +1,5 @@
 import Files
-import Resources
+import Messages
 import Tree
 
 // Compares a container with its image, and an image with the files that it was built from.

@@ -1,6 +1,6 @@
 import Files
 import Machines
-import Resources
+import Messages
 import Simulation
 import Store
 

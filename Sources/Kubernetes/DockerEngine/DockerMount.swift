@@ -1,5 +1,5 @@
 import Files
-import Resources
+import Messages
 
 /// A volume, a host path or a tmpfs within a container.
 package struct DockerMount: Hashable, Sendable {

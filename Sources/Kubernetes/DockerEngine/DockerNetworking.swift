@@ -1,6 +1,6 @@
 import Hashing
 import Machines
-import Resources
+import Messages
 import Simulation
 import Tree
 import Wire

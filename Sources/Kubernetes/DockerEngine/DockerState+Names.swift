@@ -1,5 +1,5 @@
 import Machines
-import Resources
+import Messages
 import Wire
 
 // Name and address lookup on Docker networks.

@@ -1,3 +1,4 @@
+import Messages
 import Resources
 
 // Diagnoses references that narrowly miss an image that the learner built, tagged or pushed.

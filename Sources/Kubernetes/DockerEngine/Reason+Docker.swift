@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Tree
 
 extension Reason {

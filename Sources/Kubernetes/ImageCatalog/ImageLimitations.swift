@@ -1,5 +1,6 @@
 import Files
 import Getopt
+import Messages
 import Resources
 
 /// What the catalogue and its images lack.

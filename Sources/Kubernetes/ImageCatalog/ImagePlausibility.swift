@@ -1,5 +1,3 @@
-import Resources
-
 /// Tells an image that may exist in a real registry from a name that is evidently a mistake.
 enum ImagePlausibility {
   /// True when a repository that is not in the catalogue may be real.

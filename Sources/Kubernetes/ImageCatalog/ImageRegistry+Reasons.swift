@@ -1,4 +1,5 @@
 import ClusterAPI
+import Messages
 import Resources
 
 extension ImageRegistry {

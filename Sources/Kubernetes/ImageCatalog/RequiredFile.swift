@@ -1,5 +1,4 @@
 import Files
-import Resources
 
 /// A file of an image that its real server reads at startup, so that a volume over it breaks the server.
 package struct RequiredFile: Sendable {

@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// A reference to the object that this one belongs to.

@@ -1,4 +1,5 @@
 import ClusterAPI
+import Messages
 import Resources
 
 // The scheduler never revisits a pod that has a node.

@@ -1,6 +1,6 @@
 import Cluster
 import Getopt
-import Resources
+import Messages
 import Servers
 import Shell
 

@@ -2,7 +2,6 @@ import ClientHelp
 import Cluster
 import Flags
 import Getopt
-import Resources
 
 /// docker 28: words in, requests to a machine's engine, text out.
 package struct Docker: Command, DocumentedClient {

@@ -1,6 +1,6 @@
 import Flags
 import Getopt
-import Resources
+import Messages
 
 /// The commands and flags of etcdctl and etcdutl 3.5 that are not simulated.
 package enum EtcdLimitations {

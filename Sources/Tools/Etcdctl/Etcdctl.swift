@@ -1,7 +1,7 @@
 import ClientHelp
 import Cluster
 import Flags
-import Resources
+import Messages
 
 /// etcdctl 3.5 and 3.6: the store's own client.
 package struct Etcdctl: Command, DocumentedClient {

@@ -1,5 +1,5 @@
 import Getopt
-import Resources
+import Messages
 
 /// One flag of a command, as pflag declares it.
 package struct FlagSpec: Sendable {

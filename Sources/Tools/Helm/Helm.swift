@@ -1,7 +1,6 @@
 import ClientHelp
 import Cluster
 import Flags
-import Resources
 import Tree
 
 /// Helm 4: renders charts and keeps track of their releases.

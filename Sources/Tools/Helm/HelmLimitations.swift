@@ -3,7 +3,6 @@ import Cluster
 import Flags
 import GoTemplates
 import Messages
-import Resources
 
 /// The commands and flags of Helm 4 that are not simulated.
 package enum HelmLimitations {

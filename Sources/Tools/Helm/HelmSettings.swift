@@ -1,7 +1,6 @@
 import Cluster
 import Flags
 import Kubectl
-import Resources
 
 /// The settings that `helm env` prints: a flag, else the environment variable, else the default.
 struct HelmSettings {

@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 
 /// One command of helm: `install`, `repo add`.
 protocol HelmVerb: Sendable {

@@ -1,7 +1,7 @@
 import Charts
 import Cluster
 import Flags
-import Resources
+import Messages
 import Tree
 
 /// The values that a command line supplies.

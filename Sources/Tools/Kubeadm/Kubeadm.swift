@@ -1,7 +1,7 @@
 import ClientHelp
 import Cluster
 import Flags
-import Resources
+import Messages
 import Shell
 import Tree
 

@@ -1,7 +1,7 @@
 import Cluster
 import Flags
 import Getopt
-import Resources
+import Messages
 import Tree
 
 /// The commands of kubeadm 1.32 that are simulated, with all of their real flags.

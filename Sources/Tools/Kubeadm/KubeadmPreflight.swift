@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 import Tree
 
 /// The checks of a machine before `init` and `join` (cmd/kubeadm/app/preflight/checks.go).

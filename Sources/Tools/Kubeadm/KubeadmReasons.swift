@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 
 /// Why kubeadm refuses to install, join or upgrade a node.
 enum KubeadmReasons {

@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 import Tree
 
 // The kubeconfig files that kubeadm needs on a node (cmd/kubeadm/app/cmd/util, `GetKubeConfigPath`).

@@ -1,5 +1,5 @@
+import Messages
 import Platform
-import Resources
 import Tree
 
 /// Another process of this program, with a pipe each way; it speaks in lines.

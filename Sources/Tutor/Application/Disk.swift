@@ -1,6 +1,6 @@
 import Files
+import Messages
 import Platform
-import Resources
 import Tree
 
 /// The files of the machine that kubestep runs on: the only place that reads or writes them.

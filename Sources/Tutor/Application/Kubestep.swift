@@ -1,7 +1,7 @@
 import ArgumentParser
 import CHeap
+import Messages
 import Platform
-import Resources
 import Terminal
 
 /// kubestep: a tutor that stops the machine so that you can look inside.

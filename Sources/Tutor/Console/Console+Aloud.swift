@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 extension Console {
   /// A text of the tutor's own with words for its arrows, where it is read aloud.

@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Explanations
 import Shell
 
 extension Console {

@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Explanations
 
 extension Console {
   mutating func remember(_ line: EndedLine, in world: World) {

@@ -1,5 +1,6 @@
 import Cluster
-import Resources
+import Explanations
+import Messages
 
 extension Console {
   /// Tells the learner why a lookup has failed, where the cluster has no CoreDNS.

@@ -1,5 +1,6 @@
 import Cluster
-import Resources
+import Explanations
+import Messages
 import Simulation
 
 // Advances a submitted line: runs programs, lets the cluster settle, travels in time.

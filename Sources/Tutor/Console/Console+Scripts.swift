@@ -1,6 +1,7 @@
 import Cluster
+import Explanations
 import Files
-import Resources
+import Messages
 import Shell
 import Simulation
 

@@ -2,10 +2,12 @@ import Cluster
 import DatabaseClients
 import Docker
 import Etcdctl
+import Explanations
 import Files
 import Helm
 import Kubeadm
 import Kubectl
+import Messages
 import Resources
 import Shell
 import Simulation

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Simulation
 
 /// How a console runs lines and prints their output. The session that owns the console sets these.

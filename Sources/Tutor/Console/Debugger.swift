@@ -1,4 +1,5 @@
 import Cluster
+import Explanations
 import Resources
 
 /// What the debugger keeps between lines: where time stops, what can be undone, and what the learner is looking at.

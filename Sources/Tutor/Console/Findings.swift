@@ -1,3 +1,5 @@
+import Explanations
+
 /// What `why` and a task's checks know besides the world.
 package struct Findings: Sendable {
   /// The cause that `why` last gave.

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// A polling loop that has done much work and may or may not end.
 package struct LongWait: Sendable {

@@ -1,4 +1,5 @@
-import Resources
+import Explanations
+import Messages
 import Tree
 
 /// The course page's replay: a small cluster loses a node and replaces its pod.

@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Explanations
 import Simulation
 
 /// The line that is under way or has just ended, the programs that it left running, and the output still to be printed.

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// The settings that shape a session's output: the terminal, the language, the learner's earlier progress.
 package struct SessionSettings: Hashable, Sendable {

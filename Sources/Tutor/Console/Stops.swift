@@ -1,4 +1,6 @@
 import Cluster
+import Explanations
+import Messages
 import Resources
 import Simulation
 import Tree

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// The result of a line: output, error output and exit status.
 package struct Outcome: Hashable, Sendable {

@@ -1,4 +1,5 @@
 import Cluster
+import Messages
 import Resources
 
 /// A read-only view of a session, from which every explanation and picture is computed.

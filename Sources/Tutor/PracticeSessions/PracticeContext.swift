@@ -1,9 +1,10 @@
 import Cluster
 import Console
+import Explanations
 import LessonContent
 import Lessons
 import Markdown
-import Resources
+import Messages
 import Typography
 
 /// The shared part of a quiz, an interview and an exam: a world to type into, and pages to print.

@@ -1,6 +1,5 @@
-import Console
 import Lessons
-import Resources
+import Messages
 
 extension Session {
   /// The prompt of a page, which shows the step and the clock elsewhere: only where and when a line runs.

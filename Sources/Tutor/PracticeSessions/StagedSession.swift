@@ -2,7 +2,7 @@ import Console
 import Files
 import LessonContent
 import Lessons
-import Resources
+import Messages
 
 /// A session on a stage: lines that are no words of its own go to the world that is shown.
 package protocol StagedSession: Session {

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// Reads the rows of delimited UTF-8 text with RFC 4180 quoting and any line ending.
 struct CSVReader {

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// A zipped lesson or course, read into memory. Nothing is unpacked to the disk.
 package struct CourseZip: Sendable {

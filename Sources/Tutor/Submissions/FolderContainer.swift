@@ -1,5 +1,4 @@
 import Platform
-import Resources
 
 /// Traverses one folder on disk.
 final class FolderContainer: Container {

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// A Moodle grading worksheet or a Canvas gradebook. Filling it in changes only the cells concerned.
 package struct GradeSheet: Sendable {

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// The columns of a Moodle grading worksheet or a Canvas gradebook that grading reads or fills in.
 struct GradeSheetLayout: Sendable {

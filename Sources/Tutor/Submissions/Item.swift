@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// A folder or zip that is being traversed.
 protocol Container: AnyObject {

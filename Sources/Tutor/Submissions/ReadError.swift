@@ -1,5 +1,5 @@
+import Messages
 import Platform
-import Resources
 
 /// Why a file, folder or zip entry could not be read.
 enum ReadError: Error {

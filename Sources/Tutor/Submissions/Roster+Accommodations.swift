@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// The optional columns with a student's standing accommodations.
 extension Roster {

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// The students of a class, read from a CSV file.
 package struct Roster: Sendable {

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// Why a roster cannot be used.
 package struct RosterError: Error {

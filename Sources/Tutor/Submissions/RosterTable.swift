@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// Finds the encoding, delimiter and header of a roster file and reads the rows below the header.
 struct RosterTable: Sendable {

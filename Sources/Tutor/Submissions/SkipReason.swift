@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// The reasons given for files that are not graded.
 enum SkipReason {

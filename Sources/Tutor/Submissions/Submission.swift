@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// One file found among the paths given to the grader.
 package struct Submission: Sendable {

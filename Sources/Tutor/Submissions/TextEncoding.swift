@@ -1,5 +1,5 @@
+import Messages
 import Platform
-import Resources
 import Tree
 
 /// The encoding of a roster, with what is needed to write the file back as it was.

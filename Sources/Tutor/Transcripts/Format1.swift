@@ -1,6 +1,6 @@
 import Console
 import LessonContent
-import Resources
+import Messages
 import Tree
 
 /// The transcripts and progress files of release 0.2.0.

@@ -1,5 +1,5 @@
 import Console
-import Resources
+import Messages
 import Tree
 
 /// The start parameters of a session: enough to restart it on another machine with only the course's files.

@@ -1,5 +1,5 @@
 import Console
-import Resources
+import Messages
 import Tree
 
 /// Why a file is no transcript, or one that cannot be replayed, with the place.

@@ -1,6 +1,5 @@
-import Console
 import Lessons
-import Resources
+import Messages
 import Tree
 
 extension Controls {

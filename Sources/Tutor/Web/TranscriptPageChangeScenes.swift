@@ -1,4 +1,4 @@
-import Console
+import Explanations
 import Tree
 
 /// The scenes at a transcript's visible changes. A change without one still has its sentence.

@@ -1,5 +1,5 @@
-import Console
-import Resources
+import Explanations
+import Messages
 import Tree
 
 /// The frames of a transcript page and their details, within a size budget.

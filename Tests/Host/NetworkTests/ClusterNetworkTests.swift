@@ -1,7 +1,5 @@
 import Cluster
-import Console
 import Machines
-import Resources
 import Simulation
 import Testing
 import Wire

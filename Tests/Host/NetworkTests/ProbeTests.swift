@@ -1,5 +1,4 @@
 import Cluster
-import Console
 import Testing
 
 @Suite struct ProbeTests {

@@ -1,7 +1,6 @@
 import Cluster
-import Console
 import Foundation
-import Resources
+import Messages
 import Testing
 
 /// The network at the prompt: captures and time.

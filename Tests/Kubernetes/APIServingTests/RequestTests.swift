@@ -1,5 +1,4 @@
 import ClusterAPI
-import Resources
 import Testing
 import Tree
 

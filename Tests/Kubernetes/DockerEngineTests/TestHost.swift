@@ -1,5 +1,4 @@
 import ImageCatalog
-import Resources
 import Simulation
 import Testing
 

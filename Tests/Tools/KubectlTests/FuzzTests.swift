@@ -1,5 +1,4 @@
 import Cluster
-import Console
 import Foundation
 import Mutations
 import Resources

@@ -1,4 +1,3 @@
-import Console
 import Foundation
 import Lessons
 import Testing

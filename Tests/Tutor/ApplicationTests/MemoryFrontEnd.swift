@@ -1,8 +1,7 @@
 import Cluster
-import Console
 import Foundation
 import Lessons
-import Resources
+import Messages
 import Transcripts
 
 @testable import Application

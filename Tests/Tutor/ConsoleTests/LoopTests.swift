@@ -1,6 +1,6 @@
 import Cluster
 import Console
-import Resources
+import Explanations
 import Scenarios
 import Simulation
 import Testing

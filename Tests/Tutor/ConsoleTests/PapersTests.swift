@@ -1,6 +1,6 @@
 import Console
 import Foundation
-import Resources
+import Messages
 import Scenarios
 import Testing
 

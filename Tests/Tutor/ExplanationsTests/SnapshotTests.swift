@@ -1,7 +1,6 @@
 import Cluster
 import Console
 import Explanations
-import Resources
 import Testing
 
 extension Console {

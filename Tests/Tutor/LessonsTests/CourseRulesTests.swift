@@ -1,6 +1,5 @@
 import Console
 import LessonContent
-import Resources
 import Testing
 
 /// Rules that hold for all built-in content.

@@ -1,7 +1,6 @@
 import LessonContent
 import Markdown
 import PracticeSessions
-import Resources
 import Testing
 
 /// Question banks are read and graded as in Moodle (question/format/gift, question/format/aiken and question/type).

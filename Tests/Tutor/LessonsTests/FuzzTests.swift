@@ -1,8 +1,6 @@
-import Console
 import LessonContent
 import Lessons
 import Mutations
-import Resources
 import Scenarios
 import Simulation
 import Testing

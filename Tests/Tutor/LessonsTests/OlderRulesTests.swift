@@ -1,7 +1,6 @@
 import Console
 import LessonContent
 import PracticeSessions
-import Resources
 import Testing
 
 /// Inputs that the rules of 0.6.0 judge differently from the current ones.

@@ -1,7 +1,6 @@
-import Console
 import Foundation
 import LessonContent
-import Resources
+import Messages
 import Scenarios
 import Testing
 

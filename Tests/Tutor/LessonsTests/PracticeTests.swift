@@ -1,9 +1,8 @@
-import Console
 import Foundation
 import LessonContent
 import LessonProofs
+import Messages
 import PracticeSessions
-import Resources
 import Testing
 
 /// Quiz, exam and review on questions of one kind each.

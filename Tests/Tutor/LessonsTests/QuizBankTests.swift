@@ -1,8 +1,8 @@
 import Console
 import Foundation
 import LessonContent
+import Messages
 import PracticeSessions
-import Resources
 import Scenarios
 import Testing
 

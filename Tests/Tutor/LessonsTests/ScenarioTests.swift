@@ -2,7 +2,6 @@ import Console
 import Foundation
 import LessonContent
 import Lessons
-import Resources
 import Scenarios
 import Testing
 

@@ -1,6 +1,6 @@
 import LessonContent
 import Markdown
-import Resources
+import Messages
 import Testing
 
 @Suite struct SearchTests {

@@ -1,8 +1,6 @@
-import Console
 import Foundation
 import LessonContent
 import Lessons
-import Resources
 
 /// A lesson small enough to read in a test.
 enum SmallLesson {

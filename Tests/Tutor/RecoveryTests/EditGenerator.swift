@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 import Simulation
 
 /// Draws edits and deletions of the objects that controllers maintain. Any subset is a valid script too.

@@ -1,6 +1,5 @@
 import Cluster
 import Console
-import Resources
 import Testing
 
 /// A session as text: a line that starts with `$` is typed, and the lines up to the next one are its output.

@@ -1,4 +1,4 @@
-import Console
+import Explanations
 import LessonContent
 import PracticeSessions
 import Testing

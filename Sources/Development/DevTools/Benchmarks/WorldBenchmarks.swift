@@ -1,5 +1,4 @@
 import Cluster
-import Console
 import Resources
 import Shell
 import Simulation

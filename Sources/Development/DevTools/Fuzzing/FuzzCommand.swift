@@ -1,6 +1,6 @@
 import Application
 import ArgumentParser
-import Resources
+import Messages
 import Terminal
 import Tree
 

@@ -1,5 +1,6 @@
 import Cluster
 import Console
+import Explanations
 
 extension FuzzKind {
   /// Lines at the prompt of a small cluster that has something in it: each comes out the same twice, and one that is

@@ -1,4 +1,3 @@
-import Resources
 import Tree
 
 /// Puts large, tiny and zero numbers into the numeric fields of a sample, and keeps it valid.

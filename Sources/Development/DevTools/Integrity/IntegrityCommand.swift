@@ -1,7 +1,7 @@
 import Application
 import ArgumentParser
 import Console
-import Resources
+import Messages
 import Terminal
 import Transcripts
 

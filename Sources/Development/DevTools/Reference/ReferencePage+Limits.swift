@@ -7,7 +7,7 @@ import Helm
 import Kubeadm
 import Kubectl
 import Machines
-import Resources
+import Messages
 import Servers
 import Shell
 

@@ -2,7 +2,6 @@ import Application
 import Console
 import Lessons
 import PracticeSessions
-import Resources
 
 extension ReferencePage {
   /// Adds the tables that `help` prints at each kind of prompt.

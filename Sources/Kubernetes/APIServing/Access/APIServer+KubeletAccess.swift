@@ -1,5 +1,4 @@
 import ClusterAPI
-import Resources
 
 extension APIServer {
   /// The decision that a kubelet's authorization webhook gets for a read of `nodes/SUBRESOURCE`.

@@ -1,4 +1,3 @@
-import Resources
 import Tree
 
 /// Puts a configuration over a live object, and takes out what a manager no longer wants.

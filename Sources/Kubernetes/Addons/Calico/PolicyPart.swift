@@ -1,3 +1,4 @@
+import Messages
 import Resources
 
 /// The part of a NetworkPolicy's rule that a packet fails, and how.

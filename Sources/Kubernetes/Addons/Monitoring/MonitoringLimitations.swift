@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// What the kubelet's HTTP server and Heapster do not simulate.
 package enum MonitoringLimitations {

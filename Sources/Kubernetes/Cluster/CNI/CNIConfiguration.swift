@@ -1,5 +1,5 @@
 import Files
-import Resources
+import Messages
 import Tree
 
 /// What containerd and the CNI plugins make of the files on a node.

@@ -1,7 +1,6 @@
 import Files
 import Getopt
 import Machines
-import Resources
 import Servers
 import Simulation
 import Tree

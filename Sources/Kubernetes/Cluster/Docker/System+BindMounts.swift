@@ -1,5 +1,4 @@
 import Files
-import Resources
 
 // The engine cannot read the real disk, so the client copies the files of bind mounts to it.
 extension System {

@@ -1,5 +1,4 @@
 import Files
-import Resources
 
 extension System {
   /// True for an image that is, or is built on, a stand-in for one outside the catalogue.

@@ -1,6 +1,5 @@
 import Files
 import Machines
-import Resources
 
 extension World {
   /// A system in which `why` reads a container's source files again. It finds only `disk` on the real disk.

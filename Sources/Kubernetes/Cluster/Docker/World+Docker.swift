@@ -1,6 +1,5 @@
 import Files
 import Machines
-import Resources
 import Simulation
 
 // Routes events to dockerd.

@@ -1,5 +1,4 @@
 import Files
-import Resources
 
 extension System {
   /// Size and use of what is mounted, in bytes: a node's disk holds its system, its images twice (packed and unpacked),

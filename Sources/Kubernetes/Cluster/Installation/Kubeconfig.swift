@@ -1,5 +1,4 @@
 import Files
-import Resources
 import Simulation
 import TLS
 import Tree

@@ -1,5 +1,6 @@
 import Files
 import Machines
+import Messages
 import Resources
 import Servers
 import Simulation

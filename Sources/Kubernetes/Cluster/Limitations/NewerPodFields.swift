@@ -1,4 +1,5 @@
 import Getopt
+import Messages
 import Resources
 import Tree
 

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Wire
 
 /// Standard endpoints, kernel files and documentation examples whose real content the model lacks.

@@ -1,4 +1,3 @@
-import Resources
 import Tree
 
 /// The namespaces and the cgroup of a process: all that makes it part of a container (namespaces(7), cgroups(7)).

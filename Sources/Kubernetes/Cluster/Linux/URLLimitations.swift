@@ -1,5 +1,5 @@
 import Machines
-import Resources
+import Messages
 import Sites
 import Wire
 

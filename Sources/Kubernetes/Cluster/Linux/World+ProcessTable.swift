@@ -1,5 +1,4 @@
 import Machines
-import Resources
 import Simulation
 
 // Routes signals and socket lookups by process ID.

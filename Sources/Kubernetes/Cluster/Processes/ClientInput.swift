@@ -1,4 +1,3 @@
-import Resources
 import Tree
 
 /// The input that is piped to a client, as far as it has not been passed to a container's program.

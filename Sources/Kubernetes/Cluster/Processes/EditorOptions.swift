@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// The options of `~/.vimrc` or `~/.nanorc` that the real editor gets. No text of the file is passed on: each
 /// option is rebuilt from a name in these tables and a small number.

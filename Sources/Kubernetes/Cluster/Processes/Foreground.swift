@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Simulation
 
 /// Commands that hold a real terminal until Ctrl-C.

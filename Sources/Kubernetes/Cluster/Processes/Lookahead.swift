@@ -1,5 +1,4 @@
 import Files
-import Resources
 import Simulation
 
 /// The state of a run that continues past its waits, which keeps the cost of a long program linear.

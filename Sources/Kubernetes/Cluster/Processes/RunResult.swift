@@ -1,5 +1,5 @@
 import Files
-import Resources
+import Messages
 import Simulation
 
 /// The effects of a program from the time it resumes until it waits or exits.

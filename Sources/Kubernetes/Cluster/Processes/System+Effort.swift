@@ -1,5 +1,5 @@
+import Messages
 import Patterns
-import Resources
 
 extension System {
   /// Counts steps and ends a program that has done too much in one go; call it wherever a program may loop.

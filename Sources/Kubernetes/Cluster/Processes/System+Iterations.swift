@@ -1,4 +1,3 @@
-import Resources
 import Simulation
 
 /// A loop at the start of an iteration. On the tape, it replaces the answers of all earlier iterations.

@@ -1,5 +1,3 @@
-import Resources
-
 extension System {
   /// States why the program is about to fail, where it knows more than its error says.
   package mutating func explain(_ reason: Reason?) {

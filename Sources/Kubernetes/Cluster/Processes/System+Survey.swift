@@ -1,5 +1,5 @@
 import Files
-import Resources
+import Messages
 import Tree
 
 /// The names and metadata of some files on the real disk, by absolute path. It has no contents.

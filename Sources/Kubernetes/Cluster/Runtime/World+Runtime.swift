@@ -1,5 +1,5 @@
 import Files
-import Resources
+import Messages
 import Servers
 import Simulation
 import Store

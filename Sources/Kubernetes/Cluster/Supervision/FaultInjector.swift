@@ -1,5 +1,4 @@
 import Machines
-import Resources
 import Simulation
 
 /// The control over containers and processes that `FaultInjector` needs.

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// Why a kubelet that systemd starts does not work.
 struct KubeletFault: Sendable {

@@ -1,5 +1,5 @@
 import Files
-import Resources
+import Messages
 import Simulation
 import Tree
 

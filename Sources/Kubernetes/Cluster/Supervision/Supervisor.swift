@@ -1,4 +1,3 @@
-import Resources
 import Simulation
 
 /// The control over units and control plane components that `Supervisor` needs.

@@ -1,5 +1,4 @@
 import Files
-import Resources
 import Simulation
 
 // A machine's reboot. In the unit log, the service `systemd` stands for the machine itself.

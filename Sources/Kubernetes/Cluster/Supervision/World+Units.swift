@@ -1,5 +1,4 @@
 import Machines
-import Resources
 import Servers
 import Simulation
 import TLS

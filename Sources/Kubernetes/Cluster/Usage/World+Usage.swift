@@ -1,5 +1,4 @@
 import Files
-import Resources
 import Servers
 import Simulation
 import Store

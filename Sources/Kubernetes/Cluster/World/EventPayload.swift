@@ -1,4 +1,3 @@
-import Resources
 import Store
 import TLS
 

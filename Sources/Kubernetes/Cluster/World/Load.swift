@@ -1,4 +1,3 @@
-import Resources
 import Tree
 
 /// Many requests, one after the other: who answered them, and how the others ended.

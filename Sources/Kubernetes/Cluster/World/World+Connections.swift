@@ -1,4 +1,3 @@
-import Resources
 import Simulation
 
 // What happens to watches and to messages in flight when a connection to the API server breaks or changes speed.

@@ -1,6 +1,5 @@
 import Files
 import Machines
-import Resources
 import Simulation
 
 // Copies of a world for inspection, and the marks that show whether a copy was changed.

@@ -1,6 +1,5 @@
 import Files
 import Machines
-import Resources
 import Simulation
 
 // The byte-level network within the world: its signals are events, its programs run for the world's.

@@ -1,5 +1,4 @@
 import Machines
-import Resources
 
 extension World {
   /// Runs a client at a place and follows its request, proxies included. Call it on a copy of the world.

@@ -1,6 +1,5 @@
 import Hashing
 import Machines
-import Resources
 import Simulation
 import Store
 import Tree

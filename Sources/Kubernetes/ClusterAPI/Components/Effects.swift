@@ -1,4 +1,3 @@
-import Resources
 import Simulation
 
 /// The effects that an actor requests, collected while it handles one event.

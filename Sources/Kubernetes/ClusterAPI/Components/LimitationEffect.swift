@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// A component has met something that is not simulated.
 public final class LimitationEffect: CustomEffect {

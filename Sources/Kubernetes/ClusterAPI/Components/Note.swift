@@ -1,3 +1,4 @@
+import Messages
 import Resources
 
 /// A sentence about a decision, in both languages: what `why` and the journal quote.

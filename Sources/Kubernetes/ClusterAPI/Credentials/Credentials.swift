@@ -1,5 +1,3 @@
-import Resources
-
 /// The proof that a client shows of who it is.
 public enum Credentials: Hashable, Sendable {
   /// Nothing.

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 extension Choice {
   /// The most candidates that a sentence names.

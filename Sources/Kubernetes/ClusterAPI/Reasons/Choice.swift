@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// A component's selection of one candidate among several.
 public struct Choice: Hashable, Sendable {

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// Where a value came from. A chain of reasons ends here.
 public struct Origin: Hashable, Sendable {

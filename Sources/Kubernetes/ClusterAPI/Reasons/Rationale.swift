@@ -1,3 +1,4 @@
+import Messages
 import Resources
 
 /// Why a component sends a request. The journal keeps it with the request, and it is put into words only when asked.

@@ -1,3 +1,4 @@
+import Messages
 import Resources
 
 /// A component's statement of why something is not in its desired state.

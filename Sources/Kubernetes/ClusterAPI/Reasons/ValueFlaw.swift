@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Tree
 
 /// How a value was damaged on its way into a setting.

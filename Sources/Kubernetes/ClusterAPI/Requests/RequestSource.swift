@@ -1,4 +1,3 @@
-import Resources
 import Tree
 
 /// The kubectl command and the manifest behind a request. It is for `why`, and is not sent.

@@ -1,5 +1,5 @@
 import Files
-import Resources
+import Messages
 
 // Why a container may not read or write a path.
 extension ContainerAccount {

@@ -1,5 +1,5 @@
 import Files
-import Resources
+import Messages
 import Servers
 
 // Compares the call that a program gave up on with the container as it is now.

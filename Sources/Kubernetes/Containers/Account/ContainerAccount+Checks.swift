@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Servers
 
 // Compares a failed probe or health check with the servers that ran at the time.

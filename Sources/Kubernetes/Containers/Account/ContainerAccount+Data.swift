@@ -1,4 +1,5 @@
 import Files
+import Messages
 import Resources
 
 // Data that was written where the container cannot see it, or where it will not last.

@@ -1,5 +1,5 @@
 import Files
-import Resources
+import Messages
 
 // Why a container's last run ended.
 extension ContainerAccount {

@@ -1,5 +1,4 @@
 import Files
-import Resources
 
 // The real commands that show a container's log, files and ports.
 extension ContainerAccount {

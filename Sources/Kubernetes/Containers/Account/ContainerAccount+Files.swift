@@ -1,4 +1,5 @@
 import Files
+import Messages
 import Resources
 
 // Looks elsewhere for a file that a container lacks.

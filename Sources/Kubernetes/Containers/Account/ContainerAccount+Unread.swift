@@ -1,5 +1,5 @@
 import Files
-import Resources
+import Messages
 import Servers
 
 // Compares the files that the learner mounted or copied with the places that a server opens.

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 // Leads from a value that a program cannot use to the variable that holds it.
 extension ContainerAccount {

@@ -1,4 +1,5 @@
 import ClusterAPI
+import Messages
 import Resources
 import Simulation
 import Tree

@@ -1,4 +1,5 @@
 import ClusterAPI
+import Messages
 import Resources
 
 /// A workload's pods in the order in which it removes them.

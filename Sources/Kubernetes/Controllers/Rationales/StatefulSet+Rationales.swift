@@ -1,5 +1,5 @@
 import ClusterAPI
-import Resources
+import Messages
 
 extension StatefulSetController.Scene {
   func creation(of ordinal: Int32) -> Rationale {

@@ -1,4 +1,3 @@
-import Resources
 import Tree
 
 /// The first field in which two pod templates differ.

@@ -1,5 +1,6 @@
 import ClusterAPI
 import DequeModule
+import Messages
 import Resources
 import Simulation
 import Tree

@@ -1,4 +1,3 @@
-import Resources
 import Simulation
 
 // Requests to a swarm's managers.

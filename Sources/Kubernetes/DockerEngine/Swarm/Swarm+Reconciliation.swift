@@ -1,4 +1,3 @@
-import Resources
 import Simulation
 
 // The work of the leader: tasks are brought to what services ask for. A task is never repaired, it gets a successor.

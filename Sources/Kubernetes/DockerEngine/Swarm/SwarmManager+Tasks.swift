@@ -1,5 +1,4 @@
 import Machines
-import Resources
 import Simulation
 
 // The life of swarms: managers hear of their nodes every few seconds, and nodes do what the leader decides.

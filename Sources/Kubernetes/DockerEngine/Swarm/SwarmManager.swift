@@ -1,5 +1,4 @@
 import Machines
-import Resources
 import Simulation
 
 /// Swarm requests: machines join and leave, and the leader handles the rest.

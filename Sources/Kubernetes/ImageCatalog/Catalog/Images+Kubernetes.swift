@@ -1,5 +1,4 @@
 import ClusterAPI
-import Resources
 import Sites
 
 extension ImageRegistry {

@@ -1,5 +1,3 @@
-import Resources
-
 extension ImageRegistry {
   /// The images that tutorials start: most are nginx with a page.
   static let tutorials: [ImageRecipe] = [

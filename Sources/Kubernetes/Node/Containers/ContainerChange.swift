@@ -1,5 +1,3 @@
-import Resources
-
 /// A kubelet's instruction to the runtime about a container's files and log.
 package enum ContainerChange: Sendable {
   /// A new run: an empty layer over the image, and a log of its own.

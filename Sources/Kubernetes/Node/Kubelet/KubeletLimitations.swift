@@ -1,6 +1,6 @@
 import Controllers
 import Getopt
-import Resources
+import Messages
 
 /// What the model's nodes do not simulate.
 package enum KubeletLimitations {

@@ -1,5 +1,4 @@
 import ClusterAPI
-import Resources
 import Simulation
 
 /// A reason for which a kubelet ends a pod by itself.

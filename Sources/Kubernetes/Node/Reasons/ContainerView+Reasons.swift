@@ -1,4 +1,5 @@
 import Machines
+import Messages
 import Resources
 import Simulation
 import Tree

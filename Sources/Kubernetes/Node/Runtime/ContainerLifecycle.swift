@@ -1,5 +1,4 @@
 import Files
-import Resources
 import Simulation
 
 /// Starts, signals, pauses and removes containers.

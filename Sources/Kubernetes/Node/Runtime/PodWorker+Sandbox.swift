@@ -1,5 +1,4 @@
 import Hashing
-import Resources
 
 extension PodWorker {
   /// The ID of the pod's sandbox, derived from the pod's UID.

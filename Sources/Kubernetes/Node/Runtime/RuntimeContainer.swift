@@ -1,5 +1,4 @@
 import Files
-import Resources
 import Simulation
 
 /// A container as its runtime has it, whoever had it made: a kubelet for a pod, or dockerd.

@@ -1,4 +1,3 @@
-import Resources
 import Simulation
 
 /// A container as a runtime lists it (CRI's `ListContainers`).

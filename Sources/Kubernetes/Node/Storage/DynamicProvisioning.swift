@@ -1,6 +1,7 @@
 import ClusterAPI
 import Controllers
 import Files
+import Messages
 import Resources
 import Simulation
 import Store

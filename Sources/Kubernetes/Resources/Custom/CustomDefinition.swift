@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// A custom kind as its CustomResourceDefinition describes it, ready for use: the stored version alone.

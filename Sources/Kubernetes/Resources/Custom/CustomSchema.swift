@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// A structural schema (`apiextensions.k8s.io/v1` JSONSchemaProps): what a custom object may look like.

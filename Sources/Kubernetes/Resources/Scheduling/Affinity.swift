@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// Where a pod wants to be: which nodes, near which pods, away from which.

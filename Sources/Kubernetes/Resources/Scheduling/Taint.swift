@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// Keeps pods away from a node unless they tolerate it.

@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// Lets a pod onto, or stay on, nodes with a taint.

@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 // The generic functions here are compiled once. A copy for each struct and field would be a third of this module.

@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// The allowed form of an API value: the untyped face of a schema, for strict decoding, patches and `explain`.

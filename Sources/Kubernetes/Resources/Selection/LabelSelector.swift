@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// A set-based selector as workloads hold it (`metav1.LabelSelector`): every pair and every expression must hold.

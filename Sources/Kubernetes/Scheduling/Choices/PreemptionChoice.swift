@@ -1,4 +1,5 @@
 import ClusterAPI
+import Messages
 import Resources
 
 /// The victims of a preemption, and the alternatives to them.

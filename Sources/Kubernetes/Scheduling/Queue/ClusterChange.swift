@@ -1,5 +1,3 @@
-import Resources
-
 /// A cluster change that may help an unschedulable pod (`framework.ClusterEvent`).
 enum ClusterChange: Sendable {
   case node(slot: Int)

@@ -1,7 +1,6 @@
 import Cluster
 import Files
 import Patterns
-import Resources
 import Simulation
 
 /// The files of a folder that a Dockerfile names, without those that `.dockerignore` excludes.

@@ -1,6 +1,6 @@
 import Cluster
 import Files
-import Resources
+import Messages
 
 /// What BuildKit and Docker's image commands do that is not simulated.
 package enum BuildLimitations {

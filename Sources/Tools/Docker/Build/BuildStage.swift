@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 
 /// The part of a Dockerfile from one FROM to the next.
 struct BuildStage {

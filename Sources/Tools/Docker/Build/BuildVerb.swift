@@ -1,6 +1,7 @@
 import Cluster
 import Files
 import Flags
+import Messages
 import Resources
 import Simulation
 

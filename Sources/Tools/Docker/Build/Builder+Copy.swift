@@ -1,7 +1,6 @@
 import Cluster
 import Files
 import Patterns
-import Resources
 import Tree
 
 // COPY and ADD.

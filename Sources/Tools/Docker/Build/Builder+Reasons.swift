@@ -1,6 +1,6 @@
 import Cluster
 import Files
-import Resources
+import Messages
 import Tree
 
 // Why a step fails or is not cached.

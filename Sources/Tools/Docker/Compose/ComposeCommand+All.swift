@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 
 extension ComposeCommand {
   static let all: [ComposeCommand] = [

@@ -1,6 +1,6 @@
 import Cluster
 import Getopt
-import Resources
+import Messages
 
 /// The keys, commands and features of Docker Compose that are not simulated.
 package enum ComposeLimitations {

@@ -2,7 +2,6 @@ import Cluster
 import Files
 import Flags
 import Hashing
-import Resources
 import Tree
 
 // The containers of a service: their orders, and creating or recreating them.

@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 import Simulation
 
 // The logs of a project's containers, each line with its container's name.

@@ -1,6 +1,7 @@
 import Cluster
 import Flags
 import Hashing
+import Messages
 import Resources
 import Tree
 

@@ -1,7 +1,6 @@
 import Cluster
 import Flags
 import Patterns
-import Resources
 import Tree
 
 /// One rule of a service's `develop.watch`.

@@ -2,7 +2,6 @@ import ClientHelp
 import Cluster
 import Flags
 import Getopt
-import Resources
 
 /// `docker compose`: the containers of one file, made and removed together.
 struct ComposeVerb: DockerVerb {

@@ -1,7 +1,6 @@
 import Cluster
 import Files
 import Flags
-import Resources
 import Tree
 
 /// `docker cp`: files and folders into a container, or out of one.

@@ -1,7 +1,7 @@
 import Cluster
 import Files
 import Flags
-import Resources
+import Messages
 import Simulation
 import Tree
 

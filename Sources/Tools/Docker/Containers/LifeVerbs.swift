@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 
 /// Commands that do one thing to each container named: `start`, `stop`, `kill`, `rm` and their like.
 struct LifeVerb: DockerVerb {

@@ -1,6 +1,6 @@
 import Cluster
 import Flags
-import Resources
+import Messages
 import Simulation
 
 /// `docker run`: makes a container, starts it, and shows what it prints until it ends.

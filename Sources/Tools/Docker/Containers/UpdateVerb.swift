@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 
 /// `docker update`: other limits for containers that are there already.
 struct DockerUpdateVerb: DockerVerb {

@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 
 /// `docker context ls`: the engines that the command line knows by name; here that is the machine's own.
 struct ContextListVerb: DockerVerb {

@@ -1,6 +1,6 @@
 import Cluster
 import Getopt
-import Resources
+import Messages
 
 /// The commands and flags of the real Docker CLI that are not simulated.
 package enum DockerLimitations {

@@ -1,7 +1,6 @@
 import Cluster
 import Flags
 import GoTemplates
-import Resources
 import Tree
 
 /// One row of a list, by the names that templates use (`{{.Names}}`), in the order of `--format json`.

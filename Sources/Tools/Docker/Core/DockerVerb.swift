@@ -1,7 +1,7 @@
 import Cluster
 import Flags
 import Getopt
-import Resources
+import Messages
 
 /// One command of docker: `run`, `network create`.
 protocol DockerVerb: Sendable {

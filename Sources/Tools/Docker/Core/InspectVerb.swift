@@ -1,7 +1,6 @@
 import Cluster
 import Flags
 import GoTemplates
-import Resources
 import Tree
 
 /// `docker inspect`: all that an engine knows of something, as JSON.

@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 import Tree
 
 /// `docker login`: a name at a registry, without which nobody may push there.

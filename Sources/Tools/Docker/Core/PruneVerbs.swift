@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 import Tree
 
 /// `docker container prune` and its like: removes what nobody uses any more.

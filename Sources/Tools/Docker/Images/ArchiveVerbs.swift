@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 
 /// `docker save`: images as an archive, to carry to another machine.
 struct SaveVerb: DockerVerb {

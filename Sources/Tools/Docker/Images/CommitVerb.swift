@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 
 /// `docker commit`: an image of a container's present files.
 struct CommitVerb: DockerVerb {

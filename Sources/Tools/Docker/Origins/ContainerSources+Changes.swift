@@ -1,7 +1,7 @@
 import Cluster
 import Files
 import Flags
-import Resources
+import Messages
 import Tree
 
 // Compares a container with what its source files say now.

@@ -1,6 +1,6 @@
 import Cluster
 import Files
-import Resources
+import Messages
 import Tree
 
 // Which source sets a variable, and why another one does not.

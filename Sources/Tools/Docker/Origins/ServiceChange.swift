@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 import Tree
 
 /// The first difference between two definitions of a Compose service that makes `up` re-create its containers.

@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 
 extension DockerClient {
   /// The swarm as its manager knows it, and the manager's own node.

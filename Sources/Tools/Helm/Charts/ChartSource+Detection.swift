@@ -1,6 +1,6 @@
 import Charts
 import Cluster
-import Resources
+import Messages
 
 extension ChartSource {
   /// Checks a folder's API version, by which Helm chooses a loader. `show`, `lint` and `dependency` skip this.

@@ -1,7 +1,7 @@
 import Charts
 import Cluster
 import Flags
-import Resources
+import Messages
 import Sprig
 import Tree
 

@@ -2,7 +2,7 @@ import Charts
 import Cluster
 import Flags
 import Manifest
-import Resources
+import Messages
 import Tree
 
 // Why a change to a chart or its values has not reached the release.

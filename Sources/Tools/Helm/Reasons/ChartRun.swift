@@ -2,6 +2,7 @@ import Charts
 import Cluster
 import Flags
 import GoTemplates
+import Messages
 import Resources
 import Tree
 

@@ -2,6 +2,7 @@ import Charts
 import Cluster
 import Kubectl
 import Manifest
+import Messages
 import Resources
 import Tree
 

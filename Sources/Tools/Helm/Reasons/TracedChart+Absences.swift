@@ -2,6 +2,7 @@ import Charts
 import Cluster
 import GoTemplates
 import Manifest
+import Messages
 import Resources
 import Tree
 

@@ -1,7 +1,7 @@
 import Charts
 import Cluster
 import GoTemplates
-import Resources
+import Messages
 import Tree
 
 // Why a template stopped.

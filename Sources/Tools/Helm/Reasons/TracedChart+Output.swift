@@ -3,6 +3,7 @@ import Cluster
 import GoTemplates
 import Kubectl
 import Manifest
+import Messages
 import Resources
 import Tree
 

@@ -1,7 +1,7 @@
 import Charts
 import Cluster
 import GoTemplates
-import Resources
+import Messages
 import Tree
 
 // Values that reach the templates, but do not have the effect that they seem to ask for.

@@ -2,7 +2,7 @@ import Charts
 import Cluster
 import GoTemplates
 import Manifest
-import Resources
+import Messages
 import Tree
 
 /// A chart that was rendered again with a trace, which links its output to templates and values.

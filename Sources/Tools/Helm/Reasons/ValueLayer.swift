@@ -1,7 +1,7 @@
 import Charts
 import Cluster
 import Manifest
-import Resources
+import Messages
 import Tree
 
 /// The keys that lead to a Helm value. A list counts as one value, because Helm does not merge lists.

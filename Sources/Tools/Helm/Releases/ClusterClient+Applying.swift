@@ -1,6 +1,6 @@
 import Cluster
 import Kubectl
-import Resources
+import Messages
 import Tree
 
 extension HelmRelease {

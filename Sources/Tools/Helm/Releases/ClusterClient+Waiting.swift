@@ -1,6 +1,5 @@
 import Cluster
 import Kubectl
-import Resources
 import Simulation
 import Tree
 

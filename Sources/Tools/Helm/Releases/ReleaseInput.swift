@@ -2,6 +2,7 @@ import Charts
 import Cluster
 import Flags
 import Kubectl
+import Messages
 import Resources
 import Tree
 

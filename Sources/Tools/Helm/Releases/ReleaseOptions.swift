@@ -1,6 +1,6 @@
 import Cluster
 import Flags
-import Resources
+import Messages
 import Tree
 
 /// The flags that say how a change to a release is carried out.

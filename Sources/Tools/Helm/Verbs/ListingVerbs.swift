@@ -2,7 +2,6 @@ import Cluster
 import Flags
 import Kubectl
 import Patterns
-import Resources
 import Simulation
 import Sprig
 import Tree

@@ -1,7 +1,6 @@
 import Cluster
 import Flags
 import Kubectl
-import Resources
 import Tree
 
 extension Helm {

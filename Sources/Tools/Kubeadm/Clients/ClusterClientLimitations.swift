@@ -1,6 +1,6 @@
 import Cluster
 import Getopt
-import Resources
+import Messages
 
 /// The limits of minikube and gcloud.
 enum ClusterClientLimitations {

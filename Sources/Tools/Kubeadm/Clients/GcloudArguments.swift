@@ -1,6 +1,5 @@
 import Cluster
 import Getopt
-import Resources
 import Tree
 
 /// The words and flags of a gcloud command line. gcloud has thousands of flags, so any that is not simulated gets a note.

@@ -2,7 +2,7 @@ import ClientHelp
 import Cluster
 import Flags
 import Getopt
-import Resources
+import Messages
 import Simulation
 import Tree
 

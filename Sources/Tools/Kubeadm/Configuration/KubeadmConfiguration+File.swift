@@ -1,6 +1,5 @@
 import Cluster
 import Manifest
-import Resources
 import Tree
 
 // Reads the file of `--config` (cmd/kubeadm/app/util/config).

@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 import Simulation
 import Tree
 

@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 import Tree
 
 /// `kubectl proxy`: a port of this machine behind which the API server answers (`kubectl/pkg/cmd/proxy`).

@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 import Tree
 
 /// `kubectl attach`: what the program of a running container prints and reads.

@@ -1,7 +1,6 @@
 import Cluster
 import Files
 import Flags
-import Resources
 import Tree
 
 /// `kubectl cp`: files between here and a container, by a `tar` that runs there (`kubectl/pkg/cmd/cp/cp.go`).

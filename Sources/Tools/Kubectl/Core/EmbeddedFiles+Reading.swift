@@ -1,5 +1,5 @@
 import Manifest
-import Resources
+import Messages
 import Tree
 
 extension EmbeddedFiles {

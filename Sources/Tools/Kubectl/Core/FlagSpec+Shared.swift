@@ -1,5 +1,4 @@
 import Flags
-import Resources
 
 extension FlagSpec {
   /// Flags that every command takes.

@@ -2,6 +2,7 @@ import Cluster
 import Files
 import Flags
 import Manifest
+import Messages
 import Resources
 import Tree
 

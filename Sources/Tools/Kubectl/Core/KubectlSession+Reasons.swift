@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Messages
 import Resources
 import Tree
 

@@ -1,6 +1,6 @@
 import Cluster
 import Flags
-import Resources
+import Messages
 
 /// The flags that kubectl has gained or changed since 1.32.
 enum NewerFlags {

@@ -1,4 +1,3 @@
-import Resources
 import Tree
 
 /// Short ways to read objects as the API shows them.

@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 
 /// One command of kubectl: `get`, `rollout status`. Its help text is a `HelpPage`.
 package protocol Verb: Sendable {

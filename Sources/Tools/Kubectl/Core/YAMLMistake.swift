@@ -1,5 +1,6 @@
 import Cluster
 import Manifest
+import Messages
 import Resources
 import Tree
 

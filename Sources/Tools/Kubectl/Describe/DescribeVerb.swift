@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 import Tree
 
 /// `kubectl describe`: what an object is, what became of it, and its events.

@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 import Tree
 
 /// The result of the last round of editing: the errors that head the file when it is reopened.

@@ -1,7 +1,6 @@
 import Cluster
 import Flags
 import Manifest
-import Resources
 import Tree
 
 /// One go at editing objects, reopened until they are taken or given up (kubectl's `editor.EditOptions`).

@@ -1,3 +1,4 @@
+import Messages
 import Resources
 
 /// A field as `explain` shows it: the description in its schema or `FieldTables`, and its default.

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Tree
 
 /// Descriptions, enumerations and type names for the fields of built-in kinds, by `GoType.field`.

@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 import Tree
 
 /// The `--raw` flag: a path of the API server, and what it answers as it is.

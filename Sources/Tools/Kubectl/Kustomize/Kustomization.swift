@@ -1,6 +1,6 @@
 import Cluster
 import Manifest
-import Resources
+import Messages
 import Sites
 import Tree
 

@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 import Tree
 
 /// The keys of a kustomization file and their Go types (kustomize v5.5, `api/types`).

@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 import Tree
 
 /// Makes ConfigMaps and Secrets from literals and files, named after their content.

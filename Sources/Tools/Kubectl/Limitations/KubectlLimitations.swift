@@ -1,6 +1,6 @@
 import Cluster
 import Flags
-import Resources
+import Messages
 
 /// The parts of kubectl 1.32 that are not simulated. A flag is named `VERB --flag`, or `--flag` if it is global.
 package enum KubectlLimitations {

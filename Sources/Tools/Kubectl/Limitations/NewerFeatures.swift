@@ -1,6 +1,6 @@
 import Cluster
 import Flags
-import Resources
+import Messages
 
 /// The parts of releases after 1.32 that are not simulated. They get a note only in a release that has them.
 enum NewerFeatures {

@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 import Tree
 
 /// `kubectl auth reconcile`: adds missing rules and subjects (component-helpers, `auth/rbac/reconciliation`).

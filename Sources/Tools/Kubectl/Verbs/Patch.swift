@@ -1,7 +1,6 @@
 import Cluster
 import Flags
 import Manifest
-import Resources
 import Tree
 
 /// `kubectl patch`.

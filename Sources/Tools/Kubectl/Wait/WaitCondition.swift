@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 import Tree
 
 /// The condition of `kubectl wait --for`.

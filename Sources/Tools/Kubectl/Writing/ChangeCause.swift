@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 import Tree
 
 /// The command line that `--record` keeps with what it changed (`genericclioptions.Recorder`).

@@ -1,6 +1,5 @@
 import Flags
 import Hashing
-import Resources
 import Tree
 
 /// The suffix that names a ConfigMap or Secret after its content (`k8s.io/kubectl/pkg/util/hash`).

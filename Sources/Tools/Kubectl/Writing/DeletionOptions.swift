@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 import Tree
 
 /// How objects are deleted: the flags that `delete` and `replace --force` share.

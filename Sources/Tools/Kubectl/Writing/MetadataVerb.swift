@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 import Tree
 
 /// What `kubectl label` and `kubectl annotate` have in common.

@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 import Simulation
 
 // `watch [-n SECONDS] COMMAND…` repeats a command (procps' watch.c).

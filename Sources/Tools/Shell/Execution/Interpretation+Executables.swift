@@ -1,6 +1,6 @@
 import Cluster
 import Files
-import Resources
+import Messages
 
 // Files that are run as programs (execve(2)).
 extension Interpretation {

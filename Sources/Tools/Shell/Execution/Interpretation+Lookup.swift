@@ -1,6 +1,6 @@
 import Cluster
 import Files
-import Resources
+import Messages
 import Servers
 
 // What a command's name refers to, and what each shell says if it refers to nothing.

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// The prompt's error message for an unknown command.
 enum Refusal {

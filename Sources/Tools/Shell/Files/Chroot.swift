@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 
 /// `chroot FOLDER [COMMAND…]`, for the one folder that people use it with in a cluster: a node's own files, as a debugging
 /// pod mounts them. What runs there is the node's.

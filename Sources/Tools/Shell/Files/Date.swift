@@ -1,6 +1,5 @@
 import Cluster
 import Getopt
-import Resources
 import Simulation
 import Tree
 

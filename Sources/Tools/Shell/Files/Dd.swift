@@ -1,7 +1,6 @@
 import Cluster
 import Files
 import Getopt
-import Resources
 import Simulation
 
 /// Copies blocks of bytes (`dd if=/dev/zero of=FILE bs=1M count=10`), and says how many.

@@ -1,6 +1,6 @@
 import Cluster
 import Files
-import Resources
+import Messages
 
 /// `vi FILE`: a file of the session in the learner's own editor. What is saved is written into the world.
 struct Editor: Command {

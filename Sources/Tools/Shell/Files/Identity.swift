@@ -1,7 +1,6 @@
 import Cluster
 import Files
 import Getopt
-import Resources
 import Simulation
 
 /// The identity of the user and the host: `whoami`, `id`, `hostname`, `uname`.

@@ -1,6 +1,6 @@
 import Cluster
 import Machines
-import Resources
+import Messages
 import TLS
 
 /// A program of the byte-level network, as a command of the place where it is typed.

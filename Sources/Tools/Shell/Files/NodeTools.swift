@@ -1,7 +1,7 @@
 import Cluster
 import Files
 import Getopt
-import Resources
+import Messages
 import Servers
 import Tree
 

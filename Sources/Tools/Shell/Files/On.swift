@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 
 /// `on HOST COMMAND…` and `ssh HOST COMMAND…`: runs a line on another host.
 struct On: Command {

@@ -1,6 +1,5 @@
 import Cluster
 import Getopt
-import Resources
 import Tree
 
 /// Lines in order, in the C locale.

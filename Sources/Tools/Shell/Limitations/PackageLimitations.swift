@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// Packages that can be installed, but do nothing.
 enum PackageLimitations {

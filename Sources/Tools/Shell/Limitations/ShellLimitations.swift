@@ -1,6 +1,6 @@
 import Cluster
 import Getopt
-import Resources
+import Messages
 
 /// What the shell and its commands do not simulate.
 package enum ShellLimitations {

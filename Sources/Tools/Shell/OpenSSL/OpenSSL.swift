@@ -1,7 +1,6 @@
 import Cluster
 import Getopt
 import Hashing
-import Resources
 import TLS
 import Tree
 

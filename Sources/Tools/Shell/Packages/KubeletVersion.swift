@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 import Tree
 
 /// `kubelet --version`; the kubelet itself is a service.

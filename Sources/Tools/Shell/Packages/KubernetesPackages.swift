@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 import Tree
 
 /// The packages of Kubernetes on a node: what apt finds of them, installs, and keeps from being changed.

@@ -1,6 +1,5 @@
 import Cluster
 import Getopt
-import Resources
 import Tree
 
 /// `apt-cache`: the versions of a package that there are.

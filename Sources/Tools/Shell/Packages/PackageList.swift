@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 import Tree
 
 /// `dpkg -l`: the packages of a node that belong to Kubernetes.

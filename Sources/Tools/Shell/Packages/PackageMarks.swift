@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 import Tree
 
 /// `apt-mark`: packages that stay as they are.

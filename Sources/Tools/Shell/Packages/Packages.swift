@@ -1,7 +1,7 @@
 import Cluster
 import Files
 import Getopt
-import Resources
+import Messages
 import Servers
 
 /// `apt-get`, `apt` and `apk`. They install the programs that small images lack (`SystemPackage`, `ServerPackage`). Other real

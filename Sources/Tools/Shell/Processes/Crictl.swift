@@ -2,8 +2,8 @@ import ClientHelp
 import Cluster
 import Getopt
 import GoTemplates
+import Messages
 import Patterns
-import Resources
 import Simulation
 import Tree
 

@@ -1,6 +1,5 @@
 import Cluster
 import Getopt
-import Resources
 
 /// `nsenter` of util-linux. With `-n` the machine's own tools see a container's network; with `-m` or `-a` the command
 /// runs in the container.

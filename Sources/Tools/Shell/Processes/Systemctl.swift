@@ -1,7 +1,7 @@
 import Cluster
 import Getopt
+import Messages
 import Patterns
-import Resources
 import Simulation
 import Tree
 

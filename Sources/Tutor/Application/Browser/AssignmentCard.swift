@@ -1,8 +1,7 @@
-import Console
 import LessonContent
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 import Transcripts
 import Tree
 

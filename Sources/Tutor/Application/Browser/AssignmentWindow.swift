@@ -1,6 +1,6 @@
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 
 /// What an assignment's schedule allows one learner at this moment.
 struct AssignmentWindow {

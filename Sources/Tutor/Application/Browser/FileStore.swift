@@ -1,6 +1,5 @@
 import Hashing
 import Platform
-import Resources
 import Tree
 
 /// The learner's uploads, and the files of `save` and `capture`. Commands see them in the

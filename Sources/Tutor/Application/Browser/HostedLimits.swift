@@ -1,8 +1,7 @@
 import Cluster
-import Console
 import Lessons
+import Messages
 import Platform
-import Resources
 import Store
 
 /// What one student may use of a class server. An input that exceeds a limit is rolled back, and a

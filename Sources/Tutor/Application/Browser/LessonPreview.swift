@@ -1,7 +1,7 @@
 import LessonContent
 import Lessons
+import Messages
 import Platform
-import Resources
 import Tree
 
 /// Reloads a course when its files change, and checks the open lesson in another process.

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// Names a session in the page's address. Each key stands for its latest attempt.
 enum SessionKey: Hashable {

@@ -1,8 +1,8 @@
 import Cluster
 import Console
 import LessonContent
+import Messages
 import PracticeSessions
-import Resources
 import Transcripts
 import Tree
 

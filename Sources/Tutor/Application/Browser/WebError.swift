@@ -1,5 +1,5 @@
 import HTTPServer
-import Resources
+import Messages
 import Tree
 
 /// A refused request. Its text is shown on the page, so it names no path of the server.

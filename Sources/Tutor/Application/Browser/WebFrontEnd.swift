@@ -1,7 +1,6 @@
-import Console
 import Lessons
+import Messages
 import Platform
-import Resources
 import Transcripts
 import Web
 

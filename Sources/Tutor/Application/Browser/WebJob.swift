@@ -1,6 +1,5 @@
 import HTTPServer
 import Platform
-import Resources
 import Synchronization
 
 /// Slow work for a request, such as a replay page. It runs beside the server, at low priority.

@@ -1,6 +1,6 @@
 import HTTPServer
+import Messages
 import Platform
-import Resources
 import Synchronization
 import Tree
 

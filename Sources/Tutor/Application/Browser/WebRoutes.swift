@@ -1,7 +1,7 @@
 import Console
 import HTTPServer
+import Messages
 import PracticeSessions
-import Resources
 import Tree
 import Web
 

@@ -1,9 +1,9 @@
 import Console
 import Hashing
 import Lessons
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 import Tree
 import Web
 

@@ -1,7 +1,5 @@
-import Console
 import Lessons
 import Platform
-import Resources
 import Transcripts
 
 /// The open sessions of `kubestep web`. The transcripts are the truth: a session can be dropped at

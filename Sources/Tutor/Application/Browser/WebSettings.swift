@@ -1,5 +1,5 @@
+import Messages
 import Platform
-import Resources
 
 /// The options of `kubestep web`, which no request can change.
 struct WebSettings: Sendable {

@@ -1,5 +1,4 @@
 import HTTPServer
-import Resources
 import Tree
 
 /// Uploads and downloads. File contents travel as Base64 in JSON.

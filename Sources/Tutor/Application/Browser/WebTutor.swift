@@ -3,7 +3,6 @@ import HTTPServer
 import LessonContent
 import Lessons
 import Platform
-import Resources
 import Tree
 
 /// Answers the requests of the tutor's page, one at a time on the main thread.

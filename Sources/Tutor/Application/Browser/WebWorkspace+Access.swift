@@ -1,5 +1,4 @@
 import PracticeSessions
-import Resources
 import Transcripts
 
 /// What the assignments' schedules close, and where links to assigned lessons lead.

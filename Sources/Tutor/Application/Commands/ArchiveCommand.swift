@@ -1,8 +1,8 @@
 import ArgumentParser
 import LessonContent
 import LessonProofs
+import Messages
 import Platform
-import Resources
 import Terminal
 
 /// `kubestep archive`: keeps the course's grading rules, so that later edits do not affect grades.

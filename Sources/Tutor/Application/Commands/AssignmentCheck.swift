@@ -1,5 +1,5 @@
+import Messages
 import PracticeSessions
-import Resources
 import Terminal
 
 /// `kubestep check` for assignment files.

@@ -1,7 +1,7 @@
 import ArgumentParser
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 import Submissions
 import Terminal
 import Transcripts

@@ -1,7 +1,6 @@
 import ArgumentParser
 import LessonContent
 import LessonProofs
-import Resources
 import Terminal
 import Tree
 

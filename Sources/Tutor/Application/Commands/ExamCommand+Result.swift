@@ -1,7 +1,7 @@
 import Console
 import Lessons
+import Messages
 import PracticeSessions
-import Resources
 import Terminal
 import Transcripts
 import Tree

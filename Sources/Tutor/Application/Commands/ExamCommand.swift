@@ -1,8 +1,7 @@
 import ArgumentParser
-import Console
 import LessonContent
+import Messages
 import PracticeSessions
-import Resources
 import Terminal
 import Transcripts
 import Tree

@@ -1,6 +1,6 @@
 import ArgumentParser
 import LessonContent
-import Resources
+import Messages
 import Terminal
 
 /// The `--import` and `--export` options of `kubestep quiz`.

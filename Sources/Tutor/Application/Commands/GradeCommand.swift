@@ -1,8 +1,8 @@
 import ArgumentParser
 import Console
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 import Submissions
 import Terminal
 import Transcripts

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Lessons
+import Messages
 import Platform
-import Resources
 import Terminal
 import Transcripts
 import Tree

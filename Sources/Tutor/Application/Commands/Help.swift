@@ -1,5 +1,5 @@
 import ArgumentParser
-import Resources
+import Messages
 
 /// Text in the language of `--lang` or the locale.
 package func localized(_ english: String, _ chinese: String) -> String {

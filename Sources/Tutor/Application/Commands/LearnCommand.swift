@@ -2,7 +2,7 @@ import ArgumentParser
 import Console
 import LessonContent
 import Lessons
-import Resources
+import Messages
 import Terminal
 import Transcripts
 import Tree

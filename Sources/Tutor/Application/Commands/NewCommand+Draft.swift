@@ -3,7 +3,7 @@ import Console
 import Files
 import LessonContent
 import LessonProofs
-import Resources
+import Messages
 import Transcripts
 import Tree
 import Typography

@@ -1,7 +1,7 @@
 import ArgumentParser
 import LessonContent
 import LessonProofs
-import Resources
+import Messages
 import Terminal
 
 /// `kubestep new`.

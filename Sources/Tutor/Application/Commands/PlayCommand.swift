@@ -1,7 +1,6 @@
 import ArgumentParser
-import Console
+import Messages
 import Platform
-import Resources
 import Terminal
 import Transcripts
 import Tree

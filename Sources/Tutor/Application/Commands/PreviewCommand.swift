@@ -1,6 +1,5 @@
 import ArgumentParser
 import Lessons
-import Resources
 import Transcripts
 
 /// `kubestep preview FOLDER`: `kubestep web` on one lesson, which follows its files.

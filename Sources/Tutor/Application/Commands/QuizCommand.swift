@@ -1,5 +1,4 @@
 import ArgumentParser
-import Resources
 
 /// `kubestep quiz [TOPIC…]`: questions whose answers the model gives.
 struct QuizCommand: ParsableCommand {

@@ -1,9 +1,8 @@
 import ArgumentParser
-import Console
 import LessonContent
 import Lessons
+import Messages
 import PracticeSessions
-import Resources
 import Terminal
 import Transcripts
 import Tree

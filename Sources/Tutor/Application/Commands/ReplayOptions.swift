@@ -1,6 +1,6 @@
 import ArgumentParser
+import Messages
 import Platform
-import Resources
 
 /// The options of the commands that replay transcripts in worker processes.
 struct ReplayOptions: ParsableArguments {

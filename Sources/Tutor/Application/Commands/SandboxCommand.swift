@@ -2,7 +2,7 @@ import ArgumentParser
 import Cluster
 import Console
 import LessonContent
-import Resources
+import Messages
 import Terminal
 import Transcripts
 import Tree

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Manifest
-import Resources
+import Messages
 import Terminal
 import Tree
 

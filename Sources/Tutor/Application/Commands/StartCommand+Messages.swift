@@ -1,8 +1,7 @@
-import Console
 import Lessons
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 import Terminal
 import Transcripts
 

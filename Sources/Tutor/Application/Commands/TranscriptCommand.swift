@@ -1,5 +1,4 @@
 import ArgumentParser
-import Resources
 import Transcripts
 
 /// `kubestep transcript convert FILE --to FORMAT`.

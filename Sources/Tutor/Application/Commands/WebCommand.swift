@@ -1,7 +1,7 @@
 import ArgumentParser
 import HTTPServer
+import Messages
 import Platform
-import Resources
 import Terminal
 import Tree
 

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Cluster
 import Console
-import Resources
+import Messages
 import Terminal
 import Tree
 import Typography

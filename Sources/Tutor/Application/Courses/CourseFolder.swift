@@ -1,5 +1,5 @@
 import LessonContent
-import Resources
+import Messages
 
 /// A course in a folder or a zip: one with `course.yaml`, a lesson or a scenario, or a parent of those.
 struct CourseFolder {

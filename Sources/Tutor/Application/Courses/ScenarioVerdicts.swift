@@ -1,7 +1,7 @@
 import Hashing
 import LessonContent
 import Lessons
-import Resources
+import Messages
 import Transcripts
 import Tree
 

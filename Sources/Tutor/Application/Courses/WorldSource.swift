@@ -1,6 +1,6 @@
 import Console
 import LessonContent
-import Resources
+import Messages
 
 /// The file that `--world` names: a world file, or a lesson's file, folder or zip.
 struct WorldSource {

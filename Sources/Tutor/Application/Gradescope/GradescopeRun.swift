@@ -1,5 +1,5 @@
+import Messages
 import PracticeSessions
-import Resources
 import Submissions
 import Terminal
 import Transcripts

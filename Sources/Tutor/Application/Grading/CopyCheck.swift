@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Transcripts
 
 /// Compares the submissions of a class with each other.

@@ -1,6 +1,6 @@
 import ArgumentParser
+import Messages
 import PracticeSessions
-import Resources
 import Submissions
 import Transcripts
 import Tree

@@ -1,5 +1,4 @@
 import Console
-import Resources
 import Transcripts
 
 extension Grade {

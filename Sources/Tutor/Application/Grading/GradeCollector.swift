@@ -1,6 +1,5 @@
 import Console
 import PracticeSessions
-import Resources
 import Submissions
 import Terminal
 import Transcripts

@@ -1,7 +1,6 @@
-import Console
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 import Submissions
 import Transcripts
 

@@ -1,5 +1,5 @@
 import Lessons
-import Resources
+import Messages
 import Transcripts
 
 /// Flags inputs that the student may not have worked out. No flag changes a verdict.

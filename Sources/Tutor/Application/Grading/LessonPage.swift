@@ -1,6 +1,6 @@
 import LessonContent
+import Messages
 import Platform
-import Resources
 import Transcripts
 
 /// The replay page of a lesson with the right answers, for a teacher to show in class.

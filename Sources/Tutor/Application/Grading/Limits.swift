@@ -1,5 +1,5 @@
+import Messages
 import Platform
-import Resources
 import Transcripts
 
 /// The resource limits for grading one transcript on the teacher's machine.

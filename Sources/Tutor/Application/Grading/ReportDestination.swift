@@ -1,5 +1,5 @@
+import Messages
 import Platform
-import Resources
 import Terminal
 
 /// Standard output, or the file that `--output` names.

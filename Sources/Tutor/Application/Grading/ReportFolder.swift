@@ -1,6 +1,6 @@
 import Hashing
+import Messages
 import Platform
-import Resources
 import Submissions
 
 /// The folder of `grade --format html`.

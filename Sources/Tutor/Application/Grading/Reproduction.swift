@@ -1,7 +1,7 @@
 import Console
 import Lessons
+import Messages
 import PracticeSessions
-import Resources
 import Transcripts
 
 /// The replay of one part of a transcript on the edition that matches it best.

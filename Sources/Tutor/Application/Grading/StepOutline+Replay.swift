@@ -1,8 +1,7 @@
-import Console
 import LessonContent
 import Lessons
 import Markdown
-import Resources
+import Messages
 import Transcripts
 
 extension StepOutline {

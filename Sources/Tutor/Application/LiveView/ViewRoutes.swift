@@ -1,7 +1,6 @@
-import Console
 import HTTPServer
+import Messages
 import Platform
-import Resources
 import Tree
 import Web
 

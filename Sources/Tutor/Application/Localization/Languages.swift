@@ -1,6 +1,6 @@
 import LessonContent
+import Messages
 import Platform
-import Resources
 
 /// Which language a session is in: the flag, else the environment's locale, else English.
 package enum Languages {

@@ -1,5 +1,5 @@
 import ArgumentParser
-import Resources
+import Messages
 
 /// Translates the fixed headings and errors of swift-argument-parser, which has no localization hook.
 /// Our own text never belongs here. `test_help.py` fails when the parser's wording changes.

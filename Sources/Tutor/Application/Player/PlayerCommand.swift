@@ -1,5 +1,4 @@
-import Console
-import Resources
+import Messages
 import Terminal
 
 /// What the viewer asks the player to do, with a line at its prompt or with a key.

@@ -1,7 +1,7 @@
 import Console
+import Explanations
 import LessonContent
 import Lessons
-import Resources
 import Terminal
 import Transcripts
 import Typography

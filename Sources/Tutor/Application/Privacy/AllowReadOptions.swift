@@ -1,6 +1,5 @@
 import ArgumentParser
 import Platform
-import Resources
 
 /// The `--allow-read` option of the commands that open a prompt.
 struct AllowReadOptions: ParsableArguments {

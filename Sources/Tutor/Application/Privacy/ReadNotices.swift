@@ -1,5 +1,5 @@
 import LessonContent
-import Resources
+import Messages
 import Transcripts
 import Typography
 

@@ -1,8 +1,8 @@
 import Cluster
 import LessonContent
 import Lessons
+import Messages
 import PracticeSessions
-import Resources
 import Synchronization
 import Transcripts
 import Tree

@@ -1,7 +1,7 @@
 import Console
 import LessonContent
+import Messages
 import PracticeSessions
-import Resources
 import Transcripts
 
 /// A submitted exam, as its transcript records it.

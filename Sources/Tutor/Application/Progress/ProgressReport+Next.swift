@@ -1,5 +1,4 @@
 import LessonContent
-import Resources
 import Tree
 
 extension ProgressReport {

@@ -1,6 +1,5 @@
-import Console
 import LessonContent
-import Resources
+import Messages
 import Tree
 import Typography
 

@@ -1,7 +1,7 @@
 import Console
 import LessonContent
+import Messages
 import Platform
-import Resources
 import Tree
 
 /// A learner's results and what to do next, for `kubestep progress`, the prompt and the course page.

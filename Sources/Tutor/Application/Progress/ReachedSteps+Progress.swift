@@ -1,7 +1,7 @@
 import Console
 import LessonContent
+import Messages
 import PracticeSessions
-import Resources
 import Transcripts
 import Tree
 

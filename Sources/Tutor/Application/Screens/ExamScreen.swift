@@ -1,8 +1,7 @@
-import Console
 import LessonContent
 import Lessons
+import Messages
 import PracticeSessions
-import Resources
 import Typography
 
 /// An exam's result on one screen, and each task's details. Both come from the report's scorecard,

@@ -1,6 +1,5 @@
 import Console
 import Lessons
-import Resources
 import Transcripts
 import Typography
 

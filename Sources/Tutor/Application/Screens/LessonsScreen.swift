@@ -1,6 +1,6 @@
 import LessonContent
 import Lessons
-import Resources
+import Messages
 import Typography
 
 /// The course on one screen. A section with too many lessons for a row each becomes a grid.

@@ -1,8 +1,8 @@
 import Console
 import LessonContent
 import Lessons
+import Messages
 import PracticeSessions
-import Resources
 import Tree
 import Typography
 

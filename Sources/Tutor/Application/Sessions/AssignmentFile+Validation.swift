@@ -1,6 +1,6 @@
 import LessonContent
+import Messages
 import PracticeSessions
-import Resources
 import Transcripts
 
 extension AssignmentFile {

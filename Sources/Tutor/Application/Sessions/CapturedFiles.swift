@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// Writes the files of `capture` and `save` to disk: nothing else leaves the world.
 ///

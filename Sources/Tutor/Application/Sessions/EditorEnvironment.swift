@@ -1,5 +1,5 @@
+import Messages
 import Platform
-import Resources
 
 /// The environment of the user's editor. The editor runs outside the simulation, so a command that it
 /// starts (`:!kubectl apply -f %`) would otherwise reach a real cluster or Docker engine.

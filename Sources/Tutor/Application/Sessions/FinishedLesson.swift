@@ -1,7 +1,7 @@
 import Console
 import LessonContent
 import Lessons
-import Resources
+import Messages
 import Terminal
 
 /// Asks what to do with a finished lesson. The question is not an input of a session, so it is not recorded.

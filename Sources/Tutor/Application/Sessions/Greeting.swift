@@ -1,6 +1,6 @@
 import LessonContent
 import Lessons
-import Resources
+import Messages
 import Tree
 import Typography
 

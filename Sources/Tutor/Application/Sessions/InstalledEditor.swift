@@ -1,5 +1,5 @@
+import Messages
 import Platform
-import Resources
 
 /// An editor on the user's computer.
 struct InstalledEditor {

@@ -1,6 +1,6 @@
 import LessonContent
+import Messages
 import PracticeSessions
-import Resources
 
 /// Selects the questions of an interview.
 @MainActor

@@ -1,4 +1,5 @@
 import Console
+import Explanations
 import Lessons
 import Terminal
 import Tree

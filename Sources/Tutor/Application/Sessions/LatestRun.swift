@@ -1,6 +1,6 @@
 import LessonContent
+import Messages
 import Platform
-import Resources
 import Shell
 
 /// Finds the transcript that `play` and `grade` take for a lesson's name, or for `quiz` or `exam`.

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// Runs a subcommand of kubestep in the middle of another one.
 @MainActor

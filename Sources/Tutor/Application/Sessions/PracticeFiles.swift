@@ -1,8 +1,8 @@
 import LessonContent
 import Lessons
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 import Terminal
 
 /// The files of questions and tasks.

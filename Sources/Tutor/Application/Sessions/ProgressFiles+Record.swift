@@ -1,5 +1,4 @@
 import Platform
-import Resources
 import Transcripts
 
 extension ProgressFiles {

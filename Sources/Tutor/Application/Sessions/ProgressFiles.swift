@@ -1,9 +1,9 @@
 import Console
 import Hashing
 import LessonContent
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 import Simulation
 import Terminal
 import Transcripts

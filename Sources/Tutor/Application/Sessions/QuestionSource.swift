@@ -1,6 +1,6 @@
 import LessonContent
+import Messages
 import PracticeSessions
-import Resources
 
 /// What a quiz or an interview draws from when a person names no topic.
 enum QuestionSource {

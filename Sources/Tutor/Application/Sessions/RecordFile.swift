@@ -1,6 +1,6 @@
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 import Transcripts
 
 /// The file that `--record` names. Its contents are never overwritten.

@@ -1,8 +1,8 @@
 import Console
 import Files
 import Lessons
+import Messages
 import Platform
-import Resources
 import Transcripts
 
 /// A session being recorded, to any number of files: the learner's own progress, the one that `--record` names, or none.

@@ -1,7 +1,6 @@
-import Console
 import LessonContent
 import Lessons
-import Resources
+import Messages
 
 /// The commands that a mode's table leaves to the driver.
 extension SessionDriver {

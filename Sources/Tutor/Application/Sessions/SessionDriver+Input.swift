@@ -1,7 +1,7 @@
 import Console
 import LessonContent
 import Lessons
-import Resources
+import Messages
 
 /// What a person or a pipe types at the prompt.
 extension SessionDriver {

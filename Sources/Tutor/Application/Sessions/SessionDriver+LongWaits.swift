@@ -1,7 +1,7 @@
 import Console
 import LessonContent
 import Lessons
-import Resources
+import Messages
 
 extension SessionDriver {
   /// Asks a person whether to keep waiting for a loop; nil if the reply comes later. A script gets one notice for its line.

@@ -1,7 +1,6 @@
 import Console
 import LessonContent
 import Lessons
-import Resources
 
 /// The lessons, the learner's progress and an exam's result, which a terminal gets as summaries.
 extension SessionDriver {

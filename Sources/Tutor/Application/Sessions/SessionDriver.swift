@@ -1,9 +1,9 @@
 import Console
 import LessonContent
 import Lessons
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 import Simulation
 
 import struct Cluster.DiskQuery

@@ -1,8 +1,7 @@
 import Cluster
-import Console
 import LessonContent
 import Lessons
-import Resources
+import Messages
 import Transcripts
 import Tree
 

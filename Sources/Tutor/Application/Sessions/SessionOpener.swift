@@ -1,8 +1,8 @@
 import Console
 import Lessons
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 import Transcripts
 
 /// Begins and resumes sessions for every front end. All rules about attempts are here.

@@ -1,4 +1,4 @@
-import Console
+import Explanations
 import Lessons
 import Shell
 import Terminal

@@ -1,6 +1,6 @@
-import Console
+import Explanations
 import Lessons
-import Resources
+import Messages
 import Terminal
 import Transcripts
 

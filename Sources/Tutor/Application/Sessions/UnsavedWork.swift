@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Terminal
 
 /// The files that could not be written. They are reported again when the program ends, because the

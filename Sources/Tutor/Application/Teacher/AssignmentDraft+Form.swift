@@ -1,5 +1,5 @@
+import Messages
 import PracticeSessions
-import Resources
 import Tree
 
 /// The fields of the teacher's form: `TeacherFields` in `types/teacher.d.ts`.

@@ -1,5 +1,5 @@
+import Messages
 import Platform
-import Resources
 import Synchronization
 import Transcripts
 import Tree

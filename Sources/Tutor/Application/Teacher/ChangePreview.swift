@@ -1,6 +1,6 @@
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 import Transcripts
 
 /// What a change to an assignment would do, for the teacher to read before saving.

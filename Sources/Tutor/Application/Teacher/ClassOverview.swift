@@ -1,7 +1,7 @@
 import Console
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 import Transcripts
 import Tree
 

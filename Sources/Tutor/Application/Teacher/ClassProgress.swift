@@ -1,8 +1,8 @@
 import Console
 import LessonContent
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 import Transcripts
 import Tree
 

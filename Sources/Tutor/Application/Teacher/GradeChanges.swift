@@ -1,6 +1,5 @@
-import Console
+import Messages
 import Platform
-import Resources
 import Transcripts
 import Tree
 

@@ -1,5 +1,5 @@
 import Lessons
-import Resources
+import Messages
 import Transcripts
 import Tree
 

@@ -1,6 +1,6 @@
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 import Tree
 
 /// Validates, previews, stores and logs changes to the class.

@@ -1,6 +1,6 @@
 import Lessons
+import Messages
 import Platform
-import Resources
 import Tree
 
 /// Creates, copies and edits assignments.

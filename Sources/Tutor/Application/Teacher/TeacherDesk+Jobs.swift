@@ -1,7 +1,6 @@
 import HTTPServer
 import Lessons
 import Platform
-import Resources
 import Tree
 
 /// Replays and exports. Each runs a `kubestep` command at low priority, within the grader's limits.

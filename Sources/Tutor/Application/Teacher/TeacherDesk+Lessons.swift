@@ -1,6 +1,6 @@
 import LessonContent
+import Messages
 import Platform
-import Resources
 import Tree
 
 extension TeacherDesk {

@@ -1,6 +1,6 @@
 import HTTPServer
 import LessonContent
-import Resources
+import Messages
 import Transcripts
 import Tree
 

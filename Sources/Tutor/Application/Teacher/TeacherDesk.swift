@@ -1,9 +1,9 @@
 import HTTPServer
 import Hashing
 import LessonContent
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 import Transcripts
 import Tree
 

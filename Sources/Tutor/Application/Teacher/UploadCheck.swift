@@ -1,6 +1,6 @@
 import LessonContent
+import Messages
 import Platform
-import Resources
 import Tree
 
 /// Reads an uploaded zip and runs `check --quick` on it, in a process with limits on time and memory.

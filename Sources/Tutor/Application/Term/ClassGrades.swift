@@ -1,7 +1,7 @@
 import LessonContent
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 import Transcripts
 
 /// The grade records of a class folder, from the replays that are in its cache.

@@ -1,6 +1,6 @@
+import Messages
 import Platform
 import PracticeSessions
-import Resources
 import Submissions
 import Tree
 

@@ -1,7 +1,6 @@
 import Console
 import Hashing
 import PracticeSessions
-import Resources
 import Transcripts
 import Tree
 

@@ -1,5 +1,5 @@
+import Messages
 import PracticeSessions
-import Resources
 import Transcripts
 import Tree
 import Typography

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// A command that the session's driver runs, because it needs I/O. It is not recorded.
 package enum DriverCommand: Hashable, Sendable {

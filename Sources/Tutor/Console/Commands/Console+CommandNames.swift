@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 import Shell
 
 extension Console {

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// The words that steer a lesson, a quiz, an interview or an exam, in English and Chinese.
 package enum ControlWord: String, CaseIterable, Sendable {

@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 import Shell
 
 /// `docs TOPIC`. It is a program rather than a verb, so that it works in pipes, on nodes and in exams.

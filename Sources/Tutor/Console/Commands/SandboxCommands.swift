@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 extension Console {
   package static let table = CommandTable<Console>(rows)

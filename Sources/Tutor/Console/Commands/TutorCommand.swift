@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Typography
 
 /// What help and completion know about a command of the tutor.

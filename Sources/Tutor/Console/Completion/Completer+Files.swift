@@ -1,6 +1,5 @@
 import Cluster
 import Files
-import Resources
 import Shell
 import Tree
 

@@ -1,6 +1,5 @@
 import Cluster
 import Getopt
-import Resources
 import Shell
 
 // Linux commands.

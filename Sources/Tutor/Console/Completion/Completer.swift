@@ -1,4 +1,5 @@
 import Cluster
+import Explanations
 import Files
 import Flags
 import Resources

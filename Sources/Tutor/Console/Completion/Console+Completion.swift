@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 
 /// A word that Tab offers. It replaces the text between the last blank and the cursor.
 package typealias Suggestion = (text: String, summary: String)

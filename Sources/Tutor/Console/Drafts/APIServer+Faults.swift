@@ -1,5 +1,6 @@
 import APIServing
 import ClusterAPI
+import Messages
 import Resources
 import Tree
 

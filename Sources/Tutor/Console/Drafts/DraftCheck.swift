@@ -3,7 +3,7 @@ import ClusterAPI
 import Docker
 import Kubectl
 import Manifest
-import Resources
+import Messages
 import Tree
 
 /// Finds the lines of an editor's text that kubectl or Docker would refuse or misread.

@@ -1,5 +1,6 @@
 import Cluster
-import Resources
+import Explanations
+import Messages
 
 /// The notes about limitations. They belong to the session, so rewinding does not repeat them.
 struct Notes: Sendable {

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Tree
 
 /// Explains characters that look like shell syntax but are not, as input methods and word processors produce them.

@@ -1,3 +1,5 @@
+import Explanations
+
 extension Console {
   /// The shell's expansion of one word such as `$N` or `"$(kubectl …)"`; its errors are printed. Nil for a plain word,
   /// for several, and for one that does more than look.

@@ -1,6 +1,7 @@
 import Cluster
+import Explanations
 import Machines
-import Resources
+import Messages
 import Simulation
 import Typography
 

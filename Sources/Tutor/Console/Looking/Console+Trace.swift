@@ -1,4 +1,5 @@
-import Resources
+import Explanations
+import Messages
 import Typography
 
 // The prompt while a packet is followed: every word is about the packet's present hop.

@@ -1,5 +1,6 @@
 import Cluster
-import Resources
+import Explanations
+import Messages
 import Typography
 
 /// `basics`: what pod, node, ReplicaSet and Service are, with a small cluster that shows them.

@@ -1,4 +1,5 @@
-import Resources
+import Explanations
+import Messages
 
 /// `changes`: what the last command changed, one sentence each.
 struct ChangesVerb: ConsoleVerb {

@@ -1,3 +1,5 @@
+import Explanations
+
 extension WhyVerb: ConsoleVerb {
   package var arguments: TutorCommand.Arguments { .objects }
   package var onlyLooks: Bool { true }

@@ -1,5 +1,6 @@
 import Cluster
-import Resources
+import Explanations
+import Messages
 import Simulation
 
 /// `stop`, `start`, `crash` and `hang`, each with a `PROCESS[@HOST]`.

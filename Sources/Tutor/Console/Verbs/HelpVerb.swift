@@ -1,4 +1,5 @@
-import Resources
+import Explanations
+import Messages
 
 /// `help`: the words that one needs at first; `help all` the others, `help VERB` more about one.
 struct HelpVerb: ConsoleVerb {

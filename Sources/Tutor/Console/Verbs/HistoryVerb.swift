@@ -1,4 +1,5 @@
-import Resources
+import Explanations
+import Messages
 import Typography
 
 /// `history [N]`: the lines that were typed here, numbered as bash does.

@@ -1,4 +1,6 @@
 import Cluster
+import Explanations
+import Messages
 import Resources
 
 /// `map [NAMESPACE|network]`: who owns whom, who selects whom, what runs where, which cable leads where.

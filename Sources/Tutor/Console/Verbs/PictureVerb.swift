@@ -1,4 +1,5 @@
-import Resources
+import Explanations
+import Messages
 
 /// `picture [SUBJECT…] [FACT…]`: draws a few things with the facts that matter.
 struct PictureVerb: ConsoleVerb {

@@ -1,4 +1,5 @@
-import Resources
+import Explanations
+import Messages
 import Simulation
 
 /// `mark NAME`: names this place in time.

@@ -1,5 +1,6 @@
 import Cluster
-import Resources
+import Explanations
+import Messages
 import Simulation
 
 /// `placeholder IMAGE...`: runs images outside the catalogue as labeled placeholders.

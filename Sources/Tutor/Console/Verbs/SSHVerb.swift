@@ -1,5 +1,6 @@
 import Cluster
-import Resources
+import Explanations
+import Messages
 import Shell
 
 /// `ssh HOST`: the lines that follow are typed there, until `exit`.

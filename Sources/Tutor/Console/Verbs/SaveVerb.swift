@@ -1,5 +1,6 @@
 import Cluster
-import Resources
+import Explanations
+import Messages
 import Tree
 
 /// `save FILE`: copies a file of the session to the disk.

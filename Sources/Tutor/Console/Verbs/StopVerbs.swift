@@ -1,5 +1,6 @@
 import Cluster
-import Resources
+import Explanations
+import Messages
 import Simulation
 
 /// `break ACTOR|KIND|OBJECT|EVENT`.

@@ -1,5 +1,6 @@
 import Cluster
-import Resources
+import Explanations
+import Messages
 
 /// One word of the prompt with one meaning.
 package protocol ConsoleVerb: Sendable {

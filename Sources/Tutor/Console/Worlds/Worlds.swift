@@ -1,6 +1,6 @@
 import Cluster
 import Manifest
-import Resources
+import Messages
 import Tree
 
 /// The built-in worlds in `Data/worlds`. A file is parsed only when its world is requested.

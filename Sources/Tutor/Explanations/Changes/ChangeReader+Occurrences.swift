@@ -1,6 +1,6 @@
 import Cluster
 import Machines
-import Resources
+import Messages
 
 // Changes outside the API server: faults, system services, network edits, etcd's leader and Docker.
 extension ChangeReader {

@@ -1,4 +1,5 @@
 import Cluster
+import Messages
 import Resources
 
 // Kubernetes Events that tell of something that no object's spec or status shows.

@@ -1,4 +1,5 @@
 import Cluster
+import Messages
 import Resources
 
 // Nodes, and the Leases by which components elect a leader.

@@ -1,4 +1,5 @@
 import Cluster
+import Messages
 import Resources
 
 // The life of a pod, as its spec and status show it.

@@ -1,5 +1,5 @@
 import Machines
-import Resources
+import Messages
 import Wire
 
 /// What a person would call a packet, from its innermost headers.

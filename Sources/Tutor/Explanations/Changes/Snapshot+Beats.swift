@@ -1,4 +1,5 @@
 import Cluster
+import Messages
 import Resources
 
 // A command's changes as a page plays them: a few beats, and a sentence about the outcome.

@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 
 extension Snapshot {
   /// The cloud controller manager's state, and what each of its controllers has created in the cloud.

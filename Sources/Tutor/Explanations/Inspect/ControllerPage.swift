@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 import Simulation
 import Tree
 

@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 
 /// `PROCESS[@HOST]` as it is typed. The host is a machine, a pod, or one of Docker's containers.
 package struct ProgramName {

@@ -1,4 +1,3 @@
-import Resources
 import Tree
 
 /// The places in which two trees differ.

@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 
 extension Panorama {
   /// Docker's containers on the learner's own machine, each in the network that was made for it.

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Typography
 
 /// Draws a panorama as trees of text, marked with what has changed since another one.

@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 
 /// What the scenes of one branch share, from one frame or visible change to the next.
 package struct SceneCache {

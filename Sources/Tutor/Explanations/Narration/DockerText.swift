@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 
 /// Says what a Docker engine did in an event.
 enum DockerText {

@@ -1,6 +1,6 @@
 import Cluster
 import Machines
-import Resources
+import Messages
 
 extension Snapshot {
   /// The table that a node's flanneld holds in memory, one entry per line; a real flanneld never prints it.

@@ -1,6 +1,6 @@
 import Cluster
 import Machines
-import Resources
+import Messages
 import Wire
 
 /// Says what an event of the byte-level network was.

@@ -1,5 +1,5 @@
 import Machines
-import Resources
+import Messages
 import Wire
 
 /// The decisions at a hop, in the reader's language.

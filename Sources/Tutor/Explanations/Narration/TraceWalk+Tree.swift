@@ -1,5 +1,5 @@
 import Machines
-import Resources
+import Messages
 import Tree
 
 // A trace as data for the live view. Nothing here depends on the position.

@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 
 /// The scheduler's verdict on a pod, node by node, for `why`.
 struct VerdictText {

@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 import Typography
 
 /// The reasons from a symptom to its root, as `why` prints them.

@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 
 /// The output of one `why`. Parts are added in order of importance, and one that does not fit is left out.
 struct AnswerPage {

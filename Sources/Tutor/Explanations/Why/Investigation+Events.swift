@@ -1,4 +1,5 @@
 import Cluster
+import Messages
 import Resources
 
 // What `kubectl describe` shows, for the cases that no component explains.

@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 
 // Chooses what a `why` without arguments explains.
 extension Snapshot {

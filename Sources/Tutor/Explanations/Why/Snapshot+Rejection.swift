@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 
 extension Snapshot {
   /// True if the last line failed because of what was typed, and not because of the state of the world.

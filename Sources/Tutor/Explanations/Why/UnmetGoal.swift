@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 
 /// What a task still lacks. While there is one, `why` starts from it.
 package struct UnmetGoal: Sendable {

@@ -1,6 +1,5 @@
 import Cluster
 import Docker
-import Resources
 
 extension WhyVerb {
   /// The parsed arguments of `why`.

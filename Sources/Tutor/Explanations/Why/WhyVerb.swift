@@ -1,4 +1,5 @@
 import Cluster
+import Messages
 import Resources
 
 /// `why [THING [PATH]]`: the cause of what is wrong, or else of the latest change.

@@ -1,5 +1,3 @@
-import Resources
-
 /// The readings that can be scored.
 extension AnswerReader {
   func certainReading(of text: String, as kind: LineKind) -> Reading? {

@@ -1,5 +1,4 @@
 import Markdown
-import Resources
 
 /// Choices that are code. One character can reverse `env!=prod`, so they have no near matches.
 extension AnswerReader {

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// Telling the learner how a line was read.
 extension AnswerReader {

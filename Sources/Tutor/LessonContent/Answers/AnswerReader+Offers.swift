@@ -1,5 +1,4 @@
 import Messages
-import Resources
 
 /// Likely readings of a line that is not a certain answer. The learner has to confirm them.
 extension AnswerReader {

@@ -1,5 +1,3 @@
-import Resources
-
 /// Numbers with a unit or with their derivation.
 extension AnswerReader {
   private struct Unit {

@@ -1,5 +1,3 @@
-import Resources
-
 /// Replies that are not answers to a question of the course: yes or no, a list of points, a shrug.
 extension AnswerReader {
   /// True for yes, false for no, and nil for any other line, including an empty one.

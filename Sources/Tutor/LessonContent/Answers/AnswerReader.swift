@@ -1,5 +1,4 @@
 import Console
-import Resources
 
 /// Reads answers for lessons, quizzes and interviews.
 ///

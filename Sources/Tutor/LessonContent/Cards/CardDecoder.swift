@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Tree
 
 /// Reads an entry of a question file as a card, without running or expanding anything.

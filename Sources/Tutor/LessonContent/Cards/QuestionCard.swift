@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// A question as other programs know it: text, answers, feedback, without a cluster behind it.
 package struct QuestionCard: Hashable, Sendable {

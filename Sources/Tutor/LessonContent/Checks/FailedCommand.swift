@@ -1,5 +1,3 @@
-import Console
-import Resources
 import Shell
 
 /// The command that failed in an author's line.

@@ -1,6 +1,5 @@
 import Cluster
 import Console
-import Resources
 import Tree
 
 /// The permissions that the subject of a binding has gained.

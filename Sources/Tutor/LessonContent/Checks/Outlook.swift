@@ -1,5 +1,4 @@
 import Cluster
-import Console
 import Simulation
 
 /// What becomes of a task's state if the learner only waits. It runs on a copy of the world.

@@ -1,6 +1,5 @@
 import Cluster
 import Console
-import Resources
 import Tree
 
 /// A container as it will run: with what its pod, its image and the objects that it refers to contribute.

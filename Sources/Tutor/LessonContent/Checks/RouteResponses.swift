@@ -1,5 +1,4 @@
 import Console
-import Resources
 import Tree
 
 /// The responses for all paths under a prefix: one request for each set of paths that the routing rules can tell apart.

@@ -1,4 +1,3 @@
-import Console
 import Tree
 
 import struct Wire.CIDR

@@ -1,6 +1,4 @@
 import Cluster
-import Console
-import Resources
 
 extension StateCheck {
   /// The fields that say what a check is about, other than `object` and `output`.

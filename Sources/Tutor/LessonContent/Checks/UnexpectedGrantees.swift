@@ -1,6 +1,4 @@
 import Cluster
-import Console
-import Resources
 import Tree
 
 /// The subjects of bindings, other than the expected ones, that have gained a permission since the task began.

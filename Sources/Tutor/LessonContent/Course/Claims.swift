@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// An author's review of a source text, sentence by sentence (`claims.yaml`). The built-in course has none.
 package struct Claims: Sendable {

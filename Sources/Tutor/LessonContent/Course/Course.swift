@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Tree
 
 /// The lessons in their order; some are still to come.

@@ -1,5 +1,3 @@
-import Resources
-
 /// The topics that a course must teach, each with its fact, a source and the step that shows it (`coverage.yaml`).
 package struct Coverage: Sendable {
   package struct Topic: Sendable {

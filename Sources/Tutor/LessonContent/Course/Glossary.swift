@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// The words of the course in both languages.
 package struct Glossary: Sendable {

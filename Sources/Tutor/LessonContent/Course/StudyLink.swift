@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Tree
 
 /// The step that teaches a task, a question or one of their points.

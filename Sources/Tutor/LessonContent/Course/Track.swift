@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// An order of lessons that leads to a goal.
 package struct Track: Sendable {

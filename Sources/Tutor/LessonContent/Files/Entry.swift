@@ -1,5 +1,5 @@
 import Manifest
-import Resources
+import Messages
 import Tree
 
 /// One YAML file of the course, which knows where everything in it stands.

@@ -1,6 +1,5 @@
-import Console
 import Files
-import Resources
+import Messages
 
 extension LessonFiles {
   /// The tags of a lesson's texts other than `en.md` and `zh-Hans.md`. A file such as `faq.md` has no step.

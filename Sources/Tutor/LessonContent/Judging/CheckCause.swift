@@ -1,6 +1,7 @@
 import Cluster
 import Console
-import Resources
+import Explanations
+import Messages
 import Tree
 
 /// Why a check fails.

@@ -1,5 +1,5 @@
 import Cluster
-import Console
+import Messages
 import Resources
 import Simulation
 import Tree

@@ -1,7 +1,8 @@
 import Cluster
 import Console
+import Explanations
 import Files
-import Resources
+import Messages
 
 /// The result of a task's goals or marks in one state.
 package struct Judgment: Sendable {

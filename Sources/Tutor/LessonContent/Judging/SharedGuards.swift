@@ -1,6 +1,6 @@
 import Cluster
 import Console
-import Resources
+import Messages
 import Shell
 import Simulation
 

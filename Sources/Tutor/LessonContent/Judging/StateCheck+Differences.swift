@@ -1,5 +1,6 @@
 import Cluster
 import Console
+import Messages
 import Resources
 import Tree
 

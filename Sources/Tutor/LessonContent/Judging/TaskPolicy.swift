@@ -1,5 +1,4 @@
-import Console
-import Resources
+import Messages
 
 /// A requirement of every task in content with `guards: true`.
 package enum SharedGuard: String, CaseIterable, Sendable {

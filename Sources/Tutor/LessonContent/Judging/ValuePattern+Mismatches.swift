@@ -1,5 +1,4 @@
-import Console
-import Resources
+import Messages
 import Tree
 
 extension ValuePattern {

@@ -1,5 +1,4 @@
-import Console
-import Resources
+import Messages
 
 extension Check {
   /// A goal in words for a check whose author wrote none. It shows no path, pattern or command.

@@ -1,6 +1,3 @@
-import Console
-import Resources
-
 /// What a step, question or task declares as intended, so that `check` does not report it.
 package struct Expectations: Sendable {
   /// Command lines, with `*` as a wildcard.

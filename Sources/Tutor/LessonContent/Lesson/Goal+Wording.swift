@@ -1,6 +1,5 @@
-import Console
 import Markdown
-import Resources
+import Messages
 
 extension Goal {
   /// The author's wording as Markdown; nil for a plain check.

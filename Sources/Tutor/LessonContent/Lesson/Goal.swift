@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// One line of a task's checklist, with the checks that decide it.
 package struct Goal: Sendable {

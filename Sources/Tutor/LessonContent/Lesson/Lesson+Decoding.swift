@@ -1,6 +1,5 @@
 import Cluster
-import Console
-import Resources
+import Messages
 import Tree
 
 extension Lesson {

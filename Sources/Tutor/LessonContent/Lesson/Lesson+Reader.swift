@@ -1,5 +1,5 @@
 import Markdown
-import Resources
+import Messages
 
 extension Lesson {
   /// The text that asks the question of a step, or of one of its pauses.

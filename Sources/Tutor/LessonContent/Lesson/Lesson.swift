@@ -1,6 +1,6 @@
 import Cluster
-import Console
-import Resources
+import Explanations
+import Messages
 import Tree
 
 /// A conversation at a running machine: a world, and steps that say, show, ask and set tasks.

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Tree
 
 /// Consecutive steps of a lesson that fit one sitting.

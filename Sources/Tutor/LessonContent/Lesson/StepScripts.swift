@@ -1,5 +1,5 @@
 import Console
-import Resources
+import Messages
 import Typography
 
 /// The shell scripts that set a step up. Unlike `before`, they may fail, and the learner is told.

@@ -1,5 +1,5 @@
 import Console
-import Resources
+import Explanations
 
 extension Walk {
   init(_ entry: Entry) throws(LessonProblem) {

@@ -1,4 +1,5 @@
 import Console
+import Explanations
 
 /// Commands run on the model, and time stops at named changes for the learner to predict or inspect.
 package struct Walk: Sendable {

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// A certification exam's outline in `practice.yaml`: weighted domains, or a plain list of topics.
 package struct Curriculum: Sendable {

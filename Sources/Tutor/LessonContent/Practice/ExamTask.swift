@@ -1,5 +1,6 @@
 import Console
-import Resources
+import Explanations
+import Messages
 
 /// A task of an exam as one candidate gets it.
 package struct ExamTask: Sendable {

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Simulation
 
 /// A multiple-choice question that tests a common misconception about an interview question.

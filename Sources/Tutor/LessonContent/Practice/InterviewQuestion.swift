@@ -1,5 +1,3 @@
-import Console
-import Resources
 import Simulation
 
 /// A question as an interviewer asks it, with the answer to say in half a minute.

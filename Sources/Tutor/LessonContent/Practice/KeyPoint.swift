@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// A point that a good answer makes. Its keywords serve only to replay transcripts of 0.5.0.
 package struct KeyPoint: Sendable {

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Tree
 
 /// Everything that is asked and set beside the lessons: `practice.yaml` names its files.

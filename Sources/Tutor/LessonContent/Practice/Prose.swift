@@ -1,5 +1,5 @@
 import Markdown
-import Resources
+import Messages
 
 /// A text in both languages, written as lessons' texts are.
 package struct Prose: Sendable {

@@ -1,5 +1,3 @@
-import Resources
-
 extension QuizQuestion {
   /// A question with `grading: moodle`: its texts are literal, and an `AnswerKey` grades it.
   init(_ card: QuestionCard, from entry: Entry, _ template: Template, seed: UInt64) {

@@ -1,6 +1,6 @@
 import Console
 import Markdown
-import Resources
+import Messages
 
 extension QuizQuestion {
   /// The reader for this question, with the answers that its author wrote down.

@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 
 /// A question as one learner gets it: its variables are chosen, its choices shuffled.
 package struct QuizQuestion: Sendable {

@@ -1,5 +1,6 @@
 import Cluster
 import Console
+import Explanations
 import Resources
 
 /// A state to be reached in a prepared cluster, by whatever road; each of its marks earns a part.

@@ -1,6 +1,4 @@
 import Cluster
-import Console
-import Resources
 import Simulation
 import Tree
 

@@ -1,6 +1,5 @@
 import Cluster
 import Console
-import Resources
 import Tree
 
 extension Question {

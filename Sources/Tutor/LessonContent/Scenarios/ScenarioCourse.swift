@@ -1,6 +1,6 @@
 import Files
 import Hashing
-import Resources
+import Messages
 import Tree
 
 /// Finds the scenarios in a repository, in the order of its `structure.json` or pathway files, or else by name.

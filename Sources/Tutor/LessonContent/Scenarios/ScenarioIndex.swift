@@ -1,4 +1,3 @@
-import Resources
 import Tree
 
 /// The `index.json` of a Killercoda or Katacoda scenario.

@@ -1,5 +1,4 @@
-import Console
-import Resources
+import Messages
 import Tree
 
 /// The `lesson.yaml` and `en.md` that a scenario's folder is read as.

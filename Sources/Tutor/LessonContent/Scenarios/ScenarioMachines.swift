@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Tree
 
 /// The world that stands for a platform's machine image.

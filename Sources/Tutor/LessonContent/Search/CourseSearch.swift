@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// Answers questions from the glossary, the steps, the interview answers and the command examples.
 package struct CourseSearch: Sendable {

@@ -1,5 +1,5 @@
 import Console
-import Resources
+import Messages
 import Typography
 
 /// The pages of `docs`: those examples of `ask` that name a topic and an official page.

@@ -2,7 +2,7 @@ import Docker
 import Flags
 import Helm
 import Kubectl
-import Resources
+import Messages
 
 extension CourseSearch {
   /// What `--help` says about the flags in a question. Without a command, the examples supply some.

@@ -1,5 +1,4 @@
 import Markdown
-import Resources
 
 /// What the current step keeps `ask` and `glossary` from answering. By default, that is nothing.
 package struct HelpPolicy {

@@ -1,5 +1,5 @@
 import Manifest
-import Resources
+import Messages
 import Tree
 
 /// Reads the entries of a course. A question may be waiting, so it skips what it can as bytes.

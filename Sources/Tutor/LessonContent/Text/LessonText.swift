@@ -1,5 +1,5 @@
 import Markdown
-import Resources
+import Messages
 import Shell
 
 /// A lesson's text in one language: Markdown with a heading a step (`## id: Title`) and below it, by

@@ -1,6 +1,4 @@
-import Console
 import Markdown
-import Resources
 
 extension String {
   /// As HTML without tabs, line breaks or double quotes, which are special in Anki's text files.

@@ -1,5 +1,4 @@
 import Markdown
-import Resources
 import Tree
 
 /// Parses Markdown, and loads the images and the scenario texts that it names.

@@ -1,7 +1,6 @@
 import Cluster
 import Console
 import Manifest
-import Resources
 import Tree
 
 extension LessonStart {

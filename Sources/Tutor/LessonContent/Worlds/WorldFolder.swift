@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// The files that a world takes from a folder, for an image or a URL.
 package struct WorldFolder {

@@ -1,7 +1,7 @@
 import Cluster
 import Console
 import LessonContent
-import Resources
+import Messages
 import Store
 import Tree
 

@@ -1,8 +1,8 @@
 import Cluster
 import Console
+import Explanations
 import LessonContent
 import Lessons
-import Resources
 import Tree
 
 /// Collects the commands of a sandbox session in a form that also works in a lesson.

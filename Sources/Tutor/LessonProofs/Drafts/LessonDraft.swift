@@ -1,7 +1,8 @@
 import Cluster
 import Console
+import Explanations
 import LessonContent
-import Resources
+import Messages
 import Simulation
 import Tree
 import Typography

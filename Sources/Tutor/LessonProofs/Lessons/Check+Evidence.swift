@@ -1,7 +1,6 @@
 import Cluster
 import Console
 import LessonContent
-import Resources
 import Tree
 import Typography
 

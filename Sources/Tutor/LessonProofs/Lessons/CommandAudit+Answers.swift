@@ -1,6 +1,5 @@
 import Console
 import LessonContent
-import Resources
 import Shell
 
 /// Audits the commands that an answer is computed from.

@@ -2,7 +2,7 @@ import Console
 import LessonContent
 import Lessons
 import Markdown
-import Resources
+import Messages
 import Shell
 import Typography
 

@@ -1,5 +1,4 @@
 import LessonContent
-import Resources
 
 /// Proves the course: its own files, and the lessons that are there.
 package struct CourseChecker: Sendable {

@@ -1,8 +1,9 @@
 import Cluster
 import Console
+import Explanations
 import LessonContent
 import Lessons
-import Resources
+import Messages
 import Simulation
 import Tree
 import Typography

@@ -2,7 +2,6 @@ import Console
 import LessonContent
 import Lessons
 import Markdown
-import Resources
 import Shell
 
 /// Audits the commands that a lesson's author wrote, each in the state in which it runs.

@@ -1,5 +1,5 @@
 import LessonContent
-import Resources
+import Messages
 
 extension LessonProof {
   /// Checks that a learner can read every line of each task's checklist.

@@ -1,6 +1,5 @@
 import LessonContent
 import Lessons
-import Resources
 
 /// Computes how long each part of a lesson takes: a clean run, plus thinking and typing in tasks.
 extension LessonProof {

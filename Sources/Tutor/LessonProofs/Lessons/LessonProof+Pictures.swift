@@ -1,7 +1,6 @@
-import Console
+import Explanations
 import LessonContent
 import Lessons
-import Resources
 import Tree
 
 /// Checks that pictures show what their steps and pauses are about.

@@ -2,7 +2,7 @@ import Console
 import LessonContent
 import Lessons
 import Markdown
-import Resources
+import Messages
 import Shell
 
 /// Plays a lesson: solutions, other roads, wrong attempts, right and wrong answers, walks to each pause.

@@ -1,7 +1,5 @@
-import Console
 import LessonContent
 import Lessons
-import Resources
 import Typography
 
 extension LessonProof {

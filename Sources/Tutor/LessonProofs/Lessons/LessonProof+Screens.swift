@@ -1,7 +1,6 @@
 import LessonContent
 import Lessons
 import Markdown
-import Resources
 import Typography
 
 /// Checks that each pause fits an 80×24 terminal, marks its key line and reaches no limit of the model.

@@ -1,6 +1,6 @@
 import LessonContent
 import Markdown
-import Resources
+import Messages
 
 /// Checks that both languages have the same steps, show the same commands, and follow the rules of `Measure`.
 extension LessonProof {

@@ -1,7 +1,6 @@
 import Console
 import LessonContent
 import Lessons
-import Resources
 import Shell
 
 /// Plays a walk to each pause, with its predictions and inspections.

@@ -1,6 +1,5 @@
-import Console
+import Explanations
 import LessonContent
-import Resources
 import Shell
 
 /// Proves a lesson: reads it, compares its texts, and plays it in every way that it says can go.

@@ -1,6 +1,6 @@
 import LessonContent
 import Markdown
-import Resources
+import Messages
 
 /// Limits on the length of texts, and typographic rules.
 enum Measure {

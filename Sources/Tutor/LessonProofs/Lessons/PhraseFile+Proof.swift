@@ -1,6 +1,5 @@
 import LessonContent
 import PracticeSessions
-import Resources
 
 extension PhraseFile {
   /// The entries of a section that name no question or no answer, or that are ambiguous.

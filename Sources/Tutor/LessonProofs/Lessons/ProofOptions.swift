@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// How much `check` proves and prints.
 package struct ProofOptions: Sendable {

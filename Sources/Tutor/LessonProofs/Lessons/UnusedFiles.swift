@@ -1,6 +1,5 @@
-import Console
 import LessonContent
-import Resources
+import Messages
 import Tree
 
 /// Finds the files of a course that nothing loads.

@@ -2,7 +2,7 @@ import Console
 import LessonContent
 import Lessons
 import Markdown
-import Resources
+import Messages
 import Shell
 
 /// Audits the commands of questions, tasks and demonstrations.

@@ -1,7 +1,6 @@
 import Cluster
 import Console
 import LessonContent
-import Resources
 
 /// Proves that the examples of `docs` work, and that they and the lessons are enough for the exams.
 extension PracticeProof {

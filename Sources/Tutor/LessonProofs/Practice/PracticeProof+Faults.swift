@@ -1,9 +1,10 @@
 import Cluster
 import ClusterAPI
 import Console
+import Explanations
 import LessonContent
 import Lessons
-import Resources
+import Messages
 import Shell
 import Typography
 

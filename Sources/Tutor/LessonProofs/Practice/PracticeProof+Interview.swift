@@ -1,8 +1,7 @@
-import Console
 import LessonContent
 import Lessons
+import Messages
 import PracticeSessions
-import Resources
 import Shell
 
 /// Proves the interview: every claim is asked about, every answer fits into half a minute, what is shown works.

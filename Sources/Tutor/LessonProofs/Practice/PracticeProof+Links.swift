@@ -1,6 +1,5 @@
 import LessonContent
 import PracticeSessions
-import Resources
 import Tree
 
 /// Proves that every question, task, mark and follow-up names the step that teaches it.

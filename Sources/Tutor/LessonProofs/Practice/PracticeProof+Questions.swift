@@ -1,8 +1,8 @@
 import Console
 import LessonContent
 import Lessons
+import Messages
 import PracticeSessions
-import Resources
 import Shell
 
 /// Asks a question as a quiz does, and answers it in every way that its file names.

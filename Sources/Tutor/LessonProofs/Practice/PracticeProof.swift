@@ -1,6 +1,6 @@
 import Console
 import LessonContent
-import Resources
+import Messages
 import Shell
 
 /// Proves questions, tasks and the interview: each is asked of the model as learners with different seeds get it.

@@ -1,7 +1,6 @@
 import Console
 import LessonContent
 import Lessons
-import Resources
 
 extension LessonProof {
   /// - Parameter walkthrough: at the start of the task.

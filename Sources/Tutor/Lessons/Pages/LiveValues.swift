@@ -1,7 +1,7 @@
 import Console
+import Explanations
 import LessonContent
 import Markdown
-import Resources
 
 /// The values that a text quotes from the model and from the learner's results.
 package struct LiveValues: Sendable {

@@ -1,6 +1,6 @@
-import Console
+import Explanations
 import Markdown
-import Resources
+import Messages
 
 /// A sentence of the tutor's own, which marks its commands with backticks.
 ///

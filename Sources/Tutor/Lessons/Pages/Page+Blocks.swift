@@ -1,6 +1,5 @@
-import Console
 import Markdown
-import Resources
+import Messages
 import Typography
 
 extension Page {

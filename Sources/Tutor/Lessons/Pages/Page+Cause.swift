@@ -1,5 +1,5 @@
 import Cluster
-import Console
+import Explanations
 
 extension Page {
   /// The cause of a failed command and its fix, in the words of `why`.

@@ -1,6 +1,5 @@
-import Console
 import LessonContent
-import Resources
+import Messages
 
 extension Page {
   /// Lists what differs below a line of a checklist.

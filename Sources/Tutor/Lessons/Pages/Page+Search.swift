@@ -1,6 +1,6 @@
 import LessonContent
 import Markdown
-import Resources
+import Messages
 import Typography
 
 extension Page {

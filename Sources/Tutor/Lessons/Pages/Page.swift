@@ -1,6 +1,7 @@
 import Console
+import Explanations
 import Markdown
-import Resources
+import Messages
 import Typography
 
 /// Lays out a lesson's text at a terminal's width: paragraphs are wrapped, what is run stands indented.

@@ -1,5 +1,4 @@
 import Markdown
-import Resources
 import Typography
 
 /// Wraps a paragraph. On a terminal its code can be copied: short code stays whole in its

@@ -1,4 +1,4 @@
-import Console
+import Explanations
 import Markdown
 
 /// A block of the tutor's text before it is wrapped for a terminal. Web pages typeset it.

@@ -1,7 +1,5 @@
 import Cluster
-import Console
 import Markdown
-import Resources
 import Typography
 
 /// A session's result, or one of its domains, tasks, questions or key points, for a page to draw.

@@ -1,5 +1,5 @@
 import Markdown
-import Resources
+import Messages
 import Typography
 
 /// Lays out a Markdown table for a terminal. The widest columns wrap if the table does not fit.

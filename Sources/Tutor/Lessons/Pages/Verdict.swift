@@ -1,6 +1,6 @@
 import LessonContent
 import Markdown
-import Resources
+import Messages
 import Typography
 
 /// How an answer was marked. Web pages also show it on the question's options.

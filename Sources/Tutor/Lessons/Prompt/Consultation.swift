@@ -1,5 +1,6 @@
 import Console
-import Resources
+import Explanations
+import Messages
 
 /// What `why` says about the learner's cluster, for a question in words.
 struct Consultation {

@@ -1,7 +1,7 @@
 import Console
 import LessonContent
 import Markdown
-import Resources
+import Messages
 
 /// What a session offers besides its prompt, for a front end with buttons. Each button types a line,
 /// so the transcript is the same as in a terminal.

@@ -1,6 +1,4 @@
-import Console
 import LessonContent
-import Resources
 
 extension GuidedSession {
   /// Reads a line by the rules of this session.

@@ -1,6 +1,6 @@
 import Console
 import LessonContent
-import Resources
+import Messages
 
 extension GuidedSession {
   /// The mode's own commands, then those of the console that it passes on.

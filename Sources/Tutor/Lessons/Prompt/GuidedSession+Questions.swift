@@ -1,7 +1,7 @@
 import Cluster
 import Console
 import LessonContent
-import Resources
+import Messages
 
 /// The tutor's reply to a question. The session itself never sees the question.
 package struct QuestionReply {

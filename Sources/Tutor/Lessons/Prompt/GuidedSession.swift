@@ -1,6 +1,6 @@
 import Console
 import LessonContent
-import Resources
+import Messages
 
 /// A session that can tell a confused learner what to do next, without changing its state.
 package protocol GuidedSession: Session {

@@ -1,6 +1,5 @@
 import Console
 import LessonContent
-import Resources
 import Simulation
 
 /// What a lesson, a quiz or an exam leads every student to type, collected during a replay.

@@ -1,6 +1,5 @@
-import Console
 import LessonContent
-import Resources
+import Messages
 
 /// What the tutor makes of a line that is not a command.
 ///

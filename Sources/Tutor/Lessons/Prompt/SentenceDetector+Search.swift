@@ -1,7 +1,5 @@
 import Cluster
-import Console
 import LessonContent
-import Resources
 
 extension SentenceDetector {
   /// True for words that are neither a sentence nor a plausible command, such as `etcd backup command`,

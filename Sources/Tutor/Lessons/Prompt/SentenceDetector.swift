@@ -1,7 +1,6 @@
 import Cluster
 import Console
 import LessonContent
-import Resources
 import Shell
 
 /// Tells a sentence in English or Chinese from a command.

@@ -1,7 +1,8 @@
 import Console
+import Explanations
 import Files
 import LessonContent
-import Resources
+import Messages
 import Simulation
 import Tree
 

@@ -1,5 +1,5 @@
 import Console
-import Resources
+import Explanations
 
 /// Tells a learner who is waiting for something that model time is stopped.
 package struct StoppedClock: Sendable {

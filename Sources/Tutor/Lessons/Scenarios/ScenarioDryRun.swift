@@ -2,7 +2,7 @@ import Cluster
 import Console
 import LessonContent
 import Markdown
-import Resources
+import Messages
 import Simulation
 import Typography
 

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// Whether a learner can complete a scenario here.
 package enum ScenarioVerdict: Sendable {

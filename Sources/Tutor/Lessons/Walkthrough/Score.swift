@@ -1,6 +1,5 @@
 import Console
 import LessonContent
-import Resources
 
 /// The result of one step.
 package struct StepResult: Hashable, Sendable {

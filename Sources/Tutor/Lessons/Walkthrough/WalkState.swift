@@ -1,4 +1,4 @@
-import Console
+import Explanations
 import Simulation
 
 /// How far the current step's walk has come.

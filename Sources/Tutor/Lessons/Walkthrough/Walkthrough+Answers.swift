@@ -2,6 +2,7 @@ import Cluster
 import Console
 import LessonContent
 import Markdown
+import Messages
 import Resources
 
 /// Predictions and questions.

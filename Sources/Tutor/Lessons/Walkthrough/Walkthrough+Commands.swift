@@ -1,7 +1,7 @@
 import Console
 import LessonContent
 import Markdown
-import Resources
+import Messages
 
 /// The lesson's commands.
 extension Walkthrough {

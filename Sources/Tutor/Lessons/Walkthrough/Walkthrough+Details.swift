@@ -1,6 +1,6 @@
 import LessonContent
 import Markdown
-import Resources
+import Messages
 
 extension LessonText.StepText {
   package var blocks: [Block] { opening + parts.flatMap(\.blocks) }

@@ -1,6 +1,5 @@
 import Console
 import LessonContent
-import Resources
 
 /// The shared guards of a task, which are tested once all of its goals are met.
 extension Walkthrough {

@@ -1,6 +1,5 @@
-import Console
 import LessonContent
-import Resources
+import Messages
 import Shell
 
 /// Guidance after an unknown command, which may have been an answer or a misspelled lesson verb.

@@ -1,6 +1,5 @@
-import Console
 import LessonContent
-import Resources
+import Messages
 
 /// Hints, and what they cost.
 extension Walkthrough {

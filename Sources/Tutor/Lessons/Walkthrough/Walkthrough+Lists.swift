@@ -1,6 +1,6 @@
 import Console
 import LessonContent
-import Resources
+import Messages
 import Typography
 
 /// A lesson's help and lists: about itself, the course and its words.

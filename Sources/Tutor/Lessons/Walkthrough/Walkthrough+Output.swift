@@ -1,7 +1,8 @@
 import Console
+import Explanations
 import LessonContent
 import Markdown
-import Resources
+import Messages
 import Typography
 
 /// The output of a lesson's own commands, which a pause can interrupt.

@@ -1,5 +1,5 @@
 import LessonContent
-import Resources
+import Messages
 
 /// Where the parts of a lesson end.
 extension Walkthrough {

@@ -1,8 +1,8 @@
 import Cluster
-import Console
+import Explanations
 import LessonContent
 import Markdown
-import Resources
+import Messages
 
 /// What the learner does at a walk's pause: predict the next change, or inspect the state.
 extension Walkthrough {

@@ -1,7 +1,6 @@
-import Console
 import LessonContent
 import Markdown
-import Resources
+import Messages
 
 extension Walkthrough {
   /// Names the placeholders that a failed line has copied from a command in the step's text.

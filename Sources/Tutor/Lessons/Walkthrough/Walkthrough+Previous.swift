@@ -1,6 +1,6 @@
 import Console
 import LessonContent
-import Resources
+import Messages
 
 /// `previous`: earlier pauses with the cluster as it was. Like free play, this changes neither the score nor the position.
 extension Walkthrough {

@@ -1,6 +1,5 @@
 import Console
 import LessonContent
-import Resources
 
 /// Coming back to a lesson: its recording is played again, and then the learner is told the place.
 extension Walkthrough {

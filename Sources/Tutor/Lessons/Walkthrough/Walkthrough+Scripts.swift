@@ -1,6 +1,6 @@
 import Console
 import LessonContent
-import Resources
+import Messages
 
 /// Steps with setup scripts, and tasks with a verify script.
 extension Walkthrough {

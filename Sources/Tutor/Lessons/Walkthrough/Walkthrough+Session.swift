@@ -1,6 +1,5 @@
 import Console
 import LessonContent
-import Resources
 
 /// A lesson is driven and recorded as the sandbox is.
 extension Walkthrough: Session {

@@ -1,7 +1,7 @@
 import Console
 import LessonContent
 import Markdown
-import Resources
+import Messages
 
 /// From step to step.
 extension Walkthrough {

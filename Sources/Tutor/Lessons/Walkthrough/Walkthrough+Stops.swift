@@ -1,7 +1,6 @@
 import Cluster
-import Console
+import Explanations
 import LessonContent
-import Resources
 import Typography
 
 // The screen at a walk's pause.

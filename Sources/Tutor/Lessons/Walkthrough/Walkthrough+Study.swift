@@ -1,7 +1,6 @@
-import Console
 import LessonContent
 import Markdown
-import Resources
+import Messages
 
 /// Study mode: a lesson that was opened at one step, apart from the learner's progress.
 extension Walkthrough {

@@ -1,6 +1,5 @@
-import Console
 import LessonContent
-import Resources
+import Messages
 import Simulation
 
 /// Tasks: judged by the state that was reached.

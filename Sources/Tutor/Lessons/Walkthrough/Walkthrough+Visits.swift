@@ -1,6 +1,5 @@
-import Console
 import LessonContent
-import Resources
+import Messages
 
 /// Going back to an earlier step, and to those that came out differently from what the learner had said.
 extension Walkthrough {

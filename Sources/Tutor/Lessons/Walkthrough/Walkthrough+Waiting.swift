@@ -1,6 +1,4 @@
-import Console
 import LessonContent
-import Resources
 
 /// Tasks that only need model time. The learner lets it pass, so the tutor never changes the world.
 extension Walkthrough {

@@ -1,7 +1,8 @@
 import Cluster
 import Console
+import Explanations
 import LessonContent
-import Resources
+import Messages
 
 /// Walks: something happens, and time stops at the changes that have names.
 extension Walkthrough {

@@ -1,7 +1,8 @@
 import Console
+import Explanations
 import LessonContent
 import Markdown
-import Resources
+import Messages
 
 /// What `why` needs to know about an open task.
 extension Walkthrough {

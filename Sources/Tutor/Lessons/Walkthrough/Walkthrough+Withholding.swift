@@ -1,7 +1,6 @@
-import Console
 import LessonContent
 import Markdown
-import Resources
+import Messages
 
 // What sessions show while `SessionSettings.withholdsSolutions` is set, and afterward.
 

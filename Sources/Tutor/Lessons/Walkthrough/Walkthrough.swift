@@ -1,7 +1,9 @@
 import Cluster
 import Console
+import Explanations
 import Files
 import LessonContent
+import Messages
 import Resources
 
 /// A request that only the program driving a lesson can carry out.

@@ -1,7 +1,6 @@
 import Cluster
 import Console
 import LessonContent
-import Resources
 import Tree
 
 /// Why the state that a candidate left misses one of a task's marks.

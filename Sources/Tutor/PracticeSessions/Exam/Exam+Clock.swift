@@ -2,7 +2,7 @@ import Cluster
 import Console
 import LessonContent
 import Lessons
-import Resources
+import Messages
 import Simulation
 
 /// Cluster time follows the exam's clock: before a command runs, the task's cluster catches up with

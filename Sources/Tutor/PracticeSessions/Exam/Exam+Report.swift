@@ -1,7 +1,6 @@
-import Console
 import LessonContent
 import Lessons
-import Resources
+import Messages
 import Tree
 
 /// The report at the end of an exam.

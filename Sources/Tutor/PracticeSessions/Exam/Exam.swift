@@ -1,8 +1,9 @@
 import Cluster
 import Console
+import Explanations
 import LessonContent
 import Lessons
-import Resources
+import Messages
 import Tree
 
 /// A mock of the hands-on exams: tasks in clusters of their own, in any order, against the clock.

@@ -1,5 +1,5 @@
 import LessonContent
-import Resources
+import Messages
 
 /// Moodle's Aiken: a question on a line, choices `A. …`, and `ANSWER: B`. All text is plain.
 package enum Aiken {

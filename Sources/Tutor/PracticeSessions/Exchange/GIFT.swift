@@ -1,5 +1,5 @@
 import LessonContent
-import Resources
+import Messages
 
 /// Moodle's GIFT: questions as text. The rules are those of Moodle's own reader, `question/format/gift/format.php`.
 package enum GIFT {

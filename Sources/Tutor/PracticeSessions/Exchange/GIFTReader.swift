@@ -1,5 +1,5 @@
 import LessonContent
-import Resources
+import Messages
 
 /// Reads one question of a GIFT file.
 struct GIFTReader {

@@ -2,7 +2,7 @@ import Console
 import LessonContent
 import Lessons
 import Markdown
-import Resources
+import Messages
 
 extension Prose {
   /// Paragraphs and code blocks, with live values and command output filled in from a world: for programs that have no cluster.

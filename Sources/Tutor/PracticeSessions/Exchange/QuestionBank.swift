@@ -1,5 +1,5 @@
 import LessonContent
-import Resources
+import Messages
 
 /// The questions of a GIFT, Aiken or YAML file, and those that were skipped.
 package struct QuestionBank: Sendable {

@@ -1,7 +1,6 @@
-import Console
 import LessonContent
 import Lessons
-import Resources
+import Messages
 
 /// Asking and marking the multiple-choice follow-ups.
 extension Interview {

@@ -2,7 +2,6 @@ import Console
 import LessonContent
 import Lessons
 import Markdown
-import Resources
 
 extension Interview: GuidedSession {
   package var expectsCommands: Bool { phase == .over || phase == .choosing }

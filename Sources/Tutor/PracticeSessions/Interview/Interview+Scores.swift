@@ -1,7 +1,6 @@
 import Console
 import LessonContent
 import Lessons
-import Resources
 import Tree
 
 /// The results, for grades, the review history and `--json`.

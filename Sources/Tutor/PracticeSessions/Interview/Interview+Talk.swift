@@ -1,7 +1,7 @@
 import Console
 import LessonContent
 import Lessons
-import Resources
+import Messages
 
 extension Interview {
   private typealias Row = CommandTable<Interview>.Row

@@ -1,7 +1,7 @@
 import Console
 import LessonContent
 import Lessons
-import Resources
+import Messages
 
 /// An interviewer's questions: the learner answers in their own words, answers follow-ups, and
 /// compares the answer with the key points.

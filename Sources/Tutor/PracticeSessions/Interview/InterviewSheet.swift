@@ -1,6 +1,6 @@
 import LessonContent
 import Markdown
-import Resources
+import Messages
 import Tree
 
 /// Interview questions for reading: a list, JSON or a revision sheet.

@@ -1,6 +1,4 @@
-import Console
 import LessonContent
-import Resources
 import Simulation
 
 extension Practice {

@@ -1,7 +1,6 @@
-import Console
 import LessonContent
 import Lessons
-import Resources
+import Messages
 import Typography
 
 /// Asking, marking, explaining.

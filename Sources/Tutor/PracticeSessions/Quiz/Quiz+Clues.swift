@@ -1,5 +1,5 @@
 import LessonContent
-import Resources
+import Messages
 
 /// Generated hints, which reveal the right answer a piece at a time.
 extension Quiz {

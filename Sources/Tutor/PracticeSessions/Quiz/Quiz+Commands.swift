@@ -2,7 +2,7 @@ import Cluster
 import Console
 import LessonContent
 import Lessons
-import Resources
+import Messages
 
 extension Quiz {
   private typealias Row = CommandTable<Quiz>.Row

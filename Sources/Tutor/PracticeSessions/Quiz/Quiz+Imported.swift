@@ -1,7 +1,6 @@
 import LessonContent
 import Lessons
 import Markdown
-import Resources
 import Typography
 
 extension Quiz {

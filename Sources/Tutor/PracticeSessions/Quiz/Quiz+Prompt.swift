@@ -1,8 +1,6 @@
-import Console
 import LessonContent
 import Lessons
 import Markdown
-import Resources
 
 extension Quiz: GuidedSession {
   package var openReader: AnswerReader? {

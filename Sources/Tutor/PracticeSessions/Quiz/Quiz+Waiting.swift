@@ -1,7 +1,5 @@
-import Console
 import LessonContent
 import Lessons
-import Resources
 
 /// Tasks that only need model time.
 extension Quiz {

@@ -3,6 +3,7 @@ import Console
 import LessonContent
 import Lessons
 import Markdown
+import Messages
 import Resources
 import Typography
 

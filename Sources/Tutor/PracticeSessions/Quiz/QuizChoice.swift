@@ -1,5 +1,4 @@
 import LessonContent
-import Resources
 import Simulation
 
 extension Practice {

@@ -1,4 +1,3 @@
-import Resources
 import Tree
 
 /// The questions that a learner was asked, and when each is due again; kept in a file.

@@ -1,5 +1,5 @@
 import LessonContent
-import Resources
+import Messages
 import Tree
 
 /// How a student's first try at a question, a prediction or a task went.

@@ -1,6 +1,3 @@
-import Console
-import Resources
-
 extension Grade {
   /// The result as if these items had been right from the first input on.
   package func givingFullCredit(for ids: [String]) -> Grade {

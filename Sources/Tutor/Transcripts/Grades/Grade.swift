@@ -1,6 +1,6 @@
 import Console
 import Lessons
-import Resources
+import Messages
 
 /// One row of a grade report. It round-trips through JSON, because worker processes compute it.
 package struct Grade: Hashable, Sendable {

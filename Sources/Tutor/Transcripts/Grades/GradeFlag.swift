@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// Something that a teacher should know about a submission, with its evidence.
 package struct GradeFlag: Hashable, Sendable {

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Tree
 
 /// What the class report's grid needs to know about a replay, beyond its scored items.

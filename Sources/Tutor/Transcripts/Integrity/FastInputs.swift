@@ -1,4 +1,4 @@
-import Resources
+import Messages
 import Tree
 
 /// Evidence that inputs arrived faster than a person can read and type.

@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// Evidence that one transcript's inputs were copied from another's.
 ///

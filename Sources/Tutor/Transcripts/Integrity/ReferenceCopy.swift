@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// Evidence that an exam's inputs came from `--solve`.
 package struct ReferenceCopy: Sendable {

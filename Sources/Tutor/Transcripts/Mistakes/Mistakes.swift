@@ -1,7 +1,6 @@
 import Console
 import LessonContent
 import Lessons
-import Resources
 
 /// The learner's own mistakes in a transcript, found without a replay.
 ///

@@ -1,6 +1,6 @@
 import Hashing
+import Messages
 import PracticeSessions
-import Resources
 
 /// Whether a decision still applies, and which ones would settle a grade.
 extension GradeRecord {

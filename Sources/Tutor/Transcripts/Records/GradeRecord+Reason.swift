@@ -1,5 +1,5 @@
 import Lessons
-import Resources
+import Messages
 
 /// The record in words.
 extension GradeRecord {

@@ -1,5 +1,5 @@
 import Lessons
-import Resources
+import Messages
 import Tree
 
 /// A grade record as pages and reports show it: `StudentGrade` in `types/tutor.d.ts`.

@@ -1,6 +1,5 @@
-import Console
+import Messages
 import PracticeSessions
-import Resources
 
 /// One student's grade in one assignment. Every page, report and export shows this record.
 package struct GradeRecord: Sendable {

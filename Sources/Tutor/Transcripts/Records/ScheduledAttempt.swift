@@ -1,5 +1,5 @@
+import Messages
 import PracticeSessions
-import Resources
 import Tree
 
 /// A replayed attempt, compared with the student's window.

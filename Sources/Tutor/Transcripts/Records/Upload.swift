@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 /// What a learning platform says about the time at which a student handed in their work.
 package struct Upload: Sendable {

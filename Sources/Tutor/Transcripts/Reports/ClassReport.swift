@@ -1,5 +1,5 @@
 import Console
-import Resources
+import Messages
 import Tree
 
 /// The data of `grade --format html`. `types/report.d.ts` in the front end describes its fields.

@@ -1,5 +1,5 @@
 import Console
-import Resources
+import Messages
 
 /// JUnit XML: a suite for each transcript, with cases for the replay, each item and the verdict.
 extension Grade {

@@ -1,5 +1,4 @@
-import Console
-import Resources
+import Messages
 
 /// Table rows, for CSV and Markdown. New columns go at the end.
 extension Grade {

@@ -1,5 +1,5 @@
 import Console
-import Resources
+import Messages
 import Typography
 
 extension Grade {

@@ -1,5 +1,4 @@
-import Console
-import Resources
+import Messages
 import Tree
 
 /// Gradescope's `results.json`, which describes one student. Their best transcript counts.

@@ -1,5 +1,5 @@
 import LessonContent
-import Resources
+import Messages
 import Tree
 
 /// What a class got wrong at the first try, by the step that teaches it. It holds no names.

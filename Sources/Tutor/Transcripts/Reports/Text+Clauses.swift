@@ -1,4 +1,4 @@
-import Resources
+import Messages
 
 extension Text {
   /// Clauses with semicolons between them.

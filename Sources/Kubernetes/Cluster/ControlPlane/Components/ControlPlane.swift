@@ -1,5 +1,4 @@
 import Files
-import Resources
 import Tree
 
 /// A control plane whose programs are containers of static pods, on one machine or several, and agents that are containers too.

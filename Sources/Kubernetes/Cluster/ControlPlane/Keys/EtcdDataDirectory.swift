@@ -1,5 +1,4 @@
 import Files
-import Resources
 import Simulation
 
 /// etcd's data directory. The text of its database file names the keys that it holds: those of the running store, those of a

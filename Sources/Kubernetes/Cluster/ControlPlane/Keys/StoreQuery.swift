@@ -1,4 +1,3 @@
-import Resources
 import Simulation
 
 /// A client's direct request to the store, bypassing the API server.

@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// The action that an access review checks: a verb on a resource, or on a path.

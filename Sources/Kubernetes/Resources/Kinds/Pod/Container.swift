@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// One container of a pod, as it is to be run.

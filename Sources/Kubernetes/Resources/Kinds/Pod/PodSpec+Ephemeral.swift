@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// Containers that are added to a running pod to look around in it. Hardly any pod has one: they are kept as they were

@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// The desired state of a pod: its containers and where and how they run.

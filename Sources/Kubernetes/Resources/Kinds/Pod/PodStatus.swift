@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// One observation about a pod, such as Ready.

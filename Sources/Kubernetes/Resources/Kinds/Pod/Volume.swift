@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// A volume of a pod: a name and one source.

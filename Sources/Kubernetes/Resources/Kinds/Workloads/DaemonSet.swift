@@ -1,3 +1,4 @@
+import Messages
 import Simulation
 import Tree
 

@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// Keeps a number of copies of a pod running; chooses them by a set-based selector.

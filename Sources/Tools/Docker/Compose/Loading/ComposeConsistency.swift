@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 import Tree
 
 /// The rules that span several keys of a Compose model, with the messages of compose-go's loader/validate.go.

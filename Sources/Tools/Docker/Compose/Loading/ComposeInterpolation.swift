@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 import Tree
 
 /// Replaces `$NAME` and `${NAME...}` as compose-go's template package does.

@@ -1,7 +1,7 @@
 import Cluster
 import Files
 import Manifest
-import Resources
+import Messages
 import Tree
 
 /// Reads Compose files into one tree, in the steps and with the messages of compose-go's loader.

@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 import Tree
 
 /// What a command line selects: the Compose files, the project directory, variables, profiles and the project name.

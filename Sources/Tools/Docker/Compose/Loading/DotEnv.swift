@@ -1,6 +1,5 @@
 import Cluster
 import Files
-import Resources
 import Tree
 
 /// Reads `.env` and `env_file` files as compose-go's dotenv package does.

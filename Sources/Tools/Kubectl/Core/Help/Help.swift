@@ -1,6 +1,6 @@
 import Cluster
 import Flags
-import Resources
+import Messages
 import Tree
 import Typography
 

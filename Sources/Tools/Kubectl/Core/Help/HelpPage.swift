@@ -1,5 +1,5 @@
 import Flags
-import Resources
+import Messages
 import Tree
 
 /// The help text of one command or group, from `Data/help`.

@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 import Tree
 
 /// `apply --prune`: deletes what was applied before and is not among what is applied now.

@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 import Tree
 
 /// `kubectl certificate approve` and `deny`: decides on requests for certificates (`kubectl/pkg/cmd/certificates`).

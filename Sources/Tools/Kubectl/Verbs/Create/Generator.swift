@@ -1,6 +1,5 @@
 import Cluster
 import Flags
-import Resources
 import Tree
 
 /// A verb that makes one object from flags: `kubectl create TYPE NAME`.

@@ -1,5 +1,6 @@
 import Cluster
 import Flags
+import Messages
 import Resources
 import Simulation
 import Tree

@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 import Tree
 
 /// The versions of a workload's pod template that are still known.

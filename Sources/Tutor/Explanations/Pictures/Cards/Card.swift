@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 import Tree
 
 /// One thing in a picture. The terminal draws it as a row (`CardText`), and the page as a box.

@@ -1,4 +1,3 @@
-import Resources
 import Tree
 
 /// A picture for a page: one card for each thing, and typed links between any two.

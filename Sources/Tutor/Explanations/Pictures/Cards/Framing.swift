@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 
 /// What a picture shows: the words of the `picture` command, or of a lesson's `picture` field.
 package struct Framing: Hashable, Sendable {

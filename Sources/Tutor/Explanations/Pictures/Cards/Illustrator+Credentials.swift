@@ -1,7 +1,6 @@
 import Cluster
 import Files
 import Manifest
-import Resources
 import TLS
 import Tree
 

@@ -1,6 +1,6 @@
 import Cluster
 import Docker
-import Resources
+import Messages
 
 // Docker's hosts, containers, images, networks and volumes.
 extension Illustrator {

@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 
 extension Illustrator {
   /// Outlines of what an open task has yet to create. Only a page draws them.

@@ -1,6 +1,5 @@
 import Cluster
 import Machines
-import Resources
 
 extension Illustrator {
   /// A place and its DNS server. A name is looked up in a copy of the world.

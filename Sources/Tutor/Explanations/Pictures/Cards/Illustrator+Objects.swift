@@ -1,4 +1,5 @@
 import Cluster
+import Messages
 import Resources
 
 // Arranges API objects with their owners or endpoints.

@@ -1,6 +1,5 @@
 import Cluster
 import Manifest
-import Resources
 import Tree
 
 // Subjects that are not objects: a Compose file's plan, the control plane, a laboratory's hosts, and commands.

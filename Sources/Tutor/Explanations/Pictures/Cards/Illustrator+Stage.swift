@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 
 /// What a page keeps around the subject of a picture.
 package struct Stage: Sendable {

@@ -1,5 +1,6 @@
 import Cluster
 import Machines
+import Messages
 import Resources
 import Wire
 

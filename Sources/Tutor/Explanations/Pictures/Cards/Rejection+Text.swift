@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 
 extension Rejection {
   /// The scheduler's own words in English, and their gist in Chinese.

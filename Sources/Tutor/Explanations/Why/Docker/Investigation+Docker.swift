@@ -3,7 +3,6 @@ import Docker
 import Files
 import Hashing
 import Machines
-import Resources
 
 extension Investigation {
   func dockerReasons(ofContainer id: String, on host: String) -> [Reason] {

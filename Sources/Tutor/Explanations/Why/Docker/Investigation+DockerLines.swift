@@ -1,6 +1,6 @@
 import Cluster
 import Docker
-import Resources
+import Messages
 
 // What a typed `docker` line ran into, looked for or caused.
 extension Investigation {

@@ -1,7 +1,6 @@
 import Cluster
 import Files
 import Manifest
-import Resources
 import Tree
 
 /// A file that a command has read, as it is now.

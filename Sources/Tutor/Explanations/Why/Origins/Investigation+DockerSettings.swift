@@ -1,6 +1,5 @@
 import Cluster
 import Docker
-import Resources
 
 extension Investigation {
   /// The flag, Compose line or Dockerfile line behind a setting of a Docker container.

@@ -1,6 +1,7 @@
 import Cluster
 import Files
 import Manifest
+import Messages
 import Resources
 import Tree
 

@@ -1,5 +1,6 @@
 import Cluster
 import Helm
+import Messages
 import Resources
 import Tree
 

@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 
 /// A cause that `why` has given, kept so that the next `why` can check it again.
 package struct GivenCause: Sendable {

@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 
 extension Reason.Rule {
   /// Says that the rule no longer holds for a thing.

@@ -1,5 +1,4 @@
 import Cluster
-import Resources
 import Simulation
 
 // Runs a copy of the session forward, to test a repair instead of assuming it.

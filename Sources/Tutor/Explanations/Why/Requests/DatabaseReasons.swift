@@ -1,6 +1,6 @@
 import Cluster
 import Files
-import Resources
+import Messages
 import Servers
 import Tree
 

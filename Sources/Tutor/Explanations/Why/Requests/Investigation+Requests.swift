@@ -1,6 +1,6 @@
 import Cluster
 import Machines
-import Resources
+import Messages
 
 extension Investigation {
   /// The last request that a typed line sent.

@@ -1,5 +1,6 @@
 import Cluster
 import Machines
+import Messages
 import Resources
 
 // Compares a name, an address and a port with the cluster's Services, pods and nodes.

@@ -1,6 +1,6 @@
 import Cluster
 import Files
-import Resources
+import Messages
 import Servers
 
 // Compares the file that a web server could not serve with its container's files.

@@ -1,7 +1,7 @@
 import Cluster
 import Files
 import Machines
-import Resources
+import Messages
 import Servers
 
 // The last stage of a request: what its server decided, compared with that server's present state.

@@ -1,5 +1,5 @@
 import Cluster
-import Resources
+import Messages
 import Servers
 
 // What nginx did, for a hand-written configuration and a controller's alike. An action lacks its subject.

@@ -1,4 +1,3 @@
-import Console
 import Resources
 
 /// The matcher of releases up to 0.7.0, whose transcripts record a line without its reading.

@@ -1,5 +1,3 @@
-import Resources
-
 /// The number that a line gives as its result, among those of its reasoning.
 extension Paraphrase {
   var number: String? {

@@ -1,4 +1,3 @@
-import Resources
 import Tree
 
 /// A known word within a sentence, or in another spelling.

@@ -1,5 +1,3 @@
-import Resources
-
 /// Reads an answer in ordinary prose by comparing its terms with those of the question.
 ///
 /// It gives no reading when the line supports two answers, or has a negation or a verdict that the

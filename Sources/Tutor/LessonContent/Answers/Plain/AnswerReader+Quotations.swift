@@ -1,5 +1,3 @@
-import Resources
-
 /// Choices given by their exact texts, which may contain commas, `and` or shell syntax.
 extension AnswerReader {
   /// The answer in a line that has only texts of choices, their letters and separators.

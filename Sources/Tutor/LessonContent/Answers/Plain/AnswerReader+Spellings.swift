@@ -1,4 +1,3 @@
-import Resources
 import Tree
 
 /// Tells another spelling of a word from another word.

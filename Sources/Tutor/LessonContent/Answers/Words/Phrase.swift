@@ -1,5 +1,4 @@
 import Markdown
-import Resources
 
 /// Typed text as lowercase tokens: words, single Chinese characters, and `,` between clauses.
 package struct Phrase: Hashable, Sendable {

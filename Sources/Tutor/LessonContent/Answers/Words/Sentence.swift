@@ -1,5 +1,3 @@
-import Resources
-
 /// A line as clauses of terms: concepts of the thesaurus, roots of other words, and pairs of other
 /// Chinese characters.
 struct Sentence {

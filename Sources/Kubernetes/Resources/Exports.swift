@@ -1,2 +1,0 @@
-// Schemas and their errors are described with `Text`.
-@_exported import Messages

@@ -92,7 +92,7 @@ import Testing
     laboratory.create(Self.definition)
     laboratory.create(Self.lesson("\"level\":2"))
     let again = laboratory.world.api.types.count - 1
-    #expect(again == place + 1)
+    #expect(again == place)
     #expect(laboratory.world.api.store.tables[again].count == 1)
     laboratory.delete(Namespace.self, "default")
   }

@@ -280,7 +280,7 @@ def test_an_assignment_names_its_files_also_after_resuming(home):
     words = ["start", "a.yaml", "--learner", "s1", *MINE]
     listing = "contains these files from your computer:\n  work/plain.txt\n"
     assert run(*words, lines=["cat work/plain.txt .netrc", "transcript"]).stdout.count(listing) == 2
-    assert listing + "Transcript:" in run(*words).stdout
+    assert listing + "The transcript contains what the session showed" in run(*words).stdout
 
 
 def test_a_released_transcript_keeps_the_files_that_it_read():
@@ -413,7 +413,8 @@ def test_helm_records_only_what_it_uses(project, tmp_path):
     write("chart/templates/b.yaml", MANIFEST % "b" + 'data: {a: {{ .Files.Get (printf "files/%s.conf" "used") }} }')
     lines = ["helm template chart", "helm lint chart --with-subcharts", "helm show chart chart", "helm install a chart"]
     rows, notices = assert_clean([*lines, "kubectl get configmap b -o jsonpath={.data.a}"], tmp_path / "a.cast")
-    assert ([row["exit"] for row in rows], rows[-1]["out"], notices) == ([0] * 5, "wanted", "")
+    assert ([row["exit"] for row in rows], rows[-1]["out"]) == ([0] * 5, "wanted")
+    assert notices == "kubestep: read into the transcript: chart/files/used.conf\n"
     assert MARKER in sandbox(["helm show readme chart"])[0][0]["out"]
 
 

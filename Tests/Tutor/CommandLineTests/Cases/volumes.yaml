@@ -347,6 +347,7 @@
           ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}
   steps:
   - kubectl apply -f pod.yaml
+  - kubectl wait --for=condition=Ready pod/web --timeout=120s
   - {run: kubectl get pvc, out: web-data +Bound}
   - kubectl delete pod web --cascade=foreground --timeout=60s
   - {run: "kubectl get pod,pvc,pv", err: No resources found}

@@ -21,6 +21,12 @@ package struct LineRecord: Hashable, Sendable {
   package var reading: String?
   /// The answers before this line that were only offered or asked again. Grading ignores them.
   package var ownWords: [String] = []
+  /// The wording of the choices in a wrong answer and in the right one, by letter. Grading ignores them.
+  var choices: [String: String] = [:]
+  /// What the prompt belonged to, if the transcript does not say so yet, as after resuming.
+  var headingBefore: Heading?
+  /// What the line led to, if that differs.
+  var heading: Heading?
   /// The generated names in the line.
   var names: [TypedName] = []
   /// When the prompt was there and when the line was, in milliseconds since the session began.
@@ -79,6 +85,12 @@ package struct LineRecord: Hashable, Sendable {
     if isFinished, !isComplete { tree["finished"] = true }
     if let surroundings { tree["around"] = surroundings.tree }
     tree["guess"] = missedGuess.map { ["answer": .string($0.answer), "truth": .string($0.truth)] }
+    tree["headingBefore"] = headingBefore?.tree
+    tree["heading"] = heading?.tree
+    if !choices.isEmpty {
+      tree["choices"] = .object(
+        Fields(choices.sorted { $0.key < $1.key }.map { ($0.key, .string($0.value)) }))
+    }
     if !ownWords.isEmpty { tree["words"] = .array(ownWords.map(Value.string)) }
     if !names.isEmpty { tree["names"] = .array(names.map(\.tree)) }
     if !files.isEmpty { tree["files"] = .array(files.map(\.tree)) }
@@ -143,6 +155,11 @@ package struct LineRecord: Hashable, Sendable {
     ownWords = (tree["words"]?.array ?? []).compactMap(\.string)
     missedGuess = tree["guess"].map {
       Guess(answer: $0["answer"]?.string ?? "", truth: $0["truth"]?.string ?? "")
+    }
+    headingBefore = tree["headingBefore"].flatMap(Heading.init)
+    heading = tree["heading"].flatMap(Heading.init)
+    for (letter, wording) in tree["choices"]?.object ?? Fields() {
+      choices[letter] = wording.string
     }
     reading = tree["reading"]?.string
     date = tree["date"]?.int

@@ -19,12 +19,17 @@ package struct Recorder: Sendable {
   /// An exam's new time limit, until the next line records it.
   private var extendedMinutes: Int?
   private var ownWords: [String] = []
+  /// The last heading that was recorded.
+  private var heading: Heading?
+  /// The choices that were open when the current line was typed.
+  private var choices: [String: String] = [:]
 
   /// The recorder, and the first lines of the file.
   package static func begin(
     _ header: CastHeader, _ start: SessionStart, at now: Int64
   ) -> (Recorder, [String]) {
     var recorder = Recorder(Chain(header), now, now, start.surroundings)
+    recorder.heading = start.heading
     let record = recorder.seal(start.tree, at: now)
     return (recorder, [header.line, record])
   }
@@ -99,9 +104,18 @@ package struct Recorder: Sendable {
     record.minutes = extendedMinutes.take()
     record.request = request
     record.step = session.stepID
+    record.headingBefore = newHeading(of: session)
+    choices = session.openChoices
     self.record = record
     session.pass(to: record.time)
     return output(text + line + "\n", at: now)
+  }
+
+  /// The session's heading, unless it is the one that was recorded last.
+  private mutating func newHeading(of session: any Session) -> Heading? {
+    guard let shown = session.heading, shown != heading else { return nil }
+    heading = shown
+    return shown
   }
 
   /// Keeps an answer that was not scored, for the record of the next line.
@@ -150,6 +164,8 @@ package struct Recorder: Sendable {
     self.record = nil
     surroundings = session.surroundings
     record.take(session, &tally)
+    record.heading = newHeading(of: session)
+    record.choices = choices.filter { record.lettersOfWrongAnswer.contains($0.key) }
     return [seal(record.tree, at: now)]
   }
 
@@ -169,6 +185,15 @@ package struct Recorder: Sendable {
 }
 
 extension LineRecord {
+  /// A wrong answer and the right one; empty if the line gave no wrong answer.
+  fileprivate var lettersOfWrongAnswer: [String] {
+    if let missedGuess { return [missedGuess.answer, missedGuess.truth] }
+    guard let item = items.first(where: { $0.answer != nil }), item.answer != item.truth else {
+      return []
+    }
+    return [item.answer, item.truth].compactMap(\.self)
+  }
+
   /// Stores the line's result: exit status, changed items and completion.
   mutating func take(_ session: any Session, _ tally: inout Tally) {
     exit = session.exit

@@ -16,6 +16,8 @@ package struct SessionStart: Hashable, Sendable {
   package var learner = ""
   /// The ID of the assignment that the session was started from.
   package var assignment: String = ""
+  /// The first step, question or task; nil in a sandbox, and before 0.10.0.
+  package var heading: Heading?
   /// The results of the transcript's previous part; derived from its records, never stored.
   package var carried: [ScoredItem]?
 
@@ -54,6 +56,7 @@ package struct SessionStart: Hashable, Sendable {
     ]
     if !learner.isEmpty { tree["learner"] = .string(learner) }
     if !assignment.isEmpty { tree["assignment"] = .string(assignment) }
+    tree["heading"] = heading?.tree
     return provenance.added(to: tree)
   }
 
@@ -66,6 +69,7 @@ package struct SessionStart: Hashable, Sendable {
     provenance = Provenance(tree)
     assignment = tree["assignment"]?.string ?? ""
     learner = tree["learner"]?.string ?? ""
+    heading = tree["heading"].flatMap(Heading.init)
   }
 }
 

@@ -18,6 +18,7 @@ package struct LessonRecording {
       kind: "lesson", setup: LoadedCourse.setup(lesson), surroundings: around)
     if makesMistakes { start.learner = "s01" }
     var session: any Session = classroom.begin(lesson, seed: 1, around)
+    start.heading = session.heading
     var header = CastHeader()
     header.title = lesson.title[around.language]
     var (recorder, rows) = Recorder.begin(header, try factory.identified(start), at: 0)

@@ -113,6 +113,7 @@ struct SessionOpener<Front: FrontEnd> {
     if !earlier.isEmpty { start.setup["earlier"] = .array(earlier.map(\.tree)) }
     start = try factory.identified(start)
     let session: any Session = try factory.session(start, "")
+    start.heading = session.heading
     let hasFreshFlag: Bool = assignment == nil && (isLesson || start.kind == "exam")
     let named: TranscriptFile? = try record.map {
       try RecordFile.create(

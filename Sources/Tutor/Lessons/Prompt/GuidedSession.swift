@@ -41,6 +41,11 @@ extension GuidedSession {
   }
   package func handles(_ line: String) -> Bool { false }
 
+  package var openChoices: [String: String] {
+    guard let reader = openReader else { return [:] }
+    return Dictionary(zip(reader.letters, reader.wordings)) { first, _ in first }
+  }
+
   package func reply(to line: String, builtIn: Glossary) -> PromptReply? {
     let (line, isControl) = (line.trimmed, mode != .sandbox && ControlWord.find(line) != nil)
     guard !isControl else { return nil }
@@ -123,6 +128,15 @@ extension Walkthrough: GuidedSession {
       return nil
     }
     return currentQuestion.map(reader(of:))
+  }
+
+  package var openChoices: [String: String] {
+    guard isAsking, !isFree else { return [:] }
+    var wordings: [String: String] = [:]
+    for case .choice(let letter, let parts) in questionBlocks.map(\.content) {
+      wordings[letter] = values.filled(parts).map(\.words).joined()
+    }
+    return wordings
   }
 
   package func handles(_ line: String) -> Bool {

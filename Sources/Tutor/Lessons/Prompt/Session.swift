@@ -104,6 +104,10 @@ package protocol Session: Sendable {
   var items: [ScoredItem] { get }
   /// The index of the step, question or task on the screen.
   var itemIndex: Int { get }
+  /// Nil in a sandbox, and once nothing is left to show.
+  var heading: Heading? { get }
+  /// The wording of the open question's choices, by letter.
+  var openChoices: [String: String] { get }
   /// True when a question is open and the line cannot be read as an answer to it.
   func wouldRejectAnswer(_ line: String) -> Bool
   /// The answer that the line would give to the open question; nil when it gives none.
@@ -161,6 +165,7 @@ extension Session {
   package var hasPassed: Bool { isComplete && items.allSatisfy { $0.score == $0.maximum } }
   package var items: [ScoredItem] { [] }
   package var itemIndex: Int { 0 }
+  package var heading: Heading? { nil }
   package var outline: [StepRow] { [] }
   package func wouldRejectAnswer(_ line: String) -> Bool { false }
   package func answer(in line: String) -> [String]? { nil }

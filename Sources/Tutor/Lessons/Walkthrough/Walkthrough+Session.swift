@@ -5,6 +5,11 @@ import LessonContent
 extension Walkthrough: Session {
   package var mode: SessionMode { .lesson }
   package var lessonPosition: (lesson: Lesson, step: Int)? { (lesson, index) }
+  package var heading: Heading? {
+    guard phase != .complete || shownPause != nil else { return nil }
+    let title: String? = lesson.text(in: language).step(lesson.steps[itemIndex].id)?.title
+    return Heading(number: itemIndex + 1, title: title ?? "")
+  }
   package var stepResults: [StepResult] { score.steps }
   /// True when the learner has asked to quit, or for another lesson.
   package var isOver: Bool { handover != nil }

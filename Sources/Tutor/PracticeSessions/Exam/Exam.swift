@@ -219,11 +219,18 @@ package struct Exam: StagedSession {
     show()
   }
 
+  package var heading: Heading? { Heading(number: current + 1, title: taskLabel[language]) }
+
+  private var taskLabel: Text {
+    let label: Text = tasks[current].label
+    return label == .none ? Text("Task \(current + 1)", "第 \(current + 1) 题") : label
+  }
+
   /// The task's text.
   mutating func show() {
     let task = tasks[current]
     let (place, count, area) = (current + 1, tasks.count, areas[current][language])
-    let label: Text = task.label == .none ? Text("Task \(place)", "第 \(place) 题") : task.label
+    let label: Text = taskLabel
     stage.page {
       $0.rule(lesson: area, step: place, of: count, title: label[$0.language])
     }

@@ -106,6 +106,12 @@ extension Interview {
 
   // MARK: The question
 
+  private static let questionTitle = Text("Question", "面试官问")
+
+  package var heading: Heading? {
+    phase == .complete ? nil : Heading(number: itemIndex + 1, title: Self.questionTitle[language])
+  }
+
   mutating func ask() {
     let (number, count) = (
       min(phase == .asking ? results.count + 1 : max(1, results.count), questions.count),
@@ -114,7 +120,7 @@ extension Interview {
     stage.page {
       $0.rule(
         lesson: Text("interview", "面试")[$0.language], step: number, of: count,
-        title: Text("Question", "面试官问")[$0.language])
+        title: Self.questionTitle[$0.language])
     }
     stage.show(question.ask)
     if phase == .ticking { listPoints() }

@@ -1,3 +1,4 @@
+import Console
 import LessonContent
 import Lessons
 import Messages
@@ -7,14 +8,22 @@ import Typography
 extension Quiz {
   // MARK: Asking
 
+  package var heading: Heading? {
+    phase == .complete ? nil : Heading(number: itemIndex + 1, title: questionTitle[language])
+  }
+
+  private var questionTitle: Text {
+    if isTask { return Text("Your turn", "动手") }
+    return question.isPrediction ? Text("What will happen?", "会发生什么？") : Text("Question", "题目")
+  }
+
   /// The question, what there is to choose from, and how it is answered.
   mutating func ask() {
     let (number, count, lesson) = (
       min(results.count + 1, chosen.count), chosen.count, question.lesson
     )
-    let title = question.isPrediction ? Text("What will happen?", "会发生什么？") : Text("Question", "题目")
-    let heading = isTask ? Text("Your turn", "动手") : title
-    stage.page { $0.rule(lesson: lesson, step: number, of: count, title: heading[$0.language]) }
+    let title: Text = questionTitle
+    stage.page { $0.rule(lesson: lesson, step: number, of: count, title: title[$0.language]) }
     let start: Int = stage.pieces.count
     stage.show(question.ask)
     showOptions()

@@ -4,13 +4,13 @@ import Typography
 
 /// The steps, mistakes and help of a transcript, for the player, the report and the replay page.
 ///
-/// They come from the recording, so they need no replay and have the words that the learner saw.
+/// They come from the records, so they need no replay, and no text on the screen can change them.
 package struct Moments {
   /// In order.
   package private(set) var all: [Moment] = []
   private var step: String?
-  /// The choices that were on the screen last, by letter.
-  private var choices: [Substring: String] = [:]
+  /// The wording of the last question's choices, by letter.
+  private var choices: [String: String] = [:]
   private var withholdsSolutions: Bool = false
   private var items: [String: ScoredItem] = [:]
   private var titles: [String: String] = [:]
@@ -30,13 +30,15 @@ package struct Moments {
     }
     let help = [Int: [Moment]](
       grouping: transcript.freeHelp(lessons: lessons) + asked, by: \.position)
+    var readsScreens: Bool = transcript.start?.heading == nil && transcript.start?.kind != "sandbox"
     for (number, part) in transcript.parts.enumerated() {
       let start = part.start
       let ids = [start.chosen, start.provenance.steps, transcript.items(in: part).map(\.id)]
       let steps = ids.first { !$0.isEmpty } ?? replayedSteps
       withholdsSolutions = start.surroundings.withholdsSolutions
       if number == 0 {
-        addTasks(in: turns[0].output, at: 0, steps)
+        addTask(start.heading, at: 0, steps)
+        if readsScreens { addTasks(onScreen: turns[0].output, at: 0, steps) }
         for moment in help[0] ?? [] { add(moment.kind, at: 0, moment.text) }
       }
       for index in part.range where index + 1 < turns.count {
@@ -44,9 +46,17 @@ package struct Moments {
         if transcript.format == 1, index < replayedItems.count {
           record.items = replayedItems[index]
         }
-        addTasks(in: turns[index + 1].before, at: index, steps)
+        // An older transcript has headings from the line at which a later release resumed it.
+        if record.headingBefore != nil { readsScreens = false }
+        addTask(record.headingBefore, at: index, steps)
+        if readsScreens {
+          addTasks(onScreen: turns[index + 1].before, at: index, steps)
+        } else {
+          choices = record.choices
+        }
         addEvents(of: record, at: index + 1, mode: start.kind)
-        addTasks(in: turns[index + 1].output, at: index + 1, steps)
+        addTask(record.heading, at: index + 1, steps)
+        if readsScreens { addTasks(onScreen: turns[index + 1].output, at: index + 1, steps) }
         for moment in help[index + 1] ?? [] { add(moment.kind, at: index + 1, moment.text) }
       }
     }
@@ -58,47 +68,23 @@ package struct Moments {
     all.append(Moment(kind, at: position, text, id: id ?? step))
   }
 
-  private mutating func addTasks(in screen: String, at position: Int, _ steps: [String]) {
-    for row in screen.utf8.split(separator: 10) where row.count < 2_000 {
-      let text = String(decoding: row, as: UTF8.self)
-      if text.hasPrefix("  "), text.dropFirst(2).first?.isLowercase == true,
-        text.dropFirst(3).hasPrefix("  ")
-      {
-        choices[text.dropFirst(2).prefix(1)] = String(text.dropFirst(5)).squeezed
-      }
-      guard let (number, title) = Self.heading(text),
-        number != lastTask, number > 0
-      else { continue }
-      lastTask = number
-      let id = number <= steps.count ? steps[number - 1] : nil
-      if let id { titles[id] = title }
-      (step, choices) = (id, [:])
-      add(.task, at: position, "\(number). \(title)", id: id)
-    }
+  private mutating func addTask(_ heading: Heading?, at position: Int, _ steps: [String]) {
+    guard let heading, heading.number != lastTask, heading.number > 0 else { return }
+    lastTask = heading.number
+    let id: String? = heading.number <= steps.count ? steps[heading.number - 1] : nil
+    if let id { titles[id] = heading.title }
+    (step, choices) = (id, [:])
+    add(.task, at: position, "\(heading.number). \(heading.title)", id: id)
   }
 
-  /// Reads the heading that `Page.rule` prints, in its usual or its accessible form.
-  private static func heading(_ styledRow: String) -> (number: Int, title: String)? {
-    let pieces = styledRow.split(separator: "\u{1B}", omittingEmptySubsequences: false)
-    let row = (pieces.prefix(1) + pieces.dropFirst().map { $0.drop { $0 != "m" }.dropFirst() })
-      .joined()
-    let forms = [
-      ("── ", "  ", "/", "  "), ("", ", step ", " of ", ": "), ("", "，第 ", " 步，共 ", " 步："),
-    ]
-    for (prefix, beforeNumber, beforeCount, beforeTitle) in forms where row.hasPrefix(prefix) {
-      var rest = row.dropFirst(prefix.count).drop { !beforeNumber.hasPrefix(String($0)) }
-      var numbers: [Int] = []
-      for separator in [beforeNumber, beforeCount] where rest.hasPrefix(separator) {
-        let digits = rest.dropFirst(separator.count).prefix(while: \.isNumber)
-        if let number = Int(digits) { numbers.append(number) }
-        rest = rest[digits.endIndex...]
+  /// Releases before 0.10.0 recorded headings and choices only on the screen.
+  private mutating func addTasks(onScreen screen: String, at position: Int, _ steps: [String]) {
+    for row in ScreenRow.all(in: screen) {
+      switch row {
+      case .heading(let heading): addTask(heading, at: position, steps)
+      case .choice(let letter, let wording): choices[letter] = wording
       }
-      guard numbers.count == 2, rest.hasPrefix(beforeTitle) else { continue }
-      var title = rest.dropFirst(beforeTitle.count)
-      while title.last == "─" || title.last == " " { title.removeLast() }
-      return (numbers[0], String(title))
     }
-    return nil
   }
 
   private mutating func addEvents(of record: LineRecord, at position: Int, mode: String) {
@@ -133,7 +119,7 @@ package struct Moments {
     _ answer: String, truth: String?, _ record: LineRecord, at position: Int
   ) {
     func words(_ answer: String) -> String {
-      choices[answer[...]].map { ".。".contains($0.suffix(1)) ? String($0.dropLast()) : $0 }
+      choices[answer].map { ".。".contains($0.suffix(1)) ? String($0.dropLast()) : $0 }
         ?? answer
     }
     let own: String = record.ownWords.last.map { " (\"\($0)\")" } ?? ""

@@ -9,14 +9,9 @@ package struct LineRecord: Hashable, Sendable {
     package var problem: String
   }
 
-  struct Guess: Hashable, Sendable {
-    let answer: String
-    let truth: String
-  }
-
   package var line: String
-  /// A wrong prediction at a walk's pause, which is not a scored item. Grading ignores it.
-  var missedGuess: Guess?
+  /// Grading ignores it.
+  var missedGuess: MissedGuess?
   /// The input that an answer in other words was taken for, such as `answer = b`. A replay submits it instead.
   package var reading: String?
   /// The answers before this line that were only offered or asked again. Grading ignores them.
@@ -154,7 +149,7 @@ package struct LineRecord: Hashable, Sendable {
     isFinished = isComplete || tree["finished"] == true
     ownWords = (tree["words"]?.array ?? []).compactMap(\.string)
     missedGuess = tree["guess"].map {
-      Guess(answer: $0["answer"]?.string ?? "", truth: $0["truth"]?.string ?? "")
+      MissedGuess(answer: $0["answer"]?.string ?? "", truth: $0["truth"]?.string ?? "")
     }
     headingBefore = tree["headingBefore"].flatMap(Heading.init)
     heading = tree["heading"].flatMap(Heading.init)

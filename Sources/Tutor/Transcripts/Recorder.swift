@@ -112,7 +112,7 @@ package struct Recorder: Sendable {
   }
 
   /// The session's heading, unless it is the one that was recorded last.
-  private mutating func newHeading(of session: any Session) -> Heading? {
+  private mutating func newHeading(of session: some ScoredSession) -> Heading? {
     guard let shown = session.heading, shown != heading else { return nil }
     heading = shown
     return shown
@@ -159,7 +159,7 @@ package struct Recorder: Sendable {
   package mutating func abandoned() { record?.isAbandoned = true }
 
   /// Records the result of the finished line.
-  package mutating func finished(_ session: any Session, at now: Int64) -> [String] {
+  package mutating func finished(_ session: some ScoredSession, at now: Int64) -> [String] {
     guard var record else { return [] }
     self.record = nil
     surroundings = session.surroundings
@@ -195,14 +195,12 @@ extension LineRecord {
   }
 
   /// Stores the line's result: exit status, changed items and completion.
-  mutating func take(_ session: any Session, _ tally: inout Tally) {
+  mutating func take(_ session: some ScoredSession, _ tally: inout Tally) {
     exit = session.exit
     let all = session.items
     items = tally.changes(all)
-    missedGuess = (session as? Walkthrough)?.missedGuess.map {
-      Guess(answer: $0.answer, truth: $0.truth)
-    }
-    missedMarks = (session as? Exam)?.reportedMisses ?? []
+    missedGuess = session.missedGuess
+    missedMarks = session.reportedMisses
     isComplete = !all.isEmpty && session.isComplete
     isFinished = !all.isEmpty && session.isFinished
   }

@@ -93,7 +93,7 @@ package struct FrameTrack {
   /// Elsewhere, a line may count as an answer.
   private var canMove: Bool { [.sandbox, .lesson].contains(session.mode) }
   private var isInTask: Bool {
-    session.lessonPosition.map { $0.lesson.steps[$0.step].kind } == .task
+    session.lessonPosition?.step.kind == .task
   }
 
   /// `SessionTrack` in `Data/js/types/viewer.d.ts`.
@@ -103,7 +103,7 @@ package struct FrameTrack {
       tree["index"] = stop.index.map { Value.int(Int64($0)) }
       return tree
     }
-    let isFree: Bool = session.mode == .sandbox || (session as? Walkthrough)?.isFree == true
+    let isFree: Bool = session.mode == .sandbox || session.isFree
     var tree: Value = [
       "stops": .array(trees), "prompt": .int(Int64(promptStop)), "canMove": .bool(canMove),
       "canAdvance": .bool(isInTask || isFree && session.shownWalkPause == nil),

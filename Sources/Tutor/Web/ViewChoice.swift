@@ -27,7 +27,7 @@ struct ViewChoice: Sendable {
   init(_ session: any Session, line: String, after previous: (any Session, ViewChoice)?) {
     guard let (earlier, old) = previous, earlier.itemIndex == session.itemIndex,
       earlier.shownWalkPause?.id == session.shownWalkPause?.id,
-      (earlier as? Walkthrough)?.showsResult == (session as? Walkthrough)?.showsResult
+      earlier.showsResult == session.showsResult
     else {
       self.init(opening: session)
       if let (earlier, old) = previous, earlier.itemIndex == session.itemIndex {
@@ -102,9 +102,8 @@ struct ViewChoice: Sendable {
       highlight([])
       return
     }
-    let hidesTraffic: Bool = (session as? Walkthrough)?.hidesTraffic == true
     let traffic: [RequestTally] =
-      hidesTraffic || now.steppedChange != nil || !now.continues(before)
+      session.hidesTraffic || now.steppedChange != nil || !now.continues(before)
       ? [] : now.traffic(since: before.trafficMark)
     let usual = ViewChoice(opening: session)
     var needsFocus: Bool = true
@@ -127,7 +126,7 @@ struct ViewChoice: Sendable {
     focus.stage = own.stage
     (focus.stage.latest, focus.stage.earlier) = (stage.latest, stage.earlier)
     if requested == nil, own.framing?.subjects.contains(where: \.sendsRequest) != true {
-      focus.stage.goalRequests = (session as? Walkthrough)?.goalRequests ?? []
+      focus.stage.goalRequests = session.goalRequests
     }
     return focus
   }

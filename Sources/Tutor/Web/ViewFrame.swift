@@ -92,7 +92,7 @@ package struct ViewFrame: Sendable {
     tree["isNewWorld"] = earlier != nil && previousSnapshotOfWorld == nil ? true : nil
     let lacksSubject: Bool =
       session.quizQuestion.map { $0.world == nil || !illustrator.hasWorkloads }
-      ?? ((session as? Walkthrough)?.lacksSubject == true)
+      ?? session.lacksSubject
     tree["isBlank"] = lacksSubject && !choice.hasRunCommand ? true : nil
     tree["pause"] = session.shownWalkPause.map { .string($0.id) }
     changes?.add(to: &tree, language)
@@ -130,7 +130,7 @@ package struct ViewFrame: Sendable {
   /// The session before what the learner saw happen in this frame.
   private var visibleStart: (any Session)? {
     guard earlier?.itemIndex != session.itemIndex else { return earlier }
-    return (session as? Walkthrough)?.beforeAutostart ?? (hasHiddenSetup ? nil : earlier)
+    return session.beforeAutostart ?? (hasHiddenSetup ? nil : earlier)
   }
 
   static func tree(of scenes: Scenes, at change: VisibleChange) -> Value {
@@ -174,7 +174,7 @@ package struct ViewFrame: Sendable {
   /// The command whose effects the frame shows, whoever typed it. Hidden setup is never named.
   private var command: String {
     guard let previousSnapshot = visibleStart?.console.snapshot else { return "" }
-    let isWalk = session.lessonPosition.map { $0.lesson.steps[$0.step].kind } == .walk
+    let isWalk = session.lessonPosition?.step.kind == .walk
     return snapshot.lastCommand(since: previousSnapshot, mayBeOlder: isWalk) ?? ""
   }
 

@@ -74,7 +74,7 @@ def test_a_lesson_without_input_has_only_its_first_step():
     write("demo/en.md", TEXT.replace("PROSE", LOOKALIKES[1]))
     run("learn", "./demo", "--record", "a.cast")
     assert [row for row in moments() if "forged" in row] == []
-    assert Cast("a.cast").start["heading"] == {"number": 1, "title": "The port"}
+    assert Cast(Path("a.cast").read_text()).start["heading"] == {"number": 1, "title": "The port"}
 
 
 @pytest.mark.parametrize("mode", ["sandbox", "quiz", "exam"])

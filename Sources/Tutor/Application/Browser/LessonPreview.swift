@@ -41,7 +41,7 @@ final class LessonPreview {
       (stamps, version, problem, latest) = (current, version + 1, nil, nil)
       do {
         try reload(id, at: step, for: request)
-        try walk(to: session as? Walkthrough, for: request)
+        try walk(to: session?.lessonPosition, for: request)
       } catch {
         problem = ExitError(error).message
       }
@@ -74,20 +74,21 @@ final class LessonPreview {
   }
 
   /// Steps the reloaded walk to the place that the earlier version had reached. A renamed pause keeps its position.
-  private func walk(to earlier: Walkthrough?, for request: WebRequest) throws {
+  private func walk(to earlier: LessonPosition?, for request: WebRequest) throws {
     guard let earlier, earlier.step.kind == .walk, earlier.phase != .reading, let latest else {
       return
     }
     let session: WebSession = try sessions.open(latest, for: request)
-    guard let pauses = (session.driver.session as? Walkthrough)?.step.walkPauses, !pauses.isEmpty
+    guard let pauses = session.driver.session.lessonPosition?.step.walkPauses, !pauses.isEmpty
     else { return }
     var target: Int = pauses.count
     if case .paused(let index) = earlier.phase {
-      target = pauses.firstIndex { $0.id == earlier.currentPause?.id } ?? min(index, target - 1)
+      let id: String = earlier.step.walkPauses[index].id
+      target = pauses.firstIndex { $0.id == id } ?? min(index, target - 1)
     }
     // A pause takes `skip` and then Enter at most.
     for number in 0...2 * pauses.count {
-      guard let current = session.driver.session as? Walkthrough,
+      guard let current = session.driver.session.lessonPosition,
         current.step.id == earlier.step.id,
         current.phase != .over
       else { return }

@@ -90,7 +90,7 @@ final class WebSession {
   /// Applies an assignment's schedule, which the clock or the teacher may have changed.
   func follow(_ window: AssignmentWindow) {
     if !window.acceptsInput { cancelInput() }
-    let exam: Exam? = driver.session.isOver ? nil : driver.session as? Exam
+    let exam: ExamStatus? = driver.session.isOver ? nil : driver.session.examStatus
     let startDate: Int64 = driver.recording.startDate
     let closingTime: Int? = window.schedule.closes.map { Int(max(0, $0.unixSeconds - startDate)) }
     // A line is recorded with the settings that it began with, so only the clock can follow.

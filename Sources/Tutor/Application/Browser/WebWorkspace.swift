@@ -248,9 +248,9 @@ struct WebWorkspace {
       "浏览器中的每个会话都会记录。可以在“文件”中下载记录。")
     driver.progressReport = { try progressReport($0, choice: $1) }
     guard [.quiz, .interview].contains(session.mode) else { return }
-    var earlier: Int = session.reviewResults.count
+    var earlier: Int = session.reviewScores.count
     driver.afterLine = { [learner = settings.learner] session in
-      let results: [(id: String, score: Int)] = session.reviewResults
+      let results: [(id: String, score: Int)] = session.reviewScores
       guard results.count > earlier, recording.isSaved else { return }
       // Another session may have written the file since the last answer.
       MemoryFile(learner, isKept: true).take(Array(results[earlier...]))

@@ -58,12 +58,12 @@ extension ExamCommand {
     task: Int, of saved: ExamResult, _ transcript: Transcript, _ factory: SessionFactory
   ) -> (any Session)? {
     guard task < saved.missedMarks.count,
-      var exam = (try? factory.session(saved.start, saved.path)) as? Exam
+      var exam = try? factory.session(saved.start, saved.path)
     else { return nil }
     exam.skipTasks(except: task)
     var replay = Replay(transcript, session: exam)
     replay.finish()
-    let missed: [Int]? = (replay.session as? Exam)?.reportedMisses.dropFirst(task).first
+    let missed: [Int]? = replay.session.reportedMisses.dropFirst(task).first
     return missed == saved.missedMarks[task] ? replay.session : nil
   }
 

@@ -118,7 +118,7 @@ struct InterviewCommand: ParsableCommand {
       report.take(driver.session)
     }
     driver.afterLine = { session in
-      memory.take(session.reviewResults)
+      memory.take(session.reviewScores)
       report?.take(session)
     }
     driver.run(historyName: "interview.history")

@@ -181,9 +181,9 @@ struct LearnCommand: ParsableCommand {
       }
     }
     if driver.session.isStudying, profile.isInputTerminal {
-      driver.say(Walkthrough.studyNotice)
+      driver.say(Text.studyNotice)
     } else if driver.session.isStudying {
-      CLIMessages.message(Walkthrough.studyNotice[driver.session.language] + "\n")
+      CLIMessages.message(Text.studyNotice[driver.session.language] + "\n")
     } else if profile.isInputTerminal, !driver.recording.paths.isEmpty, !isAfterExam {
       // Below the first page, which may be longer than the window.
       driver.say(Greeting.recorded)

@@ -74,7 +74,7 @@ struct QuizOptions: ParsableArguments {
       report.take(driver.session)
     }
     driver.afterLine = { session in
-      memory.take(session.reviewResults)
+      memory.take(session.reviewScores)
       report?.take(session)
     }
     driver.run(historyName: "quiz.history")

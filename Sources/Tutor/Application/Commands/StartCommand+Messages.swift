@@ -15,8 +15,8 @@ extension StartCommand {
         "作业 \(file.id)，学号 \(learner)。及格线：\(percent)%。"), session)
     guard !session.isFinished else { return }
     if let due = file.window(for: learner).schedule.due { say(notice(of: due), session) }
-    if let exam = session as? Exam {
-      let granted: Int? = file.window(for: learner).minutes(forTasks: exam.tasks.count)
+    if let exam = session.examStatus {
+      let granted: Int? = file.window(for: learner).minutes(forTasks: session.tasks.count)
       if granted != exam.minutes {
         say(
           Text(

@@ -106,7 +106,7 @@ struct StartCommand: ParsableCommand {
   /// The quiz's ending recommends `kubestep review`, which needs its answers.
   @MainActor private func keepForReview(_ driver: TerminalDriver) {
     let memory = MemoryFile(learner, isKept: true)
-    let earlier: Int = driver.session.reviewResults.count
-    driver.afterLine = { memory.take(Array($0.reviewResults.dropFirst(earlier))) }
+    let earlier: Int = driver.session.reviewScores.count
+    driver.afterLine = { memory.take(Array($0.reviewScores.dropFirst(earlier))) }
   }
 }

@@ -141,17 +141,14 @@ package struct Grader {
     grade.items = Mistakes(transcript, lessons: lessons, replayedItems: changedItems).recounting(
       last.items)
     grade.help = transcript.freeHelp(lessons: lessons)
-    if let lesson = last.replay.session as? Walkthrough {
-      let missed: [String] = lesson.surprises.map { lesson.score.steps[$0].id }
-      for index in grade.items.indices {
-        grade.items[index].isMispredicted = missed.contains(grade.items[index].id)
-      }
+    let mispredicted: [String] = last.replay.session.mispredictedSteps
+    for index in grade.items.indices {
+      grade.items[index].isMispredicted = mispredicted.contains(grade.items[index].id)
     }
-    if let replay = last.examAtDeadline, let exam = replay.session as? Exam,
-      replay.played < lastScoring ?? 0
-    {
+    if let replay = last.examAtDeadline, replay.played < lastScoring ?? 0 {
+      let items: [ScoredItem] = replay.session.itemsAtTimeLimit
       var scores: [String: Int] = [:]
-      grade.history.checkpoint = .init(inputs: replay.played, exam.itemsAtTimeLimit, since: &scores)
+      grade.history.checkpoint = .init(inputs: replay.played, items, since: &scores)
       grade.history.checkpointInput = replay.lastScoringInput ?? 0
     }
     outline?.firstTries = last.firstTries(grade.items, in: transcript, lessons: lessons)

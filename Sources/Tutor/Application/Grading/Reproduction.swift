@@ -81,7 +81,7 @@ struct Reproduction {
         replay.session
       )
       willPlay(index + 1, line)
-      if let items = (before as? Exam)?.expiredItems(before: transcript.lines[index].record) {
+      if isExam, let items = before.expiredItems(before: transcript.lines[index].record) {
         milestones.append(AttemptHistory.Milestone(inputs: index, items, since: &scores))
       }
       _ = replay.next()
@@ -91,7 +91,7 @@ struct Reproduction {
           continue
         }
         failedGoals[item.id] =
-          ((item.outcome == .open ? replay.session : before) as? Walkthrough)?.failedGoal
+          (item.outcome == .open ? replay.session : before).failedGoal
       }
       invitations.add(
         line, at: index, from: before, to: replay.session,
@@ -119,7 +119,7 @@ struct Reproduction {
     let route = edition.route(transcript, part)
     let added = session.items.filter { !(route?.contains($0.id) ?? true) }
     let items: [ScoredItem] = session.items.filter { $0.maximum > 0 || !added.contains($0) }
-    self.items = part.range.isEmpty ? items : (session as? Exam)?.itemsAtTimeLimit ?? items
+    self.items = isExam && !part.range.isEmpty ? session.itemsAtTimeLimit : items
     addedSteps = added.filter { $0.maximum > 0 }.map(\.id)
     let wasFinished = transcript.lines[part.range].last?.record.isFinished ?? false
     isConfirmed =
@@ -129,10 +129,10 @@ struct Reproduction {
   }
 }
 
-extension Exam {
+extension ScoredSession {
   /// The results at the time limit, if only an extension let this input follow it.
   fileprivate func expiredItems(before input: LineRecord) -> [ScoredItem]? {
-    var exam: Exam = self
+    var exam: Self = self
     exam.pass(to: input.time)
     return exam.isOutOfTime && !input.isFinished ? itemsAtTimeLimit : nil
   }

@@ -40,22 +40,3 @@ extension StepOutline {
     }
   }
 }
-
-extension Prose {
-  var firstParagraph: Text? {
-    firstParagraph(in: .english).map { Text($0, firstParagraph(in: .chinese) ?? $0) }
-  }
-
-  private func firstParagraph(in language: Language) -> String? {
-    for block in self[language] {
-      guard case .paragraph(let spans) = block.content else { continue }
-      return spans.map { span in
-        switch span {
-        case .text(let text), .emphasis(let text), .code(let text), .link(let text, _): text
-        case .live: "…"
-        }
-      }.joined()
-    }
-    return nil
-  }
-}

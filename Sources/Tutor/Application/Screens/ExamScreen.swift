@@ -7,7 +7,9 @@ import Typography
 /// An exam's result on one screen, and each task's details. Both come from the report's scorecard,
 /// so they reveal nothing that the report withholds.
 struct ExamScreen {
-  private let exam: Exam
+  private let session: any ScoredSession
+  private let exam: ExamStatus
+  private let verdict: Text
   private let card: Scorecard
   private let options: [String]
   /// Where the full report is in the spans.
@@ -17,10 +19,12 @@ struct ExamScreen {
   ///
   /// - Parameter options: what each suggested command needs to reach this learner and course.
   init?(_ session: any Session, _ spans: [Span], options: [String]) {
-    guard session.isOver, let exam = session as? Exam else { return nil }
+    guard let exam = session.examStatus, let verdict = exam.verdict else { return nil }
     for (index, span) in spans.enumerated() {
       guard case .endOfPassage(.scorecard(.exam, let card)) = span.source else { continue }
+      self.session = session
       self.exam = exam
+      self.verdict = verdict
       self.card = card
       self.options = options.map(LearnCommand.shellWord)
       range = ((spans[..<index].lastIndex { $0.source != .partOfPassage } ?? -1) + 1)...index
@@ -29,15 +33,15 @@ struct ExamScreen {
     return nil
   }
 
-  private var isWithheld: Bool { exam.surroundings.withholdsSolutions }
+  private var isWithheld: Bool { session.surroundings.withholdsSolutions }
   private func line(_ command: String) -> String { ([command] + options).joined(separator: " ") }
 
   /// - Parameter number: the exam's number for `--result`; nil to print every task's details first.
   func summary(number: Int?, on empty: Screen) -> [Span] {
     var screen: Screen = empty
     let footer: [Screen.Row] = footer(number, screen)
-    let style: Span.Style = exam.hasPassed ? .right : .wrong
-    var heading: Screen.Row = [Span(style, exam.verdict[screen.language])]
+    let style: Span.Style = session.hasPassed ? .right : .wrong
+    var heading: Screen.Row = [Span(style, verdict[screen.language])]
     heading += screen.bar(card.score, of: card.maximum, style)
     heading.append(Span(.note, "  " + card.fraction + screen.tr(" points", " 分")))
     screen.line(heading)
@@ -66,7 +70,7 @@ struct ExamScreen {
         screen.mark(Screen.Mark(score: task.score, of: task.maximum)),
         Span(.text, number + screen.column(task.name, titles) + score),
       ]
-      guard !isGrid, exam.items[index].attempts == 0 else { return row }
+      guard !isGrid, session.items[index].attempts == 0 else { return row }
       return screen.truncated(
         row + [Span(.note, screen.tr("  not opened", "  未打开"))], to: screen.width)
     }
@@ -110,7 +114,7 @@ struct ExamScreen {
     for link in task.links.isEmpty ? [task] : task.links {
       guard let lesson = link.lesson else { continue }
       let advice: (title: String, command: String) = StudyLink(lesson: lesson, step: link.step)
-        .advice(in: exam.course, tail.language)
+        .advice(in: session.course, tail.language)
       tail.add(tail.wrapped(.note, tail.tr("Study: ", "建议学习：") + advice.title))
       tail.add(tail.command(line(advice.command)))
     }

@@ -9,7 +9,9 @@ enum Greeting {
   static func text(
     for session: any Session, in course: Course, isFirstTime: Bool, columns: Int
   ) -> [Span] {
-    guard let (lesson, step) = session.lessonPosition else { return [] }
+    guard let position = session.lessonPosition else { return [] }
+    let lesson: Lesson = position.lesson
+    let step: Int = position.stepIndex
     let paragraphs =
       isFirstTime
       ? welcome(lesson, course.track(session.surroundings.track), course)

@@ -32,10 +32,10 @@ package struct LessonRecording {
         play(line)
       }
       // Each pause of a walk takes up to two lines: one to skip its question, and one to continue.
-      for _ in 0..<2 * step.walkPauses.count + 4 where session.isAt(place, lesson) {
-        play((session as? Walkthrough)?.lineToMoveOn ?? "")
+      for _ in 0..<2 * step.walkPauses.count + 4 where session.isAt(place) {
+        play(session.lessonPosition?.lineToMoveOn ?? "")
       }
-      guard !session.isAt(place, lesson) else {
+      guard !session.isAt(place) else {
         throw ExitError(
           Text(
             "\(lesson.id): cannot get past step \(step.id)", "\(lesson.id)：无法通过步骤 \(step.id)"),
@@ -48,12 +48,13 @@ package struct LessonRecording {
 
   /// The right answer to the current step, as the lesson gives it away to those who skip.
   private static func answer(at place: Int, in session: any Session) -> String {
-    guard var walkthrough = session as? Walkthrough, walkthrough.lineToMoveOn == "skip",
-      walkthrough.lesson.steps[place].kind != .task
+    guard let position = session.lessonPosition, position.lineToMoveOn == "skip",
+      position.lesson.steps[place].kind != .task
     else { return "" }
-    walkthrough.submit("skip")
-    while case .running = walkthrough.advance(events: 2_000) {}
-    return walkthrough.items[place].truth ?? ""
+    var copy: any Session = session
+    copy.submit("skip")
+    while case .running = copy.advance(events: 2_000) {}
+    return copy.items[place].truth ?? ""
   }
 
   private static func lines(_ step: Step, _ place: Int, _ answer: String, _ makesMistakes: Bool)
@@ -71,7 +72,7 @@ package struct LessonRecording {
 
 extension Session {
   /// True when the lesson is open at the step with this index, counted from 0.
-  fileprivate func isAt(_ place: Int, _ lesson: Lesson) -> Bool {
-    !isComplete && prompt.hasPrefix("\(lesson.id) \(place + 1)/")
+  fileprivate func isAt(_ place: Int) -> Bool {
+    !isComplete && itemIndex == place
   }
 }

@@ -65,11 +65,3 @@ final class MemoryFile {
     }
   }
 }
-
-extension Session {
-  /// The answers of a quiz or an interview so far, for the review schedule.
-  var reviewResults: [(id: String, score: Int)] {
-    (self as? Interview)?.reviewScores
-      ?? items.filter { $0.outcome != .open }.map { ($0.id, $0.score) }
-  }
-}

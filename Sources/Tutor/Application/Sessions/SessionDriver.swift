@@ -90,16 +90,17 @@ final class SessionDriver<Front: FrontEnd> {
   /// Extends or reopens an exam as its assignment allows now, and returns the minutes added.
   @discardableResult
   func followExtension() -> Int? {
-    guard let exam = session as? Exam, let window = window?() else { return nil }
+    guard let exam = session.examStatus, let window = window?() else { return nil }
+    let wasOver: Bool = session.isOver
     let clock = AttemptClock(
       start: recording.startDate, lastInput: recording.lastDate, minutes: exam.minutes,
-      tasks: exam.tasks.count, isFinished: exam.isOver)
+      tasks: session.tasks.count, isFinished: wasOver)
     let limit: Int = max(window.minutes(of: clock) ?? 0, exam.minutes)
-    guard exam.isOver ? window.end(of: clock) ?? 0 > SystemClock.unixTime : limit > exam.minutes
+    guard wasOver ? window.end(of: clock) ?? 0 > SystemClock.unixTime : limit > exam.minutes
     else { return nil }
     recording.extend(&session, toMinutes: limit)
     say(
-      exam.isOver || limit != window.minutes(forTasks: clock.tasks)
+      wasOver || limit != window.minutes(forTasks: clock.tasks)
         ? .examReopened
         : Text("Your time limit was extended to \(limit) minutes.", "你的考试时限已延长到 \(limit) 分钟。"))
     return limit - exam.minutes

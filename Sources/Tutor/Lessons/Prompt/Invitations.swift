@@ -53,9 +53,7 @@ package struct Invitations: Sendable {
       || old.answer(in: line) != nil
     {
       inputs.insert(index)
-    } else if index < Self.diagnosedInputs, let old = old as? Walkthrough,
-      (new as? Walkthrough)?.anticipates(line, after: old) == true
-    {
+    } else if index < Self.diagnosedInputs, new.anticipates(line, after: old) {
       inputs.insert(index)
     }
   }
@@ -71,22 +69,5 @@ package struct Invitations: Sendable {
     return Owner.table.find(line) != nil || ControlWord.find(line) != nil
       || AnswerReader.confirmation(line) != nil || AnswerReader.isShrug(line)
       || Verbs.find(words.first ?? "", words, rules: session.surroundings.rules) != nil
-  }
-}
-
-extension Walkthrough {
-  /// True if the line finished an inspection or a task, or made the mistake that a hint describes.
-  fileprivate func anticipates(_ line: String, after old: Walkthrough) -> Bool {
-    if old.waitingPause?.inspection != nil { return waitingPause?.id != old.waitingPause?.id }
-    guard old.phase == .working, let task = old.currentTask, exit != Self.notFound else {
-      return false
-    }
-    if phase != .working || lastHint != old.lastHint { return true }
-    let scene = Check.Scene(console, lastLine: line, lastExit: exit)
-    var cache: Check.OutputCache = [:]
-    return task.hints.contains {
-      !$0.when.isEmpty && $0.when.allHold(in: scene, &cache)
-        && !$0.when.allHold(in: Check.Scene(old.console))
-    }
   }
 }

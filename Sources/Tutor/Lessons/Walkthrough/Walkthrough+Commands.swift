@@ -3,6 +3,13 @@ import LessonContent
 import Markdown
 import Messages
 
+/// The commands of a lesson, for readers of a transcript.
+package enum LessonCommand {
+  package static func find(_ line: String) -> (name: String, argument: String)? {
+    Walkthrough.table.find(line).map { ($0.name, $0.argument) }
+  }
+}
+
 /// The lesson's commands.
 extension Walkthrough {
   private typealias Row = CommandTable<Walkthrough>.Row

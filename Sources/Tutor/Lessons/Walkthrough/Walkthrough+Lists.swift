@@ -47,7 +47,7 @@ extension Walkthrough {
   }
 
   mutating func showProgress() {
-    if guidesStudy { return say(.note, Self.studyNotice) }
+    if guidesStudy { return say(.note, Text.studyNotice) }
     let text = lesson.text(in: language)
     var lines = ""
     for (number, result) in score.steps.enumerated() {

@@ -12,7 +12,7 @@ extension Walkthrough {
   }
 
   /// The current walk before it ran, if it starts by itself.
-  package var beforeAutostart: Walkthrough? {
+  package var beforeAutostart: (any Session)? {
     guard currentWalk?.autostarts == true else { return nil }
     var copy: Walkthrough = self
     (copy.console, copy.phase, copy.walkState) = (beginning, .reading, WalkState())

@@ -1,4 +1,5 @@
 import Cluster
+import Console
 import Explanations
 import LessonContent
 import Markdown
@@ -89,7 +90,8 @@ extension Walkthrough {
       score.steps[index].guesses[guess.pause] = isRight
     }
     if isRight == false, let words = guess.words {
-      missedGuess = (words.joined(separator: ", "), truth.joined(separator: ", "))
+      missedGuess = MissedGuess(
+        answer: words.joined(separator: ", "), truth: truth.joined(separator: ", "))
     }
     let result: String = truthText(in: questionBlocks(in: language, at: pause))
     let verdict = Verdict(

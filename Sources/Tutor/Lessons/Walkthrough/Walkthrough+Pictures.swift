@@ -32,7 +32,7 @@ extension Walkthrough {
     var focus: Focus = plain
     (focus.traffic, focus.commands) = ([], [])
     guard showsResult || shownWalkPause != nil else { return focus }
-    let shown: Phase = shownPause.map { pastPauses[$0].phase } ?? phase
+    let shown: StepPhase = shownPause.map { pastPauses[$0].phase } ?? phase
     let screens: [PastPause] = pastPauses.filter { $0.index == itemIndex }
     let last: PastPause? = screens.prefix { $0.phase != shown }.last
     let end: Console = screens.first { $0.phase == shown }?.console ?? console

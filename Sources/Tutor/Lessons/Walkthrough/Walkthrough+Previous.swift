@@ -7,7 +7,7 @@ extension Walkthrough {
   /// A point at which the lesson has waited for the learner.
   package struct PastPause: Sendable {
     let index: Int
-    let phase: Phase
+    let phase: StepPhase
     let console: Console
     /// What was printed on arrival; empty after a replay without output.
     let spans: [Span]

@@ -1,10 +1,23 @@
 import Console
 import LessonContent
+import Messages
 
 /// A lesson is driven and recorded as the sandbox is.
 extension Walkthrough: Session {
   package var mode: SessionMode { .lesson }
-  package var lessonPosition: (lesson: Lesson, step: Int)? { (lesson, index) }
+
+  package var lessonPosition: LessonPosition? {
+    LessonPosition(lesson: lesson, stepIndex: index, phase: phase, lineToMoveOn: lineToMoveOn)
+  }
+
+  package var shortPrompt: String {
+    let place: String = console.promptElsewhere ?? "$ "
+    if isInPast || hasRewoundAsAsked || shownPause != nil { return console.pastMarker + place }
+    return isFree ? Text("(free) ", "（自由操作）")[language] + place : place
+  }
+
+  package var mispredictedSteps: [String] { surprises.map { score.steps[$0].id } }
+
   package var heading: Heading? {
     guard phase != .complete || shownPause != nil else { return nil }
     let title: String? = lesson.text(in: language).step(lesson.steps[itemIndex].id)?.title

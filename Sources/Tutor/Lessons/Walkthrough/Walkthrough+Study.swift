@@ -4,16 +4,13 @@ import Messages
 
 /// Study mode: a lesson that was opened at one step, apart from the learner's progress.
 extension Walkthrough {
-  package static let studyNotice = Text(
-    "Study mode: this doesn't count toward your progress or score.", "温习模式：不计分，也不改变学习进度。")
-
   /// True if points are hidden, and `retry` and `return` are offered. Piped input and older
   /// transcripts keep the lesson's usual commands.
-  var guidesStudy: Bool { isStudy && isInteractive && rules >= .v080 }
+  var guidesStudy: Bool { isStudying && isInteractive && rules >= .v080 }
 
   /// Call this before `follow`, which prints the first page of any later step.
   package mutating func beginStudy() {
-    isStudy = true
+    isStudying = true
     guard guidesStudy, phase == .reading else { return }
     pieces = []
     showOpening()
@@ -71,11 +68,12 @@ extension Walkthrough {
   }
 }
 
+extension Text {
+  package static let studyNotice = Text(
+    "Study mode: this doesn't count toward your progress or score.", "温习模式：不计分，也不改变学习进度。")
+}
+
 extension Handover {
   /// Leaves study mode for the place that it was opened from, or else the progress report.
   package static let results: Handover = .practise("progress", [])
-}
-
-extension Session {
-  package var isStudying: Bool { (self as? Walkthrough)?.isStudy == true }
 }

@@ -23,7 +23,8 @@ extension Walkthrough {
   mutating func mentionStoppedClock(after line: String) {
     guard rules.allowsForBackOffs, !isHeadless, isAtShell else { return }
     var clock: StoppedClock = stoppedClock
-    let advice: Message? = clock.advice(after: line, in: console, offers: !omitsOutlook) {
+    let offersToWait: Bool = shortcuts?.omitsOutlook != true
+    let advice: Message? = clock.advice(after: line, in: console, offers: offersToWait) {
       neededWait
     }
     stoppedClock = clock

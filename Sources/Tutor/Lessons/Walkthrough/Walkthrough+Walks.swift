@@ -185,8 +185,8 @@ extension Walkthrough {
   mutating func show(_ line: String, staysOnMachine: Bool = false) -> String {
     if !staysOnMachine { leaveMachines() }
     if isHeadless, line.isReportCommand { return "" }
-    if let count = omittedLoads, line.isReportCommand, line.hasPrefix("load ") {
-      omittedLoads = count + 1
+    if let count = shortcuts?.omittedLoads, line.isReportCommand, line.hasPrefix("load ") {
+      shortcuts?.omittedLoads = count + 1
       return ""
     }
     page { $0.commandLine(line) }

@@ -22,21 +22,6 @@ package enum Handover: Hashable, Sendable {
 /// Its output follows from lesson, seed, language, lines and files alone. Lines that are not lesson verbs go to the
 /// console, whose world they change as they would anywhere.
 package struct Walkthrough: Sendable {
-  /// Where the learner is inside a step.
-  package enum Phase: Hashable, Sendable {
-    /// Something is to be read, or a walk is to begin.
-    case reading
-    /// Time stands at the n-th pause of a walk.
-    case paused(Int)
-    /// A question waits for its answer.
-    case asking
-    /// A task waits for its state.
-    case working
-    /// The step is done; the learner may look around.
-    case over
-    case complete
-  }
-
   /// The pending question that a bare yes or no answers.
   enum Confirmation: Hashable, Sendable { case solution, solutionAsHint, reset }
 
@@ -57,10 +42,7 @@ package struct Walkthrough: Sendable {
   package var isHeadless: Bool
   /// True when `check` measures the pages as a terminal lays them out.
   let isMeasured: Bool
-  /// Unless it is nil, the lesson's own `load` commands are counted here instead of run.
-  package var omittedLoads: Int?
-  /// True if a command does not try whether waiting would solve the task, which only adds advice.
-  package var omitsOutlook: Bool = false
+  package var shortcuts: ReplayShortcuts? = ReplayShortcuts()
   var isInteractive: Bool
   var withholdsSolutions: Bool
   var rules: Rules
@@ -71,10 +53,10 @@ package struct Walkthrough: Sendable {
   /// True when the route leaves out steps that were done in another revision.
   var hasCarriedResults: Bool = false
   /// True when the lesson was opened at one step, apart from the learner's progress.
-  var isStudy: Bool = false
+  package internal(set) var isStudying: Bool = false
 
   package var index = 0
-  package var phase = Phase.reading
+  package var phase = StepPhase.reading
   /// The world as it was when the step began.
   @Shared package var beginning: Console
   /// The last line that went to the console.
@@ -96,7 +78,7 @@ package struct Walkthrough: Sendable {
   /// The console's notes about mistakes in the current line. A hint takes their place.
   var mistakeNotes: [String] = []
   /// A wrong prediction at a pause that the last line revealed.
-  @Shared package internal(set) var missedGuess: (answer: String, truth: String)?
+  @Shared package internal(set) var missedGuess: MissedGuess?
   var hintsShown: [String] = []
   /// The numbers of the step's folded blocks that have been offered.
   var shownFolds: Set<Int> = []

@@ -43,10 +43,12 @@ extension Exam {
     Int(clamping: (now - clock.lastCommand) / 1_000)
   }
 
-  /// The seconds by which all clusters have caught up. It grows with each command that reaches a
-  /// cluster, and with no other input; nil if the clusters do not follow the clock.
-  package var clusterSeconds: Int? {
-    stage.rules.clustersFollowClock ? clocks.reduce(0) { $0 + $1.waited } : nil
+  package var examStatus: ExamStatus? {
+    let waited: Int = clocks.reduce(0) { $0 + $1.waited }
+    return ExamStatus(
+      minutes: minutes, passMark: passMark, seed: seed,
+      clusterSeconds: stage.rules.clustersFollowClock ? waited : nil,
+      verdict: isOver ? verdict : nil)
   }
 
   /// The results of the clusters as they are, as when the exam is resumed after its time limit.
@@ -61,7 +63,7 @@ extension Exam {
 
   /// Runs a command once the cluster has caught up. Typing takes at least a second, even from a file.
   mutating func schedule(_ line: String) {
-    guard let total = clusterSeconds else { return stage.begin(line) }
+    guard let total = examStatus?.clusterSeconds else { return stage.begin(line) }
     let limit = total < Self.allowance ? Self.longestGap : Self.lateGap
     let gap = min(max(1, seconds(since: clocks[current])), limit)
     clocks[current].lastCommand = now

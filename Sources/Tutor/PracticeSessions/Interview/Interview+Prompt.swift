@@ -4,6 +4,10 @@ import Lessons
 import Markdown
 
 extension Interview: GuidedSession {
+  package var shortPrompt: String {
+    promptConsole.promptElsewhere ?? (phase == .over ? "$ " : "> ")
+  }
+
   package var expectsCommands: Bool { phase == .over || phase == .choosing }
   package func handles(_ line: String) -> Bool { controlWord(in: line) != nil }
 

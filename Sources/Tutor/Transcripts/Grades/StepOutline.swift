@@ -1,3 +1,4 @@
+import LessonContent
 import Messages
 import Tree
 
@@ -39,14 +40,5 @@ package struct StepOutline: Hashable, Sendable {
     wrongPredictions = strings(tree["wrongPredictions"])
     stoppedAt = tree["stoppedAt"]?.string
     firstTries = (tree["firstTries"]?.array ?? []).compactMap(FirstTry.init)
-  }
-}
-
-extension Text {
-  /// `[English, Chinese]`.
-  var pair: Value { [.string(english.inOneLine), .string(chinese.inOneLine)] }
-
-  init(pair: Value?) {
-    self.init(pair?.array?.first?.string ?? "", pair?.array?.last?.string ?? "")
   }
 }

@@ -104,7 +104,7 @@ package struct Mistakes {
   private func commands(at index: Int) -> [ShellCommand] {
     let line: String = records[index].line.trimmed
     let isForTutor: Bool =
-      Walkthrough.table.find(line) != nil || ControlWord.find(line) != nil
+      LessonCommand.find(line) != nil || ControlWord.find(line) != nil
       || AnswerReader.confirmation(line) != nil
     return isForTutor ? [] : ShellCommand.all(in: line)
   }

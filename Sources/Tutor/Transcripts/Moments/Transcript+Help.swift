@@ -10,9 +10,7 @@ extension Transcript {
     return lines.enumerated().compactMap { index, line in
       let (record, text): (LineRecord, String) = (line.record, line.record.line.trimmed)
       defer { closed.formUnion(record.items.filter { $0.outcome != .open }.map(\.id)) }
-      let verb: (name: String, argument: String)? = Walkthrough.table.find(text).map {
-        ($0.name, $0.argument)
-      }
+      let verb: (name: String, argument: String)? = LessonCommand.find(text)
       // A later step can be studied in advance.
       if let verb, verb.name == "open", verb.argument.contains("@"), !record.isFinished {
         return Moment(.study, at: index + 1, verb.argument, id: record.step)

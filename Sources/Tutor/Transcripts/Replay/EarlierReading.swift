@@ -14,7 +14,7 @@ enum EarlierReading {
 
   /// The input to play instead of the recorded one; nil when that one still means the same.
   static func replacement(
-    for record: LineRecord, in session: any Session, provenance: Provenance?
+    for record: LineRecord, in session: some ReplayableSession, provenance: Provenance?
   ) -> String? {
     let answer = session.answer(in: record.line)
     let isControlWord = ControlWord.find(record.line) != nil

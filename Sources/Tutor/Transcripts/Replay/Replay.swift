@@ -73,13 +73,9 @@ package struct Replay: Sendable {
 
   /// Leaves out a lesson's own `load` commands, which are slow and change nothing but the screen.
   /// The screen of such an input is not compared.
-  package mutating func omitLoads() {
-    guard var lesson = session as? Walkthrough else { return }
-    lesson.omittedLoads = 0
-    session = lesson
-  }
+  package mutating func omitLoads() { session.shortcuts?.omittedLoads = 0 }
 
-  private var omittedLoads: Int? { isHeadless ? nil : (session as? Walkthrough)?.omittedLoads }
+  private var omittedLoads: Int? { isHeadless ? nil : session.shortcuts?.omittedLoads }
 
   /// Plays the next input and returns its output; nil at the end, or when `isStopped` says so.
   package mutating func next(unless isStopped: () -> Bool = { false }) -> String? {
@@ -93,7 +89,7 @@ package struct Replay: Sendable {
     }
     let isWanted = stepIDs[played - lines.startIndex].map { session.skipAhead(to: $0) } ?? true
     let (viewed, wasFinished, step) = (session.viewedSolutions, session.isFinished, session.stepID)
-    let clusterSeconds: Int? = (session as? Exam)?.clusterSeconds
+    let clusterSeconds: Int? = session.examStatus?.clusterSeconds
     let loads: Int? = omittedLoads
     if let minutes = record.minutes { session.extend(toMinutes: minutes) }
     session.pass(to: record.asked)
@@ -117,7 +113,7 @@ package struct Replay: Sendable {
     compare(line, hasScreen: hasScreen)
     if translatesNames, hasScreen { learn(recorded: line.splitScreen.output, replayed: text) }
     if let clusterSeconds {
-      let isCommand: Bool = (session as? Exam)?.clusterSeconds != clusterSeconds
+      let isCommand: Bool = session.examStatus?.clusterSeconds != clusterSeconds
       if isCommand, !record.line.allSatisfy(\.isWhitespace) { lastScoringInput = played }
     } else if tally.score != before || session.isFinished != wasFinished {
       lastScoringInput = played
@@ -128,16 +124,12 @@ package struct Replay: Sendable {
   /// Plays the next input. A task's offer to wait takes minutes of model time to find, so it is
   /// looked for only if the screen differs from the recording without it.
   package mutating func nextTrustingScreen() {
-    if divergence == nil, var lesson = session as? Walkthrough {
+    if divergence == nil, session.shortcuts != nil {
       var trial: Replay = self
-      lesson.omitsOutlook = true
-      trial.session = lesson
+      trial.session.shortcuts?.omitsOutlook = true
       _ = trial.next()
-      if trial.divergence == nil, var after = trial.session as? Walkthrough {
-        after.omitsOutlook = false
-        trial.session = after
-        return self = trial
-      }
+      trial.session.shortcuts?.omitsOutlook = false
+      if trial.divergence == nil { return self = trial }
     }
     _ = next()
   }

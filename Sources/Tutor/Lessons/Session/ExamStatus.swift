@@ -1,0 +1,23 @@
+import Console
+import Messages
+
+/// An exam's limits, and its verdict once it is over.
+package struct ExamStatus: Sendable {
+  /// The time limit.
+  package let minutes: Int
+  package let passMark: PassMark
+  package let seed: UInt64
+  /// The seconds by which all clusters have caught up. It grows with each command that reaches a
+  /// cluster, and with no other input; nil if the clusters do not follow the clock.
+  package let clusterSeconds: Int?
+  package let verdict: Text?
+
+  package init(minutes: Int, passMark: PassMark, seed: UInt64, clusterSeconds: Int?, verdict: Text?)
+  {
+    self.minutes = minutes
+    self.passMark = passMark
+    self.seed = seed
+    self.clusterSeconds = clusterSeconds
+    self.verdict = verdict
+  }
+}

@@ -1,0 +1,44 @@
+import Cluster
+import Console
+import Explanations
+import Files
+import LessonContent
+import Messages
+import Simulation
+import Tree
+
+/// What the picture beside a session shows, and what it must not give away.
+package protocol PicturedSession: RunningSession {
+  var focus: Focus { get }
+  var namedScene: SceneKind? { get }
+  /// True while the learner has left a lesson's world, for free play or an earlier pause.
+  var isFree: Bool { get }
+  /// True if the step on the screen is done, and its picture may show the outcome.
+  var showsResult: Bool { get }
+  /// True while a picture of requests could give away an answer.
+  var hidesTraffic: Bool { get }
+  /// The requests that the goals of the task on the screen send.
+  var goalRequests: [RequestTally] { get }
+  /// True at a lesson's question that names nothing to draw.
+  var lacksSubject: Bool { get }
+
+  var shownWalkPause: Walk.Pause? { get }
+  var pausedChange: (change: VisibleChange, unseen: [VisibleChange])? { get }
+  var walkStart: Instant? { get }
+  /// The session before its current walk ran, if that starts by itself.
+  var beforeAutostart: (any Session)? { get }
+}
+
+extension PicturedSession {
+  package var focus: Focus { Focus() }
+  package var namedScene: SceneKind? { nil }
+  package var isFree: Bool { false }
+  package var showsResult: Bool { false }
+  package var hidesTraffic: Bool { false }
+  package var goalRequests: [RequestTally] { [] }
+  package var lacksSubject: Bool { false }
+  package var shownWalkPause: Walk.Pause? { nil }
+  package var pausedChange: (change: VisibleChange, unseen: [VisibleChange])? { nil }
+  package var walkStart: Instant? { nil }
+  package var beforeAutostart: (any Session)? { nil }
+}

@@ -1,0 +1,74 @@
+import Cluster
+import Console
+import Explanations
+import Files
+import LessonContent
+import Messages
+import Simulation
+import Tree
+
+/// What a terminal or a page needs around a line: editing aids, replies and navigation.
+package protocol PromptSession: RunningSession {
+  static var table: CommandTable<Self> { get }
+  /// The prompt of a page, which shows the step and the clock elsewhere: only where and when a line runs.
+  var shortPrompt: String { get }
+  /// The buttons, checklist and clock that go with the prompt.
+  var controls: Controls { get }
+  var outline: [StepRow] { get }
+  /// True when `exit` leaves a machine rather than the session.
+  var isElsewhere: Bool { get }
+  /// True when a shell reads the next line, and not a program such as `cat` or a database client.
+  var isAtShell: Bool { get }
+  /// True when the learner has gone back in time; `exit` returns to the present.
+  var isLookingBack: Bool { get }
+  /// True when the prompt is marked as being in the past.
+  var isInPast: Bool { get }
+  /// True when a lesson was opened at one step, apart from the learner's progress.
+  var isStudying: Bool { get }
+  /// The line that Ctrl-C at an empty prompt stands for: it ends what would have kept the prompt on a real machine.
+  var lineForInterrupt: String? { get }
+  /// True when the line is complete; false when a quote or here-document continues on the next line.
+  func isWhole(_ line: String) -> Bool
+  func completions(_ line: String, cursor: Int, builtIn: Glossary) -> [Suggestion]
+  var suggestionScope: SuggestionScope { get }
+
+  /// The tutor's reply to a sentence or an unclear answer; nil for a line to submit.
+  func reply(to line: String, builtIn glossary: Glossary) -> PromptReply?
+  func reply(
+    toQuestion question: String, isInteractive: Bool,
+    search: (Language) -> CourseSearch
+  ) -> QuestionReply
+  var helpPolicy: HelpPolicy { get }
+  /// The text after `ask`; nil if the line is something else here, such as an answer.
+  func question(in line: String) -> String?
+  /// The course with the learner's saved progress; nil if the session is waiting for another input.
+  func lessonList(_ saved: [String: CourseList.Progress]) -> String?
+  /// Shows a returning learner where they are.
+  mutating func welcomeBack()
+  /// What to show when solutions that were withheld are released.
+  var solutions: [Span] { get }
+  /// What the learner asked for in place of this session.
+  var handover: Handover? { get }
+  /// False for a sandbox that has only been looked at.
+  var hasActed: Bool { get }
+}
+
+extension PromptSession {
+  package var shortPrompt: String { promptConsole.promptElsewhere ?? "$ " }
+  package var outline: [StepRow] { [] }
+  package var isLookingBack: Bool { false }
+  package var isInPast: Bool { isLookingBack }
+  package var isStudying: Bool { false }
+  package var lineForInterrupt: String? { nil }
+  package var suggestionScope: SuggestionScope { .closed }
+  package var helpPolicy: HelpPolicy { HelpPolicy() }
+  package func lessonList(_ saved: [String: CourseList.Progress]) -> String? { nil }
+  package mutating func welcomeBack() {}
+  package var solutions: [Span] { [] }
+  package var handover: Handover? { nil }
+  package var hasActed: Bool { true }
+
+  package func driverCommand(in line: String) -> (command: DriverCommand, arguments: [String])? {
+    Self.table.driverCommand(in: line)
+  }
+}

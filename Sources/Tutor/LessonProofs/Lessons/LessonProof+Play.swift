@@ -226,7 +226,7 @@ extension LessonProof {
       if walkthrough.language == lesson.languages.first || isSound {
         explain(task, step, "the solution", task.solution, from: start, to: walkthrough)
       }
-    } else if let hint = walkthrough.lastHint {
+    } else if let hint = walkthrough.hints.last {
       fail(step.line, "\(step.id): the solution triggers the hint \(hint)")
     } else if walkthrough.language == lesson.languages.first {
       auditLines(of: step, log)
@@ -279,7 +279,7 @@ extension LessonProof {
     }
     for attempt in task.attempts {
       var copy = walkthrough
-      copy.isHeadless = true
+      copy.surroundings.isHeadless = true
       for line in attempt.lines { copy.type(line) }
       count("wrong attempts")
       if copy.phase == .over {
@@ -288,14 +288,14 @@ extension LessonProof {
           "this wrong attempt passes the checks: \(attempt.lines.joined(separator: "; "))")
         continue
       }
-      if copy.lastHint == nil { copy.type("done") }
+      if copy.hints.last == nil { copy.type("done") }
       if !step.showsBeforeResult(part: "hint " + attempt.draws) {
         auditText(copy) { $0 == "hint " + attempt.draws }
       }
-      if copy.lastHint != attempt.draws {
+      if copy.hints.last != attempt.draws {
         fail(
           attempt.line,
-          "this attempt triggers \(copy.lastHint ?? "no hint"), but draws expects \(attempt.draws): \(attempt.lines.joined(separator: "; "))"
+          "this attempt triggers \(copy.hints.last ?? "no hint"), but draws expects \(attempt.draws): \(attempt.lines.joined(separator: "; "))"
         )
       }
     }

@@ -12,7 +12,7 @@ extension LessonProof {
       policy: task.policy, endsWhenSolved: true
     ) { scene, _ in
       var judgment: Judgment = task.judgment(in: scene)
-      if judgment.isSolved { walkthrough.guards?.apply(to: &judgment) }
+      if judgment.isSolved { walkthrough.guards.shared?.apply(to: &judgment) }
       return judgment
     }.run(seed: 1, isSample: options.isQuick)
     count("variations", tried)

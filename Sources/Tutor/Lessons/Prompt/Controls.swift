@@ -120,9 +120,9 @@ extension Walkthrough {
         controls.checklist = task.goals.checklist(task.judgment(in: scene), language)
           .map { [values] in (values.filled($0.parts), $0.unmet.isEmpty) }
       }
-      controls.add(violations, language)
+      controls.add(guards.violations, language)
       var trial: Walkthrough = self
-      trial.isHeadless = true
+      trial.surroundings.isHeadless = true
       if !stoppedClock.hasOffer(in: promptConsole) { trial.showNextHint() }
       controls.hintCost = (score.steps[index].worth - trial.score.steps[index].worth) * 1_000
     }

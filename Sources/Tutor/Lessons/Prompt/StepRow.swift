@@ -12,7 +12,7 @@ extension Walkthrough {
     items.enumerated().map { place, item in
       let isCurrent: Bool = place == index && phase != .complete
       let canGo: Bool = place <= reached && !isCurrent && console.shellPrompt == nil
-      let line: String = place == home.first?.index && !isComplete ? "return" : "visit \(place + 1)"
+      let line: String = place == visit?.home.index && !isComplete ? "return" : "visit \(place + 1)"
       let title: String = lesson.text(in: language).step(item.id)?.title ?? item.id
       return (title, item, isCurrent, canGo ? line : "", lesson.partHeading(at: place)?[language])
     }

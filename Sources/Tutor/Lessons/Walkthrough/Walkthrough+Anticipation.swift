@@ -8,7 +8,7 @@ extension Walkthrough {
     guard old.phase == .working, let task = old.currentTask, exit != Self.notFound else {
       return false
     }
-    if phase != .working || lastHint != old.lastHint { return true }
+    if phase != .working || hints.last != old.hints.last { return true }
     let scene = Check.Scene(console, lastLine: line, lastExit: exit)
     var cache: Check.OutputCache = [:]
     return task.hints.contains {

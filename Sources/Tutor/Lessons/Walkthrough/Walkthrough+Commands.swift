@@ -64,7 +64,7 @@ extension Walkthrough {
         summary: Text(
           "visit STEP: revisit an earlier step until you type return", "visit 步骤：回到前面的某一步；return 返回"
         ))
-    ) { $0.visit($1) },
+    ) { $0.beginVisit($1) },
     Row("reset", summary: Text("restart this step (asks for confirmation)", "重新开始这一步（会先询问）")) {
       $0.askForReset()
     },
@@ -184,7 +184,7 @@ extension Walkthrough {
         .note,
         Message("You're already in free play. Type `return` to end it.", "已经是自由操作；`return` 结束。"))
     }
-    world = console
+    detour = .freePlay(from: console)
     console.settings.isManual = false
     say(
       .note,
@@ -194,15 +194,15 @@ extension Walkthrough {
   }
 
   mutating func endFreePlay() {
-    if shownPause != nil { return leavePastPauses() }
-    guard let before = world else {
+    if shownPause != nil { return resumeAfterPastPauses() }
+    guard let before = detour?.origin else {
       return say(
         .note,
         Message(
           "Type `free` to start free play, and `return` to end it.", "`free` 开始自由操作；`return` 结束。")
       )
     }
-    world = nil
+    detour = nil
     putBack(to: before)
     say(.note, Text("The cluster has been restored.", "一切已恢复原状。"))
     showOpening()
@@ -230,7 +230,7 @@ extension Walkthrough {
       phase = .working
     }
     walkState = WalkState()
-    hintsShown = hintsShown.filter { !$0.hasPrefix("unasked ") }
+    hints.restartStep()
     showOpening()
   }
 
@@ -239,7 +239,7 @@ extension Walkthrough {
       return refuse(Text("Usage: lang en or lang zh-Hans.", "lang en 或 lang zh-Hans。"))
     }
     console.language = chosen
-    world?.language = chosen
+    detour?.use(chosen)
     showOpening()
   }
 

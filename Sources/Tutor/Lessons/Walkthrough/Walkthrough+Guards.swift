@@ -7,7 +7,7 @@ extension Walkthrough {
   var hidesExpectedValues: Bool { hidesSolution || step.isDiagnosis }
 
   /// Nil without a solution, because nothing else tells what the task asks for.
-  func guards(of task: Task) -> SharedGuards? {
+  func sharedGuards(of task: Task) -> SharedGuards? {
     guard task.policy.isGuarded, !task.solution.isEmpty else { return nil }
     let intended = DeferredConsole { [lesson, index, console] in
       var start: Console = lesson.steps[index].setUp(lesson.console(at: index, like: console))
@@ -25,13 +25,13 @@ extension Walkthrough {
   }
 
   mutating func applyGuards(to judgment: inout Judgment) {
-    if judgment.isSolved { guards?.apply(to: &judgment) }
-    (violations, guardedPosition) = (judgment.violations, console.timeline.place)
+    guards.test(&judgment, at: console.timeline.place)
   }
 
   mutating func listViolations() {
-    guard !violations.isEmpty else { return }
-    page { [violations, hidesExpectedValues] in $0.list(violations, hidesGoals: hidesExpectedValues)
+    guard !guards.violations.isEmpty else { return }
+    page { [guards, hidesExpectedValues] in
+      $0.list(guards.violations, hidesGoals: hidesExpectedValues)
     }
     say(
       .note, Message("(Fix this, or type `undo` to take back a command.)", "（请修正，或输入 `undo` 撤销命令。）")

@@ -46,7 +46,7 @@ extension Walkthrough {
       return say(.note, .noMoreHints)
     }
     if task.lacksSolution { return sayThereIsNoSolution() }
-    guard isInteractive, !hasSeenSolution else { return showSolutionAsHint(task) }
+    guard settings.isInteractive, !hasSeenSolution else { return showSolutionAsHint(task) }
     for hint in relevant { show(hint: hint, cost: Self.repeated) }
     confirmation = .solutionAsHint
     var trial: Walkthrough = self
@@ -62,8 +62,8 @@ extension Walkthrough {
   /// Every request costs a point, and only `hint` and unasked hints count as shown.
   private mutating func showChargedHint(_ task: Task, _ relevant: [Task.Hint]) {
     score.steps[index].hints += 1
-    if let hint = relevant.first(where: { !hintsShown.contains($0.id) }) {
-      hintsShown.append(hint.id)
+    if let hint = relevant.first(where: { !hints.wasGiven($0.id) }) {
+      hints.didGive(hint.id)
       return show(hint: hint)
     }
     score.steps[index].sawSolutionAsHint = true
@@ -90,7 +90,7 @@ extension Walkthrough {
 
   /// - Parameter cost: a remark in parentheses; a hint that was not asked for has none.
   mutating func show(hint: Task.Hint, cost: Text = .none) {
-    lastHint = hint.id
+    hints.didShow(hint.id)
     if !score.steps[index].seenHints.contains(hint.id) {
       score.steps[index].seenHints.append(hint.id)
     }

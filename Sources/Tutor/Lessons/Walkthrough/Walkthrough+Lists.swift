@@ -21,7 +21,7 @@ extension Walkthrough {
           "Type an answer, or any command as you would on a real system. Read-only commands change nothing. Tutor commands:",
           "直接输入答案，或像在真实环境中一样输入任何命令。查看不会改变什么。此外还有："))
       list(Self.first.compactMap(commands.named))
-      if withholdsSolutions { say(.note, .solutionsWithheld) }
+      if settings.withholdsSolutions { say(.note, .solutionsWithheld) }
       say(
         .note,
         Message(
@@ -85,7 +85,7 @@ extension Walkthrough {
 
   /// The list with what a transcript knows of the learner's progress, which is no other lesson's score.
   mutating func showLessons() {
-    let progress: [(String, CourseList.Progress)] = completed.map {
+    let progress: [(String, CourseList.Progress)] = settings.completed.map {
       ($0, CourseList.Progress(.passed))
     }
     let lines: String = courseList(Dictionary(progress) { first, _ in first })
@@ -106,21 +106,21 @@ extension Walkthrough {
     }
     let advice = Text(
       "To start a lesson, type open and its name.", "输入 open 加课程名即可开始一课。")
-    return CourseList(course, course.track(track), progress, current: lesson.id)
+    return CourseList(course, course.track(settings.track), progress, current: lesson.id)
       .text(language, columns: console.settings.columns)
       + advice[language].hanging(behind: "", width: console.settings.columns)
   }
 
-  private var passed: [String] { completed + (hasPassed ? [lesson.id] : []) }
+  private var passed: [String] { settings.completed + (hasPassed ? [lesson.id] : []) }
 
   /// The lesson that the ending offers.
   var nextLesson: Course.Item? {
-    course.flatMap { $0.next(on: $0.track(track), passed: passed, excluding: lesson.id) }
+    course.flatMap { $0.next(on: $0.track(settings.track), passed: passed, excluding: lesson.id) }
   }
 
   /// Names the track's goal once all of its lessons are passed.
   mutating func offerGoal() {
-    guard let track = course?.track(track), track.goal != nil,
+    guard let track = course?.track(settings.track), track.goal != nil,
       track.lessons.map(\.id).allSatisfy(passed.contains)
     else { return }
     let (name, command) = (track.title[language], track.goalCommand)

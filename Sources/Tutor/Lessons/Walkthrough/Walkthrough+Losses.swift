@@ -52,7 +52,8 @@ extension Walkthrough {
     }
     return Scorecard(
       id: lesson.id, title: [.text(lesson.title[language])], score: score.points * 1_000,
-      maximum: score.possible * 1_000, passMark: mark.percent, hasPassed: hasPassed, rows: rows)
+      maximum: score.possible * 1_000, passMark: settings.mark.percent, hasPassed: hasPassed,
+      rows: rows)
   }
 }
 

@@ -19,7 +19,7 @@ extension Walkthrough {
     guard !isHeadless else { return }
     var page = Page(
       columns: console.settings.columns, isAccessible: console.settings.isAccessible,
-      isStyled: isStyled,
+      isStyled: settings.isStyled,
       language: language)
     page.isTerminal = hasTerminalLayout
     page.isLesson = true

@@ -21,7 +21,7 @@ extension Walkthrough {
   /// True if the step on the screen is done, and its picture may show the outcome.
   package var showsResult: Bool {
     (shownPause.map { pastPauses[$0].phase } ?? phase) == .over
-      && (!withholdsSolutions || [.predict, .walk].contains(lesson.steps[itemIndex].kind))
+      && (!settings.withholdsSolutions || [.predict, .walk].contains(lesson.steps[itemIndex].kind))
   }
 
   /// True while a picture of requests could give away an answer.

@@ -55,7 +55,6 @@ extension Walkthrough {
     }
     let target = (shownPause ?? pastPauses.count - (phase == .complete ? 0 : 1)) - 1
     guard target >= 0 else { return say(.note, Text("(This is the first pause.)", "（前面没有内容了。）")) }
-    if shownPause == nil { world = console }
     show(pastPause: target)
   }
 
@@ -64,19 +63,25 @@ extension Walkthrough {
     if shown + (phase == .complete ? 1 : 2) < pastPauses.count {
       return show(pastPause: shown + 1)
     }
-    leavePastPauses()
+    resumeAfterPastPauses()
   }
 
-  mutating func leavePastPauses() {
-    if let present = world { putBack(to: present) }
-    (world, shownPause) = (nil, nil)
+  /// Puts the present world back, if an earlier pause is on the screen.
+  mutating func leavePastPause() {
+    guard case .pastPause(_, let present)? = detour else { return }
+    putBack(to: present)
+    detour = nil
+  }
+
+  mutating func resumeAfterPastPauses() {
+    leavePastPause()
     takeUpTrace()
     if phase == .complete { return sayComplete() }
     if let present = pastPauses.last { reprint(present) }
   }
 
   private mutating func show(pastPause number: Int) {
-    shownPause = number
+    detour = .pastPause(number, from: detour?.origin ?? console)
     putBack(to: pastPauses[number].console)
     console.settings.isManual = false
     console.debugger.pause = nil

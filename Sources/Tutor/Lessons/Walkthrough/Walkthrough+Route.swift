@@ -11,8 +11,8 @@ extension Walkthrough {
     let steps: [StepResult] = keptScore.steps
     return isComplete
       || score.possible > 0
-        && route.allSatisfy { steps[$0].possible == 0 || steps[$0].state != .open }
-      || homeIndex == route.last
+        && route.steps.allSatisfy { steps[$0].possible == 0 || steps[$0].state != .open }
+      || homeIndex == route.steps.last
         && (lesson.steps[homeIndex].kind == .text || score.steps[homeIndex].state != .open)
   }
 
@@ -21,17 +21,14 @@ extension Walkthrough {
     score.steps.filter { $0.possible > 0 && ($0.sawSolution || $0.sawSolutionAsHint) }.map(\.id)
   }
 
-  private var homeIndex: Int { home.first?.index ?? index }
-
-  var nextIndex: Int? { route.drop { $0 != index }.dropFirst().first }
+  private var homeIndex: Int { visit?.home.index ?? index }
 
   /// Takes the steps in a recorded order, leaving out those that the lesson no longer has.
   package mutating func follow(_ ids: [String]) {
     var seen: Set<Int> = []
     let indices = ids.compactMap(lesson.index(of:)).filter { seen.insert($0).inserted }
-    guard let first = indices.first, indices != route else { return }
-    route = indices
-    isRerouted = true
+    guard let first = indices.first, indices != route.steps else { return }
+    route.follow(indices)
     if first != index { restart(at: first) }
   }
 
@@ -42,12 +39,12 @@ extension Walkthrough {
       if let place = lesson.index(of: item.id) { score.steps[place].carry(over: item) }
     }
     let lastDone = score.steps.lastIndex { $0.state != .open } ?? -1
-    route = route.filter {
+    let remaining: [Int] = route.steps.filter {
       score.steps[$0].state == .open && ($0 > lastDone || score.steps[$0].possible > 0)
-        || $0 == route.last && lesson.steps[$0].kind == .text
+        || $0 == route.steps.last && lesson.steps[$0].kind == .text
     }
-    hasCarriedResults = true
-    guard let first = route.first else {
+    route.carryOver(leaving: remaining)
+    guard let first = route.steps.first else {
       (index, phase, pieces) = (lesson.steps.count - 1, .complete, [])
       return sayComplete()
     }
@@ -59,7 +56,7 @@ extension Walkthrough {
   /// - Returns: false if that step is already over or no longer exists.
   package mutating func skipAhead(to id: String) -> Bool {
     if stepID == id { return true }
-    guard let target = lesson.index(of: id), route.drop(while: { $0 != homeIndex }).contains(target)
+    guard let target = lesson.index(of: id), route.leads(from: homeIndex, to: target)
     else { return false }
     while isFree || isVisiting { comeBack() }
     confirmation = nil

@@ -44,12 +44,12 @@ extension Walkthrough {
     let result: ScriptResult = copy.run(script: script, .separate)
     var judgment = Judgment(of: result, in: scene)
     applyGuards(to: &judgment)
-    if result.exit == 0, violations.isEmpty, copy.differs(from: console) { console = copy }
+    if result.exit == 0, guards.violations.isEmpty, copy.differs(from: console) { console = copy }
     if let limitation = judgment.limitation { return leaveUnchecked(limitation) }
     if judgment.isSolved { return solved() }
     score.steps[index].attempts += 1
     say(.wrong, Text("Not yet.", "还没有完成。"))
-    guard !isHeadless, violations.isEmpty else { return listViolations() }
+    guard !isHeadless, guards.violations.isEmpty else { return listViolations() }
     if !hidesSolution { page { $0.output(result.output.lastLines(15)) } }
     for note in result.notes { say(.note, note) }
     if result.exit == nil, let failure = result.failure(of: Text("The verify script", "验证脚本")) {

@@ -46,25 +46,16 @@ extension Walkthrough: Session {
 
   package var surroundings: SessionSettings {
     get {
-      var around = console.surroundings
-      around.isStyled = isStyled
-      around.isHeadless = isHeadless
-      around.isInteractive = isInteractive
-      around.withholdsSolutions = withholdsSolutions
-      around.rules = rules
-      (around.completed, around.track) = (completed, track)
-      around.mark = mark
-      return around
+      var current: SessionSettings = settings
+      current.language = console.language
+      current.columns = console.settings.columns
+      current.isTerminal = console.settings.isTerminal
+      current.isAccessible = console.settings.isAccessible
+      return current
     }
     set {
       console.surroundings = newValue
-      isStyled = newValue.isStyled
-      isHeadless = newValue.isHeadless
-      isInteractive = newValue.isInteractive
-      withholdsSolutions = newValue.withholdsSolutions
-      rules = newValue.rules
-      (completed, track) = (newValue.completed, newValue.track)
-      mark = newValue.mark
+      settings = newValue
     }
   }
 }

@@ -53,8 +53,8 @@ extension Walkthrough {
   mutating func finishStep() {
     if score.steps[index].state == .open { score.steps[index].settle(.right) }
     if isVisiting { return goOnVisiting() }
-    if let next = nextIndex {
-      if hasCarriedResults, next != index + 1 {
+    if let next = route.step(after: index) {
+      if route.hasCarriedResults, next != index + 1 {
         putBack(to: lesson.console(at: next, like: console))
       }
       enter(next)
@@ -76,7 +76,8 @@ extension Walkthrough {
     var report: StepScripts.Report = setUp()
     // Leaving out the step that sets up a task must not solve the task.
     let isPresolved =
-      isRerouted && currentTask?.script == nil && currentTask?.checks.allHold(in: scene) == true
+      route.isRecorded && currentTask?.script == nil
+      && currentTask?.checks.allHold(in: scene) == true
     if !isUntouched, isPresolved || !(step.needs + step.claims).allHold(in: scene) {
       putBack(to: lesson.console(at: place, like: console))
       report = setUp()
@@ -130,12 +131,11 @@ extension Walkthrough {
     rehearsal = nil
     lastLine = ""
     truth = []
-    hintsShown = []
+    hints.beginStep()
     shownFolds = []
     stoppedClock = StoppedClock()
-    lastHint = nil
     walkState = WalkState()
-    (guards, violations) = (currentTask.flatMap(guards(of:)), [])
+    guards = TaskGuards(currentTask.flatMap(sharedGuards(of:)))
     switch step.content {
     case .text, .walk: phase = .reading
     case .predict(let question), .question(let question):
@@ -171,7 +171,8 @@ extension Walkthrough {
     other.settings.rules = console.settings.rules
     other.debugger.traceWalk = nil
     other.stand()
-    (console, violations) = (other, [])
+    console = other
+    guards.worldWasReplaced()
     stoppedClock = StoppedClock()
   }
 
@@ -296,7 +297,7 @@ extension Walkthrough {
           "本课到此结束，学习进度不变。要正式学习并计分，请输入 \(unbroken: "open \(lesson.id)")。"))
       return offerStudyChoices()
     }
-    guard route.first == 0 || hasCarriedResults else {
+    guard route.steps.first == 0 || route.hasCarriedResults else {
       return say(
         .note,
         Message(
@@ -327,12 +328,12 @@ extension Walkthrough {
     }
     sayLosses()
     if !hasPassed {
-      let needed = mark.needed(of: score.possible)
+      let needed = settings.mark.needed(of: score.possible)
       say(
         .note,
         Message(
-          "You need \(needed) (\(mark.percent)%) to pass. To start over, type \(unbroken: "open \(lesson.id)").",
-          "通过需要 \(needed) 分（\(mark.percent)%）。\(unbroken: "open \(lesson.id)") 可从头再学一遍。"))
+          "You need \(needed) (\(settings.mark.percent)%) to pass. To start over, type \(unbroken: "open \(lesson.id)").",
+          "通过需要 \(needed) 分（\(settings.mark.percent)%）。\(unbroken: "open \(lesson.id)") 可从头再学一遍。"))
     }
     offerSurprises()
     offerQuiz()

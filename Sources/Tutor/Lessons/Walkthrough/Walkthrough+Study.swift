@@ -6,7 +6,7 @@ import Messages
 extension Walkthrough {
   /// True if points are hidden, and `retry` and `return` are offered. Piped input and older
   /// transcripts keep the lesson's usual commands.
-  var guidesStudy: Bool { isStudying && isInteractive && rules >= .v080 }
+  var guidesStudy: Bool { isStudying && settings.isInteractive && rules >= .v080 }
 
   /// Call this before `follow`, which prints the first page of any later step.
   package mutating func beginStudy() {
@@ -21,7 +21,7 @@ extension Walkthrough {
     guard guidesStudy, !isFree, console.shellPrompt == nil else { return nil }
     switch line.narrowed.lowercased() {
     case "retry", "重做":
-      return .open(lesson.id + "@" + lesson.steps[isComplete ? route.first ?? 0 : index].id)
+      return .open(lesson.id + "@" + lesson.steps[isComplete ? route.steps.first ?? 0 : index].id)
     case "return", "返回":
       return isVisiting ? nil : .results
     default: return nil

@@ -8,7 +8,7 @@ extension Walkthrough {
   mutating func judge(after line: String) {
     guard let task = currentTask, phase == .working, !isFree else { return }
     // A read-only line cannot satisfy a guard.
-    guard violations.isEmpty || guardedPosition != console.timeline.place else { return }
+    guard !guards.areViolated(at: console.timeline.place) else { return }
     var cache: Check.OutputCache = [:]
     func hold(_ checks: [Check], in scene: Check.Scene) -> Bool {
       Shortcut.sharedOutput.isEnabled
@@ -16,16 +16,16 @@ extension Walkthrough {
     }
     if task.script == nil {
       var judgment = Judgment(of: task.goals.map(\.checks), in: scene, stopsAtFailure: true, &cache)
-      let known: [SharedGuard] = violations.map(\.kind)
+      let known: [SharedGuard] = guards.violations.map(\.kind)
       applyGuards(to: &judgment)
       if judgment.isSolved { return solved() }
-      if !violations.isEmpty, violations.map(\.kind) != known {
+      if !guards.violations.isEmpty, guards.violations.map(\.kind) != known {
         page { $0.verbatim(.text, "\n") }
         say(.wrong, Text("Not yet.", "还没有完成。"))
         listViolations()
       }
       // The author's hints assume that a goal is unmet.
-      guard violations.isEmpty else { return }
+      guard guards.violations.isEmpty else { return }
     }
     defer { mentionStoppedClock(after: line) }
     // A slip of the keyboard is no attempt.
@@ -36,7 +36,7 @@ extension Walkthrough {
     var isExplained: Bool = false
     let found = task.hints.first { hint in
       guard hint.isPrompt, !hint.when.isEmpty, hold(hint.when, in: scene) else { return false }
-      if hintsShown.contains("unasked " + hint.id) {
+      if hints.appearedUnasked(hint.id) {
         isExplained = rules.ordersUnaskedHints
         return false
       }
@@ -46,8 +46,7 @@ extension Walkthrough {
     defer { explainPlaceholders() }
     guard let hint = found else { return }
     score.steps[index].attempts += 1
-    hintsShown += [hint.id, "unasked " + hint.id]
-    mistakeNotes = []
+    hints.didAppearUnasked(hint.id)
     show(hint: hint)
   }
 
@@ -100,7 +99,7 @@ extension Walkthrough {
       }
     }
     listViolations()
-    guard violations.isEmpty else { return }
+    guard guards.violations.isEmpty else { return }
     if offer == nil { explainFailure() }
     if let hint = diagnosis(of: task) { show(hint: hint) }
     if let offer { say(.hint, offer) }
@@ -128,7 +127,7 @@ extension Walkthrough {
     }
     if task.lacksSolution { return sayThereIsNoSolution() }
     // Only a terminal skips the question, because a script has its answer on the next line.
-    if isInteractive, isPracticing || hasSeenSolution { return showSolutionAsHint(task) }
+    if settings.isInteractive, isPracticing || hasSeenSolution { return showSolutionAsHint(task) }
     if guidesStudy {
       score.steps[index].sawSolution = true
       return showSolution(task)

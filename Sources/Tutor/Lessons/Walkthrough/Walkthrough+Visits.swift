@@ -3,25 +3,24 @@ import Messages
 
 /// Going back to an earlier step, and to those that came out differently from what the learner had said.
 extension Walkthrough {
-  var isVisiting: Bool { !home.isEmpty }
+  var isVisiting: Bool { visit != nil }
 
   /// The steps that the learner has been at.
   var reached: Int {
-    isComplete ? score.steps.count - 1 : home.first?.index ?? index
+    isComplete ? score.steps.count - 1 : visit?.home.index ?? index
   }
 
   /// `visit STEP`, by its number or id; `visit` alone goes to what surprised the learner, one after the other.
-  mutating func visit(_ argument: String) {
+  mutating func beginVisit(_ argument: String) {
     guard !argument.isEmpty else {
-      let surprises = (home.first ?? self).surprises
+      let surprises = (visit?.home ?? self).surprises
       guard let first = surprises.first else {
         return refuse(
           Message(
             "All your predictions were correct. To revisit a step, type `visit` and its number.",
             "还没有哪个结果与你的预测不同。`visit 1` 可回到第 1 步。"))
       }
-      toVisit = Array(surprises.dropFirst())
-      return go(toStep: first)
+      return beginVisit(at: first, then: Array(surprises.dropFirst()))
     }
     let place = Int(argument).map { $0 - 1 } ?? lesson.index(of: argument)
     guard let place, (0...reached).contains(place) else {
@@ -30,22 +29,19 @@ extension Walkthrough {
           "`visit` takes a step from 1 to \(reached + 1). Type `progress` for the list.",
           "请在 `visit` 后写上步骤编号（1 到 \(reached + 1)）；`progress` 可列出各步。"))
     }
-    toVisit = []
+    beginVisit(at: place, then: [])
+  }
+
+  private mutating func beginVisit(at place: Int, then remaining: [Int]) {
+    leavePastPause()
+    var home: Walkthrough = visit?.home ?? self
+    home.pieces = []
+    visit = Visit(from: home, then: remaining)
     go(toStep: place)
   }
 
   private mutating func go(toStep place: Int) {
-    if shownPause != nil, let present = world {
-      putBack(to: present)
-      (world, shownPause) = (nil, nil)
-    }
-    if home.isEmpty {
-      var here = self
-      here.pieces = []
-      here.toVisit = []
-      home = [here]
-    }
-    world = nil
+    detour = nil
     score.steps[place].guesses = [:]
     putBack(to: lesson.console(at: place, like: console))
     enter(place)
@@ -58,32 +54,18 @@ extension Walkthrough {
 
   /// At the end of a visited step: the next one that is to be visited, or back.
   mutating func goOnVisiting() {
-    if toVisit.isEmpty { return comeHome() }
-    go(toStep: toVisit.removeFirst())
+    guard let next = visit?.takeNextStep() else { return comeHome() }
+    go(toStep: next)
   }
 
   /// The score that counts. A visit can only improve a finished step.
   var keptScore: Score { rules.keepsScoreDuringVisit ? scoreAfterVisit : score }
 
-  private var scoreAfterVisit: Score {
-    guard let here = home.first else { return score }
-    var kept: Score = here.score
-    for (place, result) in score.steps.enumerated() {
-      // What a visit reveals about a step that is still open is charged, too.
-      let isOpen: Bool = rules.chargesVisitsToOpenSteps && kept.steps[place].state == .open
-      let guesses: [Int: Bool] = kept.steps[place].guesses.merging(result.guesses) { $0 || $1 }
-      if isOpen || result.isBetter(than: kept.steps[place]) { kept.steps[place] = result }
-      kept.steps[place].guesses = guesses
-    }
-    if kept.steps[here.index].state == .open, score.steps[here.index].sawSolution {
-      kept.steps[here.index].sawSolution = true
-    }
-    return kept
-  }
+  private var scoreAfterVisit: Score { visit?.score(after: score, rules) ?? score }
 
   /// Back to where the learner was, with what was reached meanwhile.
   mutating func comeHome() {
-    guard var here = home.first else { return }
+    guard var here = visit?.home else { return }
     here.score = scoreAfterVisit
     here.pieces = pieces
     here.surroundings = surroundings
@@ -116,12 +98,5 @@ extension Walkthrough {
       score.steps[$0].isSurprise
         || rules.revisesNavigation && score.steps[$0].guesses.values.contains(false)
     }
-  }
-}
-
-extension StepResult {
-  fileprivate func isBetter(than other: StepResult) -> Bool {
-    guard state != .open else { return false }
-    return points > other.points || state == .right && other.state != .right
   }
 }

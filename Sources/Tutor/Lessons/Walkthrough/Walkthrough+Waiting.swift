@@ -5,7 +5,7 @@ extension Walkthrough {
   /// Nil before the learner has done anything.
   private var neededWait: Int? {
     guard console.snapshot.hasMoved(since: beginning.snapshot), let task = currentTask,
-      task.script == nil, violations.isEmpty
+      task.script == nil, guards.violations.isEmpty
     else {
       return nil
     }

@@ -10,7 +10,7 @@ extension Walkthrough {
   var unmetGoal: UnmetGoal? {
     guard let task = currentTask, phase == .working, !isFree, !isHeadless else { return nil }
     var goal = UnmetGoal(since: beginning.snapshot)
-    if let violation = violations.first {
+    if let violation = guards.violations.first {
       goal.sentences = [violation.kind.requirement[language]]
       if !hidesExpectedValues {
         goal.sentences.append(violation.difference.text(language, hidesCommand: true))
@@ -54,7 +54,7 @@ extension Walkthrough {
   /// The first goal or guard of the open task that fails, in both languages.
   package var failedGoal: Text? {
     guard let task = currentTask, phase == .working, !isFree, task.script == nil else { return nil }
-    if let violation = violations.first { return violation.kind.requirement }
+    if let violation = guards.violations.first { return violation.kind.requirement }
     let judgment: Judgment = task.judgment(in: scene)
     let words: [String] = [Language.english, .chinese].compactMap { language in
       task.goals.checklist(judgment, language).first { !$0.unmet.isEmpty }?.parts.map(\.words)

@@ -13,7 +13,7 @@ extension Text {
 
 extension Walkthrough {
   /// Predictions earn no points and the lesson builds on their results, so those stay visible.
-  var hidesSolution: Bool { withholdsSolutions && [.task, .question].contains(step.kind) }
+  var hidesSolution: Bool { settings.withholdsSolutions && [.task, .question].contains(step.kind) }
 
   /// Runs a step's solution or experiment, which later steps need even if it cannot be shown.
   mutating func reveal(isEarned: Bool = false, _ work: (inout Walkthrough) -> Void) {
@@ -48,14 +48,14 @@ extension Walkthrough {
 extension Walkthrough {
   package var helpPolicy: HelpPolicy {
     // A visit leaves the learner's own step open.
-    var policy: HelpPolicy = home.first?.helpPolicy ?? HelpPolicy()
+    var policy: HelpPolicy = visit?.home.helpPolicy ?? HelpPolicy()
     if phase == .asking, step.points > 0, !guidesStudy {
       let asked: [Block] = Array(
         questionBlocks.drop { if case .question = $0.content { false } else { true } })
       policy.question = (asked.isEmpty ? questionBlocks : asked).wording
     }
     for result in score.steps
-    where withholdsSolutions && result.possible > 0 && result.state != .right {
+    where settings.withholdsSolutions && result.possible > 0 && result.state != .right {
       policy.closedSteps.append(StudyLink(lesson: lesson.id, step: result.id))
     }
     return policy

@@ -32,26 +32,12 @@ package struct Walkthrough: Sendable {
   package var score: Score
   /// Set when the learner asks for another lesson or for the end.
   package var handover: Handover?
-  /// True when the output can show styles; otherwise emphasis is marked in the text.
-  package var isStyled: Bool
-  /// Ids of lessons that were completed before; the list shows them.
-  package var completed: [String] = []
-  var track: String?
-  package var mark: PassMark
-
-  package var isHeadless: Bool
+  /// The console has the current language and terminal, so `surroundings` overrides those.
+  var settings: SessionSettings
   /// True when `check` measures the pages as a terminal lays them out.
   let isMeasured: Bool
   package var shortcuts: ReplayShortcuts? = ReplayShortcuts()
-  var isInteractive: Bool
-  var withholdsSolutions: Bool
-  var rules: Rules
-  /// The indices of the steps to take, in order.
-  var route: [Int]
-  /// True when the route is a transcript's rather than the lesson's.
-  var isRerouted: Bool = false
-  /// True when the route leaves out steps that were done in another revision.
-  var hasCarriedResults: Bool = false
+  var route: StepRoute
   /// True when the lesson was opened at one step, apart from the learner's progress.
   package internal(set) var isStudying: Bool = false
 
@@ -68,36 +54,21 @@ package struct Walkthrough: Sendable {
   var experimentStarts: [Int: TrafficMark] = [:]
   /// The worlds that have been built, by the name that steps give them.
   var namedWorlds: [String: Console]
-  /// Those of the current task.
-  package internal(set) var guards: SharedGuards?
-  /// The guards that failed after the last command, although every goal was met.
-  var violations: [GuardViolation] = []
-  /// Where they were tested. Nil once the learner has gone back, because another branch can reach the same position.
-  @Shared var guardedPosition: TimelinePosition?
+  package internal(set) var guards = TaskGuards()
+  package internal(set) var hints = HintState()
   var stoppedClock = StoppedClock()
-  /// The console's notes about mistakes in the current line. A hint takes their place.
-  var mistakeNotes: [String] = []
   /// A wrong prediction at a pause that the last line revealed.
   @Shared package internal(set) var missedGuess: MissedGuess?
-  var hintsShown: [String] = []
   /// The numbers of the step's folded blocks that have been offered.
   var shownFolds: Set<Int> = []
-  /// The hint that was shown last.
-  package internal(set) var lastHint: String?
   var confirmation: Confirmation?
-  /// The world that `return` puts back.
-  @Shared var world: Console?
+  @Shared var detour: Detour?
   /// The console's line that is under way.
   var running: String?
   package var walkState = WalkState()
-  /// The lesson as it is where the learner left it to visit an earlier step; one at most.
-  var home: [Walkthrough] = []
-  /// Steps that are to be visited next.
-  var toVisit: [Int] = []
+  @Shared var visit: Visit?
   /// Every pause so far; the last is the current one until the lesson is complete.
   package var pastPauses: [PastPause] = []
-  /// The one that `previous` is showing.
-  package var shownPause: Int?
   var pieces: [Span] = []
 
   /// For a scenario: the result of its `ScenarioDryRun`, which the first page shows.
@@ -113,14 +84,8 @@ package struct Walkthrough: Sendable {
     self.lesson = lesson
     self.course = course
     self.glossary = glossary
-    isStyled = surroundings.isStyled
-    (completed, track) = (surroundings.completed, surroundings.track)
-    mark = surroundings.mark
-    isHeadless = surroundings.isHeadless
-    isInteractive = surroundings.isInteractive
-    withholdsSolutions = surroundings.withholdsSolutions
-    rules = surroundings.rules
-    route = Array(lesson.steps.indices)
+    settings = surroundings
+    route = StepRoute(stepCount: lesson.steps.count)
     console = lesson.beginning(seed: seed, surroundings.language)
     namedWorlds = ["fresh": console]
     console.surroundings = surroundings
@@ -133,20 +98,24 @@ package struct Walkthrough: Sendable {
   /// True while a scored step asks for a cause, also in a sandbox or a visit that began there.
   var isDiagnosing: Bool {
     step.isDiagnosis && step.points > 0 && [.asking, .working].contains(phase)
-      || home.contains(where: \.isDiagnosing)
+      || visit?.home.isDiagnosing == true
   }
 
   /// A shell's exit status for a command that it does not find.
   package static let notFound: Int32 = 127
 
   package var language: Language { console.language }
+  var rules: Rules { settings.rules }
+  var isHeadless: Bool { settings.isHeadless }
   package var step: Step { lesson.steps[index] }
-  package var isComplete: Bool { (home.first?.phase ?? phase) == .complete }
+  package var isComplete: Bool { (visit?.home.phase ?? phase) == .complete }
   /// True when the lesson is over and its points reach the mark.
   package var hasPassed: Bool {
-    isFinished && mark.isReached(by: keptScore.points, of: score.possible)
+    isFinished && settings.mark.isReached(by: keptScore.points, of: score.possible)
   }
-  package var isFree: Bool { world != nil }
+  package var isFree: Bool { detour != nil }
+  /// The index of the pause that `previous` is showing.
+  var shownPause: Int? { detour?.shownPause }
   /// True when the learner traces a packet of their own choice, not the lesson's.
   var isFollowingOwnPacket: Bool { console.debugger.traceWalk.map { !$0.isOfLesson } ?? false }
   package var exit: Int32 { console.exit }
@@ -226,14 +195,11 @@ package struct Walkthrough: Sendable {
   package mutating func advance(events limit: Int) -> Advance {
     guard let line = running else { return .finished }
     let reached = console.advance(events: limit)
-    mistakeNotes += console.drainNotes(onlyMistakes: true)
+    hints.hold(notes: console.drainNotes(onlyMistakes: true))
     collect()
     guard case .finished = reached else { return reached }
     let end: Int = pieces.count
-    defer {
-      pieces.insert(contentsOf: mistakeNotes.map { Span(.error, $0 + "\n") }, at: end)
-      mistakeNotes = []
-    }
+    defer { pieces.insert(contentsOf: hints.takeNotes(), at: end) }
     running = nil
     takeUpTrace()
     let isGuided = guide(after: line)
@@ -241,7 +207,7 @@ package struct Walkthrough: Sendable {
     let start = pieces.count
     judgeInspection(by: line)
     // A state that the learner has only rewound to is not an attempt.
-    if console.isRewound { guardedPosition = nil } else { judge(after: line) }
+    if console.isRewound { guards.timelineWasRewound() } else { judge(after: line) }
     keepPause(printedFrom: start)
     return .finished
   }
@@ -269,8 +235,7 @@ package struct Walkthrough: Sendable {
     guard running != nil else { return }
     console.interrupt()
     collect()
-    pieces += mistakeNotes.map { Span(.error, $0 + "\n") }
-    mistakeNotes = []
+    pieces += hints.takeNotes()
     running = nil
   }
 

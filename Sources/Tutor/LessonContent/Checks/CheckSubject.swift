@@ -1,5 +1,6 @@
 import Cluster
 import Console
+import Messages
 import Resources
 import Tree
 
@@ -79,5 +80,94 @@ package enum CheckSubject: Sendable {
     let out = scene.output(of: line, &cache).out
     guard let status = Int64(out.suffix(3)), status > 0 else { return ["connected": false] }
     return ["connected": true, "status": .int(status), "body": .string(out.dropLast(3).trimmed)]
+  }
+}
+
+extension CheckSubject {
+  /// The fields that name a subject, other than `object` and `output`.
+  static let keys: [String] = ["objects", "container", "backends", "quota", "request"]
+
+  /// `object` and `output` begin a basic check, unless the entry compares trees.
+  static func key(in entry: Entry) -> String? {
+    let comparesTrees: Bool = entry.value["matches"] != nil || entry["unchanged"] != nil
+    return (keys + (comparesTrees ? ["object", "output"] : [])).first { entry[$0] != nil }
+  }
+
+  init(_ entry: Entry, key: String) throws(LessonProblem) {
+    let operand = try entry.required(key)
+    let options: [String]
+    switch key {
+    case "object": (self, options) = (.object(try operand.objectName()), [])
+    case "objects":
+      self = .objects(try ObjectSelection(kind: operand.string(), entry))
+      options = ["namespace", "selector"]
+    case "container":
+      var lists = ["containers"]
+      if let flag = entry["init"], flag.value != false {
+        guard flag.value == true || flag.value == "any" else {
+          throw flag.problem("expected true, false or any")
+        }
+        lists = ["initContainers"] + (flag.value == true ? [] : lists)
+      }
+      self = .containers(
+        of: try operand.objectName(), lists: lists, name: try entry["name"]?.word(),
+        file: try entry["file"]?.string())
+      options = ["name", "init", "every", "file"]
+    case "backends": (self, options) = (.backends(service: try operand.objectName()), [])
+    case "quota": (self, options) = (.quota(namespace: try operand.word()), [])
+    case "request":
+      let target = try operand.string()
+      let parts = target.split(separator: ":")
+      guard target.contains("://") || parts.count == 2 && UInt16(parts[1]) != nil else {
+        throw operand.problem("expected a URL or HOST:PORT")
+      }
+      self = .request(
+        target, from: try entry["from"]?.objectName(), host: try entry["host"]?.string())
+      options = ["from", "host"]
+    default: (self, options) = (.output(try operand.string()), [])
+    }
+    try entry.only([key] + options + ["path", "matches", "unchanged", "except"])
+  }
+
+  /// For a goal in words.
+  var name: String? {
+    switch self {
+    case .object(let name), .containers(let name, _, _, _), .backends(let name): name
+    case .objects(let selection): selection.kind
+    case .quota(let namespace): "namespace/" + namespace
+    case .request, .output, .computed: nil
+    }
+  }
+
+  var identity: Difference.Subject {
+    switch self {
+    case .object(let name), .containers(let name, _, _, _), .backends(let name): .object(name)
+    case .objects(let selection): .objects(selection)
+    case .quota(let namespace):
+      .objects(ObjectSelection(kind: "resourcequotas", namespace: namespace, selector: ""))
+    case .request(let target, let source, let host): .request(target, from: source, host: host)
+    case .output(let line): .command(line)
+    case .computed: .cluster
+    }
+  }
+
+  /// Why the subject has no tree.
+  func absence(in console: Console) -> Difference {
+    let none = Text("none", "没有")
+    return switch self {
+    case .containers(let owner, let lists, let name, _) where console.record(owner) != nil:
+      Difference(
+        .object(owner), path: "." + lists[0],
+        expected: name.map { Text("the container \($0)", "有容器 \($0)") }
+          ?? Text("a container", "有容器"), found: none)
+    case .request(_, let source?, _) where console.record(source) != nil:
+      Difference(.object(source), expected: Text("a running pod", "有运行中的 Pod"), found: none)
+    case .object(let name), .containers(let name, _, _, _), .backends(let name),
+      .request(_, let name?, _):
+      console.absence(of: name)
+    case .objects(let selection):
+      Difference(identity, expected: Text("a list", "对象列表"), found: .noResourceType(selection.kind))
+    default: Difference(identity, expected: Text("it to exist", "存在"), found: none)
+    }
   }
 }

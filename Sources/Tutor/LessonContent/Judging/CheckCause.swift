@@ -20,40 +20,13 @@ extension Check.Scene {
     for check in checks {
       var cache: Check.OutputCache = [:]
       guard ![check].allHold(in: self, &cache) else { continue }
-      if let found = cause(ofFailing: check, line: cache.keys.min()) { return found }
+      if let found = check.body.cause(in: self, line: cache.keys.min()) { return found }
     }
     return nil
   }
 
-  /// - Parameter line: the command that the check ran.
-  private func cause(ofFailing check: Check, line: String?) -> CheckCause? {
-    switch check {
-    case .output, .lines, .state(.matches(.output, _, _, _), _):
-      return line.flatMap { cause(ofLine: $0) }
-    case .state(.matches(.request(_, let source, _), _, _, _), _):
-      if let line { return cause(ofLine: line) }
-      return source.flatMap { cause(about: $0, failsStatus: true) }
-    case .state(.rolledOut(let name, _), _), .state(.matches(.backends(let name), _, _, _), _):
-      return cause(about: name, failsStatus: true)
-    case .object(let name, let path, _):
-      return cause(about: name, failsStatus: path?.hasPrefix(".status") == true)
-    case .state(.matches(.object(let name), let path, let pattern, _), _):
-      let failsStatus: Bool =
-        path?.hasPrefix(".status") ?? pattern.rejectsStatus(of: console.tree(of: name))
-      return cause(about: name, failsStatus: failsStatus)
-    case .state(.matches(.objects(let selection), nil, let pattern, _), _):
-      for record in console.records(selection) ?? [] where pattern.rejectsStatus(of: record.tree) {
-        let name: String = "\(record.namespace):\(selection.kind)/\(record.name)"
-        if let found = cause(about: [name]) { return found }
-      }
-      return nil
-    case .state(.matches(.containers(let name, _, _, _), _, _, _), _): return absence(of: name)
-    default: return nil
-    }
-  }
-
   /// An object's fault explains its status, but not a spec that differs from what the task asks for.
-  private func cause(about name: String, failsStatus: Bool) -> CheckCause? {
+  func cause(about name: String, failsStatus: Bool) -> CheckCause? {
     absence(of: name) ?? (failsStatus ? cause(about: [name]) : nil)
   }
 
@@ -76,7 +49,7 @@ extension Check.Scene {
   }
 
   /// Says that an object does not exist, or is in another namespace.
-  private func absence(of name: String) -> CheckCause? {
+  func absence(of name: String) -> CheckCause? {
     guard console.record(name) == nil, let (kind, key) = console.snapshot.object(name) else {
       return nil
     }
@@ -93,18 +66,5 @@ extension Check.Scene {
         Text("Cause: \(title) does not exist.", "原因：\(title) 不存在。")
       }
     return CheckCause(text: text[console.language])
-  }
-}
-
-extension ValuePattern {
-  /// True if the pattern for an object, or for a list of objects, asks for a status that this one lacks.
-  fileprivate func rejectsStatus(of object: Value?) -> Bool {
-    switch self {
-    case .fields(let fields, _):
-      fields.contains { $0.name == "status" && !$0.pattern.matches(object?["status"]) }
-    case .every(let pattern): pattern.rejectsStatus(of: object)
-    case .allOf(let all), .elements(let all, _): all.contains { $0.rejectsStatus(of: object) }
-    default: false
-    }
   }
 }

@@ -1,3 +1,5 @@
+import Cluster
+import Console
 import Messages
 import Tree
 import Typography
@@ -100,5 +102,30 @@ extension String {
   /// Chinese words and then a text, with a space between them unless that begins in Chinese too.
   func spaced(before text: String) -> String {
     self + (text.first?.isHan == true ? "" : " ") + text
+  }
+}
+
+extension Text {
+  static let noChange = Text("no change", "没有变化")
+  static let noSuchField = Text("no such field", "没有这个字段")
+
+  static func noResourceType(_ kind: String) -> Text {
+    Text("no resource type \(kind)", "没有资源类型 \(kind)")
+  }
+}
+
+extension Console {
+  /// Says that an object is missing, and names the others of its kind and namespace.
+  func absence(of name: String) -> Difference {
+    let scope: [Substring] = name.prefix { $0 != "/" }.split(separator: ":")
+    let kind = String(scope.last ?? "")
+    let selection = ObjectSelection(
+      kind: kind, namespace: scope.count > 1 ? String(scope[0]) : "default", selector: "")
+    let found: Text? = records(selection).map { records in
+      let names: String = records.map { $0.name }.joined(separator: ", ")
+      return names.isEmpty ? Text("none", "不存在") : Text("only " + names, "只有 " + names)
+    }
+    return Difference(
+      .object(name), expected: Text("it to exist", "存在"), found: found ?? .noResourceType(kind))
   }
 }

@@ -75,8 +75,9 @@ package struct SharedGuards: Sendable {
     guard policy.enforces(.permissions) else { return [] }
     var grants: [Grant] = judgment.scene.console.grants(since: start.value) ?? []
     // A check with an upper bound says exactly what its subject may have.
-    for case .state(.permissions(let user, _, _?), _) in judgment.goals.joined() {
-      grants.removeAll { $0.isFor(user) }
+    for case let check as PermissionsCheck in judgment.goals.joined().map(\.body)
+    where check.most != nil {
+      grants.removeAll { $0.isFor(check.user) }
     }
     for solution in solutions where !grants.isEmpty {
       grants = grants.compactMap { $0.subtracting(solution.grants.value) }

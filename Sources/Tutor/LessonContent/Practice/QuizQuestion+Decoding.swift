@@ -117,7 +117,7 @@ private struct Letters {
       return .choices(
         try items.mapping { item throws(LessonProblem) in
           // A choice without a condition never holds.
-          (item.id, try item.entry["when"].mapping(Check.list) ?? [Check.any([])])
+          (item.id, try item.entry["when"].mapping(Check.list) ?? [Check.never])
         })
     }
     guard !stated.isEmpty else {

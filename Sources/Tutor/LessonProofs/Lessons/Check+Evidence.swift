@@ -40,9 +40,7 @@ extension Entry {
 
 extension Check {
   fileprivate func mayNeedDNS(_ evidence: String) -> Bool {
-    if case .state(.matches(.request(let target, _?, _), _, _, _), _) = self {
-      return target.requestHost.first?.isLetter == true && target.requestHost != "localhost"
-    }
+    if let needsClusterDNS { return needsClusterDNS }
     return ["not resolve", "bad address", "no servers could be reached"].contains {
       evidence.contains($0)
     }

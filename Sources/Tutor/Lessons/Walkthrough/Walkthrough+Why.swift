@@ -29,10 +29,7 @@ extension Walkthrough {
     goal.sentences = [values.filled(parts).map(\.words).joined()]
     let unmet: [Int] = task.goals.indices.filter(judgment.hasFailed)
     let objects: [Difference.Subject] = unmet.flatMap { task.goals[$0].checks }.compactMap {
-      switch $0 {
-      case .object(let name, _, _), .state(.matches(.object(let name), _, _, _), _): .object(name)
-      default: nil
-      }
+      $0.objectName.map(Difference.Subject.object)
     }
     let probes: [String] = (differences.map(\.subject) + objects).flatMap(\.observations)
     guard !hidesSolution || isDiagnosing else { return goal }

@@ -5,39 +5,6 @@ import Messages
 import Shell
 import Tree
 
-/// A condition on the state of a world.
-package indirect enum Check: Sendable {
-  /// The test that a value must pass.
-  package enum Comparison: Hashable, Sendable {
-    case equals(String)
-    case atLeast(Int)
-    case atMost(Int)
-    case contains(String)
-    case exists(Bool)
-  }
-
-  /// A field of an object, or the object itself.
-  case object(String, path: String?, Comparison)
-  /// How many objects of a kind a selector finds, by owner where that is given (`rs/web`, or `none`).
-  case count(kind: String, namespace: String, selector: String, owner: String?, Comparison)
-  /// The output of a command.
-  case output(String, Comparison)
-  /// How many lines a command prints.
-  case lines(String, Comparison)
-  /// The last line that was typed, with `*` for any letters.
-  case typed(String)
-  /// A line in the history that matches all of these patterns.
-  case ran([String])
-  /// An entry of `Findings.fetched` that matches this pattern.
-  case fetched(String)
-  /// The exit status of the last line.
-  case failed(Bool)
-  /// What the state means, with the check as its file has it.
-  case state(StateCheck, source: Value)
-  case not([Check])
-  case any([Check])
-}
-
 extension Check {
   /// The context of a check: the console, the last line and its exit status.
   package struct Scene: Sendable {
@@ -137,62 +104,6 @@ extension Check {
   package typealias OutputCache = [String: (
     text: String, out: String, exit: Int32, limitation: Limitation?
   )]
-
-  fileprivate func holds(in scene: Scene, _ cache: inout OutputCache) -> Bool {
-    func output(of line: String) -> OutputCache.Value { scene.output(of: line, &cache) }
-    switch self {
-    case .object(let name, let path, let comparison):
-      guard let tree = scene.console.tree(of: name) else { return comparison.holds(for: nil) }
-      guard let path else { return comparison.holds(for: name) }
-      return comparison.holds(for: tree.value(at: path)?.brief)
-    case .count(let kind, let namespace, let selector, let owner, let comparison):
-      let found = scene.console.count(kind, namespace, selector, owner)
-      return comparison.holds(for: found.map(String.init))
-    case .output(let line, let comparison):
-      return comparison.holds(for: scene.result(of: line, for: comparison, &cache))
-    case .lines(let line, let comparison):
-      return comparison.holds(for: String(output(of: line.forCounting).out.lineCount))
-    case .typed(let pattern):
-
-      let joins: Bool = scene.console.settings.rules.laysOutCommands
-      return (joins ? scene.lastLine.withoutContinuations : scene.lastLine).squeezed.isLike(pattern)
-        || scene.console.expandingShortcut(in: scene.lastLine).squeezed.isLike(pattern)
-    case .ran(let patterns):
-      return scene.console.typed.contains { line in
-        patterns.allSatisfy(
-          scene.console.expandingShortcut(in: line.withoutContinuations).squeezed.isLike)
-      }
-    case .fetched(let pattern):
-      return scene.console.findings.fetched.contains { $0.isLike(pattern) }
-    case .failed(let flag): return (scene.lastExit != 0) == flag
-    case .state(let check, _): return check.holds(in: scene, &cache)
-    case .not(let checks): return !checks.allHold(in: scene, &cache)
-    case .any(let checks): return checks.contains { $0.holds(in: scene, &cache) }
-    }
-  }
-}
-
-extension [Check] {
-  package func allHold(in scene: Check.Scene) -> Bool {
-    var cache: Check.OutputCache = [:]
-    return allHold(in: scene, &cache)
-  }
-
-  package func allHold(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    allSatisfy { $0.holds(in: scene, &cache) }
-  }
-}
-
-extension Check.Comparison {
-  func holds(for value: String?) -> Bool {
-    switch self {
-    case .exists(let flag): (value != nil) == flag
-    case .equals(let text): value == text
-    case .contains(let text): value?.contains(text) ?? false
-    case .atLeast(let number): value.flatMap { Int($0) }.map { $0 >= number } ?? false
-    case .atMost(let number): value.flatMap { Int($0) }.map { $0 <= number } ?? false
-    }
-  }
 }
 
 extension Console {
@@ -225,28 +136,4 @@ extension Substring {
         where: start.hasPrefix)
       || ["Flag --", "Command \""].contains(where: hasPrefix) && contains("deprecated")
   }
-}
-
-extension String {
-  /// The tree of a JSON object or array.
-  var jsonDocument: Value? { hasPrefix("{") || hasPrefix("[") ? try? Value(json: self) : nil }
-
-  /// True for the tutor commands that run on a copy of the world and only print a report.
-  package var isReportCommand: Bool {
-    (hasPrefix("load ") || hasPrefix("trace --list ")) && !contains(where: "|>".contains)
-  }
-
-  /// The command whose output lines a lesson counts. `trace --list` had no header in 0.2.0.
-  package var forCounting: String {
-    hasPrefix("trace --list ") && !contains("|") ? "trace --no-headers" + dropFirst(5) : self
-  }
-
-  /// The text with one blank where there were several.
-  package var squeezed: String { split(whereSeparator: \.isWhitespace).joined(separator: " ") }
-
-  package var withoutContinuations: String {
-    utf8.contains(10) ? replacing("\\\n", with: "") : self
-  }
-
-  package var lineCount: Int { split(separator: "\n").count { !$0.allSatisfy(\.isWhitespace) } }
 }

@@ -1,6 +1,9 @@
 extension String {
   /// The text without white space at its ends.
   public var trimmed: String { self[...].trimmed }
+
+  /// The text with one blank where there were several.
+  public var squeezed: String { split(whereSeparator: \.isWhitespace).joined(separator: " ") }
 }
 
 extension Substring {

@@ -98,3 +98,23 @@ extension Console {
     say(Outcome(err: poll.message(at: world.now)[language], exit: 124))
   }
 }
+
+extension Cutoff {
+  /// Within the recorded second, the work decides.
+  func isReached(by pid: Int, from start: LineStart, in world: World) -> Bool {
+    switch self {
+    case .runLimit: return false
+    case .line(let seconds, let events):
+      return ((world.now - start.at).count / 1000, world.journal.count - start.events) >= (
+        seconds, events
+      )
+    case .loop(let source, let seconds):
+      guard let poller = world.poller(for: pid),
+        let poll = world.processes[poller].poll?.wrappedValue,
+        poll.source == source
+      else { return false }
+      let elapsed: Int64 = (world.now - poll.start).count / 1000
+      return elapsed > seconds || elapsed == seconds && start.isOverPollingLimit(pid, in: world)
+    }
+  }
+}

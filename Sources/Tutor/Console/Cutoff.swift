@@ -10,21 +10,4 @@ package enum Cutoff: Hashable, Sendable {
   /// One run of the program reached its own limit, at a time that was not reported. The replay reaches it in the same way.
   case runLimit
 
-  /// Within the recorded second, the work decides.
-  func isReached(by pid: Int, from start: LineStart, in world: World) -> Bool {
-    switch self {
-    case .runLimit: return false
-    case .line(let seconds, let events):
-      return ((world.now - start.at).count / 1000, world.journal.count - start.events) >= (
-        seconds, events
-      )
-    case .loop(let source, let seconds):
-      guard let poller = world.poller(for: pid),
-        let poll = world.processes[poller].poll?.wrappedValue,
-        poll.source == source
-      else { return false }
-      let elapsed: Int64 = (world.now - poll.start).count / 1000
-      return elapsed > seconds || elapsed == seconds && start.isOverPollingLimit(pid, in: world)
-    }
-  }
 }

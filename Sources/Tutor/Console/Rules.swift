@@ -25,23 +25,6 @@ package enum Rules: Comparable, Hashable, Sendable {
 
   // MARK: Commands, in every kind of session
 
-  func switches(inSandbox: Bool) -> Switches {
-    var switches = Switches(hasRealisticServers: self >= .v080)
-    switches.hasRealisticDelays = self >= .v070
-    switches.allowsYAMLFallback = self >= .v080
-    switches.checksProgramPaths = self >= .v080
-    switches.hasKubectlShortcut = hasKubectlShortcut
-    switches.limitsPolling = self >= .v080
-    switches.hasShortStaticPIDs = self >= .v080
-    switches.recordsNetworkEdits = self >= .v090
-    switches.hasAwkArrays = self >= .v090
-    switches.lastManifestWins = self >= .v080 && inSandbox
-    switches.collectsOrphanedPods = self >= .v080 && inSandbox
-    switches.keepsDownloads = self >= .v080 && inSandbox
-    switches.notesDifferences = inSandbox
-    return switches
-  }
-
   /// A command that ends by itself is waited for, and a line continues after a watch is stopped.
   package var finishesWaits: Bool { self >= .v070 }
   /// Interrupting a command keeps a container's shell open, and tcpdump waits for background traffic.

@@ -3,6 +3,7 @@ import Files
 import LessonContent
 import Lessons
 import Messages
+import Simulation
 
 /// A session on a stage: lines that are no words of its own go to the world that is shown.
 package protocol StagedSession: Session {

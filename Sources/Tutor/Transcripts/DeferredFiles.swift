@@ -1,5 +1,6 @@
 import Files
 import Hashing
+import Simulation
 import Synchronization
 import Tree
 

@@ -1,4 +1,5 @@
 import Files
+import Simulation
 import Tree
 
 extension LineRecord {

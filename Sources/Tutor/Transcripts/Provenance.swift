@@ -3,17 +3,14 @@ import Tree
 /// The engine and the course content that produced a transcript.
 package struct Provenance: Hashable, Sendable {
   package var engine: String = Engine.version
-  /// Empty before 0.5.0.
-  package var build: String = Engine.build
+  /// Empty before 0.5.0, and until a session is recorded.
+  package var build: String = ""
   /// The digest of the lesson or question bank; empty for a sandbox, and before 0.5.0.
   package var content: String = ""
   /// A lesson's step IDs, in order.
   package var steps: [String] = []
 
   package init() {}
-
-  /// True if equal inputs must give equal results in this program.
-  package var isThisEngine: Bool { engine == Engine.version && build == Engine.build }
 
   /// True from 0.9.0 on.
   var recordsCutoffs: Bool {

@@ -3,6 +3,7 @@ import Console
 import Files
 import Lessons
 import PracticeSessions
+import Simulation
 import Tree
 
 /// Turns a session into the lines of a transcript, as it goes.
@@ -30,6 +31,8 @@ package struct Recorder: Sendable {
   ) -> (Recorder, [String]) {
     var recorder = Recorder(Chain(header), now, now, start.surroundings)
     recorder.heading = start.heading
+    var start: SessionStart = start
+    start.provenance.build = Engine.build
     let record = recorder.seal(start.tree, at: now)
     return (recorder, [header.line, record])
   }

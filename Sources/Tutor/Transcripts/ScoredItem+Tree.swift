@@ -33,20 +33,6 @@ extension ScoredItem {
   }
 }
 
-/// The items of a session as they were last written down: only what has changed is written again.
-struct Tally: Sendable {
-  private var known: [ScoredItem] = []
-
-  var score: Int { Points(known).score }
-
-  mutating func changes(_ items: [ScoredItem]) -> [ScoredItem] {
-    defer { known = items }
-    return items.enumerated().filter { place, item in
-      known.indices.contains(place) ? known[place] != item : !item.isUntouched
-    }.map(\.element)
-  }
-}
-
 extension Int {
   /// Thousandths as a number with as few digits as it needs.
   package var points: String {

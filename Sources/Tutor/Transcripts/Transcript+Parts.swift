@@ -1,5 +1,4 @@
 import Console
-import PracticeSessions
 import Tree
 
 extension Transcript {

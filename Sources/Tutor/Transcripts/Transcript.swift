@@ -32,8 +32,8 @@ package struct Transcript: Sendable {
   package private(set) var parts: [Part] = []
   /// 1 for release 0.2.0, which had no digest chain.
   package private(set) var format: Int64 = SessionStart.format
-  /// True when this engine recorded every input, all on the same content.
-  package private(set) var isFromThisEngine: Bool = false
+  /// True when another engine or other content has continued the session.
+  package private(set) var hasUpgrade: Bool = false
   /// True when the file's last line is truncated, as after a machine crash.
   package private(set) var isTorn = false
   /// True when the session was ended and not cut off.
@@ -150,7 +150,6 @@ package struct Transcript: Sendable {
   private mutating func begin(_ start: SessionStart) {
     self.start = start
     parts = [Part(start: start, range: lines.count..<lines.count)]
-    isFromThisEngine = start.provenance.isThisEngine
   }
 
   private mutating func append(_ line: Line) {
@@ -161,7 +160,7 @@ package struct Transcript: Sendable {
 
   private mutating func upgrade(to provenance: Provenance, isRestart: Bool) {
     guard var part = parts.last else { return }
-    isFromThisEngine = false
+    hasUpgrade = true
     part.start.provenance = provenance
     if isRestart, part.start.kind == "lesson", !part.range.isEmpty {
       part.start.carried = items

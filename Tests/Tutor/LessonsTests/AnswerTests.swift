@@ -9,7 +9,7 @@ import Testing
     "on", "kubectl", "kubelet", "etcd", "sleep", "b", "c", "back", "yes", "ls", "next", "n",
   ]
 
-  private func reader(_ form: Question.Form, _ texts: [String]) -> AnswerReader {
+  private func reader(_ form: AnswerForm, _ texts: [String]) -> AnswerReader {
     let isPrompt = { (text: String) in text.hasSuffix("?") || text.hasSuffix("？") }
     let items = texts.filter { !isPrompt($0) }
     let hasLetters = ![.number, .word, .list].contains(form)
@@ -30,7 +30,7 @@ import Testing
       let fields = row.split(separator: "\t").map(String.init)
       try #require(fields.count == 2)
       if row.hasPrefix("@ ") {
-        let form = try #require(Question.Form(rawValue: String(fields[0].dropFirst(2))))
+        let form = try #require(AnswerForm(rawValue: String(fields[0].dropFirst(2))))
         current = reader(form, fields[1].split(separator: " | ").map(String.init))
         continue
       }
@@ -54,15 +54,6 @@ import Testing
     ] as [(String, [Int]?)]) func points(_ line: String, _ expected: [Int]?)
   {
     #expect(AnswerReader.points(in: line, count: 4) == expected)
-  }
-
-  @Test(
-    arguments: [
-      ("提示", .hint), ("跳过。", .skip), ("下一题", .next), ("交卷！", .submit), ("Hint please", .hint),
-      ("第三题", .task), ("？", .help), ("next to the kubelet", nil), ("", nil),
-    ] as [(String, ControlWord?)]) func controlWords(_ line: String, _ expected: ControlWord?)
-  {
-    #expect(ControlWord.find(line)?.word == expected)
   }
 
   @Test func lettersContinueAfterZ() {

@@ -1,3 +1,5 @@
+import Simulation
+
 /// Why a program reads files that it found in a folder. The read policy uses it; it is not recorded.
 package struct DiskWalk: Sendable {
   package enum Purpose: Sendable {

@@ -98,7 +98,7 @@ struct CourseOverview {
       kind == .quiz ? report.closed.questions : kind == .exam ? report.closed.tasks : []
     let isOpen: Bool = closed.isDisjoint(with: last?.transcript.start?.chosen ?? [])
     let (tasks, questions): (Int64, Int64) = (
-      Int64(Exam.defaultTaskCount), Int64(Quiz.defaultCount)
+      Int64(PracticeDefaults.taskCount), Int64(PracticeDefaults.questionCount)
     )
     let counts: [Int64] = kind == .exam ? [tasks, 8, 4] : kind == .quiz ? [questions, 5, 20] : []
     let isGoal: Bool = kind == .exam && report.track.goal == .exam

@@ -59,7 +59,7 @@ final class LessonPreview {
     let factory: SessionFactory = sessions.workspace.factory
     let location = try CourseFolder(folder)
     var files: LessonFiles = location.files
-    files.worldCache = worlds
+    files.cache = worlds
     let course = try LoadedCourse(CourseFolder(files, lesson: location.lesson))
     let lesson: Lesson = try course.lesson(course.course.find(id)?.id ?? course.namedLesson ?? id)
     // A renamed step keeps its position.

@@ -65,7 +65,7 @@ extension SessionPlanner {
       return sandbox
     case .exam:
       return try exam(
-        topics: choice.topics, tasks: choice.count ?? Exam.defaultTaskCount, minutes: nil,
+        topics: choice.topics, tasks: choice.count ?? PracticeDefaults.taskCount, minutes: nil,
         seed: seed, isPaced: true,
         adapts: true)
     case .quiz:
@@ -74,7 +74,8 @@ extension SessionPlanner {
       let pool: QuestionSource = isOpen ? try source(for: practice) : .everything
       let chosen: [String] = try questions(
         of: pool.questions(of: practice), topics: choice.topics,
-        count: choice.count ?? Quiz.defaultCount, seed: seed, memory, onlyDue: choice.isReview)
+        count: choice.count ?? PracticeDefaults.questionCount, seed: seed, memory,
+        onlyDue: choice.isReview)
       guard !chosen.isEmpty else {
         if isOpen, !practice.questions.isEmpty { throw Self.nothingReached }
         throw choice.isReview

@@ -14,9 +14,11 @@ import Web
 struct WebRoutes: Sendable {
   /// `WorkDefaults` in `Web/Data/js/types/course.d.ts`.
   private static let defaults: Value = [
-    "questions": .int(Int64(Quiz.defaultCount)), "tasks": .int(Int64(Exam.defaultTaskCount)),
-    "minutesPerTask": .int(Int64(Exam.minutesPerTask)),
-    "pass": .int(Int64(PassMark.lesson.percent)), "examPass": .int(Int64(Exam.mark)),
+    "questions": .int(Int64(PracticeDefaults.questionCount)),
+    "tasks": .int(Int64(PracticeDefaults.taskCount)),
+    "minutesPerTask": .int(Int64(PracticeDefaults.minutesPerTask)),
+    "pass": .int(Int64(PassMark.lesson.percent)),
+    "examPass": .int(Int64(PracticeDefaults.examPassMark)),
   ]
 
   private let queue: RequestQueue

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Console
 import LessonContent
 import Messages
 import PracticeSessions
@@ -20,7 +21,8 @@ struct ExamCommand: ParsableCommand {
   var minutes: Int?
   @Option(
     help: .localized(
-      "Number of tasks (default: \(Exam.defaultTaskCount)).", "题目数量（默认为 \(Exam.defaultTaskCount)）。")
+      "Number of tasks (default: \(PracticeDefaults.taskCount)).",
+      "题目数量（默认为 \(PracticeDefaults.taskCount)）。")
   ) var tasks: Int?
   @Option(
     help: .localized(
@@ -89,7 +91,7 @@ struct ExamCommand: ParsableCommand {
     var start: SessionStart = try SessionPlanner(
       factory: factory, profile: profile, language: language, learner: learner
     ).exam(
-      topics: topic, tasks: tasks ?? Exam.defaultTaskCount, minutes: minutes, seed: seed,
+      topics: topic, tasks: tasks ?? PracticeDefaults.taskCount, minutes: minutes, seed: seed,
       isPaced: isPaced,
       adapts: isKept && self.seed == nil)
     if solve { start.setup["solve"] = true }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Console
 import LessonContent
 import Lessons
 import Messages
@@ -12,7 +13,8 @@ struct QuizOptions: ParsableArguments {
   /// The questions to draw from.
   enum Scope { case all, reached, due }
 
-  @Option(help: .localized("Number of questions.", "题目数量。")) var count: Int = Quiz.defaultCount
+  @Option(help: .localized("Number of questions.", "题目数量。")) var count: Int = PracticeDefaults
+    .questionCount
   @Option(
     help: .localized("Random seed for question order, names and numbers.", "随机种子，决定出题顺序及题中的名称和数字。"))
   var seed: UInt64?

@@ -38,7 +38,7 @@ package enum CourseFiles {
     do throws(LessonProblem) { return try Course(files) } catch { throw ExitError(broken: error) }
   }
 
-  static func item(_ name: String, in course: Course) throws -> Course.Item {
+  static func item(_ name: String, in course: Course) throws -> CourseItem {
     guard let item = course.find(name) else { throw unknown(lesson: name, course) }
     guard item.isPresent else {
       throw ExitError(

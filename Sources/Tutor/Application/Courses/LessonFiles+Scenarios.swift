@@ -11,7 +11,7 @@ extension LessonFiles {
   /// Adds the scenarios below the root as lessons. Each can read only its own folder.
   mutating func addScenarios() throws(LessonProblem) {
     let course = try ScenarioCourse(self, name: CourseDisk.name(of: root))
-    let items: [Course.Item] = course.items
+    let items: [CourseItem] = course.items
     discoveryWarnings += course.warnings
     guard !items.isEmpty else { return }
     standaloneFolders += items.map(\.folder)
@@ -34,7 +34,7 @@ extension LessonFiles {
   }
 
   private func readWithScenarios(_ path: String) throws(LessonProblem) -> String? {
-    let item: Course.Item? = path.indices.lazy.filter { path[$0] == "/" }.compactMap {
+    let item: CourseItem? = path.indices.lazy.filter { path[$0] == "/" }.compactMap {
       scenarios[String(path[..<$0])]
     }.first
     guard let item else { return read(path) }

@@ -77,7 +77,7 @@ package final class LoadedCourse {
     validTemplates[mode, default: []].insert(template.id)
   }
 
-  func outline(of item: Course.Item) -> Course.Outline {
+  func outline(of item: CourseItem) -> Course.Outline {
     if outlines[item.id] == nil { outlines[item.id] = course.outline(of: item) }
     return outlines[item.id] ?? ([], nil, nil, [], LessonSubjects())
   }

@@ -22,7 +22,7 @@ struct ScenarioVerdicts {
 
   let classroom: LoadedCourse
 
-  var scenarios: [Course.Item] {
+  var scenarios: [CourseItem] {
     classroom.course.present.filter { classroom.files.scenarios[$0.folder] != nil }
   }
 

@@ -14,7 +14,9 @@ struct ExamResult {
   let missedMarks: [[Int]]
 
   var curriculum: String? { start.setup["curriculum"]?.string }
-  var hasPassed: Bool { items.percent >= start.setup["pass"]?.int ?? Int64(Exam.mark) }
+  var hasPassed: Bool {
+    items.percent >= start.setup["pass"]?.int ?? Int64(PracticeDefaults.examPassMark)
+  }
 
   /// The steps that teach what a task missed, as far as the transcript tells.
   func links(missedIn task: ExamTask, score: Int) -> [StudyLink] {

@@ -49,7 +49,7 @@ extension ProgressReport {
     (["kubestep", command] + options.map(LearnCommand.shellWord)).joined(separator: " ")
   }
 
-  private func advice(_ item: Course.Item) -> Value {
+  private func advice(_ item: CourseItem) -> Value {
     let (name, path, command) = (item.title[language], track.title[language], "learn " + item.id)
     var reason: String = tr("You haven't passed it yet.", "这一课还没有通过。")
     if let (part, count) = part(of: item.id) {

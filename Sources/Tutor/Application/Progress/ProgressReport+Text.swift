@@ -5,7 +5,7 @@ import Typography
 
 extension ProgressReport {
   /// The track's lessons, or all of them in a course without a track.
-  var path: [Course.Item] { track.lessons.isEmpty ? course.present : track.lessons }
+  var path: [CourseItem] { track.lessons.isEmpty ? course.present : track.lessons }
   var doneCount: Int { path.count { overview.completed.contains($0.id) } }
 
   var headline: String {

@@ -66,7 +66,7 @@ struct ProgressReport {
     ["id": .string(one.id), "title": .string(one.title[language]), "on": .bool(one.id == track.id)]
   }
 
-  private func row(_ item: Course.Item) -> Value? {
+  private func row(_ item: CourseItem) -> Value? {
     guard var row = overview.progress[item.id]?.tree else { return nil }
     (row["id"], row["title"]) = (.string(item.id), .string(item.title[language]))
     guard let (part, count) = part(of: item.id) else { return row }

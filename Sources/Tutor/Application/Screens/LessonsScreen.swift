@@ -19,7 +19,7 @@ struct LessonsScreen {
 
   func spans(on empty: Screen) -> [Span] {
     var screen: Screen = empty
-    let others: [Course.Item] =
+    let others: [CourseItem] =
       report.track.lessons.isEmpty ? [] : report.course.lessons(off: report.track)
     let footer: [Screen.Row] = footer(screen)
     screen.line(report.trackHeading(screen))
@@ -58,7 +58,7 @@ struct LessonsScreen {
     return [screen.truncated(legend, to: screen.width)] + screen.wrapped(.note, advice)
   }
 
-  private func mark(_ item: Course.Item) -> Screen.Mark {
+  private func mark(_ item: CourseItem) -> Screen.Mark {
     if item.id == current { return .current }
     return switch report.overview.progress[item.id]?.state {
     case .passed?: .passed
@@ -68,7 +68,7 @@ struct LessonsScreen {
     }
   }
 
-  private func rows(_ items: [Course.Item], limit: Int, _ screen: Screen) -> [Screen.Row] {
+  private func rows(_ items: [CourseItem], limit: Int, _ screen: Screen) -> [Screen.Row] {
     let isGrid: Bool = items.count > limit
     let names: Int = report.course.present.map(\.id.displayWidth).max() ?? 0
     let titles: Int = items.map { $0.title[screen.language].displayWidth }.max() ?? 0

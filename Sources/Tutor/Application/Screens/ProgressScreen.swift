@@ -97,7 +97,8 @@ struct ProgressScreen {
         .padded(to: 5, alignment: .right)
       let percent: Int? = domain["percent"]?.int.map { Int($0) }
       table.append(
-        screen.domain(domain.text("name"), percent: percent, passMark: Exam.mark)
+        screen.domain(
+          domain.text("name"), percent: percent, passMark: PracticeDefaults.examPassMark)
           + [Span(.note, tr("  \(tried) tried", "  做过 \(tried)"))])
     }
     screen.blank()

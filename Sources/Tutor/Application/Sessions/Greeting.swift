@@ -32,7 +32,7 @@ enum Greeting {
   }
 
   private static func welcome(_ lesson: Lesson, _ track: Track, _ course: Course) -> [Message] {
-    let path: [Course.Item] = track.has(lesson.id) ? track.lessons : course.present
+    let path: [CourseItem] = track.has(lesson.id) ? track.lessons : course.present
     let (place, count) = ((path.firstIndex { $0.id == lesson.id } ?? 0) + 1, path.count)
     let number: Int = lesson.parts.count
     let parts: Text = number > 1 ? Text(" in \(number) parts", "，分 \(number) 个部分") : .none

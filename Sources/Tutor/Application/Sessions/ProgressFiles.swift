@@ -100,7 +100,7 @@ struct ProgressFiles {
     case .quiz(let topics, let count): works = [topics + ["\(count)"]]
     case .exam(let topics, let tasks, let minutes):
       // 0 stands for the default limit.
-      let standard: Int = tasks * Exam.minutesPerTask
+      let standard: Int = tasks * PracticeDefaults.minutesPerTask
       let lower: [Int] = (1...(minutes ?? standard)).reversed().flatMap {
         $0 == standard ? [0, $0] : [$0]
       }

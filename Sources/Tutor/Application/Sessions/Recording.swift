@@ -3,6 +3,7 @@ import Files
 import Lessons
 import Messages
 import Platform
+import Simulation
 import Transcripts
 
 /// A session being recorded, to any number of files: the learner's own progress, the one that `--record` names, or none.

@@ -90,6 +90,7 @@ package final class SessionFactory {
       start.setup["standalone"] = true
     }
     start.provenance = Provenance()
+    start.provenance.build = Engine.build
     start.provenance.content = edition.digest
     start.provenance.steps = edition.lesson.map(start.steps) ?? []
     return start

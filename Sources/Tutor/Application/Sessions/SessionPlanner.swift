@@ -74,7 +74,8 @@ struct SessionPlanner {
       throw Self.unknownExamTopic(topics, practice)
     }
     var setup: Value = SessionFactory.setup(
-      chosen: chosen, isPaced: isPaced, minutes: minutes ?? chosen.count * Exam.minutesPerTask,
+      chosen: chosen, isPaced: isPaced,
+      minutes: minutes ?? chosen.count * PracticeDefaults.minutesPerTask,
       curriculum: practice.curriculum(among: topics))
     setup["docs"] = true
     guard let history else { return start("exam", setup, seed: seed) }

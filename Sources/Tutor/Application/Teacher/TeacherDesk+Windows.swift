@@ -1,3 +1,4 @@
+import Console
 import Messages
 import Platform
 import PracticeSessions

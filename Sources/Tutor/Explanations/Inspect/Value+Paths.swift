@@ -36,15 +36,4 @@ extension Value {
     return here
   }
 
-  /// A scalar bare, anything else as JSON.
-  package var brief: String {
-    switch self {
-    case .string(let text): text
-    case .null: "null"
-    case .bool(let flag): flag ? "true" : "false"
-    case .int(let number): String(number)
-    case .decimal(let text): text
-    default: json(escapingHTML: false)
-    }
-  }
 }

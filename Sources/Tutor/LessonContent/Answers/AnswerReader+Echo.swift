@@ -20,7 +20,7 @@ extension AnswerReader {
   }
 }
 
-extension Question.Form {
+extension AnswerForm {
   /// An answer of this form as a learner would type it.
   package func written(_ words: [String]) -> String {
     switch self {

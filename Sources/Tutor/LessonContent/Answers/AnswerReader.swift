@@ -44,7 +44,7 @@ package struct AnswerReader: Sendable {
     var isStatement: Bool = true
   }
 
-  package let form: Question.Form
+  package let form: AnswerForm
   /// The letters on offer, for a choice.
   package let letters: [String]
   /// The number of items to be matched with a letter each.
@@ -63,6 +63,8 @@ package struct AnswerReader: Sendable {
   /// The question's entries in `phrases.yaml`.
   package var listed: [ListedPhrases] = []
   package var rules: Rules = .current
+  /// The words that tell `k get pods` from a sentence.
+  package var kubectlVerbs: @Sendable () -> [String] = { [] }
 
   package var isFrozen: Bool { !rules.scoresOnlyCertainAnswers }
 
@@ -70,7 +72,7 @@ package struct AnswerReader: Sendable {
   static let maximumTokens: Int = 120
 
   package init(
-    _ form: Question.Form, letters: [String] = [], places: Int = 0, wordings: [String] = []
+    _ form: AnswerForm, letters: [String] = [], places: Int = 0, wordings: [String] = []
   ) {
     self.form = form
     self.places = places
@@ -138,7 +140,7 @@ package struct AnswerReader: Sendable {
     guard rules.hasKubectlShortcut, text.hasPrefix("k "), candidate(equalTo: Phrase(text)) == nil,
       quotedAnswer(in: text) == nil
     else { return text }
-    let verbs: [String] = Console.shell.command("kubectl")?.words(after: []) ?? []
+    let verbs: [String] = kubectlVerbs()
     let isCall: Bool = text.split(separator: " ").contains { verbs.contains(String($0)) }
     return isCall ? "kubectl" + text.dropFirst() : text
   }

@@ -56,7 +56,7 @@ package struct CardDecoder {
   }
 
   private func content(_ entry: Entry) throws(LessonProblem) -> QuestionCard.Content {
-    let form = try entry.required("form").choice(Question.Form.self)
+    let form = try entry.required("form").choice(AnswerForm.self)
     switch form {
     case .number: return .numbers(try patterns(entry))
     case .word: return .words(try patterns(entry))

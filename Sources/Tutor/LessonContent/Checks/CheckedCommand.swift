@@ -11,23 +11,3 @@ package struct CheckedCommand {
     (self.text, self.isCounted, self.sought) = (text, isCounted, sought)
   }
 }
-
-extension Question.Truth {
-  package var commands: [CheckedCommand] {
-    switch self {
-    case .count(let line): [CheckedCommand(text: line.forCounting, isCounted: true)]
-    case .words(let line): [CheckedCommand(text: line, isCounted: true)]
-    case .output(let line): [CheckedCommand(text: line)]
-    case .choices(let choices): choices.flatMap(\.checks).flatMap(\.commands)
-    case .roads(_, let goal): goal.flatMap(\.commands)
-    case .order(let items):
-      items.compactMap { item -> CheckedCommand? in
-        guard case .line(_, let command) = item.moment else { return nil }
-        return CheckedCommand(text: command)
-      }
-    case .known: []
-    }
-  }
-
-  package var isComputed: Bool { if case .known = self { false } else { true } }
-}

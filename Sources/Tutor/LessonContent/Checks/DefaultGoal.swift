@@ -30,6 +30,6 @@ enum DefaultGoal {
   }
 
   static func isShowable(_ text: String) -> Bool {
-    (1...60).contains(text.count) && !text.contains("\n") && Goal.isReadable(text)
+    (1...60).contains(text.count) && !text.contains("\n") && text.isReadableAsGoal
   }
 }

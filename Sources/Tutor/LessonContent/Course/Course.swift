@@ -3,25 +3,13 @@ import Tree
 
 /// The lessons in their order; some are still to come.
 package final class Course: Sendable {
-  package struct Item: Sendable {
-    package let id: String
-    package let folder: String
-    package let title: Text
-    package let isPresent: Bool
-    /// True for a lesson of the short track that everyone should take first.
-    package var isCore: Bool = false
-    /// The heading that the course page lists it under, if it is not on the core track.
-    package var group: Text?
-    /// False if `check` could not read the lesson's ID and made one up.
-    package var hasID: Bool = true
-  }
-
   package typealias Outline = (
-    needs: [Item], minutes: Int?, summary: Text?, parts: [LessonPart], subjects: LessonSubjects
+    needs: [CourseItem], minutes: Int?, summary: Text?, parts: [LessonPart],
+    subjects: LessonSubjects
   )
 
   package let title: Text
-  package let items: [Item]
+  package let items: [CourseItem]
   /// The first is the default.
   package let tracks: [Track]
   /// True for lesson folders without a `course.yaml`.
@@ -43,9 +31,9 @@ package final class Course: Sendable {
     _ = (try root.release(), try root["hostedDNS"]?.flag(), try root["guards"]?.flag())
     _ = try root["unusedFiles"]?.lines()
     title = try root.required("title").bothLanguages()
-    var items: [Item] = []
+    var items: [CourseItem] = []
     for entry in try root.required("lessons").list() {
-      let item = try Item(entry)
+      let item = try CourseItem(entry)
       if items.contains(where: { $0.id == item.id || $0.folder == item.folder }) {
         try entry.report("\(item.id): duplicate lesson ID or folder")
       }
@@ -55,8 +43,8 @@ package final class Course: Sendable {
     tracks = try Track.list(root["tracks"], among: items)
   }
 
-  private static func standaloneItems(_ files: LessonFiles) throws(LessonProblem) -> [Item] {
-    var items: [Item] = []
+  private static func standaloneItems(_ files: LessonFiles) throws(LessonProblem) -> [CourseItem] {
+    var items: [CourseItem] = []
     for (number, folder) in zip(1..., files.standaloneFolders) {
       if let scenario = files.scenarios[folder] {
         items.append(scenario)
@@ -70,22 +58,23 @@ package final class Course: Sendable {
       }
       guard let (entry, id, title) = header, files.log?.hasProblem(in: entry) != true else {
         let id: String = files.standaloneFolders.count == 1 ? "lesson" : "lesson-\(number)"
-        items.append(Item(id: id, folder: folder, title: .none, isPresent: true, hasID: false))
+        items.append(
+          CourseItem(id: id, folder: folder, title: .none, isPresent: true, hasID: false))
         continue
       }
       if let other = items.first(where: { $0.id == id }) {
         throw entry.problem(
           "duplicate lesson ID \(id), also used by \(files.location(of: other.folder))")
       }
-      items.append(Item(id: id, folder: folder, title: title, isPresent: true))
+      items.append(CourseItem(id: id, folder: folder, title: title, isPresent: true))
     }
     return items
   }
 
-  package var present: [Item] { items.filter(\.isPresent) }
+  package var present: [CourseItem] { items.filter(\.isPresent) }
 
   /// A lesson by its id, its number, its folder, or the beginning of one of them that fits no other.
-  package func find(_ text: String) -> Item? {
+  package func find(_ text: String) -> CourseItem? {
     if let exact = items.first(where: { $0.id == text }) { return exact }
     if let exact = items.first(where: { $0.folder == text }) { return exact }
     if let number = Int(text) {
@@ -106,17 +95,20 @@ package final class Course: Sendable {
 
   /// The lesson to take next: one that is not passed, from the track while it has any.
   /// Lessons before the first passed one were skipped on purpose, so they come last.
-  package func next(on track: Track, passed: [String], excluding current: String? = nil) -> Item? {
-    let isOpen = { (item: Item) in !passed.contains(item.id) && item.id != current }
-    let path: [Item] = track.lessons.contains(where: isOpen) ? track.lessons : lessons(off: track)
+  package func next(on track: Track, passed: [String], excluding current: String? = nil)
+    -> CourseItem?
+  {
+    let isOpen = { (item: CourseItem) in !passed.contains(item.id) && item.id != current }
+    let path: [CourseItem] =
+      track.lessons.contains(where: isOpen) ? track.lessons : lessons(off: track)
     let first: Int = path.firstIndex { passed.contains($0.id) } ?? 0
     return path[first...].first(where: isOpen) ?? path.first(where: isOpen)
   }
 
-  package func lessons(off track: Track) -> [Item] { present.filter { !track.has($0.id) } }
+  package func lessons(off track: Track) -> [CourseItem] { present.filter { !track.has($0.id) } }
 
   /// What lists show from an item's `lesson.yaml`, without loading its steps; nothing if that file is broken.
-  package func outline(of item: Item) -> Outline {
+  package func outline(of item: CourseItem) -> Outline {
     let root: Entry? = try? DataFile(item.folder + "/lesson.yaml", in: files).root
     let ids: [String]? = try? root?["needs"]?.lines()
     let parts: [LessonPart]? = root.flatMap { try? LessonPart.list(in: $0) }
@@ -126,7 +118,7 @@ package final class Course: Sendable {
     )
   }
 
-  package func lesson(_ item: Item, _ files: LessonFiles) throws(LessonProblem) -> Lesson {
+  package func lesson(_ item: CourseItem, _ files: LessonFiles) throws(LessonProblem) -> Lesson {
     let lesson = try Lesson(folder: item.folder, in: files)
     if lesson.id != item.id, item.hasID {
       try lesson.definition.required("id").report(
@@ -136,7 +128,7 @@ package final class Course: Sendable {
   }
 }
 
-extension Course.Item {
+extension CourseItem {
   fileprivate init(_ entry: Entry) throws(LessonProblem) {
     try entry.only("id", "folder", "title", "present", "core", "group")
     id = try entry.required("id").identifier()

@@ -54,7 +54,7 @@ package struct CourseList: Sendable {
   }
 
   package func text(_ language: Language, columns: Int) -> String {
-    let sections: [(title: Text, items: [Course.Item])] = [
+    let sections: [(title: Text, items: [CourseItem])] = [
       (track.title, track.lessons),
       (track.lessons.isEmpty ? course.title : track.titleOfOthers, course.lessons(off: track)),
     ]
@@ -70,7 +70,7 @@ package struct CourseList: Sendable {
     return text
   }
 
-  private func row(_ item: Course.Item, _ language: Language, columns: Int) -> String {
+  private func row(_ item: CourseItem, _ language: Language, columns: Int) -> String {
     let width = course.present.map(\.id.displayWidth).max() ?? 0
     let outline: Course.Outline = course.outline(of: item)
     let length: String = outline.minutes.map { Text(minutes: $0)[language] } ?? ""

@@ -8,7 +8,7 @@ package struct Track: Sendable {
   package let id: String
   package let title: Text
   /// The lessons that are available.
-  package let lessons: [Course.Item]
+  package let lessons: [CourseItem]
   package var goal: Goal?
   /// The list of lessons in `course.yaml`; nil for the track of the core lessons.
   package var definition: Entry?
@@ -21,12 +21,12 @@ package struct Track: Sendable {
   package func has(_ lesson: String) -> Bool { lessons.contains { $0.id == lesson } }
   package var goalCommand: String { goal == .exam ? "exam --topic \(id)" : "interview" }
 
-  static func list(_ list: Entry?, among items: [Course.Item]) throws(LessonProblem) -> [Track] {
+  static func list(_ list: Entry?, among items: [CourseItem]) throws(LessonProblem) -> [Track] {
     var ids: Set<String> = []
     return try (list?.list() ?? []).mapping { entry throws(LessonProblem) in
       let id: String = try entry.only("id", "title", "lessons", "goal").required("id").identifier()
       if !ids.insert(id).inserted { try entry.report("duplicate track \(id)") }
-      var lessons: [Course.Item] = entry["lessons"] == nil ? items.filter(\.isCore) : []
+      var lessons: [CourseItem] = entry["lessons"] == nil ? items.filter(\.isCore) : []
       for name in try entry["lessons"]?.lines() ?? [] {
         let isNew: Bool = items.map(\.id).contains(name) && !lessons.map(\.id).contains(name)
         if !isNew { try entry["lessons"]?.report("unknown or repeated lesson \(name)") }

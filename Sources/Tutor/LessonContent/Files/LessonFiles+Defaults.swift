@@ -2,6 +2,9 @@ import Cluster
 import Tree
 
 extension LessonFiles {
+  /// The release of worlds that name none.
+  var release: Release { releaseName.flatMap(Release.init(named:)) ?? .usual }
+
   /// The parsed `course.yaml`. `Course` reports the problems in that file.
   private var courseRoot: Entry? {
     guard standaloneFolders.isEmpty, let text = try? text("course.yaml") else { return nil }
@@ -12,7 +15,7 @@ extension LessonFiles {
   func inheritingDefaults(of root: Entry) throws(LessonProblem) -> LessonFiles {
     var files: LessonFiles = self
     let course: Entry? = courseRoot
-    files.release = try root.release() ?? (try? course?.release()) ?? .usual
+    files.releaseName = try (root.release() ?? (try? course?.release()))?.name
     files.hostedDNS = try root["hostedDNS"]?.flag() ?? (course?.value["hostedDNS"] == true)
     files.isGuarded = try root["guards"]?.flag() ?? (course?.value["guards"] == true)
     return files

@@ -15,7 +15,7 @@ package struct LessonFiles: Sendable {
   /// The read policy's filter for a folder that a world uses. Archived revisions and replays have none.
   package var folderFilter: (@Sendable (_ folder: String) -> WorldFolder.Filter)?
   /// The scenarios among `standaloneFolders`, whose `lesson.yaml` and `en.md` are generated.
-  package var scenarios: [String: Course.Item] = [:]
+  package var scenarios: [String: CourseItem] = [:]
   /// What the search for lessons and scenarios left out.
   package var discoveryWarnings: [LessonProblem] = []
   /// Why a generated file is missing.
@@ -26,12 +26,12 @@ package struct LessonFiles: Sendable {
   package var isStrict: Bool
   /// True for the course that ships with kubestep, which is strict without being asked.
   package let isBuiltIn: Bool
-  /// Keeps the worlds of these files once they are built; nil where each is needed only once.
-  package var worldCache: WorldCache?
+  /// Keeps what is built from these files, such as worlds; nil where each is needed only once.
+  package var cache: (any Sendable)?
   /// Takes the problems in these files; without it, the first one is thrown.
   package var log: ProblemLog?
-  /// The release of worlds that name none, from the enclosing `lesson.yaml`, `practice.yaml` or `course.yaml`.
-  var release: Release = .usual
+  /// The Kubernetes release of worlds that name none, from the enclosing `lesson.yaml`, `practice.yaml` or `course.yaml`.
+  var releaseName: String?
   /// True if worlds without CoreDNS get hosted DNS, from the same files.
   var hostedDNS: Bool = false
   /// True if tasks have the shared guards, from the same files.

@@ -11,20 +11,6 @@ extension Goal {
     }
     return block
   }
-
-  /// False for text with JSONPath, a regular expression or a pipe.
-  package static func isReadable(_ text: String) -> Bool {
-    let signs: [String] = [
-      "|", "\\", "^", "{.", "[?(", "[*]", "].", ".*", ".+", "(?", "[0-9]", "[a-z]", "$'",
-      "jsonpath=",
-    ]
-    let roots: [String] = [".spec", ".status", ".metadata", ".data", ".items"]
-    let words: [Substring] = text.split {
-      !$0.isASCII || !($0.isLetter || $0.isNumber || $0 == ".")
-    }
-    return !signs.contains { text.contains($0) }
-      && !words.contains { word in roots.contains { word == $0 || word.hasPrefix($0 + ".") } }
-  }
 }
 
 extension [Goal] {

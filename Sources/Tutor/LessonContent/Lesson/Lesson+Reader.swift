@@ -10,13 +10,13 @@ extension Lesson {
   }
 
   package func reader(
-    _ form: Question.Form, at step: Step, _ pause: Walk.Pause?, in language: Language
+    _ form: AnswerForm, at step: Step, _ pause: Walk.Pause?, in language: Language
   )
     -> AnswerReader
   {
     let choices: [(letter: String, wording: String)] = questionBlocks(at: step, pause, in: language)
       .choices
-    var reader = AnswerReader(
+    var reader = AnswerReader.atPrompt(
       form, letters: choices.map(\.letter), wordings: choices.map(\.wording))
     for case .choice(let letter, let parts) in questionBlocks(at: step, pause, in: language).map(
       \.content) where parts.isCodeExpression

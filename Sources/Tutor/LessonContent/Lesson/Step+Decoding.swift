@@ -109,14 +109,14 @@ extension Question {
     let answer = try entry.required("answer")
     wrong =
       try entry["wrong"]?.list().mapping { item throws(LessonProblem) in try item.word() } ?? []
-    form = try entry.required("form").choice(Form.self)
+    form = try entry.required("form").choice(AnswerForm.self)
     truth = try Truth(answer, form)
     if case .choices(let choices) = truth { options = choices.count }
   }
 }
 
 extension Question.Truth {
-  init(_ entry: Entry, _ form: Question.Form) throws(LessonProblem) {
+  init(_ entry: Entry, _ form: AnswerForm) throws(LessonProblem) {
     guard entry.value.object != nil else {
       let parts: [Entry] = entry.value.array == nil ? [entry] : entry.items
       let words: [String] = try parts.mapping { part throws(LessonProblem) in try part.word() }

@@ -39,7 +39,7 @@ package struct FollowUp: Sendable {
   package var rightLetter: String { AnswerReader.letter(at: order.firstIndex(of: 0) ?? 0) }
 
   package func reader(in language: Language) -> AnswerReader {
-    var reader = AnswerReader(
+    var reader = AnswerReader.atPrompt(
       .choice, letters: order.indices.map(AnswerReader.letter),
       wordings: choices.map { $0.inlines(in: language).map(\.words).joined() })
     reader.prompts = Language.allCases.map(ask.spoken)

@@ -43,7 +43,7 @@ extension QuizQuestion {
       (options, reasons, places, stated) = ([], [], [], [])
       return
     }
-    let form = try entry.required("form").choice(Question.Form.self)
+    let form = try entry.required("form").choice(AnswerForm.self)
     let truth = try letters.truth(entry, form)
     (options, reasons, places) = (letters.options, letters.reasons, letters.places)
     stated = letters.stated
@@ -69,8 +69,7 @@ private struct Letters {
 
   init(random: Random) { self.random = random }
 
-  mutating func truth(_ entry: Entry, _ form: Question.Form) throws(LessonProblem) -> Question.Truth
-  {
+  mutating func truth(_ entry: Entry, _ form: AnswerForm) throws(LessonProblem) -> Question.Truth {
     switch form {
     case .number, .word, .list:
       let answer = try entry.required("answer")

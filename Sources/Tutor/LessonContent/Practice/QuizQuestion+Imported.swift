@@ -1,7 +1,7 @@
 extension QuizQuestion {
   /// A question with `grading: moodle`: its texts are literal, and an `AnswerKey` grades it.
   init(_ card: QuestionCard, from entry: Entry, _ template: Template, seed: UInt64) {
-    let form: Question.Form
+    let form: AnswerForm
     var (offered, items): ([FormattedText], [FormattedText]) = ([], [])
     switch card.content {
     case .choices(let choices, let isSingle):

@@ -49,7 +49,7 @@ extension Question {
 
   /// Reads what a learner can answer here.
   var reader: AnswerReader {
-    AnswerReader(
+    AnswerReader.atPrompt(
       form, letters: (0..<options).map(AnswerReader.letter), places: places)
   }
 
@@ -109,17 +109,13 @@ extension Check.Scene {
   }
 }
 
-extension Console {
-  /// Runs lines one after the other; files of the disk are out of reach.
-  package mutating func type(_ lines: [String]) {
-    for line in lines { _ = run(line) { Console.noDisk($0) } }
-  }
-
-  /// The answer to whoever asks for a file of the disk.
-  package static func noDisk(_ path: String) -> (text: String?, problem: String) {
-    if DocsRequest(request: path) != nil {
-      return (nil, "docs: not available to a lesson's own commands and checks")
-    }
-    return (nil, "error: the path \"\(path)\" does not exist")
+extension AnswerReader {
+  /// A reader that knows the simulated kubectl's commands.
+  static func atPrompt(
+    _ form: AnswerForm, letters: [String], places: Int = 0, wordings: [String] = []
+  ) -> AnswerReader {
+    var reader = AnswerReader(form, letters: letters, places: places, wordings: wordings)
+    reader.kubectlVerbs = { Console.shell.command("kubectl")?.words(after: []) ?? [] }
+    return reader
   }
 }

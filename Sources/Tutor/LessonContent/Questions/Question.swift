@@ -2,18 +2,6 @@ import Console
 
 /// A question whose answer the model knows.
 package struct Question: Sendable {
-  package enum Form: String, Sendable, CaseIterable {
-    case number, word, list
-    /// One letter.
-    case choice
-    /// Several letters, in any order.
-    case choices
-    /// All letters, in their order.
-    case order
-    /// A letter for each number.
-    case match
-  }
-
   /// Where the right answer comes from, after the experiment.
   package enum Truth: Sendable {
     /// How many lines a command prints.
@@ -39,7 +27,7 @@ package struct Question: Sendable {
     case line([String], of: String)
   }
 
-  package let form: Form
+  package let form: AnswerForm
   /// The commands that reveal the answer.
   package let experiment: [String]
   package let truth: Truth
@@ -53,4 +41,24 @@ package struct Question: Sendable {
   package var synonyms: [String] = []
   /// Grades an imported question by Moodle's rules.
   package var key: AnswerKey?
+}
+
+extension Question.Truth {
+  package var commands: [CheckedCommand] {
+    switch self {
+    case .count(let line): [CheckedCommand(text: line.forCounting, isCounted: true)]
+    case .words(let line): [CheckedCommand(text: line, isCounted: true)]
+    case .output(let line): [CheckedCommand(text: line)]
+    case .choices(let choices): choices.flatMap(\.checks).flatMap(\.commands)
+    case .roads(_, let goal): goal.flatMap(\.commands)
+    case .order(let items):
+      items.compactMap { item -> CheckedCommand? in
+        guard case .line(_, let command) = item.moment else { return nil }
+        return CheckedCommand(text: command)
+      }
+    case .known: []
+    }
+  }
+
+  package var isComputed: Bool { if case .known = self { false } else { true } }
 }

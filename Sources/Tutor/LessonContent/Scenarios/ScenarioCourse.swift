@@ -7,7 +7,7 @@ import Tree
 package struct ScenarioCourse {
   private static let (deepest, mostFolders): (Int, Int) = (4, 5_000)
 
-  package private(set) var items: [Course.Item] = []
+  package private(set) var items: [CourseItem] = []
   package private(set) var warnings: [LessonProblem] = []
   private let files: LessonFiles
   private let name: String
@@ -71,7 +71,7 @@ package struct ScenarioCourse {
       [last, folder].map(Lesson.id).first { !ids.contains($0) } ?? Lesson.id(forName: folder + "…")
     ids.insert(id)
     items.append(
-      Course.Item(
+      CourseItem(
         id: id, folder: folder, title: Text(title ?? id, title ?? id), isPresent: true,
         group: group.map { Text($0, $0) }))
   }

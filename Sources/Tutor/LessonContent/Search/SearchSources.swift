@@ -102,7 +102,7 @@ struct SearchSources {
 
   /// The paragraphs that every learner reads. Hints, questions, and whatever follows an answer or a
   /// solved task are never indexed.
-  func steps(of item: Course.Item) -> [SearchEntry] {
+  func steps(of item: CourseItem) -> [SearchEntry] {
     var file: [Line]?
     for language in [language] + Language.allCases where file == nil {
       file = lines(of: "\(item.folder)/\(language.rawValue).md")
@@ -146,7 +146,7 @@ struct SearchSources {
   }
 
   /// The questions with their sample answers.
-  func interview(of item: Course.Item) -> [SearchEntry] {
+  func interview(of item: CourseItem) -> [SearchEntry] {
     (yaml(at: item.folder + "/interview.yaml")?["questions"]?.array ?? []).flatMap { question in
       let link = StudyLink(
         lesson: question["lesson"]?.string ?? item.id, step: question["step"]?.string)
@@ -193,7 +193,7 @@ struct SearchSources {
 
 extension Course {
   /// The text of a lesson that a question can be answered with.
-  package func searchedParagraphs(of item: Item, in language: Language)
+  package func searchedParagraphs(of item: CourseItem, in language: Language)
     -> [(step: String, text: String)]
   {
     SearchSources(course: self, language: language).steps(of: item)

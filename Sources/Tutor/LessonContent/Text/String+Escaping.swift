@@ -25,11 +25,18 @@ extension String {
       case "&": result += "&amp;"
       case "<": result += "&lt;"
       case "\\", "`", "*": result += "\\\(character)"
-      case "_" where result.utf8.last?.isASCIIAlphanumeric != true, "#" where result.isEmpty:
+      case "_" where result.unicodeScalars.last?.isASCIIAlphanumeric != true,
+        "#" where result.isEmpty:
         result += "\\\(character)"
       default: result.append(character)
       }
     }
     return result
+  }
+}
+
+extension Unicode.Scalar {
+  fileprivate var isASCIIAlphanumeric: Bool {
+    isASCII && (properties.isAlphabetic || properties.numericType != nil)
   }
 }

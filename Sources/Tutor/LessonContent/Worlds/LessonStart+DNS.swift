@@ -47,8 +47,3 @@ extension LessonStart {
     return labels.count == 1 || labels.contains("svc") || labels.last == "default"
   }
 }
-
-extension String {
-  /// The host of a URL or of `HOST:PORT`.
-  package var requestHost: String { URLParts(self).host }
-}

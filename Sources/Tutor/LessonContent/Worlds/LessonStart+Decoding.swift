@@ -58,7 +58,7 @@ extension LessonStart {
     try readObjects(entry, folder: folder, files, isLenient: hasOwnBase)
     if entry["commands"] != nil { try entry["lines"]?.report("use either commands or lines") }
     lines += try (entry["commands"] ?? entry["lines"])?.lines() ?? []
-    guard let cache = files.worldCache else { return }
+    guard let cache = files.cache as? WorldCache else { return }
 
     let namesFiles: Bool =
       ["files", "objects", "urls"].contains { entry[$0] != nil } || !images.isEmpty

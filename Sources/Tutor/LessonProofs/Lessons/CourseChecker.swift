@@ -20,9 +20,9 @@ package struct CourseChecker: Sendable {
     self.options = options
   }
 
-  package func proof(of item: Course.Item) -> CheckReport {
+  package func proof(of item: CourseItem) -> CheckReport {
     var files = files.collectingProblems
-    files.worldCache = WorldCache()
+    files.cache = WorldCache()
     var proof = CheckReport(subject: item.id)
     if let lesson = try? files.recovering({ () throws(LessonProblem) in
       try course.lesson(item, files)

@@ -17,7 +17,7 @@ extension LessonProof {
         "\(step.id): this check has no goal; write {goal: TEXT, when: [CHECKS]}")
     }
     for language in Language.allCases {
-      if !Goal.isReadable(text[language]) {
+      if !text[language].isReadableAsGoal {
         fail(
           as: .style, goal.line,
           "\(step.id): write the goal in words, without JSONPath, regular expressions or pipes")

@@ -20,7 +20,7 @@ extension PracticeProof {
         var console: Console = start
         console.type(fault.solution)
         let share: Int = task.assignment.share(of: task.assignment.lastingMarks(in: console))
-        if share >= Exam.mark * 10 {
+        if share >= PracticeDefaults.examPassMark * 10 {
           fail(template, "repairing only \(fault.id) earns \(share / 10)%")
         }
         guard place == 0 else { continue }

@@ -23,7 +23,7 @@ package struct PracticeProof: Sendable {
     options: ProofOptions = ProofOptions()
   ) -> CheckReport {
     var files = files.collectingProblems
-    files.worldCache = WorldCache()
+    files.cache = WorldCache()
     do throws(LessonProblem) {
       var work = try PracticeProof(
         practice: Practice(files), course: Course(files.collectingProblems),

@@ -5,14 +5,14 @@ import Typography
 
 /// How an answer was marked. Web pages also show it on the question's options.
 package struct Verdict: Hashable, Sendable {
-  package let form: Question.Form
+  package let form: AnswerForm
   /// Nil if the question was skipped.
   package let given: [String]?
   /// Empty while the learner has another try.
   package let right: [String]
   package let isRight: Bool
 
-  package init(form: Question.Form, given: [String]?, right: [String], isRight: Bool) {
+  package init(form: AnswerForm, given: [String]?, right: [String], isRight: Bool) {
     self.form = form
     self.given = given
     self.right = right

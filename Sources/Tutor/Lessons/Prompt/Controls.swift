@@ -41,7 +41,7 @@ package struct Controls: Sendable {
 
   package var actions: [Action] = []
   /// The open question, if it is answered with letters.
-  package var choices: (form: Question.Form, letters: [String])?
+  package var choices: (form: AnswerForm, letters: [String])?
   /// What `done` would list.
   package var checklist: [(parts: [Inline], isMet: Bool)] = []
   package var tasks: [TaskRow] = []

@@ -114,7 +114,7 @@ extension Walkthrough {
   private var passed: [String] { settings.completed + (hasPassed ? [lesson.id] : []) }
 
   /// The lesson that the ending offers.
-  var nextLesson: Course.Item? {
+  var nextLesson: CourseItem? {
     course.flatMap { $0.next(on: $0.track(settings.track), passed: passed, excluding: lesson.id) }
   }
 

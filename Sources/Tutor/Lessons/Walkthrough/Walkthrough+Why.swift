@@ -104,7 +104,7 @@ extension Difference.Subject {
       return ["kubectl describe " + parts.reversed().joined(separator: " -n ")]
     case .objects(let selection):
       return ["kubectl get " + selection.kind + (selection.namespace == "default" ? "" : " -A")]
-    case .command(let line) where Goal.isReadable(line) && !line.contains(where: ";&$".contains):
+    case .command(let line) where line.isReadableAsGoal && !line.contains(where: ";&$".contains):
       let words: [Substring] = line.split(separator: " ")
       let isPing: Bool = words.count > 3 && words[0] == "on" && words[2] == "ping"
       return [line] + (isPing ? ["trace --list \(words[1]) \(words[words.count - 1])"] : [])

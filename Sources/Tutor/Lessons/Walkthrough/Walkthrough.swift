@@ -5,6 +5,7 @@ import Files
 import LessonContent
 import Messages
 import Resources
+import Simulation
 
 /// A request that only the program driving a lesson can carry out.
 package enum Handover: Hashable, Sendable {

@@ -2,20 +2,9 @@ import Hashing
 import LessonContent
 import Tree
 
-/// Each learner's seed and questions. The grader computes both again, possibly in a later release,
+/// Each learner's questions. The grader draws them again, possibly in a later release,
 /// so these functions are part of the file format.
 extension AssignmentFile {
-  /// A learner ID without differences of case, width or surrounding spaces.
-  package static func normalized(learner: String) -> String {
-    learner.narrowed.trimmed.lowercased()
-  }
-
-  /// - Parameter attempt: the number that the transcript records, if its attempt has its own seed.
-  package func seed(for learner: String, attempt: Int = 1) -> UInt64 {
-    let text = id + "\n" + Self.normalized(learner: learner) + (attempt > 1 ? "\n\(attempt)" : "")
-    return SHA256.bytes(of: Array(text.utf8)).prefix(6).reduce(0) { $0 << 8 | UInt64($1) }
-  }
-
   /// The IDs of a learner's questions or tasks, taken from each topic in turn.
   package func draw(from practice: Practice, seed: UInt64) throws(LessonProblem) -> [String] {
     let (pools, count) = try pools(in: practice, seed: seed)

@@ -17,7 +17,7 @@ package struct AssignmentFile: Sendable {
         case .exam(topics, tasks, let after) = self
       else { return self == old }
       // The default may be lower, if few tasks match the topics.
-      return after == before || after ?? 0 >= before ?? tasks * Exam.minutesPerTask
+      return after == before || after ?? 0 >= before ?? tasks * PracticeDefaults.minutesPerTask
     }
   }
 
@@ -75,12 +75,12 @@ package struct AssignmentFile: Sendable {
       try entry.only("topics", "count", "folder")
       work = .quiz(
         topics: try entry["topics"]?.words() ?? [],
-        count: try entry["count"]?.integer(in: 1...1_000) ?? Quiz.defaultCount)
+        count: try entry["count"]?.integer(in: 1...1_000) ?? PracticeDefaults.questionCount)
     default:
       try entry.only("topics", "tasks", "minutes", "folder")
       work = .exam(
         topics: try entry["topics"]?.words() ?? [],
-        tasks: try entry["tasks"]?.integer(in: 1...100) ?? Exam.defaultTaskCount,
+        tasks: try entry["tasks"]?.integer(in: 1...100) ?? PracticeDefaults.taskCount,
         minutes: try entry["minutes"]?.integer(in: 1...1_440))
     }
     passMark = try root["pass"].mapping(Self.passMark) ?? .standard(for: modes[0])
@@ -208,7 +208,7 @@ extension Entry {
 extension PassMark {
   /// The default for a lesson, quiz, interview or exam.
   package static func standard(for mode: String) -> PassMark {
-    mode == "exam" ? PassMark(percent: Exam.mark) : .lesson
+    mode == "exam" ? PassMark(percent: PracticeDefaults.examPassMark) : .lesson
   }
 
   /// Reads `75` or `75%`.

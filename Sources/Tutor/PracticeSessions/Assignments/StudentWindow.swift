@@ -1,24 +1,4 @@
-/// The times of one attempt, in Unix seconds.
-package struct AttemptClock: Hashable, Sendable {
-  package var start: Int64
-  package var lastInput: Int64
-  /// An exam's time limit, as recorded.
-  package var minutes: Int?
-  /// The number of an exam's tasks.
-  package var tasks: Int
-  package var isFinished: Bool
-
-  package init(
-    start: Int64 = 0, lastInput: Int64 = 0, minutes: Int? = nil, tasks: Int = 0,
-    isFinished: Bool = false
-  ) {
-    self.start = start
-    self.lastInput = lastInput
-    self.minutes = minutes
-    self.tasks = tasks
-    self.isFinished = isFinished
-  }
-}
+import Console
 
 /// When, for how long and how often one student can work on an assignment.
 ///
@@ -43,7 +23,9 @@ package struct StudentWindow: Sendable {
     var extra: Int = granted.compactMap(\.extraMinutes).reduce(0, +)
     var days: Int = 0
     if case .exam(_, let tasks, let minutes) = file.work {
-      extra += ((minutes ?? tasks * Exam.minutesPerTask) * (standing?.extraTime ?? 0) + 99) / 100
+      extra +=
+        ((minutes ?? tasks * PracticeDefaults.minutesPerTask) * (standing?.extraTime ?? 0) + 99)
+        / 100
     } else {
       days = standing?.extraDays ?? 0
     }
@@ -92,7 +74,8 @@ package struct StudentWindow: Sendable {
   /// - Parameter count: the number of tasks that were drawn, if it is known.
   package func minutes(forTasks count: Int? = nil) -> Int? {
     guard case .exam(_, let tasks, let minutes) = work else { return nil }
-    return max(minutes ?? (count ?? tasks) * Exam.minutesPerTask, totalMinutes) + extraMinutes
+    return max(minutes ?? (count ?? tasks) * PracticeDefaults.minutesPerTask, totalMinutes)
+      + extraMinutes
   }
 
   /// The time limit that an attempt is granted, counted from its start.

@@ -21,16 +21,10 @@ package struct Exam: StagedSession {
     package var share: Int { judgment.map(task.assignment.share) ?? 0 }
   }
 
-  /// The pass mark in percent, as at the CKA.
-  package static let mark = 66
-  /// The minutes for a task where no time is given.
-  package static let minutesPerTask = 7
-  package static let defaultTaskCount: Int = 16
-
   package let tasks: [ExamTask]
   package let seed: UInt64
   package private(set) var minutes: Int
-  package var passMark = PassMark(percent: Exam.mark)
+  package var passMark = PassMark(percent: PracticeDefaults.examPassMark)
   /// The lessons' titles, and which of them are there: where to go on from the report.
   package let course: Course?
   package var stage: PracticeContext

@@ -11,8 +11,6 @@ import Typography
 package struct Quiz: StagedSession {
   enum Phase: Hashable, Sendable { case asking, over, complete }
 
-  package static let defaultCount: Int = 10
-
   /// The result of a question.
   package struct Result: Hashable, Sendable {
     package let id: String

@@ -13,7 +13,7 @@ struct CommandWords {
     for bytes in Array(text.utf8.prefix(800)).split(whereSeparator: Self.isSeparator) {
       var word = Substring(decoding: bytes, as: UTF8.self)
       if word.last == "." { word.removeLast() }
-      word = Self.synonyms[word] ?? GeneratedNames.shape(of: word)?[...] ?? word
+      word = Self.synonyms[word] ?? NameShape.of(word)?[...] ?? word
       if word.count > 3, word.last == "s" { word.removeLast() }
       if !word.isEmpty, word != "http", word != "sudo" { words.insert(word) }
     }

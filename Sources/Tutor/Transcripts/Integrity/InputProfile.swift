@@ -83,7 +83,7 @@ package struct InputProfile: Hashable, Sendable {
     if words.first == "k" { words[0] = "kubectl" }
     words = words.flatMap { $0.hasPrefix("--") ? $0.split(separator: "=", maxSplits: 1) : [$0] }
       .map { word in
-        GeneratedNames.shape(of: word).flatMap { $0.contains("-*") ? $0[...] : nil } ?? word
+        NameShape.of(word).flatMap { $0.contains("-*") ? $0[...] : nil } ?? word
       }
     return String(words.joined(separator: " ").prefix(limit))
   }

@@ -1,3 +1,4 @@
+import Console
 import PracticeSessions
 
 /// Which attempts count yet, and whether the grade has to wait for more work.

@@ -37,7 +37,7 @@ struct GeneratedNames: Sendable {
 
   /// The words of an input that look like generated names of objects.
   static func objectNames(in line: String) -> [Substring] {
-    words(in: line[...]).prefix(20).filter { shape(of: $0)?.hasSuffix("-*") == true }
+    words(in: line[...]).prefix(20).filter { NameShape.of($0)?.hasSuffix("-*") == true }
   }
 
   /// Pairs the names in an input that were never on the screen because Tab completed them.
@@ -90,7 +90,7 @@ struct GeneratedNames: Sendable {
 
   private static func occurrences(in screen: String) -> [Occurrence] {
     screen.split(whereSeparator: \.isNewline).flatMap { row -> [Occurrence] in
-      let words = words(in: row).map { (text: $0, shape: shape(of: $0)) }
+      let words = words(in: row).map { (text: $0, shape: NameShape.of($0)) }
       // Ages and counts begin with a digit and may differ.
       let masked = words.prefix(20).map {
         $0.shape ?? ($0.text.first?.isNumber == true ? "0" : String($0.text.prefix(64)))
@@ -104,23 +104,5 @@ struct GeneratedNames: Sendable {
   private static func words(in text: Substring) -> [Substring] {
     text.split { !($0.isASCII && ($0.isLetter || $0.isNumber || "-._".contains($0))) }
       .map { $0.last == "." || $0.last == "-" ? $0.dropLast() : $0 }
-  }
-
-  static func shape(of word: Substring) -> String? {
-    guard word.utf8.count >= 5 else { return nil }
-    if IPv4Address(parsing: word) != nil { return "ip" }
-    if let port = Int(word), (30_000...32_767).contains(port) { return "node port" }
-    if word.count >= 12, word.allSatisfy(\.isHexDigit) { return "#\(word.count)" }
-    if word.split(separator: "_").count == 2, word.allSatisfy({ $0.isLowercase || $0 == "_" }) {
-      return "container_name"
-    }
-    let segments = word.split(separator: "-", omittingEmptySubsequences: false)
-    // Kubernetes draws suffixes and template hashes from this alphabet.
-    let isGenerated = { (segment: Substring) in
-      (5...10).contains(segment.count) && segment.allSatisfy("bcdfghjklmnpqrstvwxz2456789".contains)
-    }
-    guard segments.dropFirst().contains(where: isGenerated) || word.count > 7 && isGenerated(word)
-    else { return nil }
-    return segments.map { isGenerated($0) ? "*" : $0 }.joined(separator: "-")
   }
 }

@@ -7,40 +7,12 @@ import Tree
 struct TypedName: Hashable, Sendable {
   let name: String
   /// Empty if no object had the name.
-  private var kind: String = ""
-  private var namespace: String = ""
+  var kind: String = ""
+  var namespace: String = ""
   /// The object's position among those whose names have the same shape, the oldest first.
-  private var index: Int = 0
+  var index: Int = 0
 
-  init(_ name: String, in api: APIServer) {
-    self.name = name
-    let namespaces: [String] = api.store.tables[Catalog.namespaces].records.map(\.name)
-    for table in api.store.tables where table.count > 0 {
-      guard let record = (namespaces + [""]).lazy.compactMap({ table[ObjectKey($0, name)] }).first
-      else { continue }
-      (kind, namespace) = (record.resource.kind, record.namespace)
-      index = siblings(in: api).firstIndex(of: name) ?? 0
-      return
-    }
-  }
-
-  /// The names that the object may have now, the likeliest first.
-  func candidates(in api: APIServer) -> [String] {
-    let names: [String] = siblings(in: api)
-    return Array(names.dropFirst(index)) + names.prefix(index)
-  }
-
-  private func siblings(in api: APIServer) -> [String] {
-    guard let table = api.types.firstIndex(where: { $0.resource.kind == kind }) else { return [] }
-    let shape: String? = GeneratedNames.shape(of: name[...])
-    var found: [(created: Int64, node: String, name: String)] = []
-    for record in api.store.tables[table].records
-    where record.namespace == namespace && GeneratedNames.shape(of: record.name[...]) == shape {
-      let node: String = (record as? Object<Pod>)?.spec.nodeName ?? ""
-      found.append((record.metadata.creationTimestamp?.unixSeconds ?? 0, node, record.name))
-    }
-    return found.sorted { $0 < $1 }.map(\.name)
-  }
+  init(name: String) { self.name = name }
 
   var tree: Value {
     [

@@ -1,6 +1,7 @@
 import Cluster
 import Files
 import Resources
+import Simulation
 import Tree
 
 /// A project's variables. Looking one up puts its statements in `.env` into the transcript, and no others.

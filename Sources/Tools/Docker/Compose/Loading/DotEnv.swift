@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Simulation
 import Tree
 
 /// Reads `.env` and `env_file` files as compose-go's dotenv package does.

@@ -123,7 +123,6 @@ package struct PhraseList: Sendable {
 }
 
 extension String {
-  package var hasHan: Bool { contains(where: \.isHan) }
   /// True for a single letter from a to z.
   var isLetterChoice: Bool { utf8.count == 1 && ("a"..."z").contains(self) }
   /// A word without the ending of a plural or of the third person, for comparison only.
@@ -152,13 +151,5 @@ extension String {
     while let last = text.last, marks.contains(last) { text.removeLast() }
     while let first = text.first, marks.contains(first) { text.removeFirst() }
     return String(text)
-  }
-}
-
-extension Character {
-  /// True for a Chinese character (not punctuation).
-  package var isHan: Bool {
-    guard let first = unicodeScalars.first else { return false }
-    return (0x3400...0x9FFF).contains(first.value) || (0x2_0000...0x3_FFFF).contains(first.value)
   }
 }

@@ -1,20 +1,11 @@
 import Console
 import LessonContent
+import Lessons
 import Simulation
 
-/// What a lesson, a quiz or an exam leads every student to type, collected during a replay.
-package struct Invitations: Sendable {
+extension Invitations {
   /// Hints are evaluated for this many inputs, so that a long transcript is not graded twice over.
   private static let diagnosedInputs: Int = 1_000
-
-  /// The commands that the content lists or quotes.
-  package private(set) var lines: Set<String> = []
-  /// The indices of answers, tutor commands, and mistakes that have a hint.
-  package private(set) var inputs: Set<Int> = []
-  /// The indices of the failed inputs that were not rejected, such as a request during an outage.
-  package private(set) var blamelessFailures: Set<Int> = []
-
-  package init() {}
 
   /// Adds the commands of a session's lesson, exam tasks or current question.
   package mutating func add(contentOf session: any Session) {
@@ -56,12 +47,6 @@ package struct Invitations: Sendable {
     } else if index < Self.diagnosedInputs, new.anticipates(line, after: old) {
       inputs.insert(index)
     }
-  }
-
-  package mutating func formUnion(_ other: Invitations) {
-    lines.formUnion(other.lines)
-    inputs.formUnion(other.inputs)
-    blamelessFailures.formUnion(other.blamelessFailures)
   }
 
   private static func isForTutor<Owner: Session>(_ line: String, in session: Owner) -> Bool {

@@ -1,0 +1,21 @@
+/// The times of one attempt, in Unix seconds.
+package struct AttemptClock: Hashable, Sendable {
+  package var start: Int64
+  package var lastInput: Int64
+  /// An exam's time limit, as recorded.
+  package var minutes: Int?
+  /// The number of an exam's tasks.
+  package var tasks: Int
+  package var isFinished: Bool
+
+  package init(
+    start: Int64 = 0, lastInput: Int64 = 0, minutes: Int? = nil, tasks: Int = 0,
+    isFinished: Bool = false
+  ) {
+    self.start = start
+    self.lastInput = lastInput
+    self.minutes = minutes
+    self.tasks = tasks
+    self.isFinished = isFinished
+  }
+}

@@ -84,6 +84,22 @@ let support: [Target] = layer(
     tests("ManifestTests", ["Manifest", "Mutations"], data: ["Fixtures"]),
   ])
 
+let engine: [Target] = layer(
+  "Engine",
+  sources: [
+    library("Scoring", ["Messages", "Tree", "Typography"]),
+    library("CourseFormat", ["Manifest", "Markdown", "Messages"]),
+    library("Answers", ["Markdown", "Scoring"], embedsData: true),
+    library("Assignments", ["CourseFormat", "Hashing", "Scoring"]),
+    library("TranscriptFormat", ["Hashing", "Scoring", "Simulation"], testable),
+    library("Grades", ["Assignments", "TranscriptFormat"], testable),
+  ],
+  tests: [
+    tests("AnswersTests", ["Answers"], data: ["Scenarios"]),
+    tests("TranscriptFormatTests", ["TranscriptFormat"]),
+    tests("GradesTests", ["Grades"]),
+  ])
+
 let host: [Target] = layer(
   "Host",
   sources: [
@@ -198,20 +214,19 @@ let tools: [Target] = layer(
 let tutor: [Target] = layer(
   "Tutor",
   sources: [
+    library("Explanations", ["Docker", "Helm"]),
     library(
-      "Explanations",
-      [
-        "Shell", "Kubectl", "Docker", "Etcdctl", "Helm", "Kubeadm", "DatabaseClients", "Typography",
-      ]),
-    library("Console", ["Explanations"], embedsData: true),
-    library("LessonContent", ["Console", "Markdown"], embedsData: true),
+      "Console", ["DatabaseClients", "Etcdctl", "Explanations", "Kubeadm", "TranscriptFormat"],
+      embedsData: true),
+    library("Judging", ["Console", "CourseFormat"]),
+    library("LessonContent", ["Answers", "Judging"]),
     library("Lessons", ["LessonContent"]),
-    library("PracticeSessions", ["Lessons"]),
+    library("PracticeSessions", ["Assignments", "Lessons"]),
     library("LessonProofs", ["PracticeSessions"]),
     .target(
-      name: "Transcripts", dependencies: ["PracticeSessions"], swiftSettings: testable,
+      name: "Replay", dependencies: ["Grades", "Lessons"], swiftSettings: testable,
       plugins: ["GeneratedSourcesPlugin"]),
-    library("Web", ["Transcripts"], testable, embedsData: true),
+    library("Web", ["Replay"], testable, embedsData: true),
     library("Platform", ["Messages"], alwaysOptimized),
     .systemLibrary(
       name: "CEvent", pkgConfig: "libevent_extra", providers: [.apt(["libevent-dev"])]),
@@ -224,25 +239,23 @@ let tutor: [Target] = layer(
     library("Terminal", ["CEditShim", "Platform", "Typography"], testable),
     library(
       "Application",
-      [
-        "Web", "LessonProofs", "Platform", "HTTPServer", "Submissions", "Terminal", "CHeap", parser,
-      ],
-      testable, embedsData: true),
+      ["CHeap", "HTTPServer", "LessonProofs", "Submissions", "Terminal", "Web", parser], testable,
+      embedsData: true),
   ],
   tests: [
     library("Scenarios", ["Console"]),
     tests("ExplanationsTests", ["Scenarios"]),
     tests("ConsoleTests", ["Scenarios"], data: ["Scenarios"]),
-    tests("LessonsTests", ["Scenarios", "LessonProofs", "Mutations"], data: ["Scenarios"]),
-    tests("TranscriptsTests", ["Transcripts"]),
-    tests("RecoveryTests", ["Transcripts", "Scenarios"]),
-    tests("WebTests", ["Web"]),
+    tests("LessonsTests", ["LessonProofs", "Mutations", "Scenarios"], data: ["Scenarios"]),
+    tests("ReplayTests", ["Replay"]),
+    tests("WebTests", ["PracticeSessions", "Web"]),
     tests("PlatformTests", ["Platform"]),
-    tests("ApplicationTests", ["Application", "Scenarios"]),
     tests("SubmissionsTests", ["Submissions"]),
     // The terminal tests drive this program on a pseudo-terminal.
     .executableTarget(name: "editor-probe", dependencies: ["Platform", "Terminal"]),
-    tests("TerminalTests", ["Platform", "Terminal", "editor-probe"], data: ["Scripts"]),
+    tests("TerminalTests", ["Terminal", "editor-probe"], data: ["Scripts"]),
+    tests("ApplicationTests", ["Application", "Scenarios"]),
+    tests("RecoveryTests", ["Replay", "Scenarios"]),
   ])
 
 let development: [Target] = layer(
@@ -250,7 +263,7 @@ let development: [Target] = layer(
   sources: [
     .plugin(name: "GeneratedSourcesPlugin", capability: .buildTool()),
     library("Oracle", ["Cluster", "Platform"]),
-    library("DevTools", ["Application", "Oracle", "Platform", parser], embedsData: true),
+    library("DevTools", ["Application", "Oracle"], embedsData: true),
   ],
   tests: [tests("OracleTests", ["Oracle"], data: ["Fixtures"])])
 
@@ -260,7 +273,7 @@ let program: Target = .executableTarget(
   linkerSettings: [.unsafeFlags(runtime + runtimeLibraries)]
 )
 
-let targets: [Target] = [support, host, kubernetes, tools, tutor, development, [program]]
+let targets: [Target] = [support, engine, host, kubernetes, tools, tutor, development, [program]]
   .flatMap { $0 }
 
 func name(of dependency: Target.Dependency) -> String? {

@@ -1,4 +1,5 @@
 import Cluster
+import TranscriptFormat
 
 /// The console's state after `advance`: still running, in need of input, or finished.
 package enum Advance: Sendable {

@@ -3,6 +3,7 @@ import Explanations
 import Messages
 import Resources
 import Simulation
+import TranscriptFormat
 
 /// The world's clock and counters at the moment when a line was submitted.
 struct LineStart: Sendable {

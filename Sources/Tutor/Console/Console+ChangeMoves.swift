@@ -1,4 +1,3 @@
-import Cluster
 import Explanations
 import Messages
 import Resources

@@ -1,4 +1,5 @@
 import Cluster
+import Explanations
 
 extension Console {
   /// The folder walk that waits for a file from the real disk, if any.

@@ -1,5 +1,6 @@
 import Cluster
 import Explanations
+import Scoring
 import Shell
 
 extension Console {

@@ -1,6 +1,7 @@
 import Cluster
 import Explanations
 import Messages
+import Scoring
 import Simulation
 
 // Advances a submitted line: runs programs, lets the cluster settle, travels in time.

@@ -2,6 +2,7 @@ import Cluster
 import Explanations
 import Files
 import Messages
+import Scoring
 import Shell
 import Simulation
 

@@ -1,4 +1,5 @@
 import Cluster
+import Explanations
 import Simulation
 
 // Model time that passes while the prompt waits for a line.

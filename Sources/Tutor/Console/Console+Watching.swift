@@ -1,6 +1,8 @@
 import Cluster
+import Explanations
 import Messages
 import Resources
+import Scoring
 import Simulation
 import Store
 import Tree

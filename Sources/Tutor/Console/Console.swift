@@ -3,14 +3,15 @@ import DatabaseClients
 import Docker
 import Etcdctl
 import Explanations
-import Files
 import Helm
 import Kubeadm
 import Kubectl
 import Messages
 import Resources
+import Scoring
 import Shell
 import Simulation
+import TranscriptFormat
 
 /// A line typed, a world that answers: the pure half of the prompt.
 ///

@@ -1,4 +1,5 @@
 import Messages
+import Scoring
 import Simulation
 
 /// How a console runs lines and prints their output. The session that owns the console sets these.

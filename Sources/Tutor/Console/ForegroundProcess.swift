@@ -1,5 +1,7 @@
 import Cluster
+import Scoring
 import Simulation
+import TranscriptFormat
 
 /// Decides what the console does next with the program that has the prompt. It is asked after every event.
 struct ForegroundProcess {

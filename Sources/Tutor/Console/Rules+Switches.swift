@@ -1,4 +1,5 @@
 import Cluster
+import Scoring
 
 extension Rules {
   func switches(inSandbox: Bool) -> Switches {

@@ -1,6 +1,6 @@
-import Cluster
 import Explanations
 import Simulation
+import TranscriptFormat
 
 /// The line that is under way or has just ended, the programs that it left running, and the output still to be printed.
 struct RunningLine: Sendable {

@@ -2,7 +2,6 @@ import Cluster
 import Explanations
 import Messages
 import Resources
-import Simulation
 import Tree
 
 /// Breakpoints and watchpoints: where time is to stop.

@@ -1,6 +1,8 @@
-import Console
+import Answers
+import Judging
 import LessonContent
 import Messages
+import Scoring
 
 extension Quiz {
   package func firstTries(scoredAs items: [ScoredItem]) -> [FirstTry] {

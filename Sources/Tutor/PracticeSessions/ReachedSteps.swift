@@ -1,4 +1,5 @@
 import LessonContent
+import Scoring
 
 /// The part of a course that a learner has worked through, which limits what practice asks.
 package struct ReachedSteps: Sendable {

@@ -1,9 +1,11 @@
 import Console
-import Files
-import LessonContent
+import CourseFormat
+import Judging
 import Lessons
 import Messages
+import Scoring
 import Simulation
+import TranscriptFormat
 
 /// A session on a stage: lines that are no words of its own go to the world that is shown.
 package protocol StagedSession: Session {

@@ -1,5 +1,6 @@
 import Lessons
 import Messages
+import Scoring
 import Tree
 
 extension Controls {

@@ -1,3 +1,4 @@
+import Console
 import Explanations
 import Lessons
 import Messages

@@ -1,4 +1,6 @@
+import Console
 import Explanations
+import LessonContent
 import Lessons
 import Tree
 

@@ -1,5 +1,4 @@
 import Explanations
-import LessonContent
 import Simulation
 import Tree
 

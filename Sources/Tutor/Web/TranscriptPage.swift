@@ -1,8 +1,11 @@
 import Console
+import Grades
 import LessonContent
 import Lessons
 import Messages
-import Transcripts
+import Replay
+import Scoring
+import TranscriptFormat
 import Tree
 import Typography
 

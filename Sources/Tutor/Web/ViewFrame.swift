@@ -1,8 +1,11 @@
 import Cluster
+import Console
+import CourseFormat
 import Explanations
 import LessonContent
 import Lessons
 import Messages
+import Scoring
 import Simulation
 import Tree
 

@@ -1,7 +1,9 @@
 import Console
+import LessonContent
 import Lessons
+import Scoring
 import Testing
-import Transcripts
+import TranscriptFormat
 
 @testable import Application
 

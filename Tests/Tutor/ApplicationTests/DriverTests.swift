@@ -1,7 +1,8 @@
 import Foundation
 import Lessons
+import Replay
 import Testing
-import Transcripts
+import TranscriptFormat
 
 @testable import Application
 

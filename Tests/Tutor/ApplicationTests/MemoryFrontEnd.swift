@@ -1,8 +1,10 @@
 import Cluster
+import Console
 import Foundation
+import LessonContent
 import Lessons
 import Messages
-import Transcripts
+import TranscriptFormat
 
 @testable import Application
 

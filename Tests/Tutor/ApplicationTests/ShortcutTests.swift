@@ -1,11 +1,15 @@
 import Cluster
 import Console
+import Explanations
 import Foundation
+import Grades
+import Lessons
+import Replay
 import Scenarios
 import Simulation
 import Synchronization
 import Testing
-import Transcripts
+import TranscriptFormat
 
 @testable import Application
 

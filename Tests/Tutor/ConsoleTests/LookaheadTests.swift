@@ -1,5 +1,6 @@
 import Cluster
 import Console
+import Explanations
 import Scenarios
 import Testing
 

@@ -1,5 +1,6 @@
+import CourseFormat
 import Foundation
-import LessonContent
+import Judging
 import LessonProofs
 import Scenarios
 import Testing

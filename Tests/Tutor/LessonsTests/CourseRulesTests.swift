@@ -1,5 +1,7 @@
 import Console
+import CourseFormat
 import LessonContent
+import PracticeSessions
 import Testing
 
 /// Rules that hold for all built-in content.

@@ -1,5 +1,5 @@
 import Foundation
-import Lessons
+import LessonContent
 import Scenarios
 import Testing
 

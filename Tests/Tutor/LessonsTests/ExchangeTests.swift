@@ -1,4 +1,6 @@
+import Answers
 import LessonContent
+import Lessons
 import Markdown
 import PracticeSessions
 import Testing

@@ -1,7 +1,9 @@
+import Answers
 import Foundation
 import LessonContent
 import Messages
 import Scenarios
+import Scoring
 import Testing
 
 /// Answers that name a choice without quoting it.

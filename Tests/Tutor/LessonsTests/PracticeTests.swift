@@ -1,8 +1,10 @@
 import Foundation
+import Judging
 import LessonContent
 import LessonProofs
 import Messages
 import PracticeSessions
+import Scoring
 import Testing
 
 /// Quiz, exam and review on questions of one kind each.

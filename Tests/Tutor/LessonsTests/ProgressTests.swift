@@ -1,4 +1,5 @@
 import Lessons
+import Scoring
 import Testing
 
 /// Progress carried over from one version of a lesson to the next.

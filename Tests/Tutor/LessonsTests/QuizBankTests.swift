@@ -1,9 +1,10 @@
-import Console
+import Answers
 import Foundation
 import LessonContent
 import Messages
 import PracticeSessions
 import Scenarios
+import Scoring
 import Testing
 
 /// The built-in questions: how answers to them are read, and what their choices give away.

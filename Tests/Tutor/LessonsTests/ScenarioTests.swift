@@ -1,8 +1,8 @@
-import Console
 import Foundation
 import LessonContent
 import Lessons
 import Scenarios
+import Scoring
 import Testing
 
 /// Scenarios as text: a line beginning with `▷ ` is typed, what follows up to the next is what it printed.

@@ -1,5 +1,5 @@
+import CourseFormat
 import Foundation
-import LessonContent
 
 /// Questions and tasks small enough to read in a test: one of each kind.
 enum SmallPractice {

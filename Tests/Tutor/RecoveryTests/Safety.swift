@@ -1,7 +1,6 @@
 import Cluster
 import Resources
 import Store
-import Tree
 
 /// What a real system guarantees even during faults. It sees every write, and the machines after every line.
 struct Safety {

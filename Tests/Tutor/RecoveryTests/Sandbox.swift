@@ -1,10 +1,13 @@
 import Cluster
 import Console
+import Explanations
 import LessonContent
 import Lessons
+import Replay
 import Resources
+import Scoring
 import Store
-import Transcripts
+import TranscriptFormat
 
 /// A broken invariant. Shrinking keeps the rule, while the detail can change.
 struct Violation: Error, CustomStringConvertible {

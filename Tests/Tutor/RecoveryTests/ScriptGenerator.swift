@@ -1,4 +1,5 @@
 import Cluster
+import Console
 import Simulation
 
 /// Draws sandbox lines. They name nothing that is generated, so that any subset is a valid script too.

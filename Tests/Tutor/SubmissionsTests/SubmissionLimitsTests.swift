@@ -1,4 +1,3 @@
-import Submissions
 import Testing
 
 @Suite struct SubmissionLimitsTests {

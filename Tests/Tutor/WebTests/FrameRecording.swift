@@ -1,4 +1,5 @@
 import Console
+import CourseFormat
 import Foundation
 import LessonContent
 import Lessons

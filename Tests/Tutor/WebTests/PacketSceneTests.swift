@@ -1,7 +1,9 @@
 import Cluster
 import Console
+import Explanations
 import Testing
 import Tree
+import Web
 
 @Suite struct PacketSceneTests {
   private func scene(_ recording: FrameRecording) -> Value { recording.frame.snapshot.packetScene }

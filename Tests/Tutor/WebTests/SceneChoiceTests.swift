@@ -1,3 +1,4 @@
+import CourseFormat
 import Explanations
 import LessonContent
 import PracticeSessions

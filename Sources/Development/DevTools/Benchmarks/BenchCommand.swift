@@ -2,6 +2,7 @@ import Application
 import ArgumentParser
 import Cluster
 import Console
+import Explanations
 import Machines
 import Platform
 import Terminal

@@ -1,11 +1,14 @@
 import Application
 import Cluster
 import Console
+import CourseFormat
 import LessonContent
 import Lessons
 import Manifest
+import Replay
 import Resources
-import Transcripts
+import Scoring
+import TranscriptFormat
 import Tree
 
 extension FuzzKind {

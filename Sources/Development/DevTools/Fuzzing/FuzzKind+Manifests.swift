@@ -1,6 +1,5 @@
 import Cluster
 import Console
-import Manifest
 import Resources
 import Tree
 

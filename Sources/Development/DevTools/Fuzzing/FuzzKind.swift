@@ -1,5 +1,3 @@
-import Simulation
-
 /// A fuzz target with its inputs: first the extreme ones, in order, then mutations.
 struct FuzzKind {
   let name: String

@@ -1,9 +1,12 @@
 import Application
 import ArgumentParser
-import Console
+import CourseFormat
+import Grades
+import LessonContent
 import Messages
+import Scoring
 import Terminal
-import Transcripts
+import TranscriptFormat
 
 /// `kubestep integrity`: what `make integrity` runs. Changes recordings in one place each, and counts the changes that
 /// give another grade without a word in its report.

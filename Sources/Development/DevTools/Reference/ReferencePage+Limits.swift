@@ -1,4 +1,3 @@
-import Application
 import Cluster
 import Docker
 import Etcdctl

@@ -1,8 +1,11 @@
+import Assignments
+import CourseFormat
+import Grades
 import LessonContent
 import Messages
 import Platform
-import PracticeSessions
-import Transcripts
+import Scoring
+import TranscriptFormat
 import Tree
 
 /// An assignment on the course page: `CourseAssignment` in `types/tutor.d.ts`.

@@ -1,3 +1,6 @@
+import Assignments
+import CourseFormat
+import LessonContent
 import PracticeSessions
 
 extension AssignmentFolder {

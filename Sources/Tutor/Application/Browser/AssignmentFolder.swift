@@ -1,9 +1,9 @@
+import Assignments
 import Hashing
-import LessonContent
 import Messages
 import Platform
-import PracticeSessions
-import Transcripts
+import Submissions
+import TranscriptFormat
 import Tree
 
 /// The folder that `--assignments` names. It is listed for each use, so a teacher can add files at

@@ -1,6 +1,6 @@
+import Assignments
 import Messages
 import Platform
-import PracticeSessions
 
 /// What an assignment's schedule allows one learner at this moment.
 struct AssignmentWindow {

@@ -1,9 +1,11 @@
+import Assignments
 import Console
+import CourseFormat
 import LessonContent
 import Messages
 import Platform
-import PracticeSessions
-import Transcripts
+import Scoring
+import TranscriptFormat
 import Tree
 
 /// The data of the course page: `CourseData` in `Web/Data/js/types/tutor.d.ts`.

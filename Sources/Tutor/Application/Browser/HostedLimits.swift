@@ -1,4 +1,5 @@
 import Cluster
+import Console
 import Lessons
 import Messages
 import Platform

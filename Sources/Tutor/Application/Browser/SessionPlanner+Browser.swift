@@ -1,9 +1,11 @@
 import Cluster
 import Console
+import Judging
 import LessonContent
 import Messages
 import PracticeSessions
-import Transcripts
+import Scoring
+import TranscriptFormat
 import Tree
 
 extension SessionPlanner {

@@ -1,7 +1,6 @@
 import Lessons
 import Messages
 import Platform
-import Transcripts
 import Web
 
 import struct Cluster.Edit

@@ -1,7 +1,6 @@
-import Console
 import HTTPServer
 import Messages
-import PracticeSessions
+import Scoring
 import Tree
 import Web
 

@@ -1,9 +1,10 @@
+import Assignments
 import Console
 import Hashing
 import Lessons
 import Messages
 import Platform
-import PracticeSessions
+import Scoring
 import Tree
 import Web
 

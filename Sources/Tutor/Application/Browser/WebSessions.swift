@@ -1,6 +1,7 @@
+import Assignments
 import Lessons
 import Platform
-import Transcripts
+import TranscriptFormat
 
 /// The open sessions of `kubestep web`. The transcripts are the truth: a session can be dropped at
 /// any time between inputs, and is then replayed when a request needs it.

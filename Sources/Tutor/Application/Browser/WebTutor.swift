@@ -1,4 +1,5 @@
 import Console
+import CourseFormat
 import HTTPServer
 import LessonContent
 import Lessons

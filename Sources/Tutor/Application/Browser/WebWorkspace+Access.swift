@@ -1,5 +1,5 @@
-import PracticeSessions
-import Transcripts
+import Assignments
+import TranscriptFormat
 
 /// What the assignments' schedules close, and where links to assigned lessons lead.
 extension WebWorkspace {

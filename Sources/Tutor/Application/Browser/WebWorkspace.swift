@@ -1,11 +1,14 @@
-import Cluster
+import Assignments
+import Console
+import CourseFormat
 import LessonContent
 import Lessons
 import Messages
-import PracticeSessions
+import Scoring
 import Terminal
-import Transcripts
+import TranscriptFormat
 import Tree
+import Web
 
 /// What a new quiz, interview, exam or sandbox is about. A page can choose nothing else.
 struct PracticeChoice {

@@ -1,5 +1,6 @@
+import Assignments
+import Grades
 import Messages
-import PracticeSessions
 import Terminal
 
 /// `kubestep check` for assignment files.

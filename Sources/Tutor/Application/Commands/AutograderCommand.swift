@@ -1,10 +1,10 @@
 import ArgumentParser
+import Assignments
+import Grades
 import Messages
 import Platform
-import PracticeSessions
 import Submissions
 import Terminal
-import Transcripts
 
 /// `kubestep autograder ASSIGNMENT`.
 struct AutograderCommand: ParsableCommand {

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CourseFormat
 import LessonContent
 import LessonProofs
 import Terminal

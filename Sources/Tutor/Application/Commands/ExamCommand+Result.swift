@@ -1,10 +1,9 @@
-import Console
 import Lessons
 import Messages
-import PracticeSessions
+import Replay
+import Scoring
 import Terminal
-import Transcripts
-import Tree
+import TranscriptFormat
 
 /// `kubestep exam --result`: a submitted exam, replayed from its saved transcript.
 extension ExamCommand {

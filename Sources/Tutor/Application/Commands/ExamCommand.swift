@@ -1,10 +1,12 @@
 import ArgumentParser
-import Console
+import CourseFormat
 import LessonContent
+import Lessons
 import Messages
 import PracticeSessions
+import Scoring
 import Terminal
-import Transcripts
+import TranscriptFormat
 import Tree
 import Typography
 

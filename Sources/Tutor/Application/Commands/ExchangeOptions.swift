@@ -1,6 +1,8 @@
 import ArgumentParser
+import CourseFormat
 import LessonContent
 import Messages
+import PracticeSessions
 import Terminal
 
 /// The `--import` and `--export` options of `kubestep quiz`.

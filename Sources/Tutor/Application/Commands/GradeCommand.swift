@@ -1,11 +1,13 @@
 import ArgumentParser
-import Console
+import Assignments
+import Grades
 import Messages
 import Platform
-import PracticeSessions
+import Replay
+import Scoring
 import Submissions
 import Terminal
-import Transcripts
+import TranscriptFormat
 import Tree
 
 /// `kubestep grade PATH…`.

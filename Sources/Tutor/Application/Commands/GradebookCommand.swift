@@ -1,9 +1,9 @@
 import ArgumentParser
-import Lessons
+import Assignments
+import Grades
 import Messages
 import Platform
 import Terminal
-import Transcripts
 import Tree
 
 /// `kubestep gradebook CLASS`.

@@ -1,8 +1,9 @@
 import ArgumentParser
+import Lessons
 import Messages
 import PracticeSessions
 import Terminal
-import Transcripts
+import TranscriptFormat
 import Tree
 
 /// `kubestep interview`: questions as an interviewer asks them.

@@ -1,7 +1,6 @@
-import Console
 import Lessons
+import Scoring
 import Terminal
-import Transcripts
 import Tree
 
 /// An interview as JSON, one object per line: each prompt, each result and the totals.

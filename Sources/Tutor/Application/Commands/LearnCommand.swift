@@ -1,12 +1,12 @@
 import ArgumentParser
-import Console
+import CourseFormat
 import LessonContent
 import Lessons
 import Messages
+import Scoring
 import Terminal
-import Transcripts
+import TranscriptFormat
 import Tree
-import Typography
 
 /// `kubestep learn [LESSON]`: a lesson.
 struct LearnCommand: ParsableCommand {

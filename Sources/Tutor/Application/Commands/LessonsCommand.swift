@@ -1,5 +1,6 @@
 import ArgumentParser
-import Lessons
+import CourseFormat
+import LessonContent
 import Terminal
 import Tree
 

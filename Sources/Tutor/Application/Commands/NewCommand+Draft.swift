@@ -1,11 +1,11 @@
 import Cluster
 import Console
-import Files
 import LessonContent
 import LessonProofs
+import Lessons
 import Messages
-import Transcripts
-import Tree
+import Replay
+import TranscriptFormat
 import Typography
 
 extension NewLessonCommand {

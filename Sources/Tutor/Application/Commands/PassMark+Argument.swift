@@ -1,6 +1,6 @@
 import ArgumentParser
-import Console
-import Lessons
+import Assignments
+import Scoring
 
 extension PassMark: ExpressibleByArgument {
   package init?(argument: String) { self.init(parsing: argument) }

@@ -1,8 +1,9 @@
 import ArgumentParser
 import Messages
 import Platform
+import Replay
 import Terminal
-import Transcripts
+import TranscriptFormat
 import Tree
 
 /// `kubestep play FILE|LESSON`: a transcript as it looked, or live again.

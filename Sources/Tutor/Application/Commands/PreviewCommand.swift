@@ -1,6 +1,8 @@
 import ArgumentParser
-import Lessons
-import Transcripts
+import CourseFormat
+import LessonContent
+import Scoring
+import TranscriptFormat
 
 /// `kubestep preview FOLDER`: `kubestep web` on one lesson, which follows its files.
 struct PreviewCommand: ParsableCommand {

@@ -1,11 +1,11 @@
 import ArgumentParser
-import Console
 import LessonContent
 import Lessons
 import Messages
 import PracticeSessions
+import Scoring
 import Terminal
-import Transcripts
+import TranscriptFormat
 import Tree
 
 /// The options that `quiz` and `review` share, and the session that both run.

@@ -2,9 +2,11 @@ import ArgumentParser
 import Cluster
 import Console
 import LessonContent
+import Lessons
 import Messages
+import Scoring
 import Terminal
-import Transcripts
+import TranscriptFormat
 import Tree
 
 /// The version that `--version` and every recording name.

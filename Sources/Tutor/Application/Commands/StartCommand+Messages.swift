@@ -1,9 +1,10 @@
+import Assignments
+import Console
 import Lessons
 import Messages
 import Platform
-import PracticeSessions
+import Scoring
 import Terminal
-import Transcripts
 
 /// What `start` prints before and after the session.
 extension StartCommand {

@@ -1,9 +1,10 @@
 import ArgumentParser
+import Assignments
 import Lessons
 import Messages
-import PracticeSessions
+import Scoring
 import Terminal
-import Transcripts
+import TranscriptFormat
 import Tree
 
 /// `kubestep start ASSIGNMENT --learner ID`.

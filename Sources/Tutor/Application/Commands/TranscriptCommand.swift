@@ -1,5 +1,6 @@
 import ArgumentParser
-import Transcripts
+import Scoring
+import TranscriptFormat
 
 /// `kubestep transcript convert FILE --to FORMAT`.
 struct TranscriptCommand: ParsableCommand {

@@ -1,7 +1,7 @@
+import CourseFormat
 import LessonContent
 import Messages
 import Platform
-import Shell
 import Terminal
 
 /// Where the course is found: `--lessons`, then `$KUBESTEP_LESSONS`, then beside the binary or above it.

@@ -1,6 +1,7 @@
+import CourseFormat
 import LessonContent
 import Messages
-import Transcripts
+import TranscriptFormat
 import Tree
 
 /// The content that a session runs on: the installed course, or an archived revision of it.

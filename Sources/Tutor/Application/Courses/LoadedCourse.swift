@@ -1,7 +1,7 @@
-import Console
+import CourseFormat
 import LessonContent
 import Lessons
-import Transcripts
+import Scoring
 import Tree
 
 /// The course and its lessons, read once.

@@ -1,8 +1,11 @@
+import CourseFormat
+import Grades
 import Hashing
 import LessonContent
 import Lessons
 import Messages
-import Transcripts
+import Replay
+import TranscriptFormat
 import Tree
 
 /// The verdicts of a course's scenarios. A dry run can take seconds, so each is kept in the state

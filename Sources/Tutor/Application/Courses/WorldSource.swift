@@ -1,6 +1,8 @@
 import Console
+import CourseFormat
 import LessonContent
 import Messages
+import Platform
 
 /// The file that `--world` names: a world file, or a lesson's file, folder or zip.
 struct WorldSource {

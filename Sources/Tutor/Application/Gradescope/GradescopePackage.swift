@@ -1,6 +1,8 @@
+import Assignments
+import CourseFormat
+import LessonContent
 import Messages
 import Platform
-import PracticeSessions
 import Submissions
 import Tree
 

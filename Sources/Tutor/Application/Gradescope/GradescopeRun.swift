@@ -1,8 +1,9 @@
+import Assignments
+import Grades
 import Messages
-import PracticeSessions
+import Scoring
 import Submissions
 import Terminal
-import Transcripts
 import Tree
 
 /// Grades one submission in the folders that Gradescope gives an autograder.

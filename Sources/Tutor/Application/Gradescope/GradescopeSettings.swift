@@ -1,5 +1,5 @@
+import Grades
 import Messages
-import Transcripts
 import Tree
 
 /// The options of `kubestep autograder`, which travel in the package.

@@ -1,6 +1,8 @@
-import LessonContent
+import Assignments
+import CourseFormat
+import Grades
 import PracticeSessions
-import Transcripts
+import TranscriptFormat
 import Tree
 
 /// Compares a transcript with what was assigned.

@@ -1,5 +1,5 @@
-import PracticeSessions
-import Transcripts
+import Assignments
+import TranscriptFormat
 
 /// Finds a hosted transcript's assignment in the `assignments/` folder beside `data/`, for grading
 /// without `--assignment`.

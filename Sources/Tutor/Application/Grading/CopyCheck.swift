@@ -1,5 +1,5 @@
+import Grades
 import Messages
-import Transcripts
 
 /// Compares the submissions of a class with each other.
 struct CopyCheck {

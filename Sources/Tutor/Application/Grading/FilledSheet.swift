@@ -1,8 +1,9 @@
 import ArgumentParser
+import Assignments
+import Grades
 import Messages
-import PracticeSessions
+import Scoring
 import Submissions
-import Transcripts
 import Tree
 
 /// `grade --gradebook`: one grade for each student, and a list of the work that got none.

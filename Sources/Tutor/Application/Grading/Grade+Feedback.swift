@@ -1,5 +1,5 @@
-import Console
-import Transcripts
+import Grades
+import Scoring
 
 extension Grade {
   private static let listedItems: Int = 10

@@ -1,8 +1,9 @@
-import Console
-import PracticeSessions
+import Assignments
+import Grades
+import Scoring
 import Submissions
 import Terminal
-import Transcripts
+import TranscriptFormat
 
 /// Finds the transcripts in the paths of `grade`, and has them replayed.
 final class GradeCollector {

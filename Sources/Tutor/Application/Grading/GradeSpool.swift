@@ -1,5 +1,5 @@
+import Grades
 import Platform
-import Transcripts
 import Tree
 
 /// Holds grades until the whole class is known: the first few hundred in memory, and the rest in

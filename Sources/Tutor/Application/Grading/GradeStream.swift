@@ -1,7 +1,8 @@
+import Assignments
+import Grades
 import Platform
-import PracticeSessions
 import Terminal
-import Transcripts
+import TranscriptFormat
 import Tree
 
 /// `grade --stream`: answers each `{"id", "transcript"}` line as soon as its turn comes.

@@ -1,6 +1,7 @@
+import Assignments
+import Grades
 import Platform
-import PracticeSessions
-import Transcripts
+import TranscriptFormat
 import Tree
 
 /// The child process of `grade` that replays transcripts. Both directions are JSON lines.

@@ -1,8 +1,10 @@
+import Assignments
+import Grades
 import Messages
 import Platform
-import PracticeSessions
+import Scoring
 import Submissions
-import Transcripts
+import TranscriptFormat
 
 /// The checks that need the whole class: who handed in what, duplicates and missing work.
 final class Gradebook {

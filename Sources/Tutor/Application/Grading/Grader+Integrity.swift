@@ -1,6 +1,8 @@
+import Grades
 import Lessons
 import Messages
-import Transcripts
+import Scoring
+import TranscriptFormat
 
 /// Flags inputs that the student may not have worked out. No flag changes a verdict.
 extension Grader {

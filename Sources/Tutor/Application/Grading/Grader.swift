@@ -1,9 +1,11 @@
-import Console
+import Assignments
+import Grades
 import LessonContent
 import Lessons
 import Messages
-import PracticeSessions
-import Transcripts
+import Replay
+import Scoring
+import TranscriptFormat
 import Tree
 
 /// Grades one transcript: checks that it is intact, replays it, and compares its setup with an

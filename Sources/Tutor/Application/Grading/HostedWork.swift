@@ -1,6 +1,6 @@
-import Lessons
-import PracticeSessions
-import Transcripts
+import Assignments
+import Scoring
+import TranscriptFormat
 
 /// Groups the transcripts in students' state folders into attempts at the same work.
 struct HostedWork {

@@ -1,7 +1,9 @@
+import CourseFormat
 import LessonContent
 import Messages
 import Platform
-import Transcripts
+import Scoring
+import TranscriptFormat
 
 /// The replay page of a lesson with the right answers, for a teacher to show in class.
 enum LessonPage {

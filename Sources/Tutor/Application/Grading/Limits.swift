@@ -1,6 +1,6 @@
+import Grades
 import Messages
 import Platform
-import Transcripts
 
 /// The resource limits for grading one transcript on the teacher's machine.
 package struct Limits {

@@ -1,6 +1,6 @@
 import Messages
 import Platform
-import Transcripts
+import TranscriptFormat
 import Tree
 
 /// The child process of `transcript convert --to html`, which replays within the limits of `grade`.

@@ -1,5 +1,7 @@
+import Grades
 import Lessons
-import Transcripts
+import Replay
+import TranscriptFormat
 
 /// The sample transcripts that ship with the built-in course, each read once.
 final class PublishedSamples {

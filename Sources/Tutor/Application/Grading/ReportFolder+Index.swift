@@ -1,8 +1,8 @@
-import LessonContent
+import Assignments
+import Grades
 import Messages
-import PracticeSessions
+import Scoring
 import Terminal
-import Transcripts
 import Tree
 import Web
 

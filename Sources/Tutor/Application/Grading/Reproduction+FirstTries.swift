@@ -1,9 +1,9 @@
-import Console
 import LessonContent
 import Lessons
 import Messages
-import PracticeSessions
-import Transcripts
+import Replay
+import Scoring
+import TranscriptFormat
 
 extension Reproduction {
   /// - Parameter items: without the attempts that were not mistakes.

@@ -1,8 +1,11 @@
 import Console
+import Grades
+import LessonContent
 import Lessons
 import Messages
-import PracticeSessions
-import Transcripts
+import Replay
+import Scoring
+import TranscriptFormat
 
 /// The replay of one part of a transcript on the edition that matches it best.
 struct Reproduction {

@@ -1,5 +1,5 @@
 import LessonContent
-import Transcripts
+import TranscriptFormat
 
 extension SessionFactory {
   /// The revision of the lesson that a transcript was recorded on, and then the installed one,

@@ -1,8 +1,11 @@
+import CourseFormat
+import Grades
 import LessonContent
 import Lessons
-import Markdown
 import Messages
-import Transcripts
+import Replay
+import Scoring
+import TranscriptFormat
 
 extension StepOutline {
   /// Adds what one part of a transcript shows. Later parts replace the titles and the last step.

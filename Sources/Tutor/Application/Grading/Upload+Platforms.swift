@@ -1,6 +1,6 @@
+import Grades
 import Messages
 import Submissions
-import Transcripts
 
 extension Upload {
   init(moodle status: GradeSheet.Status) {

@@ -1,6 +1,6 @@
+import Assignments
+import Grades
 import Platform
-import PracticeSessions
-import Transcripts
 
 /// Grades transcripts in worker processes, so that a crash or a timeout affects only one of them.
 /// Results are delivered in the order of submission.

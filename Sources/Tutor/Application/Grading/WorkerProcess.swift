@@ -1,6 +1,6 @@
+import Assignments
+import Grades
 import Platform
-import PracticeSessions
-import Transcripts
 import Tree
 
 /// The parent's side of a `GradeWorker`.

@@ -1,3 +1,4 @@
+import Console
 import Lessons
 import Web
 

@@ -1,3 +1,4 @@
+import Explanations
 import HTTPServer
 import Messages
 import Platform

@@ -1,4 +1,4 @@
-import LessonContent
+import CourseFormat
 import Messages
 import Terminal
 import Typography

@@ -1,7 +1,9 @@
 import Console
 import Lessons
+import Replay
+import Scoring
 import Terminal
-import Transcripts
+import TranscriptFormat
 
 /// Shows a transcript's recorded screen, while a replay keeps the learner's cluster live.
 @MainActor

@@ -1,9 +1,11 @@
-import Console
 import Explanations
+import Grades
 import LessonContent
 import Lessons
+import Replay
+import Scoring
 import Terminal
-import Transcripts
+import TranscriptFormat
 import Typography
 
 /// What the player prints: the recorded turns, the moments and the status.

@@ -1,6 +1,6 @@
-import Lessons
+import Replay
 import Terminal
-import Transcripts
+import TranscriptFormat
 
 /// A replay that moves to any input. A replay is a value, so going back only restores a copy.
 @MainActor

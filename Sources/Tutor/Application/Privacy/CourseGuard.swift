@@ -1,4 +1,5 @@
-import Lessons
+import CourseFormat
+import LessonContent
 
 /// The files of an assignment's course, which hold its solutions.
 struct CourseGuard {

@@ -1,5 +1,6 @@
 import Files
 import Patterns
+import Platform
 
 /// Tells a file that a command names from one that it only came across in a folder listing.
 struct FolderWalks {

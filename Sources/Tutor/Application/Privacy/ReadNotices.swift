@@ -1,6 +1,7 @@
-import LessonContent
+import CourseFormat
 import Messages
-import Transcripts
+import Replay
+import TranscriptFormat
 import Typography
 
 /// What the learner is told about the files that a line read or was refused. It is not recorded.

@@ -1,10 +1,12 @@
 import Cluster
+import Console
+import Judging
 import LessonContent
 import Lessons
 import Messages
-import PracticeSessions
+import Replay
 import Synchronization
-import Transcripts
+import TranscriptFormat
 import Tree
 
 /// Content that may enter a transcript, with the paths that `transcript` lists for it.

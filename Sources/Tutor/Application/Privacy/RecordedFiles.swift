@@ -1,6 +1,6 @@
 import Cluster
 import Messages
-import Transcripts
+import TranscriptFormat
 import Typography
 
 /// The files and folder listings from the real disk that a transcript contains.

@@ -1,6 +1,6 @@
 import Cluster
 import Files
-import Tree
+import Platform
 
 import struct Charts.HelmIgnore
 import struct Docker.IgnoreRules

@@ -1,5 +1,5 @@
+import CourseFormat
 import Files
-import LessonContent
 
 import struct Docker.IgnoreRules
 

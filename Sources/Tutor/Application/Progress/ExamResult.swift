@@ -1,8 +1,8 @@
-import Console
 import LessonContent
 import Messages
 import PracticeSessions
-import Transcripts
+import Scoring
+import TranscriptFormat
 
 /// A submitted exam, as its transcript records it.
 struct ExamResult {

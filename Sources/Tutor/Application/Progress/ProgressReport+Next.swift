@@ -1,4 +1,8 @@
+import CourseFormat
 import LessonContent
+import PracticeSessions
+import Scoring
+import TranscriptFormat
 import Tree
 
 extension ProgressReport {

@@ -1,7 +1,10 @@
-import Console
+import CourseFormat
 import LessonContent
 import Messages
 import Platform
+import PracticeSessions
+import Scoring
+import TranscriptFormat
 import Tree
 
 /// A learner's results and what to do next, for `kubestep progress`, the prompt and the course page.

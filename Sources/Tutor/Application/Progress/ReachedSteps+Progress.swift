@@ -1,8 +1,9 @@
-import Console
+import CourseFormat
 import LessonContent
 import Messages
 import PracticeSessions
-import Transcripts
+import Scoring
+import TranscriptFormat
 import Tree
 
 extension ReachedSteps {

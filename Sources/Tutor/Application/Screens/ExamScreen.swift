@@ -1,7 +1,7 @@
 import LessonContent
 import Lessons
 import Messages
-import PracticeSessions
+import Scoring
 import Typography
 
 /// An exam's result on one screen, and each task's details. Both come from the report's scorecard,

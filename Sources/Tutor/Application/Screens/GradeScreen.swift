@@ -1,6 +1,7 @@
-import Console
+import Grades
 import Lessons
-import Transcripts
+import Scoring
+import TranscriptFormat
 import Typography
 
 /// One run on one screen: the verdict, then each step with its mistakes, its help and its time.

@@ -1,3 +1,5 @@
+import Console
+import CourseFormat
 import LessonContent
 import Lessons
 import Messages

@@ -1,8 +1,7 @@
-import Console
 import LessonContent
 import Lessons
 import Messages
-import PracticeSessions
+import Scoring
 import Tree
 import Typography
 

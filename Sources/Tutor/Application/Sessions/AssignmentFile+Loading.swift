@@ -1,8 +1,8 @@
+import Assignments
+import CourseFormat
 import LessonContent
 import Messages
-import PracticeSessions
 import Submissions
-import Tree
 
 extension AssignmentFile {
   static let maximumBytes: Int = 1 << 20

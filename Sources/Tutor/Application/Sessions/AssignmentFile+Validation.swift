@@ -1,7 +1,8 @@
+import Assignments
+import Grades
 import LessonContent
 import Messages
 import PracticeSessions
-import Transcripts
 
 extension AssignmentFile {
   /// Parses an assignment and checks everything that could fail when a student starts it.

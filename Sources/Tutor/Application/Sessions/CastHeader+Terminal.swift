@@ -1,6 +1,6 @@
 import Platform
 import Terminal
-import Transcripts
+import TranscriptFormat
 
 extension CastHeader {
   /// The header of a recording that begins now, on this terminal.

@@ -1,3 +1,4 @@
+import CourseFormat
 import LessonContent
 import Messages
 import PracticeSessions

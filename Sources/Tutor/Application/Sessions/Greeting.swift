@@ -1,6 +1,8 @@
+import CourseFormat
 import LessonContent
 import Lessons
 import Messages
+import Scoring
 import Tree
 import Typography
 

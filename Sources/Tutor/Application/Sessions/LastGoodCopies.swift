@@ -1,6 +1,6 @@
+import Assignments
 import Hashing
 import Platform
-import PracticeSessions
 
 /// The last valid version of each file in a folder of assignments, and the snapshots of their courses.
 ///

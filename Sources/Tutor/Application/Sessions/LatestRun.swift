@@ -1,7 +1,7 @@
+import CourseFormat
 import LessonContent
 import Messages
 import Platform
-import Shell
 
 /// Finds the transcript that `play` and `grade` take for a lesson's name, or for `quiz` or `exam`.
 enum LatestRun {

@@ -2,7 +2,9 @@ import Console
 import LessonContent
 import Lessons
 import Messages
-import Transcripts
+import Replay
+import Scoring
+import TranscriptFormat
 
 /// A transcript of a lesson that nobody typed.
 package struct LessonRecording {

@@ -1,9 +1,8 @@
+import CourseFormat
 import LessonContent
-import Lessons
 import Messages
 import Platform
 import PracticeSessions
-import Terminal
 
 /// The files of questions and tasks.
 enum PracticeFiles {

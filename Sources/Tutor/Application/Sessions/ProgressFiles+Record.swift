@@ -1,5 +1,5 @@
 import Platform
-import Transcripts
+import TranscriptFormat
 
 extension ProgressFiles {
   /// The attempts to resume, best first. The `--record` file leads if it is ahead of the saved

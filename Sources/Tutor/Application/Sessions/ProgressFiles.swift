@@ -1,12 +1,12 @@
-import Console
+import Assignments
 import Hashing
 import LessonContent
 import Messages
 import Platform
-import PracticeSessions
+import Scoring
 import Simulation
 import Terminal
-import Transcripts
+import TranscriptFormat
 import Tree
 
 /// A learner's progress: a recording for each attempt at a lesson, in the state folder.

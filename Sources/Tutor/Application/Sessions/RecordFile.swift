@@ -1,7 +1,8 @@
+import Assignments
+import Grades
 import Messages
 import Platform
-import PracticeSessions
-import Transcripts
+import TranscriptFormat
 
 /// The file that `--record` names. Its contents are never overwritten.
 enum RecordFile {

@@ -1,10 +1,10 @@
 import Console
-import Files
 import Lessons
 import Messages
 import Platform
+import Replay
 import Simulation
-import Transcripts
+import TranscriptFormat
 
 /// A session being recorded, to any number of files: the learner's own progress, the one that `--record` names, or none.
 final class Recording {

@@ -1,4 +1,4 @@
-import Transcripts
+import TranscriptFormat
 
 /// The browser requests that a transcript's inputs came from. Each is recorded as `ID/LINE`, where
 /// LINE is the index of the request's line that completed the input.

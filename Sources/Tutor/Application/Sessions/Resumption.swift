@@ -1,8 +1,11 @@
 import Console
 import Lessons
 import Messages
+import Platform
+import Replay
+import Scoring
 import Terminal
-import Transcripts
+import TranscriptFormat
 
 /// A saved session, replayed on the installed engine and course so that the learner can continue.
 ///

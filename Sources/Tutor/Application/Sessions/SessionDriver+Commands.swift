@@ -1,6 +1,8 @@
+import Console
 import LessonContent
 import Lessons
 import Messages
+import Scoring
 
 /// The commands that a mode's table leaves to the driver.
 extension SessionDriver {

@@ -1,5 +1,6 @@
+import Answers
 import Console
-import LessonContent
+import Explanations
 import Lessons
 import Messages
 

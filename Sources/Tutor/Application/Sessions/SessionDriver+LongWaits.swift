@@ -1,5 +1,4 @@
 import Console
-import LessonContent
 import Lessons
 import Messages
 

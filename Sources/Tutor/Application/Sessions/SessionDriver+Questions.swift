@@ -2,6 +2,7 @@ import Console
 import LessonContent
 import Lessons
 import Messages
+import Scoring
 import Simulation
 
 import struct Cluster.DocsRequest

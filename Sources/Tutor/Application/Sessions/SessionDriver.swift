@@ -1,9 +1,10 @@
+import Assignments
 import Console
 import LessonContent
 import Lessons
 import Messages
 import Platform
-import PracticeSessions
+import Scoring
 import Simulation
 
 import struct Cluster.DiskQuery

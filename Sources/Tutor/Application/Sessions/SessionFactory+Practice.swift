@@ -1,8 +1,9 @@
-import Console
+import CourseFormat
 import LessonContent
 import Lessons
 import PracticeSessions
-import Transcripts
+import Scoring
+import TranscriptFormat
 import Tree
 
 /// Quizzes, interviews and exams, from what a recording says of their beginning.

@@ -1,8 +1,11 @@
 import Cluster
+import CourseFormat
 import LessonContent
 import Lessons
 import Messages
-import Transcripts
+import Replay
+import Scoring
+import TranscriptFormat
 import Tree
 
 /// Begins sessions, for learners and from what a transcript says of its beginning.

@@ -1,9 +1,12 @@
+import Assignments
 import Console
+import CourseFormat
+import LessonContent
 import Lessons
 import Messages
 import Platform
-import PracticeSessions
-import Transcripts
+import Scoring
+import TranscriptFormat
 
 /// Begins and resumes sessions for every front end. All rules about attempts are here.
 ///

@@ -1,9 +1,11 @@
-import Console
+import Assignments
+import CourseFormat
 import LessonContent
 import Messages
 import PracticeSessions
+import Scoring
 import Terminal
-import Transcripts
+import TranscriptFormat
 import Tree
 
 /// Turns what a learner asks for into the start of a session, for the terminal and the browser.

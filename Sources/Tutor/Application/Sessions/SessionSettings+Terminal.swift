@@ -1,5 +1,6 @@
 import Console
 import Messages
+import Scoring
 import Terminal
 
 extension SessionSettings {

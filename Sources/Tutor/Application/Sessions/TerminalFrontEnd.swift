@@ -1,8 +1,10 @@
+import Console
 import Explanations
 import Lessons
 import Messages
+import Scoring
 import Terminal
-import Transcripts
+import TranscriptFormat
 
 import struct Cluster.Edit
 

@@ -1,6 +1,5 @@
 import Messages
 import Platform
-import Transcripts
 
 /// A file that a recording is written to: what was answered is on the disk, even when the plug is pulled.
 final class TranscriptFile {

@@ -1,5 +1,5 @@
 import Submissions
-import Transcripts
+import TranscriptFormat
 
 /// Transcripts that somebody names.
 enum TranscriptFiles {

@@ -1,6 +1,7 @@
 import LessonContent
 import Messages
-import Transcripts
+import Replay
+import TranscriptFormat
 import Web
 
 /// Turns transcripts into self-contained web pages, in the language of `CLIMessages`.

@@ -1,4 +1,4 @@
-import LessonContent
+import Answers
 import Tree
 
 /// The learner's reply to the question whether to keep waiting for a loop.

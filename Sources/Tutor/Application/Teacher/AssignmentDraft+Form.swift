@@ -1,5 +1,6 @@
+import Assignments
+import Grades
 import Messages
-import PracticeSessions
 import Tree
 
 /// The fields of the teacher's form: `TeacherFields` in `types/teacher.d.ts`.

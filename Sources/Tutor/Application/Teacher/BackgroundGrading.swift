@@ -1,7 +1,7 @@
+import Grades
 import Messages
 import Platform
 import Synchronization
-import Transcripts
 import Tree
 
 /// Keeps a class graded while its teacher's server runs, with one low-priority process at a time.

@@ -1,7 +1,9 @@
+import Assignments
+import Grades
 import Messages
 import Platform
-import PracticeSessions
-import Transcripts
+import Scoring
+import TranscriptFormat
 
 /// What a change to an assignment would do, for the teacher to read before saving.
 @MainActor

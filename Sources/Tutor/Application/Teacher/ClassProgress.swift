@@ -1,10 +1,10 @@
-import Console
+import Assignments
+import Grades
 import LessonContent
 import Messages
-import Platform
 import PracticeSessions
-import Transcripts
-import Tree
+import Scoring
+import TranscriptFormat
 
 /// Each student's first and latest attempt at one assignment. It only reads `data/`, and parses a transcript
 /// again only when it changes.

@@ -1,6 +1,8 @@
+import Assignments
+import Grades
 import Messages
 import Platform
-import Transcripts
+import Scoring
 import Tree
 
 /// The grades that would differ after a change to assignments or to the roster.

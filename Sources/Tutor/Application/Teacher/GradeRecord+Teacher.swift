@@ -1,6 +1,7 @@
-import Lessons
+import Assignments
+import Grades
 import Messages
-import Transcripts
+import Scoring
 import Tree
 
 extension GradeRecord {

@@ -1,7 +1,8 @@
-import Console
 import LessonContent
 import Messages
-import Transcripts
+import Replay
+import Scoring
+import TranscriptFormat
 import Tree
 
 /// What a transcript says about a student's attempt, without a replay.

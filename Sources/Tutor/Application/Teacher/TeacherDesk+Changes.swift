@@ -1,6 +1,7 @@
+import Assignments
+import Grades
 import Messages
 import Platform
-import PracticeSessions
 import Tree
 
 /// Validates, previews, stores and logs changes to the class.

@@ -1,4 +1,5 @@
-import Transcripts
+import Grades
+import TranscriptFormat
 import Tree
 
 extension TeacherDesk {

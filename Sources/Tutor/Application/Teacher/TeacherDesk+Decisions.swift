@@ -1,6 +1,6 @@
+import Assignments
+import Grades
 import Messages
-import PracticeSessions
-import Transcripts
 import Tree
 
 extension TeacherDesk {

@@ -1,6 +1,8 @@
-import Lessons
+import Assignments
+import Grades
 import Messages
 import Platform
+import TranscriptFormat
 import Tree
 
 /// Creates, copies and edits assignments.

@@ -1,5 +1,6 @@
+import Assignments
+import Grades
 import HTTPServer
-import Lessons
 import Platform
 import Tree
 

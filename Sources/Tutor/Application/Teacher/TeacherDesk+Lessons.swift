@@ -1,3 +1,5 @@
+import CourseFormat
+import Grades
 import LessonContent
 import Messages
 import Platform

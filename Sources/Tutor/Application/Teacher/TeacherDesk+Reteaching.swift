@@ -1,7 +1,9 @@
-import HTTPServer
+import Assignments
+import CourseFormat
+import Grades
 import LessonContent
 import Messages
-import Transcripts
+import Scoring
 import Tree
 
 /// The term's table of what to reteach, and the pages that it links to.

@@ -1,7 +1,8 @@
+import Assignments
+import Grades
 import Messages
 import Platform
-import PracticeSessions
-import Transcripts
+import Submissions
 import Tree
 
 extension TeacherDesk {

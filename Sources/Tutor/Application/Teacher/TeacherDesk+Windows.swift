@@ -1,8 +1,9 @@
-import Console
+import Assignments
+import Grades
 import Messages
 import Platform
-import PracticeSessions
-import Transcripts
+import Scoring
+import TranscriptFormat
 import Tree
 
 /// The actions that change when students can work.

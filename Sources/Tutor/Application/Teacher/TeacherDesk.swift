@@ -1,10 +1,11 @@
-import HTTPServer
+import Assignments
+import CourseFormat
+import Grades
 import Hashing
 import LessonContent
 import Messages
 import Platform
 import PracticeSessions
-import Transcripts
 import Tree
 
 /// Answers the requests of the teacher's page, which `types/teacher.d.ts` describes. The files in

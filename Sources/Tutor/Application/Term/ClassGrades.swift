@@ -1,8 +1,9 @@
-import LessonContent
+import Assignments
+import Grades
 import Messages
 import Platform
-import PracticeSessions
-import Transcripts
+import Scoring
+import TranscriptFormat
 
 /// The grade records of a class folder, from the replays that are in its cache.
 @MainActor

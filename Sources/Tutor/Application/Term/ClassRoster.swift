@@ -1,4 +1,4 @@
-import PracticeSessions
+import Assignments
 import Submissions
 
 /// The roster that applies to every assignment in its folder.

@@ -1,6 +1,7 @@
+import Assignments
+import Grades
 import Messages
 import Platform
-import PracticeSessions
 import Submissions
 import Tree
 

@@ -1,6 +1,7 @@
-import Console
-import Lessons
-import Transcripts
+import Grades
+import LessonContent
+import Scoring
+import TranscriptFormat
 
 extension Grade {
   /// What a transcript says of itself, until it has been replayed.

@@ -1,7 +1,7 @@
-import Console
+import Assignments
+import Grades
 import Hashing
-import PracticeSessions
-import Transcripts
+import Scoring
 import Tree
 
 /// The replayed scores and the flags of one assignment, for students' servers, which cannot read

@@ -1,7 +1,11 @@
+import Assignments
+import CourseFormat
+import Grades
 import Hashing
+import LessonContent
 import Platform
-import PracticeSessions
-import Transcripts
+import Replay
+import TranscriptFormat
 import Tree
 
 /// A class's `cache/`: the result of each replay, named by the digests of the transcript, the

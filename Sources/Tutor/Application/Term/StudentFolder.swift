@@ -1,7 +1,8 @@
-import Console
+import Assignments
+import Grades
 import Platform
-import PracticeSessions
-import Transcripts
+import Scoring
+import TranscriptFormat
 import Tree
 
 /// One transcript in a student's state folder.

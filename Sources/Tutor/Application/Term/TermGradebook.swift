@@ -1,6 +1,7 @@
+import Assignments
+import Grades
 import Messages
-import PracticeSessions
-import Transcripts
+import Scoring
 import Tree
 import Typography
 

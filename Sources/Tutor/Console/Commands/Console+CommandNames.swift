@@ -1,5 +1,6 @@
 import Cluster
 import Messages
+import Scoring
 import Shell
 
 extension Console {

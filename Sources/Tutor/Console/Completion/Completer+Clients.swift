@@ -1,6 +1,6 @@
 import ClientHelp
 import Cluster
-import Docker
+import Explanations
 import Files
 import Flags
 import Helm

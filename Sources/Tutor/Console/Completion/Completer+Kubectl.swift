@@ -1,4 +1,5 @@
 import Cluster
+import Explanations
 import Flags
 import Kubectl
 import Tree

@@ -1,8 +1,8 @@
 import Cluster
 import Explanations
-import Files
 import Flags
 import Resources
+import Scoring
 import Shell
 
 /// Finds the candidates for one word. It reads only the world, and no file whose text a transcript lacks.

@@ -1,5 +1,3 @@
-import Cluster
-
 /// A word that Tab offers. It replaces the text between the last blank and the cursor.
 package typealias Suggestion = (text: String, summary: String)
 

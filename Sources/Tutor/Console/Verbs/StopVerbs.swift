@@ -1,7 +1,6 @@
 import Cluster
 import Explanations
 import Messages
-import Simulation
 
 /// `break ACTOR|KIND|OBJECT|EVENT`.
 struct BreakVerb: ConsoleVerb {

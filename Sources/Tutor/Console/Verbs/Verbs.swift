@@ -1,6 +1,6 @@
-import Cluster
 import Explanations
 import Messages
+import Scoring
 
 /// One word of the prompt with one meaning.
 package protocol ConsoleVerb: Sendable {

@@ -3,7 +3,6 @@ import Messages
 import Resources
 import Store
 import Tree
-import Typography
 
 /// The visible changes in one write to the API server's store.
 struct ObjectChanges {

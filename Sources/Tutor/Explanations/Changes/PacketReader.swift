@@ -2,7 +2,6 @@ import Cluster
 import Machines
 import Messages
 import Simulation
-import Wire
 
 /// Derives the visible changes of a typed command's packets. It must see every event in order.
 ///

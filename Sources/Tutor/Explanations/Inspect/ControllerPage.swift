@@ -1,7 +1,6 @@
 import Cluster
 import Messages
 import Simulation
-import Tree
 
 extension Snapshot {
   /// The state, work queue and latest actions of one controller in a controller manager; nil for any other name.

@@ -1,6 +1,5 @@
 import Cluster
 import Resources
-import Simulation
 import Tree
 
 /// Turns journal entries into arrows between the things of a cluster scene.

@@ -1,6 +1,5 @@
 import Machines
 import Messages
-import Typography
 import Wire
 
 /// The picture of a trace at its current hop: the path, the decisions and the headers.

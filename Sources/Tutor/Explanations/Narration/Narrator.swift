@@ -1,7 +1,6 @@
 import Cluster
 import Messages
 import Resources
-import Simulation
 import Store
 
 /// Says what an event was, in one sentence.

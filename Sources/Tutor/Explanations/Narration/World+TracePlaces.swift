@@ -1,7 +1,6 @@
 import Cluster
 import Machines
 import Messages
-import Wire
 
 extension World {
   /// The machine, pod or Docker container that a word names. The problem says why it may have no network.

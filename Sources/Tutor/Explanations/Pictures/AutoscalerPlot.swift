@@ -1,4 +1,3 @@
-import Cluster
 import Messages
 import Resources
 import Simulation

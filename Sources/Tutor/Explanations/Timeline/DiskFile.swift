@@ -1,5 +1,4 @@
 import Cluster
-import Files
 import Simulation
 
 /// The disk's response to a program: a text, a deferred file, or the system's reason for having neither.

@@ -1,3 +1,5 @@
+import Answers
+
 /// Grades an imported question as Moodle does, except that no answer scores below zero.
 package struct AnswerKey: Sendable {
   /// The card's content, with its choices or right-hand sides in the order of their letters.

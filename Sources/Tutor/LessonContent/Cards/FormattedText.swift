@@ -1,3 +1,4 @@
+import CourseFormat
 import Markdown
 
 /// Text from a question bank, in one of Moodle's formats. It is only ever displayed: it has no variables, live values or commands.

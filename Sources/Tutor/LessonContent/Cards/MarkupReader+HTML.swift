@@ -1,3 +1,5 @@
+import CourseFormat
+
 /// HTML tags and character references. An unknown tag stays text, because `<pod>` is usually a placeholder.
 extension MarkupReader {
   private static let blockTags: Set<String> = names(

@@ -1,3 +1,4 @@
+import CourseFormat
 import Tree
 
 extension Practice {

@@ -1,3 +1,4 @@
+import CourseFormat
 import Messages
 
 /// A question as other programs know it: text, answers, feedback, without a cluster behind it.

@@ -1,3 +1,4 @@
+import CourseFormat
 import Messages
 
 /// An author's review of a source text, sentence by sentence (`claims.yaml`). The built-in course has none.

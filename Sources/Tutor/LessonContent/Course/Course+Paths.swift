@@ -1,3 +1,5 @@
+import CourseFormat
+
 extension Course {
   /// The files and folders that can hold the course's answers. Some may not exist.
   package var definitionPaths: [String] {

@@ -1,3 +1,4 @@
+import CourseFormat
 import Messages
 import Tree
 
@@ -125,18 +126,6 @@ package final class Course: Sendable {
         "\(lesson.id) does not match the ID \(item.id) in course.yaml")
     }
     return lesson
-  }
-}
-
-extension CourseItem {
-  fileprivate init(_ entry: Entry) throws(LessonProblem) {
-    try entry.only("id", "folder", "title", "present", "core", "group")
-    id = try entry.required("id").identifier()
-    folder = try entry.required("folder").identifier()
-    title = try entry.required("title").bothLanguages()
-    isPresent = try entry["present"]?.flag() ?? false
-    isCore = try entry["core"]?.flag() ?? false
-    group = try entry["group"]?.bothLanguages()
   }
 }
 

@@ -1,3 +1,5 @@
+import CourseFormat
+
 /// The topics that a course must teach, each with its fact, a source and the step that shows it (`coverage.yaml`).
 package struct Coverage: Sendable {
   package struct Topic: Sendable {

@@ -1,3 +1,5 @@
+import Answers
+import CourseFormat
 import Messages
 
 /// The words of the course in both languages.

@@ -1,4 +1,6 @@
+import CourseFormat
 import Messages
+import Scoring
 
 extension StudyLink {
   /// The link in an entry's `study`, or else in its `lesson` and `step`; nil if it has none of them.

@@ -1,3 +1,4 @@
+import CourseFormat
 import Messages
 
 /// An order of lessons that leads to a goal.

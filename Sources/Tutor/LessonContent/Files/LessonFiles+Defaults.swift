@@ -1,4 +1,5 @@
 import Cluster
+import CourseFormat
 import Tree
 
 extension LessonFiles {

@@ -1,3 +1,6 @@
+import Answers
+import CourseFormat
+
 /// The optional `phrases.yaml` of a folder: other ways to give the answers to its questions.
 ///
 /// It is no part of a revision, because a transcript records the answer that a phrase was read as.

@@ -1,3 +1,6 @@
+import CourseFormat
+import Explanations
+
 /// What a step, question or task declares as intended, so that `check` does not report it.
 package struct Expectations: Sendable {
   /// Command lines, with `*` as a wildcard.

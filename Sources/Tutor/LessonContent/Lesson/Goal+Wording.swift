@@ -1,3 +1,4 @@
+import Judging
 import Markdown
 import Messages
 

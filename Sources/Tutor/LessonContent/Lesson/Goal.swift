@@ -1,3 +1,5 @@
+import CourseFormat
+import Judging
 import Messages
 
 /// One line of a task's checklist, with the checks that decide it.

@@ -1,7 +1,10 @@
 import Cluster
 import Console
+import CourseFormat
 import Explanations
+import Judging
 import Messages
+import Scoring
 import Tree
 
 extension LessonStart {

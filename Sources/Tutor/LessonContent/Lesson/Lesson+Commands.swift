@@ -1,3 +1,4 @@
+import CourseFormat
 import Markdown
 
 extension Lesson {

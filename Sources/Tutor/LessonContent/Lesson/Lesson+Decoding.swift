@@ -1,4 +1,4 @@
-import Cluster
+import CourseFormat
 import Messages
 import Tree
 

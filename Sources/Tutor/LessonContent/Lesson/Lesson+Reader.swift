@@ -1,3 +1,5 @@
+import Answers
+import CourseFormat
 import Markdown
 import Messages
 

@@ -1,7 +1,8 @@
 import Cluster
+import CourseFormat
 import Explanations
+import Judging
 import Messages
-import Tree
 
 /// A conversation at a running machine: a world, and steps that say, show, ask and set tasks.
 package struct Lesson: Sendable {

@@ -1,5 +1,7 @@
+import Answers
+import CourseFormat
 import Explanations
-import Resources
+import Judging
 
 extension Step {
   /// - Parameters:

@@ -1,3 +1,6 @@
+import CourseFormat
+import Judging
+
 extension Task {
   init(_ entry: Entry, isGuarded: Bool) throws(LessonProblem) {
     policy = try TaskPolicy([entry], isGuarded: isGuarded)

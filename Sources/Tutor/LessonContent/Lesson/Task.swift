@@ -1,4 +1,5 @@
 import Console
+import Judging
 
 /// A state to be reached, by whatever road.
 package struct Task: Sendable {

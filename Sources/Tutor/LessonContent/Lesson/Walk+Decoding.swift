@@ -1,5 +1,8 @@
+import Answers
 import Console
+import CourseFormat
 import Explanations
+import Judging
 
 extension Walk {
   init(_ entry: Entry) throws(LessonProblem) {

@@ -1,5 +1,6 @@
 import Console
 import Explanations
+import Judging
 
 /// Commands run on the model, and time stops at named changes for the learner to predict or inspect.
 package struct Walk: Sendable {

@@ -1,3 +1,4 @@
+import CourseFormat
 import Tree
 
 /// A task that gives another task's application two of its faults at once.

@@ -1,4 +1,6 @@
+import CourseFormat
 import Messages
+import Scoring
 
 /// A certification exam's outline in `practice.yaml`: weighted domains, or a plain list of topics.
 package struct Curriculum: Sendable {

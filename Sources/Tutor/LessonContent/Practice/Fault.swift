@@ -1,3 +1,4 @@
+import CourseFormat
 import Tree
 
 /// One mistake that a task's application can have, with the way to find it.

@@ -1,4 +1,7 @@
+import Answers
+import CourseFormat
 import Messages
+import Scoring
 import Simulation
 
 /// A multiple-choice question that tests a common misconception about an interview question.

@@ -1,4 +1,5 @@
-import Simulation
+import CourseFormat
+import Scoring
 
 /// A question as an interviewer asks it, with the answer to say in half a minute.
 package struct InterviewQuestion: Sendable {

@@ -1,3 +1,4 @@
+import CourseFormat
 import Messages
 
 /// A point that a good answer makes. Its keywords serve only to replay transcripts of 0.5.0.

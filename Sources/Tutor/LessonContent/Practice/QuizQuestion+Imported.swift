@@ -1,3 +1,6 @@
+import Answers
+import CourseFormat
+
 extension QuizQuestion {
   /// A question with `grading: moodle`: its texts are literal, and an `AnswerKey` grades it.
   init(_ card: QuestionCard, from entry: Entry, _ template: Template, seed: UInt64) {

@@ -1,6 +1,8 @@
+import Answers
 import Console
 import Markdown
 import Messages
+import Scoring
 
 extension QuizQuestion {
   /// The reader for this question, with the answers that its author wrote down.

@@ -1,3 +1,4 @@
+import Answers
 import Cluster
 
 /// A question as one learner gets it: its variables are chosen, its choices shuffled.

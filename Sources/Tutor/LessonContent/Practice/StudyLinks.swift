@@ -1,3 +1,6 @@
+import CourseFormat
+import Scoring
+
 /// Where a quiz question or an exam task is taught, and each of its marks.
 package struct StudyLinks: Sendable {
   /// The link of the item or of its fault.

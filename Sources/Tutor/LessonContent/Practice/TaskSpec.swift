@@ -1,6 +1,8 @@
 import Cluster
 import Console
+import CourseFormat
 import Explanations
+import Judging
 import Resources
 
 /// A state to be reached in a prepared cluster, by whatever road; each of its marks earns a part.

@@ -1,4 +1,7 @@
+import Answers
 import Cluster
+import CourseFormat
+import Judging
 import Simulation
 import Tree
 

@@ -1,3 +1,4 @@
+import CourseFormat
 import Simulation
 import Tree
 

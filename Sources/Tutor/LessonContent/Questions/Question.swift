@@ -1,4 +1,6 @@
+import Answers
 import Console
+import Judging
 
 /// A question whose answer the model knows.
 package struct Question: Sendable {

@@ -1,3 +1,5 @@
+import CourseFormat
+import Judging
 import Tree
 
 /// The manifests and other files that the worlds of some definitions load.

@@ -1,3 +1,4 @@
+import CourseFormat
 import Tree
 
 /// The list of a course's archived revisions, `revisions/index.yaml`.

@@ -1,3 +1,4 @@
+import CourseFormat
 import Files
 import Hashing
 import Messages

@@ -1,3 +1,4 @@
+import CourseFormat
 import Tree
 
 /// The `index.json` of a Killercoda or Katacoda scenario.

@@ -1,3 +1,5 @@
+import CourseFormat
+import Explanations
 import Messages
 import Tree
 

@@ -1,4 +1,6 @@
+import CourseFormat
 import Messages
+import Scoring
 
 /// Answers questions from the glossary, the steps, the interview answers and the command examples.
 package struct CourseSearch: Sendable {

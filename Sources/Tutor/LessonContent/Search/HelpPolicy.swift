@@ -1,4 +1,5 @@
 import Markdown
+import Scoring
 
 /// What the current step keeps `ask` and `glossary` from answering. By default, that is nothing.
 package struct HelpPolicy {

@@ -1,3 +1,5 @@
+import Scoring
+
 /// One answer that a search can find.
 package struct SearchEntry: Sendable {
   package enum Source: Sendable { case example, tutor, glossary, interview, step }

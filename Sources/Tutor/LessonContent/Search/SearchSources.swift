@@ -1,5 +1,7 @@
+import CourseFormat
 import Manifest
 import Messages
+import Scoring
 import Tree
 
 /// Reads the entries of a course. A question may be waiting, so it skips what it can as bytes.

@@ -1,7 +1,8 @@
 import Cluster
 import Console
+import CourseFormat
+import Judging
 import Tree
-import Wire
 
 extension LessonStart {
   /// Adds cluster DNS if a check that must hold requests a Service by name, and the author left DNS unmentioned.

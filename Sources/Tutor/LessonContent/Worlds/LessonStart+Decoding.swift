@@ -1,5 +1,6 @@
 import Cluster
 import Console
+import CourseFormat
 import Manifest
 import Tree
 

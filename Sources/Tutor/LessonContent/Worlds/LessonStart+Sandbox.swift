@@ -1,5 +1,7 @@
 import Cluster
 import Console
+import CourseFormat
+import Scoring
 import Tree
 
 extension LessonStart {

@@ -1,6 +1,7 @@
 import Cluster
 import Console
-import LessonContent
+import CourseFormat
+import Judging
 import Messages
 import Store
 import Tree

@@ -1,7 +1,7 @@
 import Cluster
 import Console
 import Explanations
-import LessonContent
+import Judging
 import Lessons
 import Tree
 

@@ -1,11 +1,11 @@
 import Cluster
 import Console
 import Explanations
+import Judging
 import LessonContent
 import Messages
 import Simulation
 import Tree
-import Typography
 
 /// A lesson from a sandbox session: walks through its largest changes, and its last change as a task.
 package struct LessonDraft {

@@ -1,4 +1,5 @@
-import LessonContent
+import CourseFormat
+import Judging
 import Tree
 
 /// One of several equal parts of a proof, which separate processes can work on.

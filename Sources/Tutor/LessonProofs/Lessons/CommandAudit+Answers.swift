@@ -1,4 +1,6 @@
+import Answers
 import Console
+import Judging
 import LessonContent
 import Shell
 

@@ -1,3 +1,4 @@
+import CourseFormat
 import LessonContent
 
 /// Proves the course: its own files, and the lessons that are there.

@@ -1,4 +1,4 @@
-import LessonContent
+import CourseFormat
 
 /// A problem that a proof found, with its location.
 package struct Finding: Hashable, Sendable, CustomStringConvertible {

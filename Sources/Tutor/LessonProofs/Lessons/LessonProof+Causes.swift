@@ -1,12 +1,13 @@
 import Cluster
 import Console
+import CourseFormat
 import Explanations
+import Judging
 import LessonContent
 import Lessons
 import Messages
 import Simulation
 import Tree
-import Typography
 
 /// Gives a failure its cause, and folds the failures that follow from it.
 extension LessonProof {

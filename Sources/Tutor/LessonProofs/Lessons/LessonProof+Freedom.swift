@@ -1,6 +1,6 @@
-import Console
 import LessonContent
 import Lessons
+import Scoring
 
 /// Proves that nothing that a learner does breaks the lesson, and that a learner can leave at any step.
 extension LessonProof {

@@ -1,8 +1,12 @@
+import Answers
 import Console
+import CourseFormat
+import Judging
 import LessonContent
 import Lessons
 import Markdown
 import Messages
+import Scoring
 import Shell
 
 /// Plays a lesson: solutions, other roads, wrong attempts, right and wrong answers, walks to each pause.

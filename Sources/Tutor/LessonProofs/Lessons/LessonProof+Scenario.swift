@@ -1,3 +1,4 @@
+import Judging
 import LessonContent
 import Lessons
 import Typography

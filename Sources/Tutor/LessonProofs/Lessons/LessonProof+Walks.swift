@@ -1,4 +1,7 @@
+import Answers
 import Console
+import CourseFormat
+import Explanations
 import LessonContent
 import Lessons
 import Shell

@@ -1,3 +1,5 @@
+import Console
+import CourseFormat
 import Explanations
 import LessonContent
 import Shell

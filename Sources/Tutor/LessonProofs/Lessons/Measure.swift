@@ -1,4 +1,3 @@
-import LessonContent
 import Markdown
 import Messages
 

@@ -1,5 +1,6 @@
+import Answers
+import CourseFormat
 import LessonContent
-import PracticeSessions
 
 extension PhraseFile {
   /// The entries of a section that name no question or no answer, or that are ambiguous.

@@ -1,3 +1,6 @@
+import CourseFormat
+import Explanations
+import Judging
 import LessonContent
 import Messages
 import Tree

@@ -1,4 +1,6 @@
 import Console
+import CourseFormat
+import Judging
 import LessonContent
 import Lessons
 import Markdown

@@ -1,6 +1,8 @@
 import Cluster
 import Console
+import CourseFormat
 import LessonContent
+import Scoring
 
 /// Proves that the examples of `docs` work, and that they and the lessons are enough for the exams.
 extension PracticeProof {

@@ -1,7 +1,9 @@
 import Cluster
 import ClusterAPI
 import Console
+import CourseFormat
 import Explanations
+import Judging
 import LessonContent
 import Lessons
 import Messages

@@ -1,5 +1,6 @@
+import CourseFormat
 import LessonContent
-import PracticeSessions
+import Scoring
 import Tree
 
 /// Proves that every question, task, mark and follow-up names the step that teaches it.

@@ -1,6 +1,8 @@
 import Console
+import Explanations
+import Judging
 import LessonContent
-import PracticeSessions
+import Scoring
 
 /// Proves a task with two faults: each can be found in turn, and only both repairs pass.
 extension PracticeProof {

@@ -1,4 +1,7 @@
+import Answers
 import Console
+import CourseFormat
+import Judging
 import LessonContent
 import Lessons
 import Messages

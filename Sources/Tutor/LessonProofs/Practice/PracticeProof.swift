@@ -1,5 +1,9 @@
 import Console
+import CourseFormat
+import Explanations
+import Judging
 import LessonContent
+import Lessons
 import Messages
 import Shell
 

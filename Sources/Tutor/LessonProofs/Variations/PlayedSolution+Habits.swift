@@ -1,5 +1,4 @@
-import Cluster
-import LessonContent
+import Judging
 import Resources
 
 extension PlayedSolution {

@@ -1,5 +1,6 @@
 import Cluster
-import LessonContent
+import Console
+import Judging
 import Lessons
 import Resources
 import Simulation

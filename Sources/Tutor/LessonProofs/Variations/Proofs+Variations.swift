@@ -1,4 +1,5 @@
 import Console
+import Judging
 import LessonContent
 import Lessons
 

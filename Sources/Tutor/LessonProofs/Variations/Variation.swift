@@ -1,6 +1,6 @@
-import Cluster
 import Console
-import LessonContent
+import Explanations
+import Judging
 import Resources
 
 /// A task's solution with one harmless habit or one mistake.

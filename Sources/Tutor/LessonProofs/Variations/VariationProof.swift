@@ -1,4 +1,5 @@
-import LessonContent
+import Judging
+import Lessons
 import Simulation
 import Tree
 import Typography

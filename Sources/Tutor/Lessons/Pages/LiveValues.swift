@@ -1,5 +1,6 @@
 import Console
 import Explanations
+import Judging
 import LessonContent
 import Markdown
 

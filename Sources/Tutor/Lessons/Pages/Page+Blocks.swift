@@ -1,6 +1,5 @@
 import Markdown
 import Messages
-import Typography
 
 extension Page {
   package mutating func show(_ blocks: [Block], _ values: LiveValues) {

@@ -1,4 +1,5 @@
-import LessonContent
+import CourseFormat
+import Judging
 import Messages
 
 extension Page {

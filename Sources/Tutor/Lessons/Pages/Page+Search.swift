@@ -1,6 +1,8 @@
+import CourseFormat
 import LessonContent
 import Markdown
 import Messages
+import Scoring
 import Typography
 
 extension Page {

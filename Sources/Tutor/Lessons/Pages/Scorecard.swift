@@ -1,6 +1,4 @@
-import Cluster
 import Markdown
-import Typography
 
 /// A session's result, or one of its domains, tasks, questions or key points, for a page to draw.
 package struct Scorecard: Hashable, Sendable {

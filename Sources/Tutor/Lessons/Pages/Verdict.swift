@@ -1,7 +1,6 @@
-import LessonContent
+import Answers
 import Markdown
 import Messages
-import Typography
 
 /// How an answer was marked. Web pages also show it on the question's options.
 package struct Verdict: Hashable, Sendable {

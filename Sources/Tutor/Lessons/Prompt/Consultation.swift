@@ -1,6 +1,7 @@
 import Console
 import Explanations
 import Messages
+import Scoring
 
 /// What `why` says about the learner's cluster, for a question in words.
 struct Consultation {

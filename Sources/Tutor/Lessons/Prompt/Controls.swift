@@ -1,7 +1,11 @@
+import Answers
 import Console
+import CourseFormat
+import Judging
 import LessonContent
 import Markdown
 import Messages
+import Scoring
 
 /// What a session offers besides its prompt, for a front end with buttons. Each button types a line,
 /// so the transcript is the same as in a terminal.

@@ -1,4 +1,5 @@
-import LessonContent
+import Answers
+import Scoring
 
 extension GuidedSession {
   /// Reads a line by the rules of this session.

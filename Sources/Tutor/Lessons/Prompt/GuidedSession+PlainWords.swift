@@ -1,4 +1,6 @@
-import LessonContent
+import Answers
+import Console
+import Scoring
 
 extension GuidedSession {
   /// The command that everyday words stand for. It is recorded in their place.

@@ -1,4 +1,4 @@
-import Cluster
+import Answers
 import Console
 import LessonContent
 import Messages

@@ -1,6 +1,8 @@
+import Answers
 import Console
 import LessonContent
 import Messages
+import Scoring
 
 /// A session that can tell a confused learner what to do next, without changing its state.
 package protocol GuidedSession: Session {

@@ -1,5 +1,6 @@
+import Answers
 import Cluster
-import LessonContent
+import Console
 
 extension SentenceDetector {
   /// True for words that are neither a sentence nor a plausible command, such as `etcd backup command`,

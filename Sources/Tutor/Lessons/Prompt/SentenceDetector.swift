@@ -1,6 +1,5 @@
-import Cluster
+import Answers
 import Console
-import LessonContent
 import Shell
 
 /// Tells a sentence in English or Chinese from a command.

@@ -1,5 +1,7 @@
 import Console
+import CourseFormat
 import LessonContent
+import Scoring
 
 /// A step or a question in the step bar, with the line that goes to it, if there is one,
 /// and the heading of the part that it begins.

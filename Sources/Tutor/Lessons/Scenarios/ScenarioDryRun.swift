@@ -1,5 +1,8 @@
 import Cluster
 import Console
+import CourseFormat
+import Explanations
+import Judging
 import LessonContent
 import Markdown
 import Messages

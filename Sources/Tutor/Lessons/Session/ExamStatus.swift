@@ -1,5 +1,5 @@
-import Console
 import Messages
+import Scoring
 
 /// An exam's limits, and its verdict once it is over.
 package struct ExamStatus: Sendable {

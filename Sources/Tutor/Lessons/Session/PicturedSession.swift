@@ -1,11 +1,7 @@
 import Cluster
-import Console
 import Explanations
-import Files
 import LessonContent
-import Messages
 import Simulation
-import Tree
 
 /// What the picture beside a session shows, and what it must not give away.
 package protocol PicturedSession: RunningSession {

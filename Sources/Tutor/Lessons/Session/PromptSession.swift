@@ -1,11 +1,6 @@
-import Cluster
 import Console
-import Explanations
-import Files
 import LessonContent
 import Messages
-import Simulation
-import Tree
 
 /// What a terminal or a page needs around a line: editing aids, replies and navigation.
 package protocol PromptSession: RunningSession {

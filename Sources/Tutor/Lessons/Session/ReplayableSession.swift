@@ -1,11 +1,4 @@
-import Cluster
-import Console
-import Explanations
-import Files
-import LessonContent
-import Messages
-import Simulation
-import Tree
+import TranscriptFormat
 
 /// What a transcript stores about each line, and how a replay returns a session to that course.
 package protocol ReplayableSession: ScoredSession {

@@ -1,11 +1,10 @@
 import Cluster
 import Console
-import Explanations
-import Files
+import Judging
 import LessonContent
 import Messages
+import Scoring
 import Simulation
-import Tree
 
 /// Takes a line and runs it to its end, with the files and edits that it asks for.
 package protocol RunningSession: Sendable {

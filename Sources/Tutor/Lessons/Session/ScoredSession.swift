@@ -1,10 +1,6 @@
-import Cluster
-import Console
-import Explanations
-import Files
 import LessonContent
 import Messages
-import Simulation
+import Scoring
 import Tree
 
 /// What the learner is working on and has earned, for transcripts, grades and reports.

@@ -1,4 +1,5 @@
 import Console
+import Explanations
 
 /// A conversation at a prompt, line by line: the sandbox, a lesson, an exam.
 ///

@@ -1,5 +1,5 @@
-import Console
 import LessonContent
+import Scoring
 
 /// The result of one step.
 package struct StepResult: Hashable, Sendable {

@@ -1,5 +1,8 @@
+import Answers
 import Cluster
 import Console
+import CourseFormat
+import Explanations
 import LessonContent
 import Markdown
 import Messages

@@ -1,4 +1,6 @@
+import Answers
 import Console
+import CourseFormat
 import LessonContent
 import Markdown
 import Messages

@@ -1,4 +1,4 @@
-import LessonContent
+import CourseFormat
 import Markdown
 import Messages
 

@@ -1,4 +1,6 @@
 import Console
+import Explanations
+import Judging
 import LessonContent
 
 /// The shared guards of a task, which are tested once all of its goals are met.

@@ -1,5 +1,9 @@
+import Console
+import Explanations
+import Judging
 import LessonContent
 import Messages
+import Scoring
 
 /// Hints, and what they cost.
 extension Walkthrough {

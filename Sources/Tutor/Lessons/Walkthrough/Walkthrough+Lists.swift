@@ -1,6 +1,8 @@
 import Console
+import CourseFormat
 import LessonContent
 import Messages
+import Scoring
 import Typography
 
 /// A lesson's help and lists: about itself, the course and its words.

@@ -1,5 +1,8 @@
+import Console
+import CourseFormat
 import LessonContent
 import Messages
+import Scoring
 import Typography
 
 extension Walkthrough {

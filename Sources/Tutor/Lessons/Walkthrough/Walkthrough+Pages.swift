@@ -1,5 +1,9 @@
+import Console
+import CourseFormat
+import Judging
 import LessonContent
 import Messages
+import Scoring
 
 /// The output of a lesson.
 extension Walkthrough {

@@ -4,6 +4,7 @@ import Explanations
 import LessonContent
 import Markdown
 import Messages
+import Scoring
 
 /// What the learner does at a walk's pause: predict the next change, or inspect the state.
 extension Walkthrough {

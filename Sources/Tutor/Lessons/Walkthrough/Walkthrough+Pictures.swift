@@ -1,8 +1,10 @@
 import Cluster
 import Console
+import CourseFormat
 import Explanations
+import Judging
 import LessonContent
-import Tree
+import Scoring
 
 extension Walkthrough {
   /// The index of the step on the screen: an earlier one after `previous`.

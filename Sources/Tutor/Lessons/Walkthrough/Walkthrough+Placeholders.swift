@@ -1,3 +1,4 @@
+import Console
 import LessonContent
 import Markdown
 import Messages

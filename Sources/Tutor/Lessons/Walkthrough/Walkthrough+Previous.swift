@@ -1,4 +1,5 @@
 import Console
+import Explanations
 import LessonContent
 import Messages
 

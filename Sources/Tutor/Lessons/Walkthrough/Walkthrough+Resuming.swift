@@ -1,5 +1,6 @@
-import Console
+import CourseFormat
 import LessonContent
+import Scoring
 
 /// Coming back to a lesson: its recording is played again, and then the learner is told the place.
 extension Walkthrough {

@@ -1,5 +1,5 @@
-import Console
 import LessonContent
+import Scoring
 
 /// The order in which steps are taken, for work that began in another revision of the lesson.
 extension Walkthrough {

@@ -1,7 +1,12 @@
+import Answers
 import Console
+import CourseFormat
+import Explanations
+import Judging
 import LessonContent
 import Markdown
 import Messages
+import Scoring
 
 /// From step to step.
 extension Walkthrough {

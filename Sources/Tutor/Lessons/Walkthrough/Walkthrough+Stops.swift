@@ -1,4 +1,5 @@
 import Cluster
+import Console
 import Explanations
 import LessonContent
 import Typography

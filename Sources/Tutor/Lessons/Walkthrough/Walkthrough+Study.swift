@@ -1,6 +1,8 @@
+import Console
 import LessonContent
 import Markdown
 import Messages
+import Scoring
 
 /// Study mode: a lesson that was opened at one step, apart from the learner's progress.
 extension Walkthrough {

@@ -1,5 +1,9 @@
+import Console
+import Explanations
+import Judging
 import LessonContent
 import Messages
+import Scoring
 import Simulation
 
 /// Tasks: judged by the state that was reached.

@@ -1,5 +1,6 @@
 import LessonContent
 import Messages
+import Scoring
 
 /// Going back to an earlier step, and to those that came out differently from what the learner had said.
 extension Walkthrough {

@@ -1,6 +1,8 @@
 import Cluster
 import Console
+import CourseFormat
 import Explanations
+import Judging
 import LessonContent
 import Messages
 

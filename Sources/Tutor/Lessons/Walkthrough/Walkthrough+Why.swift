@@ -1,5 +1,7 @@
 import Console
+import CourseFormat
 import Explanations
+import Judging
 import LessonContent
 import Markdown
 import Messages

@@ -1,6 +1,9 @@
+import Console
+import CourseFormat
 import LessonContent
 import Markdown
 import Messages
+import Scoring
 
 // What sessions show while `SessionSettings.withholdsSolutions` is set, and afterward.
 

@@ -1,11 +1,12 @@
-import Cluster
 import Console
 import Explanations
-import Files
+import Judging
 import LessonContent
 import Messages
 import Resources
+import Scoring
 import Simulation
+import TranscriptFormat
 
 /// A request that only the program driving a lesson can carry out.
 package enum Handover: Hashable, Sendable {

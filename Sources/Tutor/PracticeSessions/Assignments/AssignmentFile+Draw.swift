@@ -1,6 +1,7 @@
+import Assignments
+import CourseFormat
 import Hashing
 import LessonContent
-import Tree
 
 /// Each learner's questions. The grader draws them again, possibly in a later release,
 /// so these functions are part of the file format.

@@ -1,5 +1,5 @@
-import Cluster
 import Console
+import Judging
 import LessonContent
 import Tree
 

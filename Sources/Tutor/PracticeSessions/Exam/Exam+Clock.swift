@@ -1,8 +1,10 @@
 import Cluster
 import Console
+import Judging
 import LessonContent
 import Lessons
 import Messages
+import Scoring
 import Simulation
 
 /// Cluster time follows the exam's clock: before a command runs, the task's cluster catches up with

@@ -1,6 +1,7 @@
+import Answers
+import Console
 import LessonContent
 import Lessons
-import Markdown
 
 extension Exam: GuidedSession {
   package var expectsCommands: Bool { !isOutOfTime }

@@ -1,6 +1,9 @@
+import Console
+import Judging
 import LessonContent
 import Lessons
 import Messages
+import Scoring
 import Tree
 
 /// The report at the end of an exam.

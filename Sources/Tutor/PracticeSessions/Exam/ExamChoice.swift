@@ -1,5 +1,7 @@
+import CourseFormat
 import LessonContent
 import Messages
+import Scoring
 import Simulation
 import Tree
 

@@ -1,3 +1,4 @@
+import Answers
 import LessonContent
 import Messages
 

@@ -1,8 +1,8 @@
+import Answers
 import Console
 import LessonContent
 import Markdown
 import Messages
-import Simulation
 import Tree
 
 extension QuizQuestion {

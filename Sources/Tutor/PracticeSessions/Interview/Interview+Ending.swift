@@ -1,7 +1,7 @@
-import Console
 import LessonContent
 import Lessons
 import Messages
+import Scoring
 
 extension Interview {
   /// An answer is weak below this score, in thousandths.

@@ -1,3 +1,5 @@
+import Answers
+import Console
 import LessonContent
 import Lessons
 import Messages

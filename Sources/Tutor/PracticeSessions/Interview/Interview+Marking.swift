@@ -1,6 +1,9 @@
+import Answers
+import Console
 import LessonContent
 import Lessons
 import Messages
+import Scoring
 import Tree
 
 extension Interview {

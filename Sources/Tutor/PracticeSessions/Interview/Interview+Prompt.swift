@@ -2,6 +2,7 @@ import Console
 import LessonContent
 import Lessons
 import Markdown
+import Scoring
 
 extension Interview: GuidedSession {
   package var shortPrompt: String {

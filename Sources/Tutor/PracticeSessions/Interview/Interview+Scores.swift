@@ -1,6 +1,7 @@
-import Console
+import Answers
 import LessonContent
 import Lessons
+import Scoring
 import Tree
 
 /// The results, for grades, the review history and `--json`.

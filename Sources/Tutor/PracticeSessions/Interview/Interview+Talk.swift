@@ -2,6 +2,7 @@ import Console
 import LessonContent
 import Lessons
 import Messages
+import Scoring
 
 extension Interview {
   private typealias Row = CommandTable<Interview>.Row

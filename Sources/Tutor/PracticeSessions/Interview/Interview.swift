@@ -2,6 +2,7 @@ import Console
 import LessonContent
 import Lessons
 import Messages
+import Scoring
 
 /// An interviewer's questions: the learner answers in their own words, answers follow-ups, and
 /// compares the answer with the key points.

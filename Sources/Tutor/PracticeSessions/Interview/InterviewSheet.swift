@@ -1,6 +1,9 @@
+import Answers
+import CourseFormat
 import LessonContent
 import Markdown
 import Messages
+import Scoring
 import Tree
 
 /// Interview questions for reading: a list, JSON or a revision sheet.

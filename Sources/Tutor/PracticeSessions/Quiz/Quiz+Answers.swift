@@ -1,8 +1,10 @@
+import Answers
 import Console
+import Judging
 import LessonContent
 import Lessons
 import Messages
-import Typography
+import Scoring
 
 /// Asking, marking, explaining.
 extension Quiz {

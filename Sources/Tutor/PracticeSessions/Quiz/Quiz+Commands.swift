@@ -1,5 +1,8 @@
+import Answers
 import Cluster
 import Console
+import Explanations
+import Judging
 import LessonContent
 import Lessons
 import Messages

@@ -1,6 +1,11 @@
+import Answers
+import Console
+import CourseFormat
+import Judging
 import LessonContent
 import Lessons
 import Markdown
+import Scoring
 
 extension Quiz: GuidedSession {
   package var openReader: AnswerReader? {

@@ -1,5 +1,9 @@
+import Console
+import Explanations
+import Judging
 import LessonContent
 import Lessons
+import Scoring
 
 /// Tasks that only need model time.
 extension Quiz {

@@ -1,10 +1,14 @@
+import Answers
 import Cluster
 import Console
+import CourseFormat
+import Judging
 import LessonContent
 import Lessons
 import Markdown
 import Messages
 import Resources
+import Scoring
 import Typography
 
 /// Questions, one after the other, each with the world that it is about behind it.

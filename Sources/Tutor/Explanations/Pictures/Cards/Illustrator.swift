@@ -1,7 +1,6 @@
 import Cluster
 import Messages
 import Resources
-import Simulation
 
 /// Chooses the cards of a picture, from the world as it is at one moment.
 package struct Illustrator {

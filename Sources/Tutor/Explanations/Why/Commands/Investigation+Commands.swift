@@ -2,7 +2,6 @@ import Cluster
 import Messages
 import Resources
 import Simulation
-import Tree
 
 extension Investigation {
   /// Why a command failed, unless a request or Docker explains it.

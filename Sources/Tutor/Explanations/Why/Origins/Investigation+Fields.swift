@@ -1,5 +1,4 @@
 import Cluster
-import Files
 import Manifest
 import Messages
 import Resources

@@ -1,5 +1,4 @@
 import Cluster
-import Manifest
 import Resources
 import Tree
 

@@ -2,7 +2,6 @@ import Cluster
 import Files
 import Messages
 import Servers
-import Tree
 
 /// Compares what a client asked a database for with its accounts and data. No sentence or rule contains a password.
 struct DatabaseReasons {

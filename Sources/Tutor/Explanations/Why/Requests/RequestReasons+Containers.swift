@@ -1,7 +1,6 @@
 import Cluster
 import Messages
 import Resources
-import Tree
 
 // What listens in a container, and Docker's networks, names and published ports.
 extension RequestReasons {

@@ -1,5 +1,5 @@
 import Explanations
-import LessonContent
+import Judging
 import Resources
 
 /// The shared guards of the current task, and what they found when all its goals were last met.

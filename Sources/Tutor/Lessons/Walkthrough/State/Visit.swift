@@ -1,4 +1,4 @@
-import Console
+import Scoring
 
 /// A return to one or more earlier steps.
 struct Visit: Sendable {

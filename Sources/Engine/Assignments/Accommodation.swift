@@ -1,0 +1,58 @@
+import CourseFormat
+
+/// More time, later deadlines or more attempts for named students. It never takes anything away.
+package struct Accommodation: Sendable {
+  /// The fields that grant something.
+  package static let fields: [String] = [
+    "extraMinutes", "minutes", "due", "closes", "attempts", "resume",
+  ]
+
+  /// The IDs as written.
+  package let learners: [String]
+  /// Added to an exam's time limit, its deadline and its closing time.
+  let extraMinutes: Int?
+  /// An exam's total time limit. It moves no deadline.
+  package let minutes: Int?
+  let due: Deadline?
+  let closes: Deadline?
+  /// The total, including the standard ones.
+  let attempts: Int?
+  /// The minutes from `granted` for which an exam that had begun by then can continue.
+  let resume: Int?
+  /// When the teacher entered this. Only an entry that is newer than `closed` outlasts it.
+  let granted: Deadline?
+
+  /// An extension that a learning platform reports.
+  init(learners: [String], due: Deadline) {
+    self.learners = learners
+    self.due = due
+    (extraMinutes, minutes, closes, attempts, resume, granted) = (nil, nil, nil, nil, nil, nil)
+  }
+
+  init(_ entry: Entry, isExam: Bool, zone: ClassTimeZone) throws(LessonProblem) {
+    try entry.only(["learner", "granted"] + Self.fields)
+    let names: Entry = try entry.required("learner")
+    learners = try names.words()
+    guard !learners.isEmpty else { throw names.problem("expected at least one student ID") }
+    func duration(_ name: String) throws(LessonProblem) -> Int? {
+      guard let field = entry[name] else { return nil }
+      guard isExam else { throw field.problem("only an exam has a time limit") }
+      return try field.integer(in: 1...1_440)
+    }
+    func time(_ name: String) throws(LessonProblem) -> Deadline? {
+      guard let field = entry[name] else { return nil }
+      return try Deadline(field, zone: zone)
+    }
+    extraMinutes = try duration("extraMinutes")
+    minutes = try duration("minutes")
+    resume = try duration("resume")
+    due = try time("due")
+    closes = try time("closes")
+    granted = try time("granted")
+    attempts = try entry["attempts"]?.integer(in: 1...100)
+    if resume != nil { _ = try entry.required("granted") }
+    guard Self.fields.contains(where: { entry[$0] != nil }) else {
+      throw entry.problem("expected at least one of " + Self.fields.joined(separator: ", "))
+    }
+  }
+}

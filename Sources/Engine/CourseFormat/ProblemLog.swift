@@ -1,0 +1,133 @@
+import Synchronization
+import Tree
+
+/// Collects the problems in a course's files, so that `check` can report all of them in one run.
+///
+/// With a log, an `Entry` of the wrong type records its problem and reads as a placeholder, and a list leaves out the
+/// items that cannot be read. The result is good only for finding more problems.
+package final class ProblemLog: Sendable {
+  private struct State {
+    var problems: [LessonProblem] = []
+    var warnings: [LessonProblem] = []
+    var known: Set<LessonProblem> = []
+    /// Entries whose further problems would only follow from one that is recorded.
+    var explained: Set<[String]> = []
+    /// Entries that have a problem or contain one.
+    var damaged: Set<[String]> = []
+  }
+
+  private let state = Mutex<State>(State())
+
+  /// The problems by file and line.
+  package var problems: [LessonProblem] {
+    state.withLock { $0.problems }.sorted {
+      $0.file == $1.file ? $0.line ?? 0 < $1.line ?? 0 : $0.file.precedes($1.file)
+    }
+  }
+
+  package var warnings: [LessonProblem] { state.withLock { $0.warnings } }
+
+  package func warn(_ warning: LessonProblem) {
+    state.withLock { if $0.known.insert(warning).inserted { $0.warnings.append(warning) } }
+  }
+
+  package func add(_ problem: LessonProblem) {
+    guard !problem.isFollowUp else { return }
+    state.withLock { if $0.known.insert(problem).inserted { $0.problems.append(problem) } }
+  }
+
+  /// - Parameter leavesGap: true if the enclosing mapping now lacks something.
+  func add(_ problem: LessonProblem, at entry: Entry, leavesGap: Bool) {
+    add(problem)
+    let (file, path): (String, String) = (entry.file.location, entry.path)
+    state.withLock { state in
+      state.explained.insert([file, path])
+      if leavesGap {
+        state.explained.insert([
+          file, String(path[..<(path.lastIndex(of: ".") ?? path.startIndex)]),
+        ])
+      }
+      state.damaged.insert([file, path])
+      for end in path.indices where path[end] == "." || path[end] == "[" {
+        state.damaged.insert([file, String(path[..<end])])
+      }
+    }
+  }
+
+  func explains(_ entry: Entry) -> Bool {
+    state.withLock { $0.explained.contains([entry.file.location, entry.path]) }
+  }
+
+  package func hasProblem(in entry: Entry) -> Bool {
+    state.withLock { $0.damaged.contains([entry.file.location, entry.path]) }
+  }
+}
+
+extension LessonFiles {
+  /// The same files, with problems going to a new log.
+  package var collectingProblems: LessonFiles {
+    var files: LessonFiles = self
+    files.log = ProblemLog()
+    return files
+  }
+
+  /// Records a problem, or throws it if there is no log.
+  package func report(_ problem: LessonProblem) throws(LessonProblem) {
+    guard let log else { throw problem }
+    log.add(problem)
+  }
+
+  /// The result of `read`; nil if its problem went to the log.
+  package func recovering<Result>(_ read: () throws(LessonProblem) -> Result) throws(LessonProblem)
+    -> Result?
+  {
+    do { return try read() } catch {
+      try report(error)
+      return nil
+    }
+  }
+}
+
+extension Entry {
+  /// Records a problem of this entry, or throws it if there is no log.
+  package func report(_ problem: LessonProblem, leavesGap: Bool = false) throws(LessonProblem) {
+    guard let log = file.log else { throw problem }
+    log.add(problem, at: self, leavesGap: leavesGap)
+  }
+
+  package func report(_ message: String) throws(LessonProblem) { try report(problem(message)) }
+
+  /// The result of `read`; nil if its problem went to the log.
+  package func recovering<Result>(_ read: () throws(LessonProblem) -> Result) throws(LessonProblem)
+    -> Result?
+  {
+    do { return try read() } catch {
+      try report(error, leavesGap: true)
+      return nil
+    }
+  }
+
+  /// True if what was read from this entry may not be what its author meant.
+  package var isDamaged: Bool { file.log?.hasProblem(in: self) == true || isAmbiguous }
+
+  /// True if a part of this entry is on a line with ambiguous YAML.
+  package var isAmbiguous: Bool {
+    guard !file.ambiguousLines.isEmpty else { return false }
+    return file.ambiguousLines.contains(line ?? 0) || children.contains(where: \.isAmbiguous)
+  }
+}
+
+extension [Entry] {
+  /// `map` that leaves out the items whose problems went to the log.
+  package func mapping<Result>(
+    _ transform: (Entry) throws(LessonProblem) -> Result
+  ) throws(LessonProblem) -> [Result] {
+    var results: [Result] = []
+    for entry in self {
+      let result: Result? = try entry.recovering { () throws(LessonProblem) in try transform(entry)
+      }
+      if let result { results.append(result) }
+    }
+    return results
+  }
+}

@@ -1,0 +1,120 @@
+import Assignments
+import Scoring
+import TranscriptFormat
+import Tree
+
+/// When an attempt earned its points. With it, a grade follows another deadline without a replay.
+package struct AttemptHistory: Hashable, Sendable {
+  /// The score after a number of inputs.
+  package struct Milestone: Hashable, Sendable {
+    package let inputs: Int
+    package let score: Int
+    /// The scores of the items that have changed since the previous milestone, by ID.
+    package let changes: [String: Int]
+
+    package init(inputs: Int, score: Int, changes: [String: Int] = [:]) {
+      self.inputs = inputs
+      self.score = score
+      self.changes = changes
+    }
+
+    /// - Parameter scores: by item ID, at the previous milestone. They are updated.
+    package init(inputs: Int, _ items: [ScoredItem], since scores: inout [String: Int]) {
+      var changes: [String: Int] = [:]
+      for item in items where item.score != scores[item.id, default: 0] {
+        changes[item.id] = item.score
+        scores[item.id] = item.score
+      }
+      self.init(inputs: inputs, score: Points(items).score, changes: changes)
+    }
+  }
+
+  package var clock = AttemptClock()
+  /// For each input, the latest time so far, in Unix seconds.
+  package var dates: [Int64] = []
+  /// Changes with the work, but not when a page is read or an expired exam submits itself.
+  package var extent: Int = 0
+  /// The number of the last input that affected the result; 0 if none did.
+  package var lastScoringInput: Int = 0
+  /// Each change of a lesson's or a quiz's score, or each time that an exam ended.
+  package var milestones: [Milestone] = []
+  /// An exam's score at the deadline. Judging clusters is slow, so no other moment is known.
+  package var checkpoint: Milestone?
+  /// `lastScoringInput` at the checkpoint.
+  package var checkpointInput: Int = 0
+
+  package init() {}
+
+  /// What is known without a replay.
+  package init(_ transcript: Transcript) {
+    clock = transcript.clock
+    for line in transcript.lines { dates.append(max(dates.last ?? 0, transcript.date(of: line))) }
+    lastScoringInput = dates.count
+    extent =
+      isExam ? transcript.lines.count { !$0.record.isFinished } : Points(transcript.items).score
+  }
+
+  package var isExam: Bool { clock.minutes != nil }
+
+  /// The time of an input, counted from 1; for 0, the start.
+  package func date(ofInput number: Int) -> Int64 { dates.prefix(number).last ?? clock.start }
+
+  func inputs(until deadline: Deadline?) -> Int {
+    dates.prefix { $0 <= deadline?.unixSeconds ?? .max }.count
+  }
+
+  /// False if only another replay can find the score at this deadline.
+  package func covers(_ deadline: Deadline?) -> Bool {
+    let count: Int = inputs(until: deadline)
+    return !isExam || count == 0 || count >= lastScoringInput || checkpoint?.inputs == count
+  }
+
+  func score(afterInputs count: Int, final: Int) -> Int {
+    if count == 0 { return 0 }
+    if count >= lastScoringInput { return final }
+    if let checkpoint, checkpoint.inputs == count { return checkpoint.score }
+    return milestones.last { $0.inputs <= count }?.score ?? 0
+  }
+}
+
+extension AttemptHistory {
+  var tree: Value {
+    let number = { (value: Int) in Value.int(Int64(value)) }
+    let row = { (point: Milestone) -> Value in
+      let changes: Value = point.changes.sorted(by: <).reduce(into: .emptyObject) {
+        $0[$1.key] = number($1.value)
+      }
+      return [number(point.inputs), number(point.score), changes]
+    }
+    var tree: Value = [
+      "start": .int(clock.start), "lastInput": .int(clock.lastInput), "tasks": number(clock.tasks),
+      "finished": .bool(clock.isFinished), "dates": .array(dates.map(Value.int)),
+      "extent": number(extent), "lastScoringInput": number(lastScoringInput),
+      "milestones": .array(milestones.map(row)), "checkpointInput": number(checkpointInput),
+    ]
+    tree["minutes"] = clock.minutes.map(number)
+    tree["checkpoint"] = checkpoint.map(row)
+    return tree
+  }
+
+  init(_ tree: Value) {
+    let number = { (value: Value?) in Int(max(0, value?.int ?? 0)) }
+    let milestone = { (point: Value) -> Milestone in
+      let changes: [(String, Int)] =
+        point.array?.last?.object?.map { ($0.key, number($0.value)) } ?? []
+      return Milestone(
+        inputs: number(point.array?.first), score: number(point.array?.dropFirst().first),
+        changes: Dictionary(changes) { $1 })
+    }
+    clock = AttemptClock(
+      start: tree["start"]?.int ?? 0, lastInput: tree["lastInput"]?.int ?? 0,
+      minutes: tree["minutes"].map(number), tasks: number(tree["tasks"]),
+      isFinished: tree["finished"] == true)
+    dates = (tree["dates"]?.array ?? []).compactMap(\.int)
+    extent = number(tree["extent"])
+    lastScoringInput = number(tree["lastScoringInput"])
+    milestones = (tree["milestones"]?.array ?? []).map(milestone)
+    checkpoint = tree["checkpoint"].map(milestone)
+    checkpointInput = number(tree["checkpointInput"])
+  }
+}

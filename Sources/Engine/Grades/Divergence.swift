@@ -1,0 +1,49 @@
+import Scoring
+import TranscriptFormat
+
+/// An input whose replay differs from the recording.
+package struct Divergence: Hashable, Sendable {
+  /// The input's number, counted from 1.
+  package let number: Int
+  package let line: String
+  package let expected: String
+  package let found: String
+}
+
+extension Divergence {
+  /// Compares points and exit codes; nil if they match.
+  package init?(number: Int, recorded: LineRecord, replayed: LineRecord) {
+    let describe: (LineRecord) -> String
+    if recorded.items != replayed.items || recorded.isComplete != replayed.isComplete {
+      describe = Self.earned
+    } else if recorded.exit != replayed.exit {
+      describe = { "exit status \($0.exit)" }
+    } else {
+      return nil
+    }
+    self.init(
+      number: number, line: recorded.line, expected: describe(recorded), found: describe(replayed))
+  }
+
+  /// Compares screen output and keeps the first rows that differ; nil if it matches.
+  package init?(number: Int, recorded: Transcript.Line, screen: String) {
+    guard recorded.screen != screen else { return nil }
+    let old = Array(recorded.screen.utf8).split(separator: 10, omittingEmptySubsequences: false)
+    let new = screen.utf8.filter { $0 != 13 }.split(separator: 10, omittingEmptySubsequences: false)
+    guard old != new else { return nil }
+    let index = zip(old, new).prefix { $0 == $1 }.count
+    let text = { (rows: [ArraySlice<UInt8>]) in
+      index < rows.count
+        ? "‘\(String(decoding: rows[index].prefix(300), as: UTF8.self))’" : "nothing more"
+    }
+    self.init(number: number, line: recorded.record.line, expected: text(old), found: text(new))
+  }
+
+  private static func earned(_ record: LineRecord) -> String {
+    let items = record.items.map {
+      "\($0.id) \($0.outcome.rawValue) \($0.score.points)/\($0.maximum.points)"
+    }
+    let all = items + (record.isComplete ? ["complete"] : [])
+    return all.isEmpty ? "nothing earned" : all.joined(separator: ", ")
+  }
+}

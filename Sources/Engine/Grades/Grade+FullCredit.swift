@@ -1,0 +1,39 @@
+import Scoring
+
+extension Grade {
+  /// The result as if these items had been right from the first input on.
+  package func givingFullCredit(for ids: [String]) -> Grade {
+    let credited: [Int] = items.indices.filter {
+      ids.contains(items[$0].id) && items[$0].maximum > 0
+    }
+    guard !credited.isEmpty, isCredited, lines > 0 else { return self }
+    var grade: Grade = self
+    for index in credited {
+      grade.items[index].score = items[index].maximum
+      grade.items[index].outcome = .passed
+    }
+    func adjusted(_ point: AttemptHistory.Milestone, _ scores: inout [String: Int])
+      -> AttemptHistory.Milestone
+    {
+      scores.merge(point.changes) { $1 }
+      let missing: Int = credited.reduce(0) {
+        $0 + items[$1].maximum - scores[items[$1].id, default: 0]
+      }
+      return AttemptHistory.Milestone(inputs: point.inputs, score: point.score + missing)
+    }
+    var scores: [String: Int] = [:]
+    grade.history.milestones = ([.init(inputs: 1, score: 0)] + history.milestones).map {
+      adjusted($0, &scores)
+    }
+    scores = [:]
+    grade.history.checkpoint = history.checkpoint.map { adjusted($0, &scores) }
+    if !grade.items.contains(where: { $0.outcome == .unchecked && $0.maximum > 0 }) {
+      grade.remarks.removeAll { $0.code == .notChecked }
+    }
+    let names: [String] = credited.map { items[$0].id }
+    grade.add(
+      .fullCredit, "everyone gets full credit for " + names.joined(separator: ", "),
+      "所有人的 \(names.joined(separator: "、")) 均按满分计")
+    return grade
+  }
+}

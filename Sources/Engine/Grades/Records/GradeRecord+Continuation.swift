@@ -1,0 +1,97 @@
+import Assignments
+import Scoring
+
+/// Which attempts count yet, and whether the grade has to wait for more work.
+extension GradeRecord {
+  /// The work that a grade is waiting for.
+  enum Continuation: Sendable {
+    /// The latest attempt takes input until this Unix time, or with `.max` indefinitely.
+    case attempt(end: Int64)
+    case grantedAttempt
+  }
+
+  func isGranted(_ index: Int) -> Bool {
+    work.attempts[index].attemptNumber > assignment?.attempts ?? .max
+  }
+
+  private var latest: Int? {
+    guard work.isHosted else { return nil }
+    return work.attempts.lastIndex { !$0.isSuperseded && $0.status != .unreadable }
+  }
+
+  /// When an attempt stops taking input; nil if it is finished or its time is up.
+  private func end(of index: Int) -> Int64? {
+    let grade: Grade = work.attempts[index]
+    let clock: AttemptClock = grade.history.clock
+    var end: Int64? = window?.end(of: clock)
+    if window == nil, !clock.isFinished {
+      // A practice exam's clock stops while it is closed.
+      end =
+        clock.minutes.flatMap { grade.assignment.isEmpty ? nil : clock.start + Int64($0) * 60 }
+        ?? .max
+    }
+    return end.flatMap { $0 > now ? $0 : nil }
+  }
+
+  /// True if the student works on an attempt only because the teacher allowed it, so the grade waits.
+  private func isException(_ index: Int) -> Bool {
+    let clock: AttemptClock = work.attempts[index].history.clock
+    guard let minutes = assignment?.standardWindow.minutes(forTasks: clock.tasks), index == latest,
+      end(of: index) != nil
+    else { return isGranted(index) }
+    return isGranted(index) || window?.isResumed(clock) == true
+      || now >= clock.start + Int64(minutes) * 60
+  }
+
+  /// The attempts that ended with a replayed result.
+  private var finishedAttempts: [Int] {
+    attempts.indices.filter {
+      attempts[$0].isValid && !work.attempts[$0].isPending && end(of: $0) == nil
+    }
+  }
+
+  /// Leaves out attempts without input, and retries that cannot improve the grade yet. So starting
+  /// over never takes a grade away.
+  var candidateAttempts: [Int] {
+    let isEmpty = { (grade: Grade) in grade.lines == 0 && grade.status == .verified }
+    let hasResult: Bool =
+      work.decision?.percent != nil || work.attempts.contains { !isEmpty($0) && !$0.isSuperseded }
+    let finished: [Int] = finishedAttempts
+    let best: Int = finished.compactMap { attempts[$0].points.percent }.max() ?? 0
+    let running: Int? = latest.flatMap { end(of: $0) == nil ? nil : $0 }
+    return attempts.indices.filter { index in
+      let grade: Grade = attempts[index].grade
+      if isEmpty(grade), hasResult { return false }
+      guard index > finished.first ?? .max, !isException(index) else { return true }
+      // The score of a running exam can still fall.
+      if grade.history.isExam, index == running { return false }
+      return !grade.isPending || grade.points.percent ?? .max > best
+    }
+  }
+
+  var possibleContinuation: Continuation? {
+    guard let latest else { return nil }
+    let grade: Grade = work.attempts[latest]
+    let canImprove: Bool = earned.map { $0.score < $0.maximum } ?? true
+    // Opening the work does not reopen a decided grade.
+    let isDecided: Bool = decision?.percent != nil && !candidates.contains(latest)
+    let isRetry: Bool = latest > finishedAttempts.first ?? .max || isDecided
+    if let end = end(of: latest), grade.status == .verified {
+      let isUnsettled: Bool = grade.history.isExam && latest == counted
+      if isException(latest) ? canImprove || isUnsettled : !isRetry && (canRise || isUnsettled) {
+        return .attempt(end: end)
+      }
+    }
+    guard canImprove, let window, let limit = window.attempts, limit != assignment?.attempts,
+      grade.attemptNumber < limit, window.schedule.phase(at: now) != .closed
+    else { return nil }
+    return .grantedAttempt
+  }
+
+  /// False if even full marks from now on would earn no more after the late penalty.
+  private var canRise: Bool {
+    let delay: Int64 = window?.schedule.deadline.map { now - $0.unixSeconds } ?? 0
+    let highest: Int = 100 - (penalty ?? 0) * Self.days(in: delay)
+    return highest * 1_000 > earned?.percent ?? 0
+  }
+}

@@ -1,0 +1,122 @@
+import Assignments
+import Messages
+import Scoring
+import Tree
+
+/// A grade record as pages and reports show it: `StudentGrade` in `types/tutor.d.ts`.
+package struct GradeSummary: Hashable, Sendable {
+  let state: GradeRecord.State
+  /// Thousandths of a percent.
+  let percent: Int?
+  let earned: Int?
+  let attempt: Int?
+  let reason: String
+  let comment: String
+  /// True if a class server recorded the work. Reports leave it out.
+  var isHosted: Bool = false
+  /// For the student: why the grade is not the sum of its items. Reports leave it out.
+  var note: String?
+
+  package var tree: Value {
+    [
+      "state": .string(state.rawValue), "percent": percent?.pointsTree ?? .null,
+      "earned": earned?.pointsTree ?? .null, "attempt": attempt.map { .int(Int64($0)) } ?? .null,
+      "reason": .string(reason), "comment": .string(comment),
+    ]
+  }
+}
+
+extension GradeSummary {
+  init?(_ tree: Value) {
+    guard let state = tree["state"]?.string.flatMap(GradeRecord.State.init) else { return nil }
+    self.init(
+      state: state, percent: tree["percent"].flatMap(Int.init(points:)),
+      earned: tree["earned"].flatMap(Int.init(points:)),
+      attempt: tree["attempt"]?.int.map { Int($0) }, reason: tree["reason"]?.string ?? "",
+      comment: tree["comment"]?.string ?? "")
+  }
+}
+
+extension GradeRecord {
+  package var comment: String { work.decision?.comment ?? "" }
+
+  package func summary(in language: Language, forStudent: Bool = false) -> GradeSummary {
+    // An exam's score so far would tell a student which tasks are solved.
+    let isHidden: Bool = forStudent && state == .inProgress && assignment?.mode == "exam"
+    return GradeSummary(
+      state: state, percent: points?.percent,
+      earned: isHidden ? nil : (earnedByUpload ?? earned)?.percent,
+      attempt: counted.map { $0 + 1 }, reason: (forStudent ? studentReason : reason)[language],
+      comment: comment, isHosted: work.isHosted, note: note?[language])
+  }
+
+  private var note: Text? {
+    if let percent = earnedByUpload?.percent?.points, state == .held {
+      return Text(
+        "The upload and the transcript differ in how late they are. The grade is \(percent)%, by the time of the upload, until your instructor decides.",
+        "上传时间与记录中的时间在是否迟交或迟交天数上不一致。任课教师决定之前，按上传时间计 \(percent)%。")
+    }
+    if state == .held, let attempt, attempt.isLate, penalty != nil {
+      let text: Text = lateness(of: attempt)
+      return Text("Provisional: \(text.english).", "暂定成绩：\(text.chinese)。")
+    }
+    return state == .excused || state == .final && isAdjusted ? studentReason : nil
+  }
+
+  /// A report's row: the attempt that counts, with the record.
+  ///
+  /// - Parameter absence: the row of a student without an attempt.
+  package func row(in language: Language, absence: Grade = Grade("")) -> Grade {
+    var row: Grade = attempt?.grade ?? absence
+    row.title = row.assignment == assignment?.id ? assignment?.title?[language] ?? "" : ""
+    row.atDeadline = atDeadline
+    for flag in findings { row.add(flag) }
+    if let decision, decision.affectsGrade {
+      row.decidedPercent = decision.percent
+      row.add(
+        .decision, "your decision for \(row.learner): \(decision.summary.english)",
+        "你对 \(row.learner) 的决定：\(decision.summary.chinese)")
+    }
+    describeAttempts(in: &row)
+    if canContinue, row.status == .verified { describeProgress(in: &row) }
+    row.summary = summary(in: language)
+    row.translate(to: language)
+    return row
+  }
+
+  private func describeAttempts(in row: inout Grade) {
+    guard attempts.count > 1, let attempt, let counted else { return }
+    let isBest: Bool = !attempts.contains { $0.points.exceeds(attempt.points) }
+    row.add(
+      .attempt,
+      "attempt \(counted + 1) of \(attempts.count)"
+        + (isBest ? ", the best one" : "; a higher score does not count"),
+      "共作答 \(attempts.count) 次，"
+        + (isBest ? "取成绩最好的第 \(counted + 1) 次" : "取第 \(counted + 1) 次；更高的得分未计入"))
+    guard holds.contains(where: { $0.code == .betterAttempt }), !isDecided,
+      let other = work.attempts.first(where: \.isUngraded),
+      let advice = other.remarks.first(where: { $0.code == .notGraded })
+    else { return }
+    row.leaveUngraded(other.file + ": " + (other.problem ?? ""), retry: advice)
+  }
+
+  private func describeProgress(in row: inout Grade) {
+    let score: String = row.points.text
+    let isLatest: Bool = counted == attempts.count - 1
+    let label: Text =
+      isLatest ? Text("in progress", "进行中") : Text("another attempt is in progress", "正在重新作答")
+    row.add(
+      .inProgress, "\(label.english): \(score) so far; \(outlook.english)",
+      "\(label.chinese)：目前得分 \(score)；\(outlook.chinese)")
+    guard isLatest, case .attempt? = continuation else { return }
+    row.outline?.stoppedAt = nil
+    guard row.kind == "exam" else { return }
+    // The replay ended the exam to find its score so far.
+    row.isCompleted = false
+    row.remarks.removeAll { $0.code == .unfinished }
+    row.add(.unfinished, "not submitted yet", "尚未交卷")
+    for index in row.items.indices where row.items[index].outcome != .passed {
+      row.items[index].outcome = .open
+    }
+  }
+}

@@ -1,0 +1,201 @@
+import Assignments
+import Messages
+import Scoring
+
+/// One student's grade in one assignment. Every page, report and export shows this record.
+package struct GradeRecord: Sendable {
+  package enum State: String, Sendable {
+    case notStarted = "not-started"
+    case inProgress = "in-progress"
+    /// An attempt has not been replayed yet.
+    case grading
+    /// The teacher has to decide.
+    case held
+    case missing, final, excused
+  }
+
+  /// What a student has done, and what the teacher decided about it.
+  package struct Work: Sendable {
+    package let learner: String
+    /// Oldest first.
+    package let attempts: [Grade]
+    /// True if a class server recorded the attempts, so that the latest may still continue.
+    package let isHosted: Bool
+    package var decision: Decision?
+    /// Flags that are accepted in addition to the decision's.
+    package var accepted: [String] = []
+    package var upload: Upload?
+    /// The ID of an assignment that no longer exists, under which the student did the same work.
+    package var formerAssignment: String?
+
+    package init(learner: String, attempts: [Grade], isHosted: Bool, decision: Decision?) {
+      self.learner = learner
+      self.attempts = attempts
+      self.isHosted = isHosted
+      self.decision = decision
+    }
+  }
+
+  package let work: Work
+  package let attempts: [ScheduledAttempt]
+  package private(set) var state: State = .missing
+  /// The index of the attempt that counts.
+  package private(set) var counted: Int?
+  /// Why the teacher has to decide.
+  package private(set) var holds: [GradeFlag] = []
+  /// The decision, unless the work or the deadline has changed since.
+  private(set) var decision: Decision?
+  /// The indices of the attempts that can affect the grade now.
+  private(set) var candidates: [Int] = []
+  private(set) var continuation: Continuation?
+  /// The flags that come from comparing the attempts with each other and with the decision.
+  private(set) var findings: [GradeFlag] = []
+  let assignment: AssignmentFile?
+  let window: StudentWindow?
+  let now: Int64
+
+  /// - Parameters:
+  ///   - assignment: with the student's accommodations; nil for work that was not assigned.
+  ///   - now: Unix time in seconds.
+  package init(_ assignment: AssignmentFile?, _ work: Work, now: Int64) {
+    let window: StudentWindow? = assignment?.window(for: work.learner)
+    self.assignment = assignment
+    self.work = work
+    self.now = now
+    self.window = window
+    let isExtended: Bool = !work.isHosted && work.upload?.isWithinExtension == true
+    attempts = work.attempts.map {
+      ScheduledAttempt(
+        $0.givingFullCredit(for: assignment?.fullCredit ?? []), window,
+        deadline: isExtended ? nil : window?.schedule.deadline, isHosted: work.isHosted)
+    }
+    candidates = candidateAttempts
+    let outdated: GradeFlag? = outdatedDecision
+    decision = outdated == nil ? work.decision : nil
+    counted = bestAttempt
+    continuation = possibleContinuation
+    let late: GradeFlag? = attempt?.lateFlag(best: atDeadline)
+    findings =
+      uploadFlags + [outdated, late, betterAttempt, surplusAttempts, formerWork].compactMap(\.self)
+    holds = (findings + (attempt?.grade.remarks ?? [])).filter { isHolding($0.code) }
+    state = currentState
+  }
+
+  package var attempt: ScheduledAttempt? { counted.map { attempts[$0] } }
+
+  /// The grade; nil unless it is final.
+  package var points: Points? {
+    guard state == .final else { return nil }
+    return decision?.percent.map { Points(score: $0, maximum: 100_000) } ?? earned
+  }
+
+  /// True if the grade is a percentage that the teacher gave.
+  package var isDecided: Bool { state == .final && decision?.percent != nil }
+
+  /// What the attempt that counts earns so far, after any late penalty.
+  package var earned: Points? { attempt.flatMap { $0.points.maximum > 0 ? value(of: $0) : nil } }
+
+  /// The best score of any attempt at the deadline, if the one that counts continued past it.
+  package var atDeadline: Points? {
+    attempt?.grade.atDeadline.map { own in
+      attempts.filter(\.isValid).map(\.pointsAtDeadline).reduce(own) { $1.exceeds($0) ? $1 : $0 }
+    }
+  }
+
+  /// Percent off for each late day; nil if the teacher has to decide about late work.
+  var penalty: Int? { accepts(.late) ? 0 : assignment?.latePenalty }
+
+  func accepts(_ code: GradeFlag.Code) -> Bool {
+    code.isAcceptable && (work.accepted + (decision?.accepted ?? [])).contains(code.rawValue)
+  }
+
+  private func value(of attempt: ScheduledAttempt) -> Points {
+    attempt.points(penalty: penalty ?? 0).points
+  }
+
+  private var currentState: State {
+    if decision?.isExcused == true { return .excused }
+    // A percentage without a basis overrides unfinished work, unless an exception may have followed it.
+    let isUnconditional: Bool =
+      decision?.percent != nil && decision?.basis == nil
+      && window?.scheduledDeadline == assignment?.schedule.deadline
+      && window?.attempts == assignment?.attempts
+    if continuation != nil, !accepts(.inProgress), !isUnconditional { return .inProgress }
+    let isPending: Bool = candidates.contains { work.attempts[$0].isPending }
+    if decision?.percent != nil { return .final }
+    if isPending { return .grading }
+    if !holds.isEmpty { return .held }
+    if let attempt { return attempt.grade.credit == nil ? .held : .final }
+    return work.isHosted && now <= window?.schedule.deadline?.unixSeconds ?? .max
+      ? .notStarted : .missing
+  }
+
+  private func isHolding(_ code: GradeFlag.Code) -> Bool {
+    guard code == .late else { return code.needsDecision && !accepts(code) }
+    return penalty == nil
+  }
+
+  /// The highest grade among the attempts that can count, and the earliest of equals.
+  private var bestAttempt: Int? {
+    let hasPassed: Bool = attempts.contains { $0.grade.hasPassed == true }
+    let ranks: [[Int]] = attempts.map { attempt in
+      let grade: Grade = attempt.grade
+      // Late work that is left unfinished must not cost a student their pass.
+      let isLeftOut: Bool =
+        penalty == nil && (attempt.beganLate || attempt.isLate && hasPassed && !grade.isCompleted)
+      let before: [Bool] = [!grade.isSuperseded, grade.isCredited, !isLeftOut]
+      let after: [Bool] = [!attempt.isLate, grade.isCompleted]
+      return before.map { $0 ? 1 : 0 } + [value(of: attempt).percent ?? -1]
+        + after.map { $0 ? 1 : 0 }
+    }
+    return (candidates.isEmpty ? Array(attempts.indices) : candidates).max {
+      ranks[$0].lexicographicallyPrecedes(ranks[$1])
+    }
+  }
+
+  /// An attempt that earns, or may earn, more than the grade. The late policy settles that only for
+  /// the attempts that everyone has.
+  private var betterAttempt: GradeFlag? {
+    guard let earned, earned.score < earned.maximum, let counted else { return nil }
+    for index in candidates.reversed() where !attempts[index].grade.isPending {
+      let other: ScheduledAttempt = attempts[index]
+      if other.isValid, penalty != nil, !isGranted(index) { continue }
+      let isUnknown: Bool = other.points.maximum == 0 && !other.grade.isCredited
+      let claimed: Points =
+        other.grade.recorded.flatMap { !other.isValid && $0.exceeds(other.points) ? $0 : nil }
+        ?? other.points
+      guard isUnknown || claimed.exceeds(earned), index != counted || other.isValid else {
+        continue
+      }
+      return GradeFlag(.betterAttempt, describe(leftOut: index, points: isUnknown ? nil : claimed))
+    }
+    return nil
+  }
+
+  /// A server counts the attempts of each sign-in separately.
+  private var surplusAttempts: GradeFlag? {
+    let current: [Grade] = work.attempts.filter { !$0.isSuperseded && $0.lines > 0 }
+    guard let limit = window?.attempts, current.count > limit else { return nil }
+    let ids: [String] = Set(current.map { AssignmentFile.normalized(learner: $0.learner) }).sorted()
+    guard ids.count > 1 else { return nil }
+    return GradeFlag(
+      .duplicate,
+      Text(
+        "\(current.count) attempts as \(ids.joined(separator: " and ")), but the limit is \(limit)",
+        "以 \(ids.joined(separator: "、")) 的身份共作答 \(current.count) 次，而上限是 \(limit) 次"))
+  }
+
+  private var formerWork: GradeFlag? {
+    guard attempts.isEmpty, let id = work.formerAssignment else { return nil }
+    return GradeFlag(
+      .wrongSetup,
+      Text(
+        "the same work was done for \(id), which no assignment has as its ID now; restore that ID to grade it",
+        "同样的作答记录在作业 \(id) 名下，但现在没有作业使用该 ID；恢复该 ID 即可评分"))
+  }
+}
+
+extension ScheduledAttempt {
+  /// True if this is verified work on the assignment as it is now.
+  var isValid: Bool { grade.isCredited && !grade.isSuperseded }
+}

@@ -1,0 +1,39 @@
+/// A score and its maximum, in thousandths of a point.
+package struct Points: Hashable, Sendable {
+  package var score: Int
+  package var maximum: Int
+
+  package init(score: Int, maximum: Int) {
+    self.score = score
+    self.maximum = maximum
+  }
+
+  package init(_ items: [ScoredItem]) {
+    score = items.reduce(0) { $0 + $1.score }
+    maximum = items.reduce(0) { $0 + $1.maximum }
+  }
+
+  /// The score in thousandths of a percent, rounded to two decimals. Nil without a maximum.
+  package var percent: Int? {
+    maximum > 0 ? (score * 20_000 + maximum) / (2 * maximum) * 10 : nil
+  }
+
+  /// Compares shares, because two attempts can have different maximums.
+  package func exceeds(_ other: Points) -> Bool { percent ?? 0 > other.percent ?? 0 }
+
+  /// `7.5/10`.
+  package var text: String { "\(score.points)/\(maximum.points)" }
+}
+
+extension [ScoredItem] {
+  /// True if both lists have the same finished items with the same points. Items that are worth
+  /// no points are ignored.
+  package func hasSamePoints(as other: [ScoredItem]) -> Bool {
+    let scored = { (items: [ScoredItem]) in
+      Set(
+        items.filter { $0.score > 0 || $0.maximum > 0 && $0.outcome != .open }
+          .map { "\($0.id) \($0.score) \($0.maximum)" })
+    }
+    return scored(self) == scored(other)
+  }
+}

@@ -1,0 +1,109 @@
+import Messages
+import Scoring
+import Tree
+
+/// The start parameters of a session: enough to restart it on another machine with only the course's files.
+package struct SessionStart: Hashable, Sendable {
+  package static let format: Int64 = 2
+
+  package var provenance = Provenance()
+  /// `sandbox`, `lesson`, `quiz`, `interview` or `exam`.
+  package var kind: String
+  /// The setup for this kind of session: a sandbox's whole world, or a lesson's name and version.
+  package var setup: Value
+  package var surroundings: SessionSettings
+  package var seed: UInt64
+  package var learner = ""
+  /// The ID of the assignment that the session was started from.
+  package var assignment: String = ""
+  /// The first step, question or task; nil in a sandbox, and before 0.10.0.
+  package var heading: Heading?
+  /// The results of the transcript's previous part; derived from its records, never stored.
+  package var carried: [ScoredItem]?
+
+  package var lesson: String { setup["lesson"]?.string ?? "" }
+  /// The IDs of the questions or tasks.
+  package var chosen: [String] { (setup["chosen"]?.array ?? []).compactMap(\.string) }
+  /// The time limit that an exam began with.
+  package var minutes: Int? { Self.minutes(in: setup) }
+  /// The attempt whose seed this session has.
+  package var attempt: Int { setup["attempt"]?.int.map { Int(clamping: $0) } ?? 1 }
+  /// The rules that the session began with.
+  package var rules: Rules {
+    ["lesson", "sandbox"].contains(kind)
+      ? surroundings.rules : surroundings.rules.limited(bySetup: setup)
+  }
+
+  package init(
+    kind: String, setup: Value = .emptyObject, surroundings: SessionSettings = SessionSettings(),
+    seed: UInt64 = 1
+  ) {
+    self.kind = kind
+    self.setup = setup
+    self.surroundings = surroundings
+    self.seed = seed
+  }
+
+  static func minutes(in tree: Value) -> Int? {
+    tree["minutes"]?.int.map { Int(min(max($0, 0), 1_000_000)) }
+  }
+
+  package var tree: Value {
+    var tree: Value = [
+      "what": "start", "format": .int(Self.format),
+      "kind": .string(kind), "setup": setup, "around": surroundings.tree,
+      "seed": .string(String(seed)),
+    ]
+    if !learner.isEmpty { tree["learner"] = .string(learner) }
+    if !assignment.isEmpty { tree["assignment"] = .string(assignment) }
+    tree["heading"] = heading?.tree
+    return provenance.added(to: tree)
+  }
+
+  init?(_ tree: Value) {
+    guard tree["format"]?.int == Self.format, let kind = tree["kind"]?.string,
+      let setup = tree["setup"], let around = tree["around"].flatMap(SessionSettings.init),
+      let seed = tree["seed"]?.string.flatMap({ UInt64($0) })
+    else { return nil }
+    self.init(kind: kind, setup: setup, surroundings: around, seed: seed)
+    provenance = Provenance(tree)
+    assignment = tree["assignment"]?.string ?? ""
+    learner = tree["learner"]?.string ?? ""
+    heading = tree["heading"].flatMap(Heading.init)
+  }
+}
+
+extension SessionSettings {
+  var tree: Value {
+    var tree: Value = ["lang": .string(language.rawValue), "columns": .int(Int64(columns))]
+    if isTerminal { tree["terminal"] = true }
+    if isInteractive { tree["interactive"] = true }
+    rules.mark(settings: &tree)
+    if mark != .lesson { tree["mark"] = .int(Int64(mark.percent)) }
+    if isStyled { tree["styled"] = true }
+    if isAccessible { tree["accessible"] = true }
+    if !completed.isEmpty { tree["completed"] = .array(completed.map { .string($0) }) }
+    if let track { tree["track"] = .string(track) }
+    if withholdsSolutions { tree["withheld"] = true }
+    if let closingTime { tree["closes"] = .int(Int64(closingTime)) }
+    return tree
+  }
+
+  init?(_ tree: Value) {
+    guard let language = tree["lang"]?.string.flatMap(Language.init(rawValue:)),
+      let columns = tree["columns"]?.int, (1...10_000).contains(columns),
+      let rules = Rules(settings: tree)
+    else { return nil }
+    self.init(language: language, columns: Int(columns))
+    isTerminal = tree["terminal"]?.bool ?? false
+    isInteractive = tree["interactive"]?.bool ?? false
+    self.rules = rules
+    if let percent = tree["mark"]?.int { mark = PassMark(percent: Int(clamping: percent)) }
+    isStyled = tree["styled"]?.bool ?? false
+    isAccessible = tree["accessible"]?.bool ?? false
+    completed = (tree["completed"]?.array ?? []).compactMap(\.string)
+    track = tree["track"]?.string
+    withholdsSolutions = tree["withheld"] == true
+    closingTime = tree["closes"]?.int.map { Int(max(0, $0)) }
+  }
+}

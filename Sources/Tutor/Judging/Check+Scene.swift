@@ -1,0 +1,140 @@
+import Cluster
+import Console
+import Explanations
+import Messages
+import Scoring
+import Shell
+import Tree
+
+extension Check {
+  /// The context of a check: the console, the last line and its exit status.
+  package struct Scene: Sendable {
+    package var console: Console
+    package var lastLine = ""
+    package var lastExit: Int32 = 0
+    /// The timeline that starts where the task began, if the console's own does not.
+    package var history: Timeline?
+    /// True in a task with `guards: true`.
+    package var isGuarded: Bool = false
+    /// True if a command's output names the unsimulated feature that made it fail.
+    var findsLimitations: Bool = false
+    private var isBeginning: Bool = false
+
+    package init(_ console: Console, lastLine: String = "", lastExit: Int32 = 0) {
+      self.console = console
+      self.lastLine = lastLine
+      self.lastExit = lastExit
+    }
+
+    /// The scene in which the task began.
+    package var beginning: Scene {
+      var timeline = history ?? console.timeline
+      timeline.go(toEvent: timeline.start)
+      var scene = Scene(console)
+      scene.console.timeline = Timeline(timeline.world)
+      (scene.isBeginning, scene.isGuarded) = (true, isGuarded)
+      return scene
+    }
+
+    /// The output of a line, which runs once for all checks that share the cache.
+    package func output(of line: String, _ cache: inout OutputCache) -> OutputCache.Value {
+      let key = isBeginning ? "\0" + line : line
+      if let known = cache[key] { return known }
+      // Checks are written for the pictures and signs, not for their spoken form.
+      var scene = self
+      scene.console.settings.isAccessible = false
+      let output = scene.output(of: line)
+      cache[key] = output
+      return output
+    }
+
+    /// The output that a check compares: without warnings, and without any message beside JSON.
+    ///
+    /// - Parameter comparison: `contains` searches warnings too, so that a check can look for one.
+    package func result(
+      of line: String, for comparison: Comparison? = nil, _ cache: inout OutputCache
+    )
+      -> String
+    {
+      let (text, out, exit, _): OutputCache.Value = output(of: line, &cache)
+      if case .contains = comparison { return text.trimmed }
+      guard console.settings.rules.checksSkipWarnings, text != out else { return text.trimmed }
+      if exit == 0, out.trimmed.jsonDocument != nil { return out.trimmed }
+      let messages: [Substring] = Substring(text.utf8.dropFirst(out.utf8.count))
+        .split(separator: "\n", omittingEmptySubsequences: false).filter { !$0.isWarning }
+      return (out + messages.joined(separator: "\n")).trimmed
+    }
+
+    /// A copy of the console in which a check's command runs.
+    package var consoleForChecking: Console {
+      var copy = console
+      copy.settings.isTerminal = false
+      copy.settings.isChecking = true
+      copy.clearStops()
+      _ = copy.drain()
+      copy.settings.isManual = true
+      copy.timeline.reduceCheckpoints()
+      copy.debugger.traceWalk = nil
+      // The copy is thrown away, so a line needs no trial run where nothing is under way.
+      if copy.world.isSettled, !copy.timeline.isInPast, copy.settings.typingTime == .zero {
+        copy.settings.isLookingFree = false
+      }
+      return copy
+    }
+
+    /// The output of a line, run on a copy of the world.
+    package func output(of line: String) -> OutputCache.Value {
+      var copy: Console = consoleForChecking
+      if findsLimitations { copy.forgetLimitations() }
+      let outcome = copy.run(line) { Console.noDisk($0) }
+      let limitation: Limitation? = findsLimitations ? copy.firstLimitation : nil
+      return (
+        outcome.out + outcome.err, outcome.out, outcome.exit,
+        limitation.flatMap { hasFailure(in: line) ? $0 : nil }
+      )
+    }
+
+    /// True if any command of a line fails, even inside a pipeline. A note alone can be about a harmless detail.
+    private func hasFailure(in line: String) -> Bool {
+      var copy: Console = consoleForChecking
+      return CommandLog.record { copy.type([line]) }.contains { !FailedCommand.all(in: $0).isEmpty }
+    }
+  }
+
+  /// The output of each command that checks have run in one scene.
+  package typealias OutputCache = [String: (
+    text: String, out: String, exit: Int32, limitation: Limitation?
+  )]
+}
+
+extension Console {
+  /// The object behind `pod/web` or `dev:pod/web` as a tree.
+  package func tree(of name: String) -> Value? { record(name)?.tree }
+
+  /// How many objects a selector finds that are not being deleted; nil where kind or selector mean nothing.
+  package func count(_ kind: String, _ namespace: String, _ selector: String, _ owner: String?)
+    -> Int?
+  {
+    records(ObjectSelection(kind: kind, namespace: namespace, selector: selector))?.filter {
+      record in
+      guard let owner else { return true }
+      guard let reference = record.metadata.controller else { return owner == "none" }
+      guard let of = snapshot.object(owner), let kind = snapshot.kind(reference.kind) else {
+        return false
+      }
+      return of.kind == kind && of.key.name == reference.name
+    }.count
+  }
+}
+
+extension Substring {
+  /// True for a line on standard error that reports no failure.
+  fileprivate var isWarning: Bool {
+    let start: String = prefix(20).lowercased()
+    let isLogged: Bool = first == "W" && dropFirst().prefix(5).prefix(while: \.isNumber).count == 4
+    return isLogged
+      || ["warn", "# warning", "[warning", "level=warn", "defaulted container"].contains(
+        where: start.hasPrefix)
+      || ["Flag --", "Command \""].contains(where: hasPrefix) && contains("deprecated")
+  }
+}

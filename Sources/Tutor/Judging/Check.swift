@@ -1,0 +1,77 @@
+import CourseFormat
+import Messages
+import Tree
+
+/// A condition on the state of a world. Its behavior is that of a `CheckType`.
+package struct Check: Sendable {
+  /// These validate their own fields. The first that recognizes an entry decodes it.
+  private static let stateTypes: [any CheckType.Type] = [
+    UnchangedCheck.self, MatchesCheck.self, PermissionsUnchangedCheck.self, PermissionsCheck.self,
+    RolledOutCheck.self, GoneCheck.self, HappenedCheck.self,
+  ]
+  /// The types of lesson format 1, which tolerates the options of one in any other.
+  private static let basicTypes: [any CheckType.Type] = [
+    ObjectCheck.self, CountCheck.self, OutputCheck.self, LinesCheck.self, TypedCheck.self,
+    RanCheck.self, FetchedCheck.self, FailedCheck.self, NotCheck.self, AnyCheck.self,
+  ]
+
+  /// A check that never holds.
+  package static let never = Check(AnyCheck([]), source: .null)
+
+  let body: any CheckType
+  /// The check as its file has it.
+  private let source: Value
+
+  private init(_ body: any CheckType, source: Value) {
+    self.body = body
+    self.source = source
+  }
+
+  package init(_ entry: Entry) throws(LessonProblem) {
+    source = entry.value
+    for type in Self.stateTypes {
+      guard let key = type.key(in: entry) else { continue }
+      body = try type.init(entry, key: key)
+      return
+    }
+    try entry.only(Self.basicTypes.flatMap { $0.keys + $0.options } + Comparison.keys)
+    let types: [any CheckType.Type] = Self.basicTypes.filter { $0.key(in: entry) != nil }
+    guard types.count == 1, let key = types[0].key(in: entry) else {
+      throw entry.problem("a check needs exactly one of " + Self.allKeys.joined(separator: ", "))
+    }
+    body = try types[0].init(entry, key: key)
+  }
+
+  package static func list(_ entry: Entry?) throws(LessonProblem) -> [Check] {
+    guard let entry else { return [] }
+    return try entry.list().mapping(Check.init)
+  }
+
+  private static var allKeys: [String] {
+    var seen: Set<String> = []
+    return (basicTypes + stateTypes).flatMap { $0.keys }.filter { seen.insert($0).inserted }
+  }
+
+  /// The check in words, for its author.
+  package var text: String { body.text ?? source.flow }
+  package var objectName: String? { body.objectName }
+  package var commands: [CheckedCommand] { body.commands }
+  package var needsClusterDNS: Bool? { body.needsClusterDNS }
+
+  package func differences(in scene: Scene, _ cache: inout OutputCache) -> [Difference] {
+    body.differences(in: scene, &cache)
+  }
+
+  package func defaultGoal(in scene: Scene) -> Text { body.defaultGoal(in: scene) }
+}
+
+extension [Check] {
+  package func allHold(in scene: Check.Scene) -> Bool {
+    var cache: Check.OutputCache = [:]
+    return allHold(in: scene, &cache)
+  }
+
+  package func allHold(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
+    allSatisfy { $0.body.holds(in: scene, &cache) }
+  }
+}

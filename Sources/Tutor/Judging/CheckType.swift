@@ -1,0 +1,55 @@
+import CourseFormat
+import Messages
+
+/// One type of check: how it is written, when it holds, and how it is explained.
+///
+/// To add one, write a file in `Types` and list it in `Check.stateTypes`.
+protocol CheckType: Sendable {
+  /// The fields that select this type.
+  static var keys: [String] { get }
+  /// The other fields of a basic type, besides those of `Comparison`.
+  static var options: [String] { get }
+  /// The field that makes an entry a check of this type; nil if it is of another.
+  static func key(in entry: Entry) -> String?
+  init(_ entry: Entry, key: String) throws(LessonProblem)
+
+  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool
+  /// What the check expects and finds, whether it holds or not.
+  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference]
+  /// A goal in words, if the author wrote none. It shows no path, pattern or command.
+  func defaultGoal(in scene: Check.Scene) -> Text
+  /// The check in words, for its author; nil to quote the file.
+  var text: String? { get }
+
+  /// Why the check fails.
+  ///
+  /// - Parameter line: the command that it ran.
+  func cause(in scene: Check.Scene, line: String?) -> CheckCause?
+  /// The object that the learner should look at when the check fails.
+  var objectName: String? { get }
+  /// The author's commands whose output it reads.
+  var commands: [CheckedCommand] { get }
+  /// The commands with which it sends requests, which a picture can draw.
+  func requestLines(in scene: Check.Scene) -> [String]
+  /// Whether it resolves a name inside the cluster; nil if only a command's output can tell.
+  var needsClusterDNS: Bool? { get }
+}
+
+extension CheckType {
+  static var options: [String] { [] }
+  static func key(in entry: Entry) -> String? { keys.first { entry[$0] != nil } }
+  var text: String? { nil }
+  func cause(in scene: Check.Scene, line: String?) -> CheckCause? { nil }
+  var objectName: String? { nil }
+  var commands: [CheckedCommand] { [] }
+  func requestLines(in scene: Check.Scene) -> [String] { clientLines }
+  var needsClusterDNS: Bool? { nil }
+
+  /// Those of `commands` that run a network client.
+  var clientLines: [String] {
+    let clients: Set<Substring> = ["curl", "wget", "ping", "nc", "nslookup", "dig", "getent"]
+    return commands.map(\.text).filter { line in
+      !clients.isDisjoint(with: line.split { !$0.isLetter })
+    }
+  }
+}

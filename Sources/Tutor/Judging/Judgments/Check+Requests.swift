@@ -1,0 +1,26 @@
+import Cluster
+import Console
+import Explanations
+
+extension Check.Scene {
+  /// The most commands whose requests are drawn.
+  private static let drawnLineLimit: Int = 3
+
+  /// The requests that some checks send, each in its own copy of the world.
+  package func requests(of checks: [Check]) -> [RequestTally] {
+    var seen: Set<String> = []
+    let lines: [String] = checks.flatMap { $0.body.requestLines(in: self) }.filter {
+      seen.insert($0).inserted
+    }
+    return lines.prefix(Self.drawnLineLimit).flatMap { (line: String) -> [RequestTally] in
+      var copy: Console = consoleForChecking
+      copy.type([line])
+      var sent: [RequestTally] = copy.snapshot.traffic(since: console.snapshot.trafficMark)
+      for index in sent.indices {
+        sent[index].events = sent[index].events.map { _ in console.snapshot.eventCount }
+      }
+      // A check that first replaces pods describes a world that the learner does not see.
+      return copy.snapshot.creations(since: console.snapshot).isEmpty ? sent : []
+    }
+  }
+}

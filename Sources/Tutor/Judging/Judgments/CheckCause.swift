@@ -1,0 +1,69 @@
+import Cluster
+import Console
+import Explanations
+import Messages
+
+/// Why a check fails.
+package struct CheckCause: Sendable {
+  /// The cause and the fix, each on a line, in the console's language.
+  package let text: String
+  /// Nil if the object just does not exist.
+  package var answer: Answer?
+
+  /// The commands that the fix may mention.
+  package var commands: [String] { answer?.chain.compactMap(\.fixCommand) ?? [] }
+}
+
+extension Check.Scene {
+  package func cause(ofFailing checks: [Check]) -> CheckCause? {
+    for check in checks {
+      var cache: Check.OutputCache = [:]
+      guard ![check].allHold(in: self, &cache) else { continue }
+      if let found = check.body.cause(in: self, line: cache.keys.min()) { return found }
+    }
+    return nil
+  }
+
+  /// An object's fault explains its status, but not a spec that differs from what the task asks for.
+  func cause(about name: String, failsStatus: Bool) -> CheckCause? {
+    absence(of: name) ?? (failsStatus ? cause(about: [name]) : nil)
+  }
+
+  package func cause(about words: [String]) -> CheckCause? {
+    console.snapshot.cause(about: words).map(cause(in:))
+  }
+
+  private func cause(in answer: Answer) -> CheckCause {
+    CheckCause(
+      text: answer.report(console.language), answer: answer)
+  }
+
+  /// - Parameter mayBlameIt: false for a command that the candidate has not seen and cannot change.
+  package func cause(ofLine line: String, mayBlameIt: Bool = false) -> CheckCause? {
+    var copy: Console = consoleForChecking
+    copy.type([line])
+    guard let answer = copy.snapshot.causeOfLastLine, mayBlameIt || answer.root.subject != .command
+    else { return nil }
+    return cause(in: answer)
+  }
+
+  /// Says that an object does not exist, or is in another namespace.
+  func absence(of name: String) -> CheckCause? {
+    guard console.record(name) == nil, let (kind, key) = console.snapshot.object(name) else {
+      return nil
+    }
+    let title: String = console.world.api.type(kind).resource.kind + " " + key.name
+    let other: String? = console.world.api.store.tables[kind].sorted().first {
+      $0.name == key.name
+    }?.namespace
+    let text: Text =
+      if let other {
+        Text(
+          "Cause: \(title) exists in namespace \(other), but not in \(key.namespace).",
+          "原因：命名空间 \(other) 中有 \(title)，但 \(key.namespace) 中没有。")
+      } else {
+        Text("Cause: \(title) does not exist.", "原因：\(title) 不存在。")
+      }
+    return CheckCause(text: text[console.language])
+  }
+}

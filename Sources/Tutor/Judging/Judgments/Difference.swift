@@ -1,0 +1,130 @@
+import Console
+import Messages
+import Tree
+import Typography
+
+/// What a check or a guard expects, and what it finds instead.
+package struct Difference: Hashable, Sendable {
+  package enum Subject: Hashable, Sendable {
+    /// `[NAMESPACE:]KIND/NAME`.
+    case object(String)
+    case objects(ObjectSelection)
+    case request(String, from: String?, host: String?)
+    case command(String)
+    case permissions(String)
+    /// What the learner typed.
+    case input
+    /// A property of the whole cluster, such as the traffic that its policies allow.
+    case cluster
+  }
+
+  package internal(set) var subject: Subject
+  /// The field within the subject; empty for all of it.
+  package internal(set) var path: String
+  package internal(set) var expected: Text
+  package let found: Text
+  /// More about what was found, which only an author needs.
+  package let detail: String
+
+  init(
+    _ subject: Subject = .cluster, path: String = "", expected: Text, found: Text,
+    detail: String = ""
+  ) {
+    (self.subject, self.path, self.expected, self.found, self.detail) = (
+      subject, path, expected, found, detail
+    )
+  }
+
+  /// One sentence for a learner, with long values cut.
+  ///
+  /// - Parameter hidesCommand: true while the task is open, because a check's command can be its solution.
+  package func text(_ language: Language, hidesCommand: Bool = false) -> String {
+    var name: String = subject.name[language].truncated(to: 200)
+    if hidesCommand, case .command = subject {
+      name = Text("The check's output", "检查命令的输出")[language]
+    }
+    let place: String = [name, path].filter { !$0.isEmpty }.joined(separator: " ")
+    let (expected, found): (String, String) = (
+      expected[language].truncated(to: 120), found[language].truncated(to: 120)
+    )
+    guard language == .english else {
+      return (place.isEmpty ? "" : place + "：") + "期望".spaced(before: expected) + "，"
+        + "实际".spaced(before: found)
+    }
+    return (place.isEmpty ? "Expected" : place + ": expected") + " \(expected), found \(found)"
+  }
+
+  package func tree(_ language: Language) -> Value {
+    [
+      "subject": .string(subject.name[language]), "path": .string(path),
+      "expected": .string(expected[language]),
+      "found": .string(found[language].truncated(to: 1_000)),
+    ]
+  }
+}
+
+extension Difference.Subject {
+  fileprivate var name: Text {
+    switch self {
+    case .object(let reference):
+      let scope: Substring = reference.prefix { $0 != ":" && $0 != "/" }
+      guard reference[scope.endIndex...].first == ":" else { return Text(verbatim: reference) }
+      return Self.name(String(reference[scope.endIndex...].dropFirst()), in: String(scope))
+    case .objects(let selection):
+      return Self.name(
+        selection.kind + (selection.selector.isEmpty ? "" : " -l " + selection.selector),
+        in: selection.namespace)
+    case .request(let target, let source, let host):
+      let request: String = target + (host.map { " (Host: \($0))" } ?? "")
+      guard let client = source.map({ Self.object($0).name }) else {
+        return Text(verbatim: request)
+      }
+      return Text("\(request) from \(client.english)", "从 \(client.chinese) 访问 \(request)")
+    case .command(let line): return Text(verbatim: line.squeezed)
+    case .permissions(let subject): return Text(verbatim: subject)
+    case .input, .cluster: return .none
+    }
+  }
+
+  private static func name(_ object: String, in namespace: String) -> Text {
+    ["default", "*"].contains(namespace)
+      ? Text(verbatim: object) : Text("\(object) in \(namespace)", "\(namespace) 中的 \(object)")
+  }
+}
+
+extension Text {
+  /// A name or a value, which is the same in every language.
+  init(verbatim text: String) { self.init(text, text) }
+}
+
+extension String {
+  /// Chinese words and then a text, with a space between them unless that begins in Chinese too.
+  func spaced(before text: String) -> String {
+    self + (text.first?.isHan == true ? "" : " ") + text
+  }
+}
+
+extension Text {
+  static let noChange = Text("no change", "没有变化")
+  static let noSuchField = Text("no such field", "没有这个字段")
+
+  static func noResourceType(_ kind: String) -> Text {
+    Text("no resource type \(kind)", "没有资源类型 \(kind)")
+  }
+}
+
+extension Console {
+  /// Says that an object is missing, and names the others of its kind and namespace.
+  func absence(of name: String) -> Difference {
+    let scope: [Substring] = name.prefix { $0 != "/" }.split(separator: ":")
+    let kind = String(scope.last ?? "")
+    let selection = ObjectSelection(
+      kind: kind, namespace: scope.count > 1 ? String(scope[0]) : "default", selector: "")
+    let found: Text? = records(selection).map { records in
+      let names: String = records.map { $0.name }.joined(separator: ", ")
+      return names.isEmpty ? Text("none", "不存在") : Text("only " + names, "只有 " + names)
+    }
+    return Difference(
+      .object(name), expected: Text("it to exist", "存在"), found: found ?? .noResourceType(kind))
+  }
+}

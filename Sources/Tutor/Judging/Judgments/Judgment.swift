@@ -1,0 +1,130 @@
+import Cluster
+import Console
+import Explanations
+import Files
+import Messages
+import Scoring
+
+/// The result of a task's goals or marks in one state.
+package struct Judgment: Sendable {
+  package let scene: Check.Scene
+  let goals: [[Check]]
+  /// False for a goal that fails or could not be checked.
+  package internal(set) var met: [Bool] = []
+  /// By goal, the unsimulated feature that stopped its command.
+  package private(set) var limitations: [Int: Limitation] = [:]
+  package internal(set) var violations: [GuardViolation] = []
+
+  /// With guards on, goals that fail are also judged after a new login, and the better result counts. All of them use
+  /// the same shell, or a check that something is absent would pass just because its directory is wrong.
+  ///
+  /// - Parameter stopsAtFailure: true to count the goals after a failed one as failed too.
+  package init(
+    of goals: [[Check]], in scene: Check.Scene, stopsAtFailure: Bool = false,
+    _ cache: inout Check.OutputCache
+  ) {
+    self.init(goals, scene, stopsAtFailure, &cache)
+    guard !isSolved, let home = scene.afterLogin(for: goals.joined()) else { return }
+    var homeCache: Check.OutputCache = [:]
+    let other = Judgment(goals, home, stopsAtFailure, &homeCache)
+    if other.met.count(where: \.self) >= met.count(where: \.self) { self = other }
+  }
+
+  private init(
+    _ goals: [[Check]], _ scene: Check.Scene, _ stopsAtFailure: Bool,
+    _ cache: inout Check.OutputCache
+  ) {
+    var scene: Check.Scene = scene
+    scene.findsLimitations = scene.console.settings.rules.holdsUncheckedTasks
+    (self.scene, self.goals) = (scene, goals)
+    for (index, checks) in goals.enumerated() {
+      let isSkipped: Bool = stopsAtFailure && hasFailedGoal
+      let isMet: Bool = !isSkipped && checks.allHold(in: scene, &cache)
+      if !isSkipped {
+        limitations[index] =
+          checks.flatMap(\.commands).compactMap { cache[$0.text]?.limitation }.first
+      }
+      met.append(isMet && limitations[index] == nil)
+    }
+  }
+
+  package init(of goals: [[Check]], in scene: Check.Scene) {
+    var cache: Check.OutputCache = [:]
+    self.init(of: goals, in: scene, &cache)
+  }
+
+  /// The result of a verify script, as that of one goal.
+  package init(of script: ScriptResult, in scene: Check.Scene) {
+    (self.scene, goals) = (scene, [[]])
+    if scene.console.settings.rules.holdsUncheckedTasks {
+      limitations[0] = script.limitations.first { $0.mistake == nil }
+    }
+    met = [script.exit == 0 && limitations.isEmpty]
+  }
+
+  /// Keeps only the goals that are also met in another state.
+  package mutating func intersect(with other: Judgment) {
+    let both: [Bool] = zip(met, other.met).map { $0 && $1 }
+    // The other state is the one that shows what differs.
+    if both != met { self = other }
+    met = both
+  }
+
+  package var isSolved: Bool { !met.contains(false) && violations.isEmpty }
+  package var hasFailedGoal: Bool { met.indices.contains(where: hasFailed) }
+  /// Why the first unchecked goal could not be checked.
+  package var limitation: Limitation? { limitations.min { $0.key < $1.key }?.value }
+
+  package func hasFailed(_ goal: Int) -> Bool { !met[goal] && limitations[goal] == nil }
+
+  /// What the first failing check of a goal found. The later ones often only follow from it.
+  package func differences(ofGoal goal: Int) -> [Difference] {
+    guard hasFailed(goal), !violations.contains(where: { $0.goal == goal }) else { return [] }
+    var cache: Check.OutputCache = [:]
+    let failing: Check? = goals[goal].first { ![$0].allHold(in: scene, &cache) }
+    // The pattern of `typed` is the solution.
+    return (failing?.differences(in: scene, &cache) ?? []).filter { $0.subject != .input }
+  }
+}
+
+extension [Check] {
+  /// Like `allHold`, but with guards on, the learner's directory and default namespace do not matter.
+  func areMet(in scene: Check.Scene) -> Bool {
+    allHold(in: scene) || scene.afterLogin(for: self).map { allHold(in: $0) } == true
+  }
+}
+
+extension Check.Scene {
+  /// The scene with the directory and the namespace of a new login; nil if that cannot matter to the checks.
+  fileprivate func afterLogin(for checks: some Sequence<Check>) -> Check.Scene? {
+    guard isGuarded, checks.contains(where: { !$0.commands.isEmpty }) else { return nil }
+    let home: String = console.settings.homeHost == nil ? ShellSession.home : "/root"
+    var lines: [String] =
+      console.world.memory(at: console.homePlace).folder == home ? [] : ["cd " + home]
+    if case .node(let file)? = console.world.files[console.homeDisk, home + "/.kube/config"],
+      case .text(let text) = file.content, text.contains("namespace:")
+    {
+      lines.append("kubectl config set-context --current --namespace=default")
+    }
+    guard !lines.isEmpty else { return nil }
+    var scene: Check.Scene = detached
+    scene.runUnseen(lines)
+    return scene
+  }
+
+  /// A copy that can move forward. The learner's timeline would replay the commands that they have undone.
+  var detached: Check.Scene {
+    var scene: Check.Scene = self
+    scene.history = history ?? console.timeline
+    scene.console.timeline = Timeline(console.world)
+    scene.console.timeline.reduceCheckpoints()
+    return scene
+  }
+
+  /// Runs commands as the administrator, without waiting for the cluster to react.
+  mutating func runUnseen(_ lines: [String]) {
+    console.closeShells()
+    console = consoleForChecking
+    console.type(lines)
+  }
+}

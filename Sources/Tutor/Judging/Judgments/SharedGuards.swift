@@ -1,0 +1,159 @@
+import Cluster
+import Console
+import Explanations
+import Messages
+import Shell
+import Simulation
+
+package struct GuardViolation: Hashable, Sendable {
+  package let kind: SharedGuard
+  /// The goal that no longer holds once pods are replaced.
+  package var goal: Int?
+  package let difference: Difference
+}
+
+/// Tests a task's final state against the shared guards.
+///
+/// The task's own solutions define what it asks for: whatever one of them breaks, deletes or grants is allowed.
+/// They run only when there is something to excuse, and each at most once.
+package struct SharedGuards: Sendable {
+  private struct Solution: Sendable {
+    let grants: Deferred<[Grant]>
+    let trial: Deferred<GuardTrial>
+  }
+
+  /// Seconds for new pods to start, and further waits for slow ones. Together they outlast the kubelet's back-off.
+  private static let firstWait: Int64 = 30
+  private static let laterWaits: [Int64] = [70, 260]
+
+  private let policy: TaskPolicy
+  private let start: DeferredConsole
+  private let solutions: [Solution]
+
+  /// - Parameters:
+  ///   - intendedStart: the start without what a learner added in earlier steps, which is theirs to delete.
+  ///   - scene: turns the console after a solution into the scene that is judged.
+  package init(
+    _ policy: TaskPolicy, solutions: [[String]], start: DeferredConsole,
+    intendedStart: DeferredConsole? = nil, scene: @escaping @Sendable (Console) -> Check.Scene
+  ) {
+    (self.policy, self.start) = (policy, start)
+    let runs: [(DeferredConsole, [String])] =
+      solutions.map { (start, $0) } + zip([intendedStart].compactMap(\.self), solutions)
+    self.solutions = runs.map { start, lines in
+      let end = Deferred<Check.Scene> {
+        var console: Console = start.value
+        console.timeline.reduceCheckpoints()
+        console.type(lines)
+        console.closeShells()
+        return scene(console)
+      }
+      return Solution(
+        grants: Deferred { end.value.console.grants(since: start.value) ?? [] },
+        trial: Deferred {
+          GuardTrial(
+            end.value, start: Inventory(start.value), replacesPods: policy.enforces(.replacement)
+          ).after(seconds: Self.firstWait)
+        })
+    }
+  }
+
+  /// - Parameter isLasting: true for a goal that must survive the replacement of pods.
+  package func apply(to judgment: inout Judgment, isLasting: (Int) -> Bool = { _ in true }) {
+    guard policy.isGuarded else { return }
+    let checks: [Invariant] = judgment.goals.indices.filter { judgment.met[$0] && isLasting($0) }
+      .flatMap { goal in judgment.goals[goal].map { Invariant.check($0, goal: goal) } }
+    // `check` must not audit these commands as if the author had written them.
+    let violations: [GuardViolation] = CommandLog.$current.withValue(nil) {
+      unaskedGrants(in: judgment) + unaskedPrivileges(in: judgment.scene)
+        + damage(in: judgment.scene, checks)
+    }
+    judgment.violations = violations
+    for goal in violations.compactMap(\.goal) { judgment.met[goal] = false }
+  }
+
+  private func unaskedGrants(in judgment: Judgment) -> [GuardViolation] {
+    guard policy.enforces(.permissions) else { return [] }
+    var grants: [Grant] = judgment.scene.console.grants(since: start.value) ?? []
+    // A check with an upper bound says exactly what its subject may have.
+    for case let check as PermissionsCheck in judgment.goals.joined().map(\.body)
+    where check.most != nil {
+      grants.removeAll { $0.isFor(check.user) }
+    }
+    for solution in solutions where !grants.isEmpty {
+      grants = grants.compactMap { $0.subtracting(solution.grants.value) }
+    }
+    return grants.map { grant in
+      GuardViolation(
+        kind: .permissions,
+        difference: Difference(
+          .permissions(grant.subject), expected: Text("no further permissions", "没有额外的权限"),
+          found: Text(verbatim: grant.permissions.text)))
+    }
+  }
+
+  /// Only an object that the solutions also have counts, so that a leftover debugging pod does not.
+  private func unaskedPrivileges(in scene: Check.Scene) -> [GuardViolation] {
+    guard policy.enforces(.permissions) else { return [] }
+    return Inventory(scene.console).objects.filter { reference, record in
+      record.hasPrivilegedContainer && start.value.record(reference)?.hasPrivilegedContainer != true
+        && solutions.allSatisfy {
+          $0.trial.value.inventory.objects[reference]?.hasPrivilegedContainer == false
+        }
+    }.keys.sorted().map {
+      GuardViolation(
+        kind: .permissions,
+        difference: Difference(
+          .object($0), expected: Text("no privileged container", "没有特权容器"),
+          found: Text(verbatim: "privileged: true")))
+    }
+  }
+
+  private func damage(in scene: Check.Scene, _ checks: [Invariant]) -> [GuardViolation] {
+    let inventory = Inventory(start.value)
+    var trial: GuardTrial = GuardTrial(
+      scene, start: inventory, replacesPods: policy.enforces(.replacement)
+    ).after(seconds: Self.firstWait)
+    var broken: [Invariant] = trial.hasReplacedPods ? checks : []
+    if policy.enforces(.health) {
+      broken += Invariant.ofHealth(inventory)
+      if !trial.inventory.hasSame(Invariant.corefile, as: inventory),
+        Check.Scene(start.value).resolvesExternalNames == true
+      {
+        broken.append(.externalNames)
+      }
+    }
+    broken.removeAll { $0.holds(in: trial) }
+    for solution in solutions { broken.removeAll { !$0.isKept(by: solution.trial.value) } }
+    for seconds in Self.laterWaits where !trial.isCutShort && broken.contains(where: \.canRecover) {
+      trial = trial.after(seconds: seconds)
+      broken.removeAll { $0.holds(in: trial) }
+    }
+    // The new pods did not get their time, which is not the learner's mistake.
+    if trial.isCutShort { broken.removeAll(where: \.canRecover) }
+    // Two controls rule out what time alone does: one keeps the pods, and in the other the learner does nothing.
+    let kept = Deferred {
+      GuardTrial(scene, start: inventory, replacesPods: false).after(seconds: Self.firstWait)
+    }
+    let idle = Deferred { [start] in
+      let elapsed: Int64 = (scene.console.world.now - start.value.world.now).count / 1_000
+      return GuardTrial(Check.Scene(start.value), start: inventory, replacesPods: false)
+        .after(seconds: max(0, elapsed) + Self.firstWait)
+    }
+    let pinned: [Difference] = trial.hasReplacedPods ? trial.revisionSelectors : []
+    let isAsked: Bool =
+      pinned.isEmpty || solutions.contains { !$0.trial.value.revisionSelectors.isEmpty }
+    let selectors: [GuardViolation] =
+      isAsked ? [] : pinned.map { GuardViolation(kind: .replacement, difference: $0) }
+    return selectors
+      + broken.flatMap { invariant -> [GuardViolation] in
+        let isFragile: Bool =
+          trial.hasReplacedPods && invariant.canRecover && invariant.holds(in: kept.value)
+        guard invariant.goal == nil ? invariant.holds(in: idle.value) : isFragile else { return [] }
+        return invariant.differences(in: trial).map {
+          GuardViolation(
+            kind: isFragile ? .replacement : .health, goal: invariant.goal, difference: $0)
+        }
+      }
+  }
+}

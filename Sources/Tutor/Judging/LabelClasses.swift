@@ -1,0 +1,32 @@
+import Resources
+
+extension [Selector] {
+  /// The most classes that `labelClasses` returns. Their number can double with each selector.
+  static let labelClassLimit: Int = 256
+
+  /// One set of labels for each combination of these selectors that some labels match; nil above the limit.
+  func labelClasses() -> [StringMap]? {
+    let requirements: [LabelRequirement] = flatMap(\.requirements)
+    var classes: [(labels: StringMap, matches: [Bool])] = [(StringMap(), map { !$0.isNothing })]
+    for key in Set(requirements.map(\.key)).sorted() {
+      let named: [String] = Set(requirements.filter { $0.key == key }.flatMap(\.values)).sorted()
+      // No valid label has the last value, so it stands for all that no selector names.
+      let values: [String?] = [nil] + named + ["(other)"]
+      var seen: Set<[Bool]> = []
+      var refined: [(labels: StringMap, matches: [Bool])] = []
+      for known in classes {
+        for value in values {
+          var labels: StringMap = known.labels
+          labels[key] = value
+          let matches: [Bool] = zip(self, known.matches).map { selector, isMatch in
+            isMatch && selector.requirements.allSatisfy { $0.key != key || $0.matches(labels) }
+          }
+          if seen.insert(matches).inserted { refined.append((labels, matches)) }
+        }
+      }
+      guard refined.count <= Self.labelClassLimit else { return nil }
+      classes = refined
+    }
+    return classes.map(\.labels)
+  }
+}

@@ -1,0 +1,62 @@
+import Cluster
+import Console
+import Simulation
+
+/// What becomes of a task's state if the learner only waits. It runs on a copy of the world.
+package struct Outlook {
+  /// In seconds. The last outlasts the kubelet's longest back-off and an autoscaler's default window.
+  private static let usualWaits: [Int] = [10, 20, 30, 60, 120, 240, 360]
+  /// Outlasts a controller's longest retry delay, 1,000 seconds.
+  private static let longWait: Int = 1_020
+  /// When a result is checked again, in seconds after the last wait. A crashing pod is not up at all of them.
+  private static let confirmations: [Int] = [25, 70]
+
+  private let start: (time: Instant, events: Int)
+  private var samples: [(seconds: Int, scene: Check.Scene)] = []
+  private var horizon: Int = 0
+  /// The state after the longest wait.
+  package private(set) var end: Check.Scene
+
+  package init(_ scene: Check.Scene) {
+    start = (scene.console.world.now, scene.console.eventCount)
+    end = scene.detached
+    (end.lastLine, end.lastExit) = ("sleep", 0)
+    // A delay that doubles is about as long as the failure is old.
+    let isOld: Bool = scene.beginning.console.world.now + .seconds(600) <= start.time
+    for seconds in Self.usualWaits + (isOld ? [Self.longWait] : []) {
+      end = advancing(end, to: seconds)
+      horizon = seconds
+      samples.append((seconds, end))
+    }
+  }
+
+  /// Later states, in which a result that holds at `end` must still hold.
+  package var aftermath: [Check.Scene] {
+    var scene: Check.Scene = end
+    return Self.confirmations.map { seconds in
+      scene = advancing(scene, to: horizon + seconds)
+      return scene
+    }
+  }
+
+  /// A wait after which the checks hold and keep holding; nil if waiting is not enough.
+  package func seconds(until checks: [Check]) -> Int? {
+    guard checks.areMet(in: end), aftermath.allSatisfy({ checks.areMet(in: $0) }) else {
+      return nil
+    }
+    var shortest: Int = horizon
+    for sample in samples.dropLast().reversed() {
+      guard checks.areMet(in: sample.scene) else { break }
+      shortest = sample.seconds
+    }
+    return shortest
+  }
+
+  private func advancing(_ scene: Check.Scene, to seconds: Int) -> Check.Scene {
+    var scene: Check.Scene = scene
+    // This bounds the work for a cluster under load.
+    let budget: Int = 20_000 + 100 * seconds - (scene.console.eventCount - start.events)
+    scene.console.run(toward: start.time + .seconds(Int64(seconds)), atMost: budget)
+    return scene
+  }
+}

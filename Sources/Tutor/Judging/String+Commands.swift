@@ -1,0 +1,44 @@
+import Tree
+import Wire
+
+extension String {
+  /// The tree of a JSON object or array.
+  var jsonDocument: Value? { hasPrefix("{") || hasPrefix("[") ? try? Value(json: self) : nil }
+
+  /// True for the tutor commands that run on a copy of the world and only print a report.
+  package var isReportCommand: Bool {
+    (hasPrefix("load ") || hasPrefix("trace --list ")) && !contains(where: "|>".contains)
+  }
+
+  /// The command whose output lines a lesson counts. `trace --list` had no header in 0.2.0.
+  package var forCounting: String {
+    hasPrefix("trace --list ") && !contains("|") ? "trace --no-headers" + dropFirst(5) : self
+  }
+
+  package var withoutContinuations: String {
+    utf8.contains(10) ? replacing("\\\n", with: "") : self
+  }
+
+  package var lineCount: Int { split(separator: "\n").count { !$0.allSatisfy(\.isWhitespace) } }
+}
+
+extension String {
+  /// The host of a URL or of `HOST:PORT`.
+  package var requestHost: String { URLParts(self).host }
+}
+
+extension String {
+  /// False for text with JSONPath, a regular expression or a pipe.
+  package var isReadableAsGoal: Bool {
+    let signs: [String] = [
+      "|", "\\", "^", "{.", "[?(", "[*]", "].", ".*", ".+", "(?", "[0-9]", "[a-z]", "$'",
+      "jsonpath=",
+    ]
+    let roots: [String] = [".spec", ".status", ".metadata", ".data", ".items"]
+    let words: [Substring] = split {
+      !$0.isASCII || !($0.isLetter || $0.isNumber || $0 == ".")
+    }
+    return !signs.contains { contains($0) }
+      && !words.contains { word in roots.contains { word == $0 || word.hasPrefix($0 + ".") } }
+  }
+}

@@ -1,0 +1,116 @@
+import Console
+import CourseFormat
+import Resources
+import Tree
+
+/// The first connection that NetworkPolicies allow or deny against a check's bounds, for pods with any labels.
+///
+/// Policies can tell apart only the labels, namespaces and ports that they name, so one member of each class decides.
+struct TrafficViolations: ComputedSubject {
+  private typealias Policy = (namespace: String, pods: Selector, rules: [TrafficRule])
+
+  private let isIngress: Bool
+  private let pods: Selector
+  private let namespace: String
+  private let least: [TrafficRule]
+  private let most: [TrafficRule]
+
+  /// - Parameter head: `ingress` or `egress`.
+  init(_ entry: Entry, head: String) throws(LessonProblem) {
+    func rules(_ name: String) throws(LessonProblem) -> [TrafficRule]? {
+      try entry[name]?.list().mapping { item throws(LessonProblem) in try TrafficRule(item) }
+    }
+    isIngress = head == "ingress"
+    pods = try entry.required(head).labelSelector()
+    namespace = try entry["namespace"]?.string() ?? "default"
+    switch try (rules("exactly"), rules("atLeast"), rules("atMost")) {
+    case (let exact?, nil, nil): (least, most) = (exact, exact)
+    case (nil, let lower, let upper) where lower != nil || upper != nil:
+      (least, most) = (lower ?? [], upper ?? [.everything])
+    default: throw entry.problem("use either exactly, or atLeast and atMost")
+    }
+  }
+
+  func tree(in scene: Check.Scene) -> Value? {
+    let selection = ObjectSelection(kind: "networkpolicies", namespace: namespace, selector: "")
+    let policies: [Policy] = (scene.console.records(selection) ?? []).compactMap { record in
+      guard let policy = record as? Object<NetworkPolicy>,
+        let rules = TrafficRule.rules(of: policy, isIngress: isIngress, scene.console)
+      else { return nil }
+      return (policy.namespace, Selector(policy.spec.podSelector), rules)
+    }
+    guard let classes = ([pods] + policies.map(\.pods)).labelClasses(),
+      let peers = Self.peers(for: least + most + policies.flatMap(\.rules), scene.console)
+    else { return "too many different selectors" }
+    // With `*`, the name also stands for the namespaces that have no policy.
+    for name in Set([namespace] + policies.map(\.namespace)).sorted() {
+      for labels in classes where pods.matches(labels) {
+        let applied: [Policy] = policies.filter { $0.namespace == name && $0.pods.matches(labels) }
+        let rules: [TrafficRule] = applied.isEmpty ? [.everything] : applied.flatMap(\.rules)
+        for peer in peers {
+          guard var violation = violation(of: rules, with: peer) else { continue }
+          violation["pod"] = ["namespace": .string(name), "labels": labels.tree]
+          return violation
+        }
+      }
+    }
+    return .null
+  }
+
+  private func violation(of rules: [TrafficRule], with peer: TrafficPeer) -> Value? {
+    func ports(_ rules: [TrafficRule], isCertain: Bool = true) -> [TrafficRule.Ports] {
+      rules.filter { $0.includes(peer, isCertain: isCertain) }.flatMap(\.ports)
+    }
+    var violation: Value
+    if let port = Self.port(in: ports(least), outside: ports(rules)) {
+      violation = ["denied": .string(port)]
+    } else if let port = Self.port(in: ports(rules, isCertain: false), outside: ports(most)) {
+      violation = ["allowed": .string(port)]
+    } else {
+      return nil
+    }
+    violation["peer"] = "an IP address"
+    if case .pod(let labels, let namespace) = peer {
+      violation["peer"] = [
+        "namespace": .string(namespace[TrafficRule.namespaceLabel] ?? ""), "labels": labels.tree,
+      ]
+    }
+    return violation
+  }
+
+  private static func port(in ports: [TrafficRule.Ports], outside others: [TrafficRule.Ports])
+    -> String?
+  {
+    for range in ports {
+      var number: Int = range.numbers.lowerBound
+      while let cover = others.first(where: {
+        $0.transport == range.transport && $0.numbers.contains(number)
+      }) {
+        number = cover.numbers.upperBound + 1
+      }
+      if range.numbers.contains(number) { return "\(number)/\(range.transport)" }
+    }
+    return nil
+  }
+
+  /// Pods with any labels, in the existing namespaces and in new ones that have only their name as a label.
+  private static func peers(for rules: [TrafficRule], _ console: Console) -> [TrafficPeer]? {
+    var (podSelectors, names): ([Selector], Set<String>) = ([], ["(other)"])
+    for case .pods(let pods, let namespaces) in rules.map(\.peers) {
+      podSelectors.append(pods)
+      names.formUnion(
+        namespaces.requirements.filter { $0.key == TrafficRule.namespaceLabel }.flatMap(\.values))
+    }
+    let existing =
+      console.records(ObjectSelection(kind: "namespaces", namespace: "*", selector: "")) ?? []
+    let namespaces: [StringMap] =
+      existing.map { $0.metadata.labels }
+      + names.subtracting(existing.map { $0.name }).sorted().map {
+        StringMap([(TrafficRule.namespaceLabel, $0)])
+      }
+    return podSelectors.labelClasses().map { classes in
+      namespaces.flatMap { namespace in classes.map { .pod(labels: $0, namespace: namespace) } }
+        + [.address]
+    }
+  }
+}

@@ -1,0 +1,72 @@
+import Console
+import CourseFormat
+import Messages
+
+/// `count`: compares the number of objects that a selector finds.
+struct CountCheck: CheckType {
+  static let keys: [String] = ["count"]
+  static let options: [String] = ["selector", "namespace", "owner"]
+
+  let kind: String
+  let namespace: String
+  let selector: String
+  /// Such as `rs/web`, or `none` for objects without one.
+  let owner: String?
+  let comparison: Comparison
+
+  init(_ entry: Entry, key: String) throws(LessonProblem) {
+    kind = try entry.required(key).string()
+    namespace = try entry["namespace"]?.string() ?? "default"
+    selector = try entry["selector"]?.selector() ?? ""
+    owner = try entry["owner"]?.string()
+    comparison = try Comparison(entry)
+  }
+
+  var text: String? {
+    let words: [String] = [
+      "count of", kind, selector, owner.map { "of \($0)" } ?? "", comparison.text,
+    ]
+    return words.filter { !$0.isEmpty }.joined(separator: " ")
+  }
+
+  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
+    let found = scene.console.count(kind, namespace, selector, owner)
+    return comparison.holds(for: found.map(String.init))
+  }
+
+  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
+    let console: Console = scene.console
+    let count: Int? = console.count(kind, namespace, selector, owner)
+    let owned: Text =
+      owner.map {
+        $0 == "none" ? Text(" without an owner", "（没有属主）") : Text(" owned by \($0)", "（属于 \($0)）")
+      } ?? .none
+    return [
+      Difference(
+        .objects(ObjectSelection(kind: kind, namespace: namespace, selector: selector)),
+        expected: Text(
+          comparison.expectation.english + owned.english,
+          comparison.expectation.chinese + " 个" + owned.chinese),
+        found: count.map { Text("\($0)", "\($0) 个") } ?? .noResourceType(kind))
+    ]
+  }
+
+  func defaultGoal(in scene: Check.Scene) -> Text {
+    guard let wanted = comparison.predicate else { return DefaultGoal.described(kind) }
+    var which: [Text] = []
+    if namespace != "default", namespace != "*" {
+      which.append(Text(" in \(namespace)", "位于 \(namespace) 中"))
+    }
+    if !selector.isEmpty { which.append(Text(" with \(selector)", "匹配 \(selector) ")) }
+    if let owner {
+      which.append(
+        owner == "none"
+          ? Text(" without an owner", "没有属主") : Text(" owned by \(owner)", "属于 \(owner) "))
+    }
+    let chinese: String = which.isEmpty ? "" : which.map(\.chinese).joined(separator: "且") + "的 "
+    let found: Int = scene.console.count(kind, namespace, selector, owner) ?? 0
+    return Text(
+      "The number of \(kind)\(which.map(\.english).joined()) \(wanted.english) (now \(found)).",
+      "\(chinese)\(kind) 数量\(wanted.chinese)（现在是 \(found)）。")
+  }
+}

@@ -1,0 +1,173 @@
+import Console
+import CourseFormat
+import Messages
+import Resources
+import Tree
+
+/// `matches`: compares a subject with a pattern.
+struct MatchesCheck: CheckType {
+  static let keys: [String] = CheckSubject.keys + computedKeys
+
+  /// Subjects that cover all cases of a behavior.
+  private static let computedKeys: [String] = [
+    "ingress", "egress", "routes", "sourceRanges", "grantsOnlyTo",
+  ]
+
+  let subject: CheckSubject
+  let path: String?
+  let pattern: ValuePattern
+  /// True if each of the subject's trees must match, and not just one.
+  let isForEvery: Bool
+  /// The pattern as its file has it.
+  private let writtenPattern: Value
+
+  static func key(in entry: Entry) -> String? {
+    CheckSubject.key(in: entry) ?? computedKeys.first { entry[$0] != nil }
+  }
+
+  init(_ entry: Entry, key: String) throws(LessonProblem) {
+    writtenPattern = entry.value["matches"] ?? .null
+    if Self.computedKeys.contains(key) {
+      (subject, pattern) = try Self.computed(entry, key: key)
+      (path, isForEvery) = (nil, false)
+      return
+    }
+    subject = try CheckSubject(entry, key: key)
+    path = try entry["path"]?.fieldPath()
+    if let exceptions = entry["except"] { throw exceptions.problem("requires unchanged: true") }
+    if entry.value["matches"] != nil {
+      pattern = try entry["matches"].mapping(ValuePattern.init) ?? .empty
+    } else if case .request(let target, _, _) = subject, path == nil {
+      let (field, value) = target.contains("://") ? ("status", "200") : ("connected", "true")
+      pattern = .fields([(field, .scalar(value))], isExhaustive: false)
+    } else {
+      throw entry.problem("missing required field matches or unchanged")
+    }
+    isForEvery = try entry["every"]?.flag() ?? false
+  }
+
+  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
+    let console: Console = scene.console
+    let results = subject.trees(in: scene, path: path, &cache, view: console.resolved).map {
+      pattern.matches($0, as: subject.scalarType.at(path))
+    }
+    return results.contains(true) && !(isForEvery && results.contains(false))
+  }
+
+  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
+    let console: Console = scene.console
+    let trees: [Value] = subject.trees(in: scene, path: path, &cache, view: console.resolved)
+    guard let first = trees.first else { return [subject.absence(in: console)] }
+    let root: String = if case .backends = subject { "endpoints" } else { "" }
+    let mismatches: [Difference] = trees.flatMap {
+      pattern.mismatches(
+        $0, subject.scalarType.at(path), of: subject.identity, at: root + (path ?? ""))
+    }
+    return mismatches.isEmpty
+      ? [
+        Difference(
+          subject.identity, path: path ?? "", expected: pattern.text,
+          found: Text(verbatim: pattern.excerpt(of: first).flow))
+      ] : mismatches
+  }
+
+  func defaultGoal(in scene: Check.Scene) -> Text {
+    switch subject {
+    case .request: DefaultGoal.response
+    case .output(let line): DefaultGoal.result(of: line)
+    default: subject.name.map(DefaultGoal.described) ?? DefaultGoal.generic
+    }
+  }
+
+  var objectName: String? {
+    guard case .object(let name) = subject else { return nil }
+    return name
+  }
+
+  var commands: [CheckedCommand] {
+    guard case .output(let line) = subject else { return [] }
+    return [CheckedCommand(text: line, sought: Self.literals(in: writtenPattern))]
+  }
+
+  var needsClusterDNS: Bool? {
+    guard case .request(let target, _?, _) = subject else { return nil }
+    return target.requestHost.first?.isLetter == true && target.requestHost != "localhost"
+  }
+
+  func requestLines(in scene: Check.Scene) -> [String] {
+    guard case .request = subject else { return clientLines }
+    var cache: Check.OutputCache = [:]
+    _ = holds(in: scene, &cache)
+    return cache.keys.sorted()
+  }
+
+  func cause(in scene: Check.Scene, line: String?) -> CheckCause? {
+    switch subject {
+    case .output: return line.flatMap { scene.cause(ofLine: $0) }
+    case .request(_, let source, _):
+      if let line { return scene.cause(ofLine: line) }
+      return source.flatMap { scene.cause(about: $0, failsStatus: true) }
+    case .backends(let name): return scene.cause(about: name, failsStatus: true)
+    case .object(let name):
+      let failsStatus: Bool =
+        path?.hasPrefix(".status") ?? pattern.rejectsStatus(of: scene.console.tree(of: name))
+      return scene.cause(about: name, failsStatus: failsStatus)
+    case .objects(let selection) where path == nil:
+      for record in scene.console.records(selection) ?? []
+      where pattern.rejectsStatus(of: record.tree) {
+        let name: String = "\(record.namespace):\(selection.kind)/\(record.name)"
+        if let found = scene.cause(about: [name]) { return found }
+      }
+      return nil
+    case .containers(let name, _, _, _): return scene.absence(of: name)
+    case .objects, .quota, .computed: return nil
+    }
+  }
+
+  private static func computed(_ entry: Entry, key: String) throws(LessonProblem) -> (
+    CheckSubject, ValuePattern
+  ) {
+    let subject: any ComputedSubject
+    // A subject without `matches` lists violations.
+    var pattern: ValuePattern = .empty
+    switch key {
+    case "routes":
+      try entry.only(key, "host", "under", "except", "matches")
+      subject = try RouteResponses(entry)
+      pattern = .every(try ValuePattern(entry.required("matches")))
+    case "sourceRanges":
+      try entry.only(key, "matches")
+      subject = SourceRanges(service: try entry.required(key).string())
+      pattern = try ValuePattern(entry.required("matches"))
+    case "grantsOnlyTo":
+      try entry.only(key)
+      subject = try UnexpectedGrantees(entry.required(key))
+    default:
+      try entry.only(key, "namespace", "exactly", "atLeast", "atMost")
+      subject = try TrafficViolations(entry, head: key)
+    }
+    return (.computed(subject), pattern)
+  }
+
+  private static func literals(in pattern: Value) -> [String] {
+    switch pattern {
+    case .string(let text): text.split(separator: "*").map(String.init)
+    case .array(let items): items.flatMap(literals)
+    case .object(let fields): fields.values.flatMap(literals)
+    default: []
+    }
+  }
+}
+
+extension ValuePattern {
+  /// True if the pattern for an object, or for a list of objects, asks for a status that this one lacks.
+  fileprivate func rejectsStatus(of object: Value?) -> Bool {
+    switch self {
+    case .fields(let fields, _):
+      fields.contains { $0.name == "status" && !$0.pattern.matches(object?["status"]) }
+    case .every(let pattern): pattern.rejectsStatus(of: object)
+    case .allOf(let all), .elements(let all, _): all.contains { $0.rejectsStatus(of: object) }
+    default: false
+    }
+  }
+}

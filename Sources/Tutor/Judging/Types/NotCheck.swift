@@ -1,0 +1,42 @@
+import CourseFormat
+import Messages
+
+/// `not`: holds unless all of its checks do.
+struct NotCheck: CheckType {
+  static let keys: [String] = ["not"]
+
+  let checks: [Check]
+
+  init(_ entry: Entry, key: String) throws(LessonProblem) {
+    checks = try Check.list(entry.required(key))
+  }
+
+  var text: String? { "not (" + checks.map(\.text).joined(separator: ", ") + ")" }
+
+  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
+    !checks.allHold(in: scene, &cache)
+  }
+
+  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
+    return checks.flatMap { $0.differences(in: scene, &cache) }.map {
+      var difference: Difference = $0
+      difference.expected = Text("not (\($0.expected.english))", "不满足“\($0.expected.chinese)”")
+      return difference
+    }
+  }
+
+  func defaultGoal(in scene: Check.Scene) -> Text {
+    if checks.count == 1, let check = checks[0].body as? ObjectCheck,
+      let exists = check.wantedExistence
+    {
+      return DefaultGoal.existence(check.name, !exists)
+    }
+    return Text("Nothing that the task rules out is present.", "没有出现任务不允许的情况。")
+  }
+
+  var commands: [CheckedCommand] { checks.flatMap(\.commands) }
+
+  func requestLines(in scene: Check.Scene) -> [String] {
+    checks.flatMap { $0.body.requestLines(in: scene) }
+  }
+}

@@ -1,0 +1,70 @@
+import Console
+import CourseFormat
+import Explanations
+import Messages
+import Tree
+
+/// `object`: compares a field of an object, or tests that the object exists.
+struct ObjectCheck: CheckType {
+  static let keys: [String] = ["object"]
+  static let options: [String] = ["path"]
+
+  let name: String
+  let path: String?
+  let comparison: Comparison
+
+  init(_ entry: Entry, key: String) throws(LessonProblem) {
+    name = try entry.required(key).string()
+    path = try entry["path"]?.fieldPath()
+    comparison = try Comparison(entry, orExists: true)
+  }
+
+  var text: String? { [name, path, comparison.text].compactMap(\.self).joined(separator: " ") }
+
+  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
+    guard let tree = scene.console.tree(of: name) else { return comparison.holds(for: nil) }
+    guard let path else { return comparison.holds(for: name) }
+    return comparison.holds(for: tree.value(at: path)?.brief)
+  }
+
+  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
+    let console: Console = scene.console
+    guard let tree = console.tree(of: name) else { return [console.absence(of: name)] }
+    let value: String? = path.map { tree.value(at: $0)?.flow } ?? name
+    return [
+      Difference(
+        .object(name), path: path ?? "", expected: comparison.expectation,
+        found: value.map(Text.init(verbatim:)) ?? .noSuchField)
+    ]
+  }
+
+  func defaultGoal(in scene: Check.Scene) -> Text {
+    if let exists = wantedExistence { return DefaultGoal.existence(name, exists) }
+    guard let field = path.flatMap(Self.field), let wanted = comparison.predicate else {
+      return DefaultGoal.described(name)
+    }
+    return Text(
+      "In \(name), \(field) \(wanted.english).", "\(name) 的 \(field) \(wanted.chinese)。")
+  }
+
+  var objectName: String? { name }
+
+  /// Nil unless the check is only about whether the object exists.
+  var wantedExistence: Bool? {
+    guard path == nil, case .exists(let exists) = comparison else { return nil }
+    return exists
+  }
+
+  func cause(in scene: Check.Scene, line: String?) -> CheckCause? {
+    scene.cause(about: name, failsStatus: path?.hasPrefix(".status") == true)
+  }
+
+  /// The last name in a path, with its label or annotation; nil where a filter carries the meaning.
+  private static func field(_ path: String) -> String? {
+    let names: [Substring] = path.split(separator: ".")
+    guard !path.contains(where: "?*\\'\"".contains), let last = names.last,
+      last.allSatisfy({ $0.isLetter || $0.isNumber || "-_/".contains($0) })
+    else { return nil }
+    return names.dropLast().last == "labels" ? "label " + last : String(last)
+  }
+}

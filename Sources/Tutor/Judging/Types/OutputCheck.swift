@@ -1,0 +1,47 @@
+import CourseFormat
+import Messages
+import Tree
+
+/// `output`: compares a command's output.
+struct OutputCheck: CheckType {
+  static let keys: [String] = ["output"]
+
+  let line: String
+  let comparison: Comparison
+
+  init(_ entry: Entry, key: String) throws(LessonProblem) {
+    line = try entry.required(key).string()
+    comparison = try Comparison(entry)
+  }
+
+  var text: String? { "output of \(line) \(comparison.text)" }
+
+  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
+    comparison.holds(for: scene.result(of: line, for: comparison, &cache))
+  }
+
+  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
+    let output: Value = .string(scene.result(of: line, for: comparison, &cache))
+    return [
+      Difference(
+        .command(line), expected: comparison.expectation, found: Text(verbatim: output.flow))
+    ]
+  }
+
+  func defaultGoal(in scene: Check.Scene) -> Text {
+    let goal: Text = DefaultGoal.result(of: line)
+    guard case .contains(let text) = comparison, DefaultGoal.isShowable(text) else { return goal }
+    return Text("\(goal.english.dropLast()) (\(text)).", "\(goal.chinese.dropLast())（\(text)）。")
+  }
+
+  var commands: [CheckedCommand] {
+    switch comparison {
+    case .equals(let text), .contains(let text): [CheckedCommand(text: line, sought: [text])]
+    default: [CheckedCommand(text: line)]
+    }
+  }
+
+  func cause(in scene: Check.Scene, line: String?) -> CheckCause? {
+    line.flatMap { scene.cause(ofLine: $0) }
+  }
+}

@@ -1,0 +1,77 @@
+import Cluster
+import Console
+import CourseFormat
+import Messages
+
+/// `permissions`: bounds on what a user may do, beyond what everybody could do when the task began.
+struct PermissionsCheck: CheckType {
+  static let keys: [String] = ["permissions"]
+
+  let user: User
+  let least: [Permission]
+  /// Nil without an upper bound.
+  let most: [Permission]?
+
+  init(_ entry: Entry, key: String) throws(LessonProblem) {
+    try entry.only(key, "exactly", "atLeast", "atMost", "unchanged")
+    user = try entry.required(key).user()
+    func rules(_ name: String) throws(LessonProblem) -> [Permission]? {
+      try entry[name]?.list().mapping(Permission.list).flatMap { $0 }
+    }
+    switch try (rules("exactly"), rules("atLeast"), rules("atMost")) {
+    case (let exact?, nil, nil): (least, most) = (exact, exact)
+    case (nil, let lower, let upper) where lower != nil || upper != nil:
+      (least, most) = (lower ?? [], upper)
+    default: throw entry.problem("use one of exactly, unchanged, or atLeast and atMost")
+    }
+  }
+
+  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
+    let console: Console = scene.console
+    guard let granted = console.permissions(of: user), granted.cover(least) else { return false }
+    guard let most else { return true }
+    return (most + (scene.beginning.console.permissions(of: user.stranger) ?? [])).cover(granted)
+  }
+
+  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
+    let console: Console = scene.console
+    let granted: [Permission] = console.permissions(of: user) ?? []
+    let common: [Permission] = scene.beginning.console.permissions(of: user.stranger) ?? []
+    let missing: [Permission] = least.filter { !granted.cover([$0]) }
+    let excess: [Permission] = granted.filter {
+      !(common + (missing.isEmpty ? most ?? [] : [])).cover([$0])
+    }
+    guard missing.isEmpty, let most else {
+      let wanted: String = (missing.isEmpty ? least : missing).text
+      return [
+        Difference(
+          user.identity, expected: Text("at least " + wanted, "至少有 " + wanted),
+          found: Text(verbatim: excess.text))
+      ]
+    }
+    return [
+      Difference(
+        user.identity, expected: Text("at most " + most.text, "至多有 " + most.text),
+        found: Text("also " + excess.text, "还有 " + excess.text))
+    ]
+  }
+
+  func defaultGoal(in scene: Check.Scene) -> Text {
+    Text("The permissions are as the task describes.", "权限符合任务要求。")
+  }
+}
+
+extension Entry {
+  func user() throws(LessonProblem) -> User {
+    guard let user = User(subject: try string()) else {
+      throw problem("expected user/NAME, group/NAME or NAMESPACE:sa/NAME")
+    }
+    return user
+  }
+}
+
+extension User {
+  var identity: Difference.Subject {
+    .permissions(name == stranger.name ? "group/" + (groups.first ?? "") : name)
+  }
+}

@@ -1,0 +1,50 @@
+import Cluster
+import Console
+import CourseFormat
+import Messages
+
+/// `permissions` with `unchanged`: a user may do the same as when the task began.
+struct PermissionsUnchangedCheck: CheckType {
+  static let keys: [String] = ["permissions"]
+
+  let user: User
+
+  static func key(in entry: Entry) -> String? {
+    entry["unchanged"] == nil ? nil : keys.first { entry[$0] != nil }
+  }
+
+  init(_ entry: Entry, key: String) throws(LessonProblem) {
+    try entry.only(key, "exactly", "atLeast", "atMost", "unchanged")
+    user = try entry.required(key).user()
+    let hasBounds: Bool = ["exactly", "atLeast", "atMost"].contains { entry[$0] != nil }
+    guard try entry.asksUnchanged(), !hasBounds else {
+      throw entry.problem("use one of exactly, unchanged, or atLeast and atMost")
+    }
+  }
+
+  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
+    let console: Console = scene.console
+    guard let before = scene.beginning.console.permissions(of: user),
+      let now = console.permissions(of: user)
+    else { return false }
+    return before.cover(now) && now.cover(before)
+  }
+
+  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
+    let console: Console = scene.console
+    let before: [Permission] = scene.beginning.console.permissions(of: user) ?? []
+    let after: [Permission] = console.permissions(of: user) ?? []
+    let (gained, lost): (String, String) = (
+      after.filter { !before.cover([$0]) }.text, before.filter { !after.cover([$0]) }.text
+    )
+    return [
+      Difference(
+        user.identity, expected: .noChange,
+        found: Text("\(gained) gained and \(lost) lost", "增加了 \(gained)，减少了 \(lost)"))
+    ]
+  }
+
+  func defaultGoal(in scene: Check.Scene) -> Text {
+    Text("Other permissions are unchanged.", "其他权限保持不变。")
+  }
+}

@@ -1,0 +1,56 @@
+import Console
+import CourseFormat
+import Messages
+import Resources
+import Tree
+
+/// `rolledOut`: all of a workload's pods are updated and ready.
+struct RolledOutCheck: CheckType {
+  static let keys: [String] = ["rolledOut"]
+
+  let name: String
+  let replicas: Int?
+
+  init(_ entry: Entry, key: String) throws(LessonProblem) {
+    try entry.only(key, "replicas")
+    name = try entry.required(key).objectName()
+    replicas = try entry["replicas"]?.integer(in: 1...1_000_000)
+  }
+
+  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
+    scene.console.isRolledOut(name, replicas: replicas)
+  }
+
+  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
+    let console: Console = scene.console
+    guard let record = console.record(name) else { return [console.absence(of: name)] }
+    let pods: [Object<Pod>] = console.pods(of: record)
+    let (status, ready): (Value, Int) = (
+      record.tree["status"] ?? .null, pods.count { $0.isReady }
+    )
+    let updated: Text =
+      (status["updatedReplicas"] ?? status["updatedNumberScheduled"]).map {
+        Text(", \($0.brief) updated", "，\($0.brief) 个已更新")
+      } ?? .none
+    let wanted: Text =
+      (replicas ?? record.tree[["spec", "replicas"]]?.int.map { max(1, Int($0)) }).map {
+        Text("\($0) \($0 == 1 ? "pod" : "pods")", "\($0) 个")
+      } ?? Text("all pods", "所有")
+    return [
+      Difference(
+        .object(name),
+        expected: Text(wanted.english + " updated and ready", wanted.chinese + " Pod 已更新并就绪"),
+        found: Text(
+          "\(ready) of \(pods.count) ready\(updated.english)",
+          "\(ready)/\(pods.count) 个就绪\(updated.chinese)"))
+    ]
+  }
+
+  func defaultGoal(in scene: Check.Scene) -> Text {
+    Text("The rollout of \(name) is complete.", "\(name) 已完成发布。")
+  }
+
+  func cause(in scene: Check.Scene, line: String?) -> CheckCause? {
+    scene.cause(about: name, failsStatus: true)
+  }
+}

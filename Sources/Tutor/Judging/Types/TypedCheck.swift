@@ -1,0 +1,38 @@
+import Console
+import CourseFormat
+import Explanations
+import Messages
+import Scoring
+import Tree
+
+/// `typed`: matches the last line that the learner typed.
+struct TypedCheck: CheckType {
+  static let keys: [String] = ["typed"]
+
+  /// `*` stands for any characters.
+  let pattern: String
+
+  init(_ entry: Entry, key: String) throws(LessonProblem) {
+    pattern = try entry.required(key).string()
+  }
+
+  var text: String? { "typed \(pattern)" }
+
+  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
+    let joins: Bool = scene.console.settings.rules.laysOutCommands
+    return (joins ? scene.lastLine.withoutContinuations : scene.lastLine).squeezed.isLike(pattern)
+      || scene.console.expandingShortcut(in: scene.lastLine).squeezed.isLike(pattern)
+  }
+
+  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
+    [
+      Difference(
+        .input, expected: Text(verbatim: Value.string(pattern).flow),
+        found: Text(verbatim: Value.string(scene.lastLine).flow))
+    ]
+  }
+
+  func defaultGoal(in scene: Check.Scene) -> Text {
+    DefaultGoal.ranCommand
+  }
+}

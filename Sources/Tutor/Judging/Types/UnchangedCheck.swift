@@ -1,0 +1,155 @@
+import CourseFormat
+import Explanations
+import Messages
+import Resources
+import Tree
+
+/// `unchanged`: compares a subject with its state when the task began.
+struct UnchangedCheck: CheckType {
+  static let keys: [String] = CheckSubject.keys
+
+  let subject: CheckSubject
+  let path: String?
+  /// The paths that may differ. `*` stands for any characters.
+  let exceptions: [String]
+
+  static func key(in entry: Entry) -> String? {
+    entry["unchanged"] == nil ? nil : CheckSubject.key(in: entry)
+  }
+
+  init(_ entry: Entry, key: String) throws(LessonProblem) {
+    subject = try CheckSubject(entry, key: key)
+    path = try entry["path"]?.fieldPath()
+    _ = try entry.asksUnchanged()
+    guard entry.value["matches"] == nil else {
+      throw entry.problem("use either matches or unchanged")
+    }
+    exceptions =
+      try entry["except"]?.list().mapping { item throws(LessonProblem) in try item.fieldPath() }
+      ?? []
+  }
+
+  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
+    let beginning: Check.Scene = scene.beginning
+    return subject.originalParts(in: scene).allSatisfy { part in
+      let before = part.leaves(in: beginning, path: path, except: exceptions, &cache)
+      return !before.isEmpty
+        && before == part.leaves(in: scene, path: path, except: exceptions, &cache)
+    }
+  }
+
+  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
+    let parts: [CheckSubject] = subject.originalParts(in: scene)
+    let changes: [Difference] = parts.flatMap {
+      $0.changes(in: scene, path: path, except: exceptions, &cache)
+    }
+    return changes.isEmpty
+      ? [Difference(subject.identity, expected: .noChange, found: .noChange)] : changes
+  }
+
+  func defaultGoal(in scene: Check.Scene) -> Text {
+    guard let name = subject.name else { return DefaultGoal.generic }
+    return Text(
+      "The parts of \(name) that the task does not mention are unchanged.",
+      "\(name) 中任务未提及的部分保持不变。")
+  }
+
+  var commands: [CheckedCommand] {
+    guard case .output(let line) = subject else { return [] }
+    return [CheckedCommand(text: line)]
+  }
+}
+
+extension CheckSubject {
+  struct Leaf: Hashable {
+    let path: String
+    let value: String
+  }
+
+  /// With guards on, `unchanged` compares only the objects that a selection had at the start.
+  func originalParts(in scene: Check.Scene) -> [CheckSubject] {
+    guard scene.isGuarded, case .objects(let selection) = self,
+      let records = scene.beginning.console.records(selection)
+    else { return [self] }
+    return records.map { .object($0.reference) }
+  }
+
+  /// What `unchanged` compares: each scalar of each tree.
+  func leaves(
+    in scene: Check.Scene, path: String?, except listed: [String], _ cache: inout Check.OutputCache
+  ) -> [[Leaf]] {
+    let exceptions: [String] =
+      listed + (scene.isGuarded ? ["*.annotations.kubectl*/restartedAt"] : [])
+    return trees(in: scene, path: path, &cache) { path == nil ? $0.desiredState : $0.tree }.map {
+      tree in
+      guard case .objects = self else { return tree.leaves(path ?? "", except: exceptions) }
+      return (tree.array ?? []).flatMap { $0.leaves(path ?? "", except: exceptions) }
+    }
+  }
+
+  /// The fields that differ from the start of the task.
+  fileprivate func changes(
+    in scene: Check.Scene, path: String?, except exceptions: [String],
+    _ cache: inout Check.OutputCache
+  ) -> [Difference] {
+    let before: [[Leaf]] = leaves(in: scene.beginning, path: path, except: exceptions, &cache)
+    let after: [[Leaf]] = leaves(in: scene, path: path, except: exceptions, &cache)
+    guard !before.isEmpty else {
+      return [
+        Difference(
+          identity, expected: Text("it to exist at the start", "一开始就存在"),
+          found: absence(in: scene.beginning.console).found)
+      ]
+    }
+    guard !after.isEmpty else { return [absence(in: scene.console)] }
+    let (old, new) = (
+      Dictionary(grouping: before.joined(), by: \.path),
+      Dictionary(grouping: after.joined(), by: \.path)
+    )
+    /// Of a text with several lines, only those that the other side lacks.
+    func text(_ leaves: [Leaf]?, besides others: [Leaf]?) -> Text {
+      guard let lines = leaves?.flatMap({ $0.value.split(separator: "\n") }) else {
+        return .noSuchField
+      }
+      let common = Set<Substring>((others ?? []).flatMap { $0.value.split(separator: "\n") })
+      let own: [String] = lines.filter { !common.contains($0) }.map {
+        Value.string(String($0)).flow
+      }
+      return own.isEmpty
+        ? Text("no such line", "没有这一行") : Text(verbatim: own.joined(separator: ", "))
+    }
+    return Set(old.keys).union(new.keys).sorted().filter { old[$0] != new[$0] }.prefix(8).map {
+      Difference(
+        identity, path: $0, expected: text(old[$0], besides: new[$0]),
+        found: text(new[$0], besides: old[$0]))
+    }
+  }
+}
+
+extension Record {
+  /// The object's identity, labels and content, without what controllers keep up to date.
+  var desiredState: Value {
+    var tree = tree
+    tree["status"] = nil
+    tree["metadata"] = ["uid": .string(uid), "labels": metadata.labels.tree]
+    return tree
+  }
+}
+
+extension Value {
+  /// Each scalar with its path, in a fixed order. In an exception, `*` stands for any characters.
+  fileprivate func leaves(_ path: String, except exceptions: [String]) -> [CheckSubject.Leaf] {
+    if exceptions.contains(where: path.isLike) { return [] }
+    switch self {
+    case .array(let items):
+      return items.enumerated().flatMap { $1.leaves("\(path)[\($0)]", except: exceptions) }
+    case .object(let fields):
+      return fields.sorted { $0.key.precedes($1.key) }.flatMap {
+        let key = $0.key.split(separator: ".").joined(separator: "\\.")
+        return $0.value.leaves(path + "." + key, except: exceptions)
+      }
+    case .null: return []
+    default: return [CheckSubject.Leaf(path: path, value: brief)]
+    }
+  }
+}

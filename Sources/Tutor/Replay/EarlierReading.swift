@@ -1,0 +1,47 @@
+import Answers
+import Console
+import Lessons
+import Scoring
+import TranscriptFormat
+
+/// Keeps the meaning that an input had for the engine that recorded it, although the answer reader
+/// and the control words have changed since.
+enum EarlierReading {
+  /// An input that no session acts on.
+  private static let ignored: String = "answer"
+
+  /// The English commands that quizzes and exams had before 0.5.0; they had no others.
+  private static let quizVerbs: [String] = ["hint", "skip", "done", "lang", "next"]
+  private static let examVerbs: [String] = ["next", "task", "flag", "submit", "lang"]
+
+  /// The input to play instead of the recorded one; nil when that one still means the same.
+  static func replacement(
+    for record: LineRecord, in session: some ReplayableSession, provenance: Provenance?
+  ) -> String? {
+    let answer = session.answer(in: record.line)
+    let isControlWord = ControlWord.find(record.line) != nil
+    if let item = record.items.first {
+      // A line that was marked keeps the reading that it was marked on.
+      guard record.items.count == 1, item.outcome != .skipped, let recorded = item.answer,
+        !isControlWord || session.mode == .quiz,
+        answer.map({ !AnswerReader.isLiteral(record.line, $0) }) ?? isControlWord,
+        answer?.joined(separator: " ") != recorded.replacing(", ", with: " ")
+      else { return nil }
+      return "answer = " + recorded
+    }
+    // A prediction at a pause leaves no item in the record, but it is an answer.
+    if answer != nil, session.isPredictingAtPause { return nil }
+    // The line was no attempt when it was typed.
+    if answer != nil { return ignored }
+    guard isControlWord, provenance?.build.isEmpty == true else { return nil }
+    let verb = String(record.line.narrowed.lowercased().prefix { $0 != " " })
+    let isVerb =
+      record.line.narrowed.split(separator: " ").count == 1 || ["task", "lang"].contains(verb)
+    if session.mode == .exam { return isVerb && examVerbs.contains(verb) ? nil : ignored }
+    guard session.mode == .quiz else { return nil }
+    // `next` left an explanation, but did not skip a question.
+    var copy = session
+    copy.submit(record.line)
+    return isVerb && quizVerbs.contains(verb) && copy.items == session.items ? nil : ignored
+  }
+}

@@ -1,0 +1,62 @@
+import Answers
+import Console
+import Explanations
+import Grades
+import LessonContent
+import Lessons
+import Scoring
+import Simulation
+
+extension Invitations {
+  /// Hints are evaluated for this many inputs, so that a long transcript is not graded twice over.
+  private static let diagnosedInputs: Int = 1_000
+
+  /// Adds the commands of a session's lesson, exam tasks or current question.
+  package mutating func add(contentOf session: any Session) {
+    var tasks: [TaskSpec] = session.tasks.map(\.assignment)
+    switch session.quizQuestion?.content {
+    case .task(let task)?: tasks.append(task)
+    case .question(let question)?: lines.formUnion(question.experiment)
+    default: break
+    }
+    for task in tasks {
+      lines.formUnion(task.solution + task.others.joined() + task.attempts.flatMap(\.lines))
+    }
+    guard let lesson = session.lessonPosition?.lesson else { return }
+    for step in lesson.steps {
+      lines.formUnion(lesson.commands(quotedIn: step))
+      if case .task(let task) = step.content {
+        lines.formUnion(task.attempts.flatMap(\.lines) + task.others.joined())
+      }
+    }
+  }
+
+  /// Notes whether the input at an index, which led from one state to the other, was invited.
+  ///
+  /// - Parameter isListed: true if `lines` is known to offer it.
+  package mutating func add(
+    _ line: String, at index: Int, from old: any Session, to new: any Session,
+    isListed: Bool = false
+  ) {
+    let line: String = line.trimmed
+    if old.itemIndex != new.itemIndex, new.mode == .quiz { add(contentOf: new) }
+    guard line.count > 2 else { return }
+    if new.exit != 0, !new.promptConsole.snapshot.rejectedLastLine {
+      blamelessFailures.insert(index)
+    }
+    if isListed && Shortcut.listedCommands.isEnabled || Self.isForTutor(line, in: old)
+      || old.answer(in: line) != nil
+    {
+      inputs.insert(index)
+    } else if index < Self.diagnosedInputs, new.anticipates(line, after: old) {
+      inputs.insert(index)
+    }
+  }
+
+  private static func isForTutor<Owner: Session>(_ line: String, in session: Owner) -> Bool {
+    let words: [String] = line.split(separator: " ").map(String.init)
+    return Owner.table.find(line) != nil || ControlWord.find(line) != nil
+      || AnswerReader.confirmation(line) != nil || AnswerReader.isShrug(line)
+      || Verbs.find(words.first ?? "", words, rules: session.surroundings.rules) != nil
+  }
+}

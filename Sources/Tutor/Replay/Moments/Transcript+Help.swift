@@ -1,0 +1,27 @@
+import Grades
+import LessonContent
+import Lessons
+import Scoring
+import TranscriptFormat
+
+extension Transcript {
+  /// The help that cost no points, other than hints and questions, while a task or a question was open.
+  package func freeHelp(lessons: [Lesson]) -> [Moment] {
+    guard ["lesson", "quiz"].contains(start?.kind) else { return [] }
+    var closed = Set<String>(
+      lessons.first?.steps.filter { [.text, .walk].contains($0.kind) }.map(\.id) ?? [])
+    return lines.enumerated().compactMap { index, line in
+      let (record, text): (LineRecord, String) = (line.record, line.record.line.trimmed)
+      defer { closed.formUnion(record.items.filter { $0.outcome != .open }.map(\.id)) }
+      let verb: (name: String, argument: String)? = LessonCommand.find(text)
+      // A later step can be studied in advance.
+      if let verb, verb.name == "open", verb.argument.contains("@"), !record.isFinished {
+        return Moment(.study, at: index + 1, verb.argument, id: record.step)
+      }
+      let isHelp: Bool = ["why", "glossary", "details"].contains(
+        verb?.name ?? String(text.prefix { $0 != " " }))
+      return isHelp && !closed.contains(record.step ?? "")
+        ? Moment(.help, at: index + 1, text, id: record.step) : nil
+    }
+  }
+}

@@ -1,0 +1,225 @@
+import Cluster
+import Console
+import Lessons
+import Scoring
+import Simulation
+import TranscriptFormat
+import Tree
+
+/// Turns a session into the lines of a transcript, as it goes.
+package struct Recorder: Sendable {
+  private var chain: Chain
+  private var tally = Tally()
+  /// When the session began, and when the last event was, in milliseconds of any clock that only goes forward.
+  private let beginning: Int64
+  private var last: Int64
+  private var surroundings: SessionSettings
+  /// The prompt that is waiting, and since when.
+  private var prompt: (text: String, time: Int64)?
+  private var record: LineRecord?
+  /// An exam's new time limit, until the next line records it.
+  private var extendedMinutes: Int?
+  private var ownWords: [String] = []
+  /// The last heading that was recorded.
+  private var heading: Heading?
+  /// The choices that were open when the current line was typed.
+  private var choices: [String: String] = [:]
+
+  /// The recorder, and the first lines of the file.
+  package static func begin(
+    _ header: CastHeader, _ start: SessionStart, at now: Int64
+  ) -> (Recorder, [String]) {
+    var recorder = Recorder(Chain(header), now, now, start.surroundings)
+    recorder.heading = start.heading
+    var start: SessionStart = start
+    start.provenance.build = Engine.build
+    let record = recorder.seal(start.tree, at: now)
+    return (recorder, [header.line, record])
+  }
+
+  /// Goes on with a transcript behind its last line; `session` is what its replay has come to.
+  ///
+  /// - Parameter elapsed: milliseconds since the session began, if its clock ran while it was closed.
+  package init(
+    continuing transcript: Transcript, _ session: any Session, at now: Int64, elapsed: Int64 = 0
+  ) {
+    let time = max(elapsed, transcript.lines.last?.record.time ?? 0)
+    self.init(transcript.chain, now - time, now, session.surroundings)
+    if transcript.parts.last?.range.isEmpty == false { _ = tally.changes(session.items) }
+  }
+
+  private init(_ chain: Chain, _ beginning: Int64, _ last: Int64, _ surroundings: SessionSettings) {
+    self.chain = chain
+    self.beginning = beginning
+    self.last = last
+    self.surroundings = surroundings
+  }
+
+  private mutating func event(_ code: String, _ data: String, at now: Int64) -> String {
+    let interval = max(0, now - last)
+    last = max(last, now)
+    return CastEvent(milliseconds: interval, code: code, data: data).line
+  }
+
+  private mutating func seal(_ record: Value, at now: Int64) -> String {
+    event("k", chain.seal(record).json(escapingHTML: false), at: now)
+  }
+
+  /// Records screen output, with a terminal's line ends.
+  package mutating func output(_ text: String, at now: Int64) -> [String] {
+    guard !text.isEmpty else { return [] }
+    chain.show(text)
+    return [event("o", text.terminalLines, at: now)]
+  }
+
+  /// The session asks for a line; gives back its prompt.
+  package mutating func asks(_ session: inout any Session, at now: Int64) -> String {
+    let time = max(0, now - beginning)
+    session.pass(to: time)
+    let text = session.prompt
+    prompt = (text, time)
+    return text
+  }
+
+  /// Raises an exam's time limit.
+  package mutating func extend(_ session: inout any Session, toMinutes limit: Int) {
+    session.extend(toMinutes: limit)
+    extendedMinutes = limit
+    prompt?.text = session.prompt
+  }
+
+  /// A line is typed, and will be submitted next.
+  package mutating func typed(
+    _ line: String, _ session: inout any Session, at now: Int64, date: Int64? = nil,
+    request: String? = nil, reading: String? = nil
+  ) -> [String] {
+    if prompt == nil { _ = asks(&session, at: now) }
+    guard let (text, asked) = prompt else { return [] }
+    prompt = nil
+    var record = LineRecord(line: line, asked: asked, time: max(asked, now - beginning))
+    if session.surroundings != surroundings { record.surroundings = session.surroundings }
+    record.reading = reading
+    (record.ownWords, ownWords) = (ownWords, [])
+    record.names = GeneratedNames.objectNames(in: line).map {
+      TypedName(String($0), in: session.console.world.api)
+    }
+    record.date = date
+    record.minutes = extendedMinutes.take()
+    record.request = request
+    record.step = session.stepID
+    record.headingBefore = newHeading(of: session)
+    choices = session.openChoices
+    self.record = record
+    session.pass(to: record.time)
+    return output(text + line + "\n", at: now)
+  }
+
+  /// The session's heading, unless it is the one that was recorded last.
+  private mutating func newHeading(of session: some ScoredSession) -> Heading? {
+    guard let shown = session.heading, shown != heading else { return nil }
+    heading = shown
+    return shown
+  }
+
+  /// Keeps an answer that was not scored, for the record of the next line.
+  package mutating func keep(words: String) {
+    ownWords = ownWords.suffix(9) + [String(words.unicodeScalars.prefix(500))]
+  }
+
+  /// Records a question and its reply, between two inputs.
+  package mutating func question(
+    _ text: String, typed line: String, reply: String, _ session: any Session, at now: Int64
+  ) -> [String] {
+    let screen: String = (session.prompt + line + "\n" + reply).withoutCarriageReturns
+    var record: Value = QuestionRecord(text: text, step: session.stepID).tree
+    record["what"] = "question"
+    record["bytes"] = .int(Int64(screen.utf8.count))
+    return output(screen, at: now) + [seal(record, at: now)]
+  }
+
+  package mutating func read(_ path: String, _ text: String?, problem: String) {
+    record?.files.append(LineRecord.File(path: path, text: text, problem: problem))
+  }
+
+  package mutating func deferred(_ file: DeferredFile) {
+    record?.files.append(LineRecord.File(path: file.path, problem: "", metadata: file.metadata))
+  }
+
+  package mutating func add(_ reads: [LineRecord.Read]) { record?.reads += reads }
+
+  package mutating func edited(_ text: String?, problem: String) {
+    record?.edits.append(LineRecord.Edit(text: text, problem: problem))
+  }
+
+  package mutating func interrupted(after rounds: Int) { record?.interrupted = rounds }
+
+  /// Records what the console has decided about a long line.
+  package mutating func reached(_ state: Advance) {
+    if case .longWait = state { record?.longWaits += 1 }
+    if case .cutOff(let cutoff) = state { record?.cutoff = cutoff }
+  }
+
+  package mutating func abandoned() { record?.isAbandoned = true }
+
+  /// Records the result of the finished line.
+  package mutating func finished(_ session: some ScoredSession, at now: Int64) -> [String] {
+    guard var record else { return [] }
+    self.record = nil
+    surroundings = session.surroundings
+    record.take(session, &tally)
+    record.heading = newHeading(of: session)
+    record.choices = choices.filter { record.lettersOfWrongAnswer.contains($0.key) }
+    return [seal(record.tree, at: now)]
+  }
+
+  /// Records that another engine or other content continues the session.
+  ///
+  /// - Parameter isRestart: true if the session starts again with its results carried over.
+  package mutating func upgraded(
+    to provenance: Provenance, isRestart: Bool, at now: Int64
+  ) -> [String] {
+    if isRestart { tally = Tally() }
+    return [seal(provenance.added(to: ["what": "upgrade", "restart": .bool(isRestart)]), at: now)]
+  }
+
+  package mutating func end(status: Int32, at now: Int64) -> [String] {
+    [seal(["what": "end"], at: now), event("x", String(status), at: now)]
+  }
+}
+
+extension LineRecord {
+  /// A wrong answer and the right one; empty if the line gave no wrong answer.
+  fileprivate var lettersOfWrongAnswer: [String] {
+    if let missedGuess { return [missedGuess.answer, missedGuess.truth] }
+    guard let item = items.first(where: { $0.answer != nil }), item.answer != item.truth else {
+      return []
+    }
+    return [item.answer, item.truth].compactMap(\.self)
+  }
+
+  /// Stores the line's result: exit status, changed items and completion.
+  mutating func take(_ session: some ScoredSession, _ tally: inout Tally) {
+    exit = session.exit
+    let all = session.items
+    items = tally.changes(all)
+    missedGuess = session.missedGuess
+    missedMarks = session.reportedMisses
+    isComplete = !all.isEmpty && session.isComplete
+    isFinished = !all.isEmpty && session.isFinished
+  }
+}
+
+extension String {
+  /// Line feeds with the carriage returns that a terminal in raw mode needs.
+  var terminalLines: String {
+    var bytes: [UInt8] = []
+    bytes.reserveCapacity(utf8.count + 8)
+    var previous: UInt8 = 0
+    for byte in utf8 {
+      if byte == 10, previous != 13 { bytes.append(13) }
+      bytes.append(byte)
+      previous = byte
+    }
+    return String(decoding: bytes, as: UTF8.self)
+  }
+}

@@ -1,0 +1,298 @@
+import Cluster
+import Console
+import Files
+import Grades
+import LessonContent
+import Lessons
+import Scoring
+import TranscriptFormat
+
+/// Runs the inputs of one part of a transcript through a session.
+///
+/// A lesson's inputs go to the steps that they were typed at. Unless the session is headless,
+/// screens are compared too, and the generated names of another engine are translated.
+package struct Replay: Sendable {
+  package private(set) var session: any Session
+  /// The first input whose points or exit code differ from the recording.
+  package private(set) var resultDivergence: Divergence?
+  /// The first input whose result or screen output differs.
+  package private(set) var divergence: Divergence?
+  /// The number of the transcript's inputs that are done, including those of earlier parts.
+  package private(set) var played: Int
+  /// The screen output of the last input: its prompt, the input and its output.
+  package private(set) var screen: String
+  /// The output of the last input, or before the first one the opening, with its styles.
+  package private(set) var spans: [Span] = []
+  /// The steps whose solution was shown, each with the number of the input that showed it.
+  package private(set) var viewedSolutions: [(step: String, input: Int)] = []
+  /// The number of the last input that changed the score or finished the work. An exam is scored
+  /// on its clusters, so there it is the last command that reached one.
+  package private(set) var lastScoringInput: Int?
+  /// The scored items that the last input changed.
+  package private(set) var changedItems: [ScoredItem] = []
+  package let deferredFiles: DeferredFiles
+
+  private let lines: ArraySlice<Transcript.Line>
+  private let stepIDs: [String?]
+  private let hasRecordedResults: Bool
+  private let isHeadless: Bool
+  private let translatesNames: Bool
+  private let provenance: Provenance?
+  private let isFromThisEngine: Bool
+  private var names = GeneratedNames()
+  private var numbers = GeneratedNumbers()
+  private var tally = Tally()
+
+  /// - Parameters:
+  ///   - part: the transcript's last part by default.
+  ///   - isSameContent: false if the session runs on other content than the recording did.
+  package init(
+    _ transcript: Transcript, part: Transcript.Part? = nil, session: any Session,
+    isSameContent: Bool = true
+  ) {
+    let part = part ?? transcript.parts.last
+    self.session = session
+    deferredFiles = DeferredFiles(transcript)
+    lines = transcript.lines[part?.range ?? 0..<0]
+    played = lines.startIndex
+    if let part, let lesson = session.lessonPosition?.lesson {
+      stepIDs = transcript.stepIDs(in: part, lessonSteps: lesson.steps.map(\.id))
+    } else {
+      stepIDs = lines.map { _ in nil }
+    }
+    hasRecordedResults = transcript.format > 1
+    provenance = part?.start.provenance
+    isFromThisEngine = transcript.isFromThisEngine
+    isHeadless = session.surroundings.isHeadless
+    translatesNames = !isHeadless && !(isSameContent && transcript.isFromThisEngine)
+    spans = self.session.takeSpans()
+    screen = spans.map(\.text).joined()
+    if translatesNames, let first = lines.first {
+      learn(recorded: first.splitScreen.before, replayed: screen)
+    }
+  }
+
+  package var isAtEnd: Bool { played == lines.endIndex }
+
+  /// Leaves out a lesson's own `load` commands, which are slow and change nothing but the screen.
+  /// The screen of such an input is not compared.
+  package mutating func omitLoads() { session.shortcuts?.omittedLoads = 0 }
+
+  private var omittedLoads: Int? { isHeadless ? nil : session.shortcuts?.omittedLoads }
+
+  /// Plays the next input and returns its output; nil at the end, or when `isStopped` says so.
+  package mutating func next(unless isStopped: () -> Bool = { false }) -> String? {
+    guard !isAtEnd else { return nil }
+    let line = lines[played]
+    let record = line.record
+    if played > lines.startIndex { screen = "" }
+    if var surroundings = record.surroundings {
+      surroundings.isHeadless = isHeadless
+      session.surroundings = surroundings
+    }
+    let isWanted = stepIDs[played - lines.startIndex].map { session.skipAhead(to: $0) } ?? true
+    let (viewed, wasFinished, step) = (session.viewedSolutions, session.isFinished, session.stepID)
+    let clusterSeconds: Int? = session.examStatus?.clusterSeconds
+    let loads: Int? = omittedLoads
+    if let minutes = record.minutes { session.extend(toMinutes: minutes) }
+    session.pass(to: record.asked)
+    if !isHeadless { screen += session.prompt + record.line + "\n" }
+    session.pass(to: record.time)
+    spans = []
+    // A submitted exam accepts no more input.
+    if isWanted, !record.isAbandoned, !(session.isOver && session.mode == .exam) {
+      guard run(line, isStopped) else { return nil }
+    }
+    let text: String = spans.map(\.text).joined()
+    played += 1
+    screen = record.isAbandoned ? line.screen : screen + text
+    let isWithheld: Bool = session.surroundings.withholdsSolutions
+    for step in session.viewedSolutions where !isWithheld && !viewed.contains(step) {
+      viewedSolutions.append((step, played))
+    }
+    if session.stepID != step { numbers = GeneratedNumbers() }
+    let before = tally.score
+    let hasScreen: Bool = !isHeadless && omittedLoads == loads
+    compare(line, hasScreen: hasScreen)
+    if translatesNames, hasScreen { learn(recorded: line.splitScreen.output, replayed: text) }
+    if let clusterSeconds {
+      let isCommand: Bool = session.examStatus?.clusterSeconds != clusterSeconds
+      if isCommand, !record.line.allSatisfy(\.isWhitespace) { lastScoringInput = played }
+    } else if tally.score != before || session.isFinished != wasFinished {
+      lastScoringInput = played
+    }
+    return text
+  }
+
+  /// Plays the next input. A task's offer to wait takes minutes of model time to find, so it is
+  /// looked for only if the screen differs from the recording without it.
+  package mutating func nextTrustingScreen() {
+    if divergence == nil, session.shortcuts != nil {
+      var trial: Replay = self
+      trial.session.shortcuts?.omitsOutlook = true
+      _ = trial.next()
+      trial.session.shortcuts?.omitsOutlook = false
+      if trial.divergence == nil { return self = trial }
+    }
+    _ = next()
+  }
+
+  /// Plays the remaining inputs; false if `isStopped` ended the replay.
+  @discardableResult
+  package mutating func finish(unless isStopped: () -> Bool = { false }) -> Bool {
+    while next(unless: isStopped) != nil {}
+    return isAtEnd
+  }
+
+  /// Runs an input with its recorded files, edits and interrupt. Nothing touches the disk.
+  private mutating func run(_ line: Transcript.Line, _ isStopped: () -> Bool) -> Bool {
+    let record: LineRecord = line.record
+    defer { _ = session.drainFiles() }
+    // The model no longer asks for these, so it gets the recorded text in advance.
+    for file in record.files where WorkstationFiles.formerDiskFiles.contains(file.path) {
+      if let text = file.text { session.supply(file: file.path, text, problem: "") }
+    }
+    let text: String = input(of: record)
+    let cutoff: Cutoff? = cutoff(of: line)
+    if cutoff != nil { session.endLine(at: cutoff) }
+    defer { if cutoff != nil { session.endLine(at: nil) } }
+    session.submit(text)
+    var files = record.files[...]
+    var edits = record.edits[...]
+    var bytesUntilInterrupt: Int?
+    while true {
+      let limit: Int = bytesUntilInterrupt == nil ? min(2_000, max(1, untilInterrupt(record))) : 1
+      let state = session.advance(events: limit)
+      let output: [Span] = session.takeSpans()
+      spans += output
+      bytesUntilInterrupt? -= Self.size(of: output)
+      // From here on, 0.8.0 also counted the rounds of a copy of the world, so only its output shows where Ctrl-C came.
+      if case .longWait(let wait) = state, !wait.isNested, record.interrupted != nil,
+        record.longWaits == 0
+      {
+        bytesUntilInterrupt = line.splitScreen.output.utf8.count - Self.size(of: spans)
+      }
+      if case .finished = state { return true }
+      if isStopped() { return false }
+      if min(untilInterrupt(record), bytesUntilInterrupt ?? .max) <= 0 {
+        session.interrupt()
+        spans += session.takeSpans()
+        return true
+      }
+      switch state {
+      case .running, .finished, .longWait, .cutOff: continue
+      case .wantsFile(let path):
+        // This engine may ask more often than the recording one did.
+        let file: LineRecord.File? =
+          files.firstIndex { $0.path == path }.map {
+            $0 == files.startIndex ? files.removeFirst() : files.remove(at: $0)
+          }
+          ?? record.files.last { $0.path == path }
+        if let version = file?.metadata?.version, let deferred = deferredFiles[path, version] {
+          session.supply(deferred: deferred)
+          continue
+        }
+        session.supply(
+          file: path, (file?.text ?? earlierListing(path, in: record)).map(names.translated),
+          problem: file?.problem ?? "error: the recording has no file \(path)")
+      case .wantsEdit(let offered):
+        let edit = edits.popFirst()
+        var saved = edit?.text.map(names.translated)
+        if translatesNames { saved = saved?.withObjectIdentity(of: offered.text) }
+        session.supply(edited: saved, problem: edit?.problem ?? "")
+      }
+    }
+  }
+
+  private func cutoff(of line: Transcript.Line) -> Cutoff? {
+    guard line.record.cutoff == nil, !isFromThisEngine, provenance?.recordsCutoffs != true else {
+      return line.record.cutoff
+    }
+    let reported: Cutoff? = Cutoff(reportedIn: line.screen)
+    guard case .loop(let source, let seconds)? = reported else { return reported }
+    return .loop(source: names.translated(source), seconds: seconds)
+  }
+
+  /// The bytes of output as a transcript's screen holds them.
+  private static func size(of spans: [Span]) -> Int {
+    spans.reduce(0) { $0 + $1.text.withoutCarriageReturns.utf8.count }
+  }
+
+  /// Up to 0.6.0, `ls` of a folder below the start folder recorded only the names in it.
+  private func earlierListing(_ request: String, in record: LineRecord) -> String? {
+    guard let query = DiskQuery(request: request), query.path != ".",
+      [DiskQuery.everything, DiskQuery.visible].contains(query.glob),
+      let text = record.files.first(where: { $0.path == query.path + "/" })?.text
+    else { return nil }
+    let rows = Set(text.split(separator: "\n"))
+    var budget: Int = 0
+    return query.rows(
+      rows.map { String($0.prefix { $0 != "/" }) }.sorted(), budget: &budget,
+      node: { FileNode(rows.contains($0 + "/") ? .folder : .text("")) }, text: { _ in nil })
+  }
+
+  private mutating func input(of record: LineRecord) -> String {
+    if let reading = record.reading, session.answer(in: reading) != nil {
+      return translatesNames ? names.translated(reading) : reading
+    }
+    guard translatesNames else { return record.line }
+    if hasRecordedResults, !isFromThisEngine,
+      let line = EarlierReading.replacement(for: record, in: session, provenance: provenance)
+    {
+      return names.translated(line)
+    }
+    // An answer that quotes a choice no longer matches once the choice is reworded.
+    if record.items.count == 1, let answer = record.items[0].answer, !record.line.isEmpty,
+      record.items[0].outcome != .skipped, session.wouldRejectAnswer(record.line)
+    {
+      return "answer = " + names.translated(answer)
+    }
+    names.learn(typed: record.line) { [session] name, prefix in
+      if let typed = record.names.first(where: { $0.name == name }) {
+        return typed.candidates(in: session.console.world.api)
+      }
+      // Releases up to 0.8.0 did not record the objects.
+      guard record.exit == 0 else { return [] }
+      return session.completions(prefix, cursor: prefix.utf8.count, builtIn: .empty).map(\.text)
+    }
+    return numbers.translated(answer: names.translated(record.line))
+  }
+
+  private mutating func learn(recorded: String, replayed: String) {
+    names.learn(recorded: recorded, replayed: replayed)
+    numbers.learn(recorded: recorded, replayed: replayed)
+  }
+
+  private func untilInterrupt(_ record: LineRecord) -> Int {
+    record.interrupted.map { $0 - session.rounds }
+      ?? record.interruptedAtEvent.map { $0 - session.eventCount } ?? .max
+  }
+
+  private mutating func compare(_ line: Transcript.Line, hasScreen: Bool) {
+    var replayed = line.record
+    replayed.take(session, &tally)
+    changedItems = replayed.items
+    if replayed.items.contains(where: { $0.outcome != .open }) { numbers = GeneratedNumbers() }
+    // Without a screen, a lesson leaves out the commands that only print a report.
+    if !hasScreen { replayed.exit = line.record.exit }
+    if resultDivergence == nil, hasRecordedResults {
+      resultDivergence = Divergence(number: played, recorded: line.record, replayed: replayed)
+    }
+    divergence = divergence ?? resultDivergence
+    if divergence == nil, hasScreen {
+      divergence = Divergence(number: played, recorded: line, screen: screen)
+    }
+  }
+}
+
+extension String {
+  /// An edited manifest with the server-assigned fields of the one that the editor is offered now.
+  /// The API server rejects an edit that changes them.
+  fileprivate func withObjectIdentity(of offered: String) -> String {
+    let fields = ["  uid: ", "  resourceVersion: ", "  creationTimestamp: ", "    uid: "]
+    let field = { (row: Substring) in fields.first(where: row.hasPrefix) }
+    var current = Dictionary(grouping: offered.split(separator: "\n").reversed(), by: field)
+    return split(separator: "\n", omittingEmptySubsequences: false)
+      .map { row in field(row).flatMap { current[$0]?.popLast() } ?? row }.joined(separator: "\n")
+  }
+}

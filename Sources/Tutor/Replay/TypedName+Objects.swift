@@ -1,0 +1,36 @@
+import Cluster
+import Resources
+import Store
+import TranscriptFormat
+
+extension TypedName {
+  init(_ name: String, in api: APIServer) {
+    self.init(name: name)
+    let namespaces: [String] = api.store.tables[Catalog.namespaces].records.map(\.name)
+    for table in api.store.tables where table.count > 0 {
+      guard let record = (namespaces + [""]).lazy.compactMap({ table[ObjectKey($0, name)] }).first
+      else { continue }
+      (kind, namespace) = (record.resource.kind, record.namespace)
+      index = siblings(in: api).firstIndex(of: name) ?? 0
+      return
+    }
+  }
+
+  /// The names that the object may have now, the likeliest first.
+  func candidates(in api: APIServer) -> [String] {
+    let names: [String] = siblings(in: api)
+    return Array(names.dropFirst(index)) + names.prefix(index)
+  }
+
+  private func siblings(in api: APIServer) -> [String] {
+    guard let table = api.types.firstIndex(where: { $0.resource.kind == kind }) else { return [] }
+    let shape: String? = NameShape.of(name[...])
+    var found: [(created: Int64, node: String, name: String)] = []
+    for record in api.store.tables[table].records
+    where record.namespace == namespace && NameShape.of(record.name[...]) == shape {
+      let node: String = (record as? Object<Pod>)?.spec.nodeName ?? ""
+      found.append((record.metadata.creationTimestamp?.unixSeconds ?? 0, node, record.name))
+    }
+    return found.sorted { $0 < $1 }.map(\.name)
+  }
+}

@@ -144,3 +144,8 @@ package enum Disk {
   /// The folder of the running binary.
   static var binaryFolder: String { folder(of: binaryPath) }
 }
+
+extension String {
+  /// True if this path is the folder or lies below it.
+  func isWithin(_ folder: String) -> Bool { FilePath.isWithin(self, folder) }
+}

@@ -49,13 +49,9 @@ package struct Kubestep: ParsableCommand {
 }
 
 package enum Main {
-  /// Values kept until the process exits: freeing a world of 150,000 pods takes seconds and is needless.
-  @MainActor private static var kept: [Any] = []
-
-  @MainActor static func keep(_ thing: Any) { kept.append(thing) }
-
   @MainActor package static func run(_ root: any ParsableCommand.Type) {
     ch_grow_in_strides()
+    NestedCommand.root = Kubestep.self
     let words: [String] = reordered(Array(CommandLine.arguments.dropFirst()), root)
     // A sandbox can be large, and a terminal runs its lines on other threads.
     if words.first == "sandbox" { ch_use_one_arena() }
@@ -118,26 +114,5 @@ package enum Main {
       "progress", "gradebook",
     ]
     return !others.contains(arguments.first ?? "") && !arguments.contains("-c")
-  }
-}
-
-/// Ends the program with a message on standard error and a status.
-package struct ExitError: Error {
-  let status: Int32
-  let message: String
-  /// The message in both languages, without the program's name and the place.
-  var text: Text?
-  /// The file and the line that the message names.
-  var place: (path: String?, line: Int?)
-  /// The path of the field that the message is about; empty if there is none.
-  var field: String = ""
-
-  package init(status: Int32, message: String = "") {
-    self.status = status
-    self.message = message
-  }
-
-  init(_ error: any Error) {
-    self = error as? ExitError ?? ExitError(status: 2, message: "\(error)")
   }
 }

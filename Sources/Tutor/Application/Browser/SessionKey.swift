@@ -39,3 +39,10 @@ extension SessionKey.Practice {
     }
   }
 }
+
+extension WebRequest {
+  func key() throws(WebError) -> SessionKey {
+    guard let key = SessionKey(try string("session")) else { throw .notFound }
+    return key
+  }
+}

@@ -41,10 +41,6 @@ final class WebRequest: Sendable {
     return text
   }
 
-  func key() throws(WebError) -> SessionKey {
-    guard let key = SessionKey(try string("session")) else { throw .notFound }
-    return key
-  }
 }
 
 /// The requests that wait for the main thread.

@@ -118,7 +118,7 @@ struct ExamCommand: ParsableCommand {
       words += reading.paths.flatMap { ["--allow-read", $0] }
       if let path = driver.recording.namedPath { words += ["--record", path] }
       say(Text("The exam is paused. To continue, run:", "考试尚未结束，计时已暂停。继续考试请运行："), profile, language)
-      return Output.write("  " + words.map(LearnCommand.shellWord).joined(separator: " ") + "\n")
+      return Output.write("  " + words.map(shellWord).joined(separator: " ") + "\n")
     }
     if json { Output.write(last.tree.json(escapingHTML: false) + "\n") }
     throw ExitError(status: last.hasPassed ? 0 : 1)

@@ -206,7 +206,7 @@ struct GradeCommand: ParsableCommand {
     try grades.read { grade, _ in rows.append(grade) }
     let moments = Moments(
       transcript, turns: transcript.turns, lessons: factory.lessons(of: transcript))
-    let command: String = play.map(LearnCommand.shellWord).joined(separator: " ")
+    let command: String = play.map(shellWord).joined(separator: " ")
     guard rows.count == 1, let story = GradeScreen(rows[0], transcript, moments.all, play: command)
     else { return nil }
     profile.show(story.spans(on: Screen(profile, CLIMessages.language)))

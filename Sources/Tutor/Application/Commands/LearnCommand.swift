@@ -60,11 +60,12 @@ struct LearnCommand: ParsableCommand {
     var report: ProgressReport? = try read()
     let next: [Value] = lesson == nil ? report.map { $0.next($0.missed) } ?? [] : []
     var name: String? =
-      lesson ?? next.first { $0.text("command").hasPrefix("kubestep learn ") }?.text("target")
+      lesson ?? next.first { $0.briefText("command").hasPrefix("kubestep learn ") }?.briefText(
+        "target")
       ?? (course.core.lessons + course.present).first?.id
     // The course is introduced to whoever opens it without asking for a lesson.
     var greets = lesson == nil && isInteractive
-    if greets, let advice = next.first, !["lesson", "resume"].contains(advice.text("kind")) {
+    if greets, let advice = next.first, !["lesson", "resume"].contains(advice.briefText("kind")) {
       Output.write(CLIMessages.fitted(Greeting.text(for: advice)[language]))
       greets = false
     }
@@ -216,13 +217,7 @@ struct LearnCommand: ParsableCommand {
     words += reading.paths.flatMap { ["--allow-read", $0] }
     if let pass { words += ["--pass", String(pass.percent)] }
     if let path = recording.namedPath { words += ["--record", path] }
-    return words.map(Self.shellWord).joined(separator: " ")
-  }
-
-  /// A word, quoted if a shell needs it to be.
-  static func shellWord(_ word: String) -> String {
-    !word.isEmpty && word.allSatisfy { $0.isLetter || $0.isNumber || "-_./".contains($0) }
-      ? word : "'" + word.replacing("'", with: "'\\''") + "'"
+    return words.map(shellWord).joined(separator: " ")
   }
 
   /// A quiz, an interview or an exam in the middle of a lesson, as its own command begins it.

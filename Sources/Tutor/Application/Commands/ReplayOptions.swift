@@ -21,14 +21,8 @@ struct ReplayOptions: ParsableArguments {
     }
   }
 
-  /// - Parameter assignment: the file's text.
   func pool(lessons: String?, assignment: String?, options: [String]) -> WorkerPool {
-    var arguments: [String] = [
-      "grade", "--worker", "--limit=\(limits.seconds)", "--lang=" + CLIMessages.language.rawValue,
-    ]
-    if let lessons { arguments.append("--lessons=" + lessons) }
-    return WorkerPool(size: min(jobs ?? CurrentProcess.processorCount, 256), limits: limits) {
-      try WorkerProcess(arguments + options, assignment: assignment)
-    }
+    .graders(jobs: jobs, limits: limits, lessons: lessons, assignment: assignment, options: options)
   }
+
 }

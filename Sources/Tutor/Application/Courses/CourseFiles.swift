@@ -6,6 +6,14 @@ import Terminal
 
 /// Where the course is found: `--lessons`, then `$KUBESTEP_LESSONS`, then beside the binary or above it.
 package enum CourseFiles {
+  /// What the name of an unknown lesson may have been meant as.
+  static let subcommandNames: [String] = [
+    "learn", "web", "lessons", "progress", "sandbox", "worlds", "quiz", "review", "interview",
+    "exam", "start",
+    "play", "grade", "gradebook", "transcript", "autograder", "new", "preview", "check", "archive",
+    "schema",
+  ]
+
   package static func find(_ flag: String?) throws -> LessonFiles {
     try CourseFolder(folder(flag)).files
   }
@@ -59,8 +67,7 @@ package enum CourseFiles {
   /// The error for an unknown lesson name; it may be a misspelt command, since `learn` can be left out.
   static func unknown(lesson name: String, _ course: Course) -> ExitError {
     let lessons = course.present.map(\.id)
-    let commands = Kubestep.configuration.subcommands.compactMap { $0.configuration.commandName }
-    let near = Spelling.nearest(to: name, among: lessons + commands)
+    let near = Spelling.nearest(to: name, among: lessons + subcommandNames)
     let advice =
       near.map { localized("; did you mean \($0)?", "；你是想输入 \($0) 吗？") } ?? localized(".", "。")
     let list = lessons.joined(separator: localized(", ", "、"))
@@ -95,12 +102,5 @@ extension ExitError {
   init(broken problem: LessonProblem) {
     self.init(
       path: problem.file, line: problem.line, Text(problem.message, problem.message), status: 3)
-  }
-}
-
-extension ProgressFiles {
-  /// Standalone lessons keep their progress apart, because their IDs may be those of a course.
-  init(learner: String?, course: Course) {
-    folder = ProgressFiles(learner: learner).folder + (course.isStandalone ? "/standalone" : "")
   }
 }

@@ -78,8 +78,9 @@ struct GradescopeRun {
     let gradebook = Gradebook(roster: nil, assignment: file)
     gradebook.upload = upload
     // The workers bound the time and memory that a submission can use.
-    let pool: WorkerPool = try ReplayOptions.parse([]).pool(
-      lessons: factory.folder, assignment: text, options: ["--titles"])
+    let pool: WorkerPool = .graders(
+      jobs: nil, limits: Limits(seconds: nil), lessons: factory.folder, assignment: text,
+      options: ["--titles"])
     let collector = GradeCollector(
       into: gradebook, pool, HostedWork(assignment: file, includesPractice: false, course: factory),
       sparing: try ReportDestination(path: nil, inputs: []))

@@ -235,11 +235,6 @@ package struct Grader {
   }
 }
 
-extension ExitError {
-  /// The message without the program's name.
-  var reason: String { String(message.trimmingPrefix("kubestep").drop(while: ":： ".contains)) }
-}
-
 extension Grade {
   /// Records that the replay page could not be written, which leaves the verdict alone.
   mutating func failPage(_ reason: String) {

@@ -85,3 +85,20 @@ final class WorkerPool {
     }
   }
 }
+
+extension WorkerPool {
+  /// Processes that replay transcripts.
+  ///
+  /// - Parameter assignment: the file's text.
+  static func graders(
+    jobs: Int?, limits: Limits, lessons: String?, assignment: String?, options: [String]
+  ) -> WorkerPool {
+    var arguments: [String] = [
+      "grade", "--worker", "--limit=\(limits.seconds)", "--lang=" + CLIMessages.language.rawValue,
+    ]
+    if let lessons { arguments.append("--lessons=" + lessons) }
+    return WorkerPool(size: min(jobs ?? CurrentProcess.processorCount, 256), limits: limits) {
+      try WorkerProcess(arguments + options, assignment: assignment)
+    }
+  }
+}

@@ -164,7 +164,7 @@ struct ReadNotices {
     guard let first = refused.first, let why = first.reason.refusal?.explanation else { return nil }
     if refused.count == 1 {
       let name: String = TerminalSanitizer.line(first.path)
-      let grant: String = TerminalSanitizer.line(LearnCommand.shellWord(first.grant))
+      let grant: String = TerminalSanitizer.line(shellWord(first.grant))
       return Text(
         "kubestep: did not read \(name) from your disk. \(why.english) To allow it, start kubestep with --allow-read \(grant)",
         "kubestep：未从你的磁盘读取 \(name)。\(why.chinese)如需允许，请在启动 kubestep 时加上 --allow-read \(grant)")

@@ -110,7 +110,7 @@ extension Admitted<ReadPolicy.Response> {
 
   /// A page of `docs`, which is built from the course and not read from a file.
   init(_ request: String, page: DocsRequest, in library: DocsLibrary) {
-    let (text, problem): FrontEnd.File = library.page(on: page.topic)
+    let (text, problem): (String?, String) = library.page(on: page.topic)
     self.init(ReadPolicy.Response(request: request, text: text, problem: problem))
   }
 }

@@ -38,8 +38,3 @@ struct StoreIndex {
     (try? FileStatus(of: path)).flatMap { $0.isRegular ? $0.identity : nil }
   }
 }
-
-extension String {
-  /// True if this path is the folder or lies below it.
-  func isWithin(_ folder: String) -> Bool { FilePath.isWithin(self, folder) }
-}

@@ -50,7 +50,7 @@ extension ProgressReport {
   }
 
   func line(_ command: String) -> String {
-    (["kubestep", command] + options.map(LearnCommand.shellWord)).joined(separator: " ")
+    (["kubestep", command] + options.map(shellWord)).joined(separator: " ")
   }
 
   private func advice(_ item: CourseItem) -> Value {

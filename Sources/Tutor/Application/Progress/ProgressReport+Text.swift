@@ -15,9 +15,9 @@ extension ProgressReport {
   }
 
   func names(of lessons: [Value], in state: CourseList.Progress.State) -> [String] {
-    lessons.filter { $0.text("state") == state.rawValue }.map {
-      let part: String = $0.text("part") + "/" + $0.text("parts")
-      return $0.text("id") + ($0["part"] == nil ? "" : tr(" (part \(part))", "（第 \(part) 部分）"))
+    lessons.filter { $0.briefText("state") == state.rawValue }.map {
+      let part: String = $0.briefText("part") + "/" + $0.briefText("parts")
+      return $0.briefText("id") + ($0["part"] == nil ? "" : tr(" (part \(part))", "（第 \(part) 部分）"))
     }
   }
 
@@ -43,28 +43,30 @@ extension ProgressReport {
     if total > 0 { heading(tr("Latest exams (\(total) in all)", "最近的考试（共 \(total) 次）")) }
     for exam in rows("exams").suffix(5) {
       let verdict: String = exam["passed"] == true ? tr("passed", "通过") : tr("not passed", "未通过")
-      say("  \(exam.text("date"))\(exam.score)  \(verdict.padded(to: 12))", exam.text("title"))
+      say(
+        "  \(exam.briefText("date"))\(exam.score)  \(verdict.padded(to: 12))",
+        exam.briefText("title"))
     }
     for (index, domain) in rows("domains").enumerated() {
       if index == 0 || domain["exam"] != rows("domains")[index - 1]["exam"] {
-        let name: String = domain.text("exam").uppercased() + tr(" domains", " 考试领域")
+        let name: String = domain.briefText("exam").uppercased() + tr(" domains", " 考试领域")
         heading(name.padded(to: 44) + tr("Latest  Tried  By exam", "  最新   做过  历次得分"))
       }
-      let name: String = Screen.short(domain: domain.text("name")).padded(to: 42)
-      let tried: String = domain.text("tried") + "/" + domain.text("tasks")
+      let name: String = Screen.short(domain: domain.briefText("name")).padded(to: 42)
+      let tried: String = domain.briefText("tried") + "/" + domain.briefText("tasks")
       let history: [String] = (domain["history"]?.array ?? []).suffix(4).map(\.score.trimmed)
       let row: String = name + domain.score + tried.padded(to: 7, alignment: .right)
       say("  ", (row + "  " + history.joined(separator: " ")).trimmed)
     }
-    let missed: [String] = rows("missed").map { $0.text("id") }
+    let missed: [String] = rows("missed").map { $0.briefText("id") }
     let more = missed.count > 6 ? [tr("and \(missed.count - 6) more", "共 \(missed.count) 道")] : []
     let list: String = (missed.prefix(6) + more).joined(separator: tr(", ", "、"))
     if !missed.isEmpty { heading(tr("Missed tasks: ", "丢分的题：") + list) }
     if !rows("next").isEmpty { heading(tr("What to do next", "下一步")) }
     for (number, advice) in zip(1..., rows("next")) {
-      say("  \(number). ", advice.text("title"))
-      say("     ", advice.text("reason"))
-      text += "       \(advice.text("command"))\n"
+      say("  \(number). ", advice.briefText("title"))
+      say("     ", advice.briefText("reason"))
+      text += "       \(advice.briefText("command"))\n"
     }
     guard course.tracks.count > 1 else { return text }
     let tracks: String = course.tracks.map(\.id).joined(separator: tr(", ", "、"))
@@ -74,7 +76,7 @@ extension ProgressReport {
 }
 
 extension Value {
-  func text(_ key: String) -> String { self[key]?.brief ?? "" }
+  func briefText(_ key: String) -> String { self[key]?.brief ?? "" }
   var score: String {
     (self["percent"]?.int.map { "\($0)%" } ?? "-").padded(to: 6, alignment: .right)
   }

@@ -26,7 +26,7 @@ struct ExamScreen {
       self.exam = exam
       self.verdict = verdict
       self.card = card
-      self.options = options.map(LearnCommand.shellWord)
+      self.options = options.map(shellWord)
       range = ((spans[..<index].lastIndex { $0.source != .partOfPassage } ?? -1) + 1)...index
       return
     }

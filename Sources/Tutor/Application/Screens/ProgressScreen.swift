@@ -38,7 +38,7 @@ struct ProgressScreen {
     addSteps(steps, of: lesson)
     screen.blank()
     screen.line(report.trackHeading(screen))
-    addAdvice(Array(rows("next").filter { $0.text("target") != lesson.id }.prefix(1)))
+    addAdvice(Array(rows("next").filter { $0.briefText("target") != lesson.id }.prefix(1)))
     screen.blank()
     note(
       "Type progress --all for every step and the full report.", "输入 progress --all 查看所有步骤和完整报告。")
@@ -78,8 +78,9 @@ struct ProgressScreen {
       let verdict: String = hasPassed ? tr("passed", "通过") : tr("not passed", "未通过")
       let number: String = "\(index + 1)".padded(to: 2 + "\(exams.count)".count, alignment: .right)
       let row: Screen.Row = [
-        Span(.text, "\(number)  \(exam.text("date"))\(exam.score)  "),
-        Span(hasPassed ? .right : .wrong, verdict.padded(to: 12)), Span(.text, exam.text("title")),
+        Span(.text, "\(number)  \(exam.briefText("date"))\(exam.score)  "),
+        Span(hasPassed ? .right : .wrong, verdict.padded(to: 12)),
+        Span(.text, exam.briefText("title")),
       ]
       screen.line(row, index == exams.count - 1 ? .required : .low)
     }
@@ -87,17 +88,17 @@ struct ProgressScreen {
 
   /// Shows one curriculum: the track's, or else that of the latest exam.
   private mutating func addDomains() {
-    let known: [String] = rows("domains").map { $0.text("exam") }
+    let known: [String] = rows("domains").map { $0.briefText("exam") }
     let wanted: [String] = known + report.exams.compactMap(\.curriculum) + [report.track.id]
     guard let id = wanted.last(where: { known.contains($0) }) else { return }
     var table: [Screen.Row] = [[Span(.emphasis, id.uppercased() + tr(" domains", " 考试领域"))]]
-    for domain in rows("domains") where domain.text("exam") == id {
-      let tried: String = (domain.text("tried") + "/" + domain.text("tasks"))
+    for domain in rows("domains") where domain.briefText("exam") == id {
+      let tried: String = (domain.briefText("tried") + "/" + domain.briefText("tasks"))
         .padded(to: 5, alignment: .right)
       let percent: Int? = domain["percent"]?.int.map { Int($0) }
       table.append(
         screen.domain(
-          domain.text("name"), percent: percent, passMark: PracticeDefaults.examPassMark)
+          domain.briefText("name"), percent: percent, passMark: PracticeDefaults.examPassMark)
           + [Span(.note, tr("  \(tried) tried", "  做过 \(tried)"))])
     }
     screen.blank()
@@ -109,12 +110,12 @@ struct ProgressScreen {
     screen.blank()
     screen.line([Span(.emphasis, tr("What to do next", "下一步"))])
     for (number, item) in zip(1..., advice) {
-      var title: Screen.Row = [Span(.text, "  \(number). " + item.text("title"))]
-      let reason: String = " · " + item.text("reason")
+      var title: Screen.Row = [Span(.text, "  \(number). " + item.briefText("title"))]
+      let reason: String = " · " + item.briefText("reason")
       if (title[0].text + reason).displayWidth <= screen.width { title.append(Span(.note, reason)) }
       screen.add(
         [screen.truncated(title, to: screen.width)]
-          + screen.command(item.text("command"), indent: 5),
+          + screen.command(item.briefText("command"), indent: 5),
         number == 1 ? .required : number == 2 ? .high : .low)
     }
   }

@@ -28,8 +28,8 @@ enum Greeting {
 
   /// The greeting when something other than the next lesson comes first.
   static func text(for advice: Value) -> Text {
-    let (title, reason) = (advice.text("title"), advice.text("reason"))
-    let end: String = advice["kind"] == "study" ? "\n\n" : "\n  \(advice.text("command"))\n\n"
+    let (title, reason) = (advice.briefText("title"), advice.briefText("reason"))
+    let end: String = advice["kind"] == "study" ? "\n\n" : "\n  \(advice.briefText("command"))\n\n"
     return Text("Welcome back. \(title). \(reason)\(end)", "欢迎回来。\(title)。\(reason)\(end)")
   }
 

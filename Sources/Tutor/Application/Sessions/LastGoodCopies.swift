@@ -47,3 +47,16 @@ struct LastGoodCopies {
     }
   }
 }
+
+extension AssignmentFile {
+  /// The assignment files in a folder, by name.
+  static func names(in folder: String) -> [String]? {
+    Disk.list(folder)?.filter {
+      !$0.hasPrefix(".") && hasExtension($0) && Disk.isRegularFile(folder + "/" + $0)
+    }
+  }
+
+  static func hasExtension(_ name: String) -> Bool {
+    [".yaml", ".yml"].contains(where: name.lowercased().hasSuffix)
+  }
+}

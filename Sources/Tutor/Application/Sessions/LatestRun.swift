@@ -32,7 +32,7 @@ enum LatestRun {
     if let run { return run.path }
     let command: String =
       (["kubestep"] + (id.map { ["learn", $0] } ?? [name]) + factory.options(for: learner ?? ""))
-      .map(LearnCommand.shellWord).joined(separator: " ")
+      .map(shellWord).joined(separator: " ")
     throw ExitError(
       Text(
         "no run of \(id ?? name) is saved yet. To start one, run:\n  \(command)",

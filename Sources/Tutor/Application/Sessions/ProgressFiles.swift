@@ -245,3 +245,10 @@ struct ProgressFiles {
     Disk.read(folder + "/" + lesson + ".json").text.flatMap(Format1.progress)
   }
 }
+
+extension ProgressFiles {
+  /// Standalone lessons keep their progress apart, because their IDs may be those of a course.
+  init(learner: String?, course: Course) {
+    folder = ProgressFiles(learner: learner).folder + (course.isStandalone ? "/standalone" : "")
+  }
+}

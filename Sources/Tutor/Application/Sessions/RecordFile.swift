@@ -90,7 +90,7 @@ enum RecordFile {
           "the file already holds another session (\(work)); choose another name for --record",
           "文件中已有其他会话的记录（\(work)）；请为 --record 换一个文件名"))
     }
-    let owner: String = LearnCommand.shellWord(other.learner.inOneLine)
+    let owner: String = shellWord(other.learner.inOneLine)
     throw ExitError(
       path: path,
       Text(

@@ -85,7 +85,7 @@ extension SessionDriver {
       if typed.trimmed.hasPrefix("$ ") { line = String(typed.trimmed.dropFirst(2)).trimmed }
       if line.hasPrefix("kubestep ") {
         // A command that the tutor has suggested. The session passes its options on.
-        let options: String = courseOptions.map { " " + LearnCommand.shellWord($0) }.joined()
+        let options: String = courseOptions.map { " " + shellWord($0) }.joined()
         let command: String = String(line.dropFirst(9)).replacing(options, with: "")
         line = command.replacing(" --step ", with: "@")
       }

@@ -201,7 +201,7 @@ struct SessionOpener<Front: FrontEnd> {
     driver.courseOptions = factory.options(for: learner)
     driver.progressReport = { try ProgressReport(factory, learner, $0, choice: $1) }
     // Freeing a large world is slow.
-    if !frontEnd.isStateless { Main.keep(driver) }
+    if !frontEnd.isStateless { KeptUntilExit.add(driver) }
     return driver
   }
 

@@ -209,7 +209,7 @@ extension TerminalDriver {
       session.items.contains(where: { $0.score < $0.maximum }),
       session.mode != .lesson, session.mode != .exam || !frontEnd.printer.profile.showsSummaries
     {
-      let options: String = courseOptions.map(LearnCommand.shellWord).joined(separator: " ")
+      let options: String = courseOptions.map(shellWord).joined(separator: " ")
       say(
         Text("Add \(options) to the kubestep commands above.", "运行上面的 kubestep 命令时，请加上 \(options)。")
       )

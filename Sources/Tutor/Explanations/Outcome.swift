@@ -40,3 +40,10 @@ extension Snapshot {
     return .refused(problem[language] + "\n" + hint)
   }
 }
+
+extension Outcome {
+  init(_ reasoning: Reasoning) {
+    self.init(out: reasoning.text)
+    form = .reasoning(reasoning)
+  }
+}

@@ -38,3 +38,45 @@ extension Snapshot {
       .prefix(500).map(\.name)
   }
 }
+
+extension Snapshot {
+  func dockerContainer(_ id: String, on host: String) -> DockerContainer? {
+    world.dockers.first(where: { $0.host == host })?.containers.first { $0.id == id }
+  }
+
+  /// The names that a subject may have in a scene, the best first. See `SceneSubject` in the scripts.
+  package func sceneNames(of subject: VisibleChange.Subject) -> [String] {
+    let machine = { (name: String) in ["Node " + name, "Host " + name] }
+    let daemon = { (host: String) in ["Component dockerd@" + host, "Host " + host] }
+    switch subject {
+    case .object(let kind, let key): return [world.api.type(kind).resource.kind + " " + key.text]
+    case .container(let name, let host): return ["Container \(name)@\(host)"] + daemon(host)
+    case .dockerNetwork(let name, let host): return ["Network \(name)@\(host)"] + daemon(host)
+    case .image(_, let host), .volume(_, let host): return daemon(host)
+    case .layer: return daemon(Place.workstationName)
+    case .machine(let name): return machine(name)
+    case .component(let name, let host):
+      // An etcd member without a node is a component that is named after its host.
+      return ["Component \(name)@\(host)", "Component " + name, "Component " + host] + machine(host)
+    case .packet:
+      let name: String = subject.name
+      return ["Pod default/" + name, "Pod " + name, "Container " + name] + machine(name)
+    }
+  }
+
+  /// True when an earlier snapshot's state is in this one's past, or is its present.
+  package func continues(_ earlier: Snapshot) -> Bool {
+    let (old, new) = (earlier.timeline, timeline)
+    guard old.start == new.start, old.place.events <= new.place.events,
+      old.place.injections <= new.place.injections
+    else { return false }
+    let last = old.place.events - 1
+    if let mine = world.journal[last], let its = old.world.journal[last],
+      mine.id != its.id || mine.at != its.at
+    {
+      return false
+    }
+    return zip(old.branch.injections.prefix(old.place.injections), new.branch.injections)
+      .allSatisfy { $0.events == $1.events && $0.injection.isSame(as: $1.injection) }
+  }
+}

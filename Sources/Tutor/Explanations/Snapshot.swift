@@ -88,3 +88,7 @@ package struct Snapshot: Sendable {
     rewound(to: timeline.place(ofEvent: number))
   }
 }
+
+extension NameHashes {
+  package init(_ snapshot: Snapshot) { self.init(snapshot.world, isEnabled: snapshot.isTerminal) }
+}

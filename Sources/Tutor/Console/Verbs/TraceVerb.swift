@@ -74,7 +74,7 @@ struct TraceVerb: ConsoleVerb {
       arguments.lazy.compactMap { $0.split(separator: "://").dropFirst().first }.first.map(
         String.init) ?? ""
     if let request, !console.settings.hidesCauses, arguments.count == 2 {
-      walk.answer = console.snapshot.answer(about: request)
+      walk.rootCause = console.snapshot.answer(about: request)?.causeLine
     }
     guard !walk.isEmpty else {
       return Outcome(

@@ -215,7 +215,7 @@ struct CauseFinder {
   }
 
   static func isWorkload(_ kind: Int?) -> Bool {
-    kind.map { $0 != Catalog.services && Panorama.kinds.contains($0) } ?? false
+    kind.map { $0 != Catalog.services && Catalog.workloadKinds.contains($0) } ?? false
   }
 
   /// The object that a change concerns. An Event's is looked up, because the write is the Event itself.
@@ -236,7 +236,9 @@ struct CauseFinder {
     var found: [(kind: Int, name: String)] = []
     var next: (any Record)? = record
     while found.count < 3, let owner = next?.metadata.controller,
-      let kind = Panorama.kinds.first(where: { world.api.type($0).resource.kind == owner.kind })
+      let kind = Catalog.workloadKinds.first(where: {
+        world.api.type($0).resource.kind == owner.kind
+      })
     {
       found.append((kind, owner.name))
       next = world.api.store.get(kind, ObjectKey(record.namespace, owner.name))

@@ -1,6 +1,7 @@
 import Cluster
 import Machines
 import Messages
+import Typography
 
 // Changes outside the API server: faults, system services, network edits, etcd's leader and Docker.
 extension ChangeReader {
@@ -190,5 +191,12 @@ extension ChangeReader {
         exists ? .created : .deleted, "\(exists ? "creates" : "removes") volume \(short)",
         "\(exists ? "创建" : "删除")卷 \(short)", .volume(name, host: host))
     }
+  }
+}
+
+extension String {
+  /// A command line, short enough for a heading.
+  var firstLine: String {
+    (contains("\n") ? prefix { $0 != "\n" } + " …" : self).truncated(to: 150)
   }
 }

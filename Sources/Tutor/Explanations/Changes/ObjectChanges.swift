@@ -202,3 +202,13 @@ extension Text {
   /// The Chinese, with the space that separates a Latin word from the characters before it.
   fileprivate var spaced: String { (chinese.first?.isASCII == true ? " " : "") + chinese }
 }
+
+extension JournalEntry {
+  /// The request, if `kubectl apply` sent it and it is not part of a dry run.
+  var applyRequest: Request? {
+    guard case .request(let request, _) = signal.body, let words = request.source?.words,
+      words.contains("apply"), !words.contains(where: { $0.hasPrefix("--dry-run") })
+    else { return nil }
+    return request
+  }
+}

@@ -67,7 +67,7 @@ extension Snapshot {
       return Text("\(title) has \(progress) completions.", "\(title) 已完成 \(progress)。")
     }
     if record is Object<Service> {
-      let ready = Panorama.readyEndpoints(in: world.api, record.namespace)[Panorama.id(of: record)]
+      let ready = Panorama.readyEndpoints(in: world.api, record.namespace)[sceneID(of: record)]
       let count: Int = ready?.count ?? 0
       return Text(
         "\(title) has \(count) ready \(count == 1 ? "pod" : "pods").",

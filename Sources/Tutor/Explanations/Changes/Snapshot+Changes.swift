@@ -44,61 +44,8 @@ extension Snapshot {
     return ChangeCursor(log: log, count: log.count(at: here), place: here, start: start)
   }
 
-  /// The same text for a stop, from whichever side it is reached.
-  package func page(at cursor: ChangeCursor) -> TintedText {
-    let (log, count): (ChangeLog, Int) = (cursor.log, cursor.count)
-    let hashes = NameHashes(self)
-    var text: TintedText = ""
-    if count > 0, let command = log.command(ofChange: count - 1) {
-      let change: VisibleChange = log.changes[count - 1]
-      text.append(row(change, number: count - command.changes.lowerBound, since: command.at))
-      text.append(picture(at: change))
-      let choices: TintedText = choiceLines(at: change)
-      // What came before a binding does not explain its node or volume.
-      if change.kind != .bound || choices.isEmpty, let cause = cause(of: change, in: log.world) {
-        text.append(labeled(cause.label, cause.text))
-      }
-      text.append(choices)
-    } else {
-      text.append(Text("Nothing has changed yet.\n", "还没有任何变化。\n")[language], nil)
-      text.append(picture(at: log.changes[0]))
-    }
-    // A change that has not happened yet is not given away.
-    guard count < log.changes.count, log.changes[count].place <= timeline.branch.tip,
-      let next = log.command(ofChange: count)
-    else { return hashes.dimmed(text) }
-    let isNewCommand: Bool = next.changes.lowerBound == count && !next.line.isEmpty
-    text.append(
-      labeled(
-        Text("Next:  ", "下一步："),
-        isNewCommand ? "$ " + next.line.firstLine : log.changes[count].text[language]))
-    return hashes.dimmed(text)
-  }
-
-  /// A lesson that waits at a walk's pause, or for a diagnosis, may be asking for exactly this.
-  private func choiceLines(at change: VisibleChange) -> TintedText {
-    guard !hidesCauses, !isPaused else { return "" }
-    let investigation = Investigation(self)
-    let choices: [Choice] =
-      investigation.choices(at: change) + investigation.trafficChoices(at: change)
-    let period: String = Text(".", "。")[language]
-    let hasRoom: Bool = choices.count == 1 && focus.framing == nil
-    var text: TintedText = ""
-    for choice in choices.prefix(2) {
-      text.append(labeled(Text("Choice: ", "选择："), choice.sentence[language] + period))
-      if hasRoom, let comparison = choice.comparison {
-        text.append(prose("\(comparison[language])\(period)", behind: "    "))
-      }
-    }
-    return text
-  }
-
-  private func labeled(_ label: Text, _ text: String) -> TintedText {
-    prose("\(text)", behind: "  \(label[language], .faint)")
-  }
-
   /// Output that is not a terminal's keeps each sentence on one line.
-  private func prose(_ text: TintedText, behind head: TintedText) -> TintedText {
+  func prose(_ text: TintedText, behind head: TintedText) -> TintedText {
     guard isTerminal else { return "\(head)\(text)\n" }
     let indent = String(repeating: " ", count: head.displayWidth)
     return text.wrapped(width: columns, indent: head, continuation: indent)
@@ -149,12 +96,6 @@ extension Snapshot {
     }
   }
 
-  /// With its sentence, its cause and the next change, a picture must fit 24 rows.
-  package func picture(at change: VisibleChange) -> TintedText {
-    CardText(Illustrator(self, focus.at(change)).cards, for: self)
-      .text(rows: focus.framing == nil ? 7 : 12)
-  }
-
   // MARK: The list
 
   /// The last command that was not read-only, or in the past the one that is under way.
@@ -201,12 +142,5 @@ extension Snapshot {
       text.append(prose("\(none[language])", behind: ""))
     }
     return Outcome(picture: NameHashes(self).dimmed(text))
-  }
-}
-
-extension String {
-  /// A command line, short enough for a heading.
-  var firstLine: String {
-    (contains("\n") ? prefix { $0 != "\n" } + " …" : self).truncated(to: 150)
   }
 }

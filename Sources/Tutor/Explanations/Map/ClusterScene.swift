@@ -214,7 +214,7 @@ extension Object where K == Node {
 }
 
 extension DockerContainer {
-  var condition: Panorama.Health {
+  var condition: Health {
     switch state {
     case .running:
       health?.status == .unhealthy ? .down : health?.status == .starting ? .pending : .ok

@@ -21,7 +21,7 @@ struct ComponentStatus {
       }
     }
 
-    var health: Panorama.Health {
+    var health: Health {
       switch self {
       case .running, .leads, .standsBy: .ok
       case .slow, .waitsForLease: .pending

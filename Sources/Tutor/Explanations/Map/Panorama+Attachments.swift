@@ -34,12 +34,12 @@ extension Panorama {
       let set = pod.metadata.controller.flatMap { $0.kind == "ReplicaSet" ? $0.uid : nil }
       let used = set.flatMap { byReplicaSet[$0] } ?? Self.references(of: pod).map(\.id)
       if let set { byReplicaSet[set] = used }
-      ties += used.map { Tie(kind: .uses, from: Self.id(of: pod), to: $0) }
+      ties += used.map { Tie(kind: .uses, from: sceneID(of: pod), to: $0) }
     }
   }
 
   private mutating func add(attachment record: any Record, _ pods: PodIndex) {
-    var thing = Thing(id: Self.id(of: record), kind: record.resource.kind, name: record.name)
+    var thing = Thing(id: sceneID(of: record), kind: record.resource.kind, name: record.name)
     let version: Substring = record.name.split(separator: ".").last ?? ""
     if let release = record.releaseName { thing.name = release + " " + version }
     func tie(_ kind: Tie.Kind, to reference: Value?) {
@@ -70,7 +70,7 @@ extension Panorama {
       ties += pods.matching(
         selector, with: policy.spec.podSelector.matchLabels, in: policy.namespace
       )
-      .map { Tie(kind: .selects, from: thing.id, to: Self.id(of: $0)) }
+      .map { Tie(kind: .selects, from: thing.id, to: sceneID(of: $0)) }
     case "PersistentVolumeClaim", "PersistentVolume":
       let tree = record.tree
       thing.state = tree["status"]?["phase"]?.string ?? ""

@@ -4,7 +4,7 @@ import Resources
 extension Panorama {
   /// The objects of a namespace that own, select or run something.
   package init(of world: World, namespace: String) {
-    let records = Self.kinds.flatMap { kind in
+    let records = Catalog.workloadKinds.flatMap { kind in
       world.api.store.tables[kind].sorted(namespace: namespace)
     }
     self.init(workloads: records)
@@ -17,9 +17,9 @@ extension Panorama {
     let records = workloads.filter { $0.key != ObjectKey("default", "kubernetes") }
     let selectors = records.compactMap { $0.selection }
     keys = Set(selectors.flatMap { $0.requirements.map(\.key) })
-    let byUID = Dictionary(records.map { ($0.uid, Self.id(of: $0)) }) { first, _ in first }
+    let byUID = Dictionary(records.map { ($0.uid, sceneID(of: $0)) }) { first, _ in first }
     for record in records {
-      var thing = Thing(id: Self.id(of: record), kind: record.resource.kind, name: record.name)
+      var thing = Thing(id: sceneID(of: record), kind: record.resource.kind, name: record.name)
       thing.state = record.progress
       thing.parent = record.metadata.controller.flatMap { byUID[$0.uid] }
       if let pod = record as? Object<Pod> {
@@ -34,25 +34,13 @@ extension Panorama {
     let pods = PodIndex(records)
     for case let service as Object<Service> in records {
       guard let selection = service.selection else { continue }
-      let id = Self.id(of: service)
+      let id = sceneID(of: service)
       for pod in pods.matching(selection, with: service.spec.selector, in: service.namespace) {
-        ties.append(Tie(kind: .selects, from: id, to: Self.id(of: pod)))
+        ties.append(Tie(kind: .selects, from: id, to: sceneID(of: pod)))
       }
     }
   }
 
-  static func id(of record: any Record) -> String {
-    record.resource.kind + " " + record.key.text
-  }
-
-  /// Owners before what they own; Services last.
-  static let kinds = [
-    Catalog.index(of: CronJob.self), Catalog.index(of: Deployment.self),
-    Catalog.index(of: StatefulSet.self), Catalog.index(of: DaemonSet.self),
-    Catalog.index(of: Job.self), Catalog.index(of: ReplicaSet.self),
-    Catalog.index(of: ReplicationController.self), Catalog.index(of: Pod.self),
-    Catalog.index(of: Service.self),
-  ]
 }
 
 extension Record {

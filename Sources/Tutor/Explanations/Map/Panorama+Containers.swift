@@ -30,16 +30,3 @@ extension Panorama.Thing {
     labels = ([container.order.image] + ports).joined(separator: " ")
   }
 }
-
-extension World {
-  /// The engine that `docker` at the prompt speaks to; nil before the first request.
-  package var workstationEngine: DockerEngine? {
-    dockers.first { $0.host == Place.workstationName }
-  }
-
-  /// The names of all containers of Docker, by those of their network namespaces.
-  package var dockerContainers: [String: String] {
-    let pairs = dockers.flatMap(\.containers).map { ("docker/" + $0.id, $0.name) }
-    return Dictionary(pairs) { first, _ in first }
-  }
-}

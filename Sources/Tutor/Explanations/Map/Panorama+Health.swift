@@ -5,9 +5,9 @@ extension Panorama {
   /// Adds the health by which a terminal colors the map of a namespace.
   package mutating func addHealth(from world: World, namespace: String) {
     var known: [String: Health] = [:]
-    for kind in Self.kinds where kind != Catalog.services {
+    for kind in Catalog.workloadKinds where kind != Catalog.services {
       for record in world.api.store.tables[kind].sorted(namespace: namespace) {
-        known[Self.id(of: record)] = Self.health(of: record, state: record.progress, in: world.api)
+        known[sceneID(of: record)] = Self.health(of: record, state: record.progress, in: world.api)
       }
     }
     for container in world.workstationEngine?.containers ?? [] {

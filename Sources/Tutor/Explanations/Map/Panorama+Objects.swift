@@ -18,7 +18,7 @@ extension Panorama {
       return Array(records.prefix(Self.objectLimit))
     }
     let tables = api.store.tables
-    var records = Self.kinds.flatMap {
+    var records = Catalog.workloadKinds.flatMap {
       $0 == Catalog.pods ? census.listed : limited(tables[$0].sorted())
     }
     self.init(workloads: records)
@@ -62,7 +62,7 @@ extension Panorama {
   private mutating func annotate(
     with records: [any Record], _ census: PodCensus, _ api: APIServer, _ language: Language
   ) {
-    let byID = Dictionary(records.map { (Self.id(of: $0), $0) }) { first, _ in first }
+    let byID = Dictionary(records.map { (sceneID(of: $0), $0) }) { first, _ in first }
     let parents = Dictionary(things.map { ($0.id, $0.parent) }) { first, _ in first }
     let selected = Dictionary(grouping: ties.filter { $0.kind == .selects }, by: \.from)
     for index in things.indices {

@@ -18,7 +18,7 @@ extension Panorama {
 
   mutating func addRoutes(_ records: [any Record]) {
     for case let ingress as Object<Ingress> in records {
-      var thing = Thing(id: Self.id(of: ingress), kind: "Ingress", name: ingress.name)
+      var thing = Thing(id: sceneID(of: ingress), kind: "Ingress", name: ingress.name)
       thing.state = ingress.status.loadBalancer.balancerAddresses.joined(separator: ",")
       thing.labels = ingress.spec.rules.map { $0.host.isEmpty ? "*" : $0.host }
         .joined(separator: ",")
@@ -31,7 +31,7 @@ extension Panorama {
     let custom = records.compactMap { $0 as? CustomObject }
     let gateways = custom.filter { $0.resource.kind == "Gateway" }
     for gateway in gateways {
-      var thing = Thing(id: Self.id(of: gateway), kind: "Gateway", name: gateway.name)
+      var thing = Thing(id: sceneID(of: gateway), kind: "Gateway", name: gateway.name)
       thing.state = (gateway.content[path: ["status", "addresses"]]?.array ?? [])
         .compactMap { $0["value"]?.string }.joined(separator: ",")
       thing.labels = (gateway.content[path: ["spec", "listeners"]]?.array ?? [])
@@ -40,13 +40,13 @@ extension Panorama {
       things.append(thing)
     }
     for route in custom where route.resource.kind == "HTTPRoute" {
-      var thing = Thing(id: Self.id(of: route), kind: "HTTPRoute", name: route.name)
+      var thing = Thing(id: sceneID(of: route), kind: "HTTPRoute", name: route.name)
       thing.labels = (route.content[path: ["spec", "hostnames"]]?.array ?? [])
         .compactMap(\.string).joined(separator: ",")
       let parent = route.content[path: ["spec", "parentRefs"]]?[0]
       let key = ObjectKey(
         parent?["namespace"]?.string ?? route.namespace, parent?["name"]?.string ?? "")
-      thing.parent = gateways.first { $0.key == key }.map { Self.id(of: $0) }
+      thing.parent = gateways.first { $0.key == key }.map { sceneID(of: $0) }
       things.append(thing)
       let rules = route.content[path: ["spec", "rules"]]?.array ?? []
       lead(

@@ -34,8 +34,6 @@ package struct Panorama: Hashable, Sendable {
     package var pods: Int?
   }
 
-  package enum Health: String, Sendable { case ok, pending, down }
-
   /// A link between two things other than ownership.
   package struct Tie: Hashable, Sendable {
     package enum Kind: String, Sendable { case selects, leads, cable, uses, scales }

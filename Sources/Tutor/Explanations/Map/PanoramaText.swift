@@ -114,7 +114,7 @@ package struct PanoramaText {
 
   private func description(_ thing: Panorama.Thing) -> TintedText {
     var words: [TintedText] = []
-    func add(_ text: String, _ health: Panorama.Health? = nil) {
+    func add(_ text: String, _ health: Health? = nil) {
       words.append(TintedText(text, health.map(Tint.health)))
     }
     add([thing.kind, thing.name].filter { !$0.isEmpty }.joined(separator: " "))
@@ -127,7 +127,7 @@ package struct PanoramaText {
     add(thing.labels)
     let ties = now.ties[thing.id] ?? []
     let ends = ties.map(\.to)
-    let reach: Panorama.Health? = ends.contains { now.things[$0] != nil } ? nil : .down
+    let reach: Health? = ends.contains { now.things[$0] != nil } ? nil : .down
     if ties.first?.kind == .cable {
       add("── " + ends.joined(separator: ", "))
     } else if thing.kind == "Service", thing.labels.isEmpty {

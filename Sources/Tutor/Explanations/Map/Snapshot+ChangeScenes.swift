@@ -102,23 +102,4 @@ extension Snapshot {
     }
   }
 
-  /// The names that a subject may have in a scene, the best first. See `SceneSubject` in the scripts.
-  package func sceneNames(of subject: VisibleChange.Subject) -> [String] {
-    let machine = { (name: String) in ["Node " + name, "Host " + name] }
-    let daemon = { (host: String) in ["Component dockerd@" + host, "Host " + host] }
-    switch subject {
-    case .object(let kind, let key): return [world.api.type(kind).resource.kind + " " + key.text]
-    case .container(let name, let host): return ["Container \(name)@\(host)"] + daemon(host)
-    case .dockerNetwork(let name, let host): return ["Network \(name)@\(host)"] + daemon(host)
-    case .image(_, let host), .volume(_, let host): return daemon(host)
-    case .layer: return daemon(Place.workstationName)
-    case .machine(let name): return machine(name)
-    case .component(let name, let host):
-      // An etcd member without a node is a component that is named after its host.
-      return ["Component \(name)@\(host)", "Component " + name, "Component " + host] + machine(host)
-    case .packet:
-      let name: String = subject.name
-      return ["Pod default/" + name, "Pod " + name, "Container " + name] + machine(name)
-    }
-  }
 }

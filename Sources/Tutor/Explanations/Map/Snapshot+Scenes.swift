@@ -82,22 +82,6 @@ extension Snapshot {
     return timeline.injections(before: .max).prefix(count).first(where: \.isTypedLine)?.line
   }
 
-  /// True when an earlier snapshot's state is in this one's past, or is its present.
-  package func continues(_ earlier: Snapshot) -> Bool {
-    let (old, new) = (earlier.timeline, timeline)
-    guard old.start == new.start, old.place.events <= new.place.events,
-      old.place.injections <= new.place.injections
-    else { return false }
-    let last = old.place.events - 1
-    if let mine = world.journal[last], let its = old.world.journal[last],
-      mine.id != its.id || mine.at != its.at
-    {
-      return false
-    }
-    return zip(old.branch.injections.prefix(old.place.injections), new.branch.injections)
-      .allSatisfy { $0.events == $1.events && $0.injection.isSame(as: $1.injection) }
-  }
-
   /// True when nothing but the shell's variables has changed since an earlier state of the session.
   package func isUnchanged(since earlier: Snapshot) -> Bool {
     let count: Int = timeline.place.injections - earlier.timeline.place.injections
@@ -111,7 +95,7 @@ extension Snapshot {
   /// The scene that shows most of this world.
   package var suitableScene: SceneKind {
     if world.isLaboratory { return .packet }
-    let hasWorkloads = Panorama.kinds.contains { kind in
+    let hasWorkloads = Catalog.workloadKinds.contains { kind in
       world.api.store.tables[kind].records.contains {
         !Panorama.isSystem($0.namespace) && $0.key != ObjectKey("default", "kubernetes")
       }

@@ -84,8 +84,6 @@ struct NetworkExcerpt {
 }
 
 extension NetworkNamespace {
-  /// True for the machine that stands for the wire between the others.
-  var isSwitch: Bool { !devices.contains { $0?.name == "eth0" } }
 
   fileprivate var hasDockerBridge: Bool { devices.contains { $0?.name == "docker0" } }
 

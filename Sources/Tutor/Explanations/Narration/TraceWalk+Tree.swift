@@ -70,3 +70,8 @@ extension TraceWalk {
       "帧从 \(host)/\(device) 经网线到达，内容不变。")[language]
   }
 }
+
+extension NetworkNamespace {
+  /// True for the machine that stands for the wire between the others.
+  var isSwitch: Bool { !devices.contains { $0?.name == "eth0" } }
+}

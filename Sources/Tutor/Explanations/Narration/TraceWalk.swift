@@ -1,3 +1,4 @@
+import Cluster
 import Machines
 import Messages
 import Simulation
@@ -19,8 +20,8 @@ package struct TraceWalk: Sendable {
   package private(set) var position = 0
   /// True when a lesson runs the trace: then Enter belongs to the lesson, and `exit` leaves more than the trace.
   package var isOfLesson = false
-  /// What `why` answers about the request, if it failed.
-  package var answer: Answer?
+  /// The cause that `why` names if the request failed, as a line in each language.
+  package var rootCause: Text?
   /// The address that the client was given, before any load balancer.
   package var address: IPv4Address?
   /// The host and the path of a traced URL.
@@ -106,15 +107,15 @@ package struct TraceWalk: Sendable {
 
   func ending(_ language: Language) -> TintedText {
     let isError: Bool = ["4", "5"].contains(trace.status?.first)
-    let health: Panorama.Health = trace.isAnswered && trace.failure == nil && !isError ? .ok : .down
+    let health: Health = trace.isAnswered && trace.failure == nil && !isError ? .ok : .down
     return
       "\(losses(language), .health(.down))\(result[language], .health(health))\n\(cause(language))"
   }
 
   /// A lesson gives its own explanation.
   package func cause(_ language: Language) -> String {
-    guard let answer, answer.isCause, !isOfLesson else { return "" }
-    return Text("Cause: ", "原因：")[language] + Answer.sentence(answer.root.sentence, language)
+    guard let rootCause, !isOfLesson else { return "" }
+    return Text("Cause: ", "原因：")[language] + rootCause[language]
   }
 
   /// Whether the sender got a response.
@@ -129,5 +130,18 @@ package struct TraceWalk: Sendable {
       ?? (trace.isAnswered
         ? Text("a response arrived", "已收到应答") : RequestStages.Failure.unanswered.text)
     return Text("End of the path: \(end.english).", "路径到此结束：\(end.chinese)。")
+  }
+}
+
+extension RequestStages.Failure {
+  var text: Text {
+    switch self {
+    case .unknownName: Text("the DNS lookup found no such name", "DNS 查询没有找到该名称")
+    case .nameServer: Text("the DNS server didn't answer, or failed", "DNS 服务器没有应答或出错")
+    case .connection(.connectionRefused): Text("the connection was refused", "连接被拒绝")
+    case .connection, .unanswered: Text("no response arrived", "没有应答")
+    case .closed: Text("the connection was closed without a response", "连接没有应答就关闭了")
+    case .notTLS, .certificate: Text("the TLS handshake failed", "TLS 握手失败")
+    }
   }
 }

@@ -13,15 +13,16 @@ package struct NameHashes {
   private var chosen: Set<String> = []
   private let isEnabled: Bool
 
-  package init(_ snapshot: Snapshot) {
-    isEnabled = snapshot.isTerminal
+  /// - Parameter isEnabled: false for output that cannot be dimmed.
+  init(_ world: World, isEnabled: Bool) {
+    self.isEnabled = isEnabled
     guard isEnabled else { return }
     let owners: [Int] = [
       Catalog.index(of: ReplicaSet.self), Catalog.index(of: ReplicationController.self),
       Catalog.index(of: DaemonSet.self), Catalog.index(of: Job.self),
     ]
-    for kind in Panorama.kinds + [Catalog.index(of: EndpointSlice.self)] {
-      let table = snapshot.world.api.store.tables[kind]
+    for kind in Catalog.workloadKinds + [Catalog.index(of: EndpointSlice.self)] {
+      let table = world.api.store.tables[kind]
       guard table.count <= Self.largestTable else { continue }
       for record in table.sorted() { add(record, ownsPods: owners.contains(kind)) }
     }

@@ -2,7 +2,7 @@ import Typography
 
 /// The role of a part of a picture. The terminal chooses its color, and the text reads without it.
 package enum Tint: Hashable, Sendable {
-  case health(Panorama.Health)
+  case health(Health)
   /// The component or machine that made a change or a decision.
   case actor
   case changed

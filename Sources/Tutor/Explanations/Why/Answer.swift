@@ -38,6 +38,12 @@ package struct Answer: Hashable, Sendable {
   /// True if the root says what must change.
   package var isCause: Bool { severity == .fault && !root.isSymptom }
 
+  /// The root as a line of its own; nil unless it is a cause.
+  package var causeLine: Text? {
+    guard isCause else { return nil }
+    return Text(Self.sentence(root.sentence, .english), Self.sentence(root.sentence, .chinese))
+  }
+
   /// The program that the last line named in vain, which is usually a typo.
   package var unknownCommand: String? {
     guard root.subject == .command, case .missing(.program(let name), _) = root.rule else {

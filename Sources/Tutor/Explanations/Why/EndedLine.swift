@@ -43,13 +43,3 @@ package struct EndedLine: Sendable {
     return pieces.map { $0.text.suffix(8_000) }.joined()
   }
 }
-
-extension JournalEntry {
-  /// The request, if `kubectl apply` sent it and it is not part of a dry run.
-  var applyRequest: Request? {
-    guard case .request(let request, _) = signal.body, let words = request.source?.words,
-      words.contains("apply"), !words.contains(where: { $0.hasPrefix("--dry-run") })
-    else { return nil }
-    return request
-  }
-}

@@ -51,10 +51,3 @@ package struct Reasoning: Hashable, Sendable {
     rows += other.rows
   }
 }
-
-extension Outcome {
-  init(_ reasoning: Reasoning) {
-    self.init(out: reasoning.text)
-    form = .reasoning(reasoning)
-  }
-}

@@ -13,7 +13,8 @@ extension Snapshot {
   /// Everything that can have a problem: components, containers, workloads before their pods, and the other objects.
   var subjects: [(subject: Reason.Subject, name: String)] {
     let tables = world.api.store.tables
-    let kinds: [Int] = Panorama.kinds + tables.indices.filter { !Panorama.kinds.contains($0) }
+    let kinds: [Int] =
+      Catalog.workloadKinds + tables.indices.filter { !Catalog.workloadKinds.contains($0) }
     let objects: [(subject: Reason.Subject, name: String, isSystem: Bool)] =
       kinds.filter { !Self.passiveKinds.contains($0) }.flatMap { kind in
         // A Deployment answers for its ReplicaSets.
@@ -61,10 +62,6 @@ extension Snapshot {
     return ["", "machine"].contains(prefix) ? investigation.machineSubject(named: name) : nil
   }
 
-  func dockerContainer(_ id: String, on host: String) -> DockerContainer? {
-    world.dockers.first(where: { $0.host == host })?.containers.first { $0.id == id }
-  }
-
   /// The IDs that a reason's subject may have in a picture, the best first.
   func sceneNames(about reason: Reason) -> [String] {
     [reason.owner, reason.subject].compactMap { $0 }.flatMap {
@@ -72,9 +69,9 @@ extension Snapshot {
       switch subject {
       case .object(let kind, let key): return sceneNames(of: .object(kind: kind, key))
       case .custom:
-        return Investigation(self).record(of: subject).map { [Panorama.id(of: $0)] } ?? []
+        return Investigation(self).record(of: subject).map { [sceneID(of: $0)] } ?? []
       case .container(let place), .request(let place):
-        if let view = world.container(at: place) { return [Panorama.id(of: view.pod)] }
+        if let view = world.container(at: place) { return [sceneID(of: view.pod)] }
         guard let container = world.dockerContainer(at: place) else {
           return sceneNames(of: .machine(place.machineName))
         }

@@ -189,7 +189,7 @@ extension Snapshot {
     }
     let row = Reasoning.Row(
       role: .remark, text: String(headline(" → ").dropLast()),
-      things: [Panorama.id(of: change.record)])
+      things: [sceneID(of: change.record)])
     let causes: Reasoning =
       change.cause.map { chain(to: $0, withEvents: withEvents, &index) }
       ?? Reasoning(

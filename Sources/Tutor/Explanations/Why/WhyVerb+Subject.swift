@@ -71,7 +71,7 @@ extension Snapshot {
       return words
     }
     let kinds: [Int] =
-      Panorama.kinds + [
+      Catalog.workloadKinds + [
         Catalog.nodes, Catalog.claims, Catalog.volumes, Catalog.index(of: Ingress.self),
       ]
     let found = kinds.first { kind in

@@ -36,7 +36,7 @@ package struct Card: Hashable, Sendable {
   var kind: String
   var name: String
   var state: String = ""
-  var health: Panorama.Health?
+  var health: Health?
   var facts: [Fact] = []
   /// What is inside it, in order: a pod's containers, a node's pods, an image's layers.
   var parts: [Card] = []

@@ -19,7 +19,7 @@ extension Illustrator {
       if word == nil, isNoise || Panorama.isSystem(change.key.namespace) { continue }
       guard name.hasPrefix(prefix) else { continue }
       if change.old == nil { keys[name] = nil }
-      let old = keys[name] ?? (Panorama.id(of: change.record), change.revision, 0, 0)
+      let old = keys[name] ?? (sceneID(of: change.record), change.revision, 0, 0)
       keys[name] = (old.id, old.first, change.revision, change.new == nil ? 0 : old.count + 1)
     }
     let all = keys.filter { $0.value.count > 0 || $0.value.id == subject.map(id(of:)) }

@@ -15,7 +15,7 @@ extension Illustrator {
 
   /// - Parameter isRolling: true during a rollout, which suggests images.
   func card(of record: any Record, isOnNode: Bool = false, isRolling: Bool = false) -> Card {
-    var card = Card(record.resource.kind, record.name, id: Panorama.id(of: record))
+    var card = Card(record.resource.kind, record.name, id: sceneID(of: record))
     let (tree, pod): (Value, Object<Pod>?) = (record.tree, record as? Object<Pod>)
     if let pod { describe(pod, on: &card, isOnNode: isOnNode) } else { describe(record, on: &card) }
     if record.isBeingDeleted { card.note("finalizers:", tree.words(".metadata.finalizers")) }

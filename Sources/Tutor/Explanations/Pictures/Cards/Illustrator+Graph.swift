@@ -27,7 +27,7 @@ extension Illustrator {
       record(withID:))
     for record in records { addReferences(of: record, among: records, to: &graph) }
     for case let service as Object<Service> in records {
-      let id: String = Panorama.id(of: service)
+      let id: String = sceneID(of: service)
       graph.cards[id] = graph.cards[id].map { namingProblem(of: service, on: $0) }
     }
     joinComponents(&graph)
@@ -62,13 +62,13 @@ extension Illustrator {
   private func addReferences(
     of record: any Record, among records: [any Record], to graph: inout CardGraph
   ) {
-    let id: String = Panorama.id(of: record)
+    let id: String = sceneID(of: record)
     let lineage: [String] = [
       record.metadata.controller?.uid, owner(of: record)?.metadata.controller?.uid,
     ].compactMap { $0 }
     let owners: [any Record] = lineage.flatMap { uid in records.filter { $0.uid == uid } }
     if let owner = owners.first, !(owner is Object<Node>) {
-      graph.connect(Panorama.id(of: owner), .owns, id)
+      graph.connect(sceneID(of: owner), .owns, id)
     }
     if let pod = record as? Object<Pod> { return addReferences(of: pod, to: &graph) }
     let pods: [Object<Pod>] = records.compactMap { $0 as? Object<Pod> }
@@ -81,7 +81,7 @@ extension Illustrator {
       where pod.namespace == record.namespace
         && record.selection?.matches(pod.metadata.labels) == true
       {
-        let target: String = Panorama.id(of: pod)
+        let target: String = sceneID(of: pod)
         graph.connect(id, ready.contains(target) ? .sends : .selects, target)
       }
     case "PersistentVolumeClaim":
@@ -94,12 +94,12 @@ extension Illustrator {
       }
       graph.connect(id, .uses, "IngressClass " + tree.text(".spec.ingressClassName"))
       for pod in pods where serves(pod, record) {
-        graph.connect(Panorama.id(of: pod), .uses, id, label: say("reads", "读取"))
+        graph.connect(sceneID(of: pod), .uses, id, label: say("reads", "读取"))
       }
     case "Gateway":
       let flag: String = "--gatewayclass=" + tree.text(".spec.gatewayClassName")
       for pod in pods where pod.spec.containers.contains(where: { $0.args.contains(flag) }) {
-        graph.connect(Panorama.id(of: pod), .uses, id, label: say("reads", "读取"))
+        graph.connect(sceneID(of: pod), .uses, id, label: say("reads", "读取"))
       }
     default:
       graph.connect(id, .uses, "CustomResourceDefinition " + record.resource.groupResource)
@@ -107,7 +107,7 @@ extension Illustrator {
   }
 
   private func addReferences(of pod: Object<Pod>, to graph: inout CardGraph) {
-    let (id, node): (String, String) = (Panorama.id(of: pod), "Node " + pod.spec.nodeName)
+    let (id, node): (String, String) = (sceneID(of: pod), "Node " + pod.spec.nodeName)
     if pod.isBeingDeleted || !pod.isMarkedReady, Panorama.isLost(pod, in: world.api) {
       graph.cards[id]?.state += say(", node lost", "，节点失联")
     }

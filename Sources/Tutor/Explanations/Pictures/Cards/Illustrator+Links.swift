@@ -6,7 +6,9 @@ import Tree
 extension Illustrator {
   /// An object with what it belongs to or leads to.
   func cards(around record: any Record, kind: Int) -> [Card] {
-    if kind != Catalog.services, Panorama.kinds.contains(kind) { return [family(of: record)] }
+    if kind != Catalog.services, Catalog.workloadKinds.contains(kind) {
+      return [family(of: record)]
+    }
     var card: Card = (record as? Object<Service>).map(endpoints) ?? card(of: record)
     let (tree, namespace): (Value, String) = (record.tree, record.namespace)
     var pods: [any Record] { world.api.store.tables[Catalog.pods].sorted(namespace: namespace) }
@@ -47,7 +49,7 @@ extension Illustrator {
         ObjectKey($0["namespace"]?.string ?? route.namespace, $0.text(".name")) == record.key
       }) { card.children += link("httproute", route.name, in: route.namespace) }
     case _ where record is CustomObject:
-      let owned: [any Record] = Panorama.kinds.flatMap {
+      let owned: [any Record] = Catalog.workloadKinds.flatMap {
         world.api.store.tables[$0].sorted(namespace: namespace) {
           $0.metadata.controller?.uid == record.uid
         }

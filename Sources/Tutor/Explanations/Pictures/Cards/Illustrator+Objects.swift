@@ -23,7 +23,7 @@ extension Illustrator {
     let namesPods: Bool = framing.subjects.contains { snapshot.kind($0.kind) == Catalog.pods }
     var cards: [Card] = []
     for record in records where cards.count <= Self.siblingLimit {
-      if Self.has(Panorama.id(of: record), cards) { continue }
+      if Self.has(sceneID(of: record), cards) { continue }
       add(Array(self.cards(around: record, kind: kind).prefix(namesPods ? 1 : .max)), to: &cards)
     }
     return cards
@@ -36,7 +36,7 @@ extension Illustrator {
 
   /// The learner's workloads and Services, the last changed first, and Docker's containers.
   var recentCards: [Card] {
-    let roots: [(kind: Int, record: any Record)] = Panorama.kinds.flatMap { kind in
+    let roots: [(kind: Int, record: any Record)] = Catalog.workloadKinds.flatMap { kind in
       world.api.store.tables[kind].sorted { Self.isLearners($0) && $0.metadata.controller == nil }
         .map { (kind, $0) }
     }
@@ -58,7 +58,7 @@ extension Illustrator {
       let former: (any Record)? = change == .released ? previous.flatMap(owner) : nil
       return (former.map { [family(of: $0)] } ?? []) + cards(around: record, kind: kind)
     }
-    guard let last = previous, Panorama.kinds.contains(kind) else { return [missing] }
+    guard let last = previous, Catalog.workloadKinds.contains(kind) else { return [missing] }
     if let owner = owner(of: last) { return (isFramed ? [] : [family(of: owner)]) + [missing] }
     // What a deleted owner leaves behind is for the garbage collector.
     var card: Card = missing
@@ -80,7 +80,9 @@ extension Illustrator {
 
   func owner(of record: any Record) -> (any Record)? {
     let owner: (any Record)? = world.api.controller(of: record)
-    return Panorama.kinds.contains { world.api.type($0).resource.kind == owner?.resource.kind }
+    return Catalog.workloadKinds.contains {
+      world.api.type($0).resource.kind == owner?.resource.kind
+    }
       ? owner : nil
   }
 
@@ -95,7 +97,7 @@ extension Illustrator {
     for _ in 0..<3 { root = owner(of: root) ?? root }
     guard !(root is Object<Pod>) else { return card(of: root) }
     let dependents: [String: [any Record]] = Dictionary(
-      grouping: Panorama.kinds.flatMap {
+      grouping: Catalog.workloadKinds.flatMap {
         world.api.store.tables[$0].sorted(namespace: record.namespace)
       }
     ) { $0.metadata.controller?.uid ?? "" }

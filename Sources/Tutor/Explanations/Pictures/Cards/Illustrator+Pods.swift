@@ -76,7 +76,7 @@ extension Illustrator {
     if pod.spec.containers.contains(container) { kind = "container" }
     let isEphemeral: Bool = pod.spec.ephemeralContainers.contains(container)
     if isEphemeral { kind = "ephemeral" }
-    var card = Card(kind, name, id: Panorama.id(of: pod) + "/" + name)
+    var card = Card(kind, name, id: sceneID(of: pod) + "/" + name)
     if let end = now.state.terminated {
       let isFinal: Bool = kind == "init" || isEphemeral || pod.spec.restartPolicy != "Always"
       (card.state, card.health) = (end.reason, end.exitCode != 0 ? .down : isFinal ? .ok : .pending)

@@ -13,7 +13,7 @@ extension Illustrator {
       let release = Card("release", record.text(".name"), id: "Release " + secret.order.0)
       if cards.last?.id != release.id { (cards, earlier) = (cards + [release], []) }
       let (name, state) = (say("revision ", "修订版本 "), record.text(".info.status"))
-      var card = Card("", name + record.text(".version"), id: Panorama.id(of: secret), state: state)
+      var card = Card("", name + record.text(".version"), id: sceneID(of: secret), state: state)
       card.form = "Revision"
       card.health = state.hasPrefix("pend") ? .pending : ["deployed": .ok, "failed": .down][state]
       card.note(record.text(".chart.metadata.name"), record.text(".chart.metadata.version"))

@@ -274,7 +274,7 @@ extension Illustrator {
     let state: String = say("(deleted)", "（已删除）")
     if let pod = party.pod {
       return world.api.store.get(Pod.self, pod.key).map { card(of: $0) }
-        ?? Card("Pod", pod.name, id: Panorama.id(of: pod), state: state)
+        ?? Card("Pod", pod.name, id: sceneID(of: pod), state: state)
     }
     guard let name = party.container?.name else { return card(at: party.place) }
     let id: String = "Container \(name)@\(party.place.machineName)"

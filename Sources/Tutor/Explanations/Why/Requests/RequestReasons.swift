@@ -177,16 +177,3 @@ struct RequestReasons {
     return world.execEvidence("grep -n \(line.name) \(line.file)", at: place, shows: excerpt)
   }
 }
-
-extension RequestStages.Failure {
-  var text: Text {
-    switch self {
-    case .unknownName: Text("the DNS lookup found no such name", "DNS 查询没有找到该名称")
-    case .nameServer: Text("the DNS server didn't answer, or failed", "DNS 服务器没有应答或出错")
-    case .connection(.connectionRefused): Text("the connection was refused", "连接被拒绝")
-    case .connection, .unanswered: Text("no response arrived", "没有应答")
-    case .closed: Text("the connection was closed without a response", "连接没有应答就关闭了")
-    case .notTLS, .certificate: Text("the TLS handshake failed", "TLS 握手失败")
-    }
-  }
-}

@@ -53,7 +53,7 @@ uninstall:
 	@scripts/install "$(DESTINATION)" --remove
 
 reference:
-	@$(VENV)/python scripts/field_descriptions.py > Sources/Tutor/Application/Data/field-descriptions.json
+	@$(VENV)/python scripts/field_descriptions.py > Sources/Apps/CLI/Data/field-descriptions.json
 	@$(FIND_PROGRAM) && "$$KUBESTEP" reference --lang en > docs/reference/commands.md \
 	  && "$$KUBESTEP" reference --limits --lang en > docs/reference/limits.md \
 	  && for name in $$("$$KUBESTEP" schema); do "$$KUBESTEP" schema $$name > docs/schemas/$$name.schema.json; done
@@ -134,16 +134,16 @@ test-hashing:
 	@$(FIND_PROGRAM) && SWIFT_DETERMINISTIC_HASHING=1 "$$KUBESTEP" check architecture services practice
 
 test-cli: needs-test
-	@$(FIND_PROGRAM) && $(PYTEST_SUITE) Tests/Tutor/CommandLineTests $(if $(ONLY),-k '$(ONLY)')
+	@$(FIND_PROGRAM) && $(PYTEST_SUITE) Tests/Apps/CommandLineTests $(if $(ONLY),-k '$(ONLY)')
 
 test-browser: needs-browser
-	@$(FIND_PROGRAM) && $(PYTEST_SUITE) Tests/Tutor/BrowserTests -k 'not playthrough $(if $(ONLY),and ($(ONLY)))'
+	@$(FIND_PROGRAM) && $(PYTEST_SUITE) Tests/Apps/BrowserTests -k 'not playthrough $(if $(ONLY),and ($(ONLY)))'
 
 # Plays whole lessons in Chromium and Firefox ESR, and one through JupyterHub. Screenshots go to .build/screenshots.
 # FIREFOX names a Firefox to use instead of Debian's.
 test-web: build needs-browser
 	@scripts/needs --no-install-recommends fonts-noto-cjk $(if $(FIREFOX),,firefox-esr)
-	KUBESTEP=$(abspath $(BINARY)) $$(scripts/venv $(PACKAGES) marionette_driver==3.8.0)/pytest Tests/Tutor/BrowserTests -k playthrough
+	KUBESTEP=$(abspath $(BINARY)) $$(scripts/venv $(PACKAGES) marionette_driver==3.8.0)/pytest Tests/Apps/BrowserTests -k playthrough
 
 test-course:
 	@$(FIND_PROGRAM) && "$$KUBESTEP" check $(if $(FULL),&& "$$KUBESTEP" fuzz --seconds 4,--quick)
@@ -172,7 +172,7 @@ bench: build needs-browser
 
 # Records what this release stores, for the compatibility tests of later ones.
 release-fixtures: build
-	@KUBESTEP=$(BINARY) PYTHONPATH=scripts $(VENV)/python Tests/Tutor/CommandLineTests/record_release.py
+	@KUBESTEP=$(BINARY) PYTHONPATH=scripts $(VENV)/python Tests/Apps/CommandLineTests/record_release.py
 
 fuzz: build
 	@$(BINARY) fuzz --runs $(or $(RUNS),20000)

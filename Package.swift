@@ -48,8 +48,8 @@ func layer(_ name: String, sources: [Target], tests: [Target]) -> [Target] {
   return sources + tests
 }
 
-// A source target may use only the targets above it. Up to Web they are pure: no
-// Foundation, no clock and no I/O.
+// A source target may use only the targets above it, and Engine only Support. Up to Web they are
+// pure: no Foundation, no clock and no I/O.
 
 let support: [Target] = layer(
   "Support",
@@ -214,9 +214,14 @@ let tools: [Target] = layer(
 let tutor: [Target] = layer(
   "Tutor",
   sources: [
-    library("Explanations", ["Docker", "Helm"]),
+    library("Timeline", ["Cluster"]),
+    library("Narration", ["Timeline", "Typography"]),
+    library("Snapshots", ["Kubectl", "Narration"]),
+    library("Why", ["Docker", "Helm", "Snapshots"]),
+    library("Pictures", ["Why"]),
+    library("Inspection", ["Pictures"]),
     library(
-      "Console", ["DatabaseClients", "Etcdctl", "Explanations", "Kubeadm", "TranscriptFormat"],
+      "Console", ["DatabaseClients", "Etcdctl", "Inspection", "Kubeadm", "TranscriptFormat"],
       embedsData: true),
     library("Judging", ["Console", "CourseFormat"]),
     library("LessonContent", ["Answers", "Judging"]),
@@ -226,6 +231,20 @@ let tutor: [Target] = layer(
     .target(
       name: "Replay", dependencies: ["Grades", "Lessons"], swiftSettings: testable,
       plugins: ["GeneratedSourcesPlugin"]),
+  ],
+  tests: [
+    library("Scenarios", ["Console"]),
+    tests("TimelineTests", ["Scenarios"]),
+    tests("SnapshotsTests", ["Console"]),
+    tests("ConsoleTests", ["Scenarios"], data: ["Scenarios"]),
+    tests("LessonsTests", ["LessonProofs", "Mutations", "Scenarios"], data: ["Scenarios"]),
+    tests("ReplayTests", ["Replay"]),
+    tests("RecoveryTests", ["Replay", "Scenarios"]),
+  ])
+
+let apps: [Target] = layer(
+  "Apps",
+  sources: [
     library("Web", ["Replay"], testable, embedsData: true),
     library("Platform", ["Messages"], alwaysOptimized),
     .systemLibrary(
@@ -237,25 +256,24 @@ let tutor: [Target] = layer(
     .systemLibrary(name: "CEditline", pkgConfig: "libedit", providers: [.apt(["libedit-dev"])]),
     library("CEditShim", ["CEditline"]),
     library("Terminal", ["CEditShim", "Platform", "Typography"], testable),
-    library(
-      "Application",
-      ["CHeap", "HTTPServer", "LessonProofs", "Submissions", "Terminal", "Web", parser], testable,
-      embedsData: true),
+    library("AppSupport", ["CourseFormat", "Files", "HTTPServer", "Terminal", parser]),
+    library("DiskReading", ["AppSupport", "PracticeSessions", "Replay", "Submissions"], testable),
+    library("LiveView", ["AppSupport", "Web"]),
+    library("Driver", ["CHeap", "DiskReading"], testable),
+    library("Classroom", ["Driver", "Web"], testable, embedsData: true),
+    library("TerminalUI", ["Classroom", "LiveView"]),
+    library("Server", ["Classroom", "LiveView"]),
+    library("CLI", ["LessonProofs", "Server", "TerminalUI"], embedsData: true),
   ],
   tests: [
-    library("Scenarios", ["Console"]),
-    tests("ExplanationsTests", ["Scenarios"]),
-    tests("ConsoleTests", ["Scenarios"], data: ["Scenarios"]),
-    tests("LessonsTests", ["LessonProofs", "Mutations", "Scenarios"], data: ["Scenarios"]),
-    tests("ReplayTests", ["Replay"]),
     tests("WebTests", ["PracticeSessions", "Web"]),
     tests("PlatformTests", ["Platform"]),
     tests("SubmissionsTests", ["Submissions"]),
     // The terminal tests drive this program on a pseudo-terminal.
     .executableTarget(name: "editor-probe", dependencies: ["Platform", "Terminal"]),
     tests("TerminalTests", ["Terminal", "editor-probe"], data: ["Scripts"]),
-    tests("ApplicationTests", ["Application", "Scenarios"]),
-    tests("RecoveryTests", ["Replay", "Scenarios"]),
+    tests("DriverTests", ["Classroom", "Scenarios"]),
+    tests("CLITests", ["CLI"]),
   ])
 
 let development: [Target] = layer(
@@ -263,18 +281,20 @@ let development: [Target] = layer(
   sources: [
     .plugin(name: "GeneratedSourcesPlugin", capability: .buildTool()),
     library("Oracle", ["Cluster", "Platform"]),
-    library("DevTools", ["Application", "Oracle"], embedsData: true),
+    library("DevTools", ["CLI", "Oracle"], embedsData: true),
   ],
   tests: [tests("OracleTests", ["Oracle"], data: ["Fixtures"])])
 
 let program: Target = .executableTarget(
-  name: "kubestep", dependencies: ["Application", "DevTools"],
+  name: "kubestep", dependencies: ["CLI", "DevTools"],
   swiftSettings: [.unsafeFlags(runtime)],
   linkerSettings: [.unsafeFlags(runtime + runtimeLibraries)]
 )
 
-let targets: [Target] = [support, engine, host, kubernetes, tools, tutor, development, [program]]
-  .flatMap { $0 }
+let targets: [Target] = [
+  support, engine, host, kubernetes, tools, tutor, apps, development, [program],
+]
+.flatMap { $0 }
 
 func name(of dependency: Target.Dependency) -> String? {
   switch dependency {

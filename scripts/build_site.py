@@ -15,7 +15,7 @@ from string import Template
 
 ROOT = Path(__file__).resolve().parents[1]
 SAMPLES = ROOT / "transcripts"
-ASSETS = ROOT / "Sources/Tutor/Web/Data"
+ASSETS = ROOT / "Sources/Apps/Web/Data"
 SCREENSHOT = ROOT / "docs/images/web.gif"
 GENERATOR = '<meta name="generator" content="kubestep gallery">'
 SANDBOXES = {

@@ -15,7 +15,7 @@ from typing import Any
 import yaml  # type: ignore[import-untyped]
 
 ROOT = Path(__file__).resolve().parents[1]
-SCHEMAS = ROOT / "Sources/Tutor/Application/Data/schemas.yaml"
+SCHEMAS = ROOT / "Sources/Apps/CLI/Data/schemas.yaml"
 PAGES = ["lesson-files.md", "scenarios.md", "grading.md"]
 
 

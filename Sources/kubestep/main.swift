@@ -1,4 +1,4 @@
-import Application
+import CLI
 import DevTools
 
 Main.run(DevCommands.handles(CommandLine.arguments.dropFirst()) ? DevCommands.self : Kubestep.self)

@@ -1,5 +1,5 @@
-import Application
 import ArgumentParser
+import CLI
 
 /// The root of the hidden subcommands that the Makefile runs.
 package struct DevCommands: ParsableCommand {

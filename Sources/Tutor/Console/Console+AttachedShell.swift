@@ -1,6 +1,6 @@
 import Cluster
-import Explanations
 import Scoring
+import Timeline
 
 extension Console {
   /// The most commands of one line that are interrupted in an attached shell.

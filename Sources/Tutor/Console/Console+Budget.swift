@@ -1,8 +1,9 @@
 import Cluster
-import Explanations
 import Messages
 import Resources
 import Simulation
+import Snapshots
+import Timeline
 import TranscriptFormat
 
 /// The world's clock and counters at the moment when a line was submitted.

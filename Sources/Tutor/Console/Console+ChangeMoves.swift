@@ -1,6 +1,9 @@
-import Explanations
 import Messages
+import Narration
+import Pictures
 import Resources
+import Snapshots
+import Timeline
 
 // Moves through time by visible changes.
 extension Console {

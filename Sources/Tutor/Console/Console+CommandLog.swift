@@ -1,6 +1,6 @@
 import Cluster
-import Explanations
 import Shell
+import Snapshots
 
 extension Console {
   /// Adds a tutor command to the `CommandLog`, if one is recording.

@@ -1,5 +1,5 @@
 import Cluster
-import Explanations
+import Snapshots
 
 extension Console {
   /// The folder walk that waits for a file from the real disk, if any.

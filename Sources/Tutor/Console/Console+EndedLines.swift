@@ -1,5 +1,6 @@
 import Cluster
-import Explanations
+import Snapshots
+import Timeline
 
 extension Console {
   mutating func remember(_ line: EndedLine, in world: World) {

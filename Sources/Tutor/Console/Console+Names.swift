@@ -1,6 +1,6 @@
 import Cluster
-import Explanations
 import Messages
+import Snapshots
 
 extension Console {
   /// Tells the learner why a lookup has failed, where the cluster has no CoreDNS.

@@ -1,7 +1,8 @@
 import Cluster
-import Explanations
+import Narration
 import Shell
 import Simulation
+import Timeline
 
 extension Console {
   /// Enough for a response to reach its client.

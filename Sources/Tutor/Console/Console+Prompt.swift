@@ -1,7 +1,8 @@
 import Cluster
-import Explanations
+import Narration
 import Scoring
 import Shell
+import Timeline
 
 extension Console {
   package var surroundings: SessionSettings {

@@ -1,8 +1,9 @@
 import Cluster
-import Explanations
 import Messages
 import Scoring
 import Simulation
+import Snapshots
+import Timeline
 
 // Advances a submitted line: runs programs, lets the cluster settle, travels in time.
 extension Console {

@@ -1,10 +1,10 @@
 import Cluster
-import Explanations
 import Files
 import Messages
 import Scoring
 import Shell
 import Simulation
+import Timeline
 
 /// How an author's script ended.
 package struct ScriptResult: Sendable {

@@ -1,6 +1,6 @@
 import Cluster
-import Explanations
 import Simulation
+import Timeline
 
 // Model time that passes while the prompt waits for a line.
 extension Console {

@@ -1,10 +1,10 @@
 import Cluster
-import Explanations
 import Messages
 import Resources
 import Scoring
 import Simulation
 import Store
+import Timeline
 import Tree
 
 // Runs a command that waits in a settled cluster for as long as a copy of the world shows that it has something to wait for.

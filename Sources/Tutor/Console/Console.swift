@@ -2,7 +2,6 @@ import Cluster
 import DatabaseClients
 import Docker
 import Etcdctl
-import Explanations
 import Helm
 import Kubeadm
 import Kubectl
@@ -11,7 +10,10 @@ import Resources
 import Scoring
 import Shell
 import Simulation
+import Snapshots
+import Timeline
 import TranscriptFormat
+import Why
 
 /// A line typed, a world that answers: the pure half of the prompt.
 ///

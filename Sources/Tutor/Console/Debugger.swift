@@ -1,5 +1,7 @@
-import Explanations
+import Narration
 import Resources
+import Snapshots
+import Timeline
 
 /// What the debugger keeps between lines: where time stops, what can be undone, and what the learner is looking at.
 package struct Debugger: Sendable {

@@ -1,7 +1,8 @@
 import Cluster
-import Explanations
+import Narration
 import Resources
 import Store
+import Timeline
 
 /// An event as a lesson names it: who does what to which object, and what a field becomes.
 package struct EventPattern: Hashable, Sendable {

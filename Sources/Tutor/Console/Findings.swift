@@ -1,4 +1,4 @@
-import Explanations
+import Why
 
 /// What `why` and a task's checks know besides the world.
 package struct Findings: Sendable {

@@ -1,5 +1,7 @@
-import Explanations
 import Messages
+import Narration
+import Pictures
+import Snapshots
 import Tree
 
 /// The course page's replay: a small cluster loses a node and replaces its pod.

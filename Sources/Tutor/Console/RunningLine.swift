@@ -1,5 +1,6 @@
-import Explanations
 import Simulation
+import Snapshots
+import Timeline
 import TranscriptFormat
 
 /// The line that is under way or has just ended, the programs that it left running, and the output still to be printed.

@@ -1,6 +1,6 @@
 import Cluster
-import Explanations
 import Messages
+import Narration
 import Resources
 import Tree
 

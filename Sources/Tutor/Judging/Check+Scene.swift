@@ -1,9 +1,10 @@
 import Cluster
 import Console
-import Explanations
 import Messages
 import Scoring
 import Shell
+import Snapshots
+import Timeline
 import Tree
 
 extension Check {

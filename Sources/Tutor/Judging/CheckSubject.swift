@@ -1,8 +1,8 @@
 import Cluster
 import Console
 import CourseFormat
-import Explanations
 import Messages
+import Narration
 import Resources
 import Tree
 

@@ -1,7 +1,7 @@
 import Cluster
 import Console
-import Explanations
 import Resources
+import Snapshots
 import Tree
 
 /// The objects of a kind that are in a namespace and match a label selector.

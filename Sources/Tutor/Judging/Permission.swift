@@ -1,8 +1,8 @@
 import Cluster
 import Console
 import CourseFormat
-import Explanations
 import Resources
+import Timeline
 import Tree
 
 /// One verb on one resource. The verb, group and resource can be `*`.

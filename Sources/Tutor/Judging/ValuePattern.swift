@@ -1,6 +1,6 @@
 import CourseFormat
-import Explanations
 import Resources
+import Timeline
 import Tree
 
 /// A description of a value that leaves open what it does not mention: other fields, other elements and their order.

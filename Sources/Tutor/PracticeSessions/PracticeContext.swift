@@ -1,12 +1,12 @@
 import Cluster
 import Console
-import Explanations
 import Judging
 import LessonContent
 import Lessons
 import Markdown
 import Messages
 import Scoring
+import Snapshots
 
 /// The shared part of a quiz, an interview and an exam: a world to type into, and pages to print.
 package struct PracticeContext: Sendable {

@@ -1,11 +1,11 @@
 import Answers
 import Console
-import Explanations
 import Grades
 import LessonContent
 import Lessons
 import Scoring
 import Simulation
+import Why
 
 extension Invitations {
   /// Hints are evaluated for this many inputs, so that a long transcript is not graded twice over.

@@ -1,7 +1,7 @@
 import Cluster
 import Console
-import Explanations
 import Manifest
+import Snapshots
 import Testing
 
 /// Numbers at the end of their range, and lines without an end: the program says so and goes on.

@@ -1,12 +1,13 @@
 import Cluster
 import Console
-import Explanations
 import Kubectl
 import Resources
 import Scenarios
 import Shell
 import Simulation
+import Snapshots
 import Testing
+import Timeline
 
 /// Long commands and sessions cost in proportion to their length, and looking ahead changes no result.
 @Suite struct GrowthTests {

@@ -1,7 +1,7 @@
 import Cluster
 import Console
-import Explanations
 import Scenarios
+import Snapshots
 import Testing
 
 /// Looking ahead saves work and changes nothing else. The scenarios also run with it on and off.

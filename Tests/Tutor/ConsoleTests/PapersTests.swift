@@ -1,8 +1,8 @@
 import Console
-import Explanations
 import Foundation
 import Messages
 import Scenarios
+import Snapshots
 import Testing
 
 @Suite struct PapersTests {

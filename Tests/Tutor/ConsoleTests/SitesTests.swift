@@ -1,8 +1,8 @@
 import Cluster
 import Console
-import Explanations
 import Scenarios
 import Sites
+import Snapshots
 import Testing
 
 @Suite struct SitesTests {

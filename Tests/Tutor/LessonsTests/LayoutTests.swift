@@ -1,9 +1,9 @@
 import Cluster
 import Console
-import Explanations
 import Lessons
 import PracticeSessions
 import Testing
+import Timeline
 
 /// The compiler emits code to copy a struct in every file that uses it, so large parts belong in a `Shared` box.
 @Suite struct LayoutTests {

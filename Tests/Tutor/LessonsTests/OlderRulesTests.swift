@@ -1,9 +1,9 @@
 import Console
 import CourseFormat
-import Explanations
 import LessonContent
 import PracticeSessions
 import Scoring
+import Snapshots
 import Testing
 
 /// Inputs that the rules of 0.6.0 judge differently from the current ones.

@@ -1,13 +1,14 @@
 import Cluster
 import Console
-import Explanations
 import LessonContent
 import Lessons
 import Replay
 import Resources
 import Scoring
 import Store
+import Timeline
 import TranscriptFormat
+import Why
 
 /// A broken invariant. Shrinking keeps the rule, while the detail can change.
 struct Violation: Error, CustomStringConvertible {

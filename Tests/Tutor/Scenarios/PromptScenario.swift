@@ -1,6 +1,6 @@
 import Cluster
 import Console
-import Explanations
+import Snapshots
 import Testing
 
 /// A session as text: a line that starts with `$` is typed, and the lines up to the next one are its output.

@@ -1,11 +1,12 @@
-import Application
+import AppSupport
 import ArgumentParser
 import Cluster
 import Console
-import Explanations
+import Driver
 import Machines
 import Platform
 import Terminal
+import Timeline
 
 /// `kubestep bench`: what `make bench` prints, a figure a line.
 struct BenchCommand: ParsableCommand {

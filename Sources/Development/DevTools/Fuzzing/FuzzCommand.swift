@@ -1,5 +1,7 @@
-import Application
+import AppSupport
 import ArgumentParser
+import Classroom
+import DiskReading
 import Messages
 import Terminal
 import Tree

@@ -1,7 +1,7 @@
-import Application
 import Cluster
 import Console
 import CourseFormat
+import Driver
 import LessonContent
 import Lessons
 import Manifest

@@ -1,6 +1,7 @@
 import Cluster
 import Console
-import Explanations
+import Snapshots
+import Timeline
 
 extension FuzzKind {
   /// Lines at the prompt of a small cluster that has something in it: each comes out the same twice, and one that is

@@ -1,6 +1,7 @@
 import Cluster
 import Console
-import Explanations
+import Pictures
+import Snapshots
 import Tree
 
 extension FuzzKind {

@@ -1,4 +1,4 @@
-import Application
+import AppSupport
 import Platform
 
 /// A process that tries inputs one after the other: a crash or a hang costs it and nothing else.

@@ -1,6 +1,9 @@
-import Application
+import AppSupport
 import ArgumentParser
+import Classroom
 import CourseFormat
+import DiskReading
+import Driver
 import Grades
 import LessonContent
 import Messages

@@ -1,5 +1,6 @@
-import Application
+import AppSupport
 import ArgumentParser
+import CLI
 import Terminal
 
 /// `kubestep reference`: the source of docs/reference/commands.md and docs/reference/limits.md.

@@ -1,4 +1,4 @@
-import Application
+import AppSupport
 import Messages
 
 extension ReferencePage {

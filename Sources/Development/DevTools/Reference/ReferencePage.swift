@@ -1,4 +1,4 @@
-import Application
+import AppSupport
 
 /// A Markdown page, built block by block.
 struct ReferencePage {

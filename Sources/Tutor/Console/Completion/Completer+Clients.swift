@@ -1,11 +1,11 @@
 import ClientHelp
 import Cluster
-import Explanations
 import Files
 import Flags
 import Helm
 import Resources
 import Shell
+import Snapshots
 import Tree
 
 // The clients that have help pages.

@@ -1,7 +1,7 @@
 import Cluster
-import Explanations
 import Flags
 import Kubectl
+import Snapshots
 import Tree
 
 extension Completer {

@@ -1,6 +1,6 @@
 import Cluster
-import Explanations
 import Resources
+import Snapshots
 import Tree
 
 // Kinds, names, labels, containers and fields.

@@ -1,9 +1,10 @@
 import Cluster
-import Explanations
 import Flags
 import Resources
 import Scoring
 import Shell
+import Snapshots
+import Timeline
 
 /// Finds the candidates for one word. It reads only the world, and no file whose text a transcript lacks.
 struct Completer {

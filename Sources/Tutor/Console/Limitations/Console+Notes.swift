@@ -1,6 +1,7 @@
 import Cluster
-import Explanations
 import Messages
+import Snapshots
+import Timeline
 
 /// The notes about limitations. They belong to the session, so rewinding does not repeat them.
 struct Notes: Sendable {

@@ -1,4 +1,4 @@
-import Explanations
+import Snapshots
 
 extension Console {
   /// The shell's expansion of one word such as `$N` or `"$(kubectl …)"`; its errors are printed. Nil for a plain word,

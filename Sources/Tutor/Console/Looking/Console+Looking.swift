@@ -1,8 +1,10 @@
 import Cluster
-import Explanations
 import Machines
 import Messages
+import Narration
 import Simulation
+import Snapshots
+import Timeline
 import Typography
 
 // Read-only lines and verbs: they cost no model time and leave nothing to undo.

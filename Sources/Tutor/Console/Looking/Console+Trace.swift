@@ -1,5 +1,7 @@
-import Explanations
 import Messages
+import Narration
+import Pictures
+import Snapshots
 import Typography
 
 // The prompt while a packet is followed: every word is about the packet's present hop.

@@ -1,6 +1,6 @@
 import Cluster
-import Explanations
 import Messages
+import Snapshots
 import Typography
 
 /// `basics`: what pod, node, ReplicaSet and Service are, with a small cluster that shows them.

@@ -1,8 +1,10 @@
 import Cluster
-import Explanations
 import Machines
 import Messages
+import Narration
 import Simulation
+import Snapshots
+import Timeline
 
 /// A capture under way.
 struct CaptureRun: Sendable {

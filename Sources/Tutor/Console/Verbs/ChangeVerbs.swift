@@ -1,5 +1,5 @@
-import Explanations
 import Messages
+import Snapshots
 
 /// `changes`: what the last command changed, one sentence each.
 struct ChangesVerb: ConsoleVerb {

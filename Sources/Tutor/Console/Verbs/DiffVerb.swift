@@ -1,7 +1,8 @@
 import Cluster
-import Explanations
 import Messages
+import Narration
 import Resources
+import Snapshots
 import Store
 import Tree
 

@@ -1,4 +1,7 @@
-import Explanations
+import Inspection
+import Narration
+import Snapshots
+import Why
 
 extension WhyVerb: ConsoleVerb {
   package var arguments: TutorCommand.Arguments { .objects }

@@ -1,7 +1,8 @@
 import Cluster
-import Explanations
 import Messages
 import Simulation
+import Snapshots
+import Timeline
 
 /// `stop`, `start`, `crash` and `hang`, each with a `PROCESS[@HOST]`.
 struct FaultVerb: ConsoleVerb {

@@ -1,5 +1,5 @@
-import Explanations
 import Messages
+import Snapshots
 
 /// `help`: the words that one needs at first; `help all` the others, `help VERB` more about one.
 struct HelpVerb: ConsoleVerb {

@@ -1,5 +1,5 @@
-import Explanations
 import Messages
+import Snapshots
 import Typography
 
 /// `history [N]`: the lines that were typed here, numbered as bash does.

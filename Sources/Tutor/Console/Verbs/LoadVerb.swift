@@ -1,7 +1,8 @@
 import Cluster
-import Explanations
 import Machines
 import Messages
+import Narration
+import Snapshots
 import Typography
 import Wire
 

@@ -1,7 +1,8 @@
 import Cluster
-import Explanations
 import Messages
 import Simulation
+import Snapshots
+import Timeline
 
 /// `unplug HOST`: its cable is out.
 struct UnplugVerb: ConsoleVerb {

@@ -1,7 +1,9 @@
 import Cluster
-import Explanations
 import Messages
+import Narration
+import Pictures
 import Resources
+import Snapshots
 
 /// `map [NAMESPACE|network]`: who owns whom, who selects whom, what runs where, which cable leads where.
 struct MapVerb: ConsoleVerb {

@@ -1,5 +1,7 @@
-import Explanations
 import Messages
+import Narration
+import Pictures
+import Snapshots
 
 /// `picture [SUBJECT…] [FACT…]`: draws a few things with the facts that matter.
 struct PictureVerb: ConsoleVerb {

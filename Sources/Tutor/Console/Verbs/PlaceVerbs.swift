@@ -1,6 +1,7 @@
-import Explanations
 import Messages
 import Simulation
+import Snapshots
+import Timeline
 
 /// `mark NAME`: names this place in time.
 struct MarkVerb: ConsoleVerb {

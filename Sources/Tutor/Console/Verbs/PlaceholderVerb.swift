@@ -1,7 +1,8 @@
 import Cluster
-import Explanations
 import Messages
 import Simulation
+import Snapshots
+import Timeline
 
 /// `placeholder IMAGE...`: runs images outside the catalogue as labeled placeholders.
 struct PlaceholderVerb: ConsoleVerb {

@@ -1,8 +1,9 @@
 import Cluster
-import Explanations
 import Messages
+import Pictures
 import Resources
 import Simulation
+import Snapshots
 import Store
 import Tree
 

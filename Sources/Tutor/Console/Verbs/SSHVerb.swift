@@ -1,7 +1,7 @@
 import Cluster
-import Explanations
 import Messages
 import Shell
+import Snapshots
 
 /// `ssh HOST`: the lines that follow are typed there, until `exit`.
 struct SSHVerb: ConsoleVerb {

@@ -1,6 +1,7 @@
 import Cluster
-import Explanations
 import Messages
+import Snapshots
+import Timeline
 import Tree
 
 /// `save FILE`: copies a file of the session to the disk.

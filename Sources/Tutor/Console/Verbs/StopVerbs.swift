@@ -1,6 +1,6 @@
 import Cluster
-import Explanations
 import Messages
+import Snapshots
 
 /// `break ACTOR|KIND|OBJECT|EVENT`.
 struct BreakVerb: ConsoleVerb {

@@ -1,7 +1,8 @@
 import Cluster
-import Explanations
 import Messages
 import Simulation
+import Snapshots
+import Timeline
 
 /// `step [N]`: one event forward.
 struct StepVerb: ConsoleVerb {

@@ -1,7 +1,9 @@
 import Cluster
-import Explanations
 import Machines
 import Messages
+import Narration
+import Snapshots
+import Why
 import Wire
 
 /// `trace FROM TO`: a packet hop by hop.

@@ -1,6 +1,8 @@
-import Explanations
+import Inspection
 import Messages
 import Scoring
+import Snapshots
+import Why
 
 /// One word of the prompt with one meaning.
 package protocol ConsoleVerb: Sendable {

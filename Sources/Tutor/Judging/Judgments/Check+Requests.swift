@@ -1,6 +1,6 @@
 import Cluster
 import Console
-import Explanations
+import Snapshots
 
 extension Check.Scene {
   /// The most commands whose requests are drawn.

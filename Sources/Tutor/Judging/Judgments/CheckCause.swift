@@ -1,7 +1,8 @@
 import Cluster
 import Console
-import Explanations
 import Messages
+import Snapshots
+import Why
 
 /// Why a check fails.
 package struct CheckCause: Sendable {

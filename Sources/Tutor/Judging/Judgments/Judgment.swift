@@ -1,9 +1,9 @@
 import Cluster
 import Console
-import Explanations
 import Files
 import Messages
 import Scoring
+import Timeline
 
 /// The result of a task's goals or marks in one state.
 package struct Judgment: Sendable {

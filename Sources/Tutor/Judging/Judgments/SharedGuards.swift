@@ -1,9 +1,9 @@
 import Cluster
 import Console
-import Explanations
 import Messages
 import Shell
 import Simulation
+import Timeline
 
 package struct GuardViolation: Hashable, Sendable {
   package let kind: SharedGuard

@@ -1,6 +1,6 @@
 import CourseFormat
-import Explanations
 import Messages
+import Timeline
 
 /// A requirement of every task in content with `guards: true`.
 package enum SharedGuard: String, CaseIterable, Sendable {

@@ -1,7 +1,7 @@
 import Console
 import CourseFormat
-import Explanations
 import Messages
+import Timeline
 import Tree
 
 /// `fetched`: matches an entry of `Findings.fetched`.

@@ -1,9 +1,9 @@
 import Cluster
 import Console
 import CourseFormat
-import Explanations
 import Messages
 import Resources
+import Snapshots
 import Tree
 
 /// `happened`: some writes to the API server's store were made in this order.

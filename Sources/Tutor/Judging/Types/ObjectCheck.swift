@@ -1,7 +1,7 @@
 import Console
 import CourseFormat
-import Explanations
 import Messages
+import Narration
 import Tree
 
 /// `object`: compares a field of an object, or tests that the object exists.

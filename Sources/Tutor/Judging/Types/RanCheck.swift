@@ -1,7 +1,7 @@
 import Console
 import CourseFormat
-import Explanations
 import Messages
+import Timeline
 import Tree
 
 /// `ran`: looks for a line in the history that matches all of the patterns.

@@ -1,8 +1,8 @@
 import Console
 import CourseFormat
-import Explanations
 import Messages
 import Scoring
+import Timeline
 import Tree
 
 /// `typed`: matches the last line that the learner typed.

@@ -1,7 +1,7 @@
 import CourseFormat
-import Explanations
 import Messages
 import Resources
+import Timeline
 import Tree
 
 /// `unchanged`: compares a subject with its state when the task began.

@@ -1,5 +1,5 @@
 import CourseFormat
-import Explanations
+import Timeline
 
 /// What a step, question or task declares as intended, so that `check` does not report it.
 package struct Expectations: Sendable {

@@ -1,10 +1,11 @@
 import Cluster
 import Console
 import CourseFormat
-import Explanations
 import Judging
 import Messages
 import Scoring
+import Snapshots
+import Timeline
 import Tree
 
 extension LessonStart {

@@ -1,4 +1,5 @@
-import Explanations
+import Pictures
+import Snapshots
 import Tree
 
 extension Lesson {

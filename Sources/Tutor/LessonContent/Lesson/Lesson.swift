@@ -1,8 +1,9 @@
 import Cluster
 import CourseFormat
-import Explanations
 import Judging
 import Messages
+import Pictures
+import Snapshots
 
 /// A conversation at a running machine: a world, and steps that say, show, ask and set tasks.
 package struct Lesson: Sendable {

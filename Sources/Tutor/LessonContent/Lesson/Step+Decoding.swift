@@ -1,7 +1,8 @@
 import Answers
 import CourseFormat
-import Explanations
 import Judging
+import Pictures
+import Snapshots
 
 extension Step {
   /// - Parameters:

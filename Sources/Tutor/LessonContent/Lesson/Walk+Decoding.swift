@@ -1,8 +1,8 @@
 import Answers
 import Console
 import CourseFormat
-import Explanations
 import Judging
+import Narration
 
 extension Walk {
   init(_ entry: Entry) throws(LessonProblem) {

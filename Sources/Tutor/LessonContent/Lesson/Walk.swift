@@ -1,6 +1,8 @@
 import Console
-import Explanations
 import Judging
+import Narration
+import Pictures
+import Snapshots
 
 /// Commands run on the model, and time stops at named changes for the learner to predict or inspect.
 package struct Walk: Sendable {

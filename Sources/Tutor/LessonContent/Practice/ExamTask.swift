@@ -1,8 +1,8 @@
 import Console
 import CourseFormat
-import Explanations
 import Messages
 import Scoring
+import Timeline
 
 /// A task of an exam as one candidate gets it.
 package struct ExamTask: Sendable {

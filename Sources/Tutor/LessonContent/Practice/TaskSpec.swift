@@ -1,9 +1,9 @@
 import Cluster
 import Console
 import CourseFormat
-import Explanations
 import Judging
 import Resources
+import Timeline
 
 /// A state to be reached in a prepared cluster, by whatever road; each of its marks earns a part.
 package struct TaskSpec: Sendable {

@@ -1,8 +1,8 @@
 import Answers
 import Cluster
 import Console
-import Explanations
 import Judging
+import Timeline
 import Tree
 
 extension Question {

@@ -1,6 +1,6 @@
 import CourseFormat
-import Explanations
 import Messages
+import Timeline
 import Tree
 
 /// The `lesson.yaml` and `en.md` that a scenario's folder is read as.

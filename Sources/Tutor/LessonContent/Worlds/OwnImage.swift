@@ -1,6 +1,6 @@
 import Cluster
 import Console
-import Explanations
+import Snapshots
 import Tree
 
 /// An image that a world adds to the registries.

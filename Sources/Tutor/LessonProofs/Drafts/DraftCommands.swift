@@ -1,8 +1,9 @@
 import Cluster
 import Console
-import Explanations
 import Judging
 import Lessons
+import Pictures
+import Timeline
 import Tree
 
 /// Collects the commands of a sandbox session in a form that also works in a lesson.

@@ -1,9 +1,9 @@
 import Cluster
 import Console
-import Explanations
 import Judging
 import LessonContent
 import Messages
+import Narration
 import Simulation
 import Tree
 

@@ -1,9 +1,9 @@
 import Cluster
 import Console
 import CourseFormat
-import Explanations
 import Judging
 import LessonContent
+import Snapshots
 import Tree
 import Typography
 

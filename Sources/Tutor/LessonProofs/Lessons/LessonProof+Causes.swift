@@ -1,13 +1,14 @@
 import Cluster
 import Console
 import CourseFormat
-import Explanations
 import Judging
 import LessonContent
 import Lessons
 import Messages
+import Narration
 import Simulation
 import Tree
+import Why
 
 /// Gives a failure its cause, and folds the failures that follow from it.
 extension LessonProof {

@@ -1,8 +1,10 @@
 import Console
 import CourseFormat
-import Explanations
 import LessonContent
 import Lessons
+import Narration
+import Pictures
+import Snapshots
 import Tree
 
 /// Checks that pictures show what their steps and pauses are about.

@@ -1,10 +1,11 @@
 import Answers
 import Console
 import CourseFormat
-import Explanations
 import LessonContent
 import Lessons
 import Shell
+import Snapshots
+import Timeline
 
 /// Plays a walk to each pause, with its predictions and inspections.
 extension LessonProof {

@@ -1,7 +1,7 @@
 import Console
-import Explanations
 import LessonContent
 import Lessons
+import Narration
 
 extension LessonProof {
   /// In an unsolved task, `why` must start from a goal and never deny the problem.

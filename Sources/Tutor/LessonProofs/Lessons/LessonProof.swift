@@ -1,8 +1,8 @@
 import Console
 import CourseFormat
-import Explanations
 import LessonContent
 import Shell
+import Timeline
 
 /// Proves a lesson: reads it, compares its texts, and plays it in every way that it says can go.
 struct LessonProof {

@@ -1,8 +1,8 @@
 import CourseFormat
-import Explanations
 import Judging
 import LessonContent
 import Messages
+import Timeline
 import Tree
 
 /// Finds the files of a course that nothing loads.

@@ -2,13 +2,13 @@ import Cluster
 import ClusterAPI
 import Console
 import CourseFormat
-import Explanations
 import Judging
 import LessonContent
 import Lessons
 import Messages
 import Shell
 import Typography
+import Why
 
 /// Proves a task's faults: each can be found with real commands, and `why` names it.
 extension PracticeProof {

@@ -1,8 +1,8 @@
 import Console
-import Explanations
 import Judging
 import LessonContent
 import Scoring
+import Timeline
 
 /// Proves a task with two faults: each can be found in turn, and only both repairs pass.
 extension PracticeProof {

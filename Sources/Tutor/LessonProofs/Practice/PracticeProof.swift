@@ -1,11 +1,11 @@
 import Console
 import CourseFormat
-import Explanations
 import Judging
 import LessonContent
 import Lessons
 import Messages
 import Shell
+import Timeline
 
 /// Proves questions, tasks and the interview: each is asked of the model as learners with different seeds get it.
 package struct PracticeProof: Sendable {

@@ -1,7 +1,7 @@
 import Console
-import Explanations
 import Judging
 import Resources
+import Timeline
 
 /// A task's solution with one harmless habit or one mistake.
 struct Variation {

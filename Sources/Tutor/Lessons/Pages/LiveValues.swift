@@ -1,8 +1,9 @@
 import Console
-import Explanations
 import Judging
 import LessonContent
 import Markdown
+import Narration
+import Snapshots
 
 /// The values that a text quotes from the model and from the learner's results.
 package struct LiveValues: Sendable {

@@ -1,6 +1,6 @@
-import Explanations
 import Markdown
 import Messages
+import Narration
 
 /// A sentence of the tutor's own, which marks its commands with backticks.
 ///

@@ -1,5 +1,5 @@
 import Cluster
-import Explanations
+import Why
 
 extension Page {
   /// The cause of a failed command and its fix, in the words of `why`.

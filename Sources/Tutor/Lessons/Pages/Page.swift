@@ -1,7 +1,8 @@
 import Console
-import Explanations
 import Markdown
 import Messages
+import Narration
+import Snapshots
 import Typography
 
 /// Lays out a lesson's text at a terminal's width: paragraphs are wrapped, what is run stands indented.

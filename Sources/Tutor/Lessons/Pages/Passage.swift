@@ -1,5 +1,6 @@
-import Explanations
 import Markdown
+import Narration
+import Snapshots
 
 /// A block of the tutor's text before it is wrapped for a terminal. Web pages typeset it.
 package indirect enum Passage: Hashable, Sendable {

@@ -1,4 +1,5 @@
-import Explanations
+import Narration
+import Snapshots
 
 /// A piece of what a lesson prints; the terminal decides how a style looks, and plain text is the texts joined.
 package struct Span: Hashable, Sendable {

@@ -1,7 +1,9 @@
 import Console
-import Explanations
 import Messages
+import Narration
 import Scoring
+import Snapshots
+import Why
 
 /// What `why` says about the learner's cluster, for a question in words.
 struct Consultation {

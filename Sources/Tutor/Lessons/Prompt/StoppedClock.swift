@@ -1,5 +1,5 @@
 import Console
-import Explanations
+import Timeline
 
 /// Tells a learner who is waiting for something that model time is stopped.
 package struct StoppedClock: Sendable {

@@ -1,12 +1,12 @@
 import Cluster
 import Console
 import CourseFormat
-import Explanations
 import Judging
 import LessonContent
 import Markdown
 import Messages
 import Simulation
+import Snapshots
 import Typography
 
 /// One bounded run of a scenario's setup scripts, runnable code and verify scripts, up to the first obstacle.

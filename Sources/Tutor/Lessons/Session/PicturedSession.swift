@@ -1,7 +1,9 @@
 import Cluster
-import Explanations
 import LessonContent
+import Narration
+import Pictures
 import Simulation
+import Snapshots
 
 /// What the picture beside a session shows, and what it must not give away.
 package protocol PicturedSession: RunningSession {

@@ -1,5 +1,5 @@
 import Console
-import Explanations
+import Timeline
 
 /// A conversation at a prompt, line by line: the sandbox, a lesson, an exam.
 ///

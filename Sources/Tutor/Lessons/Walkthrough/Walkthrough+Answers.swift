@@ -2,11 +2,11 @@ import Answers
 import Cluster
 import Console
 import CourseFormat
-import Explanations
 import LessonContent
 import Markdown
 import Messages
 import Resources
+import Snapshots
 
 /// Predictions and questions.
 extension Walkthrough {

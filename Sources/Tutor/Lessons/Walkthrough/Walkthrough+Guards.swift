@@ -1,7 +1,7 @@
 import Console
-import Explanations
 import Judging
 import LessonContent
+import Timeline
 
 /// The shared guards of a task, which are tested once all of its goals are met.
 extension Walkthrough {

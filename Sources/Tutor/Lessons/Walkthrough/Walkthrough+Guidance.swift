@@ -1,8 +1,8 @@
 import Answers
 import Console
-import Explanations
 import LessonContent
 import Messages
+import Snapshots
 
 /// Guidance after an unknown command, which may have been an answer or a misspelled lesson verb.
 extension Walkthrough {

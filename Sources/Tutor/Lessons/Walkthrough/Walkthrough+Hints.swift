@@ -1,9 +1,9 @@
 import Console
-import Explanations
 import Judging
 import LessonContent
 import Messages
 import Scoring
+import Why
 
 /// Hints, and what they cost.
 extension Walkthrough {

@@ -1,6 +1,6 @@
 import Console
-import Explanations
 import LessonContent
+import Narration
 
 /// Walks along a trace: the packet is followed on a copy of the world, to the hops that have names.
 extension Walkthrough {

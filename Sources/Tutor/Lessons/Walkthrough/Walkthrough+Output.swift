@@ -1,8 +1,8 @@
 import Console
-import Explanations
 import LessonContent
 import Markdown
 import Messages
+import Snapshots
 import Typography
 
 /// The output of a lesson's own commands, which a pause can interrupt.

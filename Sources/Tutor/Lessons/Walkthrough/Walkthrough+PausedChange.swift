@@ -1,8 +1,10 @@
 import Cluster
 import Console
-import Explanations
 import LessonContent
+import Narration
+import Pictures
 import Simulation
+import Timeline
 
 extension Walkthrough {
   /// True while time stands at the event of a walk's pause.

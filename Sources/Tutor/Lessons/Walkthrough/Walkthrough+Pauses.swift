@@ -1,10 +1,12 @@
 import Cluster
 import Console
-import Explanations
 import LessonContent
 import Markdown
 import Messages
+import Narration
 import Scoring
+import Snapshots
+import Timeline
 
 /// What the learner does at a walk's pause: predict the next change, or inspect the state.
 extension Walkthrough {

@@ -1,10 +1,11 @@
 import Cluster
 import Console
 import CourseFormat
-import Explanations
 import Judging
 import LessonContent
+import Pictures
 import Scoring
+import Snapshots
 
 extension Walkthrough {
   /// The index of the step on the screen: an earlier one after `previous`.

@@ -1,7 +1,8 @@
 import Console
-import Explanations
 import LessonContent
 import Messages
+import Narration
+import Timeline
 
 /// `previous`: earlier pauses with the cluster as it was. Like free play, this changes neither the score nor the position.
 extension Walkthrough {

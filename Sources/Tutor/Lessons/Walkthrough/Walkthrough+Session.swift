@@ -1,10 +1,10 @@
 import Answers
 import Console
 import CourseFormat
-import Explanations
 import LessonContent
 import Messages
 import Scoring
+import Timeline
 
 /// A lesson is driven and recorded as the sandbox is.
 extension Walkthrough: Session {

@@ -1,12 +1,13 @@
 import Answers
 import Console
 import CourseFormat
-import Explanations
 import Judging
 import LessonContent
 import Markdown
 import Messages
 import Scoring
+import Snapshots
+import Timeline
 
 /// From step to step.
 extension Walkthrough {

@@ -1,7 +1,9 @@
 import Cluster
 import Console
-import Explanations
 import LessonContent
+import Narration
+import Pictures
+import Snapshots
 import Typography
 
 // The screen at a walk's pause.

@@ -1,10 +1,10 @@
 import Console
-import Explanations
 import Judging
 import LessonContent
 import Messages
 import Scoring
 import Simulation
+import Timeline
 
 /// Tasks: judged by the state that was reached.
 extension Walkthrough {

@@ -1,8 +1,8 @@
 import Console
-import Explanations
 import Judging
 import LessonContent
 import Scoring
+import Snapshots
 
 /// Tasks that only need model time. The learner lets it pass, so the tutor never changes the world.
 extension Walkthrough {

@@ -1,10 +1,11 @@
 import Cluster
 import Console
 import CourseFormat
-import Explanations
 import Judging
 import LessonContent
 import Messages
+import Narration
+import Timeline
 
 /// Walks: something happens, and time stops at the changes that have names.
 extension Walkthrough {

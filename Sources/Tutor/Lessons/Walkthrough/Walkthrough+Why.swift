@@ -1,10 +1,11 @@
 import Console
 import CourseFormat
-import Explanations
 import Judging
 import LessonContent
 import Markdown
 import Messages
+import Snapshots
+import Why
 
 /// What `why` needs to know about an open task.
 extension Walkthrough {

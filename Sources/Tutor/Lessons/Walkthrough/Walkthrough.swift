@@ -1,11 +1,12 @@
 import Console
-import Explanations
 import Judging
 import LessonContent
 import Messages
+import Narration
 import Resources
 import Scoring
 import Simulation
+import Snapshots
 import TranscriptFormat
 
 /// A request that only the program driving a lesson can carry out.

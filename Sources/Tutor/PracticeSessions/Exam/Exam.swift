@@ -1,12 +1,12 @@
 import Cluster
 import Console
 import CourseFormat
-import Explanations
 import Judging
 import LessonContent
 import Lessons
 import Messages
 import Scoring
+import Timeline
 import Tree
 
 /// A mock of the hands-on exams: tasks in clusters of their own, in any order, against the clock.

@@ -1,11 +1,11 @@
 import Answers
 import Cluster
 import Console
-import Explanations
 import Judging
 import LessonContent
 import Lessons
 import Messages
+import Why
 
 extension Quiz {
   private typealias Row = CommandTable<Quiz>.Row

@@ -1,9 +1,9 @@
 import Console
-import Explanations
 import Judging
 import LessonContent
 import Lessons
 import Scoring
+import Snapshots
 
 /// Tasks that only need model time.
 extension Quiz {

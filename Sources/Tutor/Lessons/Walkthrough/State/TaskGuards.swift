@@ -1,6 +1,6 @@
-import Explanations
 import Judging
 import Resources
+import Timeline
 
 /// The shared guards of the current task, and what they found when all its goals were last met.
 package struct TaskGuards: Sendable {

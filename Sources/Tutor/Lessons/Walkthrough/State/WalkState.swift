@@ -1,5 +1,5 @@
-import Explanations
 import Simulation
+import Timeline
 
 /// How far the current step's walk has come.
 package struct WalkState: Sendable {

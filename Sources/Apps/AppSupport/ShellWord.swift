@@ -1,0 +1,5 @@
+/// A word, quoted if a shell needs it to be.
+package func shellWord(_ word: String) -> String {
+  !word.isEmpty && word.allSatisfy { $0.isLetter || $0.isNumber || "-_./".contains($0) }
+    ? word : "'" + word.replacing("'", with: "'\\''") + "'"
+}

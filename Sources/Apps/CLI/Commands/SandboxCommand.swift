@@ -1,0 +1,184 @@
+import AppSupport
+import ArgumentParser
+import Cluster
+import Console
+import DiskReading
+import Driver
+import LessonContent
+import Lessons
+import LiveView
+import Messages
+import Scoring
+import Terminal
+import TerminalUI
+import TranscriptFormat
+import Tree
+
+/// The version that `--version` and every recording name.
+let engineVersion = Engine.version
+
+/// `kubestep sandbox`: a world without a lesson.
+struct SandboxCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "sandbox",
+    abstract: localized("Experiment with a cluster outside of a lesson.", "打开沙箱，自由操作模拟集群。"),
+    discussion: localized(
+      "Runs the commands given with -c. Without -c, reads commands from standard input or the interactive prompt. The exit code is that of the last command.",
+      "运行 -c 指定的命令；未指定 -c 时，从标准输入或交互式提示符读取命令。退出码取自最后一条命令。"))
+
+  @Option(
+    help: .localized(
+      "Name of a built-in world, or path to a world file or a lesson.", "内置环境的名称，或环境文件、课程的路径。"))
+  var world: String?
+  @Option(
+    help: .localized(
+      "Use a cluster of this many nodes (1 to 5000) instead of --world.",
+      "使用指定节点数（1 到 5000）的集群，取代 --world。")) var nodes: Int?
+  @Option(
+    help: .localized(
+      "Kubernetes release to simulate, from \(Release.usual.name) to \(Release.newest.name). Default: the world file's, else \(Release.newest.name) on a terminal and \(Release.usual.name) in scripts.",
+      "要模拟的 Kubernetes 版本，从 \(Release.usual.name) 到 \(Release.newest.name)。默认使用环境文件的版本；没有环境文件时，终端中为 \(Release.newest.name)，脚本中为 \(Release.usual.name)。",
+      valueName: "1.N")) var kubernetes: String?
+  @Option(help: .localized("Random seed.", "随机种子。")) var seed: UInt64?
+  @Option(help: .record) var record: String?
+  @Flag(help: .localized("Resume your last sandbox, including its history.", "恢复上次的沙箱及其历史。"))
+  var resume = false
+  @Flag(
+    help: .localized(
+      "Do not wait for the cluster to settle after a command. Use step and continue to advance time.",
+      "命令结束后不等待集群稳定；用 step 和 continue 推进时间。"))
+  var manual = false
+  @Flag(
+    help: .localized(
+      "Print one JSON object per command, with the keys line, out, err and exit.",
+      "每条命令输出一个 JSON 对象，包含 line、out、err 和 exit。")) var json = false
+  @Option(help: .language) var lang: String?
+  @OptionGroup var reading: AllowReadOptions
+  @OptionGroup var view: ViewOptions
+  @Option(
+    name: .customShort("c"),
+    help: .localized("Command to run. Can be repeated.", "要运行的命令，可多次指定。", valueName: "line"))
+  var lines: [String] = []
+
+  mutating func run() throws {
+    let asked = self
+    try MainActor.assumeIsolated { try asked.start() }
+  }
+
+  @MainActor private func start() throws {
+    try reading.apply()
+    let profile = TerminalProfile.current()
+    let isKept = lines.isEmpty && profile.isInputTerminal && !json
+    let language = try Languages.chosen(lang)
+    let world: Admitted<LessonStart> = try chosenWorld(isInteractive: isKept)
+    let setup: WorldSetup = world.content.setup
+    try view.start(language)
+    LargeHeap.prepare(forNodes: setup.nodes.count)
+    var surroundings = SessionSettings(profile, language)
+    if json { surroundings.isTerminal = false }
+    let progress = ProgressFiles()
+    var start = SessionStart(
+      kind: "sandbox", setup: ["manual": .bool(manual)], surroundings: surroundings,
+      seed: setup.seed)
+    start.embed(world)
+    let opener = TerminalOpener(
+      start, SessionFactory(lessons: nil), profile, progress: isKept || resume ? progress : nil,
+      record: record)
+    let driver = try resume ? goOn(opener, language) : opener.begin().driver
+    driver.frontEnd.viewFeed.show(driver.session)
+    if json { throw ExitError(status: JSONLines.run(lines, driver)) }
+    if lines.isEmpty {
+      if profile.isInputTerminal, !resume {
+        let hasPast = isKept && !progress.attempts("sandbox", language).isEmpty
+        let text = greeting(setup, language, hasPast: hasPast)
+        Output.write(CLIMessages.laidOut(text, columns: profile.columns))
+      }
+      throw ExitError(status: driver.run(historyName: "sandbox.history", suggestsHistory: true))
+    }
+    for line in lines where driver.runCommand(in: line) == nil { driver.take(line) }
+    let status = driver.end()
+    if profile.isInputTerminal { LiveView.waitBeforeExit() }
+    throw ExitError(status: status)
+  }
+
+  @MainActor private func goOn(_ opener: TerminalOpener, _ language: Language) throws
+    -> TerminalDriver
+  {
+    if world != nil || nodes != nil || seed != nil || manual {
+      CLIMessages.message(
+        localized(
+          "kubestep: --world, --nodes, --seed and --manual have no effect with --resume\n",
+          "kubestep：使用 --resume 时，--world、--nodes、--seed 和 --manual 不起作用\n"))
+    }
+    if kubernetes != nil {
+      CLIMessages.message(
+        localized(
+          "kubestep: --kubernetes has no effect with --resume\n",
+          "kubestep：使用 --resume 时，--kubernetes 不起作用\n"))
+    }
+    guard let driver = try opener.resume()?.driver else {
+      throw ExitError(
+        Text(
+          "there is no sandbox to resume; only interactive sessions are saved",
+          "没有可恢复的沙箱；只有交互式会话才会保存"))
+    }
+    guard lines.isEmpty, !json else { return driver }
+    let count = driver.session.eventCount
+    let text = Text(
+      "Your last sandbox, as you left it: \(count) events have happened. undo and back go into its past.\n",
+      "这是你上次离开时的沙箱，已发生 \(count) 个事件。可用 undo 和 back 回到过去。\n")
+    Output.write(CLIMessages.laidOut(text[language], columns: driver.frontEnd.columns))
+    return driver
+  }
+
+  private func greeting(_ setup: WorldSetup, _ language: Language, hasPast: Bool) -> String {
+    greeting(setup, language)
+      + (hasPast
+        ? Text(
+          "The last one can be opened again: kubestep sandbox --resume\n",
+          "要继续上次的沙箱：kubestep sandbox --resume\n")[language] : "")
+  }
+
+  private func greeting(_ setup: WorldSetup, _ language: Language) -> String {
+    guard setup.laboratory == nil else {
+      return Text(
+        "Two machines with two pods each, and nothing but their network. Try  on pod1 ping -c 1 10.244.2.3,  map,  or help; Ctrl-D leaves.\n",
+        "两台机器，各有两个 Pod，只有网络。可以试试 on pod1 ping -c 1 10.244.2.3、map 或 help；Ctrl-D 离开。\n")[language]
+    }
+    let count = setup.nodes.count
+    return Text(
+      "A cluster of \(count == 1 ? "one node" : "\(count) nodes"). Type kubectl, or help; Ctrl-D leaves.\n",
+      "一个有 \(count) 个节点的集群。输入 kubectl 或 help；Ctrl-D 离开。\n")[language]
+  }
+
+  private func chosenWorld(isInteractive: Bool) throws -> Admitted<LessonStart> {
+    var start = Admitted<LessonStart>(builtIn: .standard)
+    var release: Release = isInteractive ? .newest : .usual
+    if let world {
+      if let known = Worlds.named(world) {
+        start = Admitted(builtIn: known)
+      } else {
+        start = try ReadPolicy.world(at: world, isRecorded: isInteractive || record != nil)
+        release = start.content.setup.release
+      }
+    }
+    if let nodes {
+      guard (1...5_000).contains(nodes) else {
+        throw ExitError(option: "--nodes", outside: 1...5_000)
+      }
+      start = Admitted(builtIn: .numbered(nodes))
+    }
+    if let kubernetes {
+      guard let named = Release(named: kubernetes) else {
+        throw ExitError(
+          Text(
+            "--kubernetes must be one of \(Release.supportedNames)",
+            "--kubernetes 必须是以下版本之一：\(Release.supportedNames)"))
+      }
+      release = named
+    }
+    start.use(release)
+    if let seed { start.use(seed: seed) }
+    return start
+  }
+}

@@ -1,0 +1,121 @@
+import AppSupport
+import ArgumentParser
+import CHeap
+import Driver
+import LiveView
+import Platform
+import Terminal
+import TerminalUI
+
+/// kubestep: a tutor that stops the machine so that you can look inside.
+package struct Kubestep: ParsableCommand {
+  package static let configuration = CommandConfiguration(
+    commandName: "kubestep",
+    abstract: localized(
+      "Learn Docker and Kubernetes on a simulated cluster.", "在模拟集群上学习 Docker 和 Kubernetes。"),
+    discussion: """
+      \(localized("Run kubestep without a subcommand to start or resume the course.", "不带子命令运行 kubestep，即可开始或继续学习课程。"))
+
+      \(localized("Examples:", "示例："))
+        kubestep learn selectors
+        kubestep web
+        kubestep sandbox
+        kubestep sandbox -c 'kubectl run web --image=nginx' -c 'kubectl get pods'
+      """,
+    version: "kubestep \(engineVersion)",
+    groupedSubcommands: [
+      CommandGroup(
+        name: "Learn",
+        subcommands: [
+          LearnCommand.self, WebCommand.self, LessonsCommand.self, ProgressCommand.self,
+          SandboxCommand.self,
+          WorldsCommand.self, QuizCommand.self, ReviewCommand.self, InterviewCommand.self,
+          ExamCommand.self,
+          StartCommand.self,
+        ]),
+      CommandGroup(
+        name: "Teach",
+        subcommands: [
+          PlayCommand.self, GradeCommand.self, GradebookCommand.self, TranscriptCommand.self,
+          AutograderCommand.self,
+        ]),
+      CommandGroup(
+        name: "Write",
+        subcommands: [
+          NewCommand.self, PreviewCommand.self, CheckCommand.self, ArchiveCommand.self,
+          SchemaCommand.self,
+        ]),
+    ],
+    defaultSubcommand: LearnCommand.self)
+
+  package init() {}
+}
+
+package enum Main {
+  @MainActor package static func run(_ root: any ParsableCommand.Type) {
+    ch_grow_in_strides()
+    NestedCommand.root = Kubestep.self
+    let words: [String] = reordered(Array(CommandLine.arguments.dropFirst()), root)
+    // A sandbox can be large, and a terminal runs its lines on other threads.
+    if words.first == "sandbox" { ch_use_one_arena() }
+    WarmUp.start(for: words.first ?? "learn")
+    CurrentProcess.ignoreBrokenPipes()
+    CurrentProcess.reserveStandardStreams()
+    do {
+      try run(words, root)
+      let status: Int32 = UnsavedWork.report(status: 0)
+      if status != 0 { CurrentProcess.exit(status) }
+    } catch let leave as ExitError {
+      if !leave.message.isEmpty { CLIMessages.message(leave.message + "\n") }
+      CurrentProcess.exit(UnsavedWork.report(status: leave.status))
+    } catch {
+      let code = root.exitCode(for: error)
+      let text = CLIMessages.laidOut(
+        ParserMessages.text(for: error, in: root),
+        columns: TerminalProfile.current().columns)
+      if code == .success {
+        Output.write(text.isEmpty ? "" : text + "\n")
+        CurrentProcess.exit(0)
+      }
+      if !text.isEmpty { Output.message(text + "\n") }
+      // A usage error exits with 2 here, not with the argument parser's 64.
+      CurrentProcess.exit(code.rawValue == 64 ? 2 : code.rawValue)
+    }
+  }
+
+  @MainActor private static func run(_ words: [String], _ root: any ParsableCommand.Type) throws {
+    do {
+      var command = try root.parseAsRoot(words)
+      defer { LiveView.finish() }
+      try command.run()
+    } catch {
+      // Lines that follow a session which fails to start were meant for its prompt.
+      let status: Int32 = (error as? ExitError)?.status ?? root.exitCode(for: error).rawValue
+      if status != 0, opensPrompt(words) { TypeAhead.discardAtExit() }
+      throw error
+    }
+  }
+
+  /// Moves the options that precede a subcommand after it, where the parser expects them.
+  private static func reordered(_ words: [String], _ root: any ParsableCommand.Type) -> [String] {
+    let flags: [String] = ["-h", "--help", "--version", "--fresh", "--view", "--json"]
+    var rest: ArraySlice<String> = words[...]
+    while let word = rest.first, word.hasPrefix("-"), word != "--", !word.hasPrefix("---") {
+      rest = rest.dropFirst(word.contains("=") || flags.contains(word) ? 1 : 2)
+    }
+    // `help` takes no options. Its language is read from the process's arguments.
+    if rest.first == "help", root == Kubestep.self { return Array(rest) }
+    let next = root.configuration.subcommands.first { $0._commandName == rest.first }
+    guard let next else { return words }
+    return [next._commandName] + reordered(words.dropLast(rest.count) + rest.dropFirst(), next)
+  }
+
+  /// True unless the arguments name a subcommand that never prompts, or give the sandbox its lines.
+  private static func opensPrompt(_ arguments: [String]) -> Bool {
+    let others: [String] = [
+      "lessons", "worlds", "grade", "check", "transcript", "archive", "new", "autograder", "web",
+      "progress", "gradebook",
+    ]
+    return !others.contains(arguments.first ?? "") && !arguments.contains("-c")
+  }
+}

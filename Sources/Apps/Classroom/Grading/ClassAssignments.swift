@@ -1,0 +1,79 @@
+import AppSupport
+import Assignments
+import DiskReading
+import Driver
+import TranscriptFormat
+
+/// Finds a hosted transcript's assignment in the `assignments/` folder beside `data/`, for grading
+/// without `--assignment`.
+final class ClassAssignments {
+  private typealias Found = (file: AssignmentFile, factory: SessionFactory)
+
+  private let course: SessionFactory
+  private var folders: [String: [Found]] = [:]
+
+  init(course: SessionFactory) { self.course = course }
+
+  func file(_ id: String, near stateFolder: String) -> AssignmentFile? {
+    find(id, near: stateFolder)?.file
+  }
+
+  /// False also if the class's assignments are not there.
+  func lacks(_ id: String, near stateFolder: String) -> Bool {
+    find(id, near: stateFolder) == nil && folders[Self.folder(near: stateFolder)]?.isEmpty == false
+  }
+
+  /// The course that a transcript's assignment names, or else the usual one.
+  func factory(of assignment: @autoclosure () -> String, at path: String) -> SessionFactory {
+    guard let state = StudentFolder.path(containing: path),
+      let factory = find(assignment(), near: state)?.factory, factory.folder != course.folder
+    else { return course }
+    return factory
+  }
+
+  /// - Parameter stateFolder: `CLASS/data/NAME/kubestep`.
+  private static func folder(near stateFolder: String) -> String {
+    Disk.folder(of: Disk.folder(of: Disk.folder(of: stateFolder))) + "/assignments"
+  }
+
+  private func find(_ id: String, near stateFolder: String) -> Found? {
+    guard !id.isEmpty else { return nil }
+    let folder: String = Self.folder(near: stateFolder)
+    if folders[folder] == nil {
+      folders[folder] = (AssignmentFile.names(in: folder) ?? []).compactMap { name in
+        let (path, factory) = (folder + "/" + name, SessionFactory(lessons: course.folder))
+        let zone: ClassTimeZone? =
+          (try? ClassTimeZone(besideAssignment: path))
+          ?? LastGoodCopies(of: folder).texts(of: ClassTimeZone.fileName).first.flatMap(
+            ClassTimeZone.init(named:))
+        let read = { try? AssignmentFile($0, path: path, factory, isGrading: false, zone: zone) }
+        var file: AssignmentFile? =
+          (try? AssignmentFile.text(at: path)).flatMap(read)
+          ?? LastGoodCopies(of: folder).texts(of: name).first.flatMap(read)
+        file?.enrollment = (try? ClassRoster(besideAssignment: path))?.enrollment ?? Enrollment()
+        return file.map { ($0, factory) }
+      }
+    }
+    return folders[folder]?.first { $0.file.id == id }
+  }
+}
+
+extension Transcript {
+  /// Reads only the first two lines of a transcript; nil unless they have its start.
+  init?(heading text: String) {
+    let head: ArraySlice<Substring.UTF8View> = text[...].utf8.split(separator: 10, maxSplits: 2)
+      .prefix(2)
+    let lines: String = head.map { String(Substring($0)) + "\n" }.joined()
+    guard let transcript = try? Transcript(parsing: lines), transcript.start != nil else {
+      return nil
+    }
+    self = transcript
+  }
+}
+
+extension SessionStart {
+  init?(heading text: String) {
+    guard let start = Transcript(heading: text)?.start else { return nil }
+    self = start
+  }
+}

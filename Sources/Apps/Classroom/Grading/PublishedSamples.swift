@@ -1,0 +1,43 @@
+import AppSupport
+import DiskReading
+import Grades
+import Lessons
+import Replay
+import TranscriptFormat
+
+/// The sample transcripts that ship with the built-in course, each read once.
+final class PublishedSamples {
+  /// Their folder in a checkout or an installation.
+  static let folder: String? = CourseFolder.builtInPath.flatMap { course in
+    ["/../transcripts", "/../../doc/kubestep/transcripts"].map { course + $0 }
+      .first(where: Disk.isFolder)
+  }
+
+  private var profiles: [Set<String>: InputProfile?] = [:]
+
+  /// True for the shipped file itself. A copy of it anywhere else is somebody's submission.
+  static func contains(_ path: String) -> Bool {
+    guard let folder = folder.flatMap(Disk.realPath), let real = Disk.realPath(path) else {
+      return false
+    }
+    return Disk.folder(of: real) == folder
+      && [".en.cast", ".zh-Hans.cast"].contains(where: real.hasSuffix)
+  }
+
+  static func name(ofLesson id: String) -> String { id + ".en.cast" }
+
+  /// - Parameter session: supplies the revision of the lesson by which the sample is judged.
+  func profile(ofLesson id: String, in session: any Session) -> InputProfile? {
+    var invitations = Invitations()
+    invitations.add(contentOf: session)
+    let key: Set<String> = invitations.lines.union([id])
+    if let known = profiles[key] { return known }
+    // The ID comes from a transcript, so it only selects among the folder's names.
+    let name: String? = Self.folder.flatMap(Disk.list)?.first { $0 == Self.name(ofLesson: id) }
+    let text: String? = name.flatMap { Disk.read((Self.folder ?? "") + "/" + $0).text }
+    let profile: InputProfile? = text.flatMap { try? Transcript(parsing: $0) }
+      .map { InputProfile($0, invitations) }
+    profiles[key] = .some(profile)
+    return profile
+  }
+}

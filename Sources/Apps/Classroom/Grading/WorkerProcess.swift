@@ -1,0 +1,89 @@
+import AppSupport
+import Assignments
+import Grades
+import Platform
+import Tree
+
+/// The parent's side of a `GradeWorker`.
+final class WorkerProcess {
+  private let process: ChildProcess
+  /// The position of the current job among all jobs; nil while idle.
+  private(set) var job: Int?
+  private var file: String = ""
+  private var draft: Value?
+  /// The finished grade, while the worker writes its replay page.
+  private var graded: Value?
+  /// The current job, if it may be repeated for a page without a replay.
+  private var pageRequest: Value?
+  private var last: (number: Int64, line: String) = (0, "")
+
+  var output: FileDescriptor { process.output }
+
+  init(_ arguments: [String], assignment: String?) throws {
+    process = try ChildProcess(arguments)
+    if let assignment { process.send((["assignment": .string(assignment)] as Value).json()) }
+  }
+
+  func give(_ transcript: String, file: String, window: StudentWindow?, page: String?, job: Int) {
+    var request: Value = ["file": .string(file), "transcript": .string(transcript)]
+    request["due"] = window?.schedule.deadline.map { .int($0.unixSeconds) }
+    request["attempts"] = window?.attempts.map { .int(Int64($0)) }
+    if let page { request["page"] = .string(page) }
+    give(request, job: job)
+    if page != nil { pageRequest = request }
+  }
+
+  func give(_ request: Value, job: Int) {
+    self.job = job
+    file = request["file"]?.string ?? ""
+    draft = nil
+    last = (0, "")
+    (graded, pageRequest) = (request["graded"], nil)
+    process.send(request.json(escapingHTML: false))
+  }
+
+  /// Reads the pipe; returns the grade once it has arrived, and whether the process has ended.
+  func read() -> (grade: Grade?, isGone: Bool) {
+    guard process.receive() else { return (nil, true) }
+    while let line = process.nextLine() {
+      guard let message = try? Value(json: line) else { continue }
+      if let number = message["at"]?.int { last = (number, message["line"]?.string ?? "") }
+      draft = message["draft"] ?? draft
+      graded = message["graded"] ?? graded
+      if let grade = message["grade"].flatMap(Grade.init) {
+        job = nil
+        return (grade, false)
+      }
+    }
+    return (nil, false)
+  }
+
+  func kill() { process.end(isKilled: true) }
+
+  /// Ends the process, and returns a grade that says why its job failed, along with the job that
+  /// another worker needs to write a replay page with only the terminal.
+  func fail(_ limits: Limits) -> (grade: Grade, retry: Value?) {
+    let termination: Subprocess.Termination = process.end(isKilled: false)
+    let reason: String = limits.reason(termination)
+    let grade = failedGrade(reason, advice: limits.retryAdvice(termination))
+    var retry = pageRequest
+    retry?["graded"] = grade.workerTree
+    retry?["failure"] = .string(reason)
+    return (grade, retry)
+  }
+
+  private func failedGrade(_ reason: String, advice: GradeFlag) -> Grade {
+    if var grade = graded.flatMap(Grade.init) {
+      grade.failPage(reason)
+      return grade
+    }
+    var grade = draft.flatMap(Grade.init) ?? Grade(file)
+    grade.leaveUngraded(
+      last.number == 0
+        ? localized("stopped before its first line: \(reason)", "在第一条输入之前中止：\(reason)")
+        : localized(
+          "stopped at line \(last.number) (\(last.line)): \(reason)",
+          "在第 \(last.number) 条输入（\(last.line)）中止：\(reason)"), retry: advice)
+    return grade
+  }
+}

@@ -1,0 +1,81 @@
+import AppSupport
+import Files
+import Platform
+import Submissions
+import Synchronization
+import Tree
+
+/// The disk as courses see it, where a zip is a folder: `course.zip/week-1/lesson.yaml`.
+package enum CourseDisk {
+  private typealias Cached = (path: String, stamp: String, zip: Result<CourseZip, any Error>)
+
+  /// The most recently opened zips, the latest last.
+  private static let cache = Mutex<[Cached]>([])
+
+  private static let credentialStores = StoreIndex(in: [Disk.homeFolder])
+
+  /// The zip file that a path names or leads into.
+  package static func zipPath(of path: String) -> String? {
+    let names: [Substring] = path.split(separator: "/", omittingEmptySubsequences: false)
+    return names.indices.lazy.filter { names[$0].suffix(4).lowercased() == ".zip" }
+      .map { names[...$0].joined(separator: "/") }.first(where: Disk.isRegularFile)
+  }
+
+  /// Throws the reason why a path's zip is refused.
+  package static func validate(_ path: String) throws { _ = try zipPath(of: path).map(open) }
+
+  package static func isFolder(_ path: String) -> Bool {
+    zipPath(of: path) == nil ? Disk.isFolder(path) : list(".", in: path) != nil
+  }
+
+  /// The folder's own files only: neither a path nor a symbolic link leads out of it.
+  static func read(_ path: String, in folder: String) -> String? {
+    guard zipPath(of: folder) == nil else {
+      return entry(path, in: folder).flatMap { $0.zip.files[$0.path] }.map { String(fileBytes: $0) }
+    }
+    guard Disk.isInside(folder, path), let root = Disk.realPath(folder),
+      let real = Disk.realPath(folder + "/" + path)
+    else { return nil }
+    // A lesson that was saved in the home folder has the user's credentials below it.
+    let isCredential: Bool = credentialStores.contains(real) && !credentialStores.contains(root)
+    return isCredential ? nil : Disk.read(real).text
+  }
+
+  static func list(_ path: String, in folder: String) -> [String]? {
+    guard zipPath(of: folder) == nil else {
+      return entry(path, in: folder).flatMap { $0.zip.folders[$0.path] }?.sorted()
+    }
+    return Disk.isInside(folder, path) ? Disk.list(folder + "/" + path) : nil
+  }
+
+  /// A folder's name, which zipping it does not change.
+  package static func name(of folder: String) -> String {
+    let last = String(
+      (Disk.realPath(folder) ?? folder).split(separator: "/").last { $0 != "." } ?? "")
+    guard let (zip, path) = entry(".", in: folder), path.isEmpty else { return last }
+    return zip.name ?? String(last.dropLast(4))
+  }
+
+  private static func entry(_ path: String, in folder: String) -> (zip: CourseZip, path: String)? {
+    guard let file = zipPath(of: folder), let zip = try? open(file) else { return nil }
+    // Below a made-up root, `..` cannot stop at the top.
+    let inner: String = FilePath.absolute("./" + folder.dropFirst(file.count), in: "/zip")
+    let whole: String = FilePath.absolute("./" + path, in: inner)
+    return whole.isWithin(inner) && inner.isWithin("/zip") ? (zip, String(whole.dropFirst(5))) : nil
+  }
+
+  private static func open(_ path: String) throws -> CourseZip {
+    let stamp: String = (try? FileStatus(of: path).stamp) ?? ""
+    if let known = cache.withLock({ $0.last { $0.path == path && $0.stamp == stamp } }) {
+      return try known.zip.get()
+    }
+    let zip = Result<CourseZip, any Error> {
+      let bytes: [UInt8] = try Disk.bytes(path, limit: CourseZip.byteLimit)
+      do throws(CourseZip.Refusal) { return try CourseZip(bytes: bytes) } catch {
+        throw ExitError(path: path, error.text)
+      }
+    }
+    cache.withLock { $0 = $0.filter { $0.path != path }.suffix(31) + [(path, stamp, zip)] }
+    return try zip.get()
+  }
+}

@@ -1,0 +1,115 @@
+import CourseFormat
+import LessonContent
+import Lessons
+import Scoring
+import Tree
+
+/// The course and its lessons, read once.
+package final class LoadedCourse {
+  package let course: Course
+  package let files: LessonFiles
+  package let glossary: Glossary
+  package let isBuiltIn: Bool
+  /// The ID of the lesson whose folder was named instead of a course's.
+  package let namedLesson: String?
+  private var lessons: [String: Lesson] = [:]
+  private var outlines: [String: Course.Outline] = [:]
+  private var banks: [String?: Practice] = [:]
+  /// The IDs of the questions and tasks that `validate` has accepted, by mode.
+  private var validTemplates: [String: Set<String>] = [:]
+
+  package convenience init(_ folder: String?) throws {
+    try self.init(CourseFolder(CourseFiles.folder(folder)))
+  }
+
+  package init(_ location: CourseFolder) throws {
+    files = location.files
+    isBuiltIn = location.isBuiltIn
+    course = try CourseFiles.course(files)
+    namedLesson = course.items.first { $0.folder == location.lesson }?.id
+    glossary = isBuiltIn ? CourseFiles.builtInGlossary : try CourseFiles.glossary(files)
+  }
+
+  /// The same course with its content in another language.
+  package func translated(to tag: String?) throws -> LoadedCourse {
+    guard tag != files.languageTag else { return self }
+    var other: LessonFiles = files
+    other.languageTag = tag
+    return try LoadedCourse(CourseFolder(other, lesson: namedLesson.flatMap(course.find)?.folder))
+  }
+
+  /// The same course with every file of its worlds' folders, as releases before 0.10.0 read it.
+  func unfiltered() throws -> LoadedCourse {
+    var other: LessonFiles = files
+    other.folderFilter = nil
+    return try LoadedCourse(CourseFolder(other, lesson: namedLesson.flatMap(course.find)?.folder))
+  }
+
+  /// The files of some content, relative to the course. A scenario's folder stands for the files generated from it.
+  package func storedPaths(of content: Content) -> [String] {
+    let paths: [String] = content.paths.map { path in
+      let folder: String = FolderWalks.parent(of: path)
+      let isGenerated: Bool =
+        files.scenarios[folder] != nil
+        && ["/lesson.yaml", "/en.md"].contains(where: path.hasSuffix)
+      let names: [Substring] = (isGenerated ? folder : path).split(separator: "/").filter {
+        $0 != "."
+      }
+      return names.joined(separator: "/")
+    }
+    return Set(paths).sorted()
+  }
+
+  /// Questions, tasks and interview, or only what `quiz`, `exam` or `interview` needs.
+  package func practice(for mode: String? = nil) throws -> Practice {
+    if let known = banks[nil] ?? banks[mode] { return known }
+    let practice = try PracticeFiles.practice(files, for: mode)
+    banks[mode] = practice
+    return practice
+  }
+
+  /// Throws if a question or task cannot be decoded. Each takes milliseconds, so it is decoded only once.
+  package func validate(_ template: Template, for mode: String) throws {
+    if validTemplates[mode]?.contains(template.id) == true { return }
+    _ = try PracticeFiles.reading { () throws(LessonProblem) -> Any in
+      mode == "quiz" ? try QuizQuestion(template, seed: 1) : try ExamTask(template, seed: 1)
+    }
+    validTemplates[mode, default: []].insert(template.id)
+  }
+
+  package func outline(of item: CourseItem) -> Course.Outline {
+    if outlines[item.id] == nil { outlines[item.id] = course.outline(of: item) }
+    return outlines[item.id] ?? ([], nil, nil, [], LessonSubjects())
+  }
+
+  package func lesson(_ name: String) throws -> Lesson {
+    if let known = lessons[name] { return known }
+    let lesson = try CourseFiles.lesson(name, course, files)
+    lessons[name] = lesson
+    return lesson
+  }
+
+  /// A lesson from its beginning, or from the first step that was not done in another version of it.
+  package func begin(
+    _ lesson: Lesson, seed: UInt64, _ surroundings: SessionSettings,
+    after earlier: [ScoredItem] = []
+  ) -> Walkthrough {
+    let verdict: ScenarioVerdicts.Verdict? =
+      surroundings.isHeadless
+      ? nil : ScenarioVerdicts(classroom: self).verdict(of: lesson, mayRun: true)
+    var walkthrough = Walkthrough(
+      lesson, course: course, glossary: glossary, seed: seed, surroundings,
+      dryRunVerdict: verdict?.text)
+    if !earlier.isEmpty { walkthrough.goOn(after: earlier) }
+    return walkthrough
+  }
+
+  /// The setup that a recording stores for the start of a lesson.
+  package static func setup(_ lesson: Lesson) -> Value {
+    ["lesson": .string(lesson.id), "version": .string(String(lesson.version))]
+  }
+
+  package static func earlier(in setup: Value) -> [ScoredItem] {
+    (setup["earlier"]?.array ?? []).compactMap(ScoredItem.init)
+  }
+}

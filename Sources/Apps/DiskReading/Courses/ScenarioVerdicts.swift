@@ -1,0 +1,60 @@
+import AppSupport
+import CourseFormat
+import Grades
+import Hashing
+import Judging
+import LessonContent
+import Lessons
+import Messages
+import Replay
+import TranscriptFormat
+import Tree
+
+/// The verdicts of a course's scenarios. A dry run can take seconds, so each is kept in the state
+/// folder, under the digests of the scenario and the program.
+package struct ScenarioVerdicts {
+  package struct Verdict {
+    package let kind: String
+    package let text: Text
+
+    /// The `verdict` of `lessons --json`.
+    package var tree: Value {
+      ["kind": .string(kind), "en": .string(text.english), "zh-Hans": .string(text.chinese)]
+    }
+  }
+
+  private static var folder: String { Disk.stateFolder + "/verdicts" }
+
+  package let classroom: LoadedCourse
+
+  package init(classroom: LoadedCourse) {
+    self.classroom = classroom
+  }
+
+  package var scenarios: [CourseItem] {
+    classroom.course.present.filter { classroom.files.scenarios[$0.folder] != nil }
+  }
+
+  /// Nil for a scenario that cannot be read, or that has had no dry run and may not have one now.
+  package func verdict(of id: String, mayRun: Bool) -> Verdict? {
+    (try? classroom.lesson(id)).flatMap { verdict(of: $0, mayRun: mayRun) }
+  }
+
+  func verdict(of lesson: Lesson, mayRun: Bool) -> Verdict? {
+    guard lesson.isScenario else { return nil }
+    let digest: String = SHA256.hex(of: Engine.build + Content(lesson, in: classroom.files).digest)
+    let path: String = "\(Self.folder)/\(digest.prefix(32)).json"
+    if let tree = Disk.read(path).text.flatMap({ try? Value(json: $0) }),
+      let kind = tree["kind"]?.string
+    {
+      return Verdict(kind: kind, text: Text(tree.text("en"), tree.text("zh-Hans")))
+    }
+    guard mayRun else { return nil }
+    let result: ScenarioVerdict = ScenarioDryRun(lesson).verdict
+    let verdict = Verdict(
+      kind: result.kind, text: Text(result.text.english.inOneLine, result.text.chinese.inOneLine))
+    Disk.makeFolder(Self.folder)
+    try? AtomicFile.write(verdict.tree.json(), to: path)
+    return verdict
+  }
+}

@@ -1,0 +1,37 @@
+import Cluster
+import Platform
+
+/// Where a front end's commands find files. Only `ReadPolicy` reads from it.
+package struct FileSource {
+  package var readsDisk: Bool
+  /// Reads the browser's uploads like `Disk.read`; nil for a path that is not among them.
+  package var uploads: ((String) -> ReadRules.Result?)?
+
+  package init(readsDisk: Bool, uploads: ((String) -> ReadRules.Result?)? = nil) {
+    self.readsDisk = readsDisk
+    self.uploads = uploads
+  }
+
+  /// An upload hides a disk file with the same path, and a folder lists both.
+  func read(_ request: String, in walk: DiskWalk?, _ rules: inout ReadRules) -> ReadRules.Result {
+    let own: ReadRules.Result? = uploads.flatMap { rules.read(request, in: walk, from: $0) }
+    let query = DiskQuery(request: request)
+    if let own, query.map(\.glob.isEmpty) ?? !request.hasSuffix("/") { return own }
+    let disk: ReadRules.Result = readsDisk ? rules.read(request, in: walk) : Self.emptyDisk(request)
+    guard let entries = own?.text else { return disk }
+    // Of two rows for one name, the later one counts.
+    if query != nil { return ((disk.text ?? "") + entries, "") }
+    let lines: [Substring] = (entries + (disk.text ?? "")).split(separator: "\n")
+    return (Set(lines).sorted().map { $0 + "\n" }.joined(), "")
+  }
+
+  /// A disk that has only the folders that every machine has.
+  private static func emptyDisk(_ path: String) -> ReadRules.Result {
+    let name: String = path.split(separator: "/").joined(separator: "/")
+    let folders: [String] = path.hasPrefix("/") ? ["", "home", "mnt", "opt", "srv", "tmp"] : ["."]
+    guard folders.contains(name), DiskQuery(request: path) == nil else {
+      return (nil, SystemError.notFound.text.english)
+    }
+    return path.hasSuffix("/") ? ("", "") : (nil, SystemError.isDirectory.text.english)
+  }
+}

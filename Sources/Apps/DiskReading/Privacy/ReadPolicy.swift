@@ -1,0 +1,149 @@
+import AppSupport
+import Cluster
+import Console
+import Judging
+import LessonContent
+import Lessons
+import Messages
+import Replay
+import Synchronization
+import TranscriptFormat
+import Tree
+
+/// Content that may enter a transcript, with the paths that `transcript` lists for it.
+///
+/// A recording accepts files only in this form, and only this source file can create one.
+package struct Admitted<Content> {
+  package fileprivate(set) var content: Content
+  /// Empty if nothing in it comes from the user's computer. A folder's listing ends in `/`.
+  package let paths: [String]
+
+  fileprivate init(_ content: Content, paths: [String] = []) {
+    (self.content, self.paths) = (content, paths)
+  }
+}
+
+/// The only way from the user's computer into a transcript: for commands, worlds and imported questions.
+package struct ReadPolicy {
+  /// The response to a program's request for a file, a listing or metadata.
+  package struct Response {
+    package let request: String
+    package let text: String?
+    package let problem: String
+  }
+
+  private var rules: ReadRules
+
+  package init(allowing allowed: [String]) { rules = ReadRules(allowing: allowed) }
+
+  // MARK: Commands
+
+  /// Keeps an assignment's course from being read.
+  package mutating func protect(_ course: CourseGuard) { rules.course = course }
+
+  /// - Parameter isConfined: true if the line may read only the start folder and the allowed paths.
+  package mutating func begin(_ line: String, in session: any Session, isConfined: Bool) {
+    rules.isConfined = isConfined
+    rules.begin(line, running: session.console.world.runningCommands)
+  }
+
+  package mutating func read(_ request: String, from source: FileSource, for session: any Session)
+    -> Admitted<Response>
+  {
+    rules.walks.resume(session.console.world.commands(waitingFor: request))
+    let (text, problem): ReadRules.Result = source.read(
+      request, in: session.console.walk(waitingFor: request), &rules)
+    return Admitted(
+      Response(request: request, text: text, problem: problem),
+      paths: RecordedFiles.paths(revealedBy: text, for: request))
+  }
+
+  /// Loads the files that a resumed session has copied but not read yet. It records nothing.
+  package func reload(_ deferred: DeferredFiles, from source: FileSource, isConfined: Bool) {
+    var rules: ReadRules = rules
+    rules.isConfined = isConfined
+    deferred.reload { path in
+      source.uploads?(path)?.text ?? (source.readsDisk ? rules.read(path, in: nil).text : nil)
+    }
+  }
+
+  /// Notes text from the editor, which can name files.
+  package mutating func noteEdited(_ text: String) { rules.walks.noteWritten(text) }
+
+  package mutating func noteSaved(_ path: String, _ bytes: [UInt8]) { rules.noteSaved(path, bytes) }
+
+  /// The notices for a finished line.
+  package mutating func notices(after reads: [LineRecord.Read]) -> [Text] {
+    rules.notices.add(reads)
+    return rules.notices.drain()
+  }
+
+  // MARK: The start of a session
+
+  /// Reads a world, and prints what it leaves out of its folders.
+  ///
+  /// - Parameter isRecorded: true to also name the files that a transcript of this world holds.
+  package static func world(at path: String, isRecorded: Bool) throws -> Admitted<LessonStart> {
+    let source = try WorldSource(path)
+    let read = Mutex<[String: String]>([:])
+    let world: LessonStart = try source.world { location, text in
+      read.withLock { $0[location] = text }
+    }
+    let files: [(key: String, value: String)] = read.withLock { $0.sorted { $0.key < $1.key } }
+    var notices = ReadNotices()
+    notices.add(world.omissions, in: source.files)
+    if isRecorded { for (location, text) in files { notices.addRecorded(location, text) } }
+    for notice in notices.drain() { CLIMessages.message(notice[CLIMessages.language] + "\n") }
+    return Admitted(world, paths: [source.location] + files.map(\.key))
+  }
+
+  /// Reads a file of questions, in the form that a transcript stores.
+  package static func questions(at path: String, _ language: Language) throws -> Admitted<String> {
+    Admitted(Practice.text(of: try Exchange.read(path, language)), paths: [path])
+  }
+}
+
+extension Admitted<ReadPolicy.Response> {
+  /// A request that fails, and so reveals nothing.
+  package init(failing request: String, problem: String) {
+    self.init(ReadPolicy.Response(request: request, text: nil, problem: problem))
+  }
+
+  /// A page of `docs`, which is built from the course and not read from a file.
+  package init(_ request: String, page: DocsRequest, in library: DocsLibrary) {
+    let (text, problem): (String?, String) = library.page(on: page.topic)
+    self.init(ReadPolicy.Response(request: request, text: text, problem: problem))
+  }
+}
+
+extension Admitted<LessonStart> {
+  package init(builtIn setup: WorldSetup) { self.init(LessonStart(setup)) }
+
+  package mutating func use(_ release: Release) { content.setup.use(release) }
+  package mutating func use(seed: UInt64) { content.setup.seed = seed }
+}
+
+extension SessionStart {
+  package mutating func embed(_ world: Admitted<LessonStart>) {
+    embed(world.content.tree, as: "world", from: world.paths)
+  }
+
+  package mutating func embed(questions: Admitted<String>) {
+    embed(.string(questions.content), as: "questions", from: questions.paths)
+  }
+
+  /// The files whose content is in the start record. Records before 0.10.0 name none, so those show their world's paths.
+  var embeddedPaths: [String] {
+    if let paths = setup["files"]?.array { return paths.compactMap(\.string) }
+    guard let world = setup["world"] else { return [] }
+    let files: [Value] = ([world] + world.list("images")).flatMap { $0.list("files") }
+    return files.compactMap { $0["path"]?.string } + (world["urls"]?.object?.names ?? [])
+  }
+
+  private mutating func embed(_ content: Value, as key: String, from paths: [String]) {
+    // The key comes first, as in the records of earlier releases.
+    setup = .object(
+      Fields([(key, content)] + (setup.object ?? Fields()).map { ($0.key, $0.value) }))
+    if !paths.isEmpty { setup["files"] = .array(paths.map(Value.string)) }
+  }
+}

@@ -1,0 +1,321 @@
+import AppSupport
+import Cluster
+import Files
+import Platform
+import Tree
+
+/// Decides what a session's commands may read from the real disk and from uploads.
+///
+/// A replay takes its files from the transcript, so these rules never change a grade.
+package struct ReadRules {
+  package typealias Result = (text: String?, problem: String)
+
+  /// The workstation has its own. Other folders of `/usr` and `/var`, such as `/var/www`, hold projects.
+  private static let systemFolders: [String] =
+    ["/bin", "/boot", "/dev", "/etc", "/lib", "/lib64", "/proc", "/run", "/sbin", "/snap", "/sys"]
+    + ["bin", "etc", "include", "lib", "lib64", "libexec", "sbin", "share"].flatMap {
+      ["/usr/" + $0, "/usr/local/" + $0]
+    }
+    + ["backups", "cache", "crash", "db", "lib", "lock", "log", "mail", "run", "snap", "spool"].map
+  { "/var/" + $0 }
+  private static let projectFiles: [String] = [
+    "compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml", "Dockerfile",
+    "kustomization.yaml", "Chart.yaml",
+  ]
+  private static let searchLimit: Int = 8 << 20
+  private static let missing: Result = (nil, SystemError.notFound.text.english)
+
+  /// True in assignments and exams, which read only the start folder and the allowed paths.
+  var isConfined: Bool = false
+  var course = CourseGuard()
+  var walks = FolderWalks()
+  var notices = ReadNotices()
+
+  private let allowed: [String]
+  private let start: String = Disk.realPath(".") ?? "/"
+  private let home: String = Disk.realPath(Disk.homeFolder) ?? Disk.homeFolder
+  private var rules = WalkRules { Disk.read($0).text }
+  /// The bytes that `grep -r` may still search in this line.
+  private var searchBudget: Int = searchLimit
+  /// Built on first use in each line, since the learner can log in somewhere meanwhile.
+  private var stores: StoreIndex?
+  /// The resolved paths of the files that were read.
+  private var known: Set<String> = []
+  /// What `save` wrote, by resolved path. It came from the model, so it is no secret.
+  private var saved: [String: String] = [:]
+
+  init(allowing allowed: [String]) { self.allowed = allowed }
+
+  mutating func begin(_ line: String, running: [Int]) {
+    (stores, rules, searchBudget) = (nil, WalkRules(read: rules.read), Self.searchLimit)
+    walks.begin(line, running: running)
+  }
+
+  mutating func noteSaved(_ path: String, _ bytes: [UInt8]) {
+    if let real = Disk.realPath(path) { saved[real] = String(fileBytes: bytes) }
+  }
+
+  /// Like `Disk.read`, for a path that is absolute or relative to the start folder.
+  mutating func read(_ request: String, in walk: DiskWalk?) -> Result {
+    if let query = DiskQuery(request: request) { return respond(to: query) }
+    if request.hasSuffix("//") { return modes(in: String(request.dropLast(2))) }
+    let isListing: Bool = request.hasSuffix("/")
+    let path: String = isListing && request != "/" ? String(request.dropLast()) : request
+    guard !path.utf8.contains(0) else { return Self.missing }
+    let real: String
+    do { real = try FileSystem.realPath(path) } catch {
+      return isSimulated(path) ? Self.missing : (nil, error.text.english)
+    }
+    if let text = saved[real], !isListing, Disk.read(real).text == text { return (text, "") }
+    // Even an exam may learn that a path such as `/opt` is a folder, in order to write below it.
+    if let reason = refusal(of: path, real),
+      reason != .confined || isListing || !Disk.isFolder(real)
+    {
+      if reason == .simulated, isListing { walks.noteSimulatedListing(of: path) }
+      return refuse(path, real, reason, in: walk)
+    }
+    guard Disk.isFolder(real) || Disk.isRegularFile(real) else {
+      return (nil, SystemError.notSupported.text.english)
+    }
+    // A link to a folder above it would make a walk endless.
+    let parents: ArraySlice<String> =
+      isListing ? WalkRules.chain(from: ".", to: path).dropLast() : []
+    if parents.contains(where: { Disk.realPath($0)?.isWithin(real) == true }) { return ("", "") }
+    let result: Result = Disk.read(isListing && real != "/" ? real + "/" : real)
+    guard let text = result.text else { return result }
+    if isListing {
+      walks.noteListing(of: path)
+    } else {
+      let kind: Credentials.Kind? = Credentials.kind(of: text, at: [path, real])
+      let isGranted: Bool = allowed.contains(where: real.isWithin)
+      if let kind, !isGranted, isPersonal(kind, real, walk) {
+        return refuse(path, real, .credential, in: walk)
+      }
+      var rules: WalkRules = self.rules
+      defer { self.rules = rules }
+      if let refusal = admit(text, of: kind, at: path, real, isGranted, walk, &rules) {
+        return refusal
+      }
+    }
+    if !real.isWithin(start) { notices.add(.outside, isListing && real != "/" ? real + "/" : real) }
+    return result
+  }
+
+  /// Like `read`, for the browser's uploads. Only a walk leaves any of them out.
+  mutating func read(
+    _ request: String, in walk: DiskWalk?, from uploads: @escaping (String) -> Result?
+  )
+    -> Result?
+  {
+    if let query = DiskQuery(request: request) {
+      let isStatus: Bool = query.glob.isEmpty
+      let folder: String = isStatus ? FolderWalks.parent(of: query.path) : query.path
+      guard let listing = uploads(folder + "/")?.text else { return nil }
+      let names: [String] = listing.split(separator: "\n").map { String($0.prefix { $0 != "/" }) }
+      let rows: String = query.rows(
+        isStatus ? names.filter { $0 == FilePath.split(query.path).name } : names,
+        budget: &searchBudget,
+        node: { FileNode(uploads(folder + "/" + $0)?.text.map { .text($0) } ?? .folder) },
+        text: { uploads(folder + "/" + $0)?.text })
+      noteFound(rows, by: query)
+      return rows.isEmpty ? nil : (rows, "")
+    }
+    guard !request.hasSuffix("/"), let text = uploads(request)?.text else {
+      return uploads(request)
+    }
+    var rules = WalkRules { uploads($0)?.text }
+    let kind: Credentials.Kind? =
+      Credentials.isPersonal(path: request) ? .personal : Credentials.kind(of: text, at: [request])
+    return admit(text, of: kind, at: request, request, false, walk, &rules) ?? (text, "")
+  }
+
+  /// Applies the rules for walks to a file, and returns its refusal or notes that it was read.
+  private mutating func admit(
+    _ text: String, of kind: Credentials.Kind?, at path: String, _ real: String, _ isGranted: Bool,
+    _ request: DiskWalk?, _ rules: inout WalkRules
+  ) -> Result? {
+    let isDeferred: Bool = request?.purpose.defersContents == true
+    let walk: DiskWalk? = request?.purpose.isNamedSecret == true ? nil : request
+    let purpose: DiskWalk.Purpose? = walk?.purpose
+    let isForChart: Bool = purpose?.isForChart == true
+    // `tar cf a.tar *` starts a walk at each name that the glob came across.
+    let given: String? = (walk?.root).flatMap {
+      walks.hasFound($0) && !walks.mentions($0) ? walks.root(of: $0) : $0
+    }
+    if let root = given ?? walks.root(of: path), root != path, !known.contains(real),
+      !walks.isNamed(path, below: root), walk != nil || !walks.isReadByCompose(path)
+    {
+      // A link does not get around an ignore file.
+      let target: String = real.isWithin(start) ? String(real.dropFirst(start.count + 1)) : real
+      let isLinked: Bool = target != path && (root == "." ? target != real : target.isWithin(root))
+      if !isGranted, !isForChart, walk != nil || walks.hasFound(path),
+        let part = rules.ignoredPart(of: path, below: root, isBuild: purpose == .building)
+          ?? (isLinked ? rules.ignoredPart(of: target, below: root, isBuild: false) : nil)
+      {
+        return refuse(part, part, .ignored, in: walk)
+      }
+      let isNamed = { [walks] (folder: String) in
+        purpose == .building ? walks.isCopied(folder, below: root) : folder == root
+      }
+      if !isGranted, purpose == .copying || purpose == .building || walks.hasFound(path),
+        !isForChart, purpose != .reading,
+        let part = rules.gitIgnoredPart(of: path, below: root)
+          ?? (isLinked ? rules.gitIgnoredPart(of: target, below: root) : nil),
+        !isNamed(part), !walks.refers(to: path, in: part, below: root),
+        !rules.isInChosenFolder(path, below: root, isNamed: isNamed)
+      {
+        return refuse(part, part, .ignored, in: walk)
+      }
+      if let kind, !isGranted,
+        !rules.admits(kind, at: path, below: root, for: purpose, isNamed: isNamed)
+      {
+        return refuse(path, real, .unnamed, in: walk)
+      }
+    }
+    if purpose == .reading || purpose == .chartData { notices.add(.recorded, path) }
+    if kind != nil, !isDeferred { notices.add(.secret, path) }
+    if walk == nil { walks.noteRead(text, at: path) }
+    known.insert(real)
+    return nil
+  }
+
+  private mutating func respond(to query: DiskQuery) -> Result {
+    let path: String = query.path
+    guard !path.utf8.contains(0), let real = Disk.realPath(path) else { return Self.missing }
+    let reason: ReadNotices.Reason? = refusal(of: path, real)
+    var budget: Int = searchBudget
+    defer { searchBudget = budget }
+    // The model follows a status that fails with a read, which gives the reason.
+    if query.glob.isEmpty {
+      guard reason == nil || Credentials.versionControlPart(of: path) == path && !isConfined else {
+        return Self.missing
+      }
+      if !real.isWithin(start), !Disk.isFolder(real) { notices.add(.outside, real) }
+      return (query.rows(["-"], budget: &budget, node: { _ in Disk.node(real) }) { _ in nil }, "")
+    }
+    if reason == .simulated { walks.noteSimulatedListing(of: path) }
+    guard reason != .simulated, Disk.isFolder(real) else { return Self.missing }
+    if let reason { return refuse(path, real, reason, in: nil) }
+    let prefix: String = path == "." ? "" : path + "/"
+    let names: [String] = (Disk.list(real) ?? []).filter { !isSimulated(prefix + $0) }
+    let rows: String = query.rows(names, budget: &budget, node: { Disk.node(prefix + $0) }) {
+      name in
+      guard let file = Disk.realPath(prefix + name) else { return nil }
+      guard let reason = refusal(of: prefix + name, file) else { return Disk.read(file).text }
+      return refuse(prefix + name, file, reason, in: nil).text
+    }
+    noteFound(rows, by: query)
+    if !rows.isEmpty, !real.isWithin(start) { notices.add(.outside, real + "/") }
+    return (rows, "")
+  }
+
+  /// A glob such as `*.env` names its files, but `*` only comes across them.
+  private mutating func noteFound(_ rows: String, by query: DiskQuery) {
+    guard !query.glob.isEmpty, !query.glob.contains(where: \.isLetter) else { return }
+    for (name, _) in DiskQuery.entries(in: rows) {
+      walks.noteFound(query.path == "." ? name : query.path + "/" + name)
+    }
+  }
+
+  /// Outside the start folder, only the entries that the command already knows are revealed.
+  private mutating func modes(in folder: String) -> Result {
+    guard let real = Disk.realPath(folder.isEmpty ? "/" : folder) else { return Self.missing }
+    if walks.hasListed(folder) || real.isWithin(start) && refusal(of: folder, real) == nil {
+      return Disk.read(real + "//")
+    }
+    let rows: [Substring] = (Disk.read(real + "//").text ?? "").split(separator: "\n").filter {
+      let path: String = real + "/" + $0.drop { $0 != " " }.dropFirst()
+      return known.contains(path) || walks.mentions(path) && refusal(of: path, path) == nil
+    }
+    return (rows.map { $0 + "\n" }.joined(), "")
+  }
+
+  private mutating func refuse(
+    _ path: String, _ real: String, _ reason: ReadNotices.Reason, in walk: DiskWalk?
+  ) -> Result {
+    let isCopy: Bool = walk?.purpose == .copying || walk?.purpose == .building
+    let problem: String = isCopy && walk?.root != path ? DiskWalk.omitted : FileProblem.denied.text
+    let isAsked: Bool = walks.mentions(path)
+    // Programs probe for system files that the learner never asked about.
+    if reason != .simulated || isAsked && !path.isWithin("/dev") || !path.hasPrefix("/") {
+      notices.add(reason, path, allowing: real, isRepeated: isAsked)
+    }
+    return reason == .simulated ? Self.missing : (nil, problem)
+  }
+
+  // MARK: Rules
+
+  private mutating func refusal(of path: String, _ real: String) -> ReadNotices.Reason? {
+    if course.covers(real) { return .course }
+    let grants: [String] = allowed.filter(real.isWithin)
+    if isSimulated(path) || isSystem(real) {
+      // Allowing `/` or the start folder does not put the real files in place of the simulated ones.
+      let isGranted: Bool = grants.contains { grant in
+        isSystem(grant) || !isSystem(real) && !start.isWithin(grant)
+      }
+      return isGranted ? nil : .simulated
+    }
+    // Allowing a project does not allow its history.
+    if let repository = repository(holding: real) ?? Credentials.versionControlPart(of: path),
+      !grants.contains(where: { $0 == real || $0.isWithin(repository) })
+    {
+      return .versionControl
+    }
+    guard grants.isEmpty else { return nil }
+    if walks.isFoundInSimulatedFolder(path) { return .simulated }
+    let index: StoreIndex = stores ?? StoreIndex(in: [home, start])
+    stores = index
+    if Credentials.isPersonal(path: path) || Credentials.isPersonal(path: real)
+      || index.contains(real)
+    {
+      return .credential
+    }
+    return isConfined && !real.isWithin(start) ? .confined : nil
+  }
+
+  /// The version control folder or bare Git repository that a resolved path is in.
+  private func repository(holding real: String) -> String? {
+    if let part = Credentials.versionControlPart(of: real) { return part }
+    let folder: String? = (real + "/").firstRange(of: ".git/").map {
+      String((real + "/")[..<$0.upperBound].dropLast())
+    }
+    return folder.flatMap { Disk.isRegularFile($0 + "/HEAD") ? $0 : nil }
+  }
+
+  /// True for a secret that is refused even when a command names it.
+  private func isPersonal(_ kind: Credentials.Kind, _ real: String, _ walk: DiskWalk?) -> Bool {
+    if kind == .manifest || kind == .suspect { return false }
+    if kind == .personal { return true }
+    if walk?.purpose.isForChart == true { return false }
+    return !isInProject(real) || rules.isSSHKey(kind, at: real)
+  }
+
+  /// True for a path that the workstation owns, whatever the disk has.
+  private func isSimulated(_ path: String) -> Bool {
+    if path.hasPrefix("/") { return isSystem(path) }
+    // Projects keep Dockerfiles in a `.docker` of their own.
+    return path.isWithin(".kube") || path.isWithin(".ssh")
+      || path.isWithin(".docker") && (start == home || Credentials.isPersonal(path: path))
+  }
+
+  private func isSystem(_ path: String) -> Bool {
+    if ["/usr", "/usr/local", "/var"].contains(path) { return true }
+    guard let folder = Self.systemFolders.first(where: path.isWithin) else { return false }
+    let isExample: Bool =
+      path.hasPrefix("/usr/") && [".yaml", ".yml"].contains(where: path.hasSuffix)
+    let projects: [String] = [start, home, "/dev/shm", "/run/media"].filter {
+      $0 != folder && $0.isWithin(folder) && folder != "/proc" && folder != "/sys"
+    }
+    return !isExample && !projects.contains(where: path.isWithin)
+  }
+
+  /// True in the start folder, and up to one level below a Compose file, Dockerfile or kustomization.
+  private func isInProject(_ real: String) -> Bool {
+    let folder: String = Disk.folder(of: real)
+    return real.isWithin(start)
+      || [folder, Disk.folder(of: folder)].contains { project in
+        !home.isWithin(project)
+          && Self.projectFiles.contains { Disk.isRegularFile(project + "/" + $0) }
+      }
+  }
+}

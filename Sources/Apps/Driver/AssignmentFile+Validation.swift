@@ -1,0 +1,56 @@
+import AppSupport
+import Assignments
+import DiskReading
+import Grades
+import LessonContent
+import Messages
+import PracticeSessions
+
+extension AssignmentFile {
+  /// Parses an assignment and checks everything that could fail when a student starts it.
+  /// If the assignment names a folder, the factory switches to it.
+  ///
+  /// - Parameter path: names the file in errors, and anchors its relative folders.
+  package static func validated(
+    _ text: String, path: String, _ factory: SessionFactory, zone: ClassTimeZone? = nil
+  ) throws
+    -> AssignmentFile
+  {
+    let file = try AssignmentFile(text, path: path, factory, isGrading: false, zone: zone)
+    try file.validate(path: path, factory)
+    return file
+  }
+
+  package func validate(path: String, _ factory: SessionFactory) throws {
+    let flags: [String] = GradeFlag.Code.allCases.filter(\.isAcceptable).map(\.rawValue)
+    for decision in decisions {
+      guard let unknown = decision.accepted.first(where: { !flags.contains($0) }) else { continue }
+      throw ExitError(
+        path: path, line: decision.line,
+        Text(
+          "cannot accept \(unknown); accept takes \(flags.joined(separator: ", "))",
+          "不能接受 \(unknown)；accept 应为以下之一：\(flags.joined(separator: "、"))"))
+    }
+    let classroom: LoadedCourse = try factory.classroom()
+    if case .lesson(let id) = work {
+      _ = try classroom.lesson(id)
+      return
+    }
+    let practice: Practice = try classroom.practice(for: mode)
+    let templates: [Template]
+    do { templates = try candidates(in: practice) } catch {
+      throw ExitError(path: path, error)
+    }
+    for template in templates where !classroom.isBuiltIn {
+      try classroom.validate(template, for: mode)
+    }
+  }
+
+}
+
+extension ExitError {
+  /// - Parameter other: the file that has the ID already.
+  package init(path: String, sameIDAs other: String) {
+    self.init(path: path, Text("\(other) has the same id", "\(other) 使用了相同的 id"), status: 1)
+  }
+}

@@ -1,0 +1,59 @@
+import AppSupport
+import Assignments
+import Messages
+import Platform
+
+/// What an assignment's schedule allows one learner at this moment.
+package struct AssignmentWindow {
+  package let file: AssignmentFile
+  package let own: StudentWindow
+  package let phase: Schedule.Phase
+  /// True on a class server. Elsewhere, a schedule only keeps new attempts from starting.
+  package let isEnforced: Bool
+  /// When solutions are released, in Unix seconds; nil if they are not withheld now.
+  package var release: Int64?
+
+  package init(_ file: AssignmentFile, learner: String?, isEnforced: Bool) {
+    let now: Int64 = SystemClock.unixTime
+    (self.file, self.isEnforced) = (file, isEnforced)
+    own = file.window(for: learner ?? "")
+    phase = own.schedule.phase(at: now)
+    release = file.solutionsRelease(for: learner ?? "").flatMap {
+      isEnforced && now < $0 ? $0 : nil
+    }
+  }
+
+  package var schedule: Schedule { own.schedule }
+  package var title: Text { file.title ?? Text(file.id, file.id) }
+  package var acceptsInput: Bool { !isEnforced || phase == .open }
+  package var closesPractice: Bool { release != nil || isEnforced && phase == .upcoming }
+
+  /// Why no attempt can start now, as a clause; nil if one can.
+  var refusal: Text? {
+    let time: String = (phase == .upcoming ? schedule.opens : schedule.closes)?.text ?? ""
+    return switch phase {
+    case .open: nil
+    case .upcoming: Text("this assignment opens at \(time)", "这份作业将于 \(time) 开放")
+    case .closed: Text("this assignment closed at \(time)", "这份作业已于 \(time) 关闭")
+    }
+  }
+
+  /// The same as a sentence.
+  package var notice: Text? {
+    refusal.map { Text("T\($0.english.dropFirst()).", $0.chinese + "。") }
+  }
+
+  package func checkInput() throws(WebError) {
+    if !acceptsInput, let notice { throw WebError(403, notice.english, notice.chinese) }
+  }
+
+  /// Refuses something that would give away the assignment's work or its solutions.
+  package var closure: WebError {
+    let times: [Deadline] = [schedule.solutions, schedule.closes, schedule.opens].compactMap(\.self)
+    let end: Int64 = release ?? schedule.opens?.unixSeconds ?? 0
+    let time: String = times.first?.format(end) ?? file.zone.text(end)
+    return WebError(
+      403, "This is closed until \(time), because it is part of the assignment \(title.english).",
+      "这些内容属于作业“\(title.chinese)”，\(time) 之前不开放。")
+  }
+}

@@ -1,0 +1,155 @@
+import AppSupport
+import Console
+import DiskReading
+import Lessons
+import Messages
+import Platform
+import Replay
+import Scoring
+import Terminal
+import TranscriptFormat
+
+/// A saved session, replayed on the installed engine and course so that the learner can continue.
+///
+/// The transcript is only ever appended to. An `upgrade` record marks where another engine or other
+/// content took over, and whether the lesson had to restart with its results carried over.
+@MainActor
+package struct Resumption {
+  package typealias Turn = (prompt: String, input: String?, spans: [Span])
+
+  let attempt: ProgressFiles.Attempt
+  package private(set) var session: any Session
+  /// True if the lesson continues in a new cluster, because its inputs no longer replay.
+  private(set) var isRestart: Bool = false
+  /// True if Ctrl-C stopped the replay.
+  let wasInterrupted: Bool
+  /// The last inputs with their output, for a front end that shows what came before.
+  private(set) var recentTurns: [Turn] = []
+  let start: SessionStart
+  let deferredFiles: DeferredFiles
+  /// The opening page, if no input has sealed it into the transcript yet.
+  private let unrecordedScreen: String
+
+  /// Returns nil if the session cannot be continued.
+  package init?(_ attempt: ProgressFiles.Attempt, _ factory: SessionFactory, _ language: Language) {
+    let transcript = attempt.transcript
+    guard let part = transcript.parts.last,
+      let current = try? factory.edition(continuing: part.start, isUntouched: attempt.isUntouched),
+      var start = try? factory.identified(part.start, on: current),
+      var fresh = try? factory.session(start, attempt.path, on: current)
+    else { return nil }
+    // With other follow-ups, an interview's inputs would answer the wrong questions.
+    if start.kind == "interview", !part.start.provenance.content.isEmpty,
+      let edition = try? factory.candidates(for: part.start).first, edition.isExact,
+      let original = try? factory.session(start, attempt.path, on: edition)
+    {
+      (fresh, start.provenance.content) = (original, part.start.provenance.content)
+    }
+    var replay = Replay(
+      transcript, session: fresh,
+      isSameContent: start.provenance.content == part.start.provenance.content)
+    var progress = Progress(profile: .current())
+    let count = part.range.count
+    let isStopped: () -> Bool = {
+      progress.report(Text("Restoring progress: \(count) lines", "正在恢复进度：\(count) 行")[language])
+      return Interrupts.take()
+    }
+    if count > 0 { recentTurns = [("", nil, replay.spans)] }
+    while case let prompt = replay.session.shortPrompt, replay.next(unless: isStopped) != nil {
+      let input: String = transcript.lines[replay.played - 1].record.line
+      recentTurns = recentTurns.suffix(49) + [(prompt, input, replay.spans)]
+      // A reopened exam does not show its earlier results.
+      if replay.session.mode == .exam, replay.session.isOver, !replay.isAtEnd { recentTurns = [] }
+    }
+    wasInterrupted = !replay.isAtEnd
+    progress.finish()
+    session = replay.session
+    deferredFiles = replay.deferredFiles
+    if start.kind == "lesson", wasInterrupted || !session.items.hasSamePoints(as: transcript.items)
+    {
+      start.carried = transcript.items
+      guard let restarted = try? factory.session(start, attempt.path, on: current) else {
+        return nil
+      }
+      (session, isRestart) = (restarted, true)
+    } else if wasInterrupted
+      || start.kind == "interview" && !session.items.hasSamePoints(as: transcript.items)
+    {
+      return nil
+    }
+    self.attempt = attempt
+    self.start = start
+    unrecordedScreen =
+      isRestart ? session.takeText() : count == 0 ? replay.screen : ""
+  }
+
+  /// Opens the attempt's file in the state folder for appending; nil if another window has it.
+  func reopen(in progress: ProgressFiles) -> TranscriptFile? {
+    guard attempt.isSaved || attempt.savedPart != nil else {
+      return copy(to: progress, number: nil)
+    }
+    let saved: (path: String, length: Int) =
+      attempt.savedPart ?? (attempt.path, attempt.transcript.wholeBytes)
+    do {
+      let file: TranscriptFile? = try TranscriptFile.goOn(
+        saved.path, after: saved.length, isNamed: false)
+      file?.write(String(decoding: attempt.wholeText.utf8.dropFirst(saved.length), as: UTF8.self))
+      return file
+    } catch {
+      let file: TranscriptFile = progress.lose(error.text, session.language)
+      file.write(attempt.wholeText)
+      return file
+    }
+  }
+
+  /// Copies the attempt to a new file in the state folder.
+  func copy(to progress: ProgressFiles, number: Int?) -> TranscriptFile {
+    let file: TranscriptFile = progress.newFile(
+      start.progressName, attempt: number, session.language)
+    file.write(attempt.wholeText)
+    return file
+  }
+
+  /// Continues the recording, and returns the session with the learner's position ready to print.
+  ///
+  /// - Parameter record: the file that `--record` names.
+  func open(
+    _ file: TranscriptFile, record: String?, restart: RecordFile.Restart,
+    _ surroundings: SessionSettings
+  ) throws -> (session: any Session, recording: Recording) {
+    var files = [file]
+    if let record, Disk.realPath(record) ?? record != Disk.realPath(file.path) {
+      do { files.append(try RecordFile.resume(record, attempt, restart: restart)) } catch {
+        // Reopening removed the end record.
+        file.write(
+          String(
+            decoding: attempt.text.utf8.dropFirst(attempt.transcript.wholeBytes), as: UTF8.self))
+        throw error
+      }
+    }
+    let recording = Recording(continuing: attempt.transcript, session, files)
+    recording.adopt(deferredFiles)
+    if isRestart || start.provenance != attempt.transcript.parts.last?.start.provenance {
+      recording.upgraded(to: start.provenance, isRestart: isRestart)
+      recording.output(unrecordedScreen)
+    } else if attempt.transcript.pendingScreen.isEmpty {
+      recording.output(unrecordedScreen)
+    }
+    var session = session
+    session.surroundings = surroundings
+    if session.handover != nil || !session.isOver { session.welcomeBack() }
+    return (session, recording)
+  }
+
+  /// What to tell the learner after a restart.
+  var note: Text? {
+    guard isRestart else { return nil }
+    let reason =
+      wasInterrupted
+      ? Text("Stopped restoring.", "已停止恢复。")
+      : Text("This lesson has changed since you started it.", "这一课在你开始之后有更新。")
+    return Text(
+      reason.english + " You keep your points and continue in a fresh cluster.",
+      reason.chinese + "已得的分数会保留，接下来在新的集群中继续。")
+  }
+}

@@ -1,0 +1,69 @@
+import Console
+import DiskReading
+import LessonContent
+import Lessons
+import Messages
+import Scoring
+import Simulation
+
+import struct Cluster.DocsRequest
+
+extension SessionDriver {
+  /// Answers and records a question, and returns the exit code.
+  @discardableResult
+  func ask(_ question: String, typed line: String) -> Int32 {
+    flush()
+    let question: String =
+      zip(1..., offeredTitles).first { "\($0.0)" == question.narrowed }?.1 ?? question
+    var asked: any Session = session
+    if frontEnd.isInteractive {
+      asked.surroundings.columns = SessionSettings.columns(frontEnd.columns, in: session.mode)
+    }
+    let reply: QuestionReply = asked.reply(
+      toQuestion: question, isInteractive: frontEnd.isInteractive
+    ) { search(in: $0).value }
+    if !offeredTitles.contains(question) || !reply.titles.isEmpty { offeredTitles = reply.titles }
+    reply.spans.forEach(frontEnd.show)
+    if !question.isEmpty {
+      recording.question(question, typed: line, reply: reply.spans.map(\.text).joined(), session)
+    }
+    return reply.command.map { runCommand(in: $0) ?? take($0) } ?? reply.exit
+  }
+
+  func docs(_ page: DocsRequest, requestedAs request: String) -> Admitted<ReadPolicy.Response> {
+    guard allowsDocs() else {
+      let refusal = Text(
+        "docs: closed for this assignment; use kubectl explain and --help",
+        "docs：本作业不允许查阅；请使用 kubectl explain 和 --help")
+      return Admitted(failing: request, problem: refusal[session.language])
+    }
+    let library = DocsLibrary(Course.searched(from: session.course), language: session.language)
+    return Admitted(request, page: page, in: library)
+  }
+
+  /// The index for the session's language; nil if it was requested before or cannot be used.
+  package func newSearch() -> Deferred<CourseSearch>? {
+    session.mode == .exam || searches[session.language] != nil ? nil : search(in: session.language)
+  }
+
+  private func search(in language: Language) -> Deferred<CourseSearch> {
+    if let known = searches[language] { return known }
+    let course: Course? = session.course
+    let search = Deferred<CourseSearch> {
+      CourseSearch(Course.searched(from: course), language: language)
+    }
+    searches[language] = search
+    return search
+  }
+}
+
+extension Course {
+  /// The session's course, and the built-in one unless that course has examples of its own.
+  fileprivate static func searched(from course: Course?) -> [Course] {
+    let courses: [Course] = [course ?? (try? Course(CourseFiles.find(nil)))].compactMap(\.self)
+    guard courses.first?.hasExamples != true, let path = CourseFolder.builtInPath,
+      let builtIn = try? Course(CourseFiles.find(path))
+    else { return courses }
+    return courses + [builtIn]
+  }
+}

@@ -1,0 +1,86 @@
+import AppSupport
+import Console
+import LessonContent
+import Lessons
+
+/// The lessons, the learner's progress and an exam's result, which a terminal gets as summaries.
+extension SessionDriver {
+  private var screen: Screen? { frontEnd.screen(session.language) }
+
+  private func asksForAll(_ words: [String]) -> Bool {
+    words == ["--all"] || screen != nil && [["all"], ["全部"]].contains(words)
+  }
+
+  /// Lists the lessons with the saved progress; false if the line is for another handler.
+  func showLessons(_ words: [String]) -> Bool {
+    guard words.isEmpty || asksForAll(words), frontEnd.isInteractive,
+      session.mode == .lesson || screen != nil && !session.isElsewhere,
+      let report = try? progressReport?(session.language, nil)
+    else { return false }
+    if let screen, words.isEmpty, session.promptConsole.shellPrompt == nil {
+      LessonsScreen(report: report, session: session).spans(on: screen).forEach(frontEnd.show)
+      return true
+    }
+    let list: String? =
+      session.mode == .lesson
+      ? session.lessonList(report.overview.progress) : report.lessonList(columns: frontEnd.columns)
+    if let list { frontEnd.show(Span(.text, list)) }
+    return list != nil
+  }
+
+  /// Runs `progress` or `track`, and returns its exit code; nil if the line is for the session.
+  func showProgress(_ line: String, _ words: [String]) -> Int32? {
+    let isFull: Bool = asksForAll(words)
+    let names: [String] = isFull ? [] : words.filter { $0 != "--track" }
+    guard isFull || session.answer(in: line) == nil, names.count < 2, let progressReport else {
+      return nil
+    }
+    let summary: Screen? = isFull ? nil : screen
+    let hasScore: Bool =
+      (isFull || ControlWord.find(line) != nil) && [.lesson, .quiz].contains(session.mode)
+    let lesson: Lesson? =
+      hasScore && summary != nil && !session.isStudying ? session.lessonPosition?.lesson : nil
+    // The session's own score is recorded.
+    if hasScore, lesson == nil { take(isFull ? "progress" : line) }
+    do {
+      var report: ProgressReport = try progressReport(session.language, names.first)
+      if frontEnd.isStateless { report.options = [] }
+      if !names.isEmpty { follow(report) }
+      if let summary, let lesson {
+        ProgressScreen(report, on: summary, lesson: lesson, steps: session.outline).spans
+          .forEach(frontEnd.show)
+      } else if var summary {
+        if hasScore { summary.height -= 1 }
+        ProgressScreen(report, on: summary, isAtPrompt: true).spans.forEach(frontEnd.show)
+      } else {
+        say(.none)
+        frontEnd.show(Span(.text, report.text(columns: frontEnd.columns)))
+      }
+      return 0
+    } catch {
+      say((error as? ExitError)?.text ?? .none, .error)
+      return 1
+    }
+  }
+
+  /// Holds an exam's report back for `showExamResult`, and returns the other spans.
+  func holdingExamResult(in spans: [Span]) -> [Span] {
+    guard let result = ExamScreen(session, spans, options: courseOptions), screen != nil else {
+      return spans
+    }
+    examResult = result
+    // The blank line before the report goes with it.
+    return spans.indices.filter { !result.range.contains($0) && $0 != result.range.lowerBound - 1 }
+      .map { spans[$0] }
+  }
+
+  /// Call this after the input is recorded. An exam that was not saved shows its details now.
+  func showExamResult() {
+    guard let result = examResult.take(), var screen else { return }
+    let exams: [ExamResult] = (try? progressReport?(session.language, nil))?.exams ?? []
+    let index: Int? = exams.firstIndex { recording.paths.contains($0.path) }
+    // `start` adds the assignment's result and the path of its transcript.
+    if isAssignment { screen.height -= 5 }
+    result.summary(number: index.map { $0 + 1 }, on: screen).forEach(frontEnd.show)
+  }
+}

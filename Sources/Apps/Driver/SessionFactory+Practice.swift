@@ -1,0 +1,68 @@
+import AppSupport
+import CourseFormat
+import DiskReading
+import LessonContent
+import Lessons
+import PracticeSessions
+import Scoring
+import TranscriptFormat
+import Tree
+
+/// Quizzes, interviews and exams, from what a recording says of their beginning.
+extension SessionFactory {
+  /// The setup that a recording stores: the chosen questions or tasks, so that equal setups start equal sessions.
+  package static func setup(
+    chosen: [String], isPaced: Bool, minutes: Int? = nil, curriculum: Curriculum? = nil
+  ) -> Value {
+    var setup: Value = ["chosen": .array(chosen.map(Value.string)), "paced": .bool(isPaced)]
+    Rules.current.mark(setup: &setup)
+    if let curriculum { setup["curriculum"] = .string(curriculum.id) }
+    if let minutes { setup["minutes"] = .int(Int64(minutes)) }
+    return setup
+  }
+
+  func practice(_ start: SessionStart, on edition: Edition) throws -> any Session {
+    let chosen = start.chosen
+    var stage = PracticeContext(start.surroundings, isPaced: start.setup["paced"]?.bool ?? true)
+    stage.rules = start.rules
+    guard let practice = edition.practice else {
+      let text = start.setup["questions"]?.string ?? ""
+      return try PracticeFiles.reading { () throws(LessonProblem) in
+        try Quiz(Practice(imported: text), asking: chosen, seed: start.seed, on: stage)
+      }
+    }
+    let classroom = try classroom()
+    let passMark: PassMark? = start.setup["pass"]?.int.map { PassMark(percent: Int(clamping: $0)) }
+    return try PracticeFiles.reading { () throws(LessonProblem) -> any Session in
+      switch start.kind {
+      case "quiz":
+        var quiz = try Quiz(practice, asking: chosen, seed: start.seed, on: stage)
+        (quiz.course, quiz.passMark) = (classroom.course, passMark)
+        return quiz
+      case "exam":
+        var exam = try Exam(
+          practice, setting: chosen, seed: start.seed,
+          minutes: start.minutes ?? 120, course: classroom.course,
+          curriculum: practice.curriculum(among: [start.setup["curriculum"]?.string ?? ""]),
+          isOpenBook: start.setup["docs"] == true,
+          repeated: start.setup["repeated"]?.array?.compactMap(\.string), on: stage)
+        if let passMark { exam.passMark = passMark }
+        return exam
+      default:
+        let omitted: [String] = (start.setup["omitted"]?.array ?? []).compactMap(\.string)
+        let questions = try practice.interviewQuestions().filter { chosen.contains($0.id) }
+          .map { $0.omitting(omitted) }
+        // In the order in which they were chosen.
+        let ordered = chosen.compactMap { id in questions.first { $0.id == id } }
+        guard !ordered.isEmpty else {
+          throw LessonProblem(
+            classroom.files.root, nil, localized("no interview questions found", "没有找到面试题"))
+        }
+        let claims = edition.revision == nil ? try Claims(classroom.files) : nil
+        return Interview(
+          ordered, claims, course: classroom.course, marking: Interview.Marking(setup: start.setup),
+          seed: start.seed, on: stage)
+      }
+    }
+  }
+}

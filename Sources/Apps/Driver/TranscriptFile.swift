@@ -1,0 +1,159 @@
+import AppSupport
+import Messages
+import Platform
+
+/// A file that a recording is written to: what was answered is on the disk, even when the plug is pulled.
+package final class TranscriptFile {
+  let path: String
+  /// False for the learner's progress in the state folder.
+  let isNamed: Bool
+  /// Why the file lacks part of the recording; nil while it is complete.
+  var problem: Text? { writeProblem ?? syncProblem }
+  /// Nil if the file could not be opened.
+  private let file: FileDescriptor?
+  /// Text not yet written because the disk was full.
+  private var waiting = ""
+  private var writeProblem: Text?
+  private var syncProblem: Text?
+  /// While suspended, the file's size without and with its provisional ending.
+  private var suspended: (size: Int, total: Int)?
+
+  private init(_ path: String, _ file: FileDescriptor?, isNamed: Bool) {
+    self.path = path
+    self.file = file
+    self.isNamed = isNamed
+  }
+
+  /// A stand-in for a progress file that cannot be opened. It keeps the recording in memory.
+  static func unavailable(_ path: String, _ reason: Text) -> TranscriptFile {
+    let file = TranscriptFile(path, nil, isNamed: false)
+    file.writeProblem = reason
+    return file
+  }
+
+  /// The file that somebody has named for a session that begins; one that holds something already is never written over.
+  static func named(_ path: String) throws -> TranscriptFile {
+    let file = try Disk.at(path) {
+      try FileDescriptor.open(path, [.writeOnly, .create, .append], mode: 0o644)
+    }
+    let status = try Disk.at(path, file.status)
+    // A device or a pipe holds nothing that could be lost.
+    guard status.size == 0 || !status.isRegular, file.lock() else { throw inUse(path) }
+    Disk.syncFolder(of: path)
+    return TranscriptFile(path, file, isNamed: true)
+  }
+
+  static func inUse(_ path: String) -> ExitError {
+    ExitError(
+      path: path,
+      Text(
+        "another window is recording to this file; continue there, or quit it first",
+        "另一个窗口正在记录到此文件；请在该窗口继续，或先退出该窗口"))
+  }
+
+  /// A new file of the learner's progress; nil where the name is taken.
+  static func new(_ path: String) throws(SystemError) -> TranscriptFile? {
+    do {
+      let file = try FileDescriptor.open(
+        path, [.writeOnly, .create, .exclusive, .append], mode: 0o600)
+      _ = file.lock()
+      Disk.syncFolder(of: path)
+      return TranscriptFile(path, file, isNamed: false)
+    } catch {
+      if error == .fileExists { return nil }
+      throw error
+    }
+  }
+
+  /// Goes on with a file whose first `length` bytes are a session's whole lines; what was cut off behind them goes.
+  /// Nil where another session writes it.
+  static func goOn(_ path: String, after length: Int, isNamed: Bool = true) throws(SystemError)
+    -> TranscriptFile?
+  {
+    let file: FileDescriptor = try FileDescriptor.open(path, [.readWrite, .append])
+    guard file.lock() else { return nil }
+    let size: Int = try file.status().size
+    if size > length { try file.truncate(to: length) }
+    let found = TranscriptFile(path, file, isNamed: isNamed)
+    // Only its last newline can have been lost.
+    if size < length { found.write("\n") }
+    return found
+  }
+
+  /// Adds lines. Where the disk is full they wait for the next ones, so that a recording has no gap when there is room again.
+  func write(_ text: String) {
+    guard !text.isEmpty else { return }
+    waiting += text
+    guard let file else { return }
+    let (before, isFirst) = (try? file.status().size, writeProblem == nil)
+    do {
+      try file.write(waiting)
+      (waiting, writeProblem) = ("", nil)
+      if !isFirst {
+        CLIMessages.warn(path: path, Text("the transcript is up to date again", "记录已补写完整"))
+      }
+    } catch {
+      // Half a line would end the recording for whoever reads it.
+      if let before { try? file.truncate(to: before) }
+      let reason: Text = error.text
+      writeProblem = reason
+      guard isFirst else { return }
+      CLIMessages.warn(
+        path: path,
+        Text(
+          "cannot be written (\(reason.english)); your work stays in memory until writing succeeds or the session ends",
+          "无法写入（\(reason.chinese)）；内容暂存在内存中，直到写入成功或会话结束"))
+    }
+  }
+
+  /// Writes the whole recording to a new temporary folder, and returns its path.
+  func rescue() -> String? {
+    guard syncProblem == nil, let written = file == nil ? "" : (try? Disk.transcript(at: path)),
+      let folder = try? FileSystem.makeTemporaryDirectory()
+    else { return nil }
+    let copy: String = folder + "/transcript.cast"
+    if Disk.put(copy, Array((written + waiting).utf8)) == nil { return copy }
+    FileSystem.removeTree(folder)
+    return nil
+  }
+
+  func remove() { if file != nil { FileSystem.removeFile(path) } }
+
+  /// Unlocks the file, so that another session may continue it.
+  func release() { file?.unlock() }
+
+  /// Appends an ending that `reclaim` removes again, and unlocks the file.
+  func suspend(ending: String) {
+    guard suspended == nil, let file, let size = try? file.status().size else { return }
+    do { try file.write(ending) } catch { try? file.truncate(to: size) }
+    suspended = (size, (try? file.status().size) ?? size)
+    file.unlock()
+  }
+
+  var isUnchanged: Bool {
+    guard let suspended else { return true }
+    guard let status = try? FileStatus(of: path) else { return false }
+    return status.size == suspended.total && status.identity == (try? file?.status())?.identity
+  }
+
+  func reclaim() -> Bool {
+    guard let file, let size = suspended?.size else { return true }
+    guard file.lock() else { return false }
+    guard isUnchanged, (try? file.truncate(to: size)) != nil else {
+      file.unlock()
+      return false
+    }
+    suspended = nil
+    return true
+  }
+
+  /// Waits until what was written is on the disk.
+  func sync() {
+    do { try file?.syncData() } catch {
+      // A network file system may report a full disk only now. Devices and pipes cannot be synced.
+      if Disk.isRegularFile(path), ![.invalidArgument, .notSupported].contains(error) {
+        syncProblem = error.text
+      }
+    }
+  }
+}

@@ -1,0 +1,30 @@
+import AppSupport
+import Submissions
+import TranscriptFormat
+
+/// Transcripts that somebody names.
+package enum TranscriptFiles {
+  package static func read(_ path: String) throws -> Transcript {
+    try parse(text(path), path: path)
+  }
+
+  package static func text(_ path: String) throws -> String {
+    let bytes = try Disk.bytes(path, limit: 256 << 20)
+    // PowerShell saves as UTF-16. Anything else is UTF-8, even if it is cut off within a character.
+    return (bytes.prefix(4).contains(0) ? TextDecoding.decode(bytes) : nil)
+      ?? String(decoding: bytes, as: UTF8.self)
+  }
+
+  package static func parse(_ text: String, path: String) throws -> Transcript {
+    do throws(TranscriptError) { return try Transcript(parsing: text) } catch {
+      throw ExitError(path: path, error.message)
+    }
+  }
+
+  /// The beginning of its session; refused where not all of it can be played again.
+  package static func replayable(_ transcript: Transcript, _ path: String) throws -> SessionStart {
+    do throws(TranscriptError) { return try transcript.replayable() } catch {
+      throw ExitError(path: path, error.message)
+    }
+  }
+}

@@ -1,0 +1,19 @@
+import Answers
+import Tree
+
+/// The learner's reply to the question whether to keep waiting for a loop.
+package enum WaitReply: Equatable {
+  case keepWaiting
+  /// A reply that is neither yes nor no is the next line.
+  case stop(then: String? = nil)
+
+  package init(_ line: String) {
+    let isYes: Bool? =
+      switch line.trimmed.lowercased() {
+      case "wait", "keep waiting", "continue", "等待", "继续", "继续等待": true
+      case "", "stop", "停止": false
+      default: AnswerReader.confirmation(line)
+      }
+    self = isYes == true ? .keepWaiting : .stop(then: isYes == nil ? line : nil)
+  }
+}

@@ -1,0 +1,61 @@
+import AppSupport
+import HTTPServer
+import Platform
+import Synchronization
+import Tree
+
+/// Renders pictures in order on a thread of its own, so that no input waits for one.
+package final class ViewWorker: Sendable {
+  private typealias Job = @Sendable () -> Void
+
+  package static let shared = ViewWorker()
+  private static let limit: Int = 32
+
+  /// The jobs that wait; nil while there is no thread.
+  private let jobs = Mutex<[Job]?>(nil)
+
+  /// - Parameter yields: true to let the inputs of other students go first.
+  /// - Parameter notify: tells the server that the response is ready.
+  package func answer(
+    _ request: WebRequest, from frames: FrameHistory, yields: Bool,
+    notify: @escaping @Sendable () -> Void
+  ) throws(WebError) {
+    let isAdded: Bool = add(yields) {
+      if let value = frames.value(at: request.strings("path")) {
+        request.respond(.json(value.json(escapingHTML: true), status: 200))
+      } else {
+        request.respond(WebError.notFound.response(in: request.language))
+      }
+      notify()
+    }
+    guard isAdded else { throw .busy }
+  }
+
+  /// Returns false if too many jobs wait.
+  private func add(_ yields: Bool, _ job: @escaping Job) -> Bool {
+    let waiting: Int? = jobs.withLock { jobs in
+      let count: Int? = jobs?.count
+      if count != Self.limit { jobs = (jobs ?? []) + [job] }
+      return count
+    }
+    guard waiting == nil else { return waiting != Self.limit }
+    do {
+      try DetachedThread.start(blockingSignals: true) {
+        if yields { DetachedThread.lowerPriority() }
+        self.work()
+      }
+    } catch { work() }
+    return true
+  }
+
+  private func work() {
+    while let job = takeJob() { job() }
+  }
+
+  private func takeJob() -> Job? {
+    jobs.withLock { jobs in
+      if jobs?.isEmpty == true { jobs = nil }
+      return jobs?.removeFirst()
+    }
+  }
+}

@@ -1,0 +1,50 @@
+import AppSupport
+import Tree
+
+/// What the learner entered at the page's prompt. The page sends it until it is acknowledged.
+struct WebInput {
+  enum Kind: String {
+    case text
+    /// Ctrl-C and Ctrl-D at an empty prompt.
+    case interrupt, end
+  }
+
+  private static let (byteLimit, lineLimit): (Int, Int) = (256 << 10, 2_000)
+
+  /// Chosen by the page, and the same in every retry.
+  let id: String
+  let kind: Kind
+  let lines: [String]
+  /// The `WebSession.position` that the learner saw.
+  let position: String
+  /// The text of an editor that this input opened, or the reply to its question.
+  let edit: (editor: String, text: String)?
+
+  /// An input of the server's own.
+  init(id: String, line: String, position: String) {
+    (self.id, kind, lines, self.position, edit) = (id, .text, [line], position, nil)
+  }
+
+  init(_ request: WebRequest) throws(WebError) {
+    id = try request.string("id")
+    guard (1...40).contains(id.utf8.count), id.allSatisfy(\.isHexDigit) else {
+      throw .invalid("id must have 1 to 40 hexadecimal digits")
+    }
+    guard let kind = Kind(rawValue: request.fields["kind"]?.string ?? "text") else {
+      throw .invalid("kind must be text, interrupt or end")
+    }
+    self.kind = kind
+    position = try request.string("position")
+    let text: String = try request.string("text")
+    lines = text.utf8.split(separator: 10, omittingEmptySubsequences: false).map {
+      String(decoding: $0.dropLast($0.last == 13 ? 1 : 0), as: UTF8.self)
+    }
+    guard text.utf8.count <= Self.byteLimit, lines.count <= Self.lineLimit else {
+      throw WebError(
+        413,
+        "An input can have \(Self.byteLimit >> 10) KiB and \(Self.lineLimit) lines. Upload longer text under Files.",
+        "一次输入最多 \(Self.byteLimit >> 10) KiB、\(Self.lineLimit) 行。更长的内容请在“文件”中上传。")
+    }
+    edit = request.fields["editor"]?.string.map { ($0, request.fields["edited"]?.string ?? "") }
+  }
+}

@@ -1,0 +1,68 @@
+import Narration
+import Pictures
+import Snapshots
+import Tree
+
+/// The scenes at a transcript's visible changes. A change without one still has its sentence.
+struct PageChangeScenes {
+  /// The most scenes for one input.
+  static let inputLimit: Int = 30
+  /// The most scenes for a page, which bounds the time that they take. In a large world a scene
+  /// counts once for every 50 things in it.
+  static let pageLimit: Int = 300
+
+  private var pool = ValuePool()
+  /// Triples of a frame's number, a change's index in the frame, and its scenes' index in the pool.
+  private var entries: [Int] = []
+  private var cost: Int = 0
+  /// The previous frame's.
+  private var lastScenes: Scenes?
+  /// The number of scenes for which the snapshot was moved, which is the slow way to get one.
+  private(set) var replayCount: Int = 0
+
+  var isEmpty: Bool { entries.isEmpty }
+  var bytes: Int { pool.bytes + entries.count * 6 }
+  var tree: Value { ["pool": .array(pool.entries), "entries": Value(numbers: entries)] }
+
+  /// - Parameter present: the frame's own scenes.
+  mutating func add(
+    _ changes: FrameChanges, of frame: ViewFrame, number: Int, present: Scenes,
+    _ cache: inout SceneCache
+  ) {
+    defer { lastScenes = present }
+    guard !changes.steps.isEmpty else { return }
+    let (end, isAboutDocker): (Snapshot, Bool) = (frame.snapshot, frame.isAboutDocker)
+    let hasPacket: Bool = frame.scene == .packet
+    let needsReplay: Bool =
+      hasPacket || frame.sendsRequest
+      || lastScenes.map { present.keepsMachines(of: $0, through: changes.new) } != true
+    let size: Int = max(1, present.thingCount / 50)
+    var previous: Snapshot?
+    var (scenes, count): (Int?, Int) = (nil, 0)
+    for (index, change) in changes.steps.map(\.change).enumerated() {
+      // Changes of one event have the same scenes.
+      if scenes == nil || change.place != changes.steps[index - 1].change.place {
+        guard count < Self.inputLimit, cost + size <= Self.pageLimit else { return }
+        count += 1
+        cost += size
+        var tree: Value
+        if !needsReplay,
+          let found = end.scenes(at: change, like: present, isAboutDocker: isAboutDocker)
+        {
+          tree = ViewFrame.tree(of: found, at: change)
+          frame.addPicture(to: &tree, in: end, at: change, isReverted: true)
+        } else {
+          let snapshot: Snapshot = end.moved(to: change, after: previous)
+          previous = snapshot
+          replayCount += 1
+          tree = ViewFrame.tree(
+            of: snapshot.scenes(since: nil, isAboutDocker: isAboutDocker), at: change)
+          frame.addPicture(to: &tree, in: snapshot, at: change)
+          if hasPacket { tree["packet"] = snapshot.packetScene(&cache) }
+        }
+        scenes = pool.add(tree)
+      }
+      if let scenes { entries += [number, index, scenes] }
+    }
+  }
+}

@@ -1,0 +1,201 @@
+import Cluster
+import Console
+import CourseFormat
+import Inspection
+import LessonContent
+import Lessons
+import Messages
+import Narration
+import Pictures
+import Scoring
+import Simulation
+import Snapshots
+import Timeline
+import Tree
+
+/// The state of a session after one input line, or at its opening, as the web view shows it.
+///
+/// A frame keeps copies of the session and does its work on demand, so making one is cheap.
+package struct ViewFrame: Sendable {
+  /// More than any scene draws one by one.
+  private static let createdLimit: Int = 2_000
+
+  /// 0 for the opening.
+  package let number: Int
+  package let input: String
+  let session: any Session
+  /// The session of the previous frame.
+  private let earlier: (any Session)?
+  private let choice: ViewChoice
+  /// Finding the requests of a task's goals runs their commands, so that is done once.
+  private let deferredFocus: Deferred<Focus>
+
+  package init(_ session: any Session, input: String, previous: ViewFrame?) {
+    number = previous.map { $0.number + 1 } ?? 0
+    self.input = input
+    self.session = session
+    earlier = previous?.session
+    let choice = ViewChoice(
+      session, line: input.trimmed, after: previous.map { ($0.session, $0.choice) })
+    self.choice = choice
+    deferredFocus = Deferred { choice.focus(in: session) }
+  }
+
+  /// The snapshot whose world is shown.
+  package var snapshot: Snapshot { session.console.snapshot }
+  /// The snapshot of the previous frame.
+  package var previousSnapshot: Snapshot? { earlier?.console.snapshot }
+  package var language: Language { session.surroundings.language }
+
+  /// The scene to show: never `docker`, which is a variant of `cluster`.
+  package var scene: SceneKind {
+    if choice.isFocused { return .focus }
+    if session.builtConsole?.debugger.traceWalk != nil { return .packet }
+    let kind: SceneKind = choice.overview ?? snapshot.suitableScene
+    return kind == .docker ? .cluster : kind
+  }
+
+  /// The frame's entry in the timeline.
+  package var summary: Value {
+    [
+      "n": .int(Int64(number)), "input": .string(input), "step": step,
+      "scene": .string(scene.rawValue),
+    ]
+  }
+
+  /// The whole frame; `Data/js/types/frame.d.ts` describes it.
+  package var tree: Value {
+    var cache = SceneCache()
+    return tree(with: changes, scenes, &cache)
+  }
+
+  var scenes: Scenes {
+    snapshot.scenes(since: visibleStart?.console.snapshot, isAboutDocker: isAboutDocker)
+  }
+
+  func tree(with changes: FrameChanges?, _ scenes: Scenes, _ cache: inout SceneCache) -> Value {
+    let snapshot = snapshot
+    var tree = summary
+    tree["prompt"] = .string(session.prompt)
+    tree["command"] = .string(command)
+    tree["language"] = .string(language.rawValue)
+    tree["event"] = .int(Int64(snapshot.eventCount))
+    tree["time"] = .string(snapshot.clock(snapshot.world.now))
+    tree["cluster"] = scenes.cluster.tree
+    tree["objects"] = scenes.objects.tree
+    tree["requests"] = .array(scenes.requests)
+    let focus: Focus = focus
+    let sent: [RequestTally] = focus.addsTraffic ? focus.traffic ?? [] : focus.stage.goalRequests
+    let ping: SentRequest? = sent.map(\.request).last { $0.program == "ping" }
+    tree["packet"] = snapshot.packetScene(&cache, ping: scene == .packet ? ping : nil)
+    addPicture(to: &tree, in: snapshot, at: snapshot.steppedChange)
+    let illustrator = Illustrator(snapshot, Focus())
+    let created: [VisibleChange.Subject] =
+      visibleStart.map { snapshot.creations(since: $0.console.snapshot) } ?? []
+    tree["created"] = .array(
+      created.suffix(Self.createdLimit).map { .string(illustrator.id(of: $0)) })
+    tree["choosesView"] = choice.isAsked ? true : nil
+    tree["isFramed"] = .bool(focus.framing?.subjects.isEmpty == false || focus.addsTraffic)
+    tree["isNewWorld"] = earlier != nil && previousSnapshotOfWorld == nil ? true : nil
+    let lacksSubject: Bool =
+      session.quizQuestion.map { $0.world == nil || !illustrator.hasWorkloads }
+      ?? session.lacksSubject
+    tree["isBlank"] = lacksSubject && !choice.hasRunCommand ? true : nil
+    tree["pause"] = session.shownWalkPause.map { .string($0.id) }
+    changes?.add(to: &tree, language)
+    return tree
+  }
+
+  /// The picture that a step through time or along a trace prints.
+  package var printedPicture: String? {
+    guard session.pendingWorld == nil else { return nil }
+    return session.console.debugger.traceWalk.map { session.console.page(of: $0).plain }
+      ?? snapshot.steppedChange.map { snapshot.picture(at: $0).plain }
+  }
+
+  private var focus: Focus { deferredFocus.value }
+
+  /// True if its picture sends a request in a copy of the world.
+  var sendsRequest: Bool {
+    ((focus.framing?.subjects ?? []) + (focus.stage.subjects ?? [])).contains(where: \.sendsRequest)
+  }
+
+  /// Sets `picture` and `links`.
+  ///
+  /// - Parameter isReverted: takes the objects at the change from the history of the snapshot's store.
+  func addPicture(
+    to tree: inout Value, in snapshot: Snapshot, at change: VisibleChange?, isReverted: Bool = false
+  ) {
+    let illustrator = Illustrator(snapshot, focus.at(change), revertedTo: isReverted ? change : nil)
+    illustrator.graph.write(to: &tree)
+  }
+
+  var changes: FrameChanges {
+    FrameChanges(session, snapshot, since: visibleStart.map { ($0, $0.console.snapshot) })
+  }
+
+  /// The session before what the learner saw happen in this frame.
+  private var visibleStart: (any Session)? {
+    guard earlier?.itemIndex != session.itemIndex else { return earlier }
+    return session.beforeAutostart ?? (hasHiddenSetup ? nil : earlier)
+  }
+
+  static func tree(of scenes: Scenes, at change: VisibleChange) -> Value {
+    [
+      "cluster": scenes.cluster.tree, "objects": scenes.objects.tree,
+      // A fault is not an event, so the last event has nothing to do with it.
+      "requests": .array(change.event == nil ? [] : scenes.requests),
+    ]
+  }
+
+  /// Like `details(of:)`, just after one of the frame's `changes` and since the one before it.
+  package func details(of id: String, atChange index: Int) -> Value? {
+    let steps = changes.steps
+    guard steps.indices.contains(index) else { return nil }
+    let change: VisibleChange = steps[index].change
+    let before: Snapshot? =
+      steps.last { $0.change.place < change.place }.map { snapshot.moved(to: $0.change) }
+    var cache = DetailsCache()
+    return snapshot.moved(to: change).details(of: id, since: before ?? previousSnapshot, &cache)?
+      .tree
+  }
+
+  var isAboutDocker: Bool { (choice.overview ?? snapshot.suitableScene) == .docker }
+
+  /// The YAML, the changes since the previous frame and the `why` of a thing; nil for an unknown id.
+  package func details(of id: String) -> Value? {
+    var cache = DetailsCache()
+    return snapshot.details(of: id, since: previousSnapshot, &cache)?.tree
+  }
+
+  private var step: Value {
+    guard let lesson = session.lessonPosition?.lesson else { return .null }
+    let index = session.itemIndex
+    let id = lesson.steps[index].id
+    return [
+      "id": .string(id), "title": .string(lesson.text(in: language).step(id)?.title ?? id),
+      "number": .int(Int64(index + 1)), "count": .int(Int64(lesson.steps.count)),
+    ]
+  }
+
+  /// The command whose effects the frame shows, whoever typed it. Hidden setup is never named.
+  private var command: String {
+    guard let previousSnapshot = visibleStart?.console.snapshot else { return "" }
+    let isWalk = session.lessonPosition?.step.kind == .walk
+    return snapshot.lastCommand(since: previousSnapshot, mayBeOlder: isWalk) ?? ""
+  }
+
+  /// The snapshot of the previous frame, unless the input began a step or a question with its own world.
+  var previousSnapshotOfWorld: Snapshot? {
+    guard let earlier, earlier.itemIndex != session.itemIndex else { return previousSnapshot }
+    let step = session.lessonPosition?.lesson.steps[session.itemIndex]
+    return step == nil || step?.world != nil ? nil : previousSnapshot
+  }
+
+  /// True when the input began a step or a question that prepares its world out of sight.
+  private var hasHiddenSetup: Bool {
+    guard let earlier, earlier.itemIndex != session.itemIndex else { return false }
+    guard let step = session.lessonPosition?.lesson.steps[session.itemIndex] else { return true }
+    return step.world != nil || !step.before.isEmpty
+  }
+}

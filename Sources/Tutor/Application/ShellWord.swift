@@ -1,5 +1,0 @@
-/// A word, quoted if a shell needs it to be.
-func shellWord(_ word: String) -> String {
-  !word.isEmpty && word.allSatisfy { $0.isLetter || $0.isNumber || "-_./".contains($0) }
-    ? word : "'" + word.replacing("'", with: "'\\''") + "'"
-}

@@ -1,0 +1,195 @@
+import Cluster
+import Messages
+import Narration
+import Pictures
+import Resources
+import Snapshots
+import Store
+import Timeline
+import Why
+
+/// Follows a session from frame to frame, and says whose details have to be computed again.
+///
+/// Details also mention things that change all the time, such as ages and etcd's revision. The
+/// tracker ignores those, so a caller that keeps details must say when they were computed.
+package struct DetailsTracker {
+  /// What a thing's details mostly depend on.
+  private struct Version: Equatable {
+    /// As each scene shows it.
+    var things: [Panorama.Thing] = []
+    var record: (any Record)?
+    var state: [AnyHashable] = []
+
+    static func == (left: Version, right: Version) -> Bool {
+      left.record === right.record && left.things == right.things && left.state == right.state
+    }
+  }
+
+  private var cache = DetailsCache()
+  private var language: Language?
+  /// The IDs of the frame's things.
+  private var ids: [String] = []
+  private var versions: [String: Version] = [:]
+  /// Pairs of IDs: the details of `dependent` describe `source` too.
+  private var links: [(source: String, dependent: String)] = []
+  private var faults: [String] = []
+
+  package init() {}
+
+  /// The details of a thing in the frame that the tracker has advanced to.
+  package mutating func details(of id: String, in snapshot: Snapshot, since earlier: Snapshot?)
+    -> ThingDetails?
+  {
+    if versions[id] != nil { return snapshot.details(of: id, since: earlier, &cache) }
+    // The thing has left the picture. It may still exist, as the nodes do in Docker's scene.
+    let isObject: Bool = !snapshot.isMachinery(kind: Panorama.parts(of: id).kind)
+    if isObject, cache.record(of: id, in: snapshot) == nil { return nil }
+    var details: ThingDetails? = snapshot.details(of: id, since: earlier, &cache)
+    details?.isManifest = false
+    return details
+  }
+
+  /// Moves to the next frame, and returns the IDs of the things that changed, came or went.
+  ///
+  /// - Parameters:
+  ///   - earlier: the previous frame's snapshot; nil if that had another world.
+  ///   - changes: the visible changes since then.
+  package mutating func advance(
+    to snapshot: Snapshot, from earlier: Snapshot?, scenes: Scenes, changes: [VisibleChange]
+  ) -> [String] {
+    let isTranslated: Bool = language != snapshot.language
+    language = snapshot.language
+    let earlier: Snapshot? = isTranslated ? nil : earlier
+    let continues: Bool = earlier.map(snapshot.continues) ?? false
+    cache.move(from: earlier, to: snapshot, machines: scenes.machines, changes: changes)
+    let (old, oldLinks, oldFaults) = (isTranslated ? [:] : versions, links, faults)
+    let oldIDs: [String] = ids
+    readVersions(of: scenes, in: snapshot)
+    let gone: [String] = oldIDs.filter { versions[$0] == nil }
+    links = Self.links(in: scenes)
+    faults = snapshot.timeline.injections(before: .max).compactMap(\.faultLine)
+
+    var outdated = Set(ids.filter { versions[$0] != old[$0] } + gone)
+    for change in changes where change.subject.objectKind != nil {
+      outdated.formUnion(snapshot.sceneNames(of: change.subject))
+    }
+    // An Ingress leads to a Service, which selects a pod; a Deployment owns pods through a ReplicaSet.
+    for _ in 0..<2 {
+      outdated.formUnion(
+        (oldLinks + links).filter { outdated.contains($0.source) }.map(\.dependent))
+    }
+    if !changes.isEmpty || !continues || snapshot.endedLines.last?.hasFailed == true {
+      outdated.formUnion([ClusterScene.clientID, ClusterScene.controlPlaneID])
+    }
+    if earlier.map(snapshot.mayHaveEditedKubeconfig) == true { cache.kubeconfig = nil }
+    if snapshot.isAtEvent || cache.kubeconfig == nil { outdated.insert(ClusterScene.clientID) }
+    // An object may wait for a broken component.
+    return gone
+      + ids.filter { outdated.contains($0) || versions[$0]?.record != nil && faults != oldFaults }
+  }
+
+  private mutating func readVersions(of scenes: Scenes, in snapshot: Snapshot) {
+    (ids, versions) = ([], [:])
+    var investigation = Investigation(snapshot)
+    defer { cache.investigation = investigation }
+    for var thing in scenes.cluster.things + scenes.objects.things {
+      if versions[thing.id] == nil {
+        ids.append(thing.id)
+        let record: (any Record)? = cache.record(of: thing.id, in: snapshot)
+        var state: [AnyHashable] = state(
+          of: thing, scenes.machines.components[thing.id], in: snapshot)
+        // What is wrong with a thing can depend on anything else, so its answer is compared.
+        if let subject = record.map(Reason.Subject.init) ?? Self.subject(of: thing, investigation) {
+          state += [investigation.answers(about: subject), snapshot.hidesCauses]
+        }
+        versions[thing.id] = Version(record: record, state: state)
+      }
+      // A node's details do not count its pods.
+      thing.pods = nil
+      versions[thing.id]?.things.append(thing)
+    }
+  }
+
+  private static func subject(of thing: Panorama.Thing, _ investigation: Investigation)
+    -> Reason.Subject?
+  {
+    guard thing.kind == "Container" else { return nil }
+    return investigation.dockerSubject(
+      named: Panorama.parts(of: thing.id).key.name, prefix: "container")
+  }
+
+  /// What a thing's details depend on, apart from its record and its picture.
+  private mutating func state(
+    of thing: Panorama.Thing, _ component: Component?, in snapshot: Snapshot
+  )
+    -> [AnyHashable]
+  {
+    if let component { return state(of: component, in: snapshot) }
+    switch thing.kind {
+    case "Container":
+      let id = String(thing.id.dropFirst("Container ".count))
+      return [snapshot.world.dockers.lazy.compactMap { $0.container(id) }.first]
+    case "Host" where snapshot.world.isLaboratory, "Pod" where snapshot.world.isLaboratory:
+      guard let fabric = snapshot.world.network?.fabric else { return [] }
+      let spaces = fabric.spaces.filter { $0.name == thing.name }
+      return [Panorama(of: spaces, in: fabric, containers: [:])]
+    default:
+      // What holds an object up can be anywhere in the cluster.
+      return thing.health == .ok ? [] : [snapshot.world.api.store.revision]
+    }
+  }
+
+  private mutating func state(of component: Component, in snapshot: Snapshot) -> [AnyHashable] {
+    var clients: [Component?] = [component]
+    var state: [AnyHashable] = [snapshot.world.kubelets.names.count]
+    switch component {
+    case .apiServer, .etcd: clients = [nil]
+    case .container(let place): clients += snapshot.world.roles(ofContainer: place)
+    case .scheduler:
+      state += [
+        snapshot.world.scheduler.queue.count, snapshot.world.api.store.tables[Catalog.pods].count,
+      ]
+    case .controllerManager: state += snapshot.world.controllers.queues.map(\.keys.count)
+    default: break
+    }
+    for client in clients {
+      guard let write = cache.causes.lastWrite(by: client, in: snapshot.world.journal) else {
+        continue
+      }
+      // Another branch uses the same IDs for other events.
+      state += [write.id, write.at, write.revisions]
+    }
+    return state
+  }
+
+  private static func links(in scenes: Scenes) -> [(source: String, dependent: String)] {
+    let docker = scenes.cluster.things.filter { ["Container", "Network"].contains($0.kind) }
+    let children = (scenes.objects.things + docker).compactMap { thing in
+      thing.parent.map { (thing.id, $0) }
+    }
+    let ties = scenes.objects.ties + scenes.cluster.ties
+    // A pod lists its network policies, and a Docker network its containers.
+    let mutual = ties.filter { $0.kind == .cable || $0.from.hasPrefix("NetworkPolicy ") }
+    return children + ties.filter { $0.kind != .cable }.map { ($0.to, $0.from) }
+      + mutual.map { ($0.from, $0.to) }
+  }
+}
+
+extension Injection {
+  fileprivate var faultLine: String? {
+    switch self {
+    case .fault, .machineFault, .placeholders: line
+    default: nil
+    }
+  }
+}
+
+extension Snapshot {
+  /// True after a command that may have changed what `kubectl config view` prints.
+  fileprivate func mayHaveEditedKubeconfig(since earlier: Snapshot) -> Bool {
+    let count: Int = max(0, timeline.place.injections - earlier.timeline.place.injections)
+    return timeline.injections(before: .max).prefix(count).compactMap(\.line).contains { line in
+      ["config", "CONFIG", "minikube", "gcloud"].contains { line.contains($0) }
+    }
+  }
+}

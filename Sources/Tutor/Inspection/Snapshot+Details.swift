@@ -1,0 +1,274 @@
+import Cluster
+import Messages
+import Narration
+import Pictures
+import Resources
+import Snapshots
+import Store
+import Timeline
+import Tree
+import Why
+
+/// What the web view shows for a thing that was clicked, as plain text.
+package struct ThingDetails: Sendable {
+  /// An object's YAML, or the output of `docker inspect` or `inspect`.
+  package var yaml: String = ""
+  /// Empty when nothing has changed.
+  package var changes: String = ""
+  package var why: String = ""
+  /// True if `yaml` is a stored object, which changes only with a write to it.
+  package var isManifest: Bool = false
+
+  package var tree: Value {
+    ["yaml": .string(yaml), "changes": .string(changes), "why": .string(why)]
+  }
+}
+
+/// What the details of many things share, in one frame and from one frame to the next.
+package struct DetailsCache {
+  fileprivate typealias Machinery = [String: (thing: Panorama.Thing, component: Component?)]
+
+  /// The machines' things by ID: without and with the workstation's Docker, and under nil as a frame shows them.
+  fileprivate var machinery: [Bool?: Machinery] = [:]
+  fileprivate var earlierMachinery: [Bool?: Machinery] = [:]
+  fileprivate var manifests: [String: (record: any Record, yaml: String)] = [:]
+  /// The indices of kinds, by the names that IDs have for them.
+  private var kinds: [String: Int?] = [:]
+  /// The changes of the latest input that had any, for the client's `why`. Nil has it read the branch.
+  fileprivate var changes: [VisibleChange]?
+  /// What `kubectl config view` prints.
+  var kubeconfig: String?
+  var causes = CauseIndex()
+  /// The reasons found so far in this frame.
+  var investigation: Investigation?
+
+  package init() {}
+
+  fileprivate mutating func why(_ arguments: [String], in snapshot: Snapshot) -> Outcome {
+    var shared: Investigation = investigation.take() ?? Investigation(snapshot)
+    defer { investigation = shared }
+    return WhyVerb().explain(
+      arguments, changes: arguments.isEmpty ? changes : nil, &shared, &causes)
+  }
+
+  /// Prepares for the next frame.
+  mutating func move(
+    from earlier: Snapshot?, to snapshot: Snapshot, machines: ClusterScene,
+    changes new: [VisibleChange]
+  ) {
+    investigation = nil
+    defer { machinery[nil] = machines.machinery }
+    defer { if !new.isEmpty || changes == nil { changes = new } }
+    guard let earlier else { return self = DetailsCache() }
+    if snapshot.world.api.types.count != earlier.world.api.types.count { kinds = [:] }
+    if snapshot.continues(earlier) {
+      (earlierMachinery, machinery) = (machinery, [:])
+      if snapshot.earliestChange != earlier.earliestChange { changes = nil }
+    } else if earlier.continues(snapshot) {
+      (earlierMachinery, machinery, changes, kubeconfig) = (machinery, [:], nil, nil)
+      causes.truncate(to: snapshot.eventCount)
+    } else {
+      self = DetailsCache()
+    }
+    // A compacted write is no longer a visible change.
+    if snapshot.world.api.store.compactedRevision != earlier.world.api.store.compactedRevision {
+      causes = CauseIndex()
+    }
+  }
+
+  /// The stored object with an ID; nil for a machine's things.
+  mutating func record(of id: String, in snapshot: Snapshot) -> (any Record)? {
+    let (name, key) = Panorama.parts(of: id)
+    guard !snapshot.isMachinery(kind: name), let kind = kind(name, in: snapshot) else { return nil }
+    return snapshot.world.api.store.get(kind, key)
+  }
+
+  fileprivate mutating func kind(_ name: String, in snapshot: Snapshot) -> Int? {
+    if let known = kinds[name] { return known }
+    let kind: Int? = snapshot.kind(name)
+    kinds[name] = kind
+    return kind
+  }
+}
+
+extension ClusterScene {
+  fileprivate var machinery: DetailsCache.Machinery {
+    Dictionary(panorama.things.map { ($0.id, ($0, components[$0.id])) }) { first, _ in first }
+  }
+}
+
+extension Snapshot {
+  /// The details of a thing in the cluster or objects scene; nil when there is no such thing.
+  package func details(of id: String, since earlier: Snapshot?, _ cache: inout DetailsCache)
+    -> ThingDetails?
+  {
+    let (kind, key) = Panorama.parts(of: id)
+    if isMachinery(kind: kind) { return machineDetails(of: id, since: earlier, &cache) }
+    guard let index = cache.kind(kind, in: self) else { return nil }
+    let new = world.api.store.get(index, key)
+    let old = earlier.flatMap { snapshot in
+      // Only a custom resource's index depends on the world.
+      (index < Catalog.builtIn.count ? index : snapshot.kind(kind))
+        .flatMap { snapshot.world.api.store.get($0, key) }
+    }
+    var details: ThingDetails =
+      (kind == "Node" ? machineDetails(of: id, since: earlier, &cache) : nil) ?? ThingDetails()
+    if new == nil, old == nil {
+      // A node may run before it registers, and an object may be referred to without existing.
+      if !details.yaml.isEmpty { return details }
+      let objects = Panorama(objectsOf: world.api, PodCensus(world.api), language)
+      guard objects.things.contains(where: { $0.id == id }) else { return nil }
+    }
+    if let new, cache.manifests[id]?.record !== new {
+      var tree: Value = new.tree
+      tree["metadata"]?["managedFields"] = nil
+      cache.manifests[id] = (new, tree.yaml())
+    }
+    details.yaml = new == nil ? "" : cache.manifests[id]?.yaml ?? ""
+    details.isManifest = true
+    if earlier != nil { details.changes += changes(from: old, to: new) }
+    let scope = ["", "default"].contains(key.namespace) ? "" : key.namespace + ":"
+    let name: String = scope + kind.lowercased() + "/" + key.name
+    let why: Outcome = cache.why([name], in: self)
+    details.why += why.out + why.err
+    return details
+  }
+
+  func isMachinery(kind: String) -> Bool {
+    ["Client", "ControlPlane", "Host", "Component", "Container", "Network"].contains(kind)
+      || world.isLaboratory
+  }
+
+  private func changes(from old: (any Record)?, to new: (any Record)?) -> String {
+    guard let new else { return old == nil ? "" : Text("gone\n", "已消失\n")[language] }
+    guard let old, old.uid == new.uid else { return Text("new\n", "新增\n")[language] }
+    return old === new ? "" : TreeDifference.lines(old.tree, new.tree).map { $0 + "\n" }.joined()
+  }
+
+  /// The output of a read-only line on a machine; empty if it fails.
+  private func output(of line: String, on host: String) -> String {
+    var context = ProcessContext()
+    (context.place, context.language) = (Place(machine: host), language)
+    context.switches = world.switches
+    var look = Look(line, context, in: world)
+    guard case .seen = look.run(), look.exitStatus == 0 else { return "" }
+    return look.pieces.map(\.text).joined()
+  }
+
+  // MARK: Machines, components and containers
+
+  private func machinery(_ id: String, _ known: inout [Bool?: DetailsCache.Machinery]) -> (
+    thing: Panorama.Thing, component: Component?
+  )? {
+    if let shown = known[nil]?[id] { return shown }
+    let isWorkstation =
+      id.hasSuffix(" " + Place.workstationName)
+      || id.hasSuffix("@" + Place.workstationName)
+    if known[isWorkstation] == nil {
+      known[isWorkstation] = ClusterScene(world, language, isAboutDocker: isWorkstation).machinery
+    }
+    return known[isWorkstation]?[id]
+  }
+
+  private func machineDetails(of id: String, since earlier: Snapshot?, _ cache: inout DetailsCache)
+    -> ThingDetails?
+  {
+    guard let (thing, component) = machinery(id, &cache.machinery) else { return nil }
+    var details = ThingDetails()
+    if var earlier {
+      earlier.language = language
+      let old: Panorama.Thing? = earlier.machinery(id, &cache.earlierMachinery)?.thing
+      details.changes = changes(from: old, to: thing)
+    }
+    let host = String(id.split(separator: "@").last ?? "")
+    switch thing.kind {
+    case "Component":
+      details.yaml = inspection(
+        of: component, named: String(id.dropFirst("Component ".count)), &cache.causes)
+      details.why = component.map { explanation(of: $0, &cache.causes) } ?? ""
+    case "Container":
+      let name = String(id.dropFirst("Container ".count))
+      let engine = world.dockers.first { $0.container(name) != nil }
+      details.yaml = output(of: "docker inspect " + name, on: engine?.host ?? "")
+      details.why = cache.why(["container/" + name], in: self).out
+    case "Network":
+      let engine = world.dockers.first { $0.host == host }
+      let network = engine?.networks.first { $0.name == thing.name }
+      details.yaml = output(of: "docker network inspect " + (network?.id ?? ""), on: host)
+    case "ControlPlane":
+      details.yaml = clusterMap.plain
+      var investigation: Investigation = cache.investigation ?? Investigation(self)
+      details.why = answer(to: ["kube-apiserver"], &investigation)?.text(language) ?? ""
+      cache.investigation = investigation
+    case "Client":
+      details.yaml =
+        cache.kubeconfig ?? output(of: "kubectl config view", on: Place.workstationName)
+      cache.kubeconfig = details.yaml
+      let why: Outcome = cache.why([], in: self)
+      details.why = why.out + why.err
+    case "Node":
+      // A registered node shows its manifest instead.
+      guard world.api.store.get(Catalog.nodes, ObjectKey("", thing.name)) == nil else { break }
+      var causes = CauseIndex()
+      let page: Outcome = InspectVerb().inspect([thing.name], in: self, &causes)
+      details.yaml = page.out + page.err
+    default:
+      let line = world.isLaboratory ? "on \(thing.name) ip addr" : "docker ps -a"
+      details.yaml = output(of: line, on: world.isLaboratory ? Place.workstationName : thing.name)
+    }
+    if thing.health == .down, ["Node", "Host"].contains(thing.kind) {
+      details.why = machineFaultLine(of: thing.name)
+    }
+    if details.yaml.isEmpty { details.yaml = thing.name + "  " + thing.state + "\n" }
+    return details
+  }
+
+  private func changes(from old: Panorama.Thing?, to new: Panorama.Thing) -> String {
+    guard let old else { return Text("new\n", "新增\n")[language] }
+    let normal = Text("running", "运行中")[language]
+    return [(old.state, new.state), (old.labels, new.labels), (old.name, new.name)]
+      .filter { $0 != $1 }
+      .map { "\($0.isEmpty ? normal : $0) -> \($1.isEmpty ? normal : $1)\n" }.joined()
+  }
+
+  private func inspection(of component: Component?, named name: String, _ index: inout CauseIndex)
+    -> String
+  {
+    let outcome: Outcome = InspectVerb().inspect([name], in: self, &index)
+    if outcome.exit == 0 { return outcome.out }
+    // A provider's control plane cannot be inspected, and the refusal says so.
+    if let component, !world.isManaged { return page(of: component, name, &index) }
+    return outcome.err.prefix { $0 != "\n" } + "\n"
+  }
+
+  /// The fault that impairs a component, or else the causes of its last write.
+  private func explanation(of component: Component, _ index: inout CauseIndex) -> String {
+    guard world.state(of: component) == .running else {
+      return head(component, name: component.shortName) + faultLine(of: component)
+    }
+    return lastWrite(by: component == .apiServer ? nil : component, &index)
+  }
+
+  /// The typed line that has broken a component; empty where it has gone down in another way.
+  func faultLine(of component: Component) -> String {
+    for injection in timeline.injections(before: .max) {
+      guard case .fault(component, let fault, _) = injection else { continue }
+      return fault == .start ? "" : "  $ \(injection.line ?? "")\n"
+    }
+    return ""
+  }
+
+  /// The `unplug` or `partition` line that cuts a machine off; empty if there is none.
+  private func machineFaultLine(of name: String) -> String {
+    for injection in timeline.injections(before: .max) {
+      switch injection {
+      case .machineFault(.heal), .machineFault(.plug(name)): return ""
+      case .machineFault(.unplug(name)): return "  $ \(injection.line ?? "")\n"
+      case .machineFault(.partition(let hosts)) where hosts.contains(name):
+        return "  $ \(injection.line ?? "")\n"
+      default: continue
+      }
+    }
+    return ""
+  }
+}

@@ -1,0 +1,73 @@
+import Machines
+import Messages
+import Wire
+
+/// What a person would call a packet, from its innermost headers.
+package struct PacketSummary {
+  /// With an article in English, and with spaces around Latin words in Chinese.
+  let title: Text
+  /// Packets of one category are repetitions.
+  let category: String
+  /// True for a TCP SYN and an echo request.
+  package let opensExchange: Bool
+  let source: String
+  /// The address, and the port if there is one.
+  let destination: String
+  private let isEncapsulated: Bool
+
+  /// Nil for packets that only keep an exchange going, such as ARP and acknowledgments.
+  package init?(_ packet: Packet) {
+    let layers: [Dissection.Layer] = Dissection(
+      packet.bytes, link: packet.network == 0 ? .raw : .ethernet
+    ).layers
+    guard let index = layers.lastIndex(where: { $0.name == "IPv4" }), index + 1 < layers.count
+    else { return nil }
+    let transport: Dissection.Layer = layers[index + 1]
+    let port: String? = transport.value("destination port")
+    source = layers[index].value("source") ?? ""
+    destination = (layers[index].value("destination") ?? "") + (port.map { ":" + $0 } ?? "")
+    isEncapsulated = layers[..<index].contains { $0.name == "IPv4" }
+    let flags: String = transport.value("flags") ?? ""
+    let type: String = transport.value("type")?.words(from: 1) ?? ""
+    opensExchange = flags == "SYN" || type == "echo request"
+    let payload: ArraySlice<UInt8> =
+      layers.last.flatMap { $0.name == "Payload" ? packet.bytes[$0.range] : nil } ?? []
+    let words: [Substring] = HTTPHead(Array(payload.prefix(100))).startLine.split(separator: " ")
+    switch transport.name {
+    case "ICMP": (title, category) = (Text("an ICMP \(type)", " ICMP \(type) 报文"), type)
+    case "UDP" where port == "53": (title, category) = (Text("a DNS query", " DNS 查询"), "query")
+    case "UDP" where transport.value("source port") == "53":
+      (title, category) = (Text("a DNS response", " DNS 响应"), "answer")
+    case "UDP": (title, category) = (Text("a UDP datagram", " UDP 数据报"), "UDP")
+    case "TCP" where flags == "SYN": (title, category) = (Text("a TCP SYN", " TCP SYN 报文"), "SYN")
+    case "TCP" where flags.contains("RST"):
+      (title, category) = (Text("a TCP reset", " TCP RST 报文"), "RST")
+    case "TCP" where words.count > 1 && words[0].hasPrefix("HTTP/1"):
+      let status: String = words.dropFirst().joined(separator: " ")
+      (title, category) = (Text("the response \(status)", "响应 \(status)"), status)
+    case "TCP" where words.count == 3 && words[2].hasPrefix("HTTP/1"):
+      let request: String = "\(words[0]) \(words[1])"
+      (title, category) = (Text("the request \(request)", "请求 \(request)"), request)
+    default: return nil
+    }
+  }
+
+  /// What the last hop did to the packet.
+  func edits(since earlier: PacketSummary) -> [Text] {
+    var edits: [Text] = []
+    if earlier.isEncapsulated, !isEncapsulated {
+      edits.append(Text("removes the tunnel headers", "去掉隧道首部"))
+    }
+    if destination != earlier.destination {
+      edits.append(
+        Text("rewrites the destination to \(destination)", "把目标地址改写为 \(destination)"))
+    }
+    if source != earlier.source {
+      edits.append(Text("rewrites the source to \(source)", "把源地址改写为 \(source)"))
+    }
+    if isEncapsulated, !earlier.isEncapsulated {
+      edits.append(Text("adds tunnel headers", "加上隧道首部"))
+    }
+    return edits
+  }
+}

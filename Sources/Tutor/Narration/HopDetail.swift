@@ -1,0 +1,24 @@
+import Machines
+
+/// An optional part of a packet picture. Lesson files name these, so a raw value never changes.
+package enum HopDetail: String, Sendable, CaseIterable {
+  /// Every interface on the path, rather than its pods and machines.
+  case interfaces
+  /// Ethernet headers and bridge lookups.
+  case ethernet
+  case neighbors
+  case routes
+}
+
+extension Hop {
+  /// True if a picture with only these details has this decision.
+  package func isShown(with details: [HopDetail]) -> Bool {
+    switch self {
+    case .wire: false
+    case .route: details.contains(.routes)
+    case .neighbour, .resolving: details.contains(.neighbors)
+    case .forwarding, .flooded, .toBridge: details.contains(.ethernet)
+    default: true
+    }
+  }
+}

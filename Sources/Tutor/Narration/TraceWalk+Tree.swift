@@ -1,0 +1,77 @@
+import Machines
+import Messages
+import Tree
+
+// A trace as data for the live view. Nothing here depends on the position.
+extension TraceWalk {
+  /// An unanswered ARP request reaches every machine, so a trace can have thousands of hops.
+  private static let hopLimit: Int = 300
+
+  /// The namespaces on the path: those of the packet, its destination, those that dropped it, then those of ARP.
+  package var namespaces: [NamespaceID] {
+    let shown = steps.prefix(Self.hopLimit)
+    var all = (shown.prefix(1) + shown.filter { !$0.isResolution }).map(\.frame.interface.namespace)
+    if let destination { all.append(destination) }
+    all += trace.drops.prefix(Self.hopLimit).map(\.namespace)
+    all += shown.map(\.frame.interface.namespace)
+    var seen: Set<NamespaceID> = []
+    return all.filter { seen.insert($0).inserted }
+  }
+
+  /// `PacketTrace` in `types/packet.d.ts`.
+  ///
+  /// - Parameter containers: the names of Docker's containers, by those of their network namespaces.
+  package func tree(_ language: Language, containers: [String: String]) -> Value {
+    let renamed = namespaces.map { fabric.space($0).name }.filter { containers[$0] != nil }
+    let familiar = { (text: String) in
+      Value.string(renamed.reduce(text) { $0.replacing($1, with: containers[$1] ?? $1) })
+    }
+    let shown = steps.prefix(Self.hopLimit)
+    var flows: [HeaderStack] = []
+    let hops = shown.indices.map { index -> Value in
+      let frame = shown[index].frame
+      let stack = HeaderStack(shown[index].dissection)
+      let identity = stack.identity
+      let flow = flows.firstIndex { $0.identity == identity } ?? flows.count
+      let earlier = flow < flows.count ? flows[flow] : nil
+      if earlier == nil { flows.append(stack) } else { flows[flow] = stack }
+      return [
+        "host": familiar(frame.host), "device": .string(frame.device),
+        "direction": .string(frame.direction.rawValue), "role": .string(stack.role),
+        "flow": .int(Int64(flow)), "bytes": .int(Int64(frame.bytes.count)),
+        "headers": stack.tree(since: earlier),
+        "removed": .array(stack.removed(since: earlier).map { .string($0) }),
+        "decisions": .array(
+          frame.hops.map { familiar(sentence($0, of: frame, language)) }),
+      ]
+    }
+    let drops = trace.drops.prefix(Self.hopLimit).map { drop -> Value in
+      [
+        "hop": .int(Int64(shown.lastIndex { $0.frame.at <= drop.at } ?? 0)),
+        "host": familiar(fabric.space(drop.namespace).name),
+        "reason": .string(Text("\(drop.reason)", drop.reason.chinese)[language]),
+      ]
+    }
+    return [
+      "title": .string(title), "hops": .array(hops), "count": .int(Int64(count)),
+      "drops": .array(drops), "answered": .bool(trace.isAnswered),
+      "result": .string(result[language]),
+    ]
+  }
+
+  /// A decision in words. The model joins machines with veth pairs, which the picture shows as cables.
+  private func sentence(_ hop: Hop, of frame: FrameObservation, _ language: Language) -> String {
+    guard case .wire(let host, let device) = hop,
+      [host, frame.host].compactMap(fabric.namespace(named:)).map(fabric.space)
+        .contains(where: \.isSwitch)
+    else { return HopText.cause(hop, of: frame, language) }
+    return Text(
+      "The frame crosses the cable from \(host)/\(device) unchanged.",
+      "帧从 \(host)/\(device) 经网线到达，内容不变。")[language]
+  }
+}
+
+extension NetworkNamespace {
+  /// True for the machine that stands for the wire between the others.
+  package var isSwitch: Bool { !devices.contains { $0?.name == "eth0" } }
+}

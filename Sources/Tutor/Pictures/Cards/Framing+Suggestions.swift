@@ -1,0 +1,71 @@
+import Cluster
+import Resources
+import Snapshots
+
+extension Framing {
+  /// The picture for a line whose idea the overview scenes do not show; nil for any other line.
+  ///
+  /// - Parameter snapshot: the snapshot after the line.
+  package init?(suggestedBy line: String, in snapshot: Snapshot) {
+    // An answer or a refused line may look like a command.
+    guard snapshot.typed.last?.trimmed == line else { return nil }
+    let words: [String] = line.prefix { $0 != "|" }.split(separator: " ").map(String.init)
+    let isAtChange: Bool = snapshot.shownChange != nil || snapshot.isAtEvent || snapshot.isPaused
+    if words.first == "picture", snapshot.exit == 0 {
+      self.init(words: Array(words.dropFirst()))
+    } else if words.first == "why", words.count > 1 || !isAtChange && snapshot.traceWalk == nil {
+      self.init(words: ["cause"])
+      question = Array(words.dropFirst())
+    } else {
+      guard let ended = snapshot.endedLines.last, ended.text.trimmed == line else { return nil }
+      self.init(words: Self.words(for: words, ended, snapshot.world))
+    }
+    let illustrator = Illustrator(snapshot, Focus(self))
+    guard subjects.first.map(illustrator.finds) ?? (words.first == "picture") else { return nil }
+  }
+
+  /// The Services that select a workload's pods. Their endpoints change throughout a rollout.
+  private static func services(of workload: any Record, _ world: World) -> [String] {
+    let (tables, selector) = (world.api.store.tables, workload.selection)
+    let pod: (any Record)? = tables[Catalog.pods].sorted(namespace: workload.namespace)
+      .first { selector?.matches($0.metadata.labels) == true }
+    guard let pod else { return [] }
+    return tables[Catalog.services].sorted(namespace: workload.namespace) {
+      $0.selection?.matches(pod.metadata.labels) == true
+    }.prefix(2).map { $0.name }
+  }
+
+  private static func words(for words: [String], _ line: EndedLine, _ world: World) -> [String] {
+    func has(_ any: String...) -> Bool { any.contains(where: words.contains) }
+    func after(_ any: String...) -> String? { words.drop { !any.contains($0) }.dropFirst().first }
+    guard !line.hasFailed, let last = words.last else { return [] }
+    let key: String? = words.first { $0.hasPrefix("/registry") }.map { "etcd/" + $0 }
+    if has("etcdctl"), key != nil || has("member", "endpoint") { return [key ?? "etcd"] }
+    if has("docker"), has("diff") { return ["container/" + last, "layers"] }
+    if has("docker"), has("build", "pull", "history") { return ["image/" + (after("-t") ?? last)] }
+    let scope: String = after("-n", "--namespace").map { $0 + ":" } ?? ""
+    let start: Int64 = world.journal[line.events.lowerBound]?.revisions.lowerBound ?? .max
+    let writes = world.api.store.history.suffix(500).filter { $0.revision >= start }
+    if has("helm") {
+      let name: String? = after("history") ?? writes.compactMap(\.record.releaseName).first
+      return name.map { [scope + "release/" + $0] } ?? []
+    }
+    guard has("kubectl", "k") else { return [] }
+    if after("top", "describe")?.hasPrefix("no") == true { return ["nodes", "requests"] }
+    if after("get") == "pods", has("-l") { return [scope + "selector", scope + "pods", "labels"] }
+    if let kind = after("get"), has("-l", "--show-labels") { return [scope + kind, "labels"] }
+    for change in writes where change.kind != Catalog.leases {
+      guard let record = world.api.store.get(change.kind, change.key) else { continue }
+      let word: String = scope + record.resource.singular + "/" + record.name
+      if has("label") { return [word, "labels"] }
+      if has("rollout", "image") {
+        return [word] + services(of: record, world).map { scope + "svc/" + $0 } + ["images"]
+      }
+      if record.resource.kind.contains("Role"), writes.count < 20 { return [word] }
+      guard change.old == nil, let pod = (record as? Object<Pod>)?.spec else { continue }
+      if pod.nodeName.isEmpty { return [word, "nodes", "requests"] }
+      if pod.containers.count + pod.initContainers.count > 1 { return [word, "containers"] }
+    }
+    return after("status", "history").map { [scope + $0, "images"] } ?? []
+  }
+}

@@ -1,0 +1,48 @@
+import Cluster
+import Resources
+import Snapshots
+import Why
+
+extension Illustrator {
+  /// The things on the chain of a `why` answer, from the symptom to the one that has the cause.
+  func causeCards(to question: [String]) -> [Card] {
+    guard !snapshot.hidesCauses, let answer = snapshot.answer(to: question), answer.isCause
+    else { return [] }
+    var illustrator: Illustrator = self
+    illustrator.framing.facts.formUnion(answer.root.rule.settings.compactMap(\.fact))
+    if case .container = answer.root.subject { illustrator.framing.facts.insert(.containers) }
+    var path: [Card] = []
+    add(answer.chain.map { illustrator.card(on: $0.subject) }, to: &path)
+    let root: String = illustrator.card(on: answer.root.subject).id
+    path[path.firstIndex { $0.id == root } ?? 0].cause = answer.root.sentence[language]
+    // What the cause is compared with: the nodes' capacity, or the labels of other pods.
+    let record: (any Record)? = Investigation(snapshot).record(of: answer.root.subject)
+    let others = record.map { illustrator.cards(around: $0, kind: Catalog.services) } ?? []
+    let isUnplaced: Bool = (record as? Object<Pod>)?.spec.nodeName == ""
+    return Self.chain(path, .uses)
+      + (isUnplaced ? machineCards(around: "")[...] : others.dropFirst())
+  }
+
+  private func card(on subject: Reason.Subject) -> Card {
+    let record: (any Record)? = Investigation(snapshot).record(of: subject)
+    if let service = record as? Object<Service> { return endpoints(of: service) }
+    switch subject {
+    case .container(let place), .request(let place): return card(at: place)
+    case .command: return Card("", say("the command", "命令"))
+    default: return record.map { card(of: $0) } ?? Card("", snapshot.arguments(for: subject) ?? "")
+    }
+  }
+}
+
+extension Setting {
+  /// What a card must show for this setting to be visible.
+  fileprivate var fact: Framing.Fact? {
+    switch self {
+    case .selector: .labels
+    case .image: .images
+    case .resource: .requests
+    case .mount: .mounts
+    default: nil
+    }
+  }
+}

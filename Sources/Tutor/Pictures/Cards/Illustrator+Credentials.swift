@@ -1,0 +1,53 @@
+import Cluster
+import Files
+import Manifest
+import Narration
+import Snapshots
+import TLS
+import Tree
+
+// Whom credentials identify, and until when. Keys and tokens are never drawn.
+extension Illustrator {
+  /// A certificate file, or a kubeconfig with its users.
+  func credentialCards(named subject: Framing.Subject) -> [Card] {
+    let place = Place(machine: subject.namespace ?? Place.workstationName)
+    guard let name = subject.name, let content = text(ofFile: name, at: place) else { return [] }
+    let title = String(name.split(separator: "/").last ?? "")
+    var file = Card("", title, id: "File \(name)@\(place.machineName)")
+    file.facts = facts(ofCertificate: content)
+    let tree: Value = (try? Manifest(yamlFile: content))?.documents.first?.value ?? .null
+    let users: [Value] = tree.list(".users")
+    file.parts = limited(users, keeping: { _ in false }) { (user: Value) -> Card in
+      var card = Card("user", user.text(".name"), id: "User \(user.text(".name")) of \(file.id)")
+      card.facts = facts(ofEncodedCertificate: user["user"]?["client-certificate-data"])
+      if user["user"]?["token"] != nil { card.tag(["token"]) }
+      return card
+    }
+    return file.facts.isEmpty && users.isEmpty ? [] : [file]
+  }
+
+  func facts(ofEncodedCertificate value: Value?) -> [Card.Fact] {
+    let bytes: [UInt8] = Base64.decoded(value?.string ?? "") ?? []
+    return facts(ofCertificate: String(decoding: bytes, as: UTF8.self))
+  }
+
+  private func facts(ofCertificate text: String) -> [Card.Fact] {
+    guard let certificate = Certificate.all(in: text)?.first else { return [] }
+    let seconds: Int64 = certificate.notAfter - world.now.unixSeconds
+    let days: Int64 = (seconds + 43_200) / 86_400
+    let left = Card.Fact(
+      label: say("days left", "剩余天数"), text: seconds < 0 ? say("expired", "已过期") : "\(days)",
+      tone: seconds < 0 ? .mismatch : nil)
+    let names: [Card.Fact] = certificate.subject.parts.prefix(4).map {
+      Card.Fact(text: "\($0.type)=\($0.value)".oneLine.truncated(to: 48), isTag: true)
+    }
+    return names + [left]
+  }
+
+  /// A simulated file. A relative path starts in the home directory.
+  func text(ofFile name: String, at place: Place) -> String? {
+    let path: String = FilePath.absolute(name, in: ShellSession.home)
+    let file = try? world.fileView(at: place).find(path, world.files)
+    return file?.node.text
+  }
+}

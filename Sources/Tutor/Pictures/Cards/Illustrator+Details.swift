@@ -1,0 +1,157 @@
+import Cluster
+import Machines
+import Manifest
+import Narration
+import Resources
+import Snapshots
+import Tree
+
+// The facts that a card has only if the framing names them.
+extension Illustrator {
+  func addDetails(of record: any Record, to card: inout Card) {
+    if wants(.versions) { addVersions(of: record, to: &card) }
+    if wants(.runs), let cron = record as? Object<CronJob> { addRuns(of: cron, to: &card) }
+    if wants(.logs), let pod = record as? Object<Pod> {
+      card.note(say("log", "日志"), lastLogLine(of: pod))
+    }
+    if wants(.warnings) { addWarning(about: record, to: &card) }
+    if wants(.expiry) {
+      let tree: Value = record.tree
+      card.facts += facts(
+        ofEncodedCertificate: tree["data"]?["tls.crt"] ?? tree["status"]?["certificate"])
+    }
+    if wants(.corefile), card.kind == "ConfigMap",
+      let text = record.tree["data"]?["Corefile"]?.string
+    {
+      card.facts = Self.plugins(in: text)
+    }
+  }
+
+  /// The server blocks of a Corefile, each followed by its plugins.
+  private static func plugins(in text: String) -> [Card.Fact] {
+    var (facts, depth): ([Card.Fact], Int) = ([], 0)
+    for line in text.split(separator: "\n") where facts.count < 24 {
+      let words: [Substring] = line.prefix { $0 != "#" }.split(whereSeparator: \.isWhitespace)
+      if let first = words.first, first != "}", depth < 2 {
+        facts.append(Card.Fact(text: String(first).truncated(to: 32), isTag: depth == 1))
+      }
+      if words.contains("{") { depth += 1 }
+      if words.contains("}") { depth -= 1 }
+    }
+    return facts
+  }
+
+  private func lastLogLine(of pod: Object<Pod>) -> String {
+    // The store's history has no past logs.
+    guard revision == snapshot.world.api.store.revision, let name = pod.spec.containers.first?.name,
+      let log = world.log(at: .container(node: pod.spec.nodeName, pod: pod.runtimeUID, name: name))
+    else { return "" }
+    return (ContainerLog.lines(log.current).last?.text ?? "").firstLine.truncated(to: 120)
+  }
+
+  private func addWarning(about record: any Record, to card: inout Card) {
+    let events: [any Record] = world.api.store.tables[Catalog.events]
+      .sorted(namespace: record.namespace) { $0.name.hasPrefix(record.name + ".") }
+    let trees: [Value] = events.map { $0.tree }
+    let last: Value? = trees.last {
+      $0.text(".type") == "Warning" && $0.text(".involvedObject.uid") == record.uid
+    }
+    guard let last, card.health != .ok else { return }
+    card.note(last.text(".reason"), last.text(".message").truncated(to: 160), tone: .mismatch)
+  }
+
+  private func addVersions(of record: any Record, to card: inout Card) {
+    let tree: Value = record.tree
+    card.note("kubelet", tree.text(".status.nodeInfo.kubeletVersion"))
+    for version in tree.list(".spec.versions") where card.kind == "CustomResourceDefinition" {
+      let isServed: Bool = version["served"] == .bool(true)
+      let isDeprecated: Bool = version["deprecated"] == .bool(true)
+      let state: String = isDeprecated ? say("deprecated", "已弃用") : say("served", "提供服务")
+      card.note(
+        version.text(".name"), isServed ? state : say("not served", "不再提供"),
+        tone: !isServed ? .mismatch : isDeprecated ? nil : .match)
+    }
+    guard record is CustomObject else { return }
+    card.note(say("written as", "写入时的版本"), tree.text(".metadata.managedFields[0].apiVersion"))
+    let definition: Value =
+      self.record(withID: "CustomResourceDefinition " + record.resource.groupResource)?.tree
+      ?? .null
+    let served: [Value] = definition.list(".spec.versions").filter { $0["served"] == .bool(true) }
+    card.note(say("readable as", "可读取的版本"), served.map { $0.text(".name") }.joined(separator: ", "))
+  }
+
+  /// The image of a static pod as its manifest has it, which is there even while the pod is not.
+  func images(ofComponent name: String, on node: String) -> [Card.Fact] {
+    let host: String = node.isEmpty ? world.controlPlaneNodes.first ?? "" : node
+    guard !host.isEmpty,
+      let content = text(ofFile: "/etc/kubernetes/manifests/\(name).yaml", at: .host(host)),
+      let pod = (try? Manifest(yamlFile: content))?.documents.first?.value
+    else { return [] }
+    return pod.list(".spec.containers").map { Card.Fact(image: $0.text(".image")) }
+  }
+
+  /// The last times at which a CronJob was due, since its oldest Job, and whether each has a Job.
+  private func addRuns(of cron: Object<CronJob>, to card: inout Card) {
+    // A Job's name ends with its scheduled time in minutes.
+    let started: [Int64] = world.api.store.tables[Catalog.index(of: Job.self)]
+      .sorted(namespace: cron.namespace) { $0.metadata.controller?.uid == cron.uid }
+      .compactMap { Int32($0.name.split(separator: "-").last ?? "") }.map { Int64($0) * 60 }
+    guard var schedule = try? CronSchedule(parsing: cron.spec.schedule), let first = started.min()
+    else { return }
+    schedule.offset = cron.spec.timeZone.flatMap(TimeZoneOffsets.seconds) ?? 0
+    let now: Int64 = (world.journal[eventCount - 1]?.at ?? world.now).unixSeconds
+    var (times, last): ([Int64], Int64) = ([], max(first - 1, now - 86_400))
+    while let time = schedule.next(after: last), time > last, time <= now {
+      times.append(time)
+      last = time
+    }
+    for time in times.suffix(6) {
+      let parts: [Int64] = [time / 3600 % 24, time / 60 % 60]
+      let hasJob: Bool = started.contains(time)
+      card.note(
+        parts.map { $0 < 10 ? "0\($0)" : "\($0)" }.joined(separator: ":"),
+        hasJob ? say("started", "已启动") : say("no Job", "没有 Job"), tone: hasJob ? .match : .mismatch)
+    }
+  }
+
+  /// The sandbox that holds a pod's network namespace, with its veth pair.
+  func sandboxCards(of pod: Object<Pod>) -> [Card] {
+    guard let worker = world.kubelets[pod.spec.nodeName]?.worker(pod.runtimeUID), worker.hasSandbox
+    else { return [] }
+    var card = Card("", say("pod sandbox", "Pod 沙箱"), id: "Sandbox " + pod.key.text)
+    card.state = worker.address
+    var copy: World = world
+    copy.materialiseNetwork()
+    guard let fabric = copy.network?.fabric, let space = fabric.namespace(named: pod.key.text)
+    else { return [card] }
+    for case let device? in fabric.space(space).devices {
+      guard case .veth(let peer) = device.kind,
+        let other = fabric.space(peer.namespace).devices[peer.device]
+      else { continue }
+      card.note(say("veth pair", "veth 对"), device.name + " ↔ " + other.name)
+    }
+    return [card]
+  }
+
+  func flannelRoutes(on node: String) -> [Card.Fact] {
+    var copy: World = world
+    copy.materialiseNetwork()
+    guard let fabric = copy.network?.fabric, let machine = fabric.machine(named: node),
+      let table = fabric.flannelTable(on: machine)
+    else { return [] }
+    let more: [Card.Fact] = table.count > 7 ? [Card.Fact(text: "+\(table.count - 7)")] : []
+    return table.prefix(7).map { Card.Fact(label: "\($0.subnet) via", text: "\($0.node)") } + more
+  }
+
+  func addQuorum(to card: inout Card) {
+    let (up, all): (Int, Int) = (world.etcd.activeVoterCount, world.etcd.voterCount)
+    card.note(
+      "",
+      say(
+        "\(up) of \(all) can vote, \(all / 2 + 1) needed",
+        "\(all) 个成员中 \(up) 个可投票，需要 \(all / 2 + 1) 票"),
+      tone: world.etcd.hasQuorum ? .match : .mismatch)
+    card.note(say("term", "任期"), "\(world.etcd.term)")
+    if world.etcd.leader == nil { card.note("", say("no leader", "没有领导者"), tone: .mismatch) }
+  }
+}

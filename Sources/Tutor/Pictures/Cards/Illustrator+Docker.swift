@@ -1,0 +1,141 @@
+import Cluster
+import Docker
+import Messages
+import Narration
+import Snapshots
+
+// Docker's hosts, containers, images, networks and volumes.
+extension Illustrator {
+  func dockerCards(named subject: Framing.Subject) -> [Card] {
+    guard !subject.kind.hasPrefix("host") else {
+      return world.dockers.filter { subject.matches($0.host) }.map(card(ofHost:))
+    }
+    let keeps = { subject.matches($0) || $0 == (subject.name ?? "") + ":latest" }
+    return world.dockers.flatMap { cards(subject.kind, in: $0, keeps) }
+  }
+
+  func dockerCards(of subject: VisibleChange.Subject) -> [Card] {
+    let (kind, host): (String, String)
+    switch subject {
+    case .container(_, let name): (kind, host) = ("container", name)
+    case .image(_, let name): (kind, host) = ("image", name)
+    case .dockerNetwork(_, let name): (kind, host) = ("network", name)
+    case .volume(_, let name): (kind, host) = ("volume", name)
+    case .layer(let steps):
+      var card = Card("", "docker build", id: "Build")
+      card.parts =
+        steps.reversed().map { layer($0.instruction, size: $0.size, step: $0) } + [layer("FROM …")]
+      return [card]
+    default: return []
+    }
+    let all: [Card] = world.dockers.filter { $0.host == host }
+      .flatMap { cards(kind, in: $0) { kind == "container" || $0 == subject.name } }
+    let id: String = id(of: subject)
+    return Self.has(id, all) ? all : all + [gone(kind, subject.name, id: id)]
+  }
+
+  func card(ofHost engine: DockerEngine) -> Card {
+    var card = Card("", engine.host, id: "Host " + engine.host)
+    let daemon = ClusterStatus(world).processes(["dockerd"], on: engine.host)[0].condition
+    let fault: Text? = world.networkFault(of: engine.host)
+    card.state = fault?[language] ?? (daemon == .running ? "" : "dockerd " + daemon.text[language])
+    card.health = fault == nil ? daemon.health : .down
+    card.parts = cards("container", in: engine) { _ in true }
+    if card.parts.isEmpty { card.note("", say("no containers", "没有容器")) }
+    return card
+  }
+
+  private func cards(_ kind: String, in engine: DockerEngine, _ keeps: (String) -> Bool) -> [Card] {
+    func card(_ prefix: String, _ name: String, _ state: String, _ parts: [Card]) -> Card {
+      var card = Card(kind, name, id: "\(prefix) \(name)@\(engine.host)", state: state)
+      card.parts = parts
+      if kind == "network" { card.home = "Host " + engine.host }
+      if engine.host != Place.workstationName { card.note("", engine.host) }
+      return card
+    }
+    func users(_ isUser: (DockerContainer) -> Bool) -> [Card] {
+      engine.containers.filter(isUser).map { self.card(of: $0, in: engine) }
+    }
+    switch kind {
+    case "container": return users { keeps($0.name) }
+    case "image":
+      return engine.images.flatMap { image in
+        image.tags.filter(keeps).map {
+          card("Image", $0, DockerUnits.size(image.size), layers(of: image, steps: lastBuild($0)))
+        }
+      }
+    case "network":
+      return engine.networks.filter { !$0.subnet.isEmpty && keeps($0.name) }.map { net in
+        let isUser = { (one: DockerContainer) in one.endpoints.contains { $0.network == net.name } }
+        return card("Network", net.name, net.subnet, users(isUser))
+      }
+    default: return engine.volumes.map(\.name).filter(keeps).map { card("Volume", $0, "", []) }
+    }
+  }
+
+  private func card(of container: DockerContainer, in engine: DockerEngine) -> Card {
+    let (thing, policy) = (Panorama.Thing(container), container.limits.restart.policy)
+    var card = Card("container", thing.name, id: "Container \(thing.name)@\(engine.host)")
+    card.home = "Host " + engine.host
+    let check: String? = container.isRunning ? container.health.map { " (\($0.status))" } : nil
+    (card.state, card.health) = (thing.state + (check ?? ""), container.condition)
+    if container.isRunning, world.networkFault(of: engine.host) != nil {
+      card.health = .down
+      card.state = say("unreachable, still running", "无法访问，仍在运行")
+    }
+    if change == .killing, subject.map(id(of:)) == card.id {
+      card.state += say(", ", "，") + Self.signalSent[language]
+    }
+    card.tag(thing.labels.split(separator: " ").map(String.init))
+    if policy != .no { card.note("restart:", policy.rawValue) }
+    if container.restarts > 0 { card.note(say("restarts:", "重启次数"), "\(container.restarts)") }
+    if wants(.warnings), let count = container.health?.failures, count > 0 {
+      card.note(say("failed checks", "检查失败次数"), "\(count)", tone: .mismatch)
+    }
+    let memory: Int64 = container.limits.memory >> 20
+    if memory > 0 { card.note(say("memory limit", "内存限制"), "\(memory) MiB") }
+    if container.isOutOfMemory, !container.isRunning { card.note("", "OOMKilled", tone: .mismatch) }
+    for mount in container.mounts where framing.facts.contains(.mounts) {
+      card.note("\(mount.kind)", "\(mount.source.truncated(to: 28)) → \(mount.target)")
+    }
+    guard framing.facts.contains(.layers) else { return card }
+    let place = Place(container: container.id, on: engine.host)
+    let size: Int64 = world.files[DiskName.layer(place)].map(DockerLayer.size) ?? 0
+    var top: Card = layer(say("(writable)", "（可写）"), id: container.id, size: size)
+    top.tag(DockerDaemon.changes(at: place, world))
+    card.parts = [top] + (engine.image(named: container.imageID).map { layers(of: $0) } ?? [])
+    return card
+  }
+
+  /// The top layer first. Below the layers of a build, those of the base image are one card.
+  private func layers(of image: DockerImage, steps: [BuildStep] = []) -> [Card] {
+    let all = image.layers.filter { !$0.isEmpty }
+    var steps: [BuildStep] = all.allSatisfy(\.origin.isEmpty) ? [] : steps
+    let base = all.prefix(all.firstIndex { !$0.origin.isEmpty } ?? 0)
+    let (from, size) = ("FROM " + FamiliarName.text(image.base), base.map(\.size).reduce(0, +))
+    return all.dropFirst(base.count).reversed().map {
+      let name = $0.origin.isEmpty ? $0.createdBy : $0.origin.dropFirst(2).joined(separator: " ")
+      return layer(name, id: $0.digest, size: $0.size, step: steps.popLast())
+    } + base.suffix(1).map { layer(from, id: $0.digest, size: size) }
+  }
+
+  private func layer(_ name: String, id: String? = nil, size: Int64? = nil, step: BuildStep? = nil)
+    -> Card
+  {
+    var card = Card("layer", name.firstLine.truncated(to: 44), id: "Layer " + (id ?? name))
+    card.state = size.map { DockerUnits.size($0) } ?? ""
+    if step?.isCached == true { card.note("", say("cached", "命中缓存"), tone: .match) }
+    if step?.isCached == false { card.tag([say("built", "新构建")]) }
+    return card
+  }
+
+  /// The steps of the last stage of a recent build with this tag.
+  private func lastBuild(_ tag: String) -> [BuildStep] {
+    var isFound: Bool = false
+    for item in world.journal.occurrences.suffix(2_000).reversed() {
+      if case .docker(.imageTagged(tag, true), _) = item.occurrence { isFound = true }
+      if isFound, case .docker(.stageBuilt(let steps), _) = item.occurrence { return steps }
+    }
+    return []
+  }
+}

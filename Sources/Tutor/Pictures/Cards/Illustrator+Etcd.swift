@@ -1,0 +1,49 @@
+import Cluster
+import Narration
+import Resources
+import Snapshots
+
+extension Illustrator {
+  /// etcd's members, its keys with the latest write first, and their watchers. The word is a key
+  /// prefix or a kind. Without one, the keys are the last ones written outside system namespaces.
+  func etcdCards(under word: String?) -> [Card] {
+    var store = Card("", "etcd", id: "Component etcd")
+    store.state = say("revision \(revision)", "修订版本 \(revision)")
+    store.health = !world.etcd.hasQuorum ? .down : world.etcd.leader == nil ? .pending : .ok
+    if !world.etcd.hasQuorum { store.note("", say("no quorum", "不足法定人数"), tone: .mismatch) }
+    if wants(.quorum) { addQuorum(to: &store) }
+    let folders: [String] = world.api.types.map { KeyPrefix($0).text }
+    let prefix: String = word.map { snapshot.kind($0).map { folders[$0] } ?? $0 } ?? ""
+    var keys: [String: (id: String, first: Int64, last: Int64, count: Int)] = [:]
+    for change in world.api.store.history where change.revision <= revision {
+      let name: String = folders[change.kind] + change.key.text
+      let isNoise: Bool = [Catalog.events, Catalog.leases].contains(change.kind)
+      if word == nil, isNoise || Panorama.isSystem(change.key.namespace) { continue }
+      guard name.hasPrefix(prefix) else { continue }
+      if change.old == nil { keys[name] = nil }
+      let old = keys[name] ?? (sceneID(of: change.record), change.revision, 0, 0)
+      keys[name] = (old.id, old.first, change.revision, change.new == nil ? 0 : old.count + 1)
+    }
+    let all = keys.filter { $0.value.count > 0 || $0.value.id == subject.map(id(of:)) }
+      .sorted { ($0.value.last, $0.key) > ($1.value.last, $1.key) }
+    let count: Int = framing.facts.contains(.plain) ? 0 : word == nil ? 3 : .max
+    store.parts = world.etcd.members.count > 1 ? componentCards("etcd", on: "") : []
+    store.parts += limited(Array(all.prefix(count)), keeping: { _ in false }) {
+      var (card, key) = (Card("", $0.key, id: $0.value.id), $0.value)
+      if key.count == 0 { return gone("", card.name, id: key.id) }
+      card.form = "Key"
+      card.tag(["create_revision \(key.first)", "mod_revision \(key.last)", "version \(key.count)"])
+      return card
+    }
+    if let kind = folders.firstIndex(where: { (prefix + "/").hasPrefix($0) }) {
+      var server = Card("", "kube-apiserver", id: "Component kube-apiserver").reached(by: "watch")
+      let kubelet: [Component] = world.kubelets.names.suffix(1).map { .kubelet($0) }
+      server.children = ([.controllerManager, .scheduler] + kubelet)
+        .filter { world.api.watches.kinds(of: $0).contains(kind) }
+        .map { String($0.shortName.prefix { $0 != "@" }) }
+        .map { Card("", $0, id: "Component " + $0).reached(by: "watch") }
+      store.children = [server]
+    }
+    return word != nil && all.isEmpty && store.children.isEmpty ? [] : [store]
+  }
+}

@@ -1,0 +1,229 @@
+import Cluster
+import Narration
+import Resources
+import Simulation
+import Snapshots
+import Tree
+import Typography
+import Why
+
+// The card of one API object: its state, and the facts that the framing asks for.
+extension Illustrator {
+  /// True if the framing names the fact, or names none and the situation suggests it.
+  func wants(_ fact: Framing.Fact, or isSuggested: Bool = false) -> Bool {
+    framing.facts.isEmpty ? isSuggested : framing.facts.contains(fact)
+  }
+
+  func isSubject(_ record: any Record) -> Bool { record.uid == current?.uid }
+
+  /// - Parameter isRolling: true during a rollout, which suggests images.
+  func card(of record: any Record, isOnNode: Bool = false, isRolling: Bool = false) -> Card {
+    var card = Card(record.resource.kind, record.name, id: sceneID(of: record))
+    let (tree, pod): (Value, Object<Pod>?) = (record.tree, record as? Object<Pod>)
+    if let pod { describe(pod, on: &card, isOnNode: isOnNode) } else { describe(record, on: &card) }
+    if record.isBeingDeleted { card.note("finalizers:", tree.words(".metadata.finalizers")) }
+    if change == .rejected, isSubject(record) {
+      card.note("", say("request refused", "请求被拒绝"), tone: .mismatch)
+    }
+    if wants(.images, or: isRolling || [.pulling, .waiting].contains(change)), card.parts.isEmpty {
+      card.facts += (tree.list(".spec.containers") + tree.list(".spec.template.spec.containers"))
+        .map { Card.Fact(image: $0.text(".image")) }
+    }
+    addDetails(of: record, to: &card)
+    let isAboutLabels: Bool = ["NetworkPolicy", "Namespace"].contains(card.kind)
+    if wants(.labels, or: isAboutLabels || [.labeled, .adopted, .released].contains(change)) {
+      card.facts += labels(of: record)
+    }
+    for path in framing.fields
+      + (Self.fields[card.kind] ?? []).filter({ !framing.fields.contains($0) })
+    {
+      // An annotation of a Secret can hold a copy of its data.
+      let text: String = card.kind == "Secret" && path != ".type" ? "" : tree.text(path)
+      let keys: [Substring] = path.split(separator: ".")
+      let isVague: Bool = ["name", "cpu", "memory"].contains(keys.last)
+      card.note(keys.suffix(isVague ? 2 : 1).joined(separator: ".") + ":", text)
+    }
+    return card
+  }
+
+  /// The fields that every card of a kind shows.
+  private static let fields: [String: [String]] = [
+    "Job": [".status.failed"], "CronJob": [".spec.schedule"], "PriorityClass": [".value"],
+    "PodDisruptionBudget": [
+      ".spec.minAvailable", ".spec.maxUnavailable", ".status.disruptionsAllowed",
+    ],
+    "StorageClass": [".volumeBindingMode"],
+  ]
+
+  /// An object's selector, or its labels compared with the picture's selector.
+  private func labels(of record: any Record) -> [Card.Fact] {
+    let rules: [LabelRequirement] =
+      (typedSelector ?? selecting(record)?.selection)?.requirements ?? []
+    let hash: String = "pod-template-hash"
+    let hidden: [String] = rules.contains { $0.key == hash } ? [] : [hash]
+    if let own = record.selection, change != .labeled || !isSubject(record) {
+      let text: String = own.isEmpty ? say("all pods", "所有 Pod") : own.text
+      return own.requirements.contains { hidden.contains($0.key) }
+        ? [] : [Card.Fact(label: say("selector", "选择器"), text: text, isTag: true)]
+    }
+    let labels: StringMap = record.metadata.labels
+    let tests: [LabelRequirement] = record is Object<Pod> ? rules : []
+    let keys: [String] = Set(labels.keys + tests.map(\.key)).sorted { $0.precedes($1) }
+    return keys.compactMap { key in
+      let test = Selector(tests.filter { $0.key == key })
+      let isNoise = (hidden + ["kubernetes.io/", "beta.", "batch.", "controller-"]).contains(
+        where: key.hasPrefix)
+      guard !test.isEmpty || !isNoise else { return nil }
+      return Card.Fact(
+        text: labels[key].map { key + "=" + $0 } ?? say("no \(key)", "没有 \(key)"),
+        tone: test.isEmpty ? nil : test.matches(labels) ? .match : .mismatch, isTag: true)
+    }
+  }
+
+  /// The subject that owns a record, else the first one that has a selector, or else the
+  /// owner that the change's pod has or had.
+  private func selecting(_ record: any Record) -> (any Record)? {
+    let named = framing.subjects.filter { snapshot.kind($0.kind) != Catalog.pods }
+      .flatMap(records(named:))
+    let nearest = named.filter { $0.uid == record.metadata.controller?.uid }
+    let own: [(any Record)?] = [current, current.flatMap(owner), previous.flatMap(owner)]
+    return (nearest + named + own.compactMap { $0 }).first { $0.selection != nil }
+  }
+
+  private func isEnforced(_ policy: Object<NetworkPolicy>) -> Bool {
+    let selected: [Object<Pod>] = world.api.store.pods(of: policy).filter(\.isReady)
+    return selected.isEmpty
+      ? Investigation(snapshot).all(Pod.self).contains(where: world.isPoliced)
+      : selected.contains(where: world.isPoliced)
+  }
+
+  /// A policy's rule. Both selectors of one peer must match, and any peer may.
+  private func text(of peers: [NetworkPolicyPeer], _ ports: [NetworkPolicyPort]) -> String {
+    let names: [String] = peers.map { peer in
+      let selectors = [("Pod", peer.podSelector), ("Namespace", peer.namespaceSelector)]
+      let parts: [String] = selectors.compactMap { kind, selector in
+        selector.map { kind + " " + ($0.requirements?.isEmpty == true ? "*" : $0.text) }
+      }
+      let except: String = peer.tree.words(".ipBlock.except")
+      return parts.joined(separator: " + ") + peer.tree.text(".ipBlock.cidr")
+        + (except.isEmpty ? "" : say(" except ", " 除 ") + except)
+    }
+    let numbers: [String] = ports.map(\.tree).map { port in
+      [port.text(".port"), port.text(".endPort")].filter { !$0.isEmpty }.joined(separator: "-")
+        + "/" + port.text(".protocol")
+    }
+    return (names.isEmpty ? say("anywhere", "任意位置") : names.joined(separator: say(" or ", " 或 ")))
+      + (numbers.isEmpty ? "" : say(" on ", "，端口 ") + numbers.joined(separator: ", "))
+  }
+
+  private func describe(_ record: any Record, on card: inout Card) {
+    let (tree, progress): (Value, String) = (record.tree, record.progress)
+    card.state = [".phase", ".loadBalancer.ingress[0].ip", ".addresses[0].value"]
+      .map { tree.text(".status" + $0) }.joined()
+    card.health = Panorama.health(
+      of: record, state: progress.isEmpty ? card.state : progress, in: world.api)
+    switch card.kind {
+    case "Job":
+      card.state = card.health == .down ? "Failed" : say("\(progress) complete", "已完成 \(progress)")
+    case "Service":
+      card.state = tree.text(".spec.clusterIP") + tree.text(".spec.externalName")
+      card.note(progress.hasPrefix("NodePort") ? "" : "LoadBalancer", progress)
+      for port in tree.list(".spec.ports") where wants(.addresses) {
+        card.note("port", port.text(".port"))
+        card.note("targetPort", port.text(".targetPort"))
+      }
+    case "Ingress", "Gateway":
+      if card.state.isEmpty { card.state = say("no address", "没有地址") }
+    case "ClusterRole" where wants(.plain) && tree.list(".rules").count > 7:
+      card.state = "\(tree.list(".rules").count)" + say(" rules", " 条规则")
+    case "Role", "ClusterRole":
+      for rule in tree.list(".rules") {
+        let targets: [String] = [".resources", ".nonResourceURLs", ".resourceNames"].map(rule.words)
+        let text: String = targets.filter { !$0.isEmpty }.joined(separator: " ")
+        card.note(
+          rule.words(".verbs") + ":", (targets[1].isEmpty ? "" : "URL ") + text.truncated(to: 48))
+      }
+    case "ConfigMap", "Secret":
+      for (key, value) in tree["data"]?.object ?? Fields() {
+        let text: String = card.kind == "Secret" ? "" : "=" + value.brief.oneLine.truncated(to: 24)
+        card.facts.append(Card.Fact(text: key + text, isTag: true))
+      }
+    case "ResourceQuota":
+      for (name, hard) in tree["spec"]?["hard"]?.object ?? Fields() {
+        let used: String = tree["status"]?["used"]?[name]?.brief ?? "?"
+        card.note(name, used + "/" + hard.brief)
+      }
+    case "HorizontalPodAutoscaler":
+      card.state =
+        tree.text(".spec.minReplicas") + "–" + tree.text(".spec.maxReplicas")
+        + say(" replicas", " 个副本")
+      let source =
+        tree.text(".spec.metrics[0].type") == "Resource" ? "resource" : "containerResource"
+      let metric: Value = tree.value(at: ".spec.metrics[0].\(source)") ?? .null
+      guard let target = metric.value(at: ".target.averageUtilization")?.int, target > 0,
+        !wants(.plain)
+      else {
+        break
+      }
+      let now = tree.value(at: ".status.currentMetrics[0].\(source).current.averageUtilization")?
+        .int
+      let (text, share) = (
+        "\(now?.description ?? "?")%/\(target)%", Int((now ?? 0).percent(of: target))
+      )
+      card.facts.append(Card.Fact(label: metric.text(".name"), text: text, meter: [share]))
+    case "PersistentVolume":
+      card.note("reclaim", tree.text(".spec.persistentVolumeReclaimPolicy"))
+      let terms: String = ".spec.nodeAffinity.required.nodeSelectorTerms"
+      card.note(say("only on", "仅限"), tree.words(terms + "[0].matchExpressions[0].values"))
+    case "APIService":
+      let isAvailable: Bool = tree.text(".status.conditions[0].status") == "True"
+      card.state = isAvailable ? "Available" : tree.text(".status.conditions[0].reason")
+      card.health = isAvailable ? .ok : .down
+    case "NetworkPolicy":
+      guard let policy = record as? Object<NetworkPolicy> else { break }
+      let spec = policy.body.spec
+      if !snapshot.hidesCauses, !isEnforced(policy) {
+        card.note("", say("not enforced by the network plugin", "网络插件不执行此策略"), tone: .mismatch)
+      }
+      card.state = spec.policyTypes.joined(separator: ", ")
+      for rule in spec.ingress { card.note(say("from", "来自"), text(of: rule.from, rule.ports)) }
+      for rule in spec.egress { card.note(say("to", "发往"), text(of: rule.to, rule.ports)) }
+      if spec.policyTypes.contains("Ingress"), spec.ingress.isEmpty {
+        card.note("", say("allows no ingress", "不允许任何入站流量"))
+      }
+      if spec.policyTypes.contains("Egress"), spec.egress.isEmpty {
+        card.note("", say("allows no egress", "不允许任何出站流量"))
+      }
+    case _ where record is CustomObject:
+      for (key, value) in (tree["spec"]?.object ?? Fields()).prefix(4)
+      where value.array == nil && value.object == nil { card.note(key + ":", value.brief) }
+    default:
+      // The ready count lags behind the pods that are drawn below it, until a controller reports.
+      guard let desired = progress.split(separator: "/").last else { break }
+      card.state = say("wants \(desired)", "期望 \(desired) 个")
+    }
+    let more = Card.Fact(text: "+\(card.facts.count - 6)")
+    if card.facts.count > 7 { card.facts = card.facts.prefix(6) + [more] }
+    if record.isBeingDeleted { card.state = "Terminating" }
+  }
+}
+
+extension Card {
+  /// Adds a fact, unless its text is empty.
+  mutating func note(_ label: String, _ text: String, tone: Fact.Tone? = nil) {
+    if !text.isEmpty { facts.append(Fact(label: label, text: text.oneLine, tone: tone)) }
+  }
+}
+
+extension Card.Fact {
+  /// A tag without the image's registry and path.
+  init(image: String) {
+    self.init(text: String(image.split(separator: "/").last ?? "").truncated(to: 40), isTag: true)
+  }
+}
+
+extension Value {
+  func text(_ path: String) -> String { value(at: path)?.brief ?? "" }
+  func list(_ path: String) -> [Value] { value(at: path)?.array ?? [] }
+  func words(_ path: String) -> String { list(path).map(\.brief).joined(separator: ", ") }
+}

@@ -1,0 +1,20 @@
+import Cluster
+import Snapshots
+
+extension Illustrator {
+  /// Outlines of what an open task has yet to create. Only a page draws them.
+  var goalCards: [Card] {
+    let others: [String: String] = [
+      "image": "Image", "container": "Container", "volume": "Volume", "network": "Network",
+      "release": "Release",
+    ]
+    return goals.compactMap { (goal: Framing.Subject) -> Card? in
+      let type: String? = snapshot.kind(goal.kind).map { world.api.type($0).resource.kind }
+      guard let kind = others[goal.kind] ?? type, let name = goal.name, !finds(goal)
+      else { return nil }
+      var card = Card(kind, name, id: "Goal " + goal.word, state: say("to create", "待创建"))
+      (card.form, card.isGoal) = (kind, true)
+      return card
+    }
+  }
+}

@@ -1,0 +1,160 @@
+import Cluster
+import Narration
+import Resources
+import Snapshots
+import Tree
+
+// Joins the trees of cards into one graph, with the links that no tree has.
+extension Illustrator {
+  package var graph: CardGraph {
+    var graph = CardGraph()
+    let requests: [Card] = addsTraffic && !framing.namesTraffic ? cards(of: traffic ?? []) : []
+    var isHop: Bool = false
+    if case .packet = subject { isHop = true }
+    let isUnframed: Bool = framing.subjects.isEmpty && subject == nil
+    for card in goalCards + (isHop || isUnframed ? namedCards : cards) + requests {
+      graph.add(card)
+    }
+    addStage(to: &graph)
+    if let subject, isHop {
+      let names: [String] = snapshot.sceneNames(of: subject)
+      for id in graph.order where names.contains(String(id.prefix { $0 != "@" })) {
+        graph.cards[id]?.isMarked = true
+      }
+    }
+    for id in graph.order where graph.holders[id] == nil {
+      if let home = graph.cards[id]?.home, graph.cards[home] != nil { graph.nest(id, in: home) }
+    }
+    let records: [any Record] = graph.order.filter { graph.cards[$0]?.form == nil }.compactMap(
+      record(withID:))
+    for record in records { addReferences(of: record, among: records, to: &graph) }
+    for case let service as Object<Service> in records {
+      let id: String = sceneID(of: service)
+      graph.cards[id] = graph.cards[id].map { namingProblem(of: service, on: $0) }
+    }
+    joinComponents(&graph)
+    graph.bypassRoutedServices()
+    for id in graph.order {
+      guard let holder = graph.holders[id], let name = graph.cards[holder]?.name else { continue }
+      graph.cards[id]?.facts.removeAll { $0.label.isEmpty && $0.text == name }
+    }
+    return graph
+  }
+
+  /// A page colors the state by the health, so a Service's address gives way to its problem.
+  private func namingProblem(of service: Object<Service>, on plain: Card) -> Card {
+    guard let health = plain.health, !service.isBeingDeleted else { return plain }
+    var card: Card = plain
+    let absence = Card.Fact(text: Self.noEndpoints[language], tone: .mismatch)
+    card.state =
+      health == .down ? say("no ready endpoints", "没有就绪端点") : say("no external IP", "没有外部 IP")
+    if let index = card.facts.firstIndex(of: absence) {
+      card.state = card.facts.remove(at: index).text
+    }
+    card.facts.insert(Card.Fact(label: "clusterIP", text: plain.state), at: 0)
+    return card
+  }
+
+  func record(withID id: String) -> (any Record)? {
+    let (kind, key): (String, ObjectKey) = Panorama.parts(of: id)
+    return world.api.types.indices.lazy.filter { world.api.types[$0].resource.kind == kind }
+      .compactMap { world.api.store.get($0, key) }.first
+  }
+
+  private func addReferences(
+    of record: any Record, among records: [any Record], to graph: inout CardGraph
+  ) {
+    let id: String = sceneID(of: record)
+    let lineage: [String] = [
+      record.metadata.controller?.uid, owner(of: record)?.metadata.controller?.uid,
+    ].compactMap { $0 }
+    let owners: [any Record] = lineage.flatMap { uid in records.filter { $0.uid == uid } }
+    if let owner = owners.first, !(owner is Object<Node>) {
+      graph.connect(sceneID(of: owner), .owns, id)
+    }
+    if let pod = record as? Object<Pod> { return addReferences(of: pod, to: &graph) }
+    let pods: [Object<Pod>] = records.compactMap { $0 as? Object<Pod> }
+    let (tree, scope): (Value, String) = (record.tree, record.namespace + "/")
+    switch record.resource.kind {
+    case "Service", "NetworkPolicy", "PodDisruptionBudget":
+      if record is Object<Service> { graph.connect("Balancer " + record.key.text, .uses, id) }
+      let ready: Set<String> = Panorama.readyEndpoints(in: world.api, record.namespace)[id] ?? []
+      for pod in pods
+      where pod.namespace == record.namespace
+        && record.selection?.matches(pod.metadata.labels) == true
+      {
+        let target: String = sceneID(of: pod)
+        graph.connect(id, ready.contains(target) ? .sends : .selects, target)
+      }
+    case "PersistentVolumeClaim":
+      graph.connect(id, .uses, "PersistentVolume " + tree.text(".spec.volumeName"))
+      graph.connect(id, .uses, "StorageClass " + tree.text(".spec.storageClassName"))
+    case "Ingress":
+      for entry in tree.list(".spec.tls") {
+        let secret: String = "Secret " + scope + entry.text(".secretName")
+        graph.connect(id, .uses, secret, label: "TLS " + entry.words(".hosts"))
+      }
+      graph.connect(id, .uses, "IngressClass " + tree.text(".spec.ingressClassName"))
+      for pod in pods where serves(pod, record) {
+        graph.connect(sceneID(of: pod), .uses, id, label: say("reads", "读取"))
+      }
+    case "Gateway":
+      let flag: String = "--gatewayclass=" + tree.text(".spec.gatewayClassName")
+      for pod in pods where pod.spec.containers.contains(where: { $0.args.contains(flag) }) {
+        graph.connect(sceneID(of: pod), .uses, id, label: say("reads", "读取"))
+      }
+    default:
+      graph.connect(id, .uses, "CustomResourceDefinition " + record.resource.groupResource)
+    }
+  }
+
+  private func addReferences(of pod: Object<Pod>, to graph: inout CardGraph) {
+    let (id, node): (String, String) = (sceneID(of: pod), "Node " + pod.spec.nodeName)
+    if pod.isBeingDeleted || !pod.isMarkedReady, Panorama.isLost(pod, in: world.api) {
+      graph.cards[id]?.state += say(", node lost", "，节点失联")
+    }
+    // A node without health is only a station on a request's path.
+    if graph.cards[node]?.health != nil, graph.holders[id] == nil { graph.nest(id, in: node) }
+    for (target, isMounted) in Panorama.references(of: pod) {
+      if isMounted, wants(.mounts), graph.cards[target] == nil {
+        let (kind, key): (String, ObjectKey) = Panorama.parts(of: target)
+        graph.add(record(withID: target).map { card(of: $0) } ?? gone(kind, key.name, id: target))
+      }
+      graph.connect(id, isMounted ? .mounts : .uses, target)
+    }
+  }
+
+  /// True if the pod is the controller of the Ingress's class.
+  private func serves(_ pod: Object<Pod>, _ ingress: any Record) -> Bool {
+    let name: String = ingress.tree.text(".spec.ingressClassName")
+    guard let type = record(withID: "IngressClass " + name) else { return false }
+    let flag: String = "--controller-class=" + type.tree.text(".spec.controller")
+    return pod.spec.containers.contains { $0.args.contains(flag) }
+  }
+
+  /// Puts components into their machines, and links them to the API server if there is just one.
+  private func joinComponents(_ graph: inout CardGraph) {
+    let ids: [String] = graph.order.filter { $0.hasPrefix("Component ") }
+    let servers: [String] = ids.filter { $0.hasPrefix("Component kube-apiserver") }
+    let clients: [String] = plane.dropFirst().map(\.name) + ["kubelet", "kube-proxy"]
+    for id in ids {
+      let words: [String] = id.split { " @".contains($0) }.map(String.init)
+      guard words.count > 1 else { continue }
+      for machine in words.dropFirst(2) {
+        for holder in ["Node " + machine, "Host " + machine]
+        where graph.cards[holder]?.health != nil {
+          graph.nest(id, in: holder)
+          graph.cards[id]?.name = words[1]
+        }
+      }
+      guard servers.count == 1,
+        [id, servers[0]].allSatisfy({ graph.cards[$0]?.isBackdrop == false })
+      else { continue }
+      let isDown: Bool = graph.cards[servers[0]]?.health == .down
+      if clients.contains(words[1]), graph.cards[id]?.health != .down {
+        graph.connect(id, isDown ? .blocked : .uses, servers[0])
+      }
+      if words[1] == "etcd", !isDown { graph.connect(servers[0], .uses, id) }
+    }
+  }
+}

@@ -1,0 +1,111 @@
+import Cluster
+import Narration
+import Resources
+import Snapshots
+import Tree
+import Why
+
+// Follows the references between API objects.
+extension Illustrator {
+  /// An object with what it belongs to or leads to.
+  func cards(around record: any Record, kind: Int) -> [Card] {
+    if kind != Catalog.services, Catalog.workloadKinds.contains(kind) {
+      return [family(of: record)]
+    }
+    var card: Card = (record as? Object<Service>).map(endpoints) ?? card(of: record)
+    let (tree, namespace): (Value, String) = (record.tree, record.namespace)
+    var pods: [any Record] { world.api.store.tables[Catalog.pods].sorted(namespace: namespace) }
+    switch card.kind {
+    case "Service", "NetworkPolicy", "PodDisruptionBudget":
+      let matches: (any Record) -> Bool = { [selector = record.selection] in
+        selector?.matches($0.metadata.labels) == true
+      }
+      if kind != Catalog.services {
+        card.children = cards(of: pods.filter(matches)) {
+          self.card(of: $0).reached(by: "", .selects)
+        }
+      }
+      if wants(.labels) {
+        return [card] + cards(of: pods.filter { !matches($0) }) { self.card(of: $0) }
+      }
+    case "HorizontalPodAutoscaler":
+      let target: Value = tree["spec"]?["scaleTargetRef"] ?? .null
+      card.children = link(target.text(".kind"), target.text(".name"), in: namespace)
+    case "PersistentVolumeClaim":
+      let users = pods.filter { ($0 as? Object<Pod>)?.claimNames.contains(record.name) == true }
+      card.note(say("used by", "使用者"), users.map(\.name).joined(separator: " "))
+      if !wants(.plain) { card.children = link("pv", tree.text(".spec.volumeName"), in: "") }
+    case "RoleBinding", "ClusterRoleBinding":
+      let role: String = tree.text(".roleRef.kind")
+      card.children = link(role, tree.text(".roleRef.name"), in: role == "Role" ? namespace : "")
+      let names: [String] = tree.list(".subjects").map { $0.text(".kind") + " " + $0.text(".name") }
+      var holders = Card("", names.joined(separator: ", "), id: "Subjects " + card.id)
+      holders.children = [card.reached(by: "", .uses)]
+      if !names.isEmpty { return [holders] }
+    case "Ingress", "HTTPRoute": card.children = backends(of: record)
+    case "Gateway":
+      for it in tree.list(".status.conditions") where it.text(".status") == "True" {
+        card.note("", it.text(".type"), tone: .match)
+      }
+      for route in Panorama.routes(of: world.api)
+      where route.tree.list(".spec.parentRefs").contains(where: {
+        ObjectKey($0["namespace"]?.string ?? route.namespace, $0.text(".name")) == record.key
+      }) { card.children += link("httproute", route.name, in: route.namespace) }
+    case _ where record is CustomObject:
+      let owned: [any Record] = Catalog.workloadKinds.flatMap {
+        world.api.store.tables[$0].sorted(namespace: namespace) {
+          $0.metadata.controller?.uid == record.uid
+        }
+      }
+      card.children = cards(of: owned, card: family)
+    default: break
+    }
+    return [card]
+  }
+
+  /// An arrow to an object that another one names, and that may not exist.
+  func link(_ type: String, _ name: String, in namespace: String, label: String = "") -> [Card] {
+    guard !name.isEmpty, let kind = snapshot.kind(type) else { return [] }
+    let (key, title) = (ObjectKey(namespace, name), world.api.type(kind).resource.kind)
+    // Only an autoscaler can name itself.
+    let record: (any Record)? = kind == Catalog.autoscalers ? nil : world.api.store.get(kind, key)
+    let card: Card? = record.flatMap { cards(around: $0, kind: kind).first }
+    let kinds: [String: CardGraph.Link.Kind] = [
+      "Service": .routes, "HTTPRoute": .routes,
+      "PersistentVolumeClaim": .mounts,
+    ]
+    let target: Card = card ?? gone(title, name, id: title + " " + key.text)
+    return [target.reached(by: label, kinds[title] ?? .uses)]
+  }
+
+  /// The Services of an Ingress or an HTTPRoute, with the hosts and paths that lead to each.
+  private func backends(of route: any Record) -> [Card] {
+    let spec: Value = route.tree["spec"] ?? .null
+    var links: [(label: String, service: String, namespace: String?)] = []
+    for rule in spec.list(".rules") {
+      links += rule.list(".http.paths").map {
+        (rule.text(".host") + $0.text(".path"), $0.text(".backend.service.name"), nil)
+      }
+      let hosts: String = spec.list(".hostnames").map(\.brief).joined(separator: ",")
+      let paths: String = rule.list(".matches").map { match in
+        match.text(".path.value")
+          + match.list(".headers").map { " \($0.text(".name")): \($0.text(".value"))" }.joined()
+      }.joined(separator: ",")
+      let targets: [Value] = rule.list(".backendRefs")
+      links += targets.map {
+        let weight: String = say(" weight ", " 权重 ") + ($0["weight"]?.brief ?? "1")
+        let label: String = hosts + paths + (targets.count > 1 ? weight : "")
+        return (label, $0.text(".name"), $0["namespace"]?.string)
+      }
+    }
+    links.append((say("default", "默认"), spec.text(".defaultBackend.service.name"), nil))
+    let isServed: Bool = Investigation(snapshot).rejection(of: route) == nil
+    return limited(links.filter { !$0.service.isEmpty }, keeping: { _ in false }) {
+      let namespace: String = $0.namespace ?? route.namespace
+      var card: Card = link("service", $0.service, in: namespace, label: $0.label)[0]
+      if !isServed { card.relation = .uses }
+      if wants(.plain) { card.children = [] }
+      return card
+    }
+  }
+}

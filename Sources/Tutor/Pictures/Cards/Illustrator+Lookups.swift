@@ -1,0 +1,22 @@
+import Cluster
+import Machines
+import Narration
+import Snapshots
+
+extension Illustrator {
+  /// A place and its DNS server. A name is looked up in a copy of the world.
+  func lookupCards(named subject: Framing.Subject) -> [Card] {
+    var copy: World = world
+    guard let place = copy.place(named: subject.namespace ?? Place.workstationName).place,
+      let sent = copy.trace(["getent", "hosts", subject.name ?? "example.com"], from: place)?
+        .request,
+      sent.stages.nameServer != nil
+    else { return [] }
+    var (client, server): (Card, Card) = (card(at: place), nameServer(of: sent))
+    guard let name = subject.name else { return Self.chain([client, server], .uses) }
+    client.facts += outcome(of: sent)
+    server.arrow = name.truncated(to: 48)
+    if sent.stages.failure != nil { server.relation = .blocked }
+    return Self.chain([client, server])
+  }
+}

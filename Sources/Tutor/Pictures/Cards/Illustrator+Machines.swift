@@ -1,0 +1,178 @@
+import Cluster
+import Narration
+import Resources
+import Simulation
+import Snapshots
+
+// Nodes with their pods, and the components that run on them.
+extension Illustrator {
+  /// A machine among its peers: the nodes, or the Docker hosts.
+  func machineCards(around name: String) -> [Card] {
+    if name.isEmpty || world.api.store.get(Node.self, ObjectKey("", name)) != nil {
+      return nodeCards(world.api.store.tables[Catalog.nodes].sorted())
+    }
+    let hosts: [Card] = world.dockers.filter { $0.host != Place.workstationName }
+      .map(card(ofHost:))
+    let id: String = id(of: .machine(name))
+    return Self.has(id, hosts) ? hosts : [Card("", name, id: id)]
+  }
+
+  /// The pods that wait for a node, then the nodes with their pods.
+  func nodeCards(_ records: [any Record]) -> [Card] {
+    let all = world.api.store.tables[Catalog.pods].sorted().compactMap { $0 as? Object<Pod> }
+    let named = Set(framing.subjects.filter { $0.name != nil }.flatMap(records(named:)).map(\.uid))
+    let (own, live) = (all.first(where: isSubject), all.filter { !$0.body.isTerminal })
+    let shown = all.filter {
+      !Panorama.isSystem($0.namespace) && $0.status.phase != "Succeeded" || $0 === own
+        || named.contains($0.uid)
+    }
+    let pods: [String: [Object<Pod>]] = Dictionary(grouping: shown, by: \.spec.nodeName)
+    // The pod that the scores and the asked shares are about.
+    let pod: Object<Pod>? =
+      (change == .bound || own?.spec.nodeName == "" ? own : nil)
+      ?? shown.first { named.contains($0.uid) } ?? pods[""]?.first ?? own
+    let isStuck: Bool = change == .unschedulable || subject == nil && pods[""] != nil
+    let verdict = pod.flatMap { wants(.scores, or: isStuck) ? self.verdict(of: $0, live) : nil }
+    let asked = Amounts(pod.flatMap { $0.spec.nodeName.isEmpty ? $0.requests : nil } ?? .init())
+    let label: String = pod === own || pods[""]?.last === pod ? "" : (pod?.name ?? "") + ":"
+    let nodes: [Object<Node>?] =
+      (pods[""] == nil ? [] : [nil]) + records.map { $0 as? Object<Node> }
+    return limited(nodes, keeping: { $0?.name == own?.spec.nodeName ?? subject?.name }) { node in
+      var card: Card = node.map(card(ofNode:)) ?? Card("", say("no node", "未调度"), id: "Unscheduled")
+      card.parts = cards(of: pods[node?.name ?? ""] ?? []) { self.card(of: $0, isOnNode: true) }
+      guard let node else { return card }
+      if wants(.requests, or: isStuck && asked != Amounts()) {
+        let used = live.filter { $0.spec.nodeName == node.name }.map { Amounts($0.requests) }
+        let hasMemory: Bool = shown.contains { $0.requests["memory"] != nil }
+        card.facts += meters(used, asked, of: Amounts(node.status.allocatable)).prefix(
+          hasMemory ? 2 : 1)
+      }
+      if let verdict, verdict.feasible.contains(node.name) {
+        let score: String? = verdict.scores.first { $0.node == node.name }?.total.description
+        card.note(
+          label, score.map { say("score ", "得分 ") + $0 } ?? say("fits", "可容纳"), tone: .match)
+      } else if let verdict {
+        let reason: String = verdict.rejection(of: node.name)?.text[language] ?? verdict.obstacle
+        card.note(label, reason, tone: .mismatch)
+      }
+      return card
+    }
+  }
+
+  private func card(ofNode node: Object<Node>) -> Card {
+    var card: Card = card(of: node)
+    card.kind = ""
+    card.state =
+      (node.isMarkedReady ? "Ready" : "NotReady")
+      + (node.spec.unschedulable ? ",SchedulingDisabled" : "")
+    card.health = !node.isMarkedReady ? .down : node.spec.unschedulable ? .pending : .ok
+    if world.faults.cutOff.contains(node.name) {
+      card.note("", ClusterStatus.cutOff[language], tone: .mismatch)
+      card.health = .down
+    }
+    // The state already tells what the taints of readiness and cordoning do.
+    let showsAll: Bool =
+      wants(.tolerations) || isSubject(node) && [.tainted, .untainted].contains(change)
+    for taint in node.taintTexts
+    where showsAll || !taint.hasPrefix("node.kubernetes.io/") || taint.contains("pressure") {
+      card.note(say("taint", "污点"), taint)
+    }
+    return card
+  }
+
+  /// CPU, then memory.
+  private func meters(_ used: [Amounts], _ asked: Amounts, of total: Amounts) -> [Card.Fact] {
+    [("cpu", "m"), ("memory", "Mi")].map { name, unit in
+      let part: (Amounts) -> Int64 = { name == "cpu" ? $0.cpu : $0.memory >> 20 }
+      let shares: [Int64] = [used.map(part).reduce(0, +|)] + [part(asked)].filter { $0 > 0 }
+      let text: String = shares.map { "\($0)" }.joined(separator: "+") + "/\(part(total))\(unit)"
+      return Card.Fact(
+        label: name, text: text, meter: shares.map { Int($0.percent(of: max(1, part(total)))) })
+    }
+  }
+
+  /// The scheduler's decision for a bound pod, or what it would find now for a pending one.
+  private func verdict(of pod: Object<Pod>, _ pods: [Object<Pod>]) -> Verdict? {
+    let last: Verdict? = world.scheduler.verdict(of: pod.key)
+    guard pod.spec.nodeName.isEmpty else { return last?.chosen == pod.spec.nodeName ? last : nil }
+    // Only the running scheduler knows about volumes and its own profiles.
+    guard pod.claimNames.isEmpty else { return last }
+    let nodes = world.api.store.tables[Catalog.nodes].sorted().compactMap { $0 as? Object<Node> }
+    let now: Verdict = Scheduler.verdict(of: pod, nodes: nodes, pods: pods)
+    return !now.feasible.isEmpty && Set(last?.feasible ?? []) == Set(now.feasible) ? last : now
+  }
+
+  func componentID(_ name: String, on host: String) -> String {
+    let cards: [Card] = componentCards(name, on: host).flatMap(\.all)
+    let card: Card? =
+      name.hasPrefix("etcd")
+      ? cards.first { $0.name == host || $0.name == name }
+      : cards.first { $0.name.hasSuffix(name + "@" + host) }
+        ?? cards.first { $0.name.contains(name) }
+    return card?.id ?? "Node " + host
+  }
+
+  /// The components whose names match, such as `kube-scheduler`, `kubelet@node-1` or `etcd`.
+  func componentCards(named subject: Framing.Subject) -> [Card] {
+    let status = ClusterStatus(world)
+    let names: [String] =
+      (plane.map(\.name) + ["etcd"])
+      + world.kubelets.names.prefix(1).flatMap { status.agents(on: $0).map(\.name) }
+    // Reading a component's status is slow, so a plain name rules out the others first.
+    let asked = String(subject.name?.prefix { $0 != "@" } ?? "")
+    return (names.contains(asked) ? [asked] : names).flatMap { name in
+      componentCards(name, on: "").filter { subject.matches(name) || subject.matches($0.name) }
+    }
+  }
+
+  var plane: [Component] {
+    [.apiServer, .scheduler, .controllerManager] + (world.hasCloud ? [.cloudControllerManager] : [])
+  }
+
+  /// Every instance of a component, with its state.
+  func componentCards(_ name: String, on host: String) -> [Card] {
+    let status = ClusterStatus(world)
+    func card(_ part: ComponentStatus, on node: String) -> Card {
+      // The new holder of a Lease has not seen the response yet.
+      let holder: String? = world.api.store.get(Lease.self, ObjectKey("kube-system", part.name))?
+        .spec.holderIdentity
+      let isElected: Bool =
+        [.waitsForLease, .standsBy].contains(part.condition)
+        && holder?.hasPrefix(node + "_") == true
+      let condition: ComponentStatus.Condition = isElected ? .leads : part.condition
+      let title: String = part.name + (node.isEmpty ? "" : "@" + node)
+      var card = Card("", title, id: "Component " + title)
+      card.state = condition == .running ? say("running", "运行中") : condition.text[language]
+      (card.health, card.hasRoutineState) = (condition.health, condition == .running)
+      if wants(.versions) { card.facts = images(ofComponent: part.name, on: node) }
+      if wants(.flannelRoutes), part.name == "flanneld" { card.facts += flannelRoutes(on: node) }
+      return card
+    }
+    if name.hasPrefix("etcd") {
+      return status.etcdMembers.enumerated().compactMap { index, member in
+        guard !world.etcd.members[index].isRemoved else { return nil }
+        var shown: Card = card(member, on: "")
+        if world.etcd.leader == index {
+          shown.state = say("leader", "领导者")
+          shown.hasRoutineState = world.etcd.members.count == 1
+        }
+        return shown
+      }
+    }
+    let cards: [Card] = world.kubelets.names.prefix(Self.siblingLimit).flatMap { node in
+      (status.controlPlane(on: node) + status.agents(on: node)).filter { $0.name.hasSuffix(name) }
+        .map { card($0, on: node) }
+    }
+    guard cards.isEmpty else { return cards }
+    guard let component = plane.first(where: { $0.name.hasSuffix(name) }) else {
+      let title: String = name + (host.isEmpty ? "" : "@" + host)
+      return world.isLaboratory || !world.kubelets.names.contains(host)
+        ? [Card("", title, id: "Component " + title)] : machineCards(around: host)
+    }
+    let condition: ComponentStatus.Condition = status.condition(of: component)
+    return [
+      card(
+        ComponentStatus(name: component.name, component: component, condition: condition), on: "")
+    ]
+  }
+}

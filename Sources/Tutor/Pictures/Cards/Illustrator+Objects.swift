@@ -1,0 +1,159 @@
+import Cluster
+import Messages
+import Narration
+import Resources
+import Snapshots
+
+// Arranges API objects with their owners or endpoints.
+extension Illustrator {
+  static let noEndpoints = Text("no endpoints", "没有端点")
+
+  /// Without a namespace, a bare kind leaves out the system's objects.
+  func records(named subject: Framing.Subject) -> [any Record] {
+    guard let kind = snapshot.kind(subject.kind) else { return [] }
+    return world.api.store.tables[kind].sorted(namespace: subject.namespace) {
+      subject.matches($0.name)
+        && (subject.name != nil || subject.namespace != nil || Self.isLearners($0))
+    }
+  }
+
+  func objectCards(named subject: Framing.Subject) -> [Card] {
+    guard let kind = snapshot.kind(subject.kind) else { return [] }
+    let records: [any Record] = records(named: subject)
+    if kind == Catalog.nodes { return records.isEmpty ? [] : nodeCards(records) }
+    if kind == Catalog.pods { return cards(of: records) { card(of: $0) } }
+    let namesPods: Bool = framing.subjects.contains { snapshot.kind($0.kind) == Catalog.pods }
+    var cards: [Card] = []
+    for record in records where cards.count <= Self.siblingLimit {
+      if Self.has(sceneID(of: record), cards) { continue }
+      add(Array(self.cards(around: record, kind: kind).prefix(namesPods ? 1 : .max)), to: &cards)
+    }
+    return cards
+  }
+
+  private static func isLearners(_ record: any Record) -> Bool {
+    !Panorama.isSystem(record is Object<Namespace> ? record.name : record.namespace)
+      && record.key != ObjectKey("default", "kubernetes") && record.name != "kube-root-ca.crt"
+  }
+
+  /// The learner's workloads and Services, the last changed first, and Docker's containers.
+  var recentCards: [Card] {
+    let roots: [(kind: Int, record: any Record)] = Catalog.workloadKinds.flatMap { kind in
+      world.api.store.tables[kind].sorted { Self.isLearners($0) && $0.metadata.controller == nil }
+        .map { (kind, $0) }
+    }
+    let recent = roots.sorted {
+      $0.record.metadata.resourceVersion > $1.record.metadata.resourceVersion
+    }.prefix(4)
+    return recent.flatMap { cards(around: $0.record, kind: $0.kind) }
+      + world.dockers.filter { !$0.containers.isEmpty }.map(card(ofHost:))
+  }
+
+  func cards(ofKind kind: Int, _ key: ObjectKey) -> [Card] {
+    let name: String = world.api.type(kind).resource.kind
+    let missing: Card = gone(name, key.name, id: name + " " + key.text)
+    let (record, isFramed) = (world.api.store.get(kind, key), !framing.subjects.isEmpty)
+    if kind == Catalog.nodes { return machineCards(around: "") + (record == nil ? [missing] : []) }
+    let isPlaced: Bool = wants(.scores, or: change == .unschedulable) || wants(.requests)
+    if record is Object<Pod>, isPlaced, !isFramed { return machineCards(around: "") }
+    if let record {
+      let former: (any Record)? = change == .released ? previous.flatMap(owner) : nil
+      return (former.map { [family(of: $0)] } ?? []) + cards(around: record, kind: kind)
+    }
+    guard let last = previous, Catalog.workloadKinds.contains(kind) else { return [missing] }
+    if let owner = owner(of: last) { return (isFramed ? [] : [family(of: owner)]) + [missing] }
+    // What a deleted owner leaves behind is for the garbage collector.
+    var card: Card = missing
+    card.children = family(of: last).children
+    return [card]
+  }
+
+  /// The change's object.
+  var current: (any Record)? {
+    if case .object(let kind, let key) = subject { world.api.store.get(kind, key) } else { nil }
+  }
+
+  /// The change's object before its last write.
+  var previous: (any Record)? {
+    guard case .object(let kind, let key) = subject else { return nil }
+    return world.api.store.history.reversed().prefix(2_000)
+      .first { $0.kind == kind && $0.key == key }?.old
+  }
+
+  func owner(of record: any Record) -> (any Record)? {
+    let owner: (any Record)? = world.api.controller(of: record)
+    return Catalog.workloadKinds.contains {
+      world.api.type($0).resource.kind == owner?.resource.kind
+    }
+      ? owner : nil
+  }
+
+  /// The cards of a list of objects that may be long.
+  func cards(of records: [any Record], card: (any Record) -> Card) -> [Card] {
+    limited(records, keeping: isSubject, card: card)
+  }
+
+  /// The tree of owners and dependents that an object belongs to.
+  func family(of record: any Record) -> Card {
+    var root: any Record = record
+    for _ in 0..<3 { root = owner(of: root) ?? root }
+    guard !(root is Object<Pod>) else { return card(of: root) }
+    let dependents: [String: [any Record]] = Dictionary(
+      grouping: Catalog.workloadKinds.flatMap {
+        world.api.store.tables[$0].sorted(namespace: record.namespace)
+      }
+    ) { $0.metadata.controller?.uid ?? "" }
+    func tree(_ owner: any Record, depth: Int, isRolling: Bool) -> Card {
+      // A Deployment keeps its old ReplicaSets, which are empty.
+      let owned: [any Record] = (depth < 3 ? dependents[owner.uid] ?? [] : []).filter {
+        $0.uid == record.uid || $0.name == subject?.name || dependents[$0.uid] != nil
+          || ($0 as? Object<ReplicaSet>)?.spec.replicas != 0
+      }
+      var card: Card = card(of: owner, isRolling: isRolling)
+      let isRolling: Bool = isRolling || owner is Object<Deployment> && owned.count > 1
+      card.children += cards(of: owned) { tree($0, depth: depth + 1, isRolling: isRolling) }
+      // A controller's status lags behind the pods that are drawn below it.
+      guard let wanted = owner.tree.value(at: ".spec.replicas")?.int else { return card }
+      let pods = (owned + owned.flatMap { dependents[$0.uid] ?? [] }).filter { !$0.isBeingDeleted }
+      let ready: Int = pods.count { ($0 as? Object<Pod>)?.status.isReady == true }
+      let hasSurplus: Bool = pods.count { $0 is Object<Pod> } > wanted
+      let isSettled: Bool = ready >= wanted && !hasSurplus && !owner.isBeingDeleted
+      card.health =
+        Panorama.rolloutHealth(of: owner) ?? (!isSettled ? .pending : wanted > 0 ? .ok : nil)
+      return card
+    }
+    return tree(root, depth: 0, isRolling: false)
+  }
+
+  func endpoints(of service: Object<Service>) -> Card {
+    let endpoints: [Endpoint] = world.api.store.tables[Catalog.endpointSlices]
+      .sorted(namespace: service.namespace) {
+        $0.metadata.labels[EndpointSlice.serviceLabel] == service.name
+      }
+      .flatMap { ($0 as? Object<EndpointSlice>)?.body.endpoints ?? [] }
+    var card: Card = card(of: service)
+    card.children = limited(endpoints, keeping: { $0.title == subject?.name }) { endpoint in
+      let isReady: Bool = endpoint.conditions.ready != false
+      let pod = world.api.store.get(Pod.self, ObjectKey(service.namespace, endpoint.title))
+      // An endpoint outlives its pod for a moment.
+      let name: String = endpoint.title
+      let other: Card =
+        endpoint.targetRef?.kind != "Pod"
+        ? Card("", name) : gone("Pod", name, id: "Pod \(service.namespace)/\(name)")
+      var card: Card = pod.map { self.card(of: $0, isOnNode: true) } ?? other
+      // An endpoint's readiness follows its pod's, a moment later.
+      let state: String = isReady ? say("ready", "就绪") : say("not ready", "未就绪")
+      card.facts.append(
+        Card.Fact(
+          label: say("endpoint", "端点"), text: state, tone: isReady ? .match : .mismatch,
+          isRoutine: isReady))
+      return card.reached(by: "", isReady ? .sends : .selects)
+    }
+    guard service.spec.type != "ExternalName" else { return card }
+    if endpoints.allSatisfy({ $0.conditions.ready == false }) { card.health = .down }
+    if endpoints.isEmpty {
+      card.children = [Card("", Self.noEndpoints[language], id: Card.absenceID).reached(by: "")]
+    }
+    return card
+  }
+}

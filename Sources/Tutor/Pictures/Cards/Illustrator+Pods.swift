@@ -1,0 +1,176 @@
+import Cluster
+import Files
+import Messages
+import Narration
+import Resources
+import Snapshots
+import Tree
+import Why
+
+// A pod's card, with its containers and their mounts.
+extension Illustrator {
+  static let signalSent = Text("signal sent", "已发送信号")
+
+  func describe(_ pod: Object<Pod>, on card: inout Card, isOnNode: Bool) {
+    let summary: Pod.Summary = pod.body.summary(pod.metadata)
+    card.health = Panorama.health(of: pod, state: summary.reason, in: world.api)
+    // A lost node's containers keep their last status.
+    card.state =
+      summary.reason == "Running" && summary.ready == summary.total && card.health != .ok
+      ? (pod.isMarkedReady ? say("node lost", "节点失联") : say("not ready", "未就绪"))
+      : "\(summary.ready)/\(summary.total) \(summary.reason)"
+    // An eviction sets the phase before the containers' status.
+    if pod.body.isTerminal, summary.ready > 0 { card.state = summary.reason }
+    let node: String = pod.spec.nodeName
+    card.isNamed = framing.subjects.contains { $0.name == pod.name }
+    if ProxyController(pod) != nil { card.role = .proxy }
+    if !isOnNode {
+      let text: String = node.isEmpty ? say("no node", "未调度") : node
+      card.facts.append(Card.Fact(text: text, isRoutine: !wants(.addresses)))
+    }
+    if node.isEmpty { card.note(say("nominated", "已提名"), pod.status.nominatedNodeName) }
+    if wants(.addresses) { card.note("", pod.status.podIP) }
+    if wants(.requests, or: change == .unschedulable || isOnNode && node.isEmpty) {
+      for name in ["cpu", "memory"] { card.note(name, pod.requests[name]?.text ?? "") }
+    }
+    for it in pod.spec.tolerations where wants(.tolerations) && it.tolerationSeconds == nil {
+      let isCovered: Bool = pod.spec.tolerations.contains {
+        $0.key.isEmpty && $0.effect == it.effect
+      }
+      if isCovered, !it.key.isEmpty { continue }
+      let text: String =
+        (it.key.isEmpty ? "*" : it.key) + (it.value.isEmpty ? "" : "=" + it.value) + ":"
+        + (it.effect.isEmpty ? "*" : it.effect)
+      card.note(say("tolerates", "容忍"), text)
+    }
+    if !wants(.containers) { card.facts += usage(of: pod.spec.containers, in: pod) }
+    if change == .probeFailed, isSubject(pod) {
+      card.note("", say("probe failed", "探针失败"), tone: .mismatch)
+    }
+    if change == .killing, isSubject(pod) { card.note("", Self.signalSent[language]) }
+    let all: [Container] =
+      pod.spec.initContainers + pod.spec.containers + pod.spec.ephemeralContainers
+    let isCrash: Bool = [.exited, .restarted, .backOff, .probeFailed, .killing].contains(change)
+    let isCentral: Bool = isSubject(pod) || card.isNamed
+    let hasMounts: Bool = wants(
+      .mounts, or: isCentral && !isOnNode && (change == .warning || !pod.claimNames.isEmpty))
+    guard
+      hasMounts || wants(.sandbox)
+        || wants(.containers, or: isCentral && !isOnNode && (isCrash || all.count > 1))
+    else { return card.note("", restarts(summary.restarts)) }
+    card.parts = all.map { self.card(of: $0, in: pod, hasMounts: hasMounts) }
+    if wants(.sandbox) { card.parts = sandboxCards(of: pod) + card.parts }
+    if hasMounts { card.children = pod.claimNames.flatMap { link("pvc", $0, in: pod.namespace) } }
+  }
+
+  private func restarts(_ count: Int) -> String {
+    count == 0 ? "" : say("restarts: \(count)", "重启 \(count) 次")
+  }
+
+  private func card(of container: Container, in pod: Object<Pod>, hasMounts: Bool) -> Card {
+    func status(_ pod: Object<Pod>) -> ContainerStatus {
+      let ephemeral: [ContainerStatus] = pod.status.tree.list(".ephemeralContainerStatuses")
+        .compactMap { try? ContainerStatus(tree: $0) }
+      return (pod.status.initContainerStatuses + pod.status.containerStatuses + ephemeral)
+        .first { $0.name == container.name } ?? ContainerStatus()
+    }
+    let (name, now): (String, ContainerStatus) = (container.name, status(pod))
+    var kind: String = container.restartPolicy == "Always" ? "sidecar" : "init"
+    if pod.spec.containers.contains(container) { kind = "container" }
+    let isEphemeral: Bool = pod.spec.ephemeralContainers.contains(container)
+    if isEphemeral { kind = "ephemeral" }
+    var card = Card(kind, name, id: sceneID(of: pod) + "/" + name)
+    if let end = now.state.terminated {
+      let isFinal: Bool = kind == "init" || isEphemeral || pod.spec.restartPolicy != "Always"
+      (card.state, card.health) = (end.reason, end.exitCode != 0 ? .down : isFinal ? .ok : .pending)
+      card.note(say("exit code", "退出码"), "\(end.exitCode)")
+    } else if now.state.running != nil {
+      let isReady: Bool = now.ready || kind == "init" || isEphemeral
+      card.state = isReady ? "Running" : say("Running, not ready", "Running，未就绪")
+      let isStale: Bool = pod.body.isTerminal || Panorama.isLost(pod, in: world.api)
+      card.health = isStale ? nil : now.ready || isEphemeral ? .ok : .pending
+      if isStale { card.note("", say("as last reported", "最后一次上报的状态")) }
+    } else {
+      let reason: String = now.state.waiting?.reason ?? ""
+      card.state = ["", "PodInitializing"].contains(reason) ? "Waiting" : reason
+      card.health = Panorama.isFailure(reason) ? .down : .pending
+    }
+    if kind == "sidecar", framing.fields.contains(".spec.restartPolicy") {
+      card.note("restartPolicy:", "Always")
+    }
+    card.note("", restarts(Int(now.restartCount)))
+    if let end = now.lastState.terminated, now.state.terminated == nil {
+      card.note(say("last exit", "上次退出"), "\(end.exitCode) \(end.reason)")
+    }
+    // The store's history has no past states of the kubelet.
+    let worker = world.kubelets[pod.spec.nodeName]?.worker(pod.runtimeUID)?[container: name]
+    let specs = [container.startupProbe, container.livenessProbe, container.readinessProbe]
+    let probes = zip([ProbeKind.startup, .liveness, .readiness], specs)
+    for case (let kind, let probe?) in probes where revision == snapshot.world.api.store.revision {
+      guard let count = worker?.probes[kind].failures, count > 0 else { continue }
+      let text = "\(min(count, probe.failureThreshold))/\(probe.failureThreshold)"
+      card.note("\(kind)Probe", say("failures: ", "失败 ") + text, tone: .mismatch)
+    }
+    card.facts += usage(of: [container], in: pod)
+    if wants(.images) { card.facts.append(Card.Fact(image: container.image)) }
+    if hasMounts { container.volumeMounts.forEach { add($0, of: pod, to: &card) } }
+    if now.state.running != nil, revision == snapshot.world.api.store.revision {
+      framing.lookups.forEach { lookUp($0, in: container, of: pod, on: &card) }
+    }
+    // One status update can report one container's exit and the next one's start.
+    let changes: [VisibleChange.Kind?] =
+      now.state.running == nil ? [.exited, .backOff] : [.started, .restarted]
+    card.isMarked =
+      isSubject(pod) && changes.contains(change)
+      && (previous as? Object<Pod>).map(status)?.state != now.state
+    return card
+  }
+
+  /// Shows a variable or a file. Only a value that cannot come from a Secret is shown.
+  private func lookUp(_ word: String, in spec: Container, of pod: Object<Pod>, on card: inout Card)
+  {
+    let place = Place.container(node: pod.spec.nodeName, pod: pod.runtimeUID, name: spec.name)
+    guard word.hasPrefix("/") else {
+      let sources =
+        spec.tree.list(".envFrom") + spec.tree.list(".env").compactMap { $0["valueFrom"] }
+      let isSecret: Bool = sources.contains { $0["secretRef"] ?? $0["secretKeyRef"] != nil }
+      let value: String? = world.variables(at: place)[String(word.dropFirst())]
+      return card.note(
+        word, value.map { isSecret ? "…" : $0.truncated(to: 24) } ?? say("not set", "未设置"))
+    }
+    let view: FileView = world.fileView(at: place)
+    guard let file = try? view.find(word, world.files) else {
+      return card.note(word, say("missing", "不存在"), tone: .mismatch)
+    }
+    let mount = spec.volumeMounts.first { $0.mountPath == view.mount(of: file.path)?.point }
+    let isPublic: Bool = pod.spec.volumes.contains {
+      $0.name == mount?.name && (!$0.configMap.isNull || $0.tree["downwardAPI"] != nil)
+    }
+    if isPublic, case .text(let text) = file.node.content {
+      return card.note(word, text.truncated(to: 24))
+    }
+    card.note(word, say("exists", "存在"), tone: .match)
+  }
+
+  /// Leaves out the token that every container gets.
+  private func add(_ mount: VolumeMount, of pod: Object<Pod>, to card: inout Card) {
+    let volume: Fields? = pod.spec.volumes.first { $0.name == mount.name }?.tree.object
+    guard let (type, source) = volume?.first(where: { $0.key != "name" }),
+      !mount.name.hasPrefix("kube-api-access-")
+    else { return }
+    let name: String = [".name", ".secretName", ".claimName", ".path"].map(source.text).joined()
+    let isFound = snapshot.kind(type).map {
+      world.api.store.get($0, .init(pod.namespace, name)) != nil
+    }
+    let origin: String =
+      (source["claimName"] == nil ? type : "claim") + (name.isEmpty ? "" : " " + name)
+    let fault: String = isFound == false ? say(": not found", "：不存在") : ""
+    card.note(
+      mount.mountPath + " ←", "\(mount.name) (\(origin)\(fault))",
+      tone: fault.isEmpty ? nil : .mismatch)
+  }
+}
+
+extension Object<Pod> {
+  var claimNames: [String] { self.spec.volumes.compactMap { $0.persistentVolumeClaim?.claimName } }
+}

@@ -1,0 +1,81 @@
+import Cluster
+import Narration
+import Snapshots
+
+extension Illustrator {
+  /// True if the learner has a workload, a Service or a container.
+  package var hasWorkloads: Bool { !recentCards.isEmpty }
+
+  /// Adds the stage to a picture. What only the stage has is its backdrop.
+  func addStage(to graph: inout CardGraph) {
+    var plain: Illustrator = self
+    plain.framing = Framing(words: ["plain"])
+    for card in plain.existingCards(of: stage.latest) where graph.cards[card.id] == nil {
+      graph.add(card)
+    }
+    let hasSubject: Bool = !graph.order.isEmpty
+    let subjects: [Framing.Subject] = stage.subjects ?? defaultStage(around: graph)
+    // The learner's or the step's own requests come first, then the goal's, then the stage's.
+    if !graph.links.contains(where: { $0.traffic != nil }), snapshot.traceWalk == nil {
+      let goal: [Card] = cards(of: stage.goalRequests, keepsClients: true)
+      for card in goal.isEmpty ? subjects.filter(\.sendsRequest).flatMap(cards(named:)) : goal {
+        graph.add(card)
+      }
+    }
+    plain.framing.subjects = subjects.filter { !$0.sendsRequest }
+    for var tree in plain.namedCards + plain.existingCards(of: stage.earlier) {
+      tree.update { card in
+        card.isNamed = false
+        card.parts.removeAll { $0.kind == "layer" || graph.cards[$0.id] == nil && $0.isRow }
+        if stage.hidesCauses {
+          card.children.removeAll { $0.state == goneState || $0.id == Card.absenceID }
+          // Nodes and pods keep their state, which is the symptom.
+          if !["Node ", "Host ", "Pod "].contains(where: card.id.hasPrefix) {
+            (card.health, card.state, card.facts) = (nil, "", [])
+          }
+        }
+        guard hasSubject else { return }
+        card.isBackdrop = true
+        card.arrow = card.arrow.map { _ in "" }
+        card.facts.removeAll { $0.tone != .mismatch }
+      }
+      graph.add(tree)
+    }
+    if graph.order.isEmpty { for card in plain.emptyMachines(for: framing) { graph.add(card) } }
+  }
+
+  /// Where subjects that do not exist yet will appear. Docker starts only with its first command.
+  private func emptyMachines(for picture: Framing) -> [Card] {
+    let docker: [String] = ["host", "hosts", "container", "image", "network", "volume"]
+    guard (picture.subjects + framing.subjects).contains(where: { docker.contains($0.kind) }) else {
+      return cards(named: .init("nodes"))
+    }
+    return [Card("", Place.workstationName, id: "Host " + Place.workstationName)]
+  }
+
+  private func defaultStage(around graph: CardGraph) -> [Framing.Subject] {
+    guard !world.isLaboratory else { return [.init("hosts")] }
+    let hosts: [String] = world.dockers.filter { !$0.containers.isEmpty }.map { "host/" + $0.host }
+    let isAboutDocker: Bool = !hosts.isEmpty || graph.order.contains { $0.hasPrefix("Image ") }
+    let nodes: [String] = isAboutDocker && records(named: .init("pods")).isEmpty ? [] : ["nodes"]
+    let kinds: [String] = ["deploy", "sts", "ds", "cronjob", "job", "svc", "ingress"]
+    return (nodes + hosts + kinds).map(Framing.Subject.init)
+  }
+
+  /// Of many subjects, only their own cards are drawn.
+  private func existingCards(of subjects: [VisibleChange.Subject]) -> [Card] {
+    subjects.compactMap { (subject: VisibleChange.Subject) -> Card? in
+      let (trees, id): ([Card], String) = (cards(of: subject), id(of: subject))
+      guard var card = trees.flatMap(\.all).first(where: { $0.id == id }) ?? trees.first,
+        card.state != goneState, !subject.name.isEmpty
+      else { return nil }
+      if subjects.count > 3 { card.children = [] }
+      return card
+    }
+  }
+}
+
+extension Card {
+  /// True for a key of etcd or a revision of a release.
+  fileprivate var isRow: Bool { id.hasPrefix("Key ") || id.hasPrefix("Revision ") }
+}

@@ -1,0 +1,287 @@
+import Cluster
+import Machines
+import Narration
+import Resources
+import Servers
+import Snapshots
+import Why
+import Wire
+
+// The requests that the model recorded, each from its client to where it arrived or stopped.
+extension Illustrator {
+  /// The last requests, or the trace so far. A URL is requested in a copy of the world, from the
+  /// place that the subject has as its namespace. `HOST@ADDRESS` needs no DNS record.
+  func requestCards(named subject: Framing.Subject) -> [Card] {
+    guard let url = subject.name else {
+      if let walk = snapshot.traceWalk { return cards(of: walk) }
+      // In a lesson, `traffic` is limited to the screen's requests, and `request` is not.
+      guard subject.sendsRequest else { return cards(of: traffic ?? snapshot.latestTraffic) }
+      let latest: [RequestTally] = snapshot.latestTraffic
+      // A fault or a move in time clears the recent lines, but the world keeps its last request.
+      guard latest.isEmpty,
+        let last = world.lastRequest(where: { ["curl", "wget"].contains($0.program) })
+      else { return cards(of: latest) }
+      return cards(of: [world.newTally(of: last)])
+    }
+    var copy: World = world
+    let sender: String = subject.namespace ?? Place.outsideName
+    let place: Place? =
+      sender == Place.workstationName ? .workstation : copy.place(named: sender).place
+    let ends: [String] = url.contains("/") ? [] : url.split(separator: "@").map(String.init)
+    let target: [String] = ends.count == 2 ? ["-H", "Host: " + ends[0], ends[1]] : [url]
+    guard let place,
+      let sent = copy.trace(["curl", "-sk", "-m", "2"] + target, from: place)?.request
+    else { return [] }
+    var tally: RequestTally = copy.newTally(of: sent)
+    tally.events = [eventCount]
+    return cards(of: [tally])
+  }
+
+  /// - Parameter keepsClients: also draws the client of a request that has yet to be sent.
+  func cards(of tallies: [RequestTally], keepsClients: Bool = false) -> [Card] {
+    var (trees, policies): ([Card], [Card]) = ([], [])
+    var others: Int = 0
+    for (index, tally) in tallies.enumerated() {
+      let count: Int = tally.events.count { $0 <= eventCount }
+      let sent: SentRequest = tally.request
+      var client: Card = sender(tally.client)
+      guard count > 0 else {
+        if keepsClients { add([client], to: &trees) }
+        continue
+      }
+      client.facts += outcome(of: sent)
+      // Past the limit, only further backends of a request that is drawn already are added, as one card.
+      let isFolded: Bool = index >= Self.siblingLimit
+      if isFolded,
+        !trees.contains(where: { $0.id == client.id && Set($0.facts).isSuperset(of: client.facts) })
+      {
+        others += count
+        continue
+      }
+      if wants(.dns), !sent.isLookup, sent.stages.nameServer != nil {
+        let queries: Int = Set(sent.stages.queries).count
+        Self.merge([client, nameServer(of: sent)], count: count * queries, into: &trees)
+      }
+      var path: [Card] = [client]
+      for (hop, server) in zip(sent.hops, tally.servers) {
+        path += stations(of: hop, to: server, isProxied: path.count > 1)
+        add(denyingPolicies(of: hop).map { card(of: $0) }, to: &policies)
+      }
+      if path.count == 2, path[1].id == client.id {
+        Self.merge([client], count: count, into: &trees)
+        path = loopback(of: sent, in: client, arrival: path[1])
+      }
+      if isFolded, let last = path.popLast() {
+        path.append(
+          Card("", say("other backends", "其他后端"), id: "More").reached(by: "", last.relation))
+      }
+      Self.merge(path, count: count, into: &trees)
+    }
+    let note: String = say("… and \(others) more requests", "……另有 \(others) 个请求")
+    return trees + policies + (others > 0 ? [Card("", note, id: "More requests")] : [])
+  }
+
+  /// The workstation's shell has its own card, apart from the Docker host that it may send to.
+  private func sender(_ party: RequestTally.Party) -> Card {
+    var card: Card = card(of: party)
+    if party.place == .workstation {
+      let name: String = Place.workstationName
+      card = stage.hasCustomer ? customerCard : Card("", name, id: "Client " + name)
+    }
+    card.role = .client
+    return card
+  }
+
+  /// Adds a path to the trees, sharing the stations that it has in common with earlier ones.
+  private static func merge(_ path: [Card], count: Int, hop: Int = -1, into trees: inout [Card]) {
+    guard let card = path.first else { return }
+    let index: Int =
+      trees.firstIndex { ($0.id, $0.relation, $0.arrow) == (card.id, card.relation, card.arrow) }
+      ?? trees.count
+    if index == trees.count { trees.append(card) }
+    let facts: [Card.Fact] = card.facts.filter { !trees[index].facts.contains($0) }
+    trees[index].facts += facts
+    let beside: [Card] = card.children.filter { !trees[index].children.contains($0) }
+    trees[index].children += beside
+    if hop >= 0 {
+      let total: Int = count + (trees[index].traffic?.count ?? 0)
+      trees[index].traffic = Card.Traffic(count: total, hop: hop)
+    }
+    merge(Array(path.dropFirst()), count: count, hop: hop + 1, into: &trees[index].children)
+  }
+
+  /// What the client asked for and got, and where the network dropped it.
+  func outcome(of sent: SentRequest) -> [Card.Fact] {
+    let stages: RequestStages = sent.stages
+    let port: String = stages.port.flatMap { $0 == 80 ? nil : ":\($0)" } ?? ""
+    let path: String = sent.decision.flatMap { $0.path == "/" ? nil : $0.path } ?? ""
+    let target: String = (sent.decision?.host ?? stages.name) + port + path
+    let success: String? =
+      sent.isLookup ? stages.address?.description : stages.status.map { "HTTP \($0)" }
+    let problem: String? = problem(of: sent)
+    let result = Card.Fact(
+      label: sent.program + " " + target.oneLine.truncated(to: 48),
+      text: problem ?? success ?? say("OK", "成功"),
+      tone: problem == nil && (stages.status ?? 0) < 400 ? .match : .mismatch)
+    // An ARP request is flooded, so where it was dropped says nothing about the request.
+    guard problem != nil, sent.drop?.flow != nil, !snapshot.hidesCauses,
+      denyingPolicies(of: sent).isEmpty,
+      let reason = sent.drop?.reason, let site = sent.dropSite?.machine
+    else { return [result] }
+    if case .noTCPListener = reason { return [result] }
+    let text: String = say("dropped on \(site): \(reason)", "在 \(site) 被丢弃：\(reason.chinese)")
+    return [result, Card.Fact(text: text)]
+  }
+
+  /// Nil if the request got through.
+  private func problem(of sent: SentRequest) -> String? {
+    switch sent.stages.failure {
+    case .unknownName?: say("no such name", "域名不存在")
+    case .nameServer?: say("DNS failed", "DNS 查询失败")
+    case .connection(.connectionRefused)?: say("refused", "连接被拒绝")
+    case .connection?, .unanswered?: say("no response", "没有应答")
+    case .closed?: say("connection closed", "连接被关闭")
+    case .notTLS?, .certificate?: say("TLS failed", "TLS 握手失败")
+    // A UDP client does not learn of a drop.
+    case nil: sent.program == "nc" && sent.drop != nil ? say("dropped", "被丢弃") : nil
+    }
+  }
+
+  /// What one connection reaches after its client.
+  private func stations(of sent: SentRequest, to server: RequestTally.Party?, isProxied: Bool)
+    -> [Card]
+  {
+    let (stages, finder): (RequestStages, Investigation) = (sent.stages, Investigation(snapshot))
+    let policies: String = denyingPolicies(of: sent).map(\.name).joined(separator: ", ")
+    // A proxy that waits for its backend has received the request.
+    let problem: String? =
+      !sent.upstream.isEmpty
+      ? nil : policies.isEmpty ? problem(of: sent) : "NetworkPolicy " + policies
+    if sent.isLookup {
+      let card: Card = nameServer(of: sent)
+      return [problem.map { card.reached(by: $0, .blocked) } ?? card]
+    }
+    let address: String = stages.address?.description ?? stages.name
+    let service: Object<Service>? = finder.service(at: address, stages.port ?? 0)
+    var target: Card? = server.map { card(of: $0) }
+    let dropped: IPv4Address? = sent.drop?.flow?.to
+    if target == nil, let last = dropped ?? stages.address, service == nil || last != stages.address
+    {
+      target = holder(of: last, seenFrom: sent)
+    }
+    // The model serves every site of the internet from one machine.
+    if target?.id == id(of: .machine(Place.outsideName)), service == nil { target = nil }
+    let decision: ControllerDecision? = ControllerDecision(sent, finder)
+    var path: [Card] = balancer(stages.address)
+    // A provider's firewall drops a packet before it is translated.
+    if let problem, !path.isEmpty, dropped == stages.address,
+      sent.dropSite?.machine == Place.outsideName
+    {
+      return [path[0].reached(by: problem, .blocked)]
+    }
+    if let service {
+      let isNamed: Bool = framing.subjects.contains {
+        records(named: $0).contains { $0.uid == service.uid }
+      }
+      if path.isEmpty || isNamed || target == nil { path.append(card(of: service)) }
+    }
+    if let target { path.append(target) }
+    if path.isEmpty { path = [Card("", stages.name, id: "Address " + stages.name)] }
+    path = path.map { $0.reached(by: "") }
+    if !isProxied { path[0].arrow = stages.port.map { ":\($0)" } ?? sent.program }
+    if let problem {
+      return path.dropLast() + [path[path.count - 1].reached(by: problem, .blocked)]
+    }
+    if decision != nil, let status = sent.decision?.ownStatus, status >= 400 {
+      path[path.count - 1].note("", "HTTP \(status)", tone: .mismatch)
+    }
+    if let rule = decision?.rule { path[path.count - 1].children = [configuration(rule, finder)] }
+    return path
+  }
+
+  /// The route that a proxy applied, and the Service whose endpoints it read. No request passes them.
+  private func configuration(_ rule: ProxyRule, _ finder: Investigation) -> Card {
+    var route: Card = card(of: rule.owner).reached(by: say("reads", "读取"), .uses)
+    // It is in effect, even if its address is not published yet.
+    if route.health != nil { (route.state, route.health) = ("", nil) }
+    let isSplit: Bool = finder.rules(of: rule.owner).contains {
+      $0.path == rule.path && $0.weight != rule.weight
+    }
+    let label: String = isSplit ? say("weight ", "权重 ") + "\(rule.weight)" : rule.host + rule.path
+    route.children = link("svc", rule.service.name, in: rule.service.namespace, label: label)
+    for index in route.children.indices {
+      route.children[index].children.removeAll { $0.id != Card.absenceID }
+    }
+    return route
+  }
+
+  /// A request that stays in its client goes to another container of the pod, or to a port.
+  private func loopback(of sent: SentRequest, in client: Card, arrival: Card) -> [Card] {
+    let name: String = sent.stages.name + (sent.stages.port.map { ":\($0)" } ?? "")
+    let ends: [Card] = [sent.place, sent.server?.place].compactMap { (place: Place?) -> Card? in
+      guard case .container(_, _, let container)? = place else { return nil }
+      return client.parts.first { $0.name == container }
+    }
+    if ends.count == 2, ends[0] != ends[1] {
+      return [ends[0], ends[1].reached(by: name, arrival.relation)]
+    }
+    let state: String = say("\(client.name) itself", "\(client.name) 自身")
+    var port = Card("", name, id: "Address \(name) of \(client.id)", state: state)
+    port.home = client.id
+    return [client, port.reached(by: arrival.arrow ?? "", arrival.relation)]
+  }
+
+  func nameServer(of sent: SentRequest) -> Card {
+    let address: String = sent.stages.nameServer?.description ?? ""
+    var card: Card =
+      Investigation(snapshot).service(at: address, 53).map { self.card(of: $0) }
+      ?? Card("", say("DNS server", "DNS 服务器"), id: "DNS " + address, state: address)
+    var seen: Set<String> = []
+    if wants(.dns) { card.tag(sent.stages.queries.filter { seen.insert($0).inserted }) }
+    return card.reached(by: "DNS")
+  }
+
+  func denyingPolicies(of sent: SentRequest) -> [Object<NetworkPolicy>] {
+    guard !snapshot.hidesCauses, let drop = sent.drop, let flow = drop.flow else { return [] }
+    let (list, address): (String, IPv4Address)
+    switch drop.reason {
+    case .ingressDenied(let policies, _, _): (list, address) = (policies, flow.to)
+    case .egressDenied(let policies, _, _): (list, address) = (policies, flow.from)
+    default: return []
+    }
+    let names: [String] = list.split { ", ".contains($0) }.map(String.init)
+    let finder = Investigation(snapshot)
+    let pod: Object<Pod>? = finder.all(Pod.self).first { $0.status.podIP == address.description }
+    return finder.all(NetworkPolicy.self).filter {
+      names.contains($0.key.text) || names.contains($0.name) && $0.namespace == pod?.namespace
+    }
+  }
+
+  /// The pod, container or machine with an address. Docker hosts reuse addresses, so the client's own comes first.
+  func holder(of address: IPv4Address, seenFrom sent: SentRequest) -> Card? {
+    if CIDR(.loopback, 8).contains(address) { return card(at: sent.place) }
+    let fabric: Fabric? = world.network?.fabric
+    let spaces: [NetworkNamespace] = (fabric?.spaces ?? []).filter { space in
+      space.devices.contains { $0?.addresses.contains { $0.cidr.address == address } == true }
+    }
+    let near = spaces.last { fabric?.machines[$0.machine.index].name == sent.place.machineName }
+    if let space = near ?? spaces.last {
+      return card(ofHop: world.dockerContainers[space.name] ?? space.name)
+    }
+    // A pod that no packet has reached has no network namespace yet.
+    return Investigation(snapshot).all(Pod.self)
+      .first { $0.status.podIP == address.description && !$0.body.isTerminal }.map { card(of: $0) }
+  }
+
+  private func card(of party: RequestTally.Party) -> Card {
+    let state: String = say("(deleted)", "（已删除）")
+    if let pod = party.pod {
+      return world.api.store.get(Pod.self, pod.key).map { card(of: $0) }
+        ?? Card("Pod", pod.name, id: sceneID(of: pod), state: state)
+    }
+    guard let name = party.container?.name else { return card(at: party.place) }
+    let id: String = "Container \(name)@\(party.place.machineName)"
+    return dockerCards(named: .init("container/" + name)).first { $0.id == id }
+      ?? Card("container", name, id: id, state: state)
+  }
+}

@@ -1,0 +1,140 @@
+import Cluster
+import Messages
+import Narration
+import Resources
+import Simulation
+
+/// A cluster component and its condition, as `map cluster` and the web view show it.
+struct ComponentStatus {
+  enum Condition {
+    case running, down, hung, slow, waitsForLease, standsBy, leads
+
+    /// Empty for a component that simply runs.
+    var text: Text {
+      switch self {
+      case .running: Text("", "")
+      case .down: Text("down", "已停止")
+      case .hung: Text("hangs", "已挂起")
+      case .slow: Text("slow", "变慢")
+      case .waitsForLease: Text("waits for its Lease", "等待 Lease")
+      case .standsBy: Text("stands by", "待命")
+      case .leads: Text("leads", "领导者")
+      }
+    }
+
+    var health: Health {
+      switch self {
+      case .running, .leads, .standsBy: .ok
+      case .slow, .waitsForLease: .pending
+      case .down, .hung: .down
+      }
+    }
+  }
+
+  let name: String
+  /// Nil where the machine has no such process.
+  let component: Component?
+  let condition: Condition
+}
+
+/// Reads the condition of a cluster's components from a world.
+struct ClusterStatus {
+  private let sharedWorld: Shared<World>
+  var world: World { _read { yield sharedWorld.wrappedValue } }
+  /// Not every cluster runs flanneld: there are other pod networks.
+  private let hasFlannel: Bool
+  /// The number of nodes that are searched for flanneld.
+  private static let sampledNodes: Int = 12
+
+  static let cutOff = Text("cut off", "网络中断")
+
+  init(_ world: World) {
+    sharedWorld = Shared(wrappedValue: world)
+    hasFlannel = world.kubelets.names.prefix(Self.sampledNodes).contains { node in
+      // The services are quicker to list than all programs.
+      world.units(of: node).contains { $0.name == "flanneld" }
+        || !world.components(named: "flanneld", on: node).isEmpty
+    }
+  }
+
+  func condition(of component: Component) -> ComponentStatus.Condition {
+    switch world.state(of: component) {
+    case .down: .down
+    case .hung: .hung
+    case .slow: .slow
+    case .running: .running
+    }
+  }
+
+  /// The condition of the scheduler or a controller manager, with its leader election.
+  func election(of component: Component) -> ComponentStatus.Condition {
+    let elector =
+      switch component {
+      case .scheduler: world.scheduler.elector
+      case .cloudControllerManager: world.cloudManager?.elector
+      default: world.controllers.elector
+      }
+    let waits = world.faults.state(of: component) == .running && elector?.isLeading == false
+    return waits ? .waitsForLease : condition(of: component)
+  }
+
+  var etcdMembers: [ComponentStatus] {
+    world.etcd.members.enumerated().map { place, member in
+      ComponentStatus(
+        name: world.etcd.members.count == 1 ? "etcd" : member.name, component: .etcd(place),
+        condition: condition(of: .etcd(place)))
+    }
+  }
+
+  /// The static pods of a control plane node. With several such nodes, they lead or stand by.
+  func controlPlane(on node: String) -> [ComponentStatus] {
+    world.controlPlaneParts(on: node).map { name, component in
+      var condition = standing(name, component)
+      if condition == .leads, world.controlPlaneNodes.count == 1 { condition = .running }
+      return ComponentStatus(name: name, component: component, condition: condition)
+    }
+  }
+
+  private func standing(_ name: String, _ component: Component) -> ComponentStatus.Condition {
+    guard world.faults.state(of: component) == .running else { return condition(of: component) }
+    switch component {
+    case .standby where name != "kube-apiserver": return .standsBy
+    case .scheduler, .controllerManager:
+      let election = election(of: component)
+      return election == .running ? .leads : election
+    case .etcd(let member) where world.etcd.leader == member: return .leads
+    default: return .running
+    }
+  }
+
+  /// The kubelet, the runtime and the network agents of a node.
+  func agents(on node: String) -> [ComponentStatus] {
+    processes(["kubelet", "containerd", "kube-proxy"] + (hasFlannel ? ["flanneld"] : []), on: node)
+  }
+
+  /// A machine's processes by name; one that is missing is down.
+  func processes(_ names: [String], on machine: String) -> [ComponentStatus] {
+    let units = world.units(of: machine)
+    // Listing all programs visits every container, so it is done only if the services do not suffice.
+    let areUnits = names.allSatisfy { name in units.contains { $0.name == name } }
+    let programs = areUnits ? [] : world.namedPrograms(on: machine)
+    return names.map { name in
+      let component =
+        units.first { $0.name == name }?.component
+        ?? programs.first { $0.names.contains(name) }?.component
+      return ComponentStatus(
+        name: name, component: component, condition: component.map(condition) ?? .down)
+    }
+  }
+}
+
+extension World {
+  /// Why a machine cannot reach the others; nil if it can.
+  func networkFault(of name: String) -> Text? {
+    let fabric = network?.fabric
+    let machine = fabric?.machine(named: name).flatMap { fabric?.machines[$0.index] }
+    if machine?.isPlugged == false { return Text("unplugged", "网线已拔出") }
+    if machine?.group ?? 0 != 0 { return Text("partitioned", "网络分区") }
+    return faults.cutOff.contains(name) ? ClusterStatus.cutOff : nil
+  }
+}

@@ -1,0 +1,33 @@
+import Cluster
+import Narration
+
+extension Panorama {
+  /// Docker's containers on the learner's own machine, each in the network that was made for it.
+  package mutating func addContainers(of world: World) {
+    guard let engine = world.workstationEngine else { return }
+    var mine = Panorama()
+    for container in engine.containers {
+      var thing = Thing(container)
+      let network = container.endpoints.map(\.network).first { $0 != "bridge" }
+      if let network {
+        let id = "Network " + network
+        if !mine.things.contains(where: { $0.id == id }) {
+          mine.things.append(Thing(id: id, kind: "Network", name: network))
+        }
+        thing.parent = id
+      }
+      mine.things.append(thing)
+    }
+    // Things on the learner's own machine are listed before the cluster.
+    things = mine.things + things
+  }
+}
+
+extension Panorama.Thing {
+  init(_ container: DockerContainer) {
+    self.init(id: "Container " + container.id, kind: "Container", name: container.name)
+    state = container.state == .exited ? "exited (\(container.exitCode))" : container.state.rawValue
+    let ports = container.isRunning ? container.ports.map { "\($0.host)->\($0.container)" } : []
+    labels = ([container.order.image] + ports).joined(separator: " ")
+  }
+}

@@ -1,0 +1,70 @@
+import Machines
+
+extension Panorama {
+  /// Machines with their devices, pods and containers, and the cables between them.
+  ///
+  /// - Parameter containers: the names of Docker's containers, by those of their network namespaces.
+  package init(of fabric: Fabric, containers: [String: String] = [:]) {
+    self.init(of: fabric.spaces, in: fabric, containers: containers)
+  }
+
+  /// The same for some of the fabric's namespaces.
+  ///
+  /// - Parameter isClosed: true to omit the veths that lead to any other namespace.
+  package init(
+    of spaces: [NetworkNamespace], in fabric: Fabric, containers: [String: String],
+    isClosed: Bool = false
+  ) {
+    let shown = Set(spaces.map(\.id))
+    let name = { (space: NetworkNamespace) in containers[space.name] ?? space.name }
+    for space in spaces {
+      let machine = fabric.machines[space.machine.index]
+      let isRoot = machine.namespace == space.id
+      let kind = containers[space.name] == nil ? "Pod" : "Container"
+      things.append(
+        Thing(
+          id: name(space), kind: isRoot ? "" : kind, name: name(space),
+          parent: isRoot ? nil : machine.name))
+      for (place, device) in space.devices.enumerated() {
+        guard let device, device.kind != .loopback else { continue }
+        if isClosed, let peer = device.peer, !shown.contains(peer) { continue }
+        add(device, InterfaceID(space.id, place), in: space, fabric, name)
+      }
+    }
+  }
+
+  private mutating func add(
+    _ device: Device, _ interface: InterfaceID, in space: NetworkNamespace, _ fabric: Fabric,
+    _ name: (NetworkNamespace) -> String
+  ) {
+    let id = name(space) + "/" + device.name
+    var thing = Thing(id: id, kind: device.word, name: device.name)
+    let addresses = device.addresses.map { "\($0.cidr)" }
+    thing.state = (addresses + (device.isUp ? [] : ["DOWN"])).joined(separator: " ")
+    // A bridge holds its ports.
+    let bridge = device.port.flatMap { space.devices[$0.bridge]?.name }
+    thing.parent = name(space) + (bridge.map { "/" + $0 } ?? "")
+    things.append(thing)
+    guard case .veth(let peer) = device.kind,
+      let other = fabric.space(peer.namespace).devices[peer.device]
+    else { return }
+    ties.append(
+      Tie(kind: .cable, from: id, to: name(fabric.space(peer.namespace)) + "/" + other.name))
+  }
+}
+
+extension Device {
+  /// The namespace at the other end of a veth pair.
+  var peer: NamespaceID? { if case .veth(let peer) = kind { peer.namespace } else { nil } }
+
+  /// The device type as `ip -d link` shows it, unless the name already says it.
+  fileprivate var word: String {
+    switch kind {
+    case .bridge: "bridge"
+    case .vxlan: "vxlan"
+    case .tun: "tun"
+    case .dummy: "dummy"
+    case .veth, .loopback: ""
+    }
+  }
+}

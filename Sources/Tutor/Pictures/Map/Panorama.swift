@@ -1,0 +1,100 @@
+import Narration
+import Resources
+import Tree
+
+/// All that `map` shows of a world: things, where they are and whom they belong to, and what joins them.
+///
+/// Text is drawn from it, and so can any other picture be: `tree` is the same as JSON.
+package struct Panorama: Hashable, Sendable {
+  package struct Thing: Hashable, Sendable {
+    /// `Pod default/web-1`: stays the same as long as the thing is there.
+    package let id: String
+    package var kind: String
+    package var name: String
+    /// The thing's state: `2/2`, `Running`, an address.
+    package var state = ""
+    /// Its selector, or the labels that others select it by; for an Ingress, a Gateway or a route the hosts.
+    package var labels = ""
+    /// All labels of a pod, including those that no selector on the map uses.
+    package var carried = StringMap()
+    /// The id of the thing that owns or holds it.
+    package var parent: String?
+    /// The node that a pod is on; nil where it has none, or needs none.
+    package var place: String?
+
+    // The rest is unset when `map` compares panoramas, which must not see changes that it cannot show.
+    package var namespace: String = ""
+    package var health: Health?
+    /// The creation time in Unix milliseconds.
+    package var created: Int64?
+    /// The id of a pod's top-level workload, or a container's Compose project.
+    package var owner: String?
+    /// True in a namespace that belongs to the cluster rather than to its users.
+    package var isSystem: Bool = false
+    /// The number of pods on a node or of a controller, including those that are not listed.
+    package var pods: Int?
+  }
+
+  /// A link between two things other than ownership.
+  package struct Tie: Hashable, Sendable {
+    package enum Kind: String, Sendable { case selects, leads, cable, uses, scales }
+    package let kind: Kind
+    package let from: String
+    package let to: String
+  }
+
+  package var things: [Thing] = []
+  /// The label keys that the map's selectors use. Pods show only these labels, or all if there are no selectors.
+  package var keys: Set<String> = []
+  package var ties: [Tie] = []
+
+  /// The number of things of each kind that are only counted.
+  package var omitted: [String: Int] = [:]
+
+  package var tree: Value {
+    var tree: Value = [
+      "things": .array(things.map(\.tree)),
+      "ties": .array(
+        ties.map {
+          ["kind": .string($0.kind.rawValue), "from": .string($0.from), "to": .string($0.to)]
+        }
+      ),
+    ]
+    for kind in Array(omitted.keys).sortedByBytes() {
+      var counts = tree["omitted"] ?? [:]
+      counts[kind] = .int(Int64(omitted[kind] ?? 0))
+      tree["omitted"] = counts
+    }
+    return tree
+  }
+
+  package init() {}
+}
+
+extension Panorama {
+  /// Of a pod's labels those that are shown here.
+  func shown(_ labels: StringMap) -> String {
+    labels.filter { keys.isEmpty || keys.contains($0.key) }.map { $0.key + "=" + $0.value }
+      .joined(separator: ",")
+  }
+}
+
+extension Panorama.Thing {
+  fileprivate var tree: Value {
+    var fields: [(String, Value)] = [
+      ("id", .string(id)), ("kind", .string(kind)), ("name", .string(name)),
+    ]
+    let texts: [(String, String?)] = [
+      ("state", state), ("labels", labels), ("parent", parent), ("place", place),
+      ("namespace", namespace), ("health", health?.rawValue), ("owner", owner),
+    ]
+    for case (let key, let text?) in texts where !text.isEmpty {
+      fields.append((key, .string(text)))
+    }
+    if !carried.isEmpty { fields.append(("carried", carried.tree)) }
+    if let created { fields.append(("created", .int(created))) }
+    if let pods { fields.append(("pods", .int(Int64(pods)))) }
+    if isSystem { fields.append(("system", .bool(true))) }
+    return .object(Fields(fields))
+  }
+}

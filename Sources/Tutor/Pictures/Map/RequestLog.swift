@@ -1,0 +1,150 @@
+import Cluster
+import Resources
+import Snapshots
+import Tree
+
+/// Turns journal entries into arrows between the things of a cluster scene.
+struct RequestLog {
+  /// Of a long cascade, this many requests are kept from its start and from its end.
+  private static let kept: (first: Int, last: Int) = (10, 30)
+  /// The most journal entries that are read from each end.
+  private static let searched: Int = 5_000
+
+  private let snapshot: Snapshot
+  private let sharedWorld: Shared<World>
+  private var world: World { _read { yield sharedWorld.wrappedValue } }
+  private let components: [Component: String]
+  private let shown: Set<String>
+
+  /// - Parameter world: the world whose journal is read.
+  init(_ snapshot: Snapshot, in world: World, _ scene: ClusterScene) {
+    self.snapshot = snapshot
+    sharedWorld = Shared(wrappedValue: world)
+    components = scene.ids
+    shown = Set(scene.panorama.things.map(\.id))
+  }
+
+  /// The latest event, whatever it is; empty if it involves nothing in the scene.
+  var current: [Value] { arrows(ofEvent: world.journal.count - 1) }
+
+  func arrows(ofEvent number: Int) -> [Value] {
+    world.journal[number].flatMap(arrow).map { [$0] } ?? []
+  }
+
+  /// The requests from an event number on, without the routine ones.
+  func requests(since start: Int) -> [Value] {
+    let journal = world.journal
+    let request = { (number: Int) in journal[number].flatMap { isNotable($0) ? arrow($0) : nil } }
+    var (first, last): ([Value], [Value]) = ([], [])
+    var (low, high) = (start, journal.count)
+    // While time is paused, the event that it is paused at comes last.
+    if !world.isSettled {
+      last = current
+      high -= 1
+    }
+    while low < min(high, start + Self.searched), first.count < Self.kept.first {
+      if let found = request(low) { first.append(found) }
+      low += 1
+    }
+    while high > max(low, journal.count - Self.searched), last.count < Self.kept.last {
+      high -= 1
+      if let found = request(high) { last.append(found) }
+    }
+    return first + last.reversed()
+  }
+
+  private func isNotable(_ entry: JournalEntry) -> Bool {
+    switch entry.signal.body {
+    case .request(let request, _):
+      if !request.client.isProgramOfCluster { return true }
+      return request.kind != Catalog.leases && request.kind != Catalog.events
+        && !(entry.signal.isBackground && entry.revisions.isEmpty)
+    case .dockerRequest: return true
+    default: return false
+    }
+  }
+
+  private func arrow(_ entry: JournalEntry) -> Value? {
+    let server = components[.apiServer]
+    let (kind, from, to, label): (String, String?, String?, String)
+    switch entry.signal.body {
+    case .request(let request, _):
+      (kind, from, to, label) = ("request", id(of: request.client), server, self.label(request))
+    case .response(let response, let client, _):
+      (kind, from, to, label) = ("response", server, id(of: client), "\(response.code)")
+    case .watchEvent(let notice, let client):
+      (kind, from, to) = ("watch", server, id(of: client))
+      label = [notice.type.rawValue, notice.record.resource.kind, notice.record.name]
+        .joined(separator: " ")
+    case .dockerRequest(let request, let host, let pid):
+      (kind, from, to) = ("request", machine(of: pid), "Component dockerd@" + host)
+      let words = request.title.prefix { $0 != "?" }.split(separator: "/")
+      label = words.map { containerName(String($0), on: host) }.joined(separator: "/")
+    case .wake(let component, let wake):
+      (kind, from, to) = ("work", id(of: component), id(of: component))
+      label = if case .work(let controller) = wake { controller.name } else { "" }
+    case .resume(let pid):
+      (kind, from, to, label) = ("work", id(of: .process(pid)), id(of: .process(pid)), "")
+    case .docker(_, let host):
+      (kind, from, to, label) = (
+        "work", "Component dockerd@" + host, "Component dockerd@" + host, ""
+      )
+    case .fabric, .answer: return nil
+    }
+    guard let from, let to, shown.contains(from), shown.contains(to) else { return nil }
+    let sentence = snapshot.familiarSentence(for: entry)
+    var tree: Value = [
+      "kind": .string(kind), "from": .string(from), "to": .string(to),
+      "label": .string(label.isEmpty ? sentence : label), "text": .string(sentence),
+    ]
+    if !entry.revisions.isEmpty, let store = components[.etcd(world.etcd.leader ?? 0)] {
+      tree["store"] = .string(store)
+    }
+    return tree
+  }
+
+  /// `create pods/binding web-1`.
+  private func label(_ request: Request) -> String {
+    guard request.path.isEmpty else { return "get " + request.path }
+    let resource = world.api.type(request.kind).resource.groupResource.prefix { $0 != "." }
+    var name = request.name
+    if name.isEmpty, case .record(let record) = request.body { name = record.name }
+    if name.isEmpty, case .tree(let tree) = request.body {
+      name = tree["metadata"]?["name"]?.string ?? ""
+    }
+    let path = String(resource) + (request.subresource.isEmpty ? "" : "/" + request.subresource)
+    return [request.verb.rawValue, path, name].filter { !$0.isEmpty }.joined(separator: " ")
+  }
+
+  /// The name of the container with this ID; any other word stays as it is.
+  private func containerName(_ word: String, on host: String) -> String {
+    world.dockers.first { $0.host == host }?.containers.first { $0.id == word }?.name ?? word
+  }
+
+  private func id(of component: Component) -> String? {
+    if let id = components[component] { return id }
+    switch component {
+    case .controller(let pod): return "Pod " + pod
+    case .container(let place): return id(of: place)
+    case .process(let pid):
+      guard let place = world.process(pid)?.context.place else { return nil }
+      if case .container = place { return id(of: place) }
+      return shown.contains(ClusterScene.clientID) ? ClusterScene.clientID : id(of: place)
+    default: return ClusterScene.controlPlaneID
+    }
+  }
+
+  private func machine(of pid: Int) -> String? {
+    world.process(pid).flatMap { id(of: $0.context.place) }
+  }
+
+  private func id(of place: ProcessContext.Place) -> String? {
+    switch place {
+    case .workstation: "Host " + Place.workstationName
+    case .host(let name): (shown.contains("Host " + name) ? "Host " : "Node ") + name
+    case .container(_, "", let name): "Container " + name
+    case .container(let node, let uid, _):
+      world.kubelets[node]?.worker(uid).map { "Pod " + $0.pod.key.text }
+    }
+  }
+}

@@ -1,0 +1,108 @@
+import Cluster
+import Narration
+import Simulation
+import Snapshots
+import Store
+import Timeline
+import Tree
+
+// Visible changes for the web view.
+extension Snapshot {
+  /// The most events that are read for one frame's changes. It bounds the time that a frame takes.
+  private static let mostEventsRead: Int = 200_000
+
+  /// The change that the last `forward` or `rewind` stopped at.
+  package var steppedChange: VisibleChange? { isAtEvent ? shownChange : nil }
+
+  /// The visible changes from an earlier state of the session to this one, without `steppedChange`.
+  package func visibleChanges(since earlier: Snapshot) -> [VisibleChange] {
+    guard continues(earlier) else { return [] }
+    if steppedChange != nil {
+      // Changes can share a point in time, so only the cursor knows which ones were passed.
+      let (log, count): (ChangeLog, Int) = changes
+      let start: Int =
+        earlier.steppedChange == nil ? log.count(at: earlier.timeline.place) : earlier.changes.count
+      return Array(log.changes.prefix(count - 1).dropFirst(start))
+    }
+    guard hasMoved(since: earlier),
+      timeline.branch.tip.events - earlier.eventCount <= Self.mostEventsRead
+    else { return [] }
+    return ChangeLog(timeline, from: earlier.timeline.place, longestList: longestChangeList).changes
+      .filter { $0.place <= timeline.place }
+  }
+
+  /// The changes of one event, which is given by its index in the journal.
+  package func visibleChanges(ofEvent number: Int) -> [VisibleChange] {
+    guard let entry = world.journal[number] else { return [] }
+    return ChangeReader(world).changes(in: entry).map {
+      var change: VisibleChange = $0
+      change.place = timeline.place(ofEvent: number + 1)
+      return change
+    }
+  }
+
+  /// A copy of the snapshot just after a change.
+  ///
+  /// - Parameter previous: the result for an earlier change. The replay starts there, unless a
+  ///   checkpoint is closer.
+  package func moved(to change: VisibleChange, after previous: Snapshot? = nil) -> Snapshot {
+    var copy: Snapshot = self
+    copy.traceWalk = nil
+    copy.listedTrace = nil
+    copy.timeline.turn(to: change.place)
+    if let previous, previous.timeline.place > copy.timeline.place,
+      previous.timeline.place <= change.place
+    {
+      copy = previous
+    }
+    copy.timeline.reduceCheckpoints()
+    copy.timeline.go(to: change.place)
+    return copy
+  }
+
+  /// The scenes just after a change, from the store's history instead of a replay; nil if that is not possible.
+  ///
+  /// - Parameter present: this snapshot's scenes, whose machines must be the same as at the change.
+  package func scenes(at change: VisibleChange, like present: Scenes, isAboutDocker: Bool)
+    -> Scenes?
+  {
+    let number: Int = change.place.events - 1
+    guard let store = store(at: change) else { return nil }
+    var api: APIServer = world.api
+    api.store = store
+    let census = PodCensus(api)
+    let objects = Panorama(objectsOf: api, census, language)
+    guard present.machines.isAboutDocker == (isAboutDocker && objects.isIdle(census)) else {
+      return nil
+    }
+    var cluster: ClusterScene = present.machines
+    cluster.addPods(of: objects, census)
+    return Scenes(
+      cluster: cluster.panorama, objects: objects,
+      requests: RequestLog(self, in: world, cluster).arrows(ofEvent: number),
+      machines: present.machines)
+  }
+
+  /// The store just after a change; nil if its history does not go back that far.
+  func store(at change: VisibleChange) -> Store? {
+    guard let entry = world.journal[change.place.events - 1], entry.id == change.event
+    else { return nil }
+    return world.api.store.reverted(to: entry.revisions.upperBound - 1)
+  }
+
+  /// False if an overview scene has no place for this kind of subject.
+  package func draws(_ subject: VisibleChange.Subject, in scene: SceneKind) -> Bool {
+    guard scene != .focus, scene != .packet else { return true }
+    switch subject {
+    case .layer, .image, .volume: return false
+    case .object(let kind, let key) where world.api.store.get(kind, key) != nil:
+      let scenes: Scenes = scenes(since: nil, isAboutDocker: false)
+      // The page switches to the overview that has the subject.
+      return (scenes.cluster.things + scenes.objects.things).contains {
+        sceneNames(of: subject).contains($0.id)
+      }
+    default: return true
+    }
+  }
+
+}

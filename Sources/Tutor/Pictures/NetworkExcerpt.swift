@@ -1,0 +1,94 @@
+import Cluster
+import Machines
+import Narration
+import Resources
+import Store
+import Tree
+
+/// The part of a network that fits in a picture: a few machines with a few namespaces each.
+struct NetworkExcerpt {
+  private static let machineLimit: Int = 6
+  private static let namespaceLimit: Int = 4
+
+  private var spaces: [NetworkNamespace] = []
+  /// How many pods and containers of each machine are not shown.
+  private var omitted: [(machine: String, count: Int)] = []
+  private var omittedMachines: Int = 0
+  private let fabric: Fabric
+
+  /// - Parameter path: the namespaces that a packet visits, the most important first; empty for an overview.
+  init(_ fabric: Fabric, path: [NamespaceID] = []) {
+    self.fabric = fabric
+    let live = fabric.spaces
+    let roots = live.filter { fabric.machines[$0.machine.index].namespace == $0.id }
+    let switches = roots.filter(\.isSwitch)
+    let hosts = roots.filter { !$0.isSwitch }
+    // Docker's hosts come last among the machines, and would be the first to be cut off.
+    let wanted =
+      path.isEmpty
+      ? (hosts.filter(\.hasDockerBridge) + hosts).map(\.machine)
+      : path.map { fabric.space($0).machine }
+    let candidates = Set(hosts.map(\.machine))
+    var chosen: [MachineID] = []
+    for machine in wanted where chosen.count < Self.machineLimit {
+      if candidates.contains(machine), !chosen.contains(machine) { chosen.append(machine) }
+    }
+    omittedMachines = hosts.count - chosen.count
+    spaces = switches
+    // A path leaves less room for the namespaces that it does not visit.
+    let room = path.isEmpty ? Self.namespaceLimit : Self.namespaceLimit / max(1, chosen.count)
+    for machine in chosen {
+      add(fabric.space(fabric.machines[machine.index].namespace), live, path: path, room: room)
+    }
+  }
+
+  private mutating func add(
+    _ root: NetworkNamespace, _ live: [NetworkNamespace], path: [NamespaceID], room: Int
+  ) {
+    // A pod that has seen no traffic is not among the live namespaces, but its veth leads to it.
+    let peers = root.devices.compactMap { $0?.peer }.map(fabric.space)
+    var seen: Set<NamespaceID> = [root.id]
+    let guests = (peers + live).filter { $0.machine == root.machine && seen.insert($0.id).inserted }
+    let visited = path.filter { $0 != root.id && seen.contains($0) }
+    var shown = Set(visited.prefix(Self.namespaceLimit))
+    let others =
+      guests.filter { !$0.isSystemPod } + guests.filter { path.isEmpty && $0.isSystemPod }
+    for guest in others where shown.count < room { shown.insert(guest.id) }
+    spaces += [root] + guests.filter { shown.contains($0.id) }
+    if guests.count > shown.count { omitted.append((root.name, guests.count - shown.count)) }
+  }
+
+  /// `PacketNetwork` in `types/packet.d.ts`.
+  func tree(in world: World) -> Value {
+    var panorama = Panorama(
+      of: spaces, in: fabric, containers: world.dockerContainers, isClosed: true)
+    for (index, thing) in panorama.things.enumerated() {
+      let parts = thing.name.split(separator: "/").map(String.init)
+      let store = world.api.store
+      let labels =
+        if thing.parent == nil {
+          store.get(Node.self, ObjectKey("", thing.name))?.metadata.labels
+        } else if thing.kind == "Pod", parts.count == 2 {
+          store.get(Pod.self, ObjectKey(parts[0], parts[1]))?.metadata.labels
+        } else { StringMap?.none }
+      if let labels { panorama.things[index].carried = labels }
+    }
+    var tree = panorama.tree
+    tree["switches"] = .array(
+      spaces.filter { $0.isSwitch && fabric.machines[$0.machine.index].namespace == $0.id }
+        .map { .string($0.name) })
+    tree["omitted"] = .array(
+      omitted.map { ["machine": .string($0.machine), "count": .int(Int64($0.count))] })
+    tree["omittedMachines"] = .int(Int64(omittedMachines))
+    return tree
+  }
+}
+
+extension NetworkNamespace {
+
+  fileprivate var hasDockerBridge: Bool { devices.contains { $0?.name == "docker0" } }
+
+  fileprivate var isSystemPod: Bool {
+    name.hasPrefix("kube-") || name.hasPrefix("local-path-storage/")
+  }
+}

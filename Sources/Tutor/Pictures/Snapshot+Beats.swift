@@ -1,0 +1,95 @@
+import Cluster
+import Messages
+import Narration
+import Resources
+import Snapshots
+
+// A command's changes as a page plays them: a few beats, and a sentence about the outcome.
+extension Snapshot {
+  private static let beatLimit: Int = 4
+  /// The kinds that tell most of a story come first. All others follow.
+  private static let beatKinds: [VisibleChange.Kind] = [
+    .fault, .configured, .dropped, .rejected, .unschedulable, .evicted, .backOff, .notReady,
+    .created, .terminating, .ready, .exited, .restarted, .started, .built, .deleted, .scaled,
+    .bound,
+  ]
+
+  /// The indices of the changes that play, in order. Each is the last of its kind for one kind of subject.
+  package static func beats(of changes: [VisibleChange]) -> [Int] {
+    let groups: [String: [Int]] = Dictionary(grouping: changes.indices) {
+      "\(changes[$0].kind.rawValue) \(changes[$0].subject.objectKind ?? -1)"
+    }
+    let rank: (Int) -> Int = { beatKinds.firstIndex(of: changes[$0].kind) ?? beatKinds.count }
+    return groups.values.compactMap(\.last).sorted { (rank($0), $0) < (rank($1), $1) }
+      .prefix(beatLimit).sorted()
+  }
+
+  /// The result of the last request and the present state of what changed, or else the last beat.
+  package func outcome(of changes: [VisibleChange], since earlier: Snapshot?) -> String {
+    let sent: [RequestTally] = earlier.map { traffic(since: $0.trafficMark) } ?? []
+    var states: [Text] = sent.suffix(1).map {
+      let result: Card.Fact = Illustrator(self, Focus()).outcome(of: $0.request)[0]
+      return Text("\(result.label): \(result.text).", "\(result.label)：\(result.text)。")
+    }
+    for state in changes.compactMap(state(after:)) where !states.contains(state) {
+      states.append(state)
+    }
+    guard !states.isEmpty else {
+      return Self.beats(of: changes).last.map { changes[$0].text[language] } ?? ""
+    }
+    let more: Int = states.count - 2
+    let rest: [Text] = more > 0 ? [Text("(\(more) more changed.)", "（另有 \(more) 项变化。）")] : []
+    return (states.prefix(2) + rest).map { $0[language] }.joined(separator: Text(" ", "")[language])
+  }
+
+  private func state(after change: VisibleChange) -> Text? {
+    if case .container(let name, let host) = change.subject {
+      let all: [DockerContainer] = world.dockers.filter { $0.host == host }.flatMap(\.containers)
+      guard let container = all.first(where: { $0.name == name }) else { return nil }
+      let state: String = Panorama.Thing(container).state
+      return Text("Container \(name) is now \(state).", "容器 \(name) 现在的状态是 \(state)。")
+    }
+    guard case .object(let kind, let key) = change.subject,
+      ![.labeled, .rejected, .released, .address, .event, .updated].contains(change.kind),
+      var record = world.api.store.get(kind, key)
+    else { return nil }
+    if let node = record as? Object<Node> {
+      guard [.ready, .notReady].contains(change.kind) else { return nil }
+      let state: String = node.isMarkedReady ? "Ready" : "NotReady"
+      return Text("\(node.name) is \(state).", "\(node.name) 处于 \(state) 状态。")
+    }
+    while let owner = world.api.controller(of: record), owner.ranksAbove(record) { record = owner }
+    let (title, progress): (String, String) = (
+      record.resource.kind + " " + record.name, record.progress
+    )
+    if record is Object<Pod> {
+      return Text("\(title) is now \(progress).", "\(title) 现在的状态是 \(progress)。")
+    }
+    if record is Object<Job> {
+      return Text("\(title) has \(progress) completions.", "\(title) 已完成 \(progress)。")
+    }
+    if record is Object<Service> {
+      let ready = Panorama.readyEndpoints(in: world.api, record.namespace)[sceneID(of: record)]
+      let count: Int = ready?.count ?? 0
+      return Text(
+        "\(title) has \(count) ready \(count == 1 ? "pod" : "pods").",
+        "\(title) 有 \(count) 个就绪的 Pod。")
+    }
+    guard !progress.isEmpty else { return nil }
+    guard record is Object<Deployment>, Panorama.rolloutHealth(of: record) != nil else {
+      return Text("\(title) has \(progress) pods ready.", "\(title) 有 \(progress) 个 Pod 就绪。")
+    }
+    return Text(
+      "\(title) has \(progress) pods ready, and has not finished its rollout.",
+      "\(title) 有 \(progress) 个 Pod 就绪，发布尚未完成。")
+  }
+}
+
+extension Record {
+  /// True for a pod's workload and a ReplicaSet's Deployment. Other owner references may form a cycle.
+  fileprivate func ranksAbove(_ other: any Record) -> Bool {
+    other is Object<Pod>
+      ? !(self is Object<Pod>) && !progress.isEmpty
+      : other is Object<ReplicaSet> && self is Object<Deployment>
+  }
+}

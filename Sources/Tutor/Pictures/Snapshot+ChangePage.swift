@@ -1,0 +1,68 @@
+import Cluster
+import Messages
+import Narration
+import Snapshots
+import Timeline
+import Why
+
+// The page that `forward` and `rewind` print.
+extension Snapshot {
+  /// The same text for a stop, from whichever side it is reached.
+  package func page(at cursor: ChangeCursor) -> TintedText {
+    let (log, count): (ChangeLog, Int) = (cursor.log, cursor.count)
+    let hashes = NameHashes(self)
+    var text: TintedText = ""
+    if count > 0, let command = log.command(ofChange: count - 1) {
+      let change: VisibleChange = log.changes[count - 1]
+      text.append(row(change, number: count - command.changes.lowerBound, since: command.at))
+      text.append(picture(at: change))
+      let choices: TintedText = choiceLines(at: change)
+      // What came before a binding does not explain its node or volume.
+      if change.kind != .bound || choices.isEmpty, let cause = cause(of: change, in: log.world) {
+        text.append(labeled(cause.label, cause.text))
+      }
+      text.append(choices)
+    } else {
+      text.append(Text("Nothing has changed yet.\n", "还没有任何变化。\n")[language], nil)
+      text.append(picture(at: log.changes[0]))
+    }
+    // A change that has not happened yet is not given away.
+    guard count < log.changes.count, log.changes[count].place <= timeline.branch.tip,
+      let next = log.command(ofChange: count)
+    else { return hashes.dimmed(text) }
+    let isNewCommand: Bool = next.changes.lowerBound == count && !next.line.isEmpty
+    text.append(
+      labeled(
+        Text("Next:  ", "下一步："),
+        isNewCommand ? "$ " + next.line.firstLine : log.changes[count].text[language]))
+    return hashes.dimmed(text)
+  }
+
+  /// With its sentence, its cause and the next change, a picture must fit 24 rows.
+  package func picture(at change: VisibleChange) -> TintedText {
+    CardText(Illustrator(self, focus.at(change)).cards, for: self)
+      .text(rows: focus.framing == nil ? 7 : 12)
+  }
+
+  /// A lesson that waits at a walk's pause, or for a diagnosis, may be asking for exactly this.
+  private func choiceLines(at change: VisibleChange) -> TintedText {
+    guard !hidesCauses, !isPaused else { return "" }
+    let investigation = Investigation(self)
+    let choices: [Choice] =
+      investigation.choices(at: change) + investigation.trafficChoices(at: change)
+    let period: String = Text(".", "。")[language]
+    let hasRoom: Bool = choices.count == 1 && focus.framing == nil
+    var text: TintedText = ""
+    for choice in choices.prefix(2) {
+      text.append(labeled(Text("Choice: ", "选择："), choice.sentence[language] + period))
+      if hasRoom, let comparison = choice.comparison {
+        text.append(prose("\(comparison[language])\(period)", behind: "    "))
+      }
+    }
+    return text
+  }
+
+  private func labeled(_ label: Text, _ text: String) -> TintedText {
+    prose("\(text)", behind: "  \(label[language], .faint)")
+  }
+}

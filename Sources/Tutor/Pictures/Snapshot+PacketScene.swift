@@ -1,0 +1,58 @@
+import Cluster
+import Machines
+import Messages
+import Narration
+import Resources
+import Snapshots
+import Store
+import Tree
+
+// The Packet scene of the live view.
+extension Snapshot {
+  /// The most nodes and pods for which the network is built only to be drawn.
+  private static let drawnNetworkLimit: Int = 1000
+
+  /// `PacketSceneData` in `types/packet.d.ts`; null where there is no network, or building it would take too long.
+  package var packetScene: Value {
+    var cache = SceneCache()
+    return packetScene(&cache)
+  }
+
+  /// - Parameter ping: a request to draw on the network, unless a trace is under way.
+  package func packetScene(_ cache: inout SceneCache, ping: SentRequest? = nil) -> Value {
+    if let walk = listedTrace ?? traceWalk {
+      return [
+        "network": NetworkExcerpt(walk.fabric, path: walk.namespaces).tree(in: world),
+        "trace": walk.tree(language, containers: world.dockerContainers),
+        "position": .int(Int64(walk.position)),
+      ]
+    }
+    let tables = world.api.store.tables
+    let size = tables[Catalog.pods].count + tables[Catalog.nodes].count
+    guard world.network != nil || size <= Self.drawnNetworkLimit,
+      let network = cache.network(of: world)
+    else { return .null }
+    var tree: Value = ["network": network.tree(in: world), "trace": .null, "position": .int(0)]
+    tree["ping"] = ping.flatMap(path(of:))
+    return tree
+  }
+
+  /// The model keeps no frames, so one packet is sent again in a copy. Nil if that ends differently.
+  private func path(of ping: SentRequest) -> Value? {
+    var copy: World = world
+    let size: Int? = ping.arguments.drop { $0 != "-s" }.dropFirst().first.flatMap { Int($0) }
+    guard let space = copy.prepareNetwork(for: ping.arguments, at: ping.place, cause: nil),
+      let fabric = copy.network?.fabric, let address = ping.stages.address
+    else { return nil }
+    let trace: Trace = Trace.run(
+      fabric, at: copy.now, from: space, to: address, size.map { .sized($0) } ?? .ping)
+    let isAnswered: Bool = ping.stages.failure == nil
+    guard trace.isAnswered == isAnswered else { return nil }
+    let title: String = ping.place.machineName + ": " + ping.arguments.joined(separator: " ")
+    var tree: Value = TraceWalk(trace.withoutResolutions, fabric, title: title, destination: nil)
+      .tree(language, containers: world.dockerContainers)
+    tree["result"] = .string(
+      (isAnswered ? Text("The reply arrives.", "收到了应答。") : Text("No reply.", "没有应答。"))[language])
+    return tree
+  }
+}

@@ -1,0 +1,17 @@
+import Cluster
+import Narration
+
+extension Snapshot {
+  /// A sentence with Docker's containers by their names, where the event has only their ids.
+  package func familiarSentence(for entry: JournalEntry) -> String {
+    let sentence: String = Narrator.sentence(entry, world, language)
+    switch entry.signal.body {
+    case .docker, .dockerRequest: break
+    default: return sentence
+    }
+    return world.dockers.flatMap(\.containers).reduce(sentence) { text, container in
+      text.replacing(container.id, with: container.name)
+        .replacing(container.shortID, with: container.name)
+    }
+  }
+}

@@ -1,0 +1,52 @@
+import Cluster
+import Narration
+import Resources
+import Timeline
+
+extension Snapshot {
+  /// Everything that was created since an earlier state of the session, as far as the store's history goes back.
+  package func creations(since earlier: Snapshot) -> [VisibleChange.Subject] {
+    guard continues(earlier) else { return [] }
+    let (revision, events): (Int64, Int) = (earlier.world.api.store.revision, earlier.eventCount)
+    let objects: [VisibleChange.Subject] = world.api.store.history.reversed()
+      .prefix { $0.revision > revision }.reversed()
+      .filter { $0.old == nil && $0.kind != Catalog.events }.map { .object(kind: $0.kind, $0.key) }
+    let kinds: [VisibleChange.Kind] = [.created, .built, .pulled, .tagged]
+    let others: [VisibleChange] = world.journal.occurrences.reversed()
+      .prefix { $0.eventCount >= events }.reversed()
+      .flatMap { ChangeReader.changes(of: $0.occurrence) }
+    return objects + others.filter { kinds.contains($0.kind) }.map(\.subject)
+  }
+
+  /// What the learner created or broke since an earlier state, without what controllers added to it.
+  package func learnerSubjects(since earlier: Snapshot) -> [VisibleChange.Subject] {
+    guard continues(earlier) else { return [] }
+    let count: Int = timeline.place.injections - earlier.timeline.place.injections
+    let faults: [VisibleChange] = timeline.injections(before: .max).prefix(count)
+      .compactMap(ChangeReader.change(of:))
+    let created: [VisibleChange.Subject] = creations(since: earlier)
+    let hasContainer: Bool = created.contains { if case .container = $0 { true } else { false } }
+    return faults.map(\.subject)
+      + created.filter { subject in
+        switch subject {
+        case .object(let kind, let key): world.api.store.get(kind, key)?.isAutomatic == false
+        // A container's card names its image, and `docker run` may add an anonymous volume.
+        case .image: !hasContainer
+        case .volume(let name, _): name.count < 64
+        default: true
+        }
+      }
+  }
+}
+
+extension Record {
+  /// True for an object that the cluster creates by itself.
+  fileprivate var isAutomatic: Bool {
+    switch resource.kind {
+    case "Lease", "Endpoints", "IPAddress", "CSINode": true
+    case "ServiceAccount" where name == "default", "ConfigMap" where name == "kube-root-ca.crt":
+      true
+    default: metadata.controller != nil
+    }
+  }
+}

@@ -1,0 +1,27 @@
+import Cluster
+import Simulation
+
+/// The disk's response to a program: a text, a deferred file, or the system's reason for having neither.
+package struct DiskFile: Hashable, Sendable {
+  package let path: String
+  package var text: String?
+  var problem: String = ""
+  package var deferred: DeferredFile?
+
+  package init(
+    path: String, text: String? = nil, problem: String = "", deferred: DeferredFile? = nil
+  ) {
+    self.path = path
+    self.text = text
+    self.problem = problem
+    self.deferred = deferred
+  }
+
+  package var exists: Bool { text != nil || deferred != nil }
+}
+
+extension World {
+  package mutating func supply(_ file: DiskFile) {
+    supply(file: file.path, file.text, problem: file.problem, deferred: file.deferred)
+  }
+}

@@ -1,0 +1,95 @@
+import Cluster
+import Messages
+import Narration
+import Snapshots
+
+/// The output of one `why`. Parts are added in order of importance, and one that does not fit is left out.
+struct AnswerPage {
+  private let snapshot: Snapshot
+  private var told = Reasoning()
+  private var commands: [String] = []
+
+  init(_ snapshot: Snapshot) { self.snapshot = snapshot }
+
+  var outcome: Outcome {
+    var outcome = Outcome(told)
+    outcome.commands = commands
+    return outcome
+  }
+
+  var isEmpty: Bool { told.text.isEmpty }
+  private var language: Language { snapshot.language }
+  private var freeRows: Int { Answer.size.rows - Answer.rows(of: told.text) }
+
+  mutating func add(_ sentence: Text, as role: Reasoning.Row.Role = .remark, label: Text = .none) {
+    addIfItFits(Reasoning(role, Answer.sentence(sentence, language), label: label[language]))
+  }
+
+  mutating func add(_ goal: UnmetGoal) {
+    for (index, sentence) in goal.sentences.enumerated() {
+      let label: Text = index == 0 ? Text("Unmet goal: ", "未达成的目标：") : Text("Found: ", "现状：")
+      add(Text(sentence, sentence), as: .goal, label: label)
+    }
+  }
+
+  /// For a task whose point is to find the cause.
+  mutating func addRefusal() {
+    let lead = Text(
+      "Finding the cause is up to you here. Type hint for more help.\n",
+      "这里需要你自己找出原因。需要更多帮助请输入 hint。\n")
+    told.append(Reasoning(.goal, lead[language], commands: ["hint"]))
+  }
+
+  mutating func add(observation command: String?) {
+    guard let command else { return }
+    told.append(Answer.lines(of: [Evidence(command)], language))
+    commands.append(command)
+  }
+
+  mutating func add(_ answer: Answer) {
+    told.append(answer.reasoning(language, rows: freeRows, things: snapshot.sceneNames(about:)))
+    commands += answer.commands
+  }
+
+  mutating func add(_ others: [Answer.Other]) {
+    addIfItFits(Answer.lines(of: others, language))
+    commands += others.compactMap(\.command)
+  }
+
+  mutating func add(_ origins: [Origin]) {
+    for origin in origins { addIfItFits(Answer.line(of: origin, language)) }
+  }
+
+  /// Adds only the latest placement: the replicas of one workload would repeat it.
+  mutating func add(_ choices: [Choice]) {
+    let placement: Choice? = choices.first { $0.question == .node }
+    for choice in choices where choice.question != .node || choice == placement {
+      let label: String = Text("Choice: ", "选择：")[language]
+      let sentence: String = Answer.sentence(choice.sentence, language)
+      let detail: String = choice.comparison.map { Answer.sentence($0, language) } ?? ""
+      let row = Reasoning.Row(
+        role: .choice, text: String(sentence.dropLast()), label: label,
+        detail: String(detail.dropLast()))
+      let indent: String = detail.isEmpty ? "" : "  "
+      addIfItFits(Reasoning(row, printed: "\(label)\(sentence)\(indent)\(detail)"))
+    }
+    guard commands.isEmpty, let evidence = choices.first?.evidence else { return }
+    addIfItFits(Answer.lines(of: evidence, language))
+    commands = evidence.map(\.command)
+  }
+
+  /// An optional history follows a verdict. Any other is what was asked for, and comes first.
+  mutating func add(history: Reasoning, isOptional: Bool) {
+    guard !history.text.isEmpty else { return }
+    if isOptional {
+      let caption = Reasoning(.caption, Text("Latest change:\n", "最近的变化：\n")[language])
+      addIfItFits(Reasoning(joining: [caption, history]))
+    } else {
+      told = Reasoning(joining: [history, told])
+    }
+  }
+
+  private mutating func addIfItFits(_ part: Reasoning) {
+    if Answer.rows(of: part.text) <= freeRows { told.append(part) }
+  }
+}

@@ -1,0 +1,186 @@
+import Cluster
+import Docker
+import Files
+import Hashing
+import Machines
+import Snapshots
+import Timeline
+
+extension Investigation {
+  func dockerReasons(ofContainer id: String, on host: String) -> [Reason] {
+    guard let engine = world.docker.engine(on: host) else { return [] }
+    let place = Place(container: id, on: host)
+    let container: DockerContainer
+    var found: [Reason]
+    if let index = engine.container(id) {
+      container = engine.containers[index]
+      found = world.reasons(
+        of: container, on: engine, hasFailedRequest: !requestReasons(from: place).isEmpty)
+    } else if let removed = engine.lastRemoved, removed.container.id == id {
+      container = removed.container
+      found = removed.reasons
+    } else {
+      return []
+    }
+    // An earlier foreground command is no longer a problem.
+    let isHistory: Bool =
+      container.order.isExpectedToEnd && container.composeService == nil && !container.isRunning
+      && id != engine.recentContainers.last?.id
+    if container.isBuildStep || isHistory { return found }
+    let events: [Reason] = [container.reasonForKill(on: host), container.restartDecision(on: host)]
+      .compactMap { $0 }
+    if container.wasStopped { return events + found }
+    let sources = ContainerSources(container, on: engine)
+    let settings: [Reason] = sources.ineffectiveSettings(in: world)
+    if let index = found.firstIndex(where: { $0.severity == .fault }),
+      let cause = deeperCause(of: found[index], at: place, sources, settings)
+    {
+      let failure: Reason = found[index]
+      found[index] = Reason(failure.subject, .symptom, failure.sentence, evidence: failure.evidence)
+        .because(cause)
+    }
+    let all: [Reason] = staleReasons(of: container, on: engine) + events + found + settings
+    return engine.container(id) == nil ? all.map(\.withoutEvidence) : all
+  }
+
+  /// The edits that a container has not picked up.
+  func staleReasons(of container: DockerContainer, on engine: DockerEngine) -> [Reason] {
+    let hasSources: Bool =
+      !container.order.sources.files.isEmpty
+      || engine.image(named: container.imageID)?.dockerfile != nil
+    let disk: [String: FileNode.Content] = hasSources ? diskFiles : [:]
+    return [
+      ContainerSources(container, on: engine).pendingChange(in: world, disk: disk),
+      world.staleness(of: container, on: engine, disk: disk),
+      world.skippedSetup(of: container, on: engine),
+    ].compactMap { $0 }
+  }
+
+  /// The edits to a fault's setting that its container has not picked up.
+  func unappliedEdits(behind fault: Reason) -> [Reason] {
+    guard fault.severity == .fault, case .request(let sender) = fault.subject,
+      let setting = fault.rule.setting, !world.dockers.isEmpty
+    else { return [] }
+    var place: Place = sender
+    if case .container(let owner)? = fault.owner { place = owner }
+    guard let container = world.dockerContainer(at: place),
+      let engine = world.docker.engine(on: place.machineName)
+    else { return [] }
+    return staleReasons(of: container, on: engine).filter { edit in
+      switch (setting, edit.rule.setting) {
+      case (.port, .field("ports")?), (.flag("-p"), .field("ports")?),
+        (.network, .field("networks")?), (.flag("--network"), .field("networks")?),
+        (.file, .field("volumes")?), (.mount, .field("volumes")?):
+        true
+      case (.directive(_, let path), .file(let edited)?):
+        FilePath.split(path).name == FilePath.split(edited).name
+      default: setting == edit.rule.setting
+      }
+    }
+  }
+
+  /// What a container's sources add to its failure.
+  private func deeperCause(
+    of failure: Reason, at place: Place, _ sources: ContainerSources, _ settings: [Reason]
+  ) -> Reason? {
+    func flattened(_ reason: Reason) -> [Reason] { [reason] + reason.causes.flatMap(flattened) }
+    let chain: [Reason] = flattened(failure)
+    for reason in chain {
+      if case .missing(.variable(let name), _) = reason.rule,
+        let cause = sources.reason(forVariable: name)
+      {
+        return reason.because(cause)
+      }
+    }
+    if chain.contains(where: { $0.blockers.contains(.request(from: place)) }),
+      let race = startRace(from: place, sources)
+    {
+      return race
+    }
+    // A command that lost its arguments ends at once.
+    guard world.dockerContainer(at: place)?.exitCode == 0,
+      world.dockerContainer(at: place)?.isRunning == false
+    else { return nil }
+    return settings.first { $0.rule == .overridden(.field("command"), by: .field("entrypoint")) }?
+      .with(.fault)
+  }
+
+  private func startRace(from place: Place, _ sources: ContainerSources) -> Reason? {
+    guard let stages = world.lastRequest(where: { $0.place == place })?.stages,
+      stages.failure != nil
+    else { return nil }
+    if stages.address == nil {
+      return world.docker.engine(on: place.machineName)?.containers.filter {
+        $0.composeService == stages.name
+      }.compactMap(sources.earlyLookup).first
+    }
+    guard
+      stages.failure == .connection(.connectionRefused), let port = stages.port,
+      let server = world.docker.engine(on: place.machineName)?.containers.first(where: {
+        $0.endpoints.contains { $0.address == stages.address?.description }
+      }),
+      world.servers(at: Place(container: server.id, on: place.machineName)).contains(where: {
+        $0.initialization?.ports.contains(port)
+          ?? ($0.serves(port) && !$0.loopbackPorts.contains(port))
+      })
+    else { return nil }
+    return sources.startRace(with: server, port: port)
+  }
+
+  /// The real disk's files as the session last read them, by absolute path.
+  private var diskFiles: [String: FileNode.Content] {
+    var files: [String: FileNode.Content] = [:]
+    for item in snapshot.timeline.branch.injections.prefix(snapshot.timeline.place.injections)
+      .suffix(300)
+    {
+      switch item.injection {
+      case .file(let file) where !file.path.hasSuffix("/"):
+        let path: String = FilePath.absolute(file.path, in: ShellSession.home)
+        // A build or a mount lists a file again without reading it.
+        if case .text(let text)? = files[path],
+          file.deferred?.metadata.digest == SHA256.hex(of: text)
+        {
+          continue
+        }
+        files[path] = file.deferred.map { .deferred($0) } ?? file.text.map { .text($0) }
+      case .saved(let path): files[FilePath.absolute(path, in: ShellSession.home)] = nil
+      default: break
+      }
+    }
+    return files
+  }
+
+  func dockerReasons(ofImage name: String, on host: String) -> [Reason] {
+    guard let image = world.docker.engine(on: host)?.image(named: name) else { return [] }
+    return [world.staleness(of: image, named: name, on: host, disk: diskFiles), image.buildReason]
+      .compactMap { $0 }
+  }
+
+  func dockerReasons(ofService name: String, project: String, on host: String) -> [Reason] {
+    (world.docker.engine(on: host)?.containers ?? [])
+      .filter { $0.composeProject == project && $0.composeService == name }
+      .flatMap { dockerReasons(ofContainer: $0.id, on: host) }
+  }
+
+  /// - Parameter prefix: `container`, `image` or `service` if the name followed one and a slash. Empty matches all three.
+  package func dockerSubject(named name: String, prefix: String) -> Reason.Subject? {
+    for engine in world.dockers {
+      let host: String = engine.host
+      // A short word such as `db` is more likely a name than the start of an ID.
+      let container = engine.recentContainers
+        .first { $0.name == name || name.count > 3 && $0.id.hasPrefix(name) }
+      if ["", "container"].contains(prefix), let container {
+        return .container(Place(container: container.id, on: host))
+      }
+      if ["", "service"].contains(prefix),
+        let project = engine.containers.last(where: { $0.composeService == name })?.composeProject
+      {
+        return .composeService(name, project: project, host: host)
+      }
+      if ["", "image"].contains(prefix), engine.image(name) != nil, name.count > 2 {
+        return .image(name, host: host)
+      }
+    }
+    return nil
+  }
+}

@@ -1,0 +1,128 @@
+import Cluster
+import Docker
+import Messages
+import Snapshots
+
+// What a typed `docker` line ran into, looked for or caused.
+extension Investigation {
+  func dockerReasons(of line: EndedLine) -> [Reason] {
+    guard !world.dockers.isEmpty else { return [] }
+    if let reason = observation(by: line) {
+      return [reason]
+    }
+    if let last = line.process.reasons.last,
+      case .container(.container(_, "", _))? = last.blockers.first
+    {
+      // Otherwise the error that it printed is the better symptom.
+      return line.errors.isEmpty || !last.causes.isEmpty ? [last] : []
+    }
+    guard !line.hasFailed, line.trial == nil else { return [] }
+    let events: [Reason] = events(of: line)
+    if let fault = events.first(where: { $0.severity == .fault }) { return [fault] }
+    return events.isEmpty || hasNewDockerProblem(since: line) ? [] : events
+  }
+
+  /// Why a line re-created or killed a container, or used or missed the build cache.
+  private func events(of line: EndedLine) -> [Reason] {
+    var events: [Reason] = []
+    var kills: [Reason] = []
+    for item in world.journal.occurrences.suffix(500) where line.events.contains(item.eventCount) {
+      switch item.occurrence {
+      case .docker(.imageTagged(let name, true), let host):
+        let isLast: Bool = item.eventCount == world.journal.occurrences.last?.eventCount
+        // A slow build does not explain a container that the line went on to start.
+        events += dockerReasons(ofImage: name, on: host).map {
+          if !isLast, case .applies = $0.rule { $0.with(.remark) } else { $0 }
+        }
+      case .docker(.containerCreated(_, _, let reason?), _): events.insert(reason, at: 0)
+      case .docker(.containerSignaled(_, _, let reason?), _): kills.append(reason)
+      default: break
+      }
+    }
+    return events + kills
+  }
+
+  /// True if a container that has been created or started since a line began has a fault or stale settings.
+  private func hasNewDockerProblem(since line: EndedLine) -> Bool {
+    let start = world.journal[line.events.lowerBound]?.at ?? world.now
+    return world.dockers.contains { engine in
+      engine.recentContainers.filter { $0.startedAt ?? $0.created >= start }.suffix(20).contains {
+        dockerReasons(ofContainer: $0.id, on: engine.host).contains {
+          if case .stale = $0.rule { true } else { $0.severity == .fault }
+        }
+      }
+    }
+  }
+
+  /// Explains the variable that a line printed in a container, or the database that it queried there.
+  private func observation(by line: EndedLine) -> Reason? {
+    let words: [String] = line.text.prefix(2_000).split {
+      !$0.isLetter && !$0.isNumber && !"_-$".contains($0)
+    }.map(String.init)
+    guard words.contains(where: { $0.hasPrefix("docker") }),
+      let verb = words.firstIndex(where: ["exec", "run"].contains),
+      let engine = world.docker.engine(on: line.process.context.place.machineName),
+      let container = container(enteredBy: line, words[verb...], on: engine)
+    else { return nil }
+    if words.contains(where: ["psql", "mysql", "mariadb"].contains) {
+      return world.skippedSetup(of: container, on: engine)?.with(line.hasFailed ? .fault : .remark)
+    }
+    let sources = ContainerSources(container, on: engine)
+    let listing: Int? = words[verb...].firstIndex(where: ["env", "printenv"].contains).flatMap {
+      index in
+      line.text.contains(" " + words[index]) ? words.lastIndex(of: words[index]) : nil
+    }
+    var names: [String] = words[verb...].filter { $0.hasPrefix("$") }.map { String($0.dropFirst()) }
+    names += zip(words, words.dropFirst()).filter { $0.0 == "$" }.map(\.1)
+    // In double quotes or bare, the learner's own shell expands a variable.
+    if !line.text.contains(where: "'\\".contains) {
+      let own: String? = names.first {
+        container.configuration.variables[$0] != nil
+          && container.configuration.variables[$0] != container.order.sources.shell[$0]
+          && !line.text.contains("=$" + $0)
+      }
+      if let own, words.contains("echo"), !line.hasFailed {
+        return Reason(
+          .command, .overridden(.variable(own), by: .command),
+          Text(
+            "Your own shell expanded $\(own) before docker ran, so the container's value was never read",
+            "docker 运行之前，你自己的 shell 就展开了 $\(own)，容器中的值根本没有被读取"),
+          fix: Text("Use single quotes: sh -c 'echo $\(own)'", "使用单引号：sh -c 'echo $\(own)'"))
+      }
+      names = []
+    }
+    if let listing {
+      let filters: [String] = words[(listing + 1)...].filter {
+        !["grep", "sort"].contains($0) && !$0.hasPrefix("-")
+      }
+      names +=
+        filters
+        + sources.withheldVariables.filter { name in
+          filters.isEmpty
+            ? container.composeService != nil && sources.isUnused(name)
+            : words.contains("grep") && filters.contains(where: name.contains)
+        }
+    }
+    guard !names.isEmpty, line.errors.isEmpty || !line.hasFailed else { return nil }
+    let reason: Reason? =
+      staleReasons(of: container, on: engine).first
+      ?? names.prefix(8).lazy.compactMap(sources.reason(forVariable:)).first
+    return engine.container(container.id) == nil ? reason?.withoutEvidence : reason
+  }
+
+  private func container(
+    enteredBy line: EndedLine, _ words: ArraySlice<String>, on engine: DockerEngine
+  ) -> DockerContainer? {
+    let world: World = line.world(in: snapshot)
+    guard let start = world.journal[line.events.lowerBound]?.at,
+      let end = world.journal[line.events.upperBound - 1]?.at
+    else { return nil }
+    let older: [DockerContainer] = engine.recentContainers.filter { $0.created <= end }
+    if words.first == "run" {
+      return older.last { $0.created >= start && $0.order.isExpectedToEnd }
+    }
+    return words.lazy.compactMap { word in
+      older.first { $0.name == word || $0.composeService == word }
+    }.first
+  }
+}

@@ -1,0 +1,115 @@
+import Cluster
+import Files
+import Helm
+import Resources
+import Snapshots
+import Tree
+
+extension Investigation {
+  /// The two releases that were changed last. Each costs a rendering, so a bare `why` asks no others.
+  var recentReleases: [ObjectKey] {
+    var seen: Set<ObjectKey> = []
+    return world.clientNotes.reversed().compactMap { ($0 as? ChartRun)?.key }.filter {
+      seen.count < 2 && seen.insert($0).inserted
+    }
+  }
+
+  func releaseReasons(of key: ObjectKey) -> [Reason] {
+    let attempt: [Reason] = failedAttempt(at: key).map(reasons(of:)) ?? []
+    guard let secret = revision(of: key.name, in: key.namespace) else { return attempt }
+    let status: [Reason] = statusReasons(of: key, secret)
+    guard attempt.isEmpty, let run: ChartRun = run(of: key) else { return attempt + status }
+    let stale: Reason? = run.staleFile { path, place in
+      // A file that is only on the learner's disk stays closed.
+      guard let file = try? world.fileView(at: place).find(path, world.files, as: .root),
+        case .text(let text) = file.node.content
+      else { return nil }
+      return text
+    }
+    if !run.refusals.isEmpty {
+      return status.map { $0.because(stale.map { [$0.with(.fault)] } ?? refusals(in: run)) }
+    }
+    return status + (stale.map { [$0] } ?? run.remarks) + stalePods(of: key)
+  }
+
+  /// Why Helm could not render or apply a chart, or which values a preview did not use.
+  func chartReasons(of line: EndedLine) -> [Reason] {
+    guard !line.process.endedAtLimitation else { return [] }
+    if let stated = line.process.reasons.last, case .release(let key) = stated.subject,
+      let other = release(named: key.name, in: nil), other != key
+    {
+      return [Helm.absence(of: key, elsewhere: other.namespace)]
+    }
+    guard let run = line.process.lastNote as? ChartRun else { return [] }
+    if run.hasFailed { return TracedChart(run).failure.map { [$0] } ?? [] }
+    guard run.revision == nil else { return refusals(in: run) }
+    if line.hasFailed, line.process.reasons.isEmpty {
+      return TracedChart(run).incompleteDocument.map { [$0] } ?? []
+    }
+    // Only the last line's preview is still of interest.
+    return !line.hasFailed && line.text == snapshot.endedLines.last?.text ? run.remarks : []
+  }
+
+  /// How the latest revision of an installed release was rendered.
+  func run(of key: ObjectKey) -> ChartRun? {
+    guard let labels = revision(of: key.name, in: key.namespace)?.metadata.labels,
+      labels["status"] != "uninstalled", let number = Int(labels["version"] ?? "")
+    else { return nil }
+    return ChartRun.find(key, revision: number, in: world.clientNotes)
+  }
+
+  /// The rejected release that an object shares its name with.
+  func rejectedNamesake(of subject: Reason.Subject) -> Reason.Subject? {
+    guard case .object(_, let key) = subject, recentReleases.contains(key),
+      run(of: key)?.refusals.isEmpty == false
+    else { return nil }
+    return .release(key)
+  }
+
+  private func refusals(in run: ChartRun) -> [Reason] {
+    guard !run.refusals.isEmpty else { return [] }
+    let chart = TracedChart(run)
+    return run.refusals.prefix(2).flatMap { object, request, response in
+      world.api.reasons(for: request, response, at: world.now).prefix(1).map {
+        chart.locate($0, in: object)
+      }
+    }
+  }
+
+  /// The last line that rendered a release, if it failed and nothing has changed since.
+  private func failedAttempt(at key: ObjectKey) -> EndedLine? {
+    guard
+      let line = snapshot.endedLines.last(where: { ($0.process.lastNote as? ChartRun)?.key == key }
+      ),
+      line.hasFailed, let run = line.process.lastNote as? ChartRun, run.revision == nil,
+      snapshot.positionBeforeLastAction.map({ $0 <= line.before }) ?? true
+    else { return nil }
+    return line
+  }
+
+  private func statusReasons(of key: ObjectKey, _ secret: Object<Secret>) -> [Reason] {
+    var investigation: Investigation = self
+    return Helm.reasons(ofRelease: secret) { manifest in
+      let kind: Int? = Catalog.builtIn.firstIndex { $0.resource.kind == manifest["kind"]?.string }
+      let names: [String?] = ["namespace", "name"].map { manifest[["metadata", $0]]?.string }
+      let subject = Reason.Subject.object(
+        kind: kind ?? 0, ObjectKey(names[0] ?? key.namespace, names[1] ?? ""))
+      return investigation.reasons(for: subject).contains { $0.severity > .remark } ? subject : nil
+    }
+  }
+
+  /// - Parameter namespace: nil to look in `default`, and then in all.
+  func release(named name: String, in namespace: String?) -> ObjectKey? {
+    let secret = revision(of: name, in: namespace ?? "default") ?? revision(of: name, in: namespace)
+    return secret.map { ObjectKey($0.namespace, name) }
+      ?? snapshot.endedLines.compactMap { ($0.process.lastNote as? ChartRun)?.key }.last {
+        $0.name == name && failedAttempt(at: $0) != nil
+      }
+  }
+
+  /// The Secret of a release's latest revision.
+  private func revision(of name: String, in namespace: String?) -> Object<Secret>? {
+    all(Secret.self, in: namespace).filter { Helm.releases(amongSecrets: [$0.name]) == [name] }
+      .max { ($0.name.count, $0.name) < ($1.name.count, $1.name) }
+  }
+}

@@ -1,0 +1,377 @@
+import Cluster
+import Machines
+import Messages
+import Narration
+import Resources
+
+// Compares a name, an address and a port with the cluster's Services, pods and nodes.
+extension RequestReasons {
+  /// Nil if a Service could have this name.
+  private func impossibleName(_ host: String, among services: [String], in namespace: String)
+    -> Reason?
+  {
+    func isAllowed(_ character: Character) -> Bool {
+      character.isASCII && (character.isLetter || character.isNumber || character == "-")
+    }
+    guard !host.allSatisfy(isAllowed) || host.first == "-" || host.last == "-" || host.count > 63
+    else { return nil }
+    let parts: [String] = name.split { !isAllowed($0) }.map(String.init)
+    let meant: String? =
+      Spelling.nearest(to: host, among: services) ?? parts.first { services.contains($0) }
+    let problem: Text =
+      if host.hasPrefix("_"), name.contains("._") {
+        Text(
+          "has the form of an SRV record's name (_PORT._PROTOCOL.SERVICE), not of a host name",
+          "这是 SRV 记录的名称格式（_端口._协议.Service），不是主机名")
+      } else if host.contains("$") {
+        Text("contains a variable reference that was not expanded", "其中的变量引用没有被展开")
+      } else if host.contains(":") || host.contains("/") {
+        Text(
+          "includes a scheme, port or path where only a host name belongs", "这里只能写主机名，不能带协议、端口或路径")
+      } else {
+        Text(
+          "cannot be a Service's name: that has up to 63 letters, digits and inner hyphens",
+          "Service 名称最长 63 个字符，只能包含字母、数字和位于中间的连字符")
+      }
+    let variable: String = name.filter { !"$(){}".contains($0) }
+    let needsShell: Bool =
+      host.hasPrefix("$") && targetVariable == nil
+      && world.variables(at: request.place)[variable] != nil
+    let expansion = Text(
+      "Let a shell expand it: run the command with sh -c, and write $\(variable)",
+      "交给 shell 展开：用 sh -c 运行该命令，并写成 $\(variable)")
+    return Reason(
+      subject, .invalid(targetSetting, value: name),
+      Text(
+        "\(sender) looks up \(name), which \(problem.english)",
+        "\(sender) 查询的是 \(name)，但\(problem.chinese.first?.isASCII == true ? " " : "")\(problem.chinese)"
+      ),
+      fix: needsShell
+        ? expansion
+        : meant.map { Text("Use the Service's name, " + $0, "改用 Service 的名称 " + $0) }
+          ?? Text("Use a Service's name", "改用 Service 的名称"),
+      evidence: needsShell ? [] : [.kubectl("get service", in: namespace, shows: meant ?? "")]
+    ).owned(by: client)
+  }
+
+  var nameCauses: [Reason] {
+    let ingresses: [Object<Ingress>] = investigation.all(Ingress.self)
+    if let ingress = ingresses.first(where: { $0.spec.rules.contains { $0.host == name } }) {
+      return [
+        Reason(
+          subject, .missing(.address(name)),
+          Text(
+            "\(name) has no DNS record, and \(ingress.title) doesn't create one",
+            "\(name) 没有 DNS 记录，\(ingress.title) 也不会创建记录"),
+          fix: Text(
+            "Add the Ingress's address and \(name) to /etc/hosts",
+            "把 Ingress 的地址和 \(name) 写入 /etc/hosts"),
+          evidence: [.kubectl("get ingress", in: ingress.namespace, shows: name)])
+      ]
+    }
+    let labels: [String] = name.lowercased().split(separator: ".").map(String.init)
+    let namespaces: [String] = world.api.store.tables[Catalog.namespaces].records.map(\.name)
+    let given: String? = labels.dropFirst().first(where: namespaces.contains)
+    guard let host = labels.first, given != nil || !OutsideHosts.isPublic(name) else { return [] }
+    let named: [Object<Service>] = investigation.all(Service.self).filter { $0.name == host }
+    guard given != nil || labels.count == 1 || request.pod != nil else { return [] }
+    guard let pod = request.pod else { return named.first.map { unreachable($0, name) } ?? [] }
+    let namespace: String = given ?? pod.namespace
+    // A StatefulSet's pod has a name under its Service.
+    let member: Object<Pod>? = world.api.store.get(Pod.self, ObjectKey(namespace, host))
+    let domain: String? = member?.spec.rest["subdomain"]?.string
+    let local: [Object<Service>] = investigation.all(Service.self, in: namespace)
+    let parent: Object<Service>? = local.first { $0.name == labels.dropFirst().first }
+    if let member, let domain, (parent ?? local.first { $0.name == domain })?.name != domain {
+      let key = ObjectKey(namespace, member.metadata.controller?.name ?? "")
+      let owner: any Record = world.api.store.get(Catalog.statefulSets, key) ?? member
+      let field: String = owner is Object<Pod> ? "subdomain" : "serviceName"
+      let own = local.filter { Selector(labels: $0.spec.selector).matches(member.metadata.labels) }
+      let headless: String? = (parent ?? own.first { $0.spec.clusterIP == "None" })?.name
+      return [
+        Reason(
+          subject, .mismatch(.field("spec." + field), wanted: domain, found: headless),
+          Text(
+            "\(owner.title) has \(field) \(domain), \(headless.map { "so its pods get no DNS names under Service " + $0 } ?? "but no Service has that name")",
+            "\(owner.title) 的 \(field) 是 \(domain)，\(headless.map { "因此它的 Pod 在 Service \($0) 下没有 DNS 名称" } ?? "但没有同名的 Service")"
+          ),
+          fix: Text(
+            "\(headless.map { "Re-create it with \(field): " + $0 } ?? "Create the headless Service " + domain)",
+            "\(headless.map { "用 \(field): \($0) 重新创建它" } ?? "创建无头 Service " + domain)"),
+          evidence: [.yaml(owner, shows: "\(field): \(domain)")]
+        ).owned(by: .init(owner))
+      ]
+    }
+    guard let service = local.first(where: { $0.name == domain ?? host }) ?? named.first else {
+      if let parent, given != parent.name {
+        return [
+          Reason(
+            subject, .missing(.address(name), namedBy: targetSetting),
+            Text(
+              "No pod has hostname \(host) and subdomain \(parent.name), so \(parent.title) has no such DNS name",
+              "没有 Pod 的 hostname 是 \(host) 且 subdomain 是 \(parent.name)，因此 \(parent.title) 下没有该 DNS 名称"
+            ),
+            fix: Text(
+              "Use the name \(parent.name), or that of an existing pod of its StatefulSet",
+              "改用名称 \(parent.name)，或其 StatefulSet 中现有 Pod 的名称"),
+            evidence: [.kubectl("get pods", in: namespace)]
+          ).owned(by: client)
+        ].map { $0.blocked(by: .object(kind: Catalog.statefulSets, parent.key)) }
+      }
+      guard given != nil || labels.count == 1 || labels.contains("svc") else { return [] }
+      if let reason = impossibleName(host, among: local.map(\.name), in: namespace) {
+        return [reason]
+      }
+      var missing: Reason = .missing(
+        Service.resource, ObjectKey(namespace, host),
+        among: world.api.store.tables[Catalog.services], for: sender, subject, field: nil,
+        verb: Text("looks up the name of", "查询的名称对应"))
+      let names: [String] = local.map(\.name).filter { $0 != "kubernetes" }
+      let start: Text =
+        names.isEmpty
+        ? Text("Create", "创建")
+        : Text(
+          "Use a Service's name (here: \(names.brief)), or create",
+          "改用 Service 的名称（现有：\(names.brief)），或创建")
+      missing.fix = Text(
+        "\(start.english) Service \(host); a pod or Deployment has no DNS name by itself",
+        "\(start.chinese) Service \(host)；Pod 和 Deployment 本身没有 DNS 名称")
+      return [missing]
+    }
+    if let found = resolverCauses { return found }
+    let full: String =
+      "\(host).\(domain.map { $0 + "." } ?? "")\(service.namespace).svc.cluster.local"
+    let searched: [String] = ["", ".svc.cluster.local", ".\(pod.namespace).svc.cluster.local"]
+    let queries: [String] =
+      request.stages.queries.isEmpty ? searched.map { name + $0 } : request.stages.queries
+    if queries.contains(full) {
+      if let alias = service.tree["spec"]?["externalName"]?.string, !OutsideHosts.isPublic(alias) {
+        return [
+          Reason(
+            subject, .missing(.address(alias), namedBy: .field("spec.externalName")),
+            Text(
+              "\(service.title) is an alias for \(alias), which DNS resolves without search domains and doesn't find",
+              "\(service.title) 是 \(alias) 的别名，DNS 解析它时不使用搜索域，因此没有找到"),
+            fix: Text(
+              "Set externalName to an existing full name, such as NAME.NAMESPACE.svc.cluster.local",
+              "把 externalName 设为现有的完整域名，如 名称.命名空间.svc.cluster.local"),
+            evidence: [.yaml(service, shows: "externalName: " + alias)]
+          ).owned(by: .init(service))
+        ]
+      }
+      let sentence = Text("DNS has no address for \(full)", "DNS 中没有 \(full) 的地址")
+      let records: [any Record] = [member as (any Record)?, service].compactMap { $0 }
+      return [
+        Reason(subject, .symptom, sentence).because(
+          member == nil ? world.reason(of: service, nil, hasFailed: true) : nil
+        ).blocked(by: records.map { .init($0) })
+      ]
+    }
+    return [
+      Reason(
+        subject, .mismatch(targetSetting, wanted: name, found: full),
+        Text(
+          "\(service.title) is in namespace \(service.namespace), so the name is \(full), but \(sender) looked up \(queries.first ?? name)",
+          "\(service.title) 位于命名空间 \(service.namespace)，因此名称是 \(full)，但 \(sender) 查询的是 \(queries.first ?? name)"
+        ), fix: Text("Use the name \(full)", "改用名称 \(full)"),
+        evidence: [Evidence("kubectl get service -A", shows: service.namespace)]
+          + (namespace == service.namespace || local.contains { $0.name.hasPrefix(host) }
+            ? []
+            : [Evidence.kubectl("get service -o name", in: namespace).lacking("service/" + host)])
+      ).owned(by: client)
+    ]
+  }
+
+  var nameServerCauses: [Reason] {
+    resolverCauses ?? clusterDNS.map { causes(at: $0, 53, "UDP") } ?? networkCauses()
+  }
+
+  private var clusterDNS: Object<Service>? {
+    request.pod == nil
+      ? nil : world.api.store.get(Service.self, ObjectKey("kube-system", "kube-dns"))
+  }
+
+  /// Nil if the pod asks the cluster's DNS server.
+  private var resolverCauses: [Reason]? {
+    guard let asked = request.stages.nameServer?.description, let spec = request.pod?.spec,
+      let wanted = clusterDNS?.spec.clusterIP, asked != wanted
+    else { return nil }
+    let setting: String = spec.dnsPolicy + (spec.hostNetwork ? ", hostNetwork: true" : "")
+    let policy: String = spec.hostNetwork ? "ClusterFirstWithHostNet" : "ClusterFirst"
+    return [
+      Reason(
+        subject, .mismatch(.field("spec.dnsPolicy"), wanted: asked, found: wanted),
+        Text(
+          "\(sender) (dnsPolicy: \(setting)) asks DNS server \(asked), not the cluster's \(wanted)",
+          "\(sender)（dnsPolicy: \(setting)）查询的是 DNS 服务器 \(asked)，而不是集群的 \(wanted)"),
+        fix: policy == spec.dnsPolicy
+          ? nil : Text("Set dnsPolicy: \(policy)", "设置 dnsPolicy: \(policy)"),
+        evidence: world.execEvidence(
+          "cat /etc/resolv.conf", at: request.place, shows: "nameserver " + asked) + [
+            .kubectl("get service kube-dns", in: "kube-system", shows: wanted)
+          ]
+      ).owned(by: request.pod.map { .init($0) })
+    ]
+  }
+
+  var connectionCauses: [Reason] {
+    let services: [Object<Service>] = investigation.all(Service.self)
+    let node: String? = investigation.node(at: address)
+    let isLocal: Bool = request.stages.address?.isLoopback == true
+    let service: Object<Service>? = investigation.service(at: address, port)
+    let pods: [Object<Pod>] = investigation.all(Pod.self).filter { !$0.spec.hostNetwork }
+    let pod: Object<Pod>? = pods.first { $0.status.podIP == address && !$0.body.isTerminal }
+    let target: (any Record)? = service?.spec.clusterIP == address ? service : pod
+    if let target, world.kubelets[machine] == nil { return unreachable(target, address) }
+    if let service { return causes(at: service, port, "TCP") }
+    // The pod that refused may be behind a port-forward or a hostPort.
+    if case .noTCPListener(let port)? = request.drop?.reason, !isLocal || request.pod == nil,
+      let pod = pods.first(where: { $0.key.text == request.dropSite?.name })
+    {
+      return listenerCauses(in: pod, port)
+    }
+    guard request.stages.failure == .connection(.connectionRefused) else { return networkCauses() }
+    let candidates = services.filter { $0.namespace != "kube-system" && $0.name != "kubernetes" }
+      .flatMap { service in service.spec.ports.map { (service, $0) } }
+    let matches = candidates.filter {
+      [$1.port, $1.nodePort].contains(Int32(port)) || $1.targetPort == .int(Int(port))
+    }
+    if let own = isLocal ? request.pod : pod {
+      guard isLocal, let (other, _) = matches.first, !world.listeningPorts(of: own).contains(port),
+        other.spec.selector.contains(where: { own.metadata.labels[$0.key] != $0.value })
+      else { return listenerCauses(in: own, port) }
+      let listing = Evidence("kubectl get service -A", shows: other.name)
+      return localhost(instead: "\(other.name).\(other.namespace)", [listing])
+    }
+    guard isLocal || node != nil else { return [] }
+    let ingress = [80, 443].contains(port) ? investigation.all(Ingress.self).first : nil
+    if let reason = ingress.flatMap(investigation.rejection) { return [reason] }
+    let isGuess: Bool = matches.isEmpty && (30000...32767).contains(port)
+    let exposed = (isGuess ? candidates : matches).filter { $1.nodePort != 0 }
+    let entrance = exposed.first { ingress != nil && $0.0.name.contains("ingress") }
+    guard let (other, wanted) = entrance ?? exposed.first ?? (ingress == nil ? matches.first : nil)
+    else { return [] }
+    guard wanted.nodePort != 0 else { return unreachable(other, "\(other.name):\(wanted.port)") }
+    let host: String = world.kubelets[node ?? world.kubelets.names.first ?? ""]?.address ?? ""
+    return [
+      Reason(
+        subject, .mismatch(.port(Int(port)), wanted: "\(port)", found: "\(wanted.nodePort)"),
+        Text(
+          "Nothing listens on \(name):\(port); from outside, \(other.title) is at a node's address and nodePort \(wanted.nodePort)",
+          "\(name):\(port) 上没有程序监听；从外部访问 \(other.title) 要用节点的地址和 nodePort \(wanted.nodePort)"),
+        fix: Text("Use \(host):\(wanted.nodePort)", "改用 \(host):\(wanted.nodePort)"),
+        evidence: [.yaml(other, shows: "nodePort: \(wanted.nodePort)")])
+    ]
+  }
+
+  private func unreachable(_ record: any Record, _ target: String) -> [Reason] {
+    // Nodes route to cluster and pod IPs, but do not use the cluster's DNS server.
+    let inside: Text = target == address ? Text("pods and nodes", "Pod 和节点") : Text("pods", "Pod ")
+    let shown: String = (record as? Object<Service>)?.spec.type ?? target
+    return
+      [
+        Reason(
+          subject, .unavailable(.address(target)),
+          Text(
+            "\(target) leads to \(record.title) only from the cluster's \(inside.english), and \(sender) is not one",
+            "只有集群中的 \(inside.chinese)才能通过 \(target) 访问 \(record.title)，而 \(sender) 不在其中"),
+          fix: Text(
+            "Use kubectl port-forward, or a node's address and the nodePort of a NodePort Service",
+            "使用 kubectl port-forward，或者节点的地址加 NodePort 类型 Service 的 nodePort"),
+          evidence: [
+            .kubectl(
+              "get \(record.resource.word) \(record.name) -o wide", in: record.namespace,
+              shows: shown)
+          ])
+      ]
+  }
+
+  private func causes(at service: Object<Service>, _ port: UInt16, _ kind: String) -> [Reason] {
+    if port == 0 {
+      return [
+        Reason(
+          subject, .invalid(.command, value: "ping"),
+          Text(
+            "\(service.title) has a virtual IP that forwards only its ports, so ping gets no reply",
+            "\(service.title) 的虚拟 IP 只转发它的端口，因此 ping 得不到应答"),
+          fix: Text("Test a port with curl or nc", "用 curl 或 nc 测试某个端口"),
+          evidence: [.describe(service, shows: address)])
+      ]
+    }
+    if case .rule(_, "KUBE-SERVICES")? = request.drop?.reason,
+      service.spec.internalTrafficPolicy == "Local"
+    {
+      return [
+        Reason(
+          subject, .applies(.field("spec.internalTrafficPolicy")),
+          Text(
+            "\(service.title) has internalTrafficPolicy: Local, and none of its ready pods runs on \(machine), the client's node",
+            "\(service.title) 设置了 internalTrafficPolicy: Local，而客户端所在的 \(machine) 上没有它的就绪 Pod"),
+          fix: Text("Run a pod on every node, or set it to Cluster", "在每个节点上都运行 Pod，或把它设为 Cluster"),
+          evidence: [
+            .yaml(service, shows: "internalTrafficPolicy: Local"),
+            .kubectl("get pods -o wide", in: service.namespace),
+          ]
+        ).owned(by: .init(service))
+      ]
+    }
+    if case .rule(_, "KUBE-EXTERNAL-SERVICES")? = request.drop?.reason {
+      guard service.spec.externalTrafficPolicy == "Local" else { return [] }
+      let node: String = request.dropSite?.machine ?? address
+      return [
+        Reason(
+          subject, .applies(.field("spec.externalTrafficPolicy")),
+          Text(
+            "\(service.title) has externalTrafficPolicy: Local, and none of its ready pods runs on \(node)",
+            "\(service.title) 设置了 externalTrafficPolicy: Local，而 \(node) 上没有它的就绪 Pod"),
+          fix: Text("Use a node that has one, or set it to Cluster", "改用有 Pod 的节点，或把它设为 Cluster"),
+          evidence: [
+            .yaml(service, shows: "externalTrafficPolicy: Local"),
+            .kubectl("get pods -o wide", in: service.namespace),
+          ]
+        ).owned(by: .init(service))
+      ]
+    }
+    return investigation.reasons(ofService: service, port: Int32(port), protocol: kind)
+      + networkCauses()
+  }
+
+  func listenerCauses(in pod: Object<Pod>, _ port: UInt16) -> [Reason] {
+    let (node, names): (String, [String]) = (pod.spec.nodeName, pod.spec.containers.map(\.name))
+    return listenerCauses(at: names.map { .container(node: node, pod: pod.uid, name: $0) }, port)
+  }
+
+  /// Nil unless a NetworkPolicy dropped the packet.
+  var policyCauses: [Reason]? {
+    guard let drop = request.drop, let flow = drop.flow else { return nil }
+    let isEgress: Bool = if case .egressDenied = drop.reason { true } else { false }
+    if case .ingressDenied = drop.reason {} else if !isEgress { return nil }
+    let reason: Reason? = world.api.store.policyDrop(
+      from: "\(flow.from)", to: "\(flow.to)", flow.port, flow.transport, isEgress: isEgress)
+    return (reason.map { [$0] } ?? []) + networkCauses()
+  }
+
+  /// The dropped packet, and the nodes and agents that should have carried it.
+  private func networkCauses() -> [Reason] {
+    guard let drop = request.drop, let site = request.dropSite?.machine,
+      let target = drop.flow?.to.description
+    else { return [] }
+    let sentence = Text(
+      "\(site) drops the packet for \(target): \(drop.reason)",
+      "\(site) 丢弃了发往 \(target) 的数据包：\(drop.reason.chinese)")
+    let home = investigation.all(Pod.self).first { $0.status.podIP == target }?.spec.nodeName
+    switch drop.reason {
+    case .cableUnplugged, .partition, .chainPolicy, .rule, .forwardingDisabled:
+      return [Reason(subject, .unavailable(.network), sentence)]
+    case .noUDPListener where site != machine && world.missingFlannelDevice(on: site) != nil:
+      return [Reason(subject, .symptom, sentence).blocked(by: .component(.flanneld(site)))]
+    case .noTCPListener, .noUDPListener, .rejected: return [Reason(subject, .symptom, sentence)]
+    default:
+      // kube-proxy would have replaced a Service's address with a pod's.
+      let proxy: [Component] = world.isOfServices(target) ? [.unit("kube-proxy", on: machine)] : []
+      let agents: [Component] = home.map { [.flanneld($0), .flanneld(machine)] } ?? proxy
+      let blockers: [Reason.Subject] = [.machine(home ?? machine)] + agents.map { .component($0) }
+      return [Reason(subject, .symptom, sentence).blocked(by: blockers)]
+    }
+  }
+}

@@ -3,7 +3,8 @@ import Tree
 /// The rules that affect a score, by the release that introduced them. A transcript replays under
 /// the rules that it was recorded with, so it keeps its grade.
 ///
-/// A fix needs no rule. Add one only with a transcript from a release whose grade changes without it.
+/// A fix needs no rule. Add one only with a transcript from a release whose grade changes without it,
+/// and name the input that depends on it. The simulator's rules are in `Console/Rules+Switches.swift`.
 package enum Rules: Comparable, Hashable, Sendable {
   /// 0.2.0, whose transcripts have format 1.
   case v020
@@ -25,68 +26,95 @@ package enum Rules: Comparable, Hashable, Sendable {
   // MARK: Commands, in every kind of session
 
   /// A command that ends by itself is waited for, and a line continues after a watch is stopped.
+  /// Input: `kubectl get pods --watch; echo next > after`.
   package var finishesWaits: Bool { self >= .v070 }
   /// Interrupting a command keeps a container's shell open, and tcpdump waits for background traffic.
+  /// Input: `sleep infinity` in `kubectl exec -it web -- sh`, Ctrl-C, and another command.
   package var revisesInterrupts: Bool { self >= .v080 }
   /// `k` runs kubectl on every machine, and counts as kubectl in checks and answers.
+  /// Input: `k get pods`.
   package var hasKubectlShortcut: Bool { self >= .v080 }
   /// A command with more changes than this also groups those of different objects. `rewind` counts them.
+  /// Input: `rewind 5` after a command with 31 to 100 changes.
   package var longestChangeList: Int { self >= .v070 ? 30 : 100 }
 
   // MARK: Answers and checks, in every kind of session
 
   /// A line is asked again if some of its words contradict or qualify the answer that the others give.
+  /// Input: "too many HTTP requests" at the question `hpa-unknown`.
   package var readsQualifiers: Bool { self >= .v070 }
   /// An answer may use synonyms, or only the words that set a choice apart.
+  /// Input: "adopt it" for the choice "Take it over as a replica."
   package var readsOwnWords: Bool { self >= .v070 }
   /// Only a certain reading of an answer is scored. Earlier rules use the frozen reader.
+  /// Input: the same answer, which is now only offered.
   package var scoresOnlyCertainAnswers: Bool { self >= .v080 }
   /// A repair that only waits for a back-off is judged with that in mind.
+  /// Input: `submit` within a minute of fixing a pod that is in CrashLoopBackOff.
   package var allowsForBackOffs: Bool { self >= .v080 }
   /// A terminal sets commands apart and shows a response before the pause, and `typed` ignores line
   /// continuations. An older replay needs its own rows to match the generated names.
+  /// Input: a command that is continued with a backslash, at a task with a `typed` check.
   package var laysOutCommands: Bool { self >= .v080 }
   /// A check that meets an unsimulated feature gives no verdict.
+  /// Input: `done` at a task whose check runs a command that is not simulated.
   package var holdsUncheckedTasks: Bool { self >= .v090 }
   /// Checks leave warnings out of a command's output.
+  /// Input: `submit` at a task that compares the output of a command that also prints `Warning:`.
   package var checksSkipWarnings: Bool { self >= .v070 }
 
   // MARK: Lessons, which switch to the current rules when they are resumed
 
   /// An unasked hint about the state hides the later ones for as long as it holds.
+  /// Input: two commands in a state for which two hints have a `when` that holds.
   package var ordersUnaskedHints: Bool { self >= .v070 }
   /// `skip` runs the lines after a solution's `ssh` on that machine. That changes later generated names.
+  /// Input: `skip` at a task whose solution begins with `ssh`.
   package var skipFollowsSSH: Bool { self >= .v080 }
   /// A correct prediction earns points.
+  /// Input: the right answer at a `predict` step.
   package var scoresPredictions: Bool { self < .v040 }
   /// Every `hint` costs a point, even a free or a repeated one.
+  /// Input: `hint` at a task whose first hint is free.
   package var chargesEveryHint: Bool { self < .v060 }
   /// The points of a solved task no longer change.
+  /// Input: `reset`, `yes` and `skip` at a solved task.
   package var freezesSolvedTasks: Bool { self >= .v060 }
   /// During a visit, a finished step counts with its better result instead of the visit's.
+  /// Input: `visit` to a solved task and `skip`, as the last lines.
   package var keepsScoreDuringVisit: Bool { self >= .v060 }
   /// Hints and solutions that a visit shows for an unfinished step are charged.
+  /// Input: `visit` to the open task, `hint` and `return`.
   package var chargesVisitsToOpenSteps: Bool { self >= .v060 }
   /// Enter in the past only returns to the present, and `visit` includes walks with a wrong guess.
+  /// Input: `rewind` and then Enter, at a step that is done.
   package var revisesNavigation: Bool { self >= .v070 }
 
   // MARK: Quizzes, interviews and exams, which keep the rules that they began with
 
   /// The world of a question or a task is built when it is first needed.
+  /// Input: none is known. Only completion and the reading of a first line see the difference.
   package var defersWorlds: Bool { self >= .v050 }
   /// An exam's clusters run while its clock does.
+  /// Input: `kubectl get pods` a minute after the previous command.
   package var clustersFollowClock: Bool { self >= .v050 }
   /// In an exam, `k` runs kubectl on every machine and in scripts.
+  /// Input: `k get nodes` after `ssh` to a node.
   package var hasKubectlAliasEverywhere: Bool { self >= .v050 }
   /// `submit` ends an exam from inside any program that reads the input.
+  /// Input: `submit` inside `kubectl exec -it web -- sh`.
   package var submitsFromAnyPrompt: Bool { self >= .v050 }
   /// With piped input, an exam's commands work in a nested shell, which has no prompt there.
+  /// Input: piped `kubectl exec -it web -- sh` and then `next`.
   package var detectsShellsWithoutPrompt: Bool { self >= .v050 }
   /// The seed picks a task's fault. An older exam that is resumed keeps the first, which its tasks had.
+  /// Input: any command at a task whose seed picks its second fault.
   package var variesFaults: Bool { self >= .v070 }
   /// An interview asks its scored follow-ups before it shows the model answer.
+  /// Input: a letter after the first answer, in a terminal.
   package var asksFollowUpsFirst: Bool { self >= .v080 }
   /// Open shells are closed before a task is graded.
+  /// Input: time running out while `kubectl exec -it web -- sh` is open.
   package var closesShellsBeforeGrading: Bool { self >= .v050 }
 }
 

@@ -95,7 +95,10 @@ let engine: [Target] = layer(
     library("Grades", ["Assignments", "TranscriptFormat"], testable),
   ],
   tests: [
+    tests("ScoringTests", ["Scoring"]),
+    tests("CourseFormatTests", ["CourseFormat"]),
     tests("AnswersTests", ["Answers"], data: ["Scenarios"]),
+    tests("AssignmentsTests", ["Assignments"]),
     tests("TranscriptFormatTests", ["TranscriptFormat"]),
     tests("GradesTests", ["Grades"]),
   ])

@@ -15,7 +15,7 @@ from support import DECODERS, ROOT, run, write
 CHECKS = {
     "object": "pod/a", "output": "a", "objects": "pods", "container": "pod/a", "backends": "svc/a", "quota": "a",
     "request": "http://a", "ingress": "a", "egress": "a", "rolledOut": "ds/a", "gone": "pods", "happened": [],
-    "routes": "a", "sourceRanges": "svc/a", "grantsOnlyTo": [],
+    "routes": "a", "sourceRanges": "svc/a", "grantsOnlyTo": [], "permissions": "user/a",
 }  # fmt: skip
 # Generated files, and a mapping that has no schema of its own.
 WITHOUT_SCHEMA = ["format revisions", "subject number contents releases", "plain"]
@@ -54,6 +54,7 @@ def test_the_fields_are_those_of_the_decoders():
     decoders = {frozenset(re.findall(r"\w+", names)) for names in lists}
     steps = [{"kind": kind, "?": 1} for kind in ("text", "walk", "question", "task")]
     steps += [{"needs": [{head: value, "matches": 1, "?": 1}]} for head, value in CHECKS.items()]
+    steps += [{"needs": [{"typed": "a", "?": 1}]}]
     steps += [{"world": {name: {"?": 1}}} for name in ("cluster", "clock", "network")]
     write("own/practice.yaml", "{format: 1, questions: [questions.yaml], tasks: [tasks.yaml]}")
     for name in ("questions", "tasks", "phrases"):

@@ -1,5 +1,7 @@
 import Cluster
+import Console
 import Machines
+import Resources
 import Simulation
 import Testing
 import Wire

@@ -1,4 +1,5 @@
 import Cluster
+import Console
 import Testing
 
 @Suite struct ProbeTests {

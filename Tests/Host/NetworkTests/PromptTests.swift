@@ -1,6 +1,9 @@
 import Cluster
+import Console
 import Foundation
 import Messages
+import Resources
+import Snapshots
 import Testing
 
 /// The network at the prompt: captures and time.

@@ -1,4 +1,5 @@
 import Cluster
+import Console
 import Foundation
 import Mutations
 import Resources

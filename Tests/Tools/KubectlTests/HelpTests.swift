@@ -1,4 +1,5 @@
 import Messages
+import Resources
 import Testing
 import Typography
 

@@ -189,7 +189,7 @@ let kubernetes: [Target] = layer(
 let tools: [Target] = layer(
   "Tools",
   sources: [
-    library("Flags", ["Getopt", "Tree"], alwaysOptimized),
+    library("Flags", ["Getopt", "Simulation", "Tree"], alwaysOptimized),
     library("ClientHelp", ["Flags", "Messages", "Typography"], embedsData: true),
     library(
       "Shell", ["ClientHelp", "Cluster", "Getopt", "GoTemplates", "Manifest", "Sites"],

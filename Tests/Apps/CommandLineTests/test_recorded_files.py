@@ -123,7 +123,7 @@ def test_a_session_lists_the_files_of_its_course_and_of_its_commands(plant, word
 def test_an_interview_lists_the_files_of_its_commands(plant):
     plant("mine", {"a.txt": "@"})
     line = "kubectl create configmap a --from-file=mine/a.txt -o yaml"
-    result = run("interview", "--record", "a.cast", lines=["", "all", line, "transcript"])
+    result = run("interview", "--record", "a.cast", lines=["", "all", "", "show", line, "transcript"])
     assert plant.recorded(Path("a.cast").read_text()) == {"mine/a.txt"}
     assert_listed({"mine/a.txt"}, result.stdout)
 

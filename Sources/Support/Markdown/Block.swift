@@ -34,6 +34,8 @@ package struct Block: Hashable, Sendable {
   /// Identifies the innermost `<details>` element that it belongs to.
   package var fold: Int?
   package var actions: [CodeAction] = []
+  /// True for a fence whose language is a shell's.
+  package var isShell: Bool = false
 
   package init(content: Content, line: Int) { (self.content, self.line) = (content, line) }
 

@@ -143,7 +143,13 @@ struct BlockBuilder {
       if case .action(let marker)? = line(of: node).annotation {
         action = CodeAction(marker.dropFirst(2).prefix { $0 != "}" }, lines.joined(separator: "\n"))
       }
-      return append(.code(lines), node, nesting, actions: action.map { [$0] } ?? [])
+      let count: Int = document.blocks.count
+      append(.code(lines), node, nesting, actions: action.map { [$0] } ?? [])
+      let language: String = node.fenceInfo.prefix(while: \.isLetter).lowercased()
+      if document.blocks.count > count, ["bash", "sh", "shell"].contains(language) {
+        document.blocks[count].isShell = true
+      }
+      return
     }
     let commands: [String] = lines.filter { !$0.allSatisfy(\.isWhitespace) }
     guard !commands.isEmpty, commands.allSatisfy({ $0.hasPrefix("$ ") }) else {

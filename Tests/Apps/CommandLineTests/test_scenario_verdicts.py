@@ -88,3 +88,29 @@ def test_a_verify_script_that_never_ends_stays_within_the_limit(command, expecte
     step = {"text": text(command), "verify": "until kubectl get pod web; do true; done"}
     scenario(image="kubernetes-kubeadm-1node", steps=[step])
     assert run("check", "lab").stdout.splitlines()[-1].startswith(f"ok    lab: {expected}")
+
+
+def fence(*lines):
+    return "\n```bash\n" + "\n".join(lines) + "\n```\n"
+
+
+HELM = ["curl -fsSLo get.sh https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-3", "./get.sh"]
+KEY = "curl -fsSL https://download.docker.com/linux/ubuntu/gpg | sudo tee /etc/apt/docker.asc"
+FILE = "wget https://raw.githubusercontent.com/myschool/labs/app.yaml"
+
+
+@pytest.mark.parametrize(
+    ("steps", "expected"),
+    [
+        ([fence("ls", "pwd", "id")], "works"),
+        ([fence("$ pwd", "/root", "$ echo a \\", "  b", "a b", "$ id", "uid=0")], "works"),
+        ([text("ls", "pwd", "id") + "\n" + fence("brew install helm")], "works"),
+        ([fence(*HELM, "helm version", "ls", "pwd")], "works"),
+        ([fence(KEY, "docker version"), fence("talosctl cluster create")], "step 2: needs the command talosctl"),
+        ([fence("curl https://example.org/banner"), fence("terraform init")], "step 2: needs the command terraform"),
+        ([fence(FILE + ".sig", FILE, FILE + ".md"), fence("cat app.yaml", "tofu init")], "labs/app.yaml ("),
+    ],
+)
+def test_shell_fences_run_and_the_need_that_matters_is_named(steps, expected):
+    scenario(steps=[{"text": step} for step in steps])
+    assert expected in run("check", "lab").stdout.splitlines()[-1]

@@ -9,13 +9,14 @@ import Simulation
 import Snapshots
 import Typography
 
-/// One bounded run of a scenario's setup scripts, runnable code and verify scripts, up to the first obstacle.
+/// One bounded run of a scenario's setup scripts, shell code and verify scripts, up to the first obstacle.
 package struct ScenarioDryRun {
   /// Without a verify script, fewer commands than this show too little.
   private static let fewestCommands: Int = 3
   private static let budget = Work(events: 30_000, effort: 1_000_000)
   private static let earlyTryBudget = Work(events: 1_500, effort: 50_000)
 
+  private typealias Need = ScenarioNeed
   private typealias ScriptRun = (result: ScriptResult, console: Console)
 
   package private(set) var verdict: ScenarioVerdict = .works
@@ -30,7 +31,8 @@ package struct ScenarioDryRun {
   private var failureCount: Int = 0
   private var hasUnsolvedTask: Bool = false
   /// What a setup script lacked. It counts only once something else fails, because setup often has extras.
-  private var setupNeed: (place: Text, need: Text)?
+  private var setupNeed: Need?
+  private var downloads = FailedDownloads()
 
   package init(_ lesson: Lesson) {
     console = lesson.beginning(seed: 1, .english)
@@ -38,19 +40,22 @@ package struct ScenarioDryRun {
     // A text leaves it to the learner to interrupt a load generator.
     console.settings.longestLine = .seconds(120)
     for step in lesson.steps {
-      let actions: [CodeAction] = lesson.texts[0].step(step.id)?.blocks.flatMap(\.actions) ?? []
-      guard let end = run(step, actions) else { continue }
+      guard let end = run(step, lesson.texts[0].step(step.id)?.blocks ?? []) else { continue }
       verdict = end
+      return
+    }
+    if let download = downloads.first {
+      verdict = download.verdict
       return
     }
     let isShown: Bool =
       solvedCount > 0 || commandCount >= Self.fewestCommands && failureCount * 3 <= commandCount
     guard hasUnsolvedTask || !isShown else { return }
-    verdict = setupNeed.map { .stops(at: $0.place, need: $0.need) } ?? .tooFewCommands
+    verdict = setupNeed?.verdict ?? .tooFewCommands
   }
 
   /// Returns the verdict if the run ends at this step.
-  private mutating func run(_ step: Step, _ actions: [CodeAction]) -> ScenarioVerdict? {
+  private mutating func run(_ step: Step, _ blocks: [Block]) -> ScenarioVerdict? {
     let place: Text = Self.name(of: step)
     guard !Work(console).reaches(limit) else { return .tooMuchWork(at: place) }
     let report: StepScripts.Report = step.scripts.run(in: &console)
@@ -62,33 +67,12 @@ package struct ScenarioDryRun {
     if let need = lacked.first(where: URLLimitations.isAboutDownload)
       ?? (report.failures.isEmpty ? nil : lacked.last)
     {
-      setupNeed = setupNeed ?? (place, need.subject)
+      setupNeed = setupNeed ?? Need(place: place, subject: need.subject)
     }
     let start: Console = console
-    var need: Text?
-    for line in console.commands(in: actions) {
-      console.forgetLimitations()
-      guard let errors = console.run(line, within: limit) else {
-        return need.map { .stops(at: place, need: $0) } ?? .tooMuchWork(at: place)
-      }
-      commandCount += 1
-      let (met, hasFailed): ([Limitation], Bool) = (console.recentLimitations, console.exit != 0)
-      findings += met.map { (step.id, $0.note) }
-      if let image = met.first(where: \.isAboutImage) {
-        return .stops(at: place, need: need ?? image.subject)
-      }
-      // A download often fails inside a pipeline that succeeds.
-      let obstacle: Limitation? =
-        met.first(where: URLLimitations.isAboutDownload) ?? (hasFailed ? met.last : nil)
-      need = need ?? obstacle?.subject
-      guard hasFailed, obstacle == nil else { continue }
-      failureCount += 1
-      let error: String =
-        "\(line.squeezed.truncated(to: 80)) exits with \(console.exit): \(errors.squeezed.truncated(to: 200))"
-      findings.append((step.id, Text(error, error)))
-      if need == nil, console.exit == 127, let setupNeed {
-        return .stops(at: setupNeed.place, need: setupNeed.need)
-      }
+    var need: Need?
+    for command in ScenarioCommand.all(in: blocks, console) {
+      if let end = run(command, of: step, &need) { return end }
     }
     if console.shellPrompt != nil { console.closeShells() }
     if case .task(let task) = step.content, let script = task.script,
@@ -96,13 +80,48 @@ package struct ScenarioDryRun {
     {
       return .tooMuchWork(at: place)
     }
-    return need.map { .stops(at: place, need: $0) }
+    return need?.verdict
+  }
+
+  /// Returns the verdict if the run ends at this command.
+  ///
+  /// - Parameter need: the first thing that the step has lacked.
+  private mutating func run(_ command: ScenarioCommand, of step: Step, _ need: inout Need?)
+    -> ScenarioVerdict?
+  {
+    let place: Text = Self.name(of: step)
+    console.forgetLimitations()
+    guard let errors = console.run(command.line, within: limit) else {
+      return need?.verdict ?? .tooMuchWork(at: place)
+    }
+    let met: [Limitation] = console.recentLimitations
+    let hasFailed: Bool = console.exit != 0
+    findings += met.map { (step.id, $0.note) }
+    // A download often fails inside a pipeline that succeeds.
+    let address: Text? = met.first(where: URLLimitations.isAboutDownload)?.subject
+    let image: Text? = met.first(where: \.isAboutImage)?.subject
+    if command.isOptional, hasFailed || address != nil || image != nil { return nil }
+    let isInstallation: Bool = downloads.absorbs(command.line, address: address, at: place)
+    if isInstallation, hasFailed || address != nil { return nil }
+    commandCount += 1
+    if let image { return need?.verdict ?? .stops(at: place, need: image) }
+    if let subject = address ?? (hasFailed ? met.last?.subject : nil) {
+      need = need ?? Need(place: place, subject: subject)
+      return nil
+    }
+    guard hasFailed else { return nil }
+    failureCount += 1
+    let error: String =
+      "\(command.line.squeezed.truncated(to: 80)) exits with \(console.exit): \(errors.squeezed.truncated(to: 200))"
+    findings.append((step.id, Text(error, error)))
+    need = need ?? downloads.cause(ofFailing: command.line)
+    return need == nil && console.exit == 127 ? setupNeed?.verdict : nil
   }
 
   /// A script that passes shows that the step can do without what its commands lacked.
   /// Returns false if the script uses up the limit.
   private mutating func verify(
-    _ script: String, of step: Step, since start: Console, _ need: inout Text?
+    _ script: String, of step: Step, since start: Console, _ need: inout Need?
   ) -> Bool {
     guard var (result, copy) = run(script, on: console, within: remaining) else { return false }
     // A script that timed out has waited already.
@@ -117,12 +136,14 @@ package struct ScenarioDryRun {
     func note(_ text: String) { findings.append((step.id, Text(text, text))) }
     if let limitation = Judgment(of: result, in: Check.Scene(console)).limitation {
       note(limitation.finding)
-      need = need ?? limitation.subject
+      need = need ?? Need(place: Self.name(of: step), subject: limitation.subject)
     } else if result.exit == 0 {
       if passes(script, on: start) {
         note("the verify script already passes before the text's commands")
       } else {
-        (need, solvedCount) = (nil, solvedCount + 1)
+        need = nil
+        downloads.forget()
+        solvedCount += 1
       }
       console = copy
     } else {
@@ -204,21 +225,5 @@ extension Console {
     }
     _ = drainNotes()
     return drainPieces().filter(\.isError).map(\.text).joined()
-  }
-
-  /// The commands that clicks on a text's runnable code enter, each with its continuation lines.
-  package func commands(in actions: [CodeAction]) -> [String] {
-    var commands: [String] = []
-    for action in actions where action.kind != .copy {
-      var lines: ArraySlice<String> =
-        action.line.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)[...]
-      while let first = lines.popFirst() {
-        if first.trimmed.isEmpty || first.trimmed.hasPrefix("#") { continue }
-        let command = PendingCommand.read(
-          from: first, isWhole: { isWhole($0) }, nextLine: { lines.popFirst() })
-        if command.isComplete { commands.append(command.text.trimmed) }
-      }
-    }
-    return commands
   }
 }

@@ -35,3 +35,12 @@ package enum ScenarioVerdict: Sendable {
     }
   }
 }
+
+/// Something that a scenario uses and that is not simulated.
+struct ScenarioNeed {
+  /// The step that first needs it.
+  let place: Text
+  let subject: Text
+
+  var verdict: ScenarioVerdict { .stops(at: place, need: subject) }
+}

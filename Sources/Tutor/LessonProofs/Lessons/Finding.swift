@@ -35,7 +35,7 @@ package struct CheckReport: Sendable {
   var unguardedVariations: [String] = []
   /// The files that a lesson's worlds leave out of their folders.
   var omissions: [String] = []
-  /// The computed answers, if they were asked for.
+  /// The computed answers of an author's predictions, or all that were asked for.
   var answers: [Finding] = []
   /// Counts of the things proved, such as `wrong answers`.
   package internal(set) var counts: [(name: String, count: Int)] = []

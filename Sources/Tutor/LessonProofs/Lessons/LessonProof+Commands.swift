@@ -59,11 +59,19 @@ extension LessonProof {
 
   /// - Parameter walkthrough: the lesson in the state that the answer is computed from.
   mutating func auditAnswer(
-    of question: Question, _ source: Entry?, named name: String, _ walkthrough: Walkthrough,
-    from start: Console
+    of question: Question, _ source: Entry?, named name: String, asked blocks: [Block],
+    _ walkthrough: Walkthrough, from start: Console
   ) {
     guard walkthrough.language == lesson.languages.first, question.truth.isComputed else { return }
-    list(answer: walkthrough.truth, of: name, at: source?.line)
+    let answer: String = walkthrough.truth.map { letter in
+      blocks.choices.first { $0.letter == letter }.map { "\(letter) (\($0.wording.squeezed))" }
+        ?? letter
+    }.joined(separator: ", ")
+    // An author sees a prediction's answer nowhere else, and swapped choices still pass.
+    let isPrediction: Bool = walkthrough.step.kind != .question
+    if options.listsAnswers || isPrediction && !isBuiltIn {
+      proof.answers.append(Finding(file, source?.line, "\(name): \(answer)"))
+    }
     guard !question.truth.commands.isEmpty else { return }
     let log: [CommandLog.Line] = CommandLog.record {
       _ = question.right(after: walkthrough.console, firstEvent: start.world.journal.count)

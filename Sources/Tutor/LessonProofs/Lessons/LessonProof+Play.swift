@@ -179,7 +179,10 @@ extension LessonProof {
     }
     let start: Console = walkthrough.console
     type("answer " + walkthrough.truth.joined(separator: " "), &walkthrough, step)
-    auditAnswer(of: question, entry(of: step)["answer"], named: step.id, walkthrough, from: start)
+    auditAnswer(
+      of: question, entry(of: step)["answer"], named: step.id,
+      asked: lesson.questionBlocks(at: step, nil, in: walkthrough.language),
+      walkthrough, from: start)
     if walkthrough.score.steps[walkthrough.index].state != .right {
       fail(step.line, "\(step.id): the correct answer is rejected")
     }

@@ -67,9 +67,13 @@ extension LessonProof {
           as: isRequired ? .error : .warning, text, words.line,
           "\(step.id): missing section \"### \(name)\"")
       }
-      let advice: String =
-        step.wantedParts.allSatisfy { words.part($0) != nil } ? "; for a heading, use ####" : ""
+      let isComplete: Bool = step.wantedParts.allSatisfy { words.part($0) != nil }
       for part in words.parts where !step.allows(part: part.name) {
+        var advice: String = isComplete ? "; for a heading, use ####" : ""
+        if step.kind == .task, part.name.lowercased().hasPrefix("hint") {
+          advice =
+            "; list the task's hints in lesson.yaml, as in hints: [{id: first}], and name each section \"### hint first\""
+        }
         fail(
           text, part.line,
           "\(step.id): unexpected section \"### \(part.name)\"" + advice)

@@ -48,7 +48,8 @@ extension LessonProof {
         }
         play(prediction, at: pause, step, &walkthrough)
         auditAnswer(
-          of: prediction.question, source["predict"], named: "\(step.id)/\(pause.id)", walkthrough,
+          of: prediction.question, source["predict"], named: "\(step.id)/\(pause.id)",
+          asked: lesson.questionBlocks(at: step, pause, in: walkthrough.language), walkthrough,
           from: walkthrough.beginning)
         continue
       }

@@ -93,11 +93,6 @@ struct LessonProof {
     if severity == .error || isStrict && severity != .advice { hasError = true }
   }
 
-  mutating func list(answer: [String], of name: String, at line: Int?) {
-    guard options.listsAnswers else { return }
-    proof.answers.append(Finding(file, line, "\(name): \(answer.joined(separator: ", "))"))
-  }
-
   mutating func count(_ name: String, _ number: Int = 1) { proof.count(name, number) }
 
   // MARK: Shape

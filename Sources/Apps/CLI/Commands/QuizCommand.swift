@@ -2,6 +2,7 @@ import AppSupport
 import ArgumentParser
 import DiskReading
 import Driver
+import Messages
 
 /// `kubestep quiz [TOPIC…]`: questions whose answers the model gives.
 struct QuizCommand: ParsableCommand {
@@ -32,7 +33,13 @@ struct QuizCommand: ParsableCommand {
   @MainActor private func start() throws {
     let language = try Languages.chosen(options.lang, lessons: options.lessons)
     let factory = SessionFactory(lessons: options.lessons)
-    if try exchange.export(topics: topics, seed: options.seed, from: factory, language) { return }
+    if try exchange.export(topics: topics, seed: options.seed, from: factory, language) {
+      guard options.count != nil else { return }
+      return CLIMessages.warn(
+        Text(
+          "--export ignores --count, and wrote every question of the topics",
+          "--export 会忽略 --count，已导出这些主题的全部题目"))
+    }
     try options.start(
       topics: topics, scope: review ? .due : all ? .all : .reached,
       imported: try exchange.importedQuestions(language))

@@ -17,8 +17,11 @@ struct QuizOptions: ParsableArguments {
   /// The questions to draw from.
   enum Scope { case all, reached, due }
 
-  @Option(help: .localized("Number of questions.", "题目数量。")) var count: Int = PracticeDefaults
-    .questionCount
+  @Option(
+    help: .localized(
+      "Number of questions (default: \(PracticeDefaults.questionCount)).",
+      "题目数量（默认为 \(PracticeDefaults.questionCount)）。"))
+  var count: Int?
   @Option(
     help: .localized("Random seed for question order, names and numbers.", "随机种子，决定出题顺序及题中的名称和数字。"))
   var seed: UInt64?
@@ -52,7 +55,8 @@ struct QuizOptions: ParsableArguments {
       source = try planner.source(for: practice)
     }
     let chosen: [String] = try planner.questions(
-      of: source.questions(of: practice), topics: topics, count: count, seed: seed, memory.memory,
+      of: source.questions(of: practice), topics: topics,
+      count: count ?? PracticeDefaults.questionCount, seed: seed, memory.memory,
       onlyDue: scope == .due)
     let note: Text? = source.note(isEmpty: chosen.isEmpty)
     guard !chosen.isEmpty else {

@@ -123,7 +123,7 @@ package struct GradescopePackage {
   private func courseFiles() -> [Entry] {
     let builtIn: String? = classroom.isBuiltIn ? classroom.files.root : CourseFolder.builtInPath
     let samples: [Entry] = Self.files(
-      in: PublishedSamples.folder, as: "share/doc/kubestep/transcripts")
+      in: PublishedSamples.folder, as: "share/kubestep/transcripts")
     // Work that was handed in may lie beside a lesson.
     let own: [Entry] = Self.files(
       in: classroom.isBuiltIn ? nil : classroom.files.root, as: courseName

@@ -7,20 +7,19 @@ import TranscriptFormat
 
 /// The sample transcripts that ship with the built-in course, each read once.
 final class PublishedSamples {
-  /// Their folder in a checkout or an installation.
-  static let folder: String? = CourseFolder.builtInPath.flatMap { course in
-    ["/../transcripts", "/../../doc/kubestep/transcripts"].map { course + $0 }
-      .first(where: Disk.isFolder)
+  /// Their folder, which is beside the course both in a checkout and in an installation.
+  static let folder: String? = CourseFolder.builtInPath.map { $0 + "/../transcripts" }
+  /// An installation's manual has a second copy, which a slim image discards.
+  private static let manualFolder: String? = CourseFolder.builtInPath.map {
+    $0 + "/../../doc/kubestep/transcripts"
   }
 
   private var profiles: [Set<String>: InputProfile?] = [:]
 
   /// True for the shipped file itself. A copy of it anywhere else is somebody's submission.
   static func contains(_ path: String) -> Bool {
-    guard let folder = folder.flatMap(Disk.realPath), let real = Disk.realPath(path) else {
-      return false
-    }
-    return Disk.folder(of: real) == folder
+    guard let real = Disk.realPath(path) else { return false }
+    return [folder, manualFolder].contains { $0.flatMap(Disk.realPath) == Disk.folder(of: real) }
       && [".en.cast", ".zh-Hans.cast"].contains(where: real.hasSuffix)
   }
 

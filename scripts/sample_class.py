@@ -123,7 +123,9 @@ def record(kubestep: str, number: int, profile: str) -> Cast:
         )
         cast = Cast(Path(state, "a.cast").read_text(encoding="utf-8"))
     pace(cast, rng)
-    cast.move_to(DUE + rng.randrange(3_600, 3 * DAY) * (1 if profile == "late" else -1))
+    # The teacher's guide uses the second late day.
+    offset = DAY + rng.randrange(3_600, DAY // 2) if profile == "late" else -rng.randrange(3_600, 3 * DAY)
+    cast.move_to(DUE + offset)
     return Cast(cast.sealed())
 
 

@@ -17,6 +17,9 @@ package struct FirstTry: Hashable, Sendable {
       self.isGoal = isGoal
     }
 
+    /// A wrong answer that an older transcript does not have.
+    package static let notRecorded = Mistake(key: "", text: Text("Not recorded", "未记录"))
+
     package init(goal: Text) { self.init(key: goal.english, text: goal, isGoal: true) }
   }
 

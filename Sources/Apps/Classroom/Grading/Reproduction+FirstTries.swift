@@ -27,9 +27,14 @@ extension Reproduction {
         item.outcome == .passed && item.attempts <= 1 && item.hints == 0 && !step.sawSolution
       let isRight: Bool =
         step.kind == .walk ? !step.guesses.values.contains(false) : isUnaided && !step.isSurprise
+      let answeredWrongly: Bool =
+        step.isSurprise || step.guesses.values.contains(false)
+        || step.kind == .question && (item.attempts > 1 || item.outcome == .failed)
+      let recorded: FirstTry.Mistake? =
+        wrongAnswers[step.id] ?? failedGoals[step.id].map(FirstTry.Mistake.init(goal:))
       return FirstTry(
         item: step.id, link: StudyLink(lesson: lesson.id, step: step.id), isRight: isRight,
-        mistake: wrongAnswers[step.id] ?? failedGoals[step.id].map(FirstTry.Mistake.init(goal:)))
+        mistake: recorded ?? (answeredWrongly ? .notRecorded : nil))
     }
   }
 }

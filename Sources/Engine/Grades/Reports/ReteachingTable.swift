@@ -73,7 +73,10 @@ package struct ReteachingTable: Sendable {
       try topics.map { topic in
         let tally: Tally = tallies[topic] ?? Tally()
         let (title, page): (Text, String?) = try describe(topic)
-        let commonest: Mistake? = tally.mistakes.max {
+        let recorded: [[String]: Mistake] = tally.mistakes.filter {
+          $0.key[1] != FirstTry.Mistake.notRecorded.key
+        }
+        let commonest: Mistake? = (recorded.isEmpty ? tally.mistakes : recorded).max {
           ($0.value.count, $1.key[0], $1.key[1]) < ($1.value.count, $0.key[0], $0.key[1])
         }?.value
         return [

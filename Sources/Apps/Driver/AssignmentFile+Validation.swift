@@ -22,14 +22,8 @@ extension AssignmentFile {
   }
 
   package func validate(path: String, _ factory: SessionFactory) throws {
-    let flags: [String] = GradeFlag.Code.allCases.filter(\.isAcceptable).map(\.rawValue)
-    for decision in decisions {
-      guard let unknown = decision.accepted.first(where: { !flags.contains($0) }) else { continue }
-      throw ExitError(
-        path: path, line: decision.line,
-        Text(
-          "cannot accept \(unknown); accept takes \(flags.joined(separator: ", "))",
-          "不能接受 \(unknown)；accept 应为以下之一：\(flags.joined(separator: "、"))"))
+    if let (line, problem) = unacceptableFlags.first {
+      throw ExitError(path: path, line: line, problem)
     }
     let classroom: LoadedCourse = try factory.classroom()
     if case .lesson(let id) = work {
@@ -46,6 +40,13 @@ extension AssignmentFile {
     }
   }
 
+  /// Prints the entries that grading ignores or cannot apply.
+  package func warnAboutEntries(path: String) {
+    for warning in ineffectiveEntries { CLIMessages.warn(path: path, warning) }
+    for (line, problem) in unacceptableFlags {
+      CLIMessages.message(ExitError(path: path, line: line, problem).message + "\n")
+    }
+  }
 }
 
 extension ExitError {

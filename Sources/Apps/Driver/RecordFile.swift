@@ -31,7 +31,10 @@ package enum RecordFile {
           "文件中已有之前的作答记录；加上 --fresh 可将其改名保留并从头开始，也可以为 --record 换一个文件名"))
     case .requested:
       let kept: String = try rename(path)
-      CLIMessages.warn(Text("your earlier attempt is kept as \(kept)", "之前的作答已保留为 \(kept)"))
+      CLIMessages.warn(
+        Text(
+          "your earlier attempt is kept as \(kept); if you hand in this work, hand in both files",
+          "之前的作答已保留为 \(kept)；如需提交，请把两个文件一并提交"))
       return try TranscriptFile.named(path)
     }
   }

@@ -62,7 +62,9 @@ package struct GradeSheet: Sendable {
   package var columnName: String { roster.table.header[layout.grade] }
 
   /// What the platform imports for an excused student; nil for Moodle, whose worksheet has no such grade.
-  package var excusedGrade: String? { layout.statuses == nil ? "EX" : nil }
+  package var excusedGrade: String? { isMoodle ? nil : "EX" }
+
+  package var isMoodle: Bool { layout.statuses != nil }
 
   package func entry(for student: Roster.Student) -> Entry {
     guard let row = roster.row(of: student) else { return Entry(grade: nil) }

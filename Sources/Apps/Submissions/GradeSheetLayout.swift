@@ -43,12 +43,30 @@ struct GradeSheetLayout: Sendable {
       throw RosterError(line: table.header.line, message: message)
     }
     (grade, maximum) = (gradeColumn, found)
-    let dates: [Int] = headers.indices.prefix(100).filter { column in
-      column > found && table.rows.allSatisfy { MoodleShape.isDate($0[column]) }
-    }
+    let dates: [Int] = Self.dateColumns(table, after: found)
     statuses = MoodleStatuses(table, grade: grade, maximum: found, dates: dates, phrases: phrases)
     feedback =
       find(Self.feedbackHeaders) ?? dates.last.flatMap { $0 + 1 < headers.count ? $0 + 1 : nil }
+  }
+
+  /// Nil unless the table is a Moodle worksheet. It need not have a grade that can be filled in.
+  static func statuses(in table: RosterTable, phrases: String) -> MoodleStatuses? {
+    guard table.columns.moodleID != nil else { return nil }
+    let keys: [String] = table.header.cells.map { $0.prefix(100).alphanumericKey }
+    let named: Int? = keys.lastIndex(where: (maximumHeaders + scaleHeaders).contains)
+    let maximum: Int = named ?? MoodleShape.maximum(in: table.rows) ?? keys.count
+    let hasStatus: Bool = keys.contains { ["status", "状态"].contains($0) }
+    guard maximum > 0, maximum < keys.count || hasStatus else { return nil }
+    let lastBeforeMaximum: Int = maximum < keys.count ? maximum - 1 : maximum
+    return MoodleStatuses(
+      table, grade: keys.lastIndex(where: gradeHeaders.contains) ?? lastBeforeMaximum,
+      maximum: maximum, dates: dateColumns(table, after: maximum), phrases: phrases)
+  }
+
+  private static func dateColumns(_ table: RosterTable, after maximum: Int) -> [Int] {
+    table.header.cells.indices.prefix(100).filter { column in
+      column > maximum && table.rows.allSatisfy { MoodleShape.isDate($0[column]) }
+    }
   }
 
   /// Totals and read-only columns have a word in place of their points.

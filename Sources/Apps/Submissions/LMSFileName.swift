@@ -29,9 +29,18 @@ package enum LMSFileName: Equatable {
 
   /// Whether Canvas marked the file at a `Submission.pathInCollection` as late; nil if Canvas did not name it.
   package static func isMarkedLate(_ path: String) -> Bool? {
-    let components = path.split(separator: "/").map(String.init)
-    let outermost = components.indices.compactMap { LMSFileName(components[$0...]) }.first
-    if case .canvas(_, _, let isLate) = outermost { return isLate }
-    return nil
+    guard case .canvas(_, _, let isLate) = outermost(in: path) else { return nil }
+    return isLate
+  }
+
+  /// The participant number in such a path; nil if Moodle did not name it.
+  package static func participant(in path: String) -> String? {
+    guard case .moodle(_, let participant) = outermost(in: path) else { return nil }
+    return participant
+  }
+
+  private static func outermost(in path: String) -> LMSFileName? {
+    let components: [String] = path.split(separator: "/").map(String.init)
+    return components.indices.compactMap { LMSFileName(components[$0...]) }.first
   }
 }

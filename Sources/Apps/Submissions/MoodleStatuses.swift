@@ -29,8 +29,10 @@ struct MoodleStatuses: Sendable {
       phrases[meaning, default: []].formUnion(try cells[1].cells("|").map(\.text.alphanumericKey))
     }
     let rows: [CSVReader.Row] = table.rows
+    let named: Int? = table.header.cells.firstIndex { $0.folded == "grade can be changed" }
     canChange =
-      [maximum + 1, maximum + 2].first { column in rows.contains { means($0[column], "yes", "no") }
+      named ?? [maximum + 1, maximum + 2].first { column in
+        rows.contains { means($0[column], "yes", "no") }
       }
       ?? dates.first.flatMap { $0 - 1 > maximum ? $0 - 1 : nil }
     workflow = canChange == maximum + 2 ? maximum + 1 : nil
@@ -105,13 +107,16 @@ struct MoodleStatuses: Sendable {
   }
 
   private func statusColumn(_ table: RosterTable, before grade: Int) -> Int? {
+    let isStatus = { (header: String) in ["status", "状态"].contains(header.folded) }
+    if let named = table.header.cells.prefix(grade).lastIndex(where: isStatus) { return named }
+    // A worksheet that serves as a roster may have its columns in any order.
+    if let named = table.header.cells.firstIndex(where: isStatus) { return named }
     let columns: [Int] = (0..<grade).dropFirst().filter { !table.columns.identifiers.contains($0) }
     let cells = { (column: Int) -> Set<String> in Set(table.rows.map { $0[column] }) }
     let known: Int? = columns.last { column in
-      ["status", "状态"].contains(table.header[column].folded)
-        || cells(column).contains {
-          means(String($0.split(separator: " - ").first ?? ""), "unsubmitted", "submitted", "draft")
-        }
+      cells(column).contains {
+        means(String($0.split(separator: " - ").first ?? ""), "unsubmitted", "submitted", "draft")
+      }
     }
     if let known { return known }
     // The name comes first. The status is empty only if the assignment takes no submissions.

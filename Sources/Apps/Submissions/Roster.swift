@@ -142,6 +142,13 @@ package struct Roster: Sendable {
     directory.submitter(ofPath: path, requiresNumber: requiresNumber)
   }
 
+  /// The students whose ID or name is part of a file's or a folder's name, as in `30001_week3.cast`.
+  package func students(mentionedIn path: String) -> [Student] {
+    directory.students(mentionedIn: path)
+  }
+
+  func student(participant: String) -> Student? { directory.student(participant: participant) }
+
   /// One spelling for IDs that differ in case, width or leading zeros.
   package static func canonical(id: String) -> String {
     SpreadsheetID.unpadded(id.folded) ?? id.folded

@@ -3,6 +3,7 @@ struct StudentDirectory: Sendable {
   /// Shorter numbers in a path are more likely counters or years than IDs.
   private static let minimumDigitsInPath: Int = 5
   private static let maximumNameRotations: Int = 8
+  private static let maximumWordsInMention: Int = 4
 
   private var byID = StudentIndex()
   /// By every ID and mailbox, without leading zeros.
@@ -68,6 +69,32 @@ struct StudentDirectory: Sendable {
       }
     }
     return .unnamed
+  }
+
+  func student(participant: String) -> Roster.Student? { byParticipant[participant]?.only }
+
+  func students(mentionedIn path: String) -> [Roster.Student] {
+    let words: [Range<String.Index>] = Self.words(in: path)
+    return words.indices.flatMap { first in
+      words[first...].prefix(Self.maximumWordsInMention).flatMap { last in
+        match(fileName: String(path[words[first].lowerBound..<last.upperBound])) ?? []
+      }
+    }
+  }
+
+  /// The runs of letters and the runs of digits.
+  private static func words(in text: String) -> [Range<String.Index>] {
+    var words: [Range<String.Index>] = []
+    var rest: Substring = text[...]
+    while let start = rest.firstIndex(where: { $0.isLetter || $0.isNumber }) {
+      let isNumber: Bool = text[start].isASCII && text[start].isNumber
+      let word: Substring = rest[start...].prefix {
+        ($0.isLetter || $0.isNumber) && ($0.isASCII && $0.isNumber) == isNumber
+      }
+      words.append(start..<word.endIndex)
+      rest = rest[word.endIndex...]
+    }
+    return words
   }
 
   private static func key(_ id: String) -> String {

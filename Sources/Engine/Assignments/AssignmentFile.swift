@@ -118,7 +118,9 @@ package struct AssignmentFile: Sendable {
         accommodationsByStudent[key, default: []].append(entry)
       }
     }
-    decisionsByStudent = Dictionary(decisions.map { (enrollment.key($0.learner), $0) }) { $1 }
+    decisionsByStudent = Dictionary(decisions.map { (enrollment.key($0.learner), $0) }) {
+      $0.merging($1)
+    }
   }
 
   /// `lesson`, `quiz` or `exam`.
@@ -169,9 +171,18 @@ package struct AssignmentFile: Sendable {
     return max(stated.unixSeconds, own.unixSeconds + 1)
   }
 
-  /// The teacher's latest decision about the learner's grade.
+  /// All of the teacher's decisions about the learner's grade, merged.
   package func decision(for learner: String) -> Decision? {
     decisionsByStudent[enrollment.key(learner)]
+  }
+
+  /// The same for a student with IDs that no roster links, such as a mistyped one.
+  package func decision(forAnyOf ids: [String]) -> Decision? {
+    let found: [Decision] = Set(ids.map(enrollment.key)).sorted().compactMap {
+      decisionsByStudent[$0]
+    }
+    guard let first = found.first else { return nil }
+    return found.dropFirst().reduce(first) { $0.merging($1) }
   }
 
   /// The first deadline whose meaning depends on the machine's time zone.

@@ -1,25 +1,34 @@
 import CourseFormat
+import Messages
+import Scoring
 import Tree
 
-/// What a teacher decided about one student's grade.
+/// What a teacher decided about one student's grade, in one entry or in several that are merged.
 package struct Decision: Sendable {
   /// The ID as written.
   package let learner: String
   /// The flags that no longer hold the grade, such as `late`.
-  package let accepted: [String]
+  package private(set) var accepted: [String]
   /// A grade that replaces the replayed one, in thousandths of a percent.
-  package let percent: Int?
-  /// True if the assignment counts neither for nor against the student.
-  package let isExcused: Bool
+  package private(set) var percent: Int?
   /// For the student.
-  package let comment: String
+  package private(set) var comment: String
   /// Identifies the work and the deadline that the teacher saw. Only the teacher's page writes it.
-  package let basis: String?
+  package private(set) var basis: String?
+  /// Names two entries that cannot both apply. The decision then has no percent and excuses nobody.
+  package private(set) var contradiction: Text?
   /// The line of `accept`, for errors.
   package let line: Int?
+  /// Nil unless an entry has the field.
+  private var excused: Bool?
+
+  /// True if the assignment counts neither for nor against the student.
+  package var isExcused: Bool { excused == true }
 
   /// False for a comment alone.
-  package var affectsGrade: Bool { percent != nil || !accepted.isEmpty || isExcused }
+  package var affectsGrade: Bool {
+    percent != nil || !accepted.isEmpty || isExcused || contradiction != nil
+  }
 
   init(_ entry: Entry) throws(LessonProblem) {
     try entry.only("learner", "accept", "percent", "excused", "comment", "basis")
@@ -27,7 +36,7 @@ package struct Decision: Sendable {
     accepted = try entry["accept"]?.words() ?? []
     line = entry["accept"]?.line
     percent = try entry["percent"].mapping(Self.percent)
-    isExcused = try entry["excused"]?.flag() ?? false
+    excused = try entry["excused"]?.flag()
     comment = try entry["comment"]?.word() ?? ""
     basis = try entry["basis"]?.word()
     guard comment.count <= 1_000 else {
@@ -38,6 +47,60 @@ package struct Decision: Sendable {
     }
     guard affectsGrade || !comment.isEmpty else {
       throw entry.problem("expected accept, percent, excused or comment")
+    }
+  }
+
+  /// Combines two entries for one student, field by field.
+  func merging(_ later: Decision) -> Decision {
+    var merged: Decision = self
+    merged.accepted += later.accepted.filter { !accepted.contains($0) }
+    if later.comment != comment {
+      merged.comment = [comment, later.comment].filter { !$0.isEmpty }.joined(separator: "\n")
+    }
+    merged.contradiction = contradiction ?? later.contradiction ?? conflict(with: later)
+    let isConsistent: Bool = merged.contradiction == nil
+    merged.percent = isConsistent ? percent ?? later.percent : nil
+    merged.excused = isConsistent ? excused ?? later.excused : nil
+    merged.basis = isConfirmation || later.isConfirmation ? nil : basis ?? later.basis
+    return merged
+  }
+
+  /// True for a hand-written entry that confirms the student's other entries for the present work.
+  private var isConfirmation: Bool { basis == nil && accepted.contains("outdated-decision") }
+
+  private func conflict(with later: Decision) -> Text? {
+    func differ<Field: Equatable>(_ field: (Decision) -> Field?) -> Bool {
+      guard let own = field(self), let other = field(later) else { return false }
+      return own != other
+    }
+    if differ(\.excused) {
+      return Text("`excused: true` and `excused: false`", "`excused: true` 与 `excused: false`")
+    }
+    let excusesGraded: Bool = isExcused && later.percent != nil || later.isExcused && percent != nil
+    if differ(\.percent) || excusesGraded {
+      return Text(
+        "\(summary.english) and \(later.summary.english)",
+        "\(summary.chinese)与\(later.summary.chinese)")
+    }
+    guard differ(\.basis) else { return nil }
+    return Text("they are about different versions of the work", "它们针对的是不同版本的作答")
+  }
+
+  package var summary: Text {
+    if contradiction != nil { return Text("decisions that contradict each other", "相互矛盾的决定") }
+    if isExcused { return Text("excused", "免做") }
+    if let percent { return Text("a grade of \(percent.points)%", "成绩定为 \(percent.points)%") }
+    guard affectsGrade else { return Text("a comment", "评语") }
+    return Text(
+      "accept " + accepted.joined(separator: ", "), "接受 " + accepted.joined(separator: "、"))
+  }
+
+  /// What the teacher must do about a contradiction.
+  package var problem: Text? {
+    contradiction.map {
+      Text(
+        "two decisions contradict each other (\($0.english)); remove one",
+        "两条决定相互矛盾（\($0.chinese)），请删除其中一条")
     }
   }
 

@@ -106,6 +106,8 @@ package struct Grade: Hashable, Sendable {
   package var isPending: Bool = false
   /// The student's grade record. Only a report's row has it.
   package var summary: GradeSummary?
+  /// False for a report's row if another row of the student has the attempt that counts.
+  package var isCounted: Bool = true
   package var resemblance: Resemblance?
 
   /// Only the HTML report has an outline and a replay page.
@@ -152,6 +154,8 @@ package struct Grade: Hashable, Sendable {
   }
 
   package func has(_ code: GradeFlag.Code) -> Bool { remarks.contains { $0.code == code } }
+
+  var isWithoutInput: Bool { lines == 0 && status == .verified }
 
   /// True if `points` is only the score so far.
   package var isInProgress: Bool { has(.inProgress) }

@@ -17,11 +17,11 @@ package struct GradeFlag: Hashable, Sendable {
     case submitterNotChecked = "submitter-not-checked"
     case fast, similar
     case publishedInputs = "published-inputs"
-    /// The best of several attempts on a class server.
+    /// One of several attempts.
     case attempt
     /// Another attempt earns more than the one that counts.
     case betterAttempt = "better-attempt"
-    /// The work or the deadline has changed since the teacher's decision.
+    /// The work or the deadline has changed since the teacher's decision, or two decisions conflict.
     case outdatedDecision = "outdated-decision"
     /// Work on a class server that the student can still continue.
     case inProgress = "in-progress"

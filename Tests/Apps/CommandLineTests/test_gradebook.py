@@ -266,13 +266,13 @@ def test_submitters_and_extra_attempts():
     rows = grade(*sorted(Path("in").iterdir()), *CHECKED, "--roster", "sheet.csv")
     assert [(set(remarks(r)) - {"viewed-solution"}, r["credit"]) for r in rows] == [
         ({"unknown-submitter", "late"}, None),
-        ({"duplicate"}, 80),
-        ({"duplicate"}, 80),
+        ({"attempt"}, 80),
+        ({"attempt"}, 80),
         ({"unknown-submitter"}, None),
-        ({"submitter-not-checked"}, 80),
+        (set(), 80),
     ]
     output, messages = fill(Path("sheet.csv").read_text())
-    assert b"40.00" not in output and "4 left blank" in messages
+    assert column(output, "Grade") == ["40.00", "", "", "40.00"] and "2 left blank" in messages
 
 
 def test_every_format_has_percent_and_credit():

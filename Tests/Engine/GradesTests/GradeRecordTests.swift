@@ -13,7 +13,7 @@ private struct Term {
 
   var now: Int64 = 1_800_000_000
   var fields: Value = ["format": 1, "id": "work", "quiz": ["count": 4]]
-  var decisions: [String: Value] = [:]
+  var decisions: [String: [Value]] = [:]
   var attempts: [String: [Grade]] = [:]
 
   func time(hours: Int) -> Value {
@@ -22,18 +22,17 @@ private struct Term {
 
   func file() throws -> AssignmentFile {
     var all = fields
-    all["decisions"] = .array(Array(decisions.values))
+    all["decisions"] = .array(Array(decisions.values.joined()))
     return try AssignmentFile(parsing: all.json(), zone: ClassTimeZone(name: "UTC") { _ in 0 })
   }
 
   func records() throws -> [GradeRecord] {
     let file = try file()
     return Self.students.map {
-      GradeRecord(
-        file,
-        .init(
-          learner: $0, attempts: attempts[$0] ?? [], isHosted: true,
-          decision: file.decision(for: $0)), now: now)
+      var work = GradeRecord.Work(
+        learner: $0, attempts: attempts[$0] ?? [], isHosted: true, decision: file.decision(for: $0))
+      work.decisionID = $0
+      return GradeRecord(file, work, now: now)
     }
   }
 
@@ -48,6 +47,20 @@ private struct Term {
       learner: student, attempts: attempts[student] ?? [], isHosted: false, decision: nil)
     work.upload = upload
     return GradeRecord(try file(), work, now: now)
+  }
+
+  /// The record of a student's attempts and decisions, had they handed in every attempt as a file.
+  func handedIn(_ student: String) throws -> GradeRecord {
+    let file = try file()
+    let files = (attempts[student] ?? []).map { attempt in
+      var grade = attempt
+      grade.fingerprints.recording = String(attempt.attemptNumber)
+      grade.attemptNumber = 1
+      return grade
+    }
+    let work = GradeRecord.Work(
+      learner: student, attempts: files, isHosted: false, decision: file.decision(for: student))
+    return GradeRecord(file, work, now: now)
   }
 
   /// Begins an attempt unless one is running; false if a server would refuse.
@@ -133,7 +146,7 @@ private struct Dice {
       term.fields["due"] = .string(Timestamp(seconds: due + 6 * Term.hour).text)
     case .close: term.fields["closed"] = term.time(hours: 0)
     case .reopen: term.fields["closed"] = Value?.none
-    case .undo: term.decisions[student] = Value?.none
+    case .undo: term.decisions[student] = nil
     case .decide:
       let record = try term.records()[index]
       guard !record.canContinue, !record.options.isEmpty else { return }
@@ -143,7 +156,8 @@ private struct Dice {
         "accept": .array(option.accepted.map(Value.string)),
       ]
       entry["percent"] = option.percent?.pointsTree
-      term.decisions[student] = entry
+      let remark: Value = ["learner": .string(student.uppercased()), "comment": "Again."]
+      term.decisions[student] = [[entry], [entry, remark], [remark, entry]][dice.roll(3)]
       #expect(try term.records()[index].points?.percent == option.result)
     }
   }
@@ -199,6 +213,35 @@ private struct Dice {
     }
   }
 
+  /// Once the work is over, files give the server's grade, and each file's row shows it.
+  private func compareWithFiles(_ record: GradeRecord, _ term: Term, _ place: Comment) throws {
+    let isOver = record.work.attempts.allSatisfy(\.isCompleted) && !record.canContinue
+    // Only a server notices that the work has changed since a decision.
+    guard isOver, !record.attempts.isEmpty,
+      !record.holds.contains(where: { $0.code == .outdatedDecision })
+    else { return }
+    let rows = try term.handedIn(record.work.learner).rows(in: .english)
+    #expect(rows.count == record.attempts.count && rows.count(where: \.isCounted) == 1, place)
+    for row in rows { #expect(row.summary?.tree == record.summary(in: .english).tree, place) }
+  }
+
+  /// The line under a held grade makes it final, beside any earlier decision.
+  private func paste(under record: GradeRecord, _ term: Term, _ place: Comment) throws {
+    guard record.state == .held else { return }
+    let line = try #require(record.suggestion(in: .english).last, place)
+    let text = "format: 1\nid: a\nlesson: a\ndecisions:\n  " + line
+    let zone = ClassTimeZone(name: "UTC") { _ in 0 }
+    let decision = try #require(AssignmentFile(parsing: text, zone: zone).decisions.first)
+    var entry: Value = [
+      "learner": .string(decision.learner), "accept": .array(decision.accepted.map(Value.string)),
+    ]
+    entry["percent"] = decision.percent?.pointsTree
+    var later = term
+    later.decisions[decision.learner, default: []].append(entry)
+    let settled = try later.records().first { $0.work.learner == record.work.learner }
+    #expect(settled?.state == .final, place)
+  }
+
   @Test func aSimulatedTermWrongsNobody() throws {
     var states: Set<GradeRecord.State> = []
     var holds: Set<GradeFlag.Code> = []
@@ -225,7 +268,11 @@ private struct Dice {
         if [.decide, .undo].contains(event) { floors[target] = 0 }
         for (index, record) in try term.records().enumerated() {
           try check(record, term, place)
-          if index == target { try compareWithUpload(record, term, &dice, place) }
+          if index == target {
+            try compareWithUpload(record, term, &dice, place)
+            try compareWithFiles(record, term, place)
+            try paste(under: record, term, place)
+          }
           #expect(record.points?.percent ?? .max >= floors[index], place)
           floors[index] = record.points?.percent ?? floors[index]
           if index != target, event.isForOneStudent {

@@ -1,5 +1,6 @@
 import AppSupport
 import Assignments
+import Classroom
 import DiskReading
 import Driver
 import Grades
@@ -59,24 +60,27 @@ struct AssignmentCheck {
     return status
   }
 
-  private func report(_ file: AssignmentFile, path: String) {
-    var warnings: [Text] = file.timeZoneWarning.map { [$0] } ?? []
-    if let due = file.schedule.due, let closes = file.schedule.closes, closes < due {
-      warnings.append(
-        Text(
-          "closes is earlier than due, so work ends at \(closes.text)",
-          "closes 早于 due，因此作答在 \(closes.text) 就会结束"))
-    }
-    for entry in file.accommodations
-    where entry.minutes ?? .max < file.standardWindow.minutes() ?? 0 {
-      let names: String = entry.learners.joined(separator: ", ").inOneLine
-      warnings.append(
-        Text(
-          "minutes for \(names) is a total below the exam's, so it has no effect; to add time, use extraMinutes",
-          "\(names) 的 minutes 是总时长，且短于考试时限，因此不起作用；要增加时间，请使用 extraMinutes"))
-    }
+  private func report(_ parsed: AssignmentFile, path: String) {
+    var file: AssignmentFile = parsed
+    file.enrollment = (try? ClassRoster(besideAssignment: path))?.enrollment ?? Enrollment()
+    let warnings: [Text] =
+      [file.timeZoneWarning, undeliveredTime(in: file, path: path)].compactMap(\.self)
+      + file.ineffectiveEntries
     for warning in warnings { Output.write("warn  \(path): \(warning[CLIMessages.language])\n") }
     let work: String = if case .lesson(let id) = file.work { "lesson " + id } else { file.mode }
     Output.write("ok    \(path): \(file.id), \(work)\n")
+  }
+
+  /// `kubestep start` reads no roster, so only a class server gives a student the roster's extra time.
+  private func undeliveredTime(in file: AssignmentFile, path: String) -> Text? {
+    let ids: [String] = file.enrollment.students.filter { $0.extraTime > 0 }.map(\.id)
+    guard file.mode == "exam", !ids.isEmpty, ReplayCache(besideAssignment: path) == nil else {
+      return nil
+    }
+    let names: String = (ids.prefix(5) + (ids.count > 5 ? ["…"] : [])).joined(separator: ", ")
+    return Text(
+      "\(ClassRoster.fileName) gives extra time to \(names.inOneLine), but only a class server reads it during the exam; otherwise, add an accommodation with extraMinutes to each of their copies",
+      "\(ClassRoster.fileName) 给了 \(names.inOneLine) 额外时间，但只有班级服务器会在考试时读取它；不使用服务器时，请在发给这些学生的作业文件中加入带 extraMinutes 的特殊安排"
+    )
   }
 }

@@ -49,6 +49,7 @@ struct AutograderCommand: ParsableCommand {
     _ = try ReportDestination(path: output, inputs: [assignment, roster].compactMap { $0 })
     let given: Roster? = try roster.map { try Roster(file: $0) }
     given?.warnAboutUnusedCells(path: roster ?? "")
+    file.warnAboutEntries(path: assignment)
     let package = GradescopePackage(
       assignment: text, roster: given?.text,
       classRoster: try ClassRoster(besideAssignment: assignment)?.roster.text,

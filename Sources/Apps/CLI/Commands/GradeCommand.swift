@@ -133,7 +133,11 @@ struct GradeCommand: ParsableCommand {
     if titles || gradebook != nil || cache != nil { options.append("--titles") }
     if detail { options.append("--detail") }
     let pool: WorkerPool = replays.pool(lessons: factory.folder, assignment: text, options: options)
-    if stream { throw ExitError(status: try GradeStream.run(on: pool, assignment: file)) }
+    if stream {
+      if let assignment { warnAboutEntries(in: file, at: assignment, classRoster) }
+      var requests = GradeStream(pool: pool, assignment: file, classRoster: classRoster?.roster)
+      throw ExitError(status: try requests.run(assignmentPath: assignment))
+    }
     let destination = try ReportDestination(
       path: format == .html ? nil : output,
       inputs: paths + [assignment, roster, gradebook].compactMap { $0 })
@@ -147,6 +151,8 @@ struct GradeCommand: ParsableCommand {
     }
     let grades = Gradebook(roster: given ?? aliases, sheet: sheet, assignment: file)
     grades.accepted = accept
+    grades.statuses = PlatformStatuses(
+      sheet: sheet, roster: given, classRoster: classRoster?.roster)
     let folder = format == .html ? try output.map(ReportFolder.init) : nil
     let hosted = HostedWork(
       assignment: file, includesPractice: file == nil && sheet == nil, course: factory)
@@ -162,13 +168,10 @@ struct GradeCommand: ParsableCommand {
     for note in grades.unlistedPractice { GradeCollector.warn(note.learner, note.message) }
     if let assignment {
       given?.warnAboutUnusedCells(path: roster ?? "")
-      classRoster?.roster.warnAboutUnusedCells(
-        path: AssignmentFile.resolve(ClassRoster.fileName, relativeTo: assignment))
+      warnAboutEntries(in: file, at: assignment, classRoster)
       // A sheet has its own list, and a single transcript is not the class.
       let isClass: Bool = given != nil || grades.count > 1 || paths.contains(where: Disk.isFolder)
-      for (id, problem) in grades.unmatchedEntries where sheet == nil && isClass {
-        GradeCollector.warn(assignment, id + localized(": ", "：") + problem[CLIMessages.language])
-      }
+      if sheet == nil { try grades.warn(path: assignment, isWholeClass: isClass) }
     }
     let hasDecisions: Bool =
       file?.decisions.isEmpty == false && (cache != nil || !grades.signedIn.isEmpty)
@@ -195,6 +198,12 @@ struct GradeCommand: ParsableCommand {
     if let folder { try folder.writeIndex(of: grades, file, course: factory) }
     throw ExitError(
       status: try showStory(grades, factory, play: play) ?? report(grades, to: destination))
+  }
+
+  private func warnAboutEntries(in file: AssignmentFile?, at path: String, _ roster: ClassRoster?) {
+    roster?.roster.warnAboutUnusedCells(
+      path: AssignmentFile.resolve(ClassRoster.fileName, relativeTo: path))
+    file?.warnAboutEntries(path: path)
   }
 
   /// Shows a single run on a terminal, and returns its exit code; nil if the full report is needed.
@@ -224,7 +233,7 @@ struct GradeCommand: ParsableCommand {
       do {
         return try GradeSheet(
           rows ?? readRoster(gradebook), column: column, names: names.compactMap(\.self),
-          phrases: EmbeddedFiles["moodle-phrases.txt"])
+          phrases: PlatformStatuses.moodlePhrases)
       } catch let error as RosterError {
         columns = error.columns
         throw error
@@ -311,6 +320,9 @@ struct GradeCommand: ParsableCommand {
     }
     var exitCode: Int32 = 0
     var learners: Set<String> = []
+    // A text report has these under each grade, and the other formats are read by programs.
+    let listsHeldGrades: Bool = [.csv, .csvExcel, .markdown, .html].contains(format)
+    var held: [String] = []
     try write(report.opening)
     try gradebook.read { grade, _ in
       exitCode = max(exitCode, grade.exitStatus)
@@ -323,10 +335,12 @@ struct GradeCommand: ParsableCommand {
             "a second learner; a Gradescope report has one score, so grade each student separately",
             "出现了第二位学习者；Gradescope 报告只有一个总分，请为每位学生分别评分"))
       }
+      if listsHeldGrades { held += grade.heldLines(in: CLIMessages.language) }
       try write(report.entry(grade))
     }
     try write(report.closing)
     try destination.finish()
+    Output.message(held.map { $0 + "\n" }.joined())
     return exitCode
   }
 }

@@ -96,6 +96,7 @@ struct GradebookCommand: ParsableCommand {
       for warning in [file.timeZoneWarning].compactMap(\.self) + unmatched {
         CLIMessages.warn(path: own + "/" + entry.name, warning)
       }
+      file.warnAboutEntries(path: own + "/" + entry.name)
     }
     for (id, learners) in grades.unassignedWork {
       GradeCollector.warn(

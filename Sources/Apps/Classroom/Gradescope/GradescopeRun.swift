@@ -38,8 +38,9 @@ package struct GradescopeRun {
   }
 
   package func writeResults() throws {
-    var grades: [Grade] = try replayed().map(checkingSubmitter)
+    var grades: [Grade] = try replayed()
     for index in grades.indices {
+      grades[index].file = String(grades[index].file.trimmingPrefix(root + "/submission/"))
       grades[index].translate(to: settings.language)
       // Only instructors see the standard output.
       for remark in grades[index].remarks {
@@ -79,6 +80,7 @@ package struct GradescopeRun {
     if let due = extendedDueDate { file.extend(uploaders.flatMap(\.self), until: due) }
     let gradebook = Gradebook(roster: nil, assignment: file)
     gradebook.upload = upload
+    gradebook.list.uploaders = uploaders.flatMap(\.self)
     // The workers bound the time and memory that a submission can use.
     let pool: WorkerPool = .graders(
       jobs: nil, limits: Limits(seconds: nil), lessons: factory.folder, assignment: text,
@@ -117,20 +119,5 @@ package struct GradescopeRun {
       evidence: Text(
         "uploaded at \(time.text), due \(due.text) in Gradescope",
         "上传时间是 \(time.text)，Gradescope 中的截止时间是 \(due.text)"))
-  }
-
-  /// Credits a transcript only if its learner ID is that of someone who uploaded it.
-  private func checkingSubmitter(_ grade: Grade) -> Grade {
-    var grade: Grade = grade
-    grade.file = String(grade.file.trimmingPrefix(root + "/submission/"))
-    guard grade.status != .unreadable else { return grade }
-    let ids: [String] = uploaders.flatMap(\.self)
-    if !ids.map(rosters.key).contains(rosters.key(grade.learner)) {
-      let submitter: String = ids.first ?? localized("an unknown user", "未知用户")
-      grade.add(
-        .wrongLearner, "handed in by \(submitter), but recorded by \(grade.learner)",
-        "由 \(submitter) 提交，但记录属于 \(grade.learner)")
-    }
-    return grade
   }
 }

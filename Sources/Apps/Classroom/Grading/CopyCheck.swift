@@ -10,31 +10,66 @@ struct CopyCheck {
     case learnerAndWork(String)
   }
 
+  /// The submissions that share a key.
+  private struct Group {
+    let first: Int
+    /// The first one from another owner than `first`.
+    var firstOther: Int?
+    var count: Int = 1
+  }
+
   private struct Entry {
     let file: String
     let learner: String
     let keys: [Key]
+    let owner: Int
+    let isSubmitterKnown: Bool
     let work: String
     /// The position among the runs of the same work.
     let run: Int
   }
 
   private var entries: [Entry] = []
-  private var groups: [Key: [Int]] = [:]
+  private var groups: [Key: Group] = [:]
   private var nearCopies = NearCopyIndex()
   private var runs: [String: SimilarRuns] = [:]
   private var positions: [String: [Int]] = [:]
 
-  /// - Parameter author: the same for every spelling of the student's ID.
-  mutating func add(_ grade: Grade, author: String) {
+  /// - Parameters:
+  ///   - author: the same for every spelling of the ID in the transcript.
+  ///   - owner: the same for all files that count for one student.
+  ///   - isSubmitterKnown: false if anyone may have handed in the file.
+  mutating func add(_ grade: Grade, author: String, owner: Int, isSubmitterKnown: Bool) {
     let work: String = grade.kind + " " + grade.lesson
     let keys: [Key] = Self.keys(of: grade, author: author)
-    for key in keys { groups[key, default: []].append(entries.count) }
     nearCopies.add(grade.inputs, student: author, work: work)
     positions[work, default: []].append(entries.count)
     let run: Int = runs[work, default: SimilarRuns()].add(grade.inputs, student: author)
     entries.append(
-      Entry(file: grade.file, learner: grade.learner, keys: keys, work: work, run: run))
+      Entry(
+        file: grade.file, learner: grade.learner, keys: keys, owner: owner,
+        isSubmitterKnown: isSubmitterKnown, work: work, run: run))
+    let position: Int = entries.count - 1
+    for key in keys {
+      guard var group = groups[key] else {
+        groups[key] = Group(first: position)
+        continue
+      }
+      group.count += 1
+      if group.firstOther == nil, areUnrelated(group.first, position, sharing: key) {
+        group.firstOther = position
+      }
+      groups[key] = group
+    }
+  }
+
+  /// A student's own attempts are not copies of each other. But the same recording can also be a
+  /// classmate's submission, unless the platform says who handed in both files.
+  private func areUnrelated(_ left: Int, _ right: Int, sharing key: Key) -> Bool {
+    guard left != right else { return false }
+    guard entries[left].owner == entries[right].owner else { return true }
+    guard case .recording = key else { return false }
+    return !entries[left].isSubmitterKnown || !entries[right].isSubmitterKnown
   }
 
   /// The flags of the submission that was added at a position, and the run that it is most like.
@@ -44,9 +79,9 @@ struct CopyCheck {
     var named: Set<Text> = []
     var source: Int?
     for key in entry.keys {
-      guard let group = groups[key], let other = group.first(where: { $0 != position }) else {
-        continue
-      }
+      guard let group = groups[key] else { continue }
+      let isUnrelated: Bool = areUnrelated(group.first, position, sharing: key)
+      guard let other = isUnrelated ? group.first : group.firstOther else { continue }
       let file: String = entries[other].file
       let others: Text =
         group.count > 2

@@ -30,6 +30,8 @@ package struct FilledSheet {
     let feedback: String?
     /// The penalty, extension or decision behind a final grade.
     let exception: String?
+    /// The lines that tell the teacher how to settle a held grade.
+    let suggestion: [String]
 
     init(_ row: Grade, _ record: GradeRecord) {
       let language: Language = CLIMessages.language
@@ -40,6 +42,7 @@ package struct FilledSheet {
       grade = record.points
       isDecided = record.isDecided || record.state == .excused
       exception = record.exception?[language]
+      suggestion = row.summary?.suggestion ?? []
       let holds: [GradeFlag] =
         row.remarks.filter { [.missing, .inProgress, .notGraded].contains($0.code) }
         + record.holds.filter { $0.code != .notGraded }
@@ -85,6 +88,7 @@ package struct FilledSheet {
     try gradebook.read { grade, record in
       exitCode = max(exitCode, grade.exitStatus)
       if grade.has(.notOnRoster) { hasUnlistedLearners = true }
+      guard grade.isCounted else { return }
       let work = Work(grade, record)
       works[grade.student, default: []].append(work)
       guard !work.subject.isEmpty, grade.status != .missing else { return }
@@ -94,16 +98,22 @@ package struct FilledSheet {
       }
     }
     for student in sheet.roster.students {
-      fill(student, works[student.id] ?? [], id: gradebook.decisionID(of: student, in: assignment))
+      fill(
+        student, works[student.id] ?? [], id: gradebook.list.decisionID(of: student, in: assignment)
+      )
     }
     for work in works[""] ?? [] {
       let state: String = localized("belongs to no student in the gradebook", "无法对应到成绩册中的某一名学生")
       let reasons: [String] = reasons(toHold: [work])
-      list(work.file, state, details: reasons)
+      let advice: String = localized(
+        "To count it, rename the file to the student's ID, and grade again.",
+        "要计入成绩，请把文件改名为该学生的学号，然后重新评分。")
+      let isRenamable: Bool = work.flags.contains(.submitterNotChecked)
+      list(work.file, state, details: reasons + (isRenamable ? [advice] : []))
       let name: String = work.learner.isEmpty ? work.file : work.learner
       addBlank(nil, name: name, reasons: [state] + reasons, flags: [], work)
     }
-    for (id, problem) in gradebook.unmatchedEntries {
+    for (id, problem) in try gradebook.unmatchedEntries + gradebook.unappliedExceptions() {
       list(id, problem[CLIMessages.language], details: [])
       pageLines.append(lines[lines.count - 1])
     }
@@ -233,6 +243,7 @@ package struct FilledSheet {
       }
       list(label, localized("needs a decision", "需要你决定") + (worth ?? ""), details: reasons)
     }
+    if works.count == 1 { lines += works[0].suggestion.map { "  " + $0 } }
     addBlank(
       id, name: student.name.isEmpty ? student.id : student.name,
       reasons: reasons, flags: works.flatMap(\.flags), work)

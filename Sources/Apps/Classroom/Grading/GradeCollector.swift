@@ -72,8 +72,10 @@ package final class GradeCollector {
 
   private func add(_ submission: Submission) throws {
     let path: String = submission.path
-    let add = { [name = submission.pathInCollection] (grade: Grade) in
-      try self.gradebook.add(grade, pathInCollection: name)
+    let add = { [name = submission.pathInCollection] (result: Grade) in
+      var grade: Grade = result
+      if !self.keepsOutlines { grade.outline = nil }
+      try self.gradebook.add([grade], path: name, assignment: self.gradebook.assignment)
       self.report(grade)
     }
     switch submission.content {
@@ -108,7 +110,7 @@ package final class GradeCollector {
         if !keepsOutlines { grade.outline = nil }
         attempts.append(grade)
         if attempts.count == files.count {
-          try gradebook.add(hosted: attempts, assignment: assignment)
+          try gradebook.add(attempts, path: nil, assignment: assignment)
         }
         report(grade)
       }

@@ -1,30 +1,53 @@
 import AppSupport
 import Grades
+import Messages
 import Platform
 import Tree
 
 /// Holds grades until the whole class is known: the first few hundred in memory, and the rest in
 /// an unlinked temporary file.
 final class GradeSpool {
-  private static let inMemory: Int = 256
-
-  private var first: [Grade] = []
-  private var file: FileDescriptor?
-
-  func append(_ grade: Grade) throws {
-    if first.count == Self.inMemory, file == nil { file = try? FileSystem.makeTemporaryFile() }
-    // Without a writable folder, everything stays in memory.
-    guard let file else { return first.append(grade) }
-    try Disk.at(FileSystem.temporaryDirectory) { try file.write(grade.workerTree.json() + "\n") }
+  private enum Entry {
+    indirect case inMemory(Grade)
+    /// The bytes of its JSON in the file.
+    case onDisk(Range<Int>)
   }
 
-  func read(_ body: (Grade) throws -> Void) throws {
-    for grade in first { try body(grade) }
-    guard let file else { return }
-    try file.seek(to: 0)
-    var lines = LineBuffer(file)
-    while let line = lines.wait() {
-      if let grade = Grade(try Value(json: line)) { try body(grade) }
+  private static let memoryLimit: Int = 256
+
+  private var entries: [Entry] = []
+  private var file: FileDescriptor?
+  private var fileSize: Int = 0
+
+  var count: Int { entries.count }
+
+  /// Appends a grade that must stay in memory, because its JSON lacks a class server's fields.
+  func keep(_ grade: Grade) { entries.append(.inMemory(grade)) }
+
+  func append(_ grade: Grade) throws {
+    if count >= Self.memoryLimit, file == nil { file = try? FileSystem.makeTemporaryFile() }
+    // Without a writable folder, everything stays in memory.
+    guard let file else { return keep(grade) }
+    let bytes = Array(grade.workerTree.json().utf8)
+    try Disk.at(FileSystem.temporaryDirectory) {
+      try file.seek(to: fileSize)
+      try file.write(bytes)
+    }
+    entries.append(.onDisk(fileSize..<fileSize + bytes.count))
+    fileSize += bytes.count
+  }
+
+  func grade(at position: Int) throws -> Grade {
+    switch entries[position] {
+    case .inMemory(let grade): return grade
+    case .onDisk(let range):
+      try file?.seek(to: range.lowerBound)
+      guard let bytes = try file?.read(upTo: range.count), let grade = Grade(try Value(json: bytes))
+      else {
+        throw ExitError(
+          path: FileSystem.temporaryDirectory, Text("a temporary file is damaged", "临时文件已损坏"))
+      }
+      return grade
     }
   }
 }

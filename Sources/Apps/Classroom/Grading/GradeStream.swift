@@ -2,53 +2,91 @@ import AppSupport
 import Assignments
 import Grades
 import Platform
+import Submissions
 import Terminal
 import TranscriptFormat
 import Tree
 
 /// `grade --stream`: answers each `{"id", "transcript"}` line as soon as its turn comes.
-package enum GradeStream {
+///
+/// A line with `"replayOnly": true` is answered with its `replay` instead of a row. Lines that bring
+/// such a `replay` back are graded together at the end, as the files of one folder.
+package struct GradeStream {
   private static let maximumLineBytes: Int = 128 << 20
 
+  private let pool: WorkerPool
+  private let assignment: AssignmentFile?
+  private let replayed: Gradebook
+  private var replayedIDs: [Value] = []
+  private let writer = RowWriter()
+
+  package init(pool: WorkerPool, assignment: AssignmentFile?, classRoster: Roster?) {
+    self.pool = pool
+    self.assignment = assignment
+    replayed = Gradebook(roster: nil, assignment: assignment)
+    replayed.statuses = PlatformStatuses(classRoster: classRoster)
+  }
+
   /// Returns the highest exit code of all rows.
-  package static func run(on pool: WorkerPool, assignment: AssignmentFile?) throws -> Int32 {
-    var input = LineBuffer(.standardInput, limit: maximumLineBytes)
-    var (number, exitCode, isOpen) = (0, Int32(0), true)
+  ///
+  /// - Parameter path: names the assignment in warnings.
+  package mutating func run(assignmentPath path: String?) throws -> Int32 {
+    var input = LineBuffer(.standardInput, limit: Self.maximumLineBytes)
+    var lineNumber: Int = 0
+    var isOpen: Bool = true
     while isOpen {
       guard try pool.wait(orFor: .standardInput) else { continue }
       isOpen = input.fill()
       while var line = input.next() {
-        number += 1
+        lineNumber += 1
         if line.starts(with: "\u{FEFF}".utf8) { line.removeFirst(3) }
         if line.allSatisfy({ $0 <= 32 }) { continue }
-        let request = try? Value(json: line)
-        let id = request?["id"] ?? .null
-        let file = id.string ?? (id.isNull ? "" : id.json())
-        let respond = { (result: Grade) in
-          let work = GradeRecord.Work(
-            learner: result.learner, attempts: [result], isHosted: false,
-            decision: assignment?.decision(for: result.learner))
-          let grade: Grade = GradeRecord(assignment, work, now: SystemClock.unixTime).row(
-            in: CLIMessages.language)
-          var row = grade.tree
-          row["id"] = id
-          exitCode = max(exitCode, grade.exitStatus)
-          Output.write(row.json(escapingHTML: false) + "\n")
-        }
-        if let transcript = request?["transcript"]?.string {
-          try pool.submit(
-            transcript, file: file,
-            window: assignment?.window(of: SessionStart(heading: transcript)), completion: respond)
-          continue
-        }
-        let problem = localized(
-          "standard input, line \(number): expected a JSON object with \"id\" and \"transcript\", of at most \(maximumLineBytes >> 20) MiB",
-          "标准输入第 \(number) 行：应为含有 \"id\" 和 \"transcript\" 的 JSON 对象，且不超过 \(maximumLineBytes >> 20) MiB"
-        )
-        try pool.submit(Grade(file, status: .unreadable, problem: problem), completion: respond)
+        try take((try? Value(json: line)) ?? .null, lineNumber: lineNumber)
       }
     }
     try pool.finish()
-    return exitCode
+    var ids: ArraySlice<Value> = replayedIDs[...]
+    try replayed.read { row, _ in writer.write(row, id: ids.popFirst() ?? .null) }
+    if let path, replayed.count > 0 { try replayed.warn(path: path, isWholeClass: true) }
+    return writer.exitCode
   }
+
+  private mutating func take(_ request: Value, lineNumber: Int) throws {
+    let id: Value = request["id"] ?? .null
+    let file: String = id.string ?? (id.isNull ? "" : id.json())
+    if request["transcript"] == nil, let grade = request["replay"].flatMap(Grade.init) {
+      replayedIDs.append(id)
+      return try replayed.add([grade], path: file, assignment: assignment)
+    }
+    let isReplayOnly: Bool = request["replayOnly"] == true
+    let respond = { [assignment, writer] (result: Grade) in
+      if isReplayOnly { return writer.write(["id": id, "replay": result.workerTree]) }
+      let alone = Gradebook(roster: nil, assignment: assignment)
+      try alone.add([result], path: "", assignment: assignment)
+      try alone.read { row, _ in writer.write(row, id: id) }
+    }
+    guard let transcript = request["transcript"]?.string else {
+      let limit: Int = Self.maximumLineBytes >> 20
+      let problem: String = localized(
+        "standard input, line \(lineNumber): expected a JSON object with \"id\" and \"transcript\", of at most \(limit) MiB",
+        "标准输入第 \(lineNumber) 行：应为含有 \"id\" 和 \"transcript\" 的 JSON 对象，且不超过 \(limit) MiB")
+      let unreadable = Grade(file, status: .unreadable, problem: problem)
+      return try pool.submit(unreadable, completion: respond)
+    }
+    let window: StudentWindow? = assignment?.window(of: SessionStart(heading: transcript))
+    try pool.submit(transcript, file: file, window: window, completion: respond)
+  }
+}
+
+private final class RowWriter {
+  private(set) var exitCode: Int32 = 0
+
+  func write(_ row: Grade, id: Value) {
+    var tree: Value = row.tree
+    tree["id"] = id
+    exitCode = max(exitCode, row.exitStatus)
+    write(tree)
+  }
+
+  func write(_ line: Value) { Output.write(line.json(escapingHTML: false) + "\n") }
 }

@@ -23,6 +23,7 @@ extension ReportFolder {
     try gradebook.read { grade, record in
       report.add(grade)
       if let page = grade.page { keep(page) }
+      guard grade.isCounted else { return }
       let factory: SessionFactory =
         assignment == nil ? classAssignments.factory(of: grade.assignment, at: grade.file) : course
       factories[factory.folder] = factory

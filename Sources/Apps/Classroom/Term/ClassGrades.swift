@@ -94,7 +94,7 @@ package final class ClassGrades {
     try graded(assignment, now: now).entries
   }
 
-  /// The same, and the assignment's entries that apply to nobody.
+  /// The same, and the assignment's entries that have no effect.
   func graded(_ assignment: Assignment, now: Int64 = SystemClock.unixTime) throws -> (
     entries: [Entry], unmatched: [(id: String, problem: Text)]
   ) {
@@ -116,7 +116,7 @@ package final class ClassGrades {
     for (position, student) in students.enumerated() {
       let attempts: [Grade] = attempts(of: student, assignment).map(\.grade)
       guard !attempts.isEmpty else { continue }
-      try gradebook.add(hosted: attempts, assignment: file)
+      try gradebook.add(attempts, path: nil, assignment: file)
       positions.append(position)
     }
     try gradebook.read { row, record in
@@ -124,7 +124,10 @@ package final class ClassGrades {
       entries[position] = Entry(
         learner: entries[position].learner, record: record, resemblance: row.resemblance)
     }
-    return (entries, gradebook.unmatchedEntries)
+    let shortened: [(id: String, problem: Text)] = entries.compactMap { entry in
+      entry.record.missedExtraTime.map { (entry.learner, $0) }
+    }
+    return (entries, gradebook.unmatchedEntries + shortened)
   }
 
   /// The transcripts that should have a result by now.

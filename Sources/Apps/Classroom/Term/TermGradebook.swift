@@ -23,7 +23,7 @@ package struct TermGradebook {
 
   /// By deadline. An archived assignment stays for as long as it has work or a decision.
   package let columns: [(file: AssignmentFile, entries: [ClassGrades.Entry])]
-  /// By assignment ID: its accommodations, decisions and credit that apply to nobody.
+  /// By assignment ID: its accommodations, decisions and credit that have no effect.
   package let unmatched: [String: [(id: String, problem: Text)]]
   private let rows: [Row]
   private let hasRoster: Bool

@@ -11,7 +11,10 @@ extension GradeRecord {
   }
 
   func isGranted(_ index: Int) -> Bool {
-    work.attempts[index].attemptNumber > assignment?.attempts ?? .max
+    let number: Int = attemptNumbers[index]
+    // A file beyond the student's own limit is not granted, but a duplicate.
+    let isSurplus: Bool = index < work.fileCount && number > window?.attempts ?? .max
+    return !isSurplus && number > assignment?.attempts ?? .max
   }
 
   private var latest: Int? {
@@ -53,15 +56,15 @@ extension GradeRecord {
   /// Leaves out attempts without input, and retries that cannot improve the grade yet. So starting
   /// over never takes a grade away.
   var candidateAttempts: [Int] {
-    let isEmpty = { (grade: Grade) in grade.lines == 0 && grade.status == .verified }
     let hasResult: Bool =
-      work.decision?.percent != nil || work.attempts.contains { !isEmpty($0) && !$0.isSuperseded }
+      work.decision?.percent != nil
+      || work.attempts.contains { !$0.isWithoutInput && !$0.isSuperseded }
     let finished: [Int] = finishedAttempts
     let best: Int = finished.compactMap { attempts[$0].points.percent }.max() ?? 0
     let running: Int? = latest.flatMap { end(of: $0) == nil ? nil : $0 }
     return attempts.indices.filter { index in
       let grade: Grade = attempts[index].grade
-      if isEmpty(grade), hasResult { return false }
+      if grade.isWithoutInput, hasResult { return false }
       guard index > finished.first ?? .max, !isException(index) else { return true }
       // The score of a running exam can still fall.
       if grade.history.isExam, index == running { return false }

@@ -75,7 +75,7 @@ extension GradeRecord {
   }
 
   /// For a decision without a basis: true if an exception let the student earn more than it gives.
-  package func mayPostdate(_ decision: Decision) -> Bool {
+  private func mayPostdate(_ decision: Decision) -> Bool {
     guard work.isHosted, decision.basis == nil, let percent = decision.percent, let assignment
     else { return false }
     let standard: Int64 = assignment.schedule.deadline?.unixSeconds ?? .max
@@ -88,8 +88,22 @@ extension GradeRecord {
     }
   }
 
+  /// Up to 0.7.0, a decision about missing work was stored under the learning platform's ID.
+  ///
+  /// - Parameter unmatched: the decisions whose ID means nobody in the class.
+  package func doubt(from unmatched: [Decision]) -> GradeFlag? {
+    guard work.decision?.affectsGrade != true, wasMissing,
+      let decision = unmatched.first(where: mayPostdate)
+    else { return nil }
+    return GradeFlag(
+      .outdatedDecision,
+      Text(
+        "your decision for the unknown ID \(decision.learner) (\(decision.summary.english)) may be about this student, who earned more after an extension",
+        "你对未知学号 \(decision.learner) 的决定（\(decision.summary.chinese)）可能针对该学生，而该学生在延期后得分更高"))
+  }
+
   /// True if all the work began after the class's deadline.
-  package var wasMissing: Bool {
+  private var wasMissing: Bool {
     attempts.allSatisfy { $0.start > assignment?.schedule.deadline?.unixSeconds ?? .max }
   }
 
@@ -99,7 +113,7 @@ extension GradeRecord {
       options.append(
         Option(label: Text("Keep my decision", "维持原决定"), percent: percent, result: percent))
     }
-    if attempts.isEmpty, work.decision?.percent != 0 {
+    if attempts.isEmpty || hasNoInput, work.decision?.percent != 0 {
       options.append(Option(label: Text("Record as missing", "记为未提交"), percent: 0, result: 0))
     }
     let asItStands: Option? = settled(Text("Accept the work", "接受作答"), accepting: [])
@@ -120,33 +134,30 @@ extension GradeRecord {
     return options.filter { $0.result != points?.percent }
   }
 
-  /// Accepts flags until the grade is final; nil if that is not enough.
+  /// The option that replaces the student's decision with accepted flags; nil if no flags are enough.
   private func settled(_ label: Text, accepting first: [GradeFlag.Code]) -> Option? {
     var trial: Work = work
     trial.decision = nil
     trial.accepted = first.map(\.rawValue)
+    return settle(trial).map { Option(label: label, accepted: $0.accepted, result: $0.percent) }
+  }
+
+  /// Accepts flags until the grade is final; nil if that is not enough.
+  func settle(_ start: Work) -> (accepted: [String], percent: Int)? {
+    var trial: Work = start
     while true {
       let record = GradeRecord(assignment, trial, now: now)
-      if let result = record.points?.percent {
-        return Option(label: label, accepted: trial.accepted, result: result)
-      }
+      if let percent = record.points?.percent { return (trial.accepted, percent) }
       let codes: [GradeFlag.Code] =
         record.state == .inProgress ? [.inProgress] : record.holds.map(\.code)
-      guard let next = codes.first(where: \.isAcceptable) else { return nil }
+      let next: GradeFlag.Code? = codes.first {
+        $0.isAcceptable && !trial.accepted.contains($0.rawValue)
+      }
+      guard let next else { return nil }
       trial.accepted.append(next.rawValue)
     }
   }
 
   /// True if the student can still change the work.
   package var canContinue: Bool { continuation != nil }
-}
-
-extension Decision {
-  package var summary: Text {
-    if isExcused { return Text("excused", "免做") }
-    if let percent { return Text("a grade of \(percent.points)%", "成绩定为 \(percent.points)%") }
-    guard affectsGrade else { return Text("a comment", "评语") }
-    return Text(
-      "accept " + accepted.joined(separator: ", "), "接受 " + accepted.joined(separator: "、"))
-  }
 }

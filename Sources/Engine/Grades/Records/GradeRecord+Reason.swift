@@ -13,6 +13,10 @@ extension GradeRecord {
       if causes.isEmpty { causes = [Text("the transcript has no score", "记录中没有得分")] }
       let list = Text(joining: causes)
       return Text("Held: \(list.english).", "待决定：\(list.chinese)。")
+    case .missing where hasNoInput && !work.isHosted:
+      return Text(
+        "The transcript has no input. A student who started over has the earlier attempt as NAME.attempt-1.cast.",
+        "记录中没有任何输入。如果学生重新开始过，之前的作答保存在 NAME.attempt-1.cast 中。")
     case .final where !isDecided:
       guard let decision, decision.affectsGrade else { return studentReason }
       return Text(
@@ -26,6 +30,8 @@ extension GradeRecord {
   package var studentReason: Text {
     switch state {
     case .notStarted: return Text("Not started yet.", "尚未开始。")
+    case .missing where hasNoInput:
+      return Text("The work was opened, but nothing was typed.", "打开过作业，但没有任何输入。")
     case .missing: return Text("No work was submitted.", "没有提交作答。")
     case .excused:
       return Text("Excused, so this assignment does not count.", "已免做，这份作业不计入总分。")

@@ -16,6 +16,8 @@ package struct GradeSummary: Hashable, Sendable {
   var isHosted: Bool = false
   /// For the student: why the grade is not the sum of its items. Reports leave it out.
   var note: String?
+  /// See `GradeRecord.suggestion`.
+  package var suggestion: [String] = []
 
   package var tree: Value {
     [
@@ -63,25 +65,57 @@ extension GradeRecord {
     return state == .excused || state == .final && isAdjusted ? studentReason : nil
   }
 
-  /// A report's row: the attempt that counts, with the record.
+  /// A report's rows: one for each file that was handed in, and one for all work on a class server.
+  /// Each has its own attempt and the student's record.
   ///
   /// - Parameter absence: the row of a student without an attempt.
-  package func row(in language: Language, absence: Grade = Grade("")) -> Grade {
-    var row: Grade = attempt?.grade ?? absence
-    row.title = row.assignment == assignment?.id ? assignment?.title?[language] ?? "" : ""
+  package func rows(in language: Language, absence: Grade = Grade("")) -> [Grade] {
+    var summary: GradeSummary = summary(in: language)
+    summary.suggestion = suggestion(in: language)
+    var shown: [Int?] = Array(0..<work.fileCount)
+    if attempts.isEmpty || attempts.count > work.fileCount {
+      let isHostedCounted: Bool = counted ?? .max >= work.fileCount
+      shown.append(isHostedCounted ? counted : attempts.count - 1)
+    }
+    return shown.map { index in
+      var row: Grade = index.map { attempts[$0].grade } ?? absence
+      row.title = row.assignment == assignment?.id ? assignment?.title?[language] ?? "" : ""
+      if let index, let counted, index != counted {
+        describeOtherAttempt(index, counted: counted, in: &row)
+      } else {
+        describeCountedAttempt(in: &row)
+      }
+      row.summary = summary
+      row.translate(to: language)
+      return row
+    }
+  }
+
+  private func describeCountedAttempt(in row: inout Grade) {
     row.atDeadline = atDeadline
     for flag in findings { row.add(flag) }
-    if let decision, decision.affectsGrade {
-      row.decidedPercent = decision.percent
-      row.add(
-        .decision, "your decision for \(row.learner): \(decision.summary.english)",
-        "你对 \(row.learner) 的决定：\(decision.summary.chinese)")
-    }
+    describeDecision(in: &row)
     describeAttempts(in: &row)
     if canContinue, row.status == .verified { describeProgress(in: &row) }
-    row.summary = summary(in: language)
-    row.translate(to: language)
-    return row
+  }
+
+  private func describeOtherAttempt(_ index: Int, counted: Int, in row: inout Grade) {
+    row.isCounted = false
+    if let late = attempts[index].lateFlag(best: row.atDeadline) { row.add(late) }
+    for flag in findings where flag.code == .duplicate && !row.has(.duplicate) { row.add(flag) }
+    describeDecision(in: &row)
+    let file: String = attempts[counted].grade.file
+    row.add(
+      .attempt, "attempt \(index + 1) of \(attempts.count); the grade is from \(file)",
+      "共作答 \(attempts.count) 次，这是第 \(index + 1) 次；成绩取自 \(file)")
+  }
+
+  private func describeDecision(in row: inout Grade) {
+    guard let decision, decision.affectsGrade else { return }
+    row.decidedPercent = decision.percent
+    row.add(
+      .decision, "your decision for \(row.learner): \(decision.summary.english)",
+      "你对 \(row.learner) 的决定：\(decision.summary.chinese)")
   }
 
   private func describeAttempts(in row: inout Grade) {

@@ -17,20 +17,27 @@ package struct GradeRecord: Sendable {
   /// What a student has done, and what the teacher decided about it.
   package struct Work: Sendable {
     package let learner: String
-    /// Oldest first.
+    /// Oldest first, and those that were handed in as files before those on a class server.
     package let attempts: [Grade]
-    /// True if a class server recorded the attempts, so that the latest may still continue.
+    /// The number of attempts that were handed in as files.
+    package var fileCount: Int
+    /// True if the student works on a class server, so that the latest attempt may still continue.
     package let isHosted: Bool
     package var decision: Decision?
+    /// The ID under which the teacher can decide about this grade; nil if there is none.
+    package var decisionID: String?
     /// Flags that are accepted in addition to the decision's.
     package var accepted: [String] = []
     package var upload: Upload?
+    /// Findings that need the whole class.
+    package var flags: [GradeFlag] = []
     /// The ID of an assignment that no longer exists, under which the student did the same work.
     package var formerAssignment: String?
 
     package init(learner: String, attempts: [Grade], isHosted: Bool, decision: Decision?) {
       self.learner = learner
       self.attempts = attempts
+      fileCount = isHosted ? 0 : attempts.count
       self.isHosted = isHosted
       self.decision = decision
     }
@@ -52,6 +59,8 @@ package struct GradeRecord: Sendable {
   private(set) var findings: [GradeFlag] = []
   let assignment: AssignmentFile?
   let window: StudentWindow?
+  /// The number of each attempt, by which the allowed and the granted ones are told apart.
+  let attemptNumbers: [Int]
   let now: Int64
 
   /// - Parameters:
@@ -64,24 +73,30 @@ package struct GradeRecord: Sendable {
     self.now = now
     self.window = window
     let isExtended: Bool = !work.isHosted && work.upload?.isWithinExtension == true
-    attempts = work.attempts.map {
+    attempts = work.attempts.enumerated().map { index, attempt in
       ScheduledAttempt(
-        $0.givingFullCredit(for: assignment?.fullCredit ?? []), window,
-        deadline: isExtended ? nil : window?.schedule.deadline, isHosted: work.isHosted)
+        attempt.givingFullCredit(for: assignment?.fullCredit ?? []), window,
+        deadline: isExtended ? nil : window?.schedule.deadline, isHosted: index >= work.fileCount)
     }
+    attemptNumbers = work.attemptNumbers(at: assignment)
     candidates = candidateAttempts
-    let outdated: GradeFlag? = outdatedDecision
+    let contradiction: GradeFlag? = work.decision?.problem.map { GradeFlag(.outdatedDecision, $0) }
+    let outdated: GradeFlag? = contradiction ?? outdatedDecision
     decision = outdated == nil ? work.decision : nil
     counted = bestAttempt
     continuation = possibleContinuation
     let late: GradeFlag? = attempt?.lateFlag(best: atDeadline)
-    findings =
-      uploadFlags + [outdated, late, betterAttempt, surplusAttempts, formerWork].compactMap(\.self)
+    let comparisons: [GradeFlag?] = [betterAttempt, surplusAttempts, copiedAttempt, formerWork]
+    findings = work.flags + uploadFlags + ([outdated, late] + comparisons).compactMap(\.self)
     holds = (findings + (attempt?.grade.remarks ?? [])).filter { isHolding($0.code) }
     state = currentState
   }
 
   package var attempt: ScheduledAttempt? { counted.map { attempts[$0] } }
+
+  /// True if the student only opened the work. That is not a zero: they may have handed in the
+  /// wrong file.
+  var hasNoInput: Bool { attempt?.grade.isWithoutInput == true }
 
   /// The grade; nil unless it is final.
   package var points: Points? {
@@ -125,14 +140,16 @@ package struct GradeRecord: Sendable {
     if decision?.percent != nil { return .final }
     if isPending { return .grading }
     if !holds.isEmpty { return .held }
+    if hasNoInput { return .missing }
     if let attempt { return attempt.grade.credit == nil ? .held : .final }
     return work.isHosted && now <= window?.schedule.deadline?.unixSeconds ?? .max
       ? .notStarted : .missing
   }
 
   private func isHolding(_ code: GradeFlag.Code) -> Bool {
-    guard code == .late else { return code.needsDecision && !accepts(code) }
-    return penalty == nil
+    if code == .late { return penalty == nil }
+    if code == .outdatedDecision, work.decision?.contradiction != nil { return true }
+    return code.needsDecision && !accepts(code)
   }
 
   /// The highest grade among the attempts that can count, and the earliest of equals.
@@ -159,6 +176,8 @@ package struct GradeRecord: Sendable {
     guard let earned, earned.score < earned.maximum, let counted else { return nil }
     for index in candidates.reversed() where !attempts[index].grade.isPending {
       let other: ScheduledAttempt = attempts[index]
+      let isOtherAssignment: Bool = ![assignment?.id, ""].contains(other.grade.assignment)
+      if assignment != nil, isOtherAssignment { continue }
       if other.isValid, penalty != nil, !isGranted(index) { continue }
       let isUnknown: Bool = other.points.maximum == 0 && !other.grade.isCredited
       let claimed: Points =
@@ -170,19 +189,6 @@ package struct GradeRecord: Sendable {
       return GradeFlag(.betterAttempt, describe(leftOut: index, points: isUnknown ? nil : claimed))
     }
     return nil
-  }
-
-  /// A server counts the attempts of each sign-in separately.
-  private var surplusAttempts: GradeFlag? {
-    let current: [Grade] = work.attempts.filter { !$0.isSuperseded && $0.lines > 0 }
-    guard let limit = window?.attempts, current.count > limit else { return nil }
-    let ids: [String] = Set(current.map { AssignmentFile.normalized(learner: $0.learner) }).sorted()
-    guard ids.count > 1 else { return nil }
-    return GradeFlag(
-      .duplicate,
-      Text(
-        "\(current.count) attempts as \(ids.joined(separator: " and ")), but the limit is \(limit)",
-        "以 \(ids.joined(separator: "、")) 的身份共作答 \(current.count) 次，而上限是 \(limit) 次"))
   }
 
   private var formerWork: GradeFlag? {

@@ -24,6 +24,8 @@ package struct Upload: Sendable {
     self.evidence = evidence
   }
 
+  package var isLate: Bool { if case .late = timing { true } else { false } }
+
   /// True if the platform accepted the work within an extension.
   var isWithinExtension: Bool { hasExtension && timing == .onTime }
 }

@@ -29,6 +29,7 @@ extension Grade {
           language])
     }
     if let creditLine { rows.append(creditLine[language]) }
+    if isCounted { rows += summary?.suggestion ?? [] }
     rows += notes(isDetailed: isDetailed).map { $0[language] }
     return heading(in: language).inOneLine + "\n" + rows.map { "  \($0.inOneLine)\n" }.joined()
   }
@@ -43,6 +44,15 @@ extension Grade {
       }
       ?? summary.state.label
     return Text("grade: \(grade.english)", "成绩：\(grade.chinese)")
+  }
+
+  /// A grade that awaits a decision, with the entry that settles it; empty for any other.
+  package func heldLines(in language: Language) -> [String] {
+    guard let summary, isCounted, !summary.suggestion.isEmpty else { return [] }
+    let owner: String = [student.isEmpty ? learner : student, name].joined(separator: " ").trimmed
+    let heading: String =
+      (owner.isEmpty ? file : owner) + Text(": ", "：")[language] + summary.reason
+    return [heading.inOneLine] + summary.suggestion.map { "  " + $0.inOneLine }
   }
 
   /// The problem and the remarks.

@@ -55,11 +55,7 @@ package struct GradescopeResults: Sendable {
   /// A transcript's tests: whether it was accepted, and each scored item. None is hidden, because
   /// Gradescope would then hide the total too.
   mutating func entry(_ grade: Grade) -> String {
-    if best.map({ (score(of: $0), $0.credit ?? -1) < (score(of: grade), grade.credit ?? -1) })
-      ?? true
-    {
-      best = grade
-    }
+    if best.map({ rank(of: $0) < rank(of: grade) }) ?? true { best = grade }
     if grade.isOpenOnServer { hasUngraded = true }
     remarks += grade.remarks.map { .string($0.message) }
     let isRejected: Bool = Self.privateFlags.contains(where: grade.has)
@@ -91,7 +87,7 @@ package struct GradescopeResults: Sendable {
           maximum: scaled(item.maximum, in: grade)),
         isPassed: isCredited && item.score == item.maximum, visibility: visibility.rawValue)
     }
-    if let note = grade.summary?.note, !isRejected {
+    if let note = grade.summary?.note, grade.isCounted, !isRejected {
       tests.append(
         test(Text("Grade", "成绩")[language], [note], isPassed: true, visibility: visibility.rawValue)
       )
@@ -113,6 +109,10 @@ package struct GradescopeResults: Sendable {
     return
       "\n], \"score\": \(result), \"visibility\": \"\(visibility.rawValue)\", "
       + "\"stdout_visibility\": \"hidden\", \"extra_data\": \(extra.json())}\n"
+  }
+
+  private func rank(of grade: Grade) -> (Int, Int, Int) {
+    (score(of: grade), grade.isCounted ? 1 : 0, grade.credit ?? -1)
   }
 
   private func score(of grade: Grade) -> Int {

@@ -1,0 +1,62 @@
+import AppSupport
+import Assignments
+import Grades
+import Messages
+import Scoring
+import Submissions
+import TranscriptFormat
+
+/// Students who have no work, and what they did instead.
+extension Gradebook {
+  func skip(_ submission: Submission) {
+    guard let student = list.submitter(ofPath: submission.pathInCollection).student else { return }
+    skipped[student.id] = submission.path
+  }
+
+  func addPractice(_ transcript: Transcript, path: String) {
+    var grade = Grade(path)
+    grade.learner = transcript.start?.learner ?? ""
+    let points = Points(transcript.items)
+    let result: String =
+      transcript.isFinished
+      ? points.text
+      : localized("unfinished, score \(points.score.points)", "未完成，得分 \(points.score.points)")
+    practice[list.authorID(of: grade)] = localized(
+      "has practice work, which does not count (\(result)): \(path)",
+      "有练习记录，不计入作业（\(result)）：\(path)")
+  }
+
+  /// The practice work that no `missing` row mentions.
+  package var unlistedPractice: [(learner: String, message: String)] {
+    // A gradebook alone is not filled in if there is no transcript at all.
+    let hasRows: Bool = count > 0 || !list.isGradebook || list.aliases != nil
+    let listed: Set<String> = Set(list.recordedIDs.keys).union(
+      hasRows ? (list.roster?.students ?? []).map(\.id) : [])
+    let absence: String = localized("has not started the assignment, but ", "尚未开始作业，但")
+    return practice.filter { !listed.contains($0.key) }.sorted(by: <).map { ($0, absence + $1) }
+  }
+
+  /// The row of a student on the roster who has no transcript.
+  func absence(of student: Roster.Student) -> Grade {
+    var grade = Grade("")
+    grade.learner = student.id
+    grade.student = student.id
+    grade.name = student.name
+    if let assignment {
+      grade.assignment = assignment.id
+      grade.kind = assignment.mode
+      grade.mark = assignment.passMark
+      if case .lesson(let id) = assignment.work { grade.lesson = id }
+    }
+    var file = skipped[student.id].map { localized(" (skipped \($0))", "（已跳过 \($0)）") } ?? ""
+    if let note = practice[student.id] { file += localized("; ", "；") + note }
+    grade.add(
+      .missing, "missing: on the roster, but no transcript\(file)", "未提交：在名单中，但没有记录\(file)")
+    if let id = list.contested[student.id] {
+      grade.add(
+        .missing, "the work recorded under the ambiguous ID \"\(id)\" may be this student's",
+        "以有歧义的学号“\(id)”记录的作业可能属于该学生")
+    }
+    return grade
+  }
+}

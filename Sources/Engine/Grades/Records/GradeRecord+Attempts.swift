@@ -1,0 +1,78 @@
+import Assignments
+import Messages
+
+extension GradeRecord.Work {
+  /// A class server numbers its own attempts. Among files, the number is that of the attempts so
+  /// far, where a second copy of a file, an empty file and other work count for nothing.
+  func attemptNumbers(at assignment: AssignmentFile?) -> [Int] {
+    var recordings: Set<String> = []
+    return attempts.enumerated().map { index, attempt in
+      guard index < fileCount else { return attempt.attemptNumber }
+      let isAssigned: Bool = assignment == nil || attempt.assignment == assignment?.id
+      if isAssigned, attempt.lines > 0, !attempt.has(.wrongLearner) {
+        recordings.insert(attempt.fingerprints.recording)
+      }
+      return recordings.count
+    }
+  }
+}
+
+/// The flags that concern a student's attempts as a whole.
+extension GradeRecord {
+  /// More attempts than allowed. A class server prevents that, except across two sign-ins.
+  var surplusAttempts: GradeFlag? {
+    let hosted: [Grade] = work.attempts.dropFirst(work.fileCount).filter {
+      !$0.isSuperseded && $0.lines > 0
+    }
+    let handedIn: Int = attemptNumbers.prefix(work.fileCount).last ?? 0
+    let count: Int = handedIn + hosted.count
+    if handedIn > 0, count > 1, assignment == nil {
+      return GradeFlag(
+        .duplicate,
+        Text(
+          "duplicate: \(count) attempts, and only an assignment can allow more than one",
+          "重复：共作答 \(count) 次，只有作业文件才能允许多次作答"))
+    }
+    guard let limit = window?.attempts, count > limit else { return nil }
+    if handedIn > 0 {
+      return GradeFlag(
+        .duplicate,
+        Text(
+          "duplicate: \(count) attempts, but the limit is \(limit)",
+          "重复：共作答 \(count) 次，而上限是 \(limit) 次"))
+    }
+    let ids: [String] = Set(hosted.map { AssignmentFile.normalized(learner: $0.learner) }).sorted()
+    guard ids.count > 1 else { return nil }
+    return GradeFlag(
+      .duplicate,
+      Text(
+        "\(count) attempts as \(ids.joined(separator: " and ")), but the limit is \(limit)",
+        "以 \(ids.joined(separator: "、")) 的身份共作答 \(count) 次，而上限是 \(limit) 次"))
+  }
+
+  /// A classmate's work in any attempt holds the grade, whichever attempt counts.
+  var copiedAttempt: GradeFlag? {
+    let isCopy = { (flag: GradeFlag) in flag.code == .duplicate || flag.code == .similar }
+    guard attempt?.grade.remarks.contains(where: isCopy) == false else { return nil }
+    for (index, other) in work.attempts.enumerated() {
+      guard let flag = other.remarks.first(where: isCopy) else { continue }
+      return GradeFlag(
+        flag.code,
+        Text(
+          "attempt \(index + 1): \(flag.text.english)", "第 \(index + 1) 次作答：\(flag.text.chinese)"))
+    }
+    return nil
+  }
+
+  /// Says that an exam ended with a shorter time limit than the student's accommodation gives.
+  package var missedExtraTime: Text? {
+    guard let grade = attempt?.grade, grade.isCredited, !canContinue, let had = grade.minutes,
+      let standard = assignment?.standardWindow.minutes(forTasks: grade.history.clock.tasks),
+      let granted = window?.minutes(forTasks: grade.history.clock.tasks),
+      granted > max(had, standard)
+    else { return nil }
+    return Text(
+      "had \(had) of their \(granted) minutes, because the extra time was not in the assignment that they started",
+      "应有 \(granted) 分钟，实际只有 \(had) 分钟，因为该学生开始作答时所用的作业中没有这段额外时间")
+  }
+}

@@ -1,0 +1,38 @@
+import Assignments
+import Messages
+import Scoring
+import Tree
+
+extension GradeRecord {
+  /// A sentence and an entry for `decisions` that makes a held grade final; empty for other grades.
+  /// The entry merges with any decision that the student already has.
+  package func suggestion(in language: Language) -> [String] {
+    let needsGrade: Bool = state == .held || state == .missing && hasNoInput
+    guard needsGrade, assignment != nil, work.decision?.contradiction == nil,
+      let id = work.decisionID
+    else { return [] }
+    let (lead, fields): (Text, String) = acceptance ?? percentage
+    let learner: String = Value.string(id).json(escapingHTML: false)
+    return [lead[language], "- {learner: \(learner), \(fields)}"]
+  }
+
+  private var acceptance: (lead: Text, fields: String)? {
+    guard let (accepted, percent) = settle(work) else { return nil }
+    let flags: String = accepted.dropFirst(work.accepted.count).joined(separator: ", ")
+    let lead = Text(
+      "To accept the work at \(percent.points)%, add this under decisions: in the assignment",
+      "要接受这份作答（\(percent.points)%），请在作业文件的 decisions: 下加入")
+    return (lead, "accept: [\(flags)]")
+  }
+
+  /// Proposes the replay's score only for work whose sole fault is that its author is unclear.
+  private var percentage: (lead: Text, fields: String) {
+    let percent: Int = attempt?.grade.isCredited == true ? earned?.percent ?? 0 : 0
+    let isOutdated: Bool = holds.contains { $0.code == .outdatedDecision }
+    let confirmation: String = isOutdated ? ", accept: [outdated-decision]" : ""
+    let lead = Text(
+      "To set a grade, add this with your own percent under decisions: in the assignment",
+      "要指定成绩，请在作业文件的 decisions: 下加入这一行，并改成你给的分数")
+    return (lead, "percent: \(percent.points)\(confirmation)")
+  }
+}

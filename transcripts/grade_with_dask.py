@@ -1,14 +1,16 @@
 #!/usr/bin/env python3
 """Grade the .cast files under a folder on a Dask cluster and print one JSON line each, in path order.
 
-Workers need kubestep installed, but no shared file system: they get the assignment, the folder that it names and
-this machine's time zone. The exit status is 0 when every file got a row, whatever its verdict, and 2 otherwise.
+Workers need kubestep installed, but no shared file system: they get the assignment, the class's files beside it, the
+lessons and the time zone. They replay the transcripts in batches, and one of them then grades the whole class from the
+results. The exit status is 0 when every file got a row, whatever its verdict, and 2 otherwise.
 """
 
 import argparse
 import codecs
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -25,6 +27,9 @@ MAX_TRANSCRIPT_BYTES = 64 << 20
 MAX_COURSE_BYTES = 64 << 20
 NORMAL_EXIT_CODES = (0, 1, 2, 4)
 LOCAL_ZONE = Path("/etc/localtime")
+ZONES = Path(os.environ.get("TZDIR", "/usr/share/zoneinfo"))
+CLASS_ROSTER = "class-roster.csv"
+CLASS_ZONE = "class-time-zone.txt"
 
 
 class Setup(NamedTuple):
@@ -34,25 +39,42 @@ class Setup(NamedTuple):
     files: dict[Path, bytes]
     options: dict[str, Path]
     time_zone: str | None
+    # The folder in `files` that holds the named time zones.
+    zones: Path | None
+
+
+class Response(NamedTuple):
+    lines: list[bytes]
+    warnings: list[str]
+
+
+def decode(data: bytes) -> str:
+    """Decode a file as kubestep does."""
+    if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
+        return data.decode("utf-16", errors="replace")
+    try:
+        return data.decode("utf-8-sig")
+    except UnicodeError:
+        return data.decode("gb18030", errors="replace")
 
 
 def named_folder(assignment: Path) -> Path | None:
     """Return the lesson, quiz or exam folder that an assignment names. kubestep reports an invalid file."""
-    data = assignment.read_bytes()
-    encodings = ["utf-16"] if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else ["utf-8-sig", "gb18030"]
-    for encoding in encodings:
-        try:
-            fields = yaml.load(data.decode(encoding), yaml.BaseLoader)
-            return Path(fields.get("lesson") or (fields.get("quiz") or fields["exam"])["folder"])
-        except (UnicodeError, yaml.YAMLError, AttributeError, KeyError, TypeError):
-            continue
-    return None
+    try:
+        fields = yaml.load(decode(assignment.read_bytes()), yaml.BaseLoader)
+        return Path(fields.get("lesson") or (fields.get("quiz") or fields["exam"])["folder"])
+    except (yaml.YAMLError, AttributeError, KeyError, TypeError):
+        return None
 
 
-def read_course(folder: Path) -> dict[Path, bytes]:
-    """Read a folder, or the course that it is part of, without hidden folders, submissions and links that lead out."""
+def course_paths(folder: Path) -> list[Path]:
+    """List a zip, a folder or the course that it is in, without hidden folders, submissions and links that lead out."""
+    if archives := [path for path in [folder, *folder.parents] if path.is_file()]:
+        return archives
+    if not folder.is_dir():
+        return []
     root = folder.parent if (folder.parent / "course.yaml").is_file() else folder
-    paths = [
+    return [
         path
         for path in root.rglob("*")
         if path.is_file()
@@ -60,30 +82,43 @@ def read_course(folder: Path) -> dict[Path, bytes]:
         and not any(part.startswith(".") for part in path.relative_to(root).parts[:-1])
         and path.resolve().is_relative_to(root.resolve())
     ]
+
+
+def read_course(folder: Path) -> dict[Path, bytes]:
+    paths = course_paths(folder)
     if sum(path.stat().st_size for path in paths) > MAX_COURSE_BYTES:
-        raise RuntimeError(f"{root} is larger than {MAX_COURSE_BYTES >> 20} MiB")
+        raise RuntimeError(f"{folder} is larger than {MAX_COURSE_BYTES >> 20} MiB")
     return {path: path.read_bytes() for path in paths}
 
 
+def read_files(*paths: Path) -> dict[Path, bytes]:
+    return {path: path.read_bytes() for path in paths if path.is_file()}
+
+
 def make_setup(kubestep: str, assignment: Path | None, lessons: Path | None) -> Setup:
-    files: dict[Path, bytes] = {}
+    files = read_files(LOCAL_ZONE)
     options: dict[str, Path] = {}
+    time_zone = os.environ.get("TZ")
+    zone_names = [(time_zone or "").removeprefix(":")]
     if assignment:
         assignment = options["--assignment"] = Path(os.path.abspath(assignment))
         files[assignment] = assignment.read_bytes()
-        name = named_folder(assignment)
-        if name and (folder := Path(os.path.abspath(assignment.parent / name))).is_dir():
-            files |= read_course(folder)
-            if name.is_absolute():
+        files |= read_files(assignment.with_name(CLASS_ROSTER), assignment.with_name(CLASS_ZONE))
+        zone_names.append(decode(files.get(assignment.with_name(CLASS_ZONE), b"")).strip())
+        if name := named_folder(assignment):
+            folder = Path(os.path.abspath(assignment.parent / name))
+            course = read_course(folder)
+            files |= course
+            if course and name.is_absolute():
                 options["--lessons"] = folder
     if lessons:
-        if not lessons.is_dir():
-            raise RuntimeError(f"{lessons}: no such folder")
         options["--lessons"] = Path(os.path.abspath(lessons))
-        files |= read_course(options["--lessons"])
-    if LOCAL_ZONE.is_file():
-        files[LOCAL_ZONE] = LOCAL_ZONE.read_bytes()
-    return Setup(kubestep, files, options, os.environ.get("TZ"))
+        if not (course := read_course(options["--lessons"])):
+            raise RuntimeError(f"{lessons}: no such folder")
+        files |= course
+    # A worker may have no time zone database, or an older one.
+    zones = read_files(*(ZONES / name for name in zone_names if re.fullmatch(r"[\w+-][\w/+-]*", name)))
+    return Setup(kubestep, files | zones, options, time_zone, ZONES if zones else None)
 
 
 def find_transcripts(folder: Path) -> Iterator[Path]:
@@ -94,7 +129,7 @@ def find_transcripts(folder: Path) -> Iterator[Path]:
             print(f"skipped {path}: not a .cast transcript", file=sys.stderr)
 
 
-def make_request(path: Path, folder: Path) -> str:
+def make_request(path: Path, folder: Path) -> bytes:
     """Return a line for `grade --stream`. A file that cannot be read is sent empty, so that it still gets a row."""
     try:
         if path.stat().st_size > MAX_TRANSCRIPT_BYTES:
@@ -105,11 +140,12 @@ def make_request(path: Path, folder: Path) -> str:
         data = b""
     encoding = "utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8-sig"
     name = bytes(path.relative_to(folder)).decode(errors="backslashreplace")
-    return json.dumps({"id": name, "transcript": data.decode(encoding, errors="replace")}) + "\n"
+    request = {"id": name, "transcript": data.decode(encoding, errors="replace"), "replayOnly": True}
+    return json.dumps(request).encode()
 
 
-def grade_batch(requests: list[str], setup: Setup) -> bytes:
-    """Grade a batch on a worker and return its JSON lines."""
+def run_kubestep(requests: list[bytes], setup: Setup) -> Response:
+    """Run `grade --stream` on a worker, in a copy of the class's files."""
     command = [setup.kubestep, "grade", "--stream", "--jobs", "1"]
     with tempfile.TemporaryDirectory() as folder:
         for path, data in setup.files.items():
@@ -117,29 +153,43 @@ def grade_batch(requests: list[str], setup: Setup) -> bytes:
             copy.parent.mkdir(parents=True, exist_ok=True)
             copy.write_bytes(data)
         for option, path in setup.options.items():
-            command += [option, str(Path(folder, *path.parts[1:]))]
+            command += [option, f"{folder}{path}"]
         # A deadline without a UTC offset must not depend on the worker's time zone.
-        zone = f":{folder}{LOCAL_ZONE}" if setup.time_zone is None else setup.time_zone
-        lines = "".join(requests).encode()
-        result = subprocess.run(command, input=lines, capture_output=True, check=False, env=os.environ | {"TZ": zone})
-    if result.returncode not in NORMAL_EXIT_CODES or result.stdout.count(b"\n") != len(requests):
-        raise RuntimeError(f"kubestep exited with status {result.returncode}: {result.stderr.decode(errors='replace')}")
-    return result.stdout
+        environment = os.environ | {"TZ": f":{folder}{LOCAL_ZONE}" if setup.time_zone is None else setup.time_zone}
+        if setup.zones:
+            environment["TZDIR"] = f"{folder}{setup.zones}"
+        stdin = b"".join(request + b"\n" for request in requests)
+        result = subprocess.run(command, input=stdin, capture_output=True, check=False, env=environment)
+    messages = result.stderr.decode(errors="replace").replace(folder, "")
+    lines = result.stdout.splitlines()
+    if result.returncode not in NORMAL_EXIT_CODES or len(lines) != len(requests):
+        raise RuntimeError(f"kubestep exited with status {result.returncode}: {messages}")
+    return Response(lines, messages.splitlines())
 
 
-def grade_folder(client: Client, folder: Path, setup: Setup, size: int) -> Iterator[bytes]:
-    """Yield the results in order, with a bounded number of batches in flight."""
+def replay_folder(client: Client, folder: Path, setup: Setup, size: int) -> Iterator[Response]:
+    """Yield the replays in order, with a bounded number of batches in flight."""
     paths = list(find_transcripts(folder))
     if not paths:
         raise RuntimeError(f"no .cast files in {folder}")
     pending: deque[Future] = deque()
     for start in range(0, len(paths), size):
         requests = [make_request(path, folder) for path in paths[start : start + size]]
-        pending.append(client.submit(grade_batch, requests, setup, pure=False))
+        pending.append(client.submit(run_kubestep, requests, setup, pure=False))
         if len(pending) >= BATCHES_PER_THREAD * sum(client.nthreads().values()):
             yield pending.popleft().result()
     while pending:
         yield pending.popleft().result()
+
+
+def grade_folder(client: Client, folder: Path, setup: Setup, size: int) -> Response:
+    """Return a row for each file, and each warning once."""
+    batches = list(replay_folder(client, folder, setup, size))
+    replays = [line for batch in batches for line in batch.lines]
+    # A grade depends on the student's other attempts and on classmates' work, so one task gets all replays.
+    graded: Response = client.submit(run_kubestep, replays, setup, pure=False).result()
+    warnings = [warning for response in [*batches, graded] for warning in response.warnings]
+    return Response(graded.lines, list(dict.fromkeys(warnings)))
 
 
 def main() -> None:
@@ -147,7 +197,7 @@ def main() -> None:
     parser.add_argument("scheduler", help="address of the Dask scheduler, such as tcp://127.0.0.1:8786")
     parser.add_argument("folder", type=Path, help="folder of transcripts")
     parser.add_argument("--assignment", type=Path, help="assignment file, which is sent to the workers")
-    parser.add_argument("--lessons", type=Path, help="course or lesson folder, which is sent to the workers")
+    parser.add_argument("--lessons", type=Path, help="course or lesson folder or zip, which is sent to the workers")
     parser.add_argument("--kubestep", default="kubestep", help="path of the binary on the workers")
     parser.add_argument("--batch-size", type=int, default=16, help="transcripts per task (default: %(default)s)")
     args = parser.parse_args()
@@ -156,9 +206,9 @@ def main() -> None:
     try:
         setup = make_setup(args.kubestep, args.assignment, args.lessons)
         with Client(args.scheduler) as client:
-            for rows in grade_folder(client, args.folder, setup, args.batch_size):
-                sys.stdout.buffer.write(rows)
-                sys.stdout.buffer.flush()
+            graded = grade_folder(client, args.folder, setup, args.batch_size)
+        sys.stderr.writelines(warning + "\n" for warning in graded.warnings)
+        sys.stdout.buffer.writelines(row + b"\n" for row in graded.lines)
     except (OSError, RuntimeError) as error:
         parser.exit(2, f"{parser.prog}: {error}\n")
 

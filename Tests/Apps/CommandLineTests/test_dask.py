@@ -4,11 +4,9 @@ import json
 import os
 import subprocess
 import sys
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from distributed import LocalCluster
 from support import SOLUTION, author, read, write
 from support import run as kubestep
 
@@ -16,21 +14,6 @@ HERE = Path(__file__).resolve().parent
 EXAMPLE = HERE.parents[2] / "transcripts/grade_with_dask.py"
 HAND_INS = HERE / "Releases/0.4.0/hand-ins"
 KUBESTEP = Path(os.environ["KUBESTEP"]).resolve()
-
-
-@pytest.fixture(scope="module")
-def scheduler(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    # Dask serves health checks over HTTP even without a dashboard, so that port is bound to loopback too.
-    with LocalCluster(
-        n_workers=2,
-        threads_per_worker=1,
-        processes=True,
-        host="127.0.0.1",
-        dashboard_address=None,
-        scheduler_kwargs={"dashboard": False, "dashboard_address": "127.0.0.1:0"},
-        local_directory=str(tmp_path_factory.mktemp("dask")),
-    ) as cluster:
-        yield cluster.scheduler_address
 
 
 def run(*command: str | Path) -> subprocess.CompletedProcess[str]:

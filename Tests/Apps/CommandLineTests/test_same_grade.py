@@ -54,13 +54,14 @@ def filled(sheet, *words, source="in", column="Grade"):
     return [float(cell) if cell else None for cell in cells], result.stderr
 
 
-def autograded(number, transcript, due, uploaded, own_due=None):
+def autograded(number, transcripts, due, uploaded, own_due=None):
     """Runs the autograder on the files that its package has."""
     shutil.rmtree("root", ignore_errors=True)
     shutil.copytree("assignments", "root/source")
     shutil.move("root/source/work.yaml", "root/source/assignment.yaml")
     write("root/source/settings.json", json.dumps({"lessons": "../../mine"}))
-    write("root/submission/work.cast", Path(transcript).read_text())
+    for index, path in enumerate(transcripts):
+        write(f"root/submission/work{index}.cast", Path(path).read_text())
     Path("root/results").mkdir()
     user = {"email": f"s{number}@example.edu"} | ({"assignment": {"due_date": iso(own_due)}} if own_due else {})
     metadata = {"created_at": iso(uploaded), "assignment": {"due_date": iso(due)}, "users": [user]}
@@ -119,7 +120,7 @@ def test_a_term_by_every_route(seed, monkeypatch):
         else:
             assert by_files[number - 1] is None
         assert (f"3000{number} Student {number}:" in told) == (by_files[number - 1] is None or done > due)
-        results = autograded(number, path, due, uploaded, extended if kind == "platform" else None)
+        results = autograded(number, [path], due, uploaded, extended if kind == "platform" else None)
         assert results["score"] == score * (10 - late_days(uploaded, own)) / 10
         assert ("dates-differ" in results["extra_data"]["flags"]) == (not agrees)
         assert ("Grade" in [test["name"] for test in results["tests"]]) == (results["score"] != score)

@@ -56,8 +56,8 @@ struct GradeSheetLayout: Sendable {
     let named: Int? = keys.lastIndex(where: (maximumHeaders + scaleHeaders).contains)
     let maximum: Int = named ?? MoodleShape.maximum(in: table.rows) ?? keys.count
     let hasStatus: Bool = keys.contains { ["status", "状态"].contains($0) }
-    guard maximum > 0, maximum < keys.count || hasStatus else { return nil }
-    let lastBeforeMaximum: Int = maximum < keys.count ? maximum - 1 : maximum
+    guard maximum < keys.count || hasStatus else { return nil }
+    let lastBeforeMaximum: Int = maximum < keys.count ? max(0, maximum - 1) : maximum
     return MoodleStatuses(
       table, grade: keys.lastIndex(where: gradeHeaders.contains) ?? lastBeforeMaximum,
       maximum: maximum, dates: dateColumns(table, after: maximum), phrases: phrases)

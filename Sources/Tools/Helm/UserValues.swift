@@ -47,7 +47,8 @@ enum UserValues {
     settings += flags.list("set-literal").map { (.literal, $0) }
     for (index, (flag, text)) in settings.enumerated() {
       let argument: String = fileArguments[index] ?? flag.rawValue + " " + shellQuoted(text)
-      var layer = ValueLayer(source: .command(argument), values: Fields(), argument: argument)
+      let shown: String = argument.withoutCredentials
+      var layer = ValueLayer(source: .command(shown), values: Fields(), argument: argument)
       do throws(ChartFailure) { try ChartValues.apply(flag, text, to: &values) } catch {
         if flag != .json, text.split(separator: ",").contains(where: { !$0.contains("=") }) {
           system.explain(

@@ -98,7 +98,23 @@ extension ContainerAccount {
     }
     return fileOnOtherMachine(path) ?? fileOfRelative(path) ?? moved.map {
       absence(of: path, near: $0)
-    } ?? hiddenFile(path) ?? unmountedFile(path)
+    } ?? unfilledVolume(path) ?? hiddenFile(path) ?? unmountedFile(path)
+  }
+
+  /// A shared volume is mounted where it should be, so the fault is with the container that fills it.
+  private func unfilledVolume(_ path: String) -> Reason? {
+    guard hiddenFile(path) != nil, let volume = surroundings.volumes.holding(path),
+      let (writer, point) = volume.sharer
+    else { return nil }
+    let target: String = FilePath.absolute("." + path.dropFirst(volume.point.count), in: point)
+    return Reason(
+      subject, .missing(.file(path), namedBy: .mount(volume.point)),
+      says(
+        Text(
+          "has no \(path), because container \(writer) has not written it to their shared \(volume.title)",
+          "中没有 \(path)，因为容器 \(writer) 没有把它写入两者共享的 \(volume.title)")),
+      fix: Text("Have \(writer) write \(target)", "让 \(writer) 写入 \(target)"),
+      evidence: mounting(volume.point))
   }
 
   func missingDirectory(for path: String) -> Reason? {

@@ -36,6 +36,8 @@ package struct ContainerVolume {
   package let kind: Kind
   /// The ConfigMap or Secret behind it.
   package var object: (any Record)?
+  /// Another container of the pod that mounts the same emptyDir.
+  package var sharer: (container: String, point: String)?
   /// The command that prints its files without entering the container.
   var contents: String? {
     (object as? Object<ConfigMap>).map { Evidence.yaml($0, shows: "").command }

@@ -1,3 +1,5 @@
+import Tree
+
 extension String {
   /// True for the name of a setting that usually holds a credential.
   package var namesSecret: Bool {
@@ -20,5 +22,38 @@ extension String {
   /// The start of the value that a command's output can be searched for.
   package func publicPrefix(asValueOf name: String) -> String {
     String(concealed(asValueOf: name).prefix { $0 != "•" })
+  }
+}
+
+extension Value {
+  /// The value of a setting, such as a Helm value, for an explanation.
+  ///
+  /// - Parameter path: the keys that lead to it.
+  package func concealed(at path: [String]) -> Value {
+    switch self {
+    case .object(let fields):
+      // An entry of `env` has its name beside its value.
+      let name: String? = fields["name"]?.string
+      return .object(
+        Fields(
+          fields.map { key, value in
+            (key, value.concealed(at: path + [key == "value" ? name ?? key : key]))
+          }))
+    case .array(let items): return .array(items.map { $0.concealed(at: path) })
+    case .null, .bool: return self
+    default:
+      let text: String = brief.concealed(asValueOf: path.namesCredential ? "secret" : "")
+      return text == brief ? self : .string(text)
+    }
+  }
+}
+
+extension [String] {
+  /// True for the path of a credential, but not for a setting that only names a Secret.
+  package var namesCredential: Bool {
+    guard let name = last?.lowercased() else { return false }
+    let isReference: Bool = name.hasSuffix("name") || name.hasPrefix("existing") || name == "key"
+    let isInSecrets: Bool = dropLast().contains { ["secrets", "stringData"].contains($0) }
+    return !isReference && (name.namesSecret || isInSecrets)
   }
 }

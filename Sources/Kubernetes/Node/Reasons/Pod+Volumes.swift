@@ -29,7 +29,14 @@ extension Object where K == Pod {
         return ContainerVolume(mount.mountPath, "PVC " + key.name, path.map(host) ?? .persistent)
       }
       guard VolumeContents.comesFromObjects(volume) else {
-        return ContainerVolume(mount.mountPath, "emptyDir " + volume.name, .temporary)
+        var result = ContainerVolume(mount.mountPath, "emptyDir " + volume.name, .temporary)
+        for other in body.spec.initContainers + body.spec.containers where other.name != container {
+          guard let shared = other.volumeMounts.first(where: { $0.name == volume.name }) else {
+            continue
+          }
+          result.sharer = result.sharer ?? (other.name, shared.mountPath)
+        }
+        return result
       }
       let sources = VolumeContents.references(of: volume)
       guard sources.count == 1, let (source, name, _) = sources.first else {

@@ -107,8 +107,8 @@ extension ChartRun {
     return Reason(
       subject, .overridden(.value(path.dotted), by: setting),
       Text(
-        "\(path.dotted) is \(value.shown), because \(source.english) overrides the \(layer[path].shown) from \(loser.english)",
-        "\(path.dotted) 的值是 \(value.shown)，因为\(source.spaced)覆盖了\(loser.spaced)中的 \(layer[path].shown)"
+        "\(path.dotted) is \(value.shown(at: path)), because \(source.english) overrides the \(layer[path].shown(at: path)) from \(loser.english)",
+        "\(path.dotted) 的值是 \(value.shown(at: path))，因为\(source.spaced)覆盖了\(loser.spaced)中的 \(layer[path].shown(at: path))"
       ),
       severity: .remark, fix: fix,
       evidence: layer.evidence(of: path)
@@ -134,8 +134,8 @@ extension ChartRun {
           Reason(
             subject, .overridden(.value(path.dotted), by: .command),
             Text(
-              "\(path.dotted) went from \(layer[path].shown) back to \(now.shown): an upgrade with -f or --set drops all earlier values, including \(source.english)",
-              "\(path.dotted) 从 \(layer[path].shown) 变回了 \(now.shown)：升级时只要带有 -f 或 --set，\(source.chinese) 等之前提供的值就会全部丢弃"
+              "\(path.dotted) went from \(layer[path].shown(at: path)) back to \(now.shown(at: path)): an upgrade with -f or --set drops all earlier values, including \(source.english)",
+              "\(path.dotted) 从 \(layer[path].shown(at: path)) 变回了 \(now.shown(at: path))：升级时只要带有 -f 或 --set，\(source.chinese) 等之前提供的值就会全部丢弃"
             ),
             severity: .remark,
             fix: Text(
@@ -177,15 +177,16 @@ extension ChartRun {
         new.evidence(of: path) + stored(input.layers.value(at: path), at: path, " --all")
       guard let number: Int = old.reusedFrom else {
         let change = Text(
-          "\(path.dotted) changed to \(new[path].shown) in \(name)",
-          "\(name) 中的 \(path.dotted) 才改为 \(new[path].shown)")
+          "\(path.dotted) changed to \(new[path].shown(at: path)) in \(name)",
+          "\(name) 中的 \(path.dotted) 才改为 \(new[path].shown(at: path))")
         return stale(name, change, shown)
       }
       guard input.layers.value(at: path).canonical != new[path].canonical else { continue }
       var reason: Reason = stale(name, .none, shown)
       reason.sentence = Text(
-        "\(name) now sets \(path.dotted) to \(new[path].shown), but an upgrade without -f reuses the values that revision \(number) read",
-        "\(name) 中的 \(path.dotted) 已改为 \(new[path].shown)，但不带 -f 的升级会沿用修订版本 \(number) 读到的值")
+        "\(name) now sets \(path.dotted) to \(new[path].shown(at: path)), but an upgrade without -f reuses the values that revision \(number) read",
+        "\(name) 中的 \(path.dotted) 已改为 \(new[path].shown(at: path))，但不带 -f 的升级会沿用修订版本 \(number) 读到的值"
+      )
       return reason
     }
     guard let folder: String = input.folder else { return nil }

@@ -41,7 +41,8 @@ package struct ChartRun: ClientNote {
     guard !path.isEmpty, let found = input.layers.winner(of: path) else { return nil }
     let sources: [Origin.Source] = sources(of: path)
     return Origin(
-      "\(path.dotted): \(found.layer[found.path].shown)", from: sources[0], Array(sources[1...]))
+      "\(path.dotted): \(found.layer[found.path].shown(at: path))", from: sources[0],
+      Array(sources[1...]))
   }
 
   /// Empty if nothing sets the value.

@@ -187,8 +187,8 @@ extension TracedChart {
       severity: .remark,
       fix: input.map {
         Text(
-          "Change \($0.dotted), which is \(values[$0].shown)",
-          "修改 \($0.dotted)，它现在是 \(values[$0].shown)")
+          "Change \($0.dotted), which is \(values[$0].shown(at: $0))",
+          "修改 \($0.dotted)，它现在是 \(values[$0].shown(at: $0))")
       },
       evidence: sides(path, layer) + run.evidence(branch.code.location)
     ).from(input.flatMap { run.origin(ofValue: $0.dotted) })
@@ -243,8 +243,9 @@ extension TracedChart {
         Reason(
           run.subject, .overridden(.value(path.dotted), by: run.setting(location.file)),
           Text(
-            "\(path.dotted) is \(written ?? layer[path].shown), but \(place.english) \(effect.english)",
-            "\(path.dotted) 的值是 \(written ?? layer[path].shown)，但\(place.spaced)\(effect.chinese)"),
+            "\(path.dotted) is \(written ?? layer[path].shown(at: path)), but \(place.english) \(effect.english)",
+            "\(path.dotted) 的值是 \(written ?? layer[path].shown(at: path))，但\(place.spaced)\(effect.chinese)"
+          ),
           severity: .remark, fix: fix, evidence: sides(path, layer) + run.evidence(location)))
     }
     for (code, operand) in trace.defaulted

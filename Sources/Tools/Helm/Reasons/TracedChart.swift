@@ -135,10 +135,11 @@ package struct TracedChart {
   func origin(of field: Field) -> Origin? {
     guard let piece: Piece = field.pieces.first else { return nil }
     let text: String = field.value.excerpt(at: field.path.split(separator: ".").map(String.init))
-    let label: String =
-      field.value?.object == nil && field.value?.array == nil
-      ? (field.text.hasSuffix("." + text) ? field.text : text) : field.path
     let all: [ValuePath] = inputs(of: field)
+    let isScalar: Bool = field.value?.object == nil && field.value?.array == nil
+    let hasCredential: Bool = all.contains { values[$0]?.concealed(at: $0) != values[$0] }
+    let line: String = field.text.hasSuffix("." + text) ? field.text : text
+    let label: String = isScalar && !hasCredential ? line : field.path
     let supplied: [ValuePath] = all.filter { layers.winner(of: $0)?.layer.isSupplied == true }
     let paths: [ValuePath] = supplied.isEmpty ? all : supplied
     if let origin = origin(label, withChartFieldsIn: field, besides: all) { return origin }

@@ -47,7 +47,9 @@ struct ValueLayer: Sendable {
     guard reusedFrom == nil, case .file(let name, let line?) = source(of: path), let file else {
       return []
     }
-    return [.line(line, of: name, file.content)]
+    let evidence: Evidence = .line(line, of: name, file.content)
+    guard self[path]?.concealed(at: path) != self[path] else { return [evidence] }
+    return [Evidence(evidence.command, shows: path.last ?? "")]
   }
 }
 
@@ -56,9 +58,12 @@ extension Evidence {
     -> Evidence
   {
     let range: String = first.flatMap { $0 < number ? "\($0),\(number)" : nil } ?? "\(number)"
+    let line: String = content.scannedLines.dropFirst(max(0, number - 1)).first?.trimmed ?? ""
+    let key = String(line.prefix { $0 != ":" })
+    let hasCredential: Bool = key != line && [key].namesCredential && !line.contains("{{")
     return Evidence(
       "sed -n \(range)p \(shellQuoted(path))",
-      shows: content.scannedLines.dropFirst(max(0, number - 1)).first?.trimmed ?? "")
+      shows: hasCredential ? key + ":" : line.publicPrefix(asValueOf: ""))
   }
 }
 
@@ -90,14 +95,19 @@ extension Value? {
   var canonical: String { ChartValues.normalized(self ?? .null).json(escapingHTML: false) }
 
   /// A value for a sentence.
-  var shown: String {
-    let text: String = canonical
+  func shown(at path: ValuePath) -> String {
+    let text: String = map { $0.concealed(at: path) }.canonical
     return text.count > 48 ? text.prefix(47) + "…" : text
   }
 
-  /// The line of YAML that begins this value.
+  /// The line of YAML that begins this value, up to any credential.
   func excerpt(at path: ValuePath) -> String {
-    String(ChartValues.yaml([path.last ?? "": self ?? .null]).prefix { $0 != "\n" })
+    let line = { (value: Value) in
+      ChartValues.yaml([path.last ?? "": value]).prefix { $0 != "\n" }
+    }
+    let value: Value = self ?? .null
+    let shared = zip(line(value), line(value.concealed(at: path))).prefix { $0 == $1 }
+    return String(shared.map(\.0)).trimmed
   }
 }
 
@@ -106,5 +116,19 @@ extension Text {
   var spaced: String {
     (chinese.first?.isASCII == true ? " " : "") + chinese
       + (chinese.last?.isASCII == true ? " " : "")
+  }
+}
+
+extension String {
+  /// A flag such as `--set a=1,password=2` for an explanation.
+  var withoutCredentials: String {
+    split(separator: ",", omittingEmptySubsequences: false).map { setting in
+      guard let equals = setting.firstIndex(of: "=") else { return String(setting) }
+      let path: ValuePath = setting[..<equals].split { ". '".contains($0) }.map(String.init)
+      let value = String(setting[equals...].dropFirst())
+      let shown: String = value.concealed(asValueOf: path.namesCredential ? "secret" : "")
+      let closingQuote: String = value.hasSuffix("'") && !shown.hasSuffix("'") ? "'" : ""
+      return setting[...equals] + shown + closingQuote
+    }.joined(separator: ",")
   }
 }

@@ -57,7 +57,9 @@ extension FieldPath {
     guard let text = value?.plainText, resource !== Secret.resource, text.count <= 72,
       !text.contains(where: \.isNewline)
     else { return label }
-    return label + ": " + (text.isEmpty ? "\"\"" : text)
+    // The label of a variable's value has the variable's name.
+    let variable: String = names.contains("env") && names.last == "value" ? label : ""
+    return label + ": " + (text.isEmpty ? "\"\"" : text.concealed(asValueOf: variable))
   }
 
   /// True if the API server stores a manifest's value for this field as the other value.

@@ -356,7 +356,8 @@ struct DatabaseReasons {
     guard let value = world.variables(at: place)[variable] else {
       return world.execEvidence("env", at: place).map { $0.lacking(variable + "=") }
     }
-    return world.execEvidence("env", at: place, shows: variable + "=" + value)
+    return world.execEvidence(
+      "env", at: place, shows: variable + "=" + value.publicPrefix(asValueOf: variable))
   }
 
   private var skippedInitialization: [Evidence] {

@@ -317,8 +317,9 @@ steps:
         when:
           - *mounted
           - output: >-
-              docker exec shop-db-1 psql -U postgres -c "insert into orders values ('beret')" > /dev/null 2>&1 &&
-              docker compose down && docker compose up -d && docker exec shop-db-1 psql -U postgres -c 'select item from orders'
+              docker exec shop-db-1 psql -U postgres -c 'create table if not exists trial_orders(item text)' > /dev/null 2>&1 &&
+              docker exec shop-db-1 psql -U postgres -c "insert into trial_orders values ('beret')" > /dev/null 2>&1 &&
+              docker compose down && docker compose up -d && docker exec shop-db-1 psql -U postgres -c 'select item from trial_orders'
             contains: beret
     hints:
       - {id: template, free: true}
@@ -335,6 +336,7 @@ steps:
       - *up
     others:
       - [docker compose down, docker volume create db-data, *mount, "echo 'volumes: {db-data: {external: true}}' >> compose.yaml", *up]
+      - [*mount, *declare, docker compose up -d db]
     attempts:
       - {lines: [*mount, *up], draws: undeclared}
       - {lines: [*mount, "sed -i 's|db-data|./&|' compose.yaml"], draws: bind-mount}

@@ -476,7 +476,7 @@ steps:
     checks:
       - goal: {en: "A volume named shop-data exists.", zh-Hans: "数据卷 shop-data 已创建。"}
         when:
-          - {output: "docker volume ls -q", contains: shop-data}
+          - {output: "docker volume ls -q", matches: {$word: shop-data}}
       - goal: {en: "The order is in orders.txt, at the top level of the volume.", zh-Hans: "订单保存在数据卷根目录的 orders.txt 里。"}
         when:
           - {output: "docker run --rm -v shop-data:/data alpine:3.20 cat /data/orders.txt", equals: 2 hats}

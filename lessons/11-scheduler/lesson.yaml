@@ -407,7 +407,7 @@ steps:
     checks:
       - goal: {en: "node-3 and node-4 are still reserved.", zh-Hans: "node-3 和 node-4 仍是专用节点。"}
         when:
-          - &tainted {lines: "kubectl get nodes -l pci=true -o yaml | grep 'key: pci'", equals: 2}
+          - &tainted {lines: "kubectl get nodes -l pci=true -o yaml | grep 'key: pci$'", equals: 2}
       - goal: {en: "`payments` has two pods, and both are ready.", zh-Hans: "`payments` 有 2 个 Pod，且都已就绪。"}
         when:
           - {object: deployment/payments, path: .status.readyReplicas, equals: 2}

@@ -40,8 +40,8 @@ tasks:
             matches:
               $allOf:
                 - {$contains: "*"}
-                - {$anyOf: [{$contains: bootstrapsigner}, {$contains: bootstrap-signer-controller}]}
-                - {$anyOf: [{$contains: tokencleaner}, {$contains: token-cleaner-controller}]}
+                - {$anyOf: [{$word: bootstrapsigner}, {$word: bootstrap-signer-controller}]}
+                - {$anyOf: [{$word: tokencleaner}, {$word: token-cleaner-controller}]}
                 - {$not: {$anyOf: [{$contains: ",-"}, {$like: "-*"}]}}
     solution: ssh control-plane "sed -i 's/,-replicaset//' /etc/kubernetes/manifests/kube-controller-manager.yaml"
     others:

@@ -209,7 +209,7 @@ steps:
       - goal: {en: "`/demo/worker` is attached to a 60-second lease.", zh-Hans: "`/demo/worker` 已绑定 60 秒的租约。"}
         when:
           - output: for id in $(etcdctl lease list | tail -n +2); do etcdctl lease timetolive $id --keys; done | grep -F 'TTL(60s)'
-            contains: /demo/worker
+            matches: {$word: /demo/worker}
     hints:
       - id: wrong-ttl
         prompt: true

@@ -110,7 +110,7 @@ tasks:
       - words: {en: "The member list includes the peer URL of cp-<index>", zh-Hans: 成员列表中有 cp-<index> 的 peer URL}
         when:
           - output: on cp-1 etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key member list
-            contains: https://192.168.56.1<index>:2380
+            matches: {$word: "https://192.168.56.1<index>:2380"}
       - points: 3
         words: {en: etcd has three healthy voting members, zh-Hans: etcd 有三个健康的投票成员}
         when:

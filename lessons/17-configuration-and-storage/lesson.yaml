@@ -134,7 +134,7 @@ steps:
       - goal: {en: "The `shop` container gets `DB_PASSWORD` from that Secret.", zh-Hans: "`shop` 容器从这个 Secret 获得 `DB_PASSWORD`。"}
         when:
           - &first-password-used {output: kubectl exec deploy/shop -- printenv DB_PASSWORD, equals: tulip-42}
-          - &from-secret {output: "kubectl get deployment shop -o jsonpath='{..secretKeyRef.name} {..secretRef.name}'", contains: db}
+          - &from-secret {output: "kubectl get deployment shop -o jsonpath='{..secretKeyRef.name} {..secretRef.name}'", matches: {$word: db}}
     hints:
       - id: hard-coded
         prompt: true

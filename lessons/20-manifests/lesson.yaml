@@ -43,7 +43,7 @@ steps:
     picture: deploy/web nodes labels images
     checks:
       - goal: {en: "`web.yaml` is a valid manifest for the Deployment `web`.", zh-Hans: "`web.yaml` 是 Deployment `web` 的有效清单。"}
-        when: [&valid {output: kubectl apply -f web.yaml --dry-run=server -o name, contains: deployment.apps/web}]
+        when: [&valid {output: kubectl apply -f web.yaml --dry-run=server -o name, matches: {$word: deployment.apps/web}}]
       - goal: {en: web has two ready pods that run nginx 1.27., zh-Hans: web 有 2 个运行 nginx 1.27 的就绪 Pod。}
         when:
           - {container: deploy/web, matches: {image: "nginx:1.27"}}
@@ -132,7 +132,7 @@ steps:
       - {object: deploy/web, path: .spec.template.metadata.labels.app, equals: web}
     checks:
       - goal: {en: "`service.yaml` is a valid manifest for the Service `web`.", zh-Hans: "`service.yaml` 是 Service `web` 的有效清单。"}
-        when: [&service-valid {output: kubectl apply -f service.yaml --dry-run=server -o name, contains: service/web}]
+        when: [&service-valid {output: kubectl apply -f service.yaml --dry-run=server -o name, matches: {$word: service/web}}]
       - goal: {en: The Service listens on port 8080., zh-Hans: Service 的端口是 8080。}
         when: [{object: svc/web, matches: {spec: {ports: [{port: 8080}]}}}]
       - goal: {en: It forwards to port 80 of web's pods., zh-Hans: Service 把请求转发到 web 各个 Pod 的 80 端口。}
@@ -214,7 +214,7 @@ steps:
     diagnosis: true
     checks:
       - goal: {en: "The API server accepts `search.yaml`.", zh-Hans: "`search.yaml` 能通过 API 服务器的校验。"}
-        when: [{output: kubectl apply -f search.yaml --dry-run=server -o name, contains: deployment.apps/search}]
+        when: [{output: kubectl apply -f search.yaml --dry-run=server -o name, matches: {$word: deployment.apps/search}}]
       - goal: {en: search has two ready pods., zh-Hans: search 有 2 个就绪的 Pod。}
         when: [{rolledOut: deploy/search, replicas: 2}]
     hints:
@@ -351,7 +351,7 @@ steps:
       - goal: {en: "nginx serves the page `hello`.", zh-Hans: "nginx 返回的页面是 `hello`。"}
         when:
           - {rolledOut: deploy/news}
-          - {output: kubectl exec deploy/news -c nginx -- curl -s localhost, contains: hello}
+          - {output: kubectl exec deploy/news -c nginx -- curl -s localhost, matches: {$word: hello}}
     hints:
       - {id: colon, prompt: true, when: [{lines: "grep -E '^[ -]*[A-Za-z]+(:[^ ]|：)' news.yaml", atLeast: 1}]}
       - id: indentation
@@ -469,7 +469,7 @@ steps:
       - goal: {en: "The Job `export` has completed and printed `exported`.", zh-Hans: "Job `export` 已完成，并输出了 `exported`。"}
         when:
           - {output: "sleep 10; kubectl get job export -o jsonpath={.status.succeeded}", equals: 1}
-          - {output: sleep 10; kubectl logs job/export -c app, contains: exported}
+          - {output: sleep 10; kubectl logs job/export -c app, matches: {$word: exported}}
       - goal: {en: Its pod still includes the proxy., zh-Hans: Pod 中仍然包含 proxy 容器。}
         when: [&proxy {container: job/export, init: any, name: proxy, matches: {image: "nginx:1.27"}}]
       - goal: {en: "The next run would complete too, without help.", zh-Hans: "再次运行时，无需干预也能完成。"}

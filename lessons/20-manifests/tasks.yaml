@@ -60,14 +60,14 @@ tasks:
         step: service
         when:
           - {object: svc/<app>, matches: {spec: {ports: [{port: <front>}]}}}
-          - {backends: svc/<app>, matches: [{workload: {$contains: <app>}}]}
+          - {backends: svc/<app>, matches: [{workload: {$word: <app>}}]}
           - {output: "on node-1 curl -s -m 2 $(kubectl get service <app> -o jsonpath={.spec.clusterIP}):<front>", contains: Welcome to nginx}
       - words: {en: "`app.yaml` is valid and matches both live objects", zh-Hans: "`app.yaml` 有效，并与集群中的两个对象一致"}
         when:
           - {output: kubectl diff -f app.yaml && echo no drift, equals: no drift}
           - {lines: "kubectl create -f app.yaml --dry-run=client -o jsonpath={..targetPort}", atLeast: 1}
-          - {output: kubectl get -f app.yaml -o name, contains: deployment.apps/<app>}
-          - {output: kubectl get -f app.yaml -o name, contains: service/<app>}
+          - {output: kubectl get -f app.yaml -o name, matches: {$word: deployment.apps/<app>}}
+          - {output: kubectl get -f app.yaml -o name, matches: {$word: service/<app>}}
     solution:
       - &deployment sed -i '1s,v1,apps/v1,; s/"//g; s/readinessprobe/readinessProbe/' app.yaml
       - &selector "sed -i 's/app: nginx/app: <app>/' app.yaml"
@@ -144,7 +144,7 @@ tasks:
             container: job/<job>
             name: app
             matches: {image: "busybox:1.36", commandLine: {$contains: until wget -qO- localhost}}
-          - {output: kubectl logs job/<job> -c app, contains: <word>}
+          - {output: kubectl logs job/<job> -c app, matches: {$word: <word>}}
       - words: {en: "The Job completes by itself, with `server` in its Pod", zh-Hans: "Job 能自行完成，且 Pod 中包含 `server`"}
         when:
           - *server

@@ -293,8 +293,8 @@ steps:
     checks:
       - goal: {en: "The overlay builds `prod-web` with 2 replicas.", zh-Hans: "overlay 生成有 2 个副本的 `prod-web`。"}
         when:
-          - &prefixed {output: kubectl kustomize prod, contains: "name: prod-web"}
-          - &scaled {output: kubectl kustomize prod, contains: "replicas: 2"}
+          - &prefixed {output: kubectl kustomize prod, matches: {$word: "name: prod-web"}}
+          - &scaled {output: kubectl kustomize prod, matches: {$word: "replicas: 2"}}
       - goal: {en: "It's applied, and both pods are ready.", zh-Hans: "overlay 已应用，两个 Pod 都已就绪。"}
         when:
           - {rolledOut: deploy/prod-web, replicas: 2}

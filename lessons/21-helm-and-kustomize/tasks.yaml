@@ -45,7 +45,7 @@ tasks:
       - words: {en: "`<new>` runs <copies> replicas, set in its values", zh-Hans: "`<new>` 通过 values 运行 <copies> 个副本"}
         step: install
         when:
-          - {output: "helm get manifest <new> -n <ns>", contains: "replicas: <copies>"}
+          - {output: "helm get manifest <new> -n <ns>", matches: {$word: "replicas: <copies>"}}
           - {rolledOut: "<ns>:deploy/<new>", replicas: <copies>}
     waive:
       live-pods: The task is about the releases' revisions, which only Helm can change.
@@ -106,8 +106,8 @@ tasks:
       - words: {en: "The chart is rendered, and not installed", zh-Hans: Chart 已渲染，且没有安装}
         step: chart
         when:
-          - {output: kubectl create --dry-run=client -o name -f ~/cache.yaml, contains: deployment.apps/session-cache}
-          - {output: cat ~/cache.yaml, contains: <size>}
+          - {output: kubectl create --dry-run=client -o name -f ~/cache.yaml, matches: {$word: deployment.apps/session-cache}}
+          - {output: cat ~/cache.yaml, matches: {$word: <size>}}
           - {count: secrets, namespace: "*", selector: name=session, equals: 0}
     solution:
       - echo <ns>/<app> > ~/release.txt

@@ -226,7 +226,7 @@ steps:
         when:
           - &counts {object: job/mail, matches: {spec: {completions: 4, parallelism: 2}}}
           - {object: job/mail, path: .status.succeeded, equals: 4}
-          - {output: kubectl logs job/mail, contains: sent}
+          - {output: kubectl logs job/mail, matches: {$word: sent}}
       - goal: {en: "A failure is never retried, and its pod is kept.", zh-Hans: "失败后不重试，且保留失败的 Pod。"}
         when:
           - &no-retry {object: job/mail, matches: {spec: {backoffLimit: 0, template: {spec: {restartPolicy: Never}}}}}
@@ -278,7 +278,7 @@ steps:
           - &weekdays {object: cronjob/prices, matches: {spec: {schedule: "30 6 * * 1-5", suspend: false}}}
       - goal: {en: "It runs `echo updated` in `busybox:1.36`.", zh-Hans: "它在 `busybox:1.36` 中执行 `echo updated`。"}
         when:
-          - &updates {container: cronjob/prices, matches: {image: "busybox:1.36", commandLine: {$like: "*echo*updated*"}}}
+          - &updates {container: cronjob/prices, matches: {image: "busybox:1.36", commandLine: {$like: "*echo*", $word: updated}}}
     hints:
       - id: swapped
         prompt: true

@@ -138,9 +138,9 @@ tasks:
       - points: 3
         words: {en: "kubeadm has upgraded the control plane to v1.36.<patch>", zh-Hans: "已用 kubeadm 把控制平面升级到 v1.36.<patch>"}
         when:
-          - {output: kubectl version, contains: "Server Version: v1.36.<patch>"}
+          - {output: kubectl version, matches: {$word: "Server Version: v1.36.<patch>"}}
           - {output: on control-plane kubeadm version -o short, equals: "v1.36.<patch>"}
-          - {object: "kube-system:configmap/kubeadm-config", path: .data.ClusterConfiguration, matches: {$contains: "kubernetesVersion: v1.36.<patch>"}}
+          - {object: "kube-system:configmap/kubeadm-config", path: .data.ClusterConfiguration, matches: {$word: "kubernetesVersion: v1.36.<patch>"}}
           - {objects: pods, namespace: kube-system, selector: "tier=control-plane,component!=etcd", matches: {$count: 3, $every: {spec: {containers: [{image: {$like: "*:v1.36.<patch>"}}]}, status: {conditions: [{type: Ready, status: "True"}]}}}}
       - points: 2
         words: {en: "The kubelet, upgraded after the API server, and kubectl are v1.36.<patch>, and the workers' version is unchanged", zh-Hans: "kubelet（晚于 API 服务器升级）和 kubectl 已是 v1.36.<patch>，工作节点版本未变"}
@@ -150,7 +150,7 @@ tasks:
           - happened:
               - {created: "kube-system:pods", selector: component=kube-apiserver, matches: {spec: {containers: [{image: {$like: "*:v1.36.*"}}]}}}
               - {changed: node/control-plane, matches: {status: {nodeInfo: {kubeletVersion: {$like: v1.36.*}}}}}
-          - {output: on control-plane kubectl version --client, contains: "Client Version: v1.36.<patch>"}
+          - {output: on control-plane kubectl version --client, matches: {$word: "Client Version: v1.36.<patch>"}}
           - {object: node/node-1, path: .status.nodeInfo.kubeletVersion, unchanged: true}
           - {object: node/node-2, path: .status.nodeInfo.kubeletVersion, unchanged: true}
       - words: {en: "The node was drained before the kubelet upgrade and is schedulable again", zh-Hans: 升级 kubelet 前已排空节点，之后已恢复调度}
@@ -372,7 +372,7 @@ tasks:
       - words: {en: "`<user>.crt` contains the issued certificate", zh-Hans: "`<user>.crt` 是集群签发的证书"}
         step: context
         when:
-          - {output: openssl x509 -in <user>.crt -noout -subject, contains: "CN = <user>"}
+          - {output: openssl x509 -in <user>.crt -noout -subject, matches: {$word: "CN = <user>"}}
           - {output: "test \"$(kubectl get csr <user> -o jsonpath={.status.certificate} | base64 -d)\" = \"$(cat <user>.crt)\" && echo same", equals: same}
       - words: {en: "<user> can list Pods in default, and nothing else is granted", zh-Hans: "<user> 可以列出 default 中的 Pod，且没有授予其他权限"}
         lesson: access-control

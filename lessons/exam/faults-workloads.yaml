@@ -561,7 +561,7 @@ tasks:
           - output: >-
               kubectl delete pods --field-selector=status.phase=Succeeded > /dev/null; sleep 85;
               for pod in $(kubectl get pods --field-selector=status.phase=Succeeded -o name | grep /<job>-); do kubectl logs $pod; done
-            contains: exported <table>
+            matches: {$word: exported <table>}
           - {container: cronjob/<job>, matches: {commandLine: {$contains: sleep 10}}}
           - {object: cronjob/<job>, path: .status.lastSuccessfulTime}
       - guard: true

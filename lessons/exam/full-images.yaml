@@ -146,13 +146,13 @@ tasks:
             matches: *snapshot
       - words: {en: The source has the correction, zh-Hans: 源码已包含该修正}
         step: commit
-        when: [{output: cat ~/<app>/html/<page>.html, matches: {$like: "Our <page>*Correction <ticket>*"}}]
+        when: [{output: cat ~/<app>/html/<page>.html, matches: {$like: "Our <page>*", $word: Correction <ticket>}}]
       - words: {en: "The registry's image has the correction, and no token", zh-Hans: 仓库中的镜像包含该修正，且不含令牌}
         points: 2
         step: push
         when:
           - output: docker run -q --rm --pull always registry.example.com/<app>:<tag> sh -c 'cat /usr/share/nginx/html/<page>.html; env'
-            matches: {$allOf: [{$contains: Correction <ticket>}, {$not: {$contains: key-<ticket>}}]}
+            matches: {$allOf: [{$word: Correction <ticket>}, {$not: {$contains: key-<ticket>}}]}
       - guard: true
         words: {en: The original container is still running, zh-Hans: 原容器仍在运行}
         when: [{output: "docker container inspect -f '{{.Id}} {{.State.Running}}' <app>", unchanged: true}]

@@ -34,11 +34,11 @@ tasks:
     marks:
       - words: {en: "The cluster has the pod subnet, and the certificate names <name>", zh-Hans: "集群使用指定的 Pod 网段，证书包含 <name>"}
         when:
-          - {object: "kube-system:configmap/kubeadm-config", path: .data.ClusterConfiguration, contains: "podSubnet: 10.244.0.0/16"}
-          - {output: ssh control-plane openssl x509 -noout -text -in /etc/kubernetes/pki/apiserver.crt, contains: "DNS:<name>"}
+          - {object: "kube-system:configmap/kubeadm-config", path: .data.ClusterConfiguration, matches: {$word: "podSubnet: 10.244.0.0/16"}}
+          - {output: ssh control-plane openssl x509 -noout -text -in /etc/kubernetes/pki/apiserver.crt, matches: {$word: "DNS:<name>"}}
       - words: {en: The API server has the NodePort range, zh-Hans: API 服务器使用指定的 NodePort 范围}
         when:
-          - {object: "kube-system:pod/kube-apiserver-control-plane", path: ".spec.containers[0].command", contains: --service-node-port-range=<low>-<high>}
+          - {object: "kube-system:pod/kube-apiserver-control-plane", path: ".spec.containers[0].command", matches: [{$word: --service-node-port-range=<low>-<high>}]}
       - words: {en: Each node allows <pods> pods, zh-Hans: 每个节点最多运行 <pods> 个 Pod}
         when:
           - {object: node/control-plane}
@@ -77,6 +77,7 @@ tasks:
     attempts:
       - {lines: [ssh control-plane kubeadm init --pod-network-cidr=10.244.0.0/16, *install, *configure, *join, *network], earns: 40}
       - {lines: [*file, *init, *install, ssh node-1 'rm /etc/containerd/config.toml; systemctl restart containerd', *join, *network], earns: 80}
+      - {lines: [*file, ssh control-plane sed -i s/<name>/<name>.com/ kubeadm.yaml, *init, *install, *configure, *join, *network], earns: 80}
     explain:
       en: "`certSANs` and `extraArgs` go under `apiServer` in the ClusterConfiguration, and `maxPods` in a KubeletConfiguration in the same file. containerd's package disables the CRI, so replace its config.toml, set `SystemdCgroup` and restart it."
       zh-Hans: "`certSANs` 和 `extraArgs` 写在 ClusterConfiguration 的 `apiServer` 下，`maxPods` 写在同一文件的 KubeletConfiguration 中。containerd 的软件包禁用了 CRI，所以要替换 config.toml、设置 `SystemdCgroup` 并重启。"

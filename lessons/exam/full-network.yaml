@@ -251,7 +251,7 @@ tasks:
       - points: 2
         words: {en: <host>.office.example resolves to its address, zh-Hans: <host>.office.example 解析到指定地址}
         when:
-          - {output: kubectl exec -n <ns> toolbox -- nslookup <host>.office.example 10.96.0.10, contains: "Address: 192.0.2.<last>"}
+          - {output: kubectl exec -n <ns> toolbox -- nslookup <host>.office.example 10.96.0.10, matches: {$word: "Address: 192.0.2.<last>"}}
       - points: 2
         words: {en: Services resolve under <domain>, zh-Hans: Service 可以通过 <domain> 解析}
         step: stub-domain

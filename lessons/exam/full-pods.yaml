@@ -37,7 +37,7 @@ tasks:
         when:
           - &rolled-out {rolledOut: "<ns>:deploy/<app>", replicas: 1}
           - {container: "<ns>:deploy/<app>", name: setup, init: true, matches: {image: "busybox:1.36", restartPolicy: null}}
-          - {output: kubectl exec -n <ns> deploy/<app> -c main -- cat /var/log/app/<file>.log, contains: started with <mode>}
+          - {output: kubectl exec -n <ns> deploy/<app> -c main -- cat /var/log/app/<file>.log, matches: {$word: started with <mode>}}
       - words: {en: "`main` mounts the emptyDir read-only", zh-Hans: "`main` 以只读方式挂载 emptyDir"}
         step: add-init
         when:

@@ -43,7 +43,7 @@ tasks:
         step: mount
         when:
           - *site-mount
-          - {request: "http://localhost/", from: "<ns>:deploy/<app>", matches: {status: 200, body: {$contains: <word> sale}}}
+          - {request: "http://localhost/", from: "<ns>:deploy/<app>", matches: {status: 200, body: {$word: <word> sale}}}
     solution:
       - &site-storage |-
         kubectl apply -n <ns> -f - <<'EOF'

@@ -121,12 +121,12 @@ tasks:
         when: [{output: helm list -n <ns> -o json, matches: [{name: <app>, chart: {$like: nginx-*}, app_version: 1.27.2, status: deployed}]}]
       - words: {en: "It runs <copies> replicas, set in its values", zh-Hans: 通过 values 运行 <copies> 个副本}
         when:
-          - {output: helm get manifest <app> -n <ns>, contains: "replicas: <copies>"}
+          - {output: helm get manifest <app> -n <ns>, matches: {$word: "replicas: <copies>"}}
           - {rolledOut: "<ns>:deploy/<app>-nginx", replicas: <copies>}
       - words: {en: "Its NodePort Service responds on port <port>, set in its values", zh-Hans: 通过 values 设置的 NodePort Service 在 <port> 端口响应}
         when:
           - {output: helm get values <app> -n <ns> -o json, matches: {service: {type: NodePort}}}
-          - {output: helm get manifest <app> -n <ns>, contains: "nodePort: <port>"}
+          - {output: helm get manifest <app> -n <ns>, matches: {$word: "nodePort: <port>"}}
           - {object: "<ns>:svc/<app>-nginx", matches: {spec: {type: NodePort, ports: [{nodePort: <port>}]}}}
           - {request: "http://node-1:<port>/"}
       - words: {en: The file has the namespace of legacy, zh-Hans: 文件中是 legacy 所在的命名空间}

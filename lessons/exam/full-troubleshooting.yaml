@@ -517,7 +517,7 @@ tasks:
         step: corefile
         when:
           - {request: "http://<app>/", from: "<ns>:pod/toolbox"}
-          - {output: kubectl exec -n <ns> toolbox -- nslookup kubernetes.default.svc.cluster.local, contains: "Address: 10.96.0.1"}
+          - {output: kubectl exec -n <ns> toolbox -- nslookup kubernetes.default.svc.cluster.local, matches: {$word: "Address: 10.96.0.1"}}
       - points: 2
         words: {en: "`client` reaches <app> through cluster DNS", zh-Hans: "`client` 能通过集群 DNS 访问 <app>"}
         step: dns-policy

@@ -337,15 +337,15 @@ tasks:
         step: write-job
         when:
           - {object: "<ns>:cronjob/<job>", path: .spec.jobTemplate.spec, matches: {completions: <count>, parallelism: 2, activeDeadlineSeconds: <deadline>}}
-          - {container: "<ns>:cronjob/<job>", matches: {image: "busybox:1.36", commandLine: {$like: "*echo*<job> done*"}}}
+          - {container: "<ns>:cronjob/<job>", matches: {image: "busybox:1.36", commandLine: {$like: "*echo*", $word: <job> done}}}
       - words: {en: The manual Job completed, zh-Hans: 手动创建的 Job 已完成}
         step: run-now
         when: [{object: "<ns>:job/<job>-manual", path: .status, matches: {succeeded: <count>, conditions: [{type: Complete, status: "True"}]}}]
       - words: {en: The file has the Job's log, zh-Hans: 文件中是该 Job 的日志}
         step: run-now
         when:
-          - {output: cat ~/<job>.log, contains: <job> done}
-          - {output: kubectl logs -n <ns> job/<job>-manual, contains: <job> done}
+          - {output: cat ~/<job>.log, matches: {$word: <job> done}}
+          - {output: kubectl logs -n <ns> job/<job>-manual, matches: {$word: <job> done}}
     solution:
       - &cronjob |-
         cat > cronjob.yaml <<'EOF'

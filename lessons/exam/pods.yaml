@@ -328,7 +328,7 @@ tasks:
           - {container: pod/<pod>, file: /usr/share/nginx/html/index.html, matches: {emptyDir: {$exists: true}}}
       - words: {en: "nginx serves `<word>`, which the init container wrote", zh-Hans: "nginx 返回的 `<word>` 由 Init 容器写入"}
         when:
-          - {request: "http://localhost/", from: pod/<pod>, matches: {status: 200, body: {$contains: <word>}}}
+          - {request: "http://localhost/", from: pod/<pod>, matches: {status: 200, body: {$word: <word>}}}
           - {container: pod/<pod>, file: /usr/share/nginx/html/index.html, matches: {emptyDir: {$exists: true}}}
           # In a copy of the Pod whose application containers only sleep, nothing else can have written the page.
           - output: >-
@@ -336,7 +336,7 @@ tasks:
               jq '.metadata = {name: "copy"} | .spec.containers |= map({name, image, volumeMounts, command: ["sleep", "600"]})' |
               kubectl create -f - > /dev/null && kubectl wait --for=condition=Ready pod/copy --timeout=90s > /dev/null &&
               kubectl exec copy -- cat /usr/share/nginx/html/index.html 2> /dev/null
-            contains: <word>
+            matches: {$word: <word>}
     solution:
       - |-
         kubectl apply -f - <<'EOF'

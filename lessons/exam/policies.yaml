@@ -183,7 +183,7 @@ tasks:
       - words: {en: "`client` can use only DNS and `<app>`, and other pods are not restricted", zh-Hans: "`client` 只能使用 DNS 和访问 `<app>`，其他 Pod 不受限制"}
         when:
           - {request: "http://<app>/", from: pod/client}
-          - {output: kubectl exec client -- nslookup kubernetes.default.svc.cluster.local, contains: "Address: 10.96.0.1"}
+          - {output: kubectl exec client -- nslookup kubernetes.default.svc.cluster.local, matches: {$word: "Address: 10.96.0.1"}}
           - {object: pod/client, path: .metadata.labels.role, equals: client}
           - {egress: role=client, atLeast: [{selector: app=<app>, ports: [80]}], atMost: [{selector: app=<app>}, {ports: [53, 53/UDP]}]}
           - {egress: role!=client, atLeast: [{}]}

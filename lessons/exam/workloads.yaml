@@ -104,7 +104,7 @@ tasks:
           - output: >-
               kubectl create job copy --from=cronjob/<job> > /dev/null &&
               kubectl wait --for=condition=Complete job/copy --timeout=90s > /dev/null && kubectl logs job/copy 2> /dev/null
-            contains: <word>
+            matches: {$word: <word>}
       - words: {en: "The Job `<job>-now` was created from the CronJob and completed", zh-Hans: "Job `<job>-now` 基于该 CronJob 创建，并已成功完成"}
         step: run-now
         when:
@@ -227,7 +227,7 @@ tasks:
         when:
           - {object: job/<job>, matches: {spec: {completions: <all>}, status: {succeeded: <all>}}}
           - {container: job/<job>, every: true, matches: {image: "busybox:1.36"}}
-          - {output: kubectl logs job/<job> 2> /dev/null, contains: <word>}
+          - {output: kubectl logs job/<job> 2> /dev/null, matches: {$word: <word>}}
       - words: {en: "Its parallelism is <parallel>", zh-Hans: "并行数为 <parallel>"}
         step: scene
         when: [{object: job/<job>, path: .spec.parallelism, equals: <parallel>}]
@@ -267,6 +267,10 @@ tasks:
           kubectl create job <job> --image=busybox:1.36 --dry-run=client -o json -- echo <word> |
           jq '.spec += {completions: <all>, parallelism: <parallel>, backoffLimit: 3} | .spec.template.spec.restartPolicy = "OnFailure"' | kubectl create -f -
         earns: 75
+      - lines: >-
+          kubectl create job <job> --image=busybox:1.36 --dry-run=client -o json -- echo un<word> |
+          jq '.spec += {completions: <all>, parallelism: <parallel>, backoffLimit: 3}' | kubectl create -f -
+        earns: 50
     explain:
       en: "Generate a manifest with `kubectl create job --dry-run=client -o yaml`, then add `completions`, `parallelism` and `backoffLimit`. With `restartPolicy: Never`, each retry gets a new Pod. To change a started Job's Pod template, recreate the Job."
       zh-Hans: "先用 `kubectl create job --dry-run=client -o yaml` 生成 YAML，再加上 `completions`、`parallelism` 和 `backoffLimit`。`restartPolicy: Never` 表示每次重试都新建 Pod。Job 启动后 Pod 模板不能修改，只能删除重建。"

@@ -86,8 +86,8 @@ questions:
     topics: [architecture]
     ask: {en: "How do you replace a failed control plane node?", zh-Hans: "如何替换故障的控制平面节点？"}
     answer:
-      en: "First I confirm that etcd still has a quorum, and take a snapshot. I remove the dead member with etcdctl, because kubeadm won't join while a member is unhealthy, and I delete the Node object. On a healthy node, I upload the certificates again and print a join command. I run it on the prepared machine with the control plane flag and the new key. Finally I check etcd's health and the load balancer's targets."
-      zh-Hans: "先确认 etcd 仍有多数派，并做一次快照。有成员不健康时 kubeadm 不允许加入，所以要用 etcdctl 移除失效的成员，再删除 Node 对象。然后在健康的节点上重新上传证书、生成加入命令，到准备好的机器上带着控制平面参数和新密钥执行。最后检查 etcd 的健康状况和负载均衡器的后端。"
+      en: "First I confirm that etcd still has a quorum, and take a snapshot. I remove the dead member with etcdctl, because it can block the join, and I delete the Node object. On a healthy node, I upload the certificates again and print a join command. I run it on the prepared machine with the control plane flag and the new key. Finally I check etcd's health and the load balancer's targets."
+      zh-Hans: "先确认 etcd 仍有多数派，并做一次快照。失效的成员可能导致加入失败，所以要用 etcdctl 移除该成员，再删除 Node 对象。然后在健康的节点上重新上传证书、生成加入命令，到准备好的机器上带着控制平面参数和新密钥执行。最后检查 etcd 的健康状况和负载均衡器的后端。"
     points:
       - {en: "Remove the dead etcd member first.", zh-Hans: "先移除失效的 etcd 成员"}
       - {en: "Get a new certificate key and a token.", zh-Hans: "获取新的证书密钥和令牌"}

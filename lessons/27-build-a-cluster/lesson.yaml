@@ -53,6 +53,9 @@ steps:
     mark: [disabled_plugins]
 
   # runtimes, "Enable IPv4 packet forwarding", "systemd cgroup driver" and "containerd".
+  # https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates/, KubeletCgroupDriverFromCRI: the kubelet
+  # takes the driver from containerd 2.0 and later. https://github.com/containerd/containerd/blob/main/docs/cri/config.md,
+  # "Cgroup Driver": containerd reports SystemdCgroup. Its RELEASES.md, "Kubernetes Support", lists 2.2 and later for 1.36.
   - id: runtime
     kind: task
     picture: component/containerd@cp-1 component/kubelet@cp-1
@@ -322,6 +325,8 @@ steps:
 
   # https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-reset/: reset removes the node's etcd member.
   # Without admin.conf it cannot, which leaves the cluster as a lost disk would.
+  # https://github.com/kubernetes/kubernetes/pull/138403: kubeadm's check-etcd required every member to be healthy, and now
+  # requires a quorum. Pull requests 138538 to 138541 merged that into the branches of 1.33 to 1.36.
   - id: replace
     kind: task
     picture: etcd nodes plain quorum

@@ -399,7 +399,7 @@ steps:
       - {id: manifest}
     solution:
       - |-
-        ssh control-plane "sed -i 's/.*--leader-elect=true/&\n    - --leader-elect-lease-duration=60s\n    - --leader-elect-renew-deadline=40s/' /etc/kubernetes/manifests/kube-controller-manager.yaml"
+        on control-plane sed -i 's/.*--leader-elect=true/&\n    - --leader-elect-lease-duration=60s\n    - --leader-elect-renew-deadline=40s/' /etc/kubernetes/manifests/kube-controller-manager.yaml
       - sleep 30
     others:
       - - ssh control-plane

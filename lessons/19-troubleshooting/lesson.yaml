@@ -428,18 +428,18 @@ steps:
         prompt: true
         when: [{object: node/node-1, exists: false}]
       - id: wait
-        prompt: true
-        when: [{output: ssh node-1 cat /var/lib/kubelet/config.yaml, contains: pki/ca.crt}]
+        when: [&right-path {output: ssh node-1 cat /var/lib/kubelet/config.yaml, contains: pki/ca.crt}]
       - id: restarted
         prompt: true
-        when: [{any: [{typed: "*systemctl *start kubelet*"}, {typed: "*reboot*"}]}]
+        when: [{any: [{typed: "*systemctl *start kubelet*"}, {typed: "*reboot*"}]}, {not: [*right-path]}]
       - id: not-cordoned
         prompt: true
         when: [{typed: "kubectl uncordon*"}]
       - id: general
       - id: file
     solution:
-      - ssh node-1 'sudo sed -i s/ca.pem/ca.crt/ /var/lib/kubelet/config.yaml; sudo systemctl restart kubelet'
+      - ssh node-1 sudo sed -i s/ca.pem/ca.crt/ /var/lib/kubelet/config.yaml
+      - ssh node-1 sudo systemctl restart kubelet
     others:
       - [ssh node-1 sudo sed -i s/ca.pem/ca.crt/ /var/lib/kubelet/config.yaml, sleep 30]
     attempts:
@@ -538,7 +538,7 @@ steps:
       - id: general
     solution:
       - kubectl set resources deployment pay -n billing --requests=memory=64Mi
-      - "kubectl get deployment pay -n billing -o yaml | sed 's/port: 8080/port: 80/' | kubectl replace -f -"
+      - kubectl patch deployment pay -n billing --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/livenessProbe/httpGet/port","value":80}]'
       - kubectl set selector service pay -n billing app=pay
     others:
       - - kubectl delete service pay -n billing

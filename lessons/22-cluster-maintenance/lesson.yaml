@@ -16,7 +16,7 @@ summary:
   en: Issue credentials, renew certificates, migrate old manifests and upgrade a kubeadm cluster.
   zh-Hans: 签发凭据、续期证书、迁移旧清单，并升级 kubeadm 集群。
 parts:
-  - {title: {en: Hand out credentials, zh-Hans: 分发凭据}, start: scene, minutes: 15}
+  - {title: {en: Hand out credentials, zh-Hans: 分发凭据}, start: scene, minutes: 16}
   - {title: {en: Expiring certificates and APIs, zh-Hans: 会过期的证书与 API}, start: renew, minutes: 14}
   - {title: {en: Upgrade the cluster, zh-Hans: 升级集群}, start: skew, minutes: 18}
 needs: [architecture, access-control, clusters]
@@ -78,11 +78,23 @@ steps:
           - {object: csr/mia, matches: {spec: {signerName: kubernetes.io/kube-apiserver-client, usages: [client auth]}}}
           - {output: "kubectl get csr mia -o jsonpath={.spec.request} | base64 -d | openssl req -noout -subject", contains: "CN = mia, O = oncall"}
     solution:
-      - &fill sed -i "s|REQUEST|$(base64 -w0 mia.csr)|" csr.yaml
+      - |-
+        cat > csr.yaml <<EOF
+        apiVersion: certificates.k8s.io/v1
+        kind: CertificateSigningRequest
+        metadata: {name: mia}
+        spec:
+          request: $(base64 -w0 mia.csr)
+          signerName: kubernetes.io/kube-apiserver-client
+          usages: [client auth]
+          expirationSeconds: 604800
+        EOF
       - kubectl apply -f csr.yaml
     others:
       - - sed "s,REQUEST,$(cat mia.csr | base64 | tr -d '\n')," csr.yaml | kubectl create -f -
-      - [*fill, kubectl create -f csr.yaml, kubectl certificate approve mia]
+      - - &fill sed -i "s|REQUEST|$(base64 -w0 mia.csr)|" csr.yaml
+        - kubectl create -f csr.yaml
+        - kubectl certificate approve mia
     hints:
       - {id: placeholder, prompt: true, when: [{typed: "k* -f csr.yaml"}, {failed: true}, {output: cat csr.yaml, contains: "request: REQUEST"}]}
       - {id: private-key, prompt: true, when: [{typed: "*base64*mia.key*"}]}
@@ -605,7 +617,8 @@ steps:
     solution:
       - &drain kubectl drain node-1 --ignore-daemonsets
       - ssh node-1
-      - &index sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list; apt-get update > /dev/null
+      - &source sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list
+      - &index apt-get update > /dev/null
       - &tool apt-get install -y --allow-change-held-packages kubeadm='1.36.3-*' > /dev/null
       - kubeadm upgrade node
       - &agent apt-get install -y --allow-change-held-packages kubelet='1.36.3-*' kubectl='1.36.3-*' > /dev/null
@@ -613,7 +626,7 @@ steps:
       - exit
       - kubectl uncordon node-1
     others:
-      - [ssh node-1, *index, apt-mark unhold kubeadm kubelet, apt install -y kubeadm, kubeadm upgrade node, exit, *drain, ssh node-1 apt install -y kubelet, ssh node-1 systemctl restart kubelet, kubectl uncordon node-1]
+      - [ssh node-1, *source, *index, apt-mark unhold kubeadm kubelet, apt install -y kubeadm, kubeadm upgrade node, exit, *drain, ssh node-1 apt install -y kubelet, ssh node-1 systemctl restart kubelet, kubectl uncordon node-1]
     hints:
       - {id: template, free: true}
       - {id: not-drained, prompt: true, when: [*upgraded, {not: [*drained]}]}
@@ -628,14 +641,14 @@ steps:
       - {id: cordoned, when: [*upgraded, {object: node/node-1, matches: {spec: {unschedulable: true}}}]}
       - {id: general}
     attempts:
-      - {lines: [ssh node-1, *index, *tool, *agent, *restart], draws: not-drained}
+      - {lines: [ssh node-1, *source, *index, *tool, *agent, *restart], draws: not-drained}
       - {lines: kubectl drain node-1, draws: daemonsets}
       - {lines: ssh node-1 kubeadm upgrade apply v1.36.3 -y, draws: apply}
       - {lines: [ssh node-1, *tool], draws: repository}
-      - {lines: [*drain, ssh node-1, *index, *tool, *agent], draws: not-restarted}
-      - {lines: [*drain, ssh node-1, *index, *agent, *restart], draws: old-kubeadm}
-      - {lines: [*drain, ssh node-1, *index, *tool, kubeadm upgrade node, *agent, *restart], draws: cordoned}
-      - {lines: [*drain, ssh node-1, *index, *tool, *agent, *restart, exit, kubectl uncordon node-1], draws: not-configured}
+      - {lines: [*drain, ssh node-1, *source, *index, *tool, *agent], draws: not-restarted}
+      - {lines: [*drain, ssh node-1, *source, *index, *agent, *restart], draws: old-kubeadm}
+      - {lines: [*drain, ssh node-1, *source, *index, *tool, kubeadm upgrade node, *agent, *restart], draws: cordoned}
+      - {lines: [*drain, ssh node-1, *source, *index, *tool, *agent, *restart, exit, kubectl uncordon node-1], draws: not-configured}
 
   - id: summary
     kind: text

@@ -262,6 +262,7 @@ steps:
     fails:
       - kubectl get pods
     picture: deploy/web
+    diagnosis: true
     points: 2
     world: fresh
     before: [kubectl apply -f web.yaml, stop etcd]

@@ -13,7 +13,7 @@ summary:
 parts:
   - {title: {en: "Many shops, one address", zh-Hans: 多家网店共用一个地址}, start: scene, minutes: 15}
   - {title: {en: "Backends, paths and TLS", zh-Hans: 后端、路径与 TLS}, start: behind, minutes: 14}
-  - {title: {en: Gateway API and canaries, zh-Hans: Gateway API 与灰度发布}, start: gateway, minutes: 12}
+  - {title: {en: Gateway API and canaries, zh-Hans: Gateway API 与灰度发布}, start: gateway, minutes: 16}
 scene: objects
 needs: [services]
 primer:
@@ -675,14 +675,42 @@ steps:
         when: [{not: [*shared]}, {not: [*testers]}]
       - id: two-rules
     solution:
-      - &withdraw "sed -i 's/weight: 1/weight: 0/' route.yaml"
-      - &add-rule "echo '    - {matches: [{headers: [{name: X-Canary, value: always}]}], backendRefs: [{name: tea-new, port: 80}]}' >> route.yaml"
+      - |-
+        cat > route.yaml <<'EOF'
+        apiVersion: gateway.networking.k8s.io/v1
+        kind: HTTPRoute
+        metadata:
+          name: tea
+        spec:
+          parentRefs:
+            - name: public
+          hostnames:
+            - tea.example
+          rules:
+            - backendRefs:
+                - name: tea
+                  port: 80
+                  weight: 9
+                - name: tea-new
+                  port: 80
+                  weight: 0
+            - matches:
+                - headers:
+                    - name: X-Canary
+                      value: always
+              backendRefs:
+                - name: tea-new
+                  port: 80
+        EOF
       - kubectl apply -f route.yaml
     others:
       - - "kubectl patch httproute tea --type=merge -p 'spec: {rules: [{matches: [{headers: [{name: x-canary, value: always}]}], backendRefs: [{name: tea-new, port: 80}]}, {backendRefs: [{name: tea, port: 80}]}]}'"
     attempts:
-      - {lines: [*withdraw, kubectl apply -f route.yaml], draws: no-testers}
-      - {lines: [*add-rule, kubectl apply -f route.yaml], draws: still-shared}
+      - {lines: ["sed -i 's/weight: 1/weight: 0/' route.yaml", kubectl apply -f route.yaml], draws: no-testers}
+      - lines:
+          - &add-rule "echo '    - {matches: [{headers: [{name: X-Canary, value: always}]}], backendRefs: [{name: tea-new, port: 80}]}' >> route.yaml"
+          - kubectl apply -f route.yaml
+        draws: still-shared
       - lines: ["sed -i '/backendRefs/d; /weight/d' route.yaml", *add-rule, kubectl apply -f route.yaml]
         draws: no-default
 
@@ -740,7 +768,9 @@ steps:
         when: [{output: "kubectl get httproute bookshop -o jsonpath={..backendRefs[0].name}", equals: books}]
       - id: conditions
       - id: two-names
-    solution: "sed -i 's/name: main}/name: public}/; s/name: bookshop, port/name: books, port/' bookshop.yaml && kubectl apply -f bookshop.yaml"
+    solution:
+      - "sed -i 's/name: main}/name: public}/; s/name: bookshop, port/name: books, port/' bookshop.yaml"
+      - kubectl apply -f bookshop.yaml
     others:
       - ["kubectl patch httproute bookshop --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/parentRefs/0/name\",\"value\":\"public\"},{\"op\":\"replace\",\"path\":\"/spec/rules/0/backendRefs/0/name\",\"value\":\"books\"}]'"]
     attempts:

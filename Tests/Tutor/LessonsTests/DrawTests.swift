@@ -55,6 +55,8 @@ struct DrawTests {
         practice.setTasks(topics: [exam], count: 16, seed: sitting, history: history))
       mixes.insert(draw.map(group).sorted())
       #expect(draw.count(where: curriculum.fullTasks.contains) >= 11)
+      // Even a learner who missed everything gets new tasks, for as long as there are some.
+      if sitting <= 3 { #expect(draw.count { !history.contains($0) } >= 7, "sitting \(sitting)") }
       let seed = history.seed(varying: draw, of: practice, from: 1)
       for id in draw {
         let task = try #require(practice.task(id))

@@ -28,14 +28,20 @@ extension Curriculum {
       let queues = domain.competencies
         .map { (rank: rank("competency " + $0.name), tasks: shuffled($0.tasks, "task ")) }
         .sorted { $0.rank < $1.rank }.map(\.tasks)
-      let all: [String] = history.ordered(queues.interleaved())
+      let all: [String] = queues.interleaved()
       // Two thirds, rounded up, are exam-sized. The short tasks keep draws varied.
       // A required task takes the place of one of them.
       let required: [String] = Array(
         history.ordered(shuffled(domain.oneOf, "required ")).prefix(quota > 2 ? 1 : 0))
-      let full: [String] = Array(
-        (required + all.filter(fullTasks.contains)).prefix((2 * quota + 2) / 3))
-      let mixed: [String] = full + all.filter { !fullTasks.contains($0) } + all
+      let large: [String] = history.ordered(
+        all.filter(fullTasks.contains), startsWithUnseen: required.contains(where: history.contains)
+      )
+      let full: [String] = Array((required + large).prefix((2 * quota + 2) / 3))
+      // Missed and unseen tasks take turns within each size, and from one size to the next.
+      let short: [String] = history.ordered(
+        all.filter { !fullTasks.contains($0) },
+        startsWithUnseen: full.last.map(history.contains) ?? false)
+      let mixed: [String] = full + short + history.ordered(all)
       let tasks: [String] = [mixed].interleaved()
       chosen += tasks.prefix(quota)
       spare.append(Array(tasks.dropFirst(quota)))

@@ -26,10 +26,11 @@ package struct ExamHistory: Sendable {
   package func contains(_ id: String) -> Bool { attempts[id] != nil }
 
   /// Missed and unseen tasks in turn, then the solved ones. Older attempts come first.
-  func ordered(_ ids: [String]) -> [String] {
+  func ordered(_ ids: [String], startsWithUnseen: Bool = false) -> [String] {
     let oldest: [String] = ids.sorted { attempts[$0]?.sitting ?? 0 < attempts[$1]?.sitting ?? 0 }
     func tasks(solved: Bool?) -> [String] { oldest.filter { attempts[$0]?.isSolved == solved } }
-    return [tasks(solved: false), tasks(solved: nil)].interleaved() + tasks(solved: true)
+    let turns: [[String]] = [tasks(solved: false), tasks(solved: nil)]
+    return (startsWithUnseen ? turns.reversed() : turns).interleaved() + tasks(solved: true)
   }
 
   /// The seed, among 256 that follow from `seed`, with which the fewest tasks repeat their last

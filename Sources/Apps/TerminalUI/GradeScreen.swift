@@ -5,14 +5,27 @@ import Scoring
 import TranscriptFormat
 import Typography
 
-/// One run on one screen: the verdict, then each step with its mistakes, its help and its time.
+/// One run on one screen: the verdict, the lost points, the missed predictions, and the other steps.
 package struct GradeScreen {
   private struct Step {
     let start: Moment
     let item: ScoredItem?
     var milliseconds: Int64 = 0
     var moments: [Moment] = []
+
+    var points: Points { Points([item].compactMap(\.self)) }
+    var hasLostPoints: Bool { item?.outcome != .open && points.score < points.maximum }
+    var missedAnswers: [Moment] { moments.filter { $0.truth != nil } }
+
+    /// The order of the table.
+    var rank: Int {
+      if hasLostPoints { return 0 }
+      return missedAnswers.isEmpty ? 2 : 1
+    }
   }
+
+  /// The most mistakes and hints that one step lists.
+  private static let mostMoments: Int = 4
 
   private let grade: Grade
   private let moments: [Moment]
@@ -26,7 +39,9 @@ package struct GradeScreen {
     guard grade.status == .verified, !starts.isEmpty, transcript.format > 1 else { return nil }
     (self.grade, self.moments, self.play) = (grade, moments, play)
     let times: [Int64] = [0] + transcript.lines.map(\.record.time)
-    let events = [String?: [Moment]](grouping: moments.filter { $0.kind != .task }, by: \.id)
+    // The heading counts the free help.
+    let listed: [Moment] = moments.filter { $0.kind != .task && $0.kind != .help }
+    let events = [String?: [Moment]](grouping: listed, by: \.id)
     var indices: [String?: Int] = [:]
     for (start, end) in zip(starts, starts.dropFirst().map(\.position) + [times.count - 1]) {
       if indices[start.id] == nil {
@@ -39,6 +54,7 @@ package struct GradeScreen {
       steps[indices[start.id] ?? 0].milliseconds += max(0, times[end] - times[start.position])
     }
     steps.removeAll { $0.moments.isEmpty && $0.item?.maximum ?? 0 == 0 }
+    steps.sort { $0.rank < $1.rank }
   }
 
   package func spans(on empty: Screen) -> [Span] {
@@ -75,7 +91,8 @@ package struct GradeScreen {
       moments.count(where: \.isMistake), moments.count(where: \.isHelp)
     )
     let facts: [String] = [
-      grade.learner, grade.lesson.isEmpty ? grade.kind : grade.lesson, Self.duration(grade.time),
+      grade.learner, grade.lesson.isEmpty ? grade.kind : grade.lesson,
+      hasTimes ? Self.duration(grade.time) : "",
       screen.tr("mistakes: \(mistakes)", "错误 \(mistakes) 次"),
       screen.tr("help: \(help)", "求助 \(help) 次"),
       screen.tr("verified by replay", "已通过重放验证"),
@@ -90,57 +107,59 @@ package struct GradeScreen {
     }
   }
 
-  /// Steps without mistakes or help give way first, then all but each step's first moment, then the last steps.
+  /// False for a run that was piped in.
+  private var hasTimes: Bool { steps.contains { $0.milliseconds >= 1_000 } }
+
+  /// The steps in order, each whole, until the screen is full.
   private func table(limit: Int, _ screen: Screen) -> [Screen.Row] {
-    let whole: [Screen.Row] = steps.flatMap { rows(of: $0, most: .max, screen) }
+    let blocks: [[Screen.Row]] = steps.map { rows(of: $0, screen) }
+    let whole = [Screen.Row](blocks.joined())
     guard whole.count > limit else { return whole }
-    let notable: [Step] = steps.filter { !$0.moments.isEmpty }
-    let layouts: [[Screen.Row]] = [.max, 2, 1, 0].map { most in
-      (notable.isEmpty ? steps : notable).flatMap { rows(of: $0, most: most, screen) }
+    var shown: [Screen.Row] = []
+    var count: Int = 0
+    for block in blocks {
+      guard shown.isEmpty || shown.count + block.count < limit else { break }
+      shown += block.prefix(limit - 1)
+      count += 1
     }
-    let shown = [Screen.Row]((layouts.first { $0.count < limit } ?? layouts[3]).prefix(limit - 1))
-    let count: Int = whole.count - shown.count
+    let left: Int = steps.count - count
     let rest: String = screen.tr(
-      "  Rows left out: \(count). Type list in the player for all of them.",
-      "  省略了 \(count) 行。在播放器中输入 list 可查看全部。")
+      "  Steps left out: \(left). Type list in the player for everything.",
+      "  省略了 \(left) 个步骤。在播放器中输入 list 可查看全部。")
     return shown + [[Span(.note, rest)]]
   }
 
-  /// - Parameter most: the moments that get a row. With 0, the first shares the step's row.
-  private func rows(of step: Step, most: Int, _ screen: Screen) -> [Screen.Row] {
+  private func mark(of step: Step) -> Screen.Mark {
+    if step.item?.outcome == .open { return .current }
+    let points: Points = step.points
+    if points.maximum > 0 { return Screen.Mark(score: points.score, of: points.maximum) }
+    return step.missedAnswers.isEmpty ? Screen.Mark(score: 1, of: 1) : .untouched
+  }
+
+  private func rows(of step: Step, _ screen: Screen) -> [Screen.Row] {
     func link(_ moment: Moment) -> Span { Span(.command, "  --at \(max(1, moment.position))") }
     let width: Int = screen.width - 13
-    let points = Points([step.item].compactMap(\.self))
-    var mark: Screen.Mark = step.moments.contains(where: \.isMistake) ? .failed : .untouched
-    if points.maximum > 0 {
-      mark =
-        step.item?.outcome == .open
-        ? .current : Screen.Mark(score: points.score, of: points.maximum)
-    }
-    let ranked: [Moment] = step.moments.filter(\.isMistake) + step.moments.filter(\.isHelp)
-    if most == 0, let first = ranked.first {
-      let title: String = screen.column(step.start.text, width / 3) + " "
-      let room: Int = width - title.displayWidth
-      return [
-        [
-          screen.mark(mark), Span(.emphasis, title),
-          Span(.text, screen.column(first.label(screen.language, width: room), room)), link(first),
-        ]
-      ]
-    }
+    let time: String = Self.duration(step.milliseconds).padded(to: 7, alignment: .right)
     let figures: String =
-      (points.maximum > 0 ? points.text : "")
-      + Self.duration(step.milliseconds).padded(to: 7, alignment: .right)
+      (step.points.maximum > 0 ? " " + step.points.text : "") + (hasTimes ? time : "")
     let title: String = screen.column(step.start.text, width - figures.count)
-    return [[screen.mark(mark), Span(.emphasis, title), Span(.text, figures), link(step.start)]]
-      + ranked.prefix(most).sorted { $0.position < $1.position }.map {
-        [
-          Span(
-            $0.isMistake ? .text : .hint,
-            "    " + screen.column($0.label(screen.language, width: width - 2), width - 2)),
-          link($0),
-        ]
+    var rows: [Screen.Row] = [
+      [screen.mark(mark(of: step)), Span(.emphasis, title), Span(.text, figures), link(step.start)]
+    ]
+    for var moment in step.moments.prefix(Self.mostMoments) {
+      // The text of these is the step's title.
+      if [.skipped, .lost].contains(moment.kind) {
+        moment = Moment(moment.kind, at: moment.position, "", id: moment.id)
       }
+      // Both answers of a missed prediction are shown in full.
+      let label: String = moment.label(
+        screen.language, width: moment.truth == nil ? width - 2 : 400)
+      for (index, line) in label.wrapped(width: width - 2).enumerated() {
+        let text = Span(moment.isMistake ? .text : .hint, "    " + screen.column(line, width - 2))
+        rows.append(index == 0 ? [text, link(moment)] : [Span(text.style, "    " + line)])
+      }
+    }
+    return rows
   }
 
   private static func duration(_ milliseconds: Int64) -> String {

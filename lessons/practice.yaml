@@ -1,5 +1,6 @@
 # The files of the quiz, the exam and the interview.
 format: 1
+guardSettings: true
 topics:
   - {id: images, name: {en: Images and containers, zh-Hans: 镜像与容器}}
   - {id: pods, name: {en: Pods, zh-Hans: Pod}}

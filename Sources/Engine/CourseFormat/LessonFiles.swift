@@ -35,6 +35,8 @@ package struct LessonFiles: Sendable {
   package var hostedDNS: Bool = false
   /// True if tasks have the shared guards, from the same files.
   package var isGuarded: Bool = false
+  /// The `guardSettings` field of `practice.yaml`.
+  package var guardsSettings: Bool = false
 
   /// - Parameter read: the text of a file by its path inside the root, such as `course.yaml`; nil where there is none.
   package init(

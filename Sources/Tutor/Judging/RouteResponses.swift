@@ -39,6 +39,8 @@ struct RouteResponses: ComputedSubject {
         var response: Value =
           request.trees(in: scene, path: nil, &cache) { $0.tree }.first ?? .emptyObject
         response["path"] = .string(path)
+        response["request"] = .string("http://" + address + path)
+        response["host"] = host.map(Value.string)
         return response
       })
   }

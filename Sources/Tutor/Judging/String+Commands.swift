@@ -28,6 +28,11 @@ extension String {
 }
 
 extension String {
+  /// True for one short command that a person would type, as opposed to a check's script.
+  package var isSimpleCommand: Bool {
+    isReadableAsGoal && count <= 100 && !contains(where: ";&$<>{\n".contains)
+  }
+
   /// False for text with JSONPath, a regular expression or a pipe.
   package var isReadableAsGoal: Bool {
     let signs: [String] = [

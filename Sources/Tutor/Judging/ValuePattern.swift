@@ -12,6 +12,8 @@ package indirect enum ValuePattern: Sendable {
   case elements([ValuePattern], isExhaustive: Bool)
   case like(String)
   case contains(String)
+  /// Text that is contained, but not as part of a longer word or name.
+  case word(String)
   case atLeast(Quantity)
   case atMost(Quantity)
   case duration(GoDuration)
@@ -48,6 +50,7 @@ package indirect enum ValuePattern: Sendable {
           && items.allSatisfy { Self.anyOf(patterns).matches($0, as: type) }
     case .like(let pattern): return value.scalarText?.isLike(pattern) ?? false
     case .contains(let text): return value.scalarText?.contains(text) ?? false
+    case .word(let text): return value.scalarText?.contains(word: text) ?? false
     case .atLeast(let bound): return value.quantity.map { $0 >= bound } ?? false
     case .atMost(let bound): return value.quantity.map { $0 <= bound } ?? false
     case .duration(let duration): return (try? GoDuration(parsing: value.brief)) == duration
@@ -68,7 +71,7 @@ package indirect enum ValuePattern: Sendable {
   package func operand(_ value: Value, _ type: ScalarType) -> Value {
     guard type == .variable || type == .environment, let fields = value.object else { return value }
     switch self {
-    case .scalar, .like, .contains, .atLeast, .atMost, .duration:
+    case .scalar, .like, .contains, .word, .atLeast, .atMost, .duration:
       return type == .variable ? value["value"] ?? value : value
     case .elements where type == .environment:
       return .array(fields.map { ResolvedContainer.listItem(named: $0.key, $0.value) })
@@ -100,6 +103,7 @@ extension ValuePattern {
     switch name {
     case "$like": self = .like(try operand.word())
     case "$contains": self = .contains(try operand.word())
+    case "$word": self = .word(try operand.word())
     case "$atLeast", "$atMost":
       guard let bound = operand.value.quantity else {
         throw operand.problem("expected a number or a quantity, such as 2 or 500Mi")
@@ -130,7 +134,7 @@ extension ValuePattern {
     default:
       throw operand.problem(
         name.hasPrefix("$")
-          ? "unknown operator; expected one of $like, $contains, $atLeast, $atMost, $duration, $selects, $exists, $not, $anyOf, $allOf, $every, $count, $only"
+          ? "unknown operator; expected one of $like, $contains, $word, $atLeast, $atMost, $duration, $selects, $exists, $not, $anyOf, $allOf, $every, $count, $only"
           : "a mapping has either fields or operators; combine them with $allOf")
     }
   }
@@ -149,5 +153,22 @@ extension Value {
     guard let fields = object else { return nil }
     let isPlain = fields.values.allSatisfy { $0.string != nil }
     return try? LabelSelector(tree: isPlain ? ["matchLabels": self] : self).selector()
+  }
+}
+
+extension String {
+  /// A period or a hyphen continues a name only if a letter or a digit is on its other side.
+  fileprivate func contains(word: String) -> Bool {
+    func continues(_ rest: some Sequence<Character>) -> Bool {
+      let next: [Character] = Array(rest.prefix(2))
+      let isLetter = { (character: Character) in
+        character.isASCII && (character.isLetter || character.isNumber || character == "_")
+      }
+      guard let first = next.first else { return false }
+      return isLetter(first) || ".-".contains(first) && next.dropFirst().contains(where: isLetter)
+    }
+    return ranges(of: word).contains { range in
+      !continues(self[..<range.lowerBound].reversed()) && !continues(self[range.upperBound...])
+    }
   }
 }

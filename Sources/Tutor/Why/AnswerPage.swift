@@ -32,6 +32,28 @@ struct AnswerPage {
     }
   }
 
+  /// Ends an answer about an unmet goal with the cause and the next step.
+  mutating func add(conclusion found: Answer?, of goal: UnmetGoal, followsRepair: Bool) {
+    // Without a cause, the account of a failed command only repeats its error.
+    let isEcho: Bool = found?.line != nil && found?.severity == .fault && found?.isCause == false
+    guard var answer = found, !isEcho else {
+      if let command = snapshot.nextObservation(toward: nil, goal) {
+        return add(observation: command)
+      }
+      let advice = Text("Type hint for more help.\n", "需要更多帮助请输入 hint。\n")
+      return told.append(Reasoning(.goal, advice[language], commands: ["hint"]))
+    }
+    if followsRepair, answer.severity != .fault {
+      answer = Answer(chain: [answer.root.with(answer.severity)])
+    }
+    let seen: Set<String> = snapshot.commandsOnScreen(goal)
+    for index in answer.chain.indices {
+      answer.chain[index].evidence.removeAll { seen.contains($0.command) }
+    }
+    answer.others = []
+    add(answer)
+  }
+
   /// For a task whose point is to find the cause.
   mutating func addRefusal() {
     let lead = Text(

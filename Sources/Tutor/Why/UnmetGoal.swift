@@ -10,6 +10,8 @@ package struct UnmetGoal: Sendable {
   package var cause: Answer?
   /// Commands that show the failure.
   package var observations: [String] = []
+  /// The commands that the step's text runs or names.
+  package var shownCommands: [String] = []
 
   /// Where the task began.
   let start: TimelinePosition
@@ -32,7 +34,7 @@ package struct UnmetGoal: Sendable {
 }
 
 extension Snapshot {
-  /// The first command that the learner has not run yet on the way from a symptom to its cause.
+  /// The first command that is not on the screen yet, on the way from a symptom to its cause.
   func nextObservation(toward answer: Answer?, _ goal: UnmetGoal?) -> String? {
     // Looking at a component or a machine would name the cause.
     let reasons: [Reason] = (answer?.chain ?? []).filter {
@@ -43,7 +45,11 @@ extension Snapshot {
     }
     let commands: [String] =
       (goal?.observations ?? []) + reasons.compactMap(\.evidence.first?.command)
-    let done = Set<String>(endedLines.map(\.text))
-    return commands.first { !done.contains($0) } ?? commands.last
+    let seen: Set<String> = commandsOnScreen(goal)
+    return commands.first { !seen.contains($0) }
+  }
+
+  func commandsOnScreen(_ goal: UnmetGoal?) -> Set<String> {
+    Set(endedLines.map(\.text) + (goal?.shownCommands ?? []))
   }
 }

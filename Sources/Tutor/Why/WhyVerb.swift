@@ -114,15 +114,17 @@ package struct WhyVerb: Sendable {
   ) -> Outcome {
     let snapshot: Snapshot = investigation.snapshot
     var page: AnswerPage = start
-    let isOpen: Bool =
-      question.goal != nil
-      || snapshot.hidesCauses && question.isDiagnosis && question.subject == nil
+    let isOpen: Bool = snapshot.hidesCauses && question.isDiagnosis && question.subject == nil
     if snapshot.hidesCauses,
       answer?.severity == .fault || question.goal != nil
         || isOpen && snapshot.eventInQuestion == nil
     {
       page.addRefusal()
       page.add(observation: snapshot.nextObservation(toward: answer, question.goal))
+      return page.outcome
+    }
+    if let goal = question.goal {
+      page.add(conclusion: answer, of: goal, followsRepair: question.followsRepair)
       return page.outcome
     }
     if var answer, answer.severity == .fault {
@@ -140,16 +142,11 @@ package struct WhyVerb: Sendable {
     }
     guard !question.followsRepair else {
       if let answer { page.add(Answer(chain: [answer.root.with(answer.severity)])) }
-      if answer == nil, others.isEmpty, question.goal == nil {
+      if answer == nil, others.isEmpty {
         page.add(Text("No other problem found", "没有发现其他问题"), as: .healthy)
       }
       page.add(others)
       return page.outcome
-    }
-    if let goal = question.goal, answer == nil {
-      page.add(observation: snapshot.nextObservation(toward: nil, goal))
-      // The latest change belongs to an earlier step.
-      if snapshot.timeline.place <= goal.start { return page.outcome }
     }
     let isBare: Bool = question.arguments.isEmpty
     let change: VisibleChange? = isBare ? snapshot.changeInQuestion(among: question.changes) : nil

@@ -217,7 +217,7 @@ types:
   interview: {format!: format, worlds: {$map: anyWorld}, questions!: [interviewQuestion]}
 
   domain: {id!: id, name!: text, weight!: 1..100, oneOf: lines, competencies!: [{name!: text, steps: lines, tasks: lines, unsimulated: text}]}
-  practice: {format!: format, questions: lines, tasks: lines, interview: lines, kubernetes: release, hostedDNS: boolean, guards: boolean,
+  practice: {format!: format, questions: lines, tasks: lines, interview: lines, kubernetes: release, hostedDNS: boolean, guards: boolean, guardSettings: boolean,
     topics: [{id!: id, name!: text, onRequest: boolean}], exams: [{id!: id, topics: lines, domains: [domain]}]}
   course: {format!: format, title!: text, kubernetes: release, hostedDNS: boolean, guards: boolean, unusedFiles: lines,
     lessons!: [{id!: id, folder!: id, title!: text, present: boolean, core: boolean, group: text}],

@@ -35,23 +35,59 @@ package struct Difference: Hashable, Sendable {
     )
   }
 
-  /// One sentence for a learner, with long values cut.
+  /// The most columns of an expected or a found value.
+  private static let longestValue: Int = 80
+
+  /// One short sentence for a learner; nil if it would describe the check instead of the mistake.
   ///
   /// - Parameter hidesCommand: true while the task is open, because a check's command can be its solution.
-  package func text(_ language: Language, hidesCommand: Bool = false) -> String {
-    var name: String = subject.name[language].truncated(to: 200)
-    if hidesCommand, case .command = subject {
-      name = Text("The check's output", "检查命令的输出")[language]
+  package func text(_ language: Language, hidesCommand: Bool = false) -> String? {
+    guard expected[language].displayWidth <= Self.longestValue else { return nil }
+    var name: String = subject.name[language].truncated(to: Self.longestValue)
+    if case .command(let line) = subject, hidesCommand || !line.isSimpleCommand {
+      guard line.isSimpleCommand || comparesValues(printedBy: line) else { return nil }
+      name = ""
     }
     let place: String = [name, path].filter { !$0.isEmpty }.joined(separator: " ")
-    let (expected, found): (String, String) = (
-      expected[language].truncated(to: 120), found[language].truncated(to: 120)
-    )
+    let expected: String = expected[language]
+    let found: String = Self.excerpt(of: found[language], near: expected)
     guard language == .english else {
       return (place.isEmpty ? "" : place + "：") + "期望".spaced(before: expected) + "，"
         + "实际".spaced(before: found)
     }
     return (place.isEmpty ? "Expected" : place + ": expected") + " \(expected), found \(found)"
+  }
+
+  /// False if a script prints a verdict or a format of its own, which means nothing without the script.
+  private func comparesValues(printedBy script: String) -> Bool {
+    let wanted = String(expected.english.split(separator: " ").last ?? "")
+    let isVerdict: Bool =
+      ["true", "false"].contains(wanted) || script.contains("echo " + wanted)
+      || expected.english.contains(where: "\"[]{}".contains)
+    return !isVerdict && found.english != "\"\"" && found.english.displayWidth <= Self.longestValue
+  }
+
+  /// A long value's line that has the most words in common with the expected text.
+  private static func excerpt(of value: String, near expected: String) -> String {
+    guard value.displayWidth > longestValue else { return value }
+    let words = { (text: Substring) in Set(text.split { !$0.isLetter && !$0.isNumber }) }
+    let wanted: Set<Substring> = words(expected[...])
+    let lines: [Substring] = value.split(separator: "\\n")
+    let closest: Substring? = lines.max {
+      words($0).intersection(wanted).count < words($1).intersection(wanted).count
+    }
+    guard lines.count > 1, let closest else { return value.truncated(to: longestValue) }
+    let line: String = closest.filter { $0 != "\"" && $0 != "\\" }.squeezed
+    return "\"…" + line.truncated(to: longestValue - 4) + "…\""
+  }
+
+  /// For an author, who also needs the check's command.
+  package var description: String {
+    let place: String = [subject.name.english.truncated(to: 200), path].filter { !$0.isEmpty }
+      .joined(separator: " ")
+    let values: String =
+      "\(expected.english.truncated(to: 120)), found \(found.english.truncated(to: 120))"
+    return (place.isEmpty ? "Expected " : place + ": expected ") + values
   }
 
   package func tree(_ language: Language) -> Value {

@@ -66,7 +66,7 @@ package struct SharedGuards: Sendable {
     // `check` must not audit these commands as if the author had written them.
     let violations: [GuardViolation] = CommandLog.$current.withValue(nil) {
       unaskedGrants(in: judgment) + unaskedPrivileges(in: judgment.scene)
-        + damage(in: judgment.scene, checks)
+        + damage(in: judgment.scene, checks) + changedSettings(in: judgment)
     }
     judgment.violations = violations
     for goal in violations.compactMap(\.goal) { judgment.met[goal] = false }
@@ -106,6 +106,19 @@ package struct SharedGuards: Sendable {
         difference: Difference(
           .object($0), expected: Text("no privileged container", "没有特权容器"),
           found: Text(verbatim: "privileged: true")))
+    }
+  }
+
+  private func changedSettings(in judgment: Judgment) -> [GuardViolation] {
+    guard policy.guardsSettings, policy.enforces(.health) else { return [] }
+    let inventory = Inventory(judgment.scene.console)
+    let settings: [GuardedSetting] = GuardedSetting.all(
+      in: Inventory(start.value), isSolved: !judgment.met.contains(false))
+    return settings.compactMap { setting in
+      guard let difference = setting.difference(in: inventory),
+        solutions.allSatisfy({ setting.isKept(in: $0.trial.value.inventory) })
+      else { return nil }
+      return GuardViolation(kind: .health, difference: difference)
     }
   }
 

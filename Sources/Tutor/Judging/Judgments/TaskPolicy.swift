@@ -46,6 +46,8 @@ package enum VariationKind: String, CaseIterable, Sendable {
 /// The shared guards and the variations that apply to one task.
 package struct TaskPolicy: Sendable {
   package let isGuarded: Bool
+  /// True if the health guard also protects each `GuardedSetting`.
+  package var guardsSettings: Bool = false
   /// The keys of `waive`.
   private var waivers: [String] = []
 

@@ -9,6 +9,10 @@ extension ValuePattern {
     guard !matches(value, as: type) else { return [] }
     func mismatches(ofItems pattern: ValuePattern) -> [[Difference]] {
       (value.array ?? []).enumerated().map { index, item in
+        if path.isEmpty, let request = item["request"]?.string, item["connected"] != nil {
+          let named: Difference.Subject = .request(request, from: nil, host: item["host"]?.string)
+          return pattern.mismatches(item, type, of: named, at: "")
+        }
         guard case .objects(let selection) = subject, path.isEmpty, let metadata = item["metadata"]
         else {
           return pattern.mismatches(item, type, of: subject, at: "\(path)[\(index)]")
@@ -35,15 +39,22 @@ extension ValuePattern {
         }
       }
     case .every(let pattern): inner = mismatches(ofItems: pattern).first { !$0.isEmpty } ?? []
+    case .anyOf(let patterns):
+      // Alternatives for one scalar read best together.
+      let alternatives: [[Difference]] = patterns.map {
+        $0.mismatches(value, type, of: subject, at: path)
+      }
+      inner = Self.closest(alternatives.filter { $0.contains { $0.path != path } }) ?? []
     case .elements(let patterns, _):
-      for pattern in patterns {
-        // Only an item that is closer than all others can be the one that the pattern means.
-        let items: [[Difference]] = mismatches(ofItems: pattern).sorted { $0.count < $1.count }
-        guard case .fields = pattern, let closest = items.first,
-          items.dropFirst().first?.count != closest.count,
-          items.count >= patterns.count
-        else { continue }
-        inner += closest
+      let items: [Value] = value.array ?? []
+      for pattern in patterns where items.count >= patterns.count && pattern.hasParts {
+        guard !items.contains(where: { pattern.matches($0, as: type) }) else { continue }
+        // An item that another pattern describes is not the one that this pattern means.
+        let candidates: [[Difference]] = zip(items, mismatches(ofItems: pattern)).filter {
+          item, _ in
+          !Self.anyOf(patterns).matches(item, as: type)
+        }.map(\.1)
+        inner += Self.closest(candidates) ?? []
       }
     case .count:
       if let count = value.array?.count ?? value.object?.count {
@@ -59,6 +70,23 @@ extension ValuePattern {
     let found: Text =
       value.isNull ? Self.empty.text : Text(verbatim: excerpt(of: operand(value, type)).flow)
     return [Difference(subject, path: path, expected: text, found: found)]
+  }
+
+  /// True for a pattern that can differ in a part of a value.
+  private var hasParts: Bool {
+    switch self {
+    case .fields, .elements, .every: true
+    case .allOf(let patterns), .anyOf(let patterns): patterns.contains(where: \.hasParts)
+    default: false
+    }
+  }
+
+  /// The candidate with the fewest differences, and then with the fewest fields that it lacks.
+  private static func closest(_ candidates: [[Difference]]) -> [Difference]? {
+    func distance(_ differences: [Difference]) -> (Int, Int) {
+      (differences.count, differences.count { $0.found == .noSuchField })
+    }
+    return candidates.min { distance($0) < distance($1) }
   }
 
   /// The value without the fields that the pattern leaves open.
@@ -98,6 +126,7 @@ extension ValuePattern {
       return isExhaustive ? phrase("only", "只有", items) : phrase("a list with", "列表中有", items)
     case .like(let pattern): return phrase("text like", "形如", Value.string(pattern).flow)
     case .contains(let text): return phrase("text that contains", "包含", Value.string(text).flow)
+    case .word(let text): return phrase("the word", "完整的词", Value.string(text).flow)
     case .atLeast(let bound): return phrase("at least", "至少", "\(bound)")
     case .atMost(let bound): return phrase("at most", "至多", "\(bound)")
     case .duration(let duration): return phrase("the duration", "时长", "\(duration)")

@@ -78,8 +78,9 @@ extension CheckSubject {
   func leaves(
     in scene: Check.Scene, path: String?, except listed: [String], _ cache: inout Check.OutputCache
   ) -> [[Leaf]] {
-    let exceptions: [String] =
-      listed + (scene.isGuarded ? ["*.annotations.kubectl*/restartedAt"] : [])
+    // These are left by `kubectl rollout restart` and `kubectl debug`.
+    let harmless: [String] = ["*.annotations.kubectl*/restartedAt", "*.spec.ephemeralContainers"]
+    let exceptions: [String] = listed + (scene.isGuarded ? harmless : [])
     return trees(in: scene, path: path, &cache) { path == nil ? $0.desiredState : $0.tree }.map {
       tree in
       guard case .objects = self else { return tree.leaves(path ?? "", except: exceptions) }

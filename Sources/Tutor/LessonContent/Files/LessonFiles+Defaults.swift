@@ -19,6 +19,7 @@ extension LessonFiles {
     files.releaseName = try (root.release() ?? (try? course?.release()))?.name
     files.hostedDNS = try root["hostedDNS"]?.flag() ?? (course?.value["hostedDNS"] == true)
     files.isGuarded = try root["guards"]?.flag() ?? (course?.value["guards"] == true)
+    files.guardsSettings = try root["guardSettings"]?.flag() ?? false
     return files
   }
 

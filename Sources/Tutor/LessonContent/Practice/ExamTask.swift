@@ -49,7 +49,8 @@ package struct ExamTask: Sendable {
     let ownAsk: Entry? = wording?["ask"] == nil ? nil : wording
     ask = try Prose((ownAsk ?? entry).required("ask"))
     assignment = try TaskSpec(
-      entry, faults: faults, hasFaults: hasFaults, isGuarded: template.isGuarded)
+      entry, faults: faults, hasFaults: hasFaults, isGuarded: template.isGuarded,
+      guardsSettings: template.guardsSettings)
     explanation = try entry["explain"].mapping(Prose.init) ?? .empty
   }
 

@@ -25,7 +25,7 @@ package struct Practice: Sendable {
     let root = try Practice.index(of: course)
       .only(
         "format", "topics", "exams", "questions", "tasks", "interview", "kubernetes", "hostedDNS",
-        "guards")
+        "guards", "guardSettings")
     try root.checkFormat()
     let files: LessonFiles = try course.inheritingDefaults(of: root)
     var topics = try (root["topics"]?.list() ?? []).mapping { item throws(LessonProblem) in

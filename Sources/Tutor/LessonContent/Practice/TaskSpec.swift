@@ -33,10 +33,15 @@ package struct TaskSpec: Sendable {
 
   /// - Parameter faults: the task's faults, whose solutions come first.
   /// - Parameter hasFaults: true if the task needs no solution of its own.
-  init(_ entry: Entry, faults: [Entry] = [], hasFaults: Bool = false, isGuarded: Bool)
+  init(
+    _ entry: Entry, faults: [Entry] = [], hasFaults: Bool = false, isGuarded: Bool,
+    guardsSettings: Bool = false
+  )
     throws(LessonProblem)
   {
-    policy = try TaskPolicy([entry] + faults, isGuarded: isGuarded)
+    var policy = try TaskPolicy([entry] + faults, isGuarded: isGuarded)
+    policy.guardsSettings = guardsSettings
+    self.policy = policy
     marks = try entry.required("marks").list().mapping { item throws(LessonProblem) in
       try item.only("points", "guard", "words", "when", "lesson", "step", "study")
       let isGuard = try item["guard"]?.flag() ?? false

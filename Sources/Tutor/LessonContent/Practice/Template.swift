@@ -41,6 +41,7 @@ package struct Template: Sendable {
   /// The release of the course, for a question without a world.
   var release: Release { files.release }
   var isGuarded: Bool { files.isGuarded }
+  var guardsSettings: Bool { files.guardsSettings }
   package var location: String { ownEntry.file.location }
   var fileValue: Value { entry.file.root.value }
 

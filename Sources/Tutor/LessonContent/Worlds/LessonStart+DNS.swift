@@ -35,7 +35,7 @@ extension LessonStart {
     if let pattern = check["matches"] {
       guard check["path"] == nil,
         pattern["connected"] == true || pattern["status"]?.int != nil
-          || pattern["body"]?["$contains"] != nil
+          || pattern["body"]?["$contains"] != nil || pattern["body"]?["$word"] != nil
       else { return false }
     }
     let host: String = target.requestHost

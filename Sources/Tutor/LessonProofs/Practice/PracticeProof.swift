@@ -250,6 +250,9 @@ package struct PracticeProof: Sendable {
       if let limitation = earned.limitation {
         fail(as: .advice, template, "after an attempt, " + limitation.finding)
       }
+      if practice.files.isBuiltIn, let text = earned.unreadableDifference {
+        fail(template, "after an attempt, this difference is hard to read: " + text)
+      }
       let earns = (task.share(of: earned) + 5) / 10
       guard earns != attempt.earns else { continue }
       let results: [String] = zip(task.marks, earned.met).map { mark, isEarned in

@@ -76,9 +76,9 @@ extension Judgment {
   /// The first reason that the task is not solved, for its author.
   var summary: String {
     if let violation = violations.first {
-      return "the \(violation.kind.rawValue) guard fails: " + violation.difference.text(.english)
+      return "the \(violation.kind.rawValue) guard fails: " + violation.difference.description
     }
-    return met.indices.lazy.flatMap(differences(ofGoal:)).first?.text(.english)
+    return met.indices.lazy.flatMap(differences(ofGoal:)).first?.description
       ?? "a check of the last command fails"
   }
 }

@@ -6,9 +6,9 @@ extension Page {
   /// Lists what differs below a line of a checklist.
   package mutating func list(_ differences: [Difference], hidesCommands: Bool = true) {
     var lines: [String] = []
-    for line in differences.lazy.map({ [language] in $0.text(language, hidesCommand: hidesCommands)
-    })
-    where !lines.contains(line) {
+    for difference in differences {
+      guard let line = difference.text(language, hidesCommand: hidesCommands), !lines.contains(line)
+      else { continue }
       lines.append(line)
       if lines.count == 3 { break }
     }

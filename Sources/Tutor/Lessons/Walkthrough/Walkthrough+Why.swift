@@ -13,10 +13,19 @@ extension Walkthrough {
   var unmetGoal: UnmetGoal? {
     guard let task = currentTask, phase == .working, !isFree, !isHeadless else { return nil }
     var goal = UnmetGoal(since: beginning.snapshot)
+    goal.shownCommands = (text?.opening ?? []).flatMap { block -> [String] in
+      if case .commands(let lines) = block.content {
+        lines
+      } else {
+        block.commands(isLesson: false)
+      }
+    }
     if let violation = guards.violations.first {
       goal.sentences = [violation.kind.requirement[language]]
       if !hidesExpectedValues {
-        goal.sentences.append(violation.difference.text(language, hidesCommand: true))
+        goal.sentences += [violation.difference].compactMap {
+          $0.text(language, hidesCommand: true)
+        }
       }
       return goal
     }
@@ -42,11 +51,14 @@ extension Walkthrough {
       goal.cause = console.snapshot.cause(about: [name])
     }
     if isDiagnosing {
-      goal.observations = suggestedObservations + probes.filter(onlyObserves)
+      // The goal states the symptom already, so running its test again would show nothing new.
+      let tests: [String] = task.checks.flatMap(\.commands).map(\.text)
+      goal.observations =
+        suggestedObservations + probes.filter { !tests.contains($0) && onlyObserves($0) }
     } else if case .command? = differences.first?.subject {
       goal.observations = differences[0].subject.observations.filter(onlyObserves)
     } else {
-      goal.sentences += differences.prefix(1).map { $0.text(language) }
+      goal.sentences += differences.prefix(1).compactMap { $0.text(language) }
     }
     return goal
   }
@@ -70,7 +82,7 @@ extension Walkthrough {
   ]
 
   /// False for a check's command that would change the learner's cluster. A request may add to a log.
-  private func onlyObserves(_ line: String) -> Bool {
+  func onlyObserves(_ line: String) -> Bool {
     let requests: Set<Substring> = ["ping", "curl", "wget", "trace"]
     let words: [Substring] = line.split(separator: " ")
     if let client = words.firstIndex(where: requests.contains) {
@@ -83,12 +95,12 @@ extension Walkthrough {
     return !copy.differs(from: console)
   }
 
-  /// The commands in the step's text and free hints that look at the cluster as they are written, and change nothing.
+  /// The commands in the step's free hints that look at the cluster as they are written, and change nothing.
   private var suggestedObservations: [String] {
     let hints: [Block] = (currentTask?.hints ?? []).filter(\.isFree).flatMap {
       text?.part("hint " + $0.id) ?? []
     }
-    return ((text?.opening ?? []) + hints).flatMap { $0.commands(isLesson: false) }.filter { line in
+    return hints.flatMap { $0.commands(isLesson: false) }.filter { line in
       var copy: Console = scene.consoleForChecking
       return ["kubectl ", "docker ", "helm ", "on "].contains(where: line.hasPrefix)
         && copy.run(line) { Console.noDisk($0) }.exit == 0 && !copy.differs(from: console)

@@ -1,0 +1,18 @@
+import Judging
+import Typography
+
+extension Judgment {
+  /// Three rows under a mark in an 80-column terminal.
+  private static let longestDifference: Int = 222
+
+  /// The first difference that a learner would see and that is long, or holds a script or a cut-off object.
+  var unreadableDifference: String? {
+    let shown: [Difference] =
+      met.indices.flatMap { differences(ofGoal: $0).prefix(3) } + violations.map(\.difference)
+    return shown.compactMap { $0.text(.english) }.first { text in
+      let hasScript: Bool = [" | ", "$(", " && ", "jsonpath="].contains { text.contains($0) }
+      let isCutOff: Bool = text.contains("found {") && text.hasSuffix("…")
+      return hasScript || isCutOff || text.displayWidth > Self.longestDifference
+    }
+  }
+}

@@ -45,8 +45,8 @@ package enum Greeting {
         "在模拟集群上学习 Docker 与 Kubernetes：先猜结果，再看实际情况。命令的用法和真实环境一样。"
       ),
       Message(
-        "New to pods and nodes? Type `basics`. Lesson \(place) of \(count) takes \(lesson.minutes) minutes\(parts.english). Type `lessons`, `track` or `help` for more.",
-        "不了解 Pod 和节点？输入 `basics`。第 \(place) 课（共 \(count) 课）约 \(lesson.minutes) 分钟\(parts.chinese)。`lessons`、`track` 和 `help` 查看更多。"
+        "Lesson \(place) of \(count) takes \(lesson.minutes) minutes\(parts.english).",
+        "第 \(place) 课（共 \(count) 课）约 \(lesson.minutes) 分钟\(parts.chinese)。"
       ),
     ]
   }

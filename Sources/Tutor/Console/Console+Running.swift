@@ -161,6 +161,7 @@ extension Console {
   private func text(of arrival: RunningLine.Arrival) -> String {
     switch arrival {
     case .whereabouts: whereText()
+    case .event where settings.isLesson: Text("back one event\n", "已后退一个事件\n")[language]
     case .event:
       timeline.world.journal.last.map { Text("back at ", "回到 ")[language] + snapshot.line(for: $0) }
         ?? ""

@@ -147,9 +147,6 @@ package struct Console: Sendable {
       if timeline.place != before || !isIdle { endedLines = [] }
       outcome.out = aloud(outcome.out)
       if verb is MapVerb || verb is PictureVerb, outcome.tinted != nil { outcome.form = .drawing }
-      if settings.isTerminal, verb is WhyVerb, outcome.exit == 0 {
-        outcome.out = recollection.marked(outcome.out, of: line, with: changeMark)
-      }
       if verb is StepVerb || verb is BackVerb, outcome.exit == 0 { suggestChanges() }
       say(laidOut(outcome))
       takeLeft()

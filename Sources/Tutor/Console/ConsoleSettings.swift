@@ -27,6 +27,8 @@ package struct ConsoleSettings: Sendable {
   package var isAccessible = false
   /// True during a scored task whose point is to find a cause: `why` then keeps it back.
   package var hidesCauses: Bool = false
+  /// True in a lesson, whose learner has not met the simulator's event numbers.
+  package var isLesson: Bool = false
   /// The machine where the prompt starts, if it is not the workstation.
   package var homeHost: String?
 }

@@ -90,12 +90,6 @@ extension Console {
     let fold = { (text: String) in
       text.split(separator: "\n", omittingEmptySubsequences: false).flatMap { line -> [String] in
         let indent = String(line.prefix { $0 == " " })
-        // A change mark would be pasted as an argument.
-        if let command = outcome.commands.first(where: {
-          line == "\(indent)\($0)  \(changeMark.sign)"
-        }) {
-          return [indent + command]
-        }
         // A remark is prose; all else is a row that goes on.
         let isRemark = line.first == "(" || line.first == "（"
         return String(line).folded(

@@ -91,12 +91,23 @@ extension Console {
       debugger.ground = min(debugger.ground, timeline.place)
       for component in components { timeline.inject(.fault(component, fault, name: name.text)) }
       if !settings.isManual { running.activity = .settling(latest: world.now + Self.settlingTime) }
+      if fault == .start, staysDown(components) {
+        let text = Text("\(name.text) did not start", "\(name.text) 未能启动")
+        return Outcome(out: text[language] + "\n")
+      }
       let count = components.count
       let several = count > 1 ? Text(" (\(count) of them)", "（共 \(count) 个）")[language] : ""
       return Outcome(out: Self.sentence(fault, name.text)[language] + several + "\n")
     } catch {
       return misused(verb, error.text)
     }
+  }
+
+  /// True if something other than `stop` keeps a component from running, such as a wrong flag.
+  private func staysDown(_ components: [Component]) -> Bool {
+    var trial: Console = self
+    trial.finish { Console.noDisk($0) }
+    return components.contains(where: trial.world.isDown)
   }
 
   private static func sentence(_ fault: ComponentFault, _ name: String) -> Text {

@@ -10,6 +10,8 @@ package struct CourseSearch: Sendable {
     /// The answer would give something away.
     case withheld
     case nothing
+
+    package var isCertain: Bool { if case .found(_, true, _, _) = self { true } else { false } }
   }
 
   package let index: SearchIndex
@@ -45,7 +47,7 @@ package struct CourseSearch: Sendable {
 
   package func result(for query: SearchIndex.Query, under policy: HelpPolicy) -> Result {
     let all: [SearchIndex.Match] = index.matches(query)
-    let matches = [SearchIndex.Match](all.prefix(40))
+    let matches: [SearchIndex.Match] = Array(preferring(policy.lesson, in: all).prefix(40))
     guard let best = matches.first, best.score >= Self.lowestScore || best.recall > 0.5 else {
       return .nothing
     }
@@ -71,7 +73,7 @@ package struct CourseSearch: Sendable {
     }
     let answer: SearchEntry = entry(best)
     let isCertain: Bool =
-      best.score >= Self.certainScore && best.recall > 0.78
+      Self.isCertain(best)
       && (answer.source != .glossary || query.kind != .compare && query.kind != .how)
     var titles: Set<String> = [answer.plainTitle]
     let others: [SearchIndex.Match] = matches.filter {
@@ -85,6 +87,26 @@ package struct CourseSearch: Sendable {
     return .found(
       [answer], isCertain: isCertain, link: answer.source == .glossary ? nearestLink : answer.link,
       related: related)
+  }
+
+  /// Moves the lesson's best match to the front if it covers most of the question. An entry from
+  /// elsewhere whose own title asks that question gives way only to a certain answer.
+  private func preferring(_ lesson: String?, in matches: [SearchIndex.Match]) -> [SearchIndex.Match]
+  {
+    guard let lesson, let best = matches.first, best.score < Self.sameScore else { return matches }
+    let isSameQuestion: Bool = Self.isCertain(best) && best.recall > 0.9 && best.precision > 0.5
+    let position: Int? = matches.firstIndex { match in
+      entry(match).link?.lesson == lesson && match.recall > 0.5
+        && (Self.isCertain(match) || !isSameQuestion)
+    }
+    guard let position else { return matches }
+    var ordered: [SearchIndex.Match] = matches
+    ordered.insert(ordered.remove(at: position), at: 0)
+    return ordered
+  }
+
+  private static func isCertain(_ match: SearchIndex.Match) -> Bool {
+    match.score >= certainScore && match.recall > 0.78
   }
 
   private func entry(_ match: SearchIndex.Match) -> SearchEntry { index.entries[match.index] }

@@ -7,6 +7,8 @@ package struct HelpPolicy {
   package var question: String?
   /// The steps whose solutions are withheld, and with them the entries that name these steps.
   package var closedSteps: [StudyLink]
+  /// The ID of the lesson whose answers come first.
+  package var lesson: String?
 
   package init(question: String? = nil, closedSteps: [StudyLink] = []) {
     (self.question, self.closedSteps) = (question, closedSteps)

@@ -183,6 +183,7 @@ extension LessonProof {
       of: question, entry(of: step)["answer"], named: step.id,
       asked: lesson.questionBlocks(at: step, nil, in: walkthrough.language),
       walkthrough, from: start)
+    proveExplanation(in: walkthrough, after: "the right answer")
     if walkthrough.score.steps[walkthrough.index].state != .right {
       fail(step.line, "\(step.id): the correct answer is rejected")
     }
@@ -207,6 +208,7 @@ extension LessonProof {
       var copy = walkthrough
       type("answer " + words.joined(separator: " "), &copy, step)
       if walkthrough.language == lesson.languages.first { count("wrong answers") }
+      proveExplanation(in: copy, after: wrong)
       let state = copy.score.steps[copy.index].state
       if step.kind == .predict ? state != .wrong : state == .right {
         fail(step.line, "\(step.id): the wrong answer \(wrong) is accepted")
@@ -294,6 +296,9 @@ extension LessonProof {
           attempt.line,
           "this wrong attempt passes the checks: \(attempt.lines.joined(separator: "; "))")
         continue
+      }
+      if isBuiltIn, let text = task.judgment(in: copy.scene).unreadableDifference {
+        fail(attempt.line, "after this attempt, a difference is hard to read: " + text)
       }
       if copy.hints.last == nil { copy.type("done") }
       if !step.showsBeforeResult(part: "hint " + attempt.draws) {

@@ -163,7 +163,9 @@ extension Step {
     if wantedParts.contains(name) { return true }
     return switch kind {
     case .walk:
-      name == "explain" || walkPauses.contains { $0.inspection != nil && name == "seen " + $0.id }
+      name == "explain"
+        || walkPauses.contains { $0.inspection != nil && name == "seen " + $0.id }
+        || walkPauses.contains { $0.prediction != nil && (name + " ").hasPrefix("wrong \($0.id) ") }
     case .predict, .question: ["right", "wrong", "hint", "skipped"].contains(name)
     case .text, .task: false
     }

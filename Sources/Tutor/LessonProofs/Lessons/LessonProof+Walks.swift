@@ -73,7 +73,13 @@ extension LessonProof {
     }
     // A skipped prediction has the longest screen, because it repeats the right choice.
     walkthrough.truth = []
+    for wrong in options.isQuick || !isBuiltIn ? [] : prediction.question.wrong {
+      var copy: Walkthrough = walkthrough
+      copy.type("answer " + wrong)
+      proveExplanation(in: copy, after: "\(wrong) at pause \(pause.id)")
+    }
     type("skip", &walkthrough, step)
+    proveExplanation(in: walkthrough, after: "pause \(pause.id)")
     count("predictions at pauses")
     let truth: [String] = walkthrough.truth
     // The next pause reports a walk that did not get there.

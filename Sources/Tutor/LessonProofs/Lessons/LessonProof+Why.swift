@@ -4,6 +4,16 @@ import Lessons
 import Narration
 
 extension LessonProof {
+  /// After an answer, `why` must explain the question instead of looking at the cluster.
+  mutating func proveExplanation(in walkthrough: Walkthrough, after answer: String) {
+    let step: Step = walkthrough.step
+    guard walkthrough.isQuestionClosed,
+      walkthrough.currentPause?.inspection?.command.hasPrefix("why") != true
+    else { return }
+    if case .question? = walkthrough.reply(to: "why", builtIn: .empty) { return }
+    fail(as: .course, step.line, "\(step.id): after \(answer), why does not explain the question")
+  }
+
   /// In an unsolved task, `why` must start from a goal and never deny the problem.
   mutating func proveWhy(in walkthrough: Walkthrough) {
     var copy: Walkthrough = walkthrough
@@ -15,11 +25,6 @@ extension LessonProof {
     if roles.first != .goal || roles.contains(.healthy) {
       fail(
         as: .warning, step.line, "\(step.id): why finds no problem, although the task is not solved"
-      )
-    } else if step.isDiagnosis, step.points > 0, !roles.contains(.evidence) {
-      fail(
-        as: .style, step.line,
-        "\(step.id): why has nothing to suggest; name a read-only command in the text or a free hint"
       )
     }
   }

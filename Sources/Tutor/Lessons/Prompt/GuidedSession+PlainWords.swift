@@ -7,7 +7,13 @@ extension GuidedSession {
   func command(meantBy line: String) -> String? {
     let words: [String] = Phrase(line).words
     let core: [String] = Phrase(tokens: words).removing(courtesies).words
-    guard !words.isEmpty, promptConsole.world.reader == nil, line != "back" else { return nil }
+    guard !words.isEmpty, promptConsole.world.reader == nil else { return nil }
+    if line == "back" {
+      // A script and a packet's trace keep the debugger's verb, which goes back one event or hop.
+      let isReading: Bool =
+        mode == .lesson && console.debugger.traceWalk == nil && !console.isElsewhere
+      return isReading && surroundings.isInteractive ? "previous" : nil
+    }
     let enter: String = mode == .lesson ? "next" : ""
     let command: String? =
       switch (core.isEmpty ? "ok" : phrases.first { $0.list.contains(core) }?.name, mode) {
@@ -32,7 +38,30 @@ extension GuidedSession {
       ![.word, .list].contains(reader.form) || reader.candidate(equalTo: Phrase(line)) != nil
     return isAnswer || zip(copy.items, items).contains { $0.score > $1.score } ? nil : command
   }
+
+  /// The verb that a question such as "how do I go back?" asks for.
+  func tutorVerb(askedFor question: String) -> TutorCommand? {
+    let all: Phrase = Phrase(question).removing(courtesies)
+    let wish: [String] = all.removing(questionFrames).words
+    guard !wish.isEmpty, wish != all.words else { return nil }
+    let listed: String? = phrases.first { $0.list.contains(wish) }?.name
+    let spelled: [String] = [wish.joined(separator: " "), wish.joined()]
+    let control: String? = spelled.lazy.compactMap { ControlWord.find($0)?.word.rawValue }.first
+    let name: String? =
+      switch (listed ?? control, mode) {
+      case ("previous", .sandbox): "rewind"
+      case ("continue", .lesson): "next"
+      case ("why", _): nil
+      case (let name, _): name
+      }
+    return name.flatMap(commands.named)
+  }
 }
+
+private let questionFrames = PhraseList(
+  """
+  how do i get|how can i get|how do i|how can i|how to|can i|怎么才能|怎么|怎样|如何|我能|能不能|我
+  """)
 
 private let courtesies = PhraseList(
   """

@@ -2,6 +2,7 @@ import Answers
 import Console
 import LessonContent
 import Messages
+import Narration
 
 /// The tutor's reply to a question. The session itself never sees the question.
 package struct QuestionReply {
@@ -46,6 +47,9 @@ extension GuidedSession {
       return QuestionReply(spans: spans { for row in usage { $0.say(.text, String(row)) } })
     }
     let language: Language = line.text.hasHan ? .chinese : self.language
+    if let verb = tutorVerb(askedFor: line.text) {
+      return QuestionReply(spans: spans(in: language) { $0.describe(verb) })
+    }
     let search: CourseSearch = load(language)
     let query: SearchIndex.Query = search.index.query(line.text.narrowed)
     let policy: HelpPolicy = helpPolicy
@@ -54,6 +58,7 @@ extension GuidedSession {
     let result: CourseSearch.Result =
       flags.isEmpty
       ? search.result(for: query, under: policy) : .found(flags, isCertain: true, link: nil)
+    if let reply = replyAboutStep(to: query, found: result, language) { return reply }
     var reply = QuestionReply(spans: [], exit: 1)
     var isAnswered: Bool = false
     switch result {
@@ -94,8 +99,36 @@ extension GuidedSession {
     return reply
   }
 
+  /// While a closed question is on the screen, it is the subject of every why-question, and of
+  /// whatever else the course has no certain answer for.
+  private func replyAboutStep(
+    to query: SearchIndex.Query, found result: CourseSearch.Result, _ language: Language
+  ) -> QuestionReply? {
+    let isLookup: Bool = [.how, .define, .compare].contains(query.kind)
+    guard query.kind == .why || !isLookup && !result.isCertain else { return nil }
+    var copy: Self = self
+    copy.surroundings.language = language
+    guard let explanation = copy.closedQuestionExplanation else { return nil }
+    let diagnosis: [Span] = copy.run("why", readFile: { Console.noDisk($0) })
+    let hasCause: Bool = diagnosis.contains { span in
+      guard case .endOfPassage(.why(let rows)) = span.source else { return false }
+      return rows.contains { $0.role == .cause }
+    }
+    let fault: [Span] = hasCause ? [Span(.text, "\n")] + diagnosis : []
+    return QuestionReply(spans: explanation + fault + (openReader == nil ? [] : reminder))
+  }
+
   private func running(_ command: String) -> QuestionReply {
     QuestionReply(spans: note("(Running `\(command)`.)", "（运行 `\(command)`。）"), command: command)
+  }
+}
+
+extension Page {
+  fileprivate mutating func describe(_ verb: TutorCommand) {
+    let summary: Text = verb.summary
+    say(
+      .text,
+      Message("Type `\(verb.name)`: \(summary.english).", "输入 `\(verb.name)`：\(summary.chinese)。"))
   }
 }
 

@@ -3,6 +3,8 @@ import Console
 import LessonContent
 import Messages
 import Scoring
+import Snapshots
+import Why
 
 /// A session that can tell a confused learner what to do next, without changing its state.
 package protocol GuidedSession: Session {
@@ -16,6 +18,8 @@ package protocol GuidedSession: Session {
   var reminder: [Span] { get }
   /// The current step or task, and the commands that help with it.
   var guidance: [Span] { get }
+  /// Why the question on the screen came out as it did; nil if none has just closed.
+  var closedQuestionExplanation: [Span]? { get }
   /// True when `continue` has something to run to.
   var canContinue: Bool { get }
   func reply(toStrayAnswer line: SentenceDetector) -> PromptReply?
@@ -34,6 +38,7 @@ extension GuidedSession {
   package func glossary(builtIn: Glossary) -> Glossary { builtIn }
   package var openReader: AnswerReader? { nil }
   package var reminder: [Span] { [] }
+  package var closedQuestionExplanation: [Span]? { nil }
   package var canContinue: Bool { mode == .sandbox }
   package func reply(toStrayAnswer line: SentenceDetector) -> PromptReply? { nil }
   package func reader(for line: String) -> AnswerReader? { openReader }
@@ -52,11 +57,23 @@ extension GuidedSession {
     let (line, isControl) = (line.trimmed, mode != .sandbox && ControlWord.find(line) != nil)
     guard !isControl else { return nil }
     let isExpected: Bool = handles(line)
-    if !isExpected, let command = command(meantBy: line) { return .command(command) }
+    let command: String? = isExpected ? nil : command(meantBy: line)
+    if isWhyWithoutSubject(command ?? line), closedQuestionExplanation != nil { return .question }
+    if let command { return .command(command) }
     if let reply = reply(toAnswer: line) { return reply }
     guard !isExpected, isListening, !isTableCommand(line) else { return nil }
     return reply(toStrayAnswer: SentenceDetector(line, at: promptConsole))
       ?? PromptReply(to: line, in: self, glossary: glossary(builtIn: builtIn))
+  }
+
+  /// True for `why` alone or with words that name nothing in the cluster, as in `why not b`.
+  private func isWhyWithoutSubject(_ line: String) -> Bool {
+    let words: [String] = line.lowercased().split(separator: " ").map(String.init)
+    guard words.first == "why", promptConsole.shellPrompt == nil else { return false }
+    let arguments: [String] = Array(words.dropFirst())
+    if arguments.contains(where: { $0.hasPrefix("-") || $0.contains("/") }) { return false }
+    return arguments.isEmpty
+      || [1, 2].allSatisfy { console.snapshot.subject(named: Array(arguments.prefix($0))) == nil }
   }
 
   /// True for a command in the mode's table. `help me` is a sentence, but `help all` is not.

@@ -88,6 +88,7 @@ extension Walkthrough {
       return
     }
     score.steps[index].settle(isRight ? .right : .wrong)
+    closedQuestion = ClosedQuestion(pause: nil, answer: words, truth: truth, isRight: isRight)
     let verdict = Verdict(form: question.form, given: words, right: truth, isRight: isRight)
     let sentence: Text =
       question.experiment.isEmpty
@@ -161,6 +162,7 @@ extension Walkthrough {
   mutating func skipQuestion() {
     score.steps[index].sawSolution = true
     score.steps[index].settle(.skipped)
+    closedQuestion = ClosedQuestion(pause: nil, answer: nil, truth: truth, isRight: false)
     let sentence = Text("The answer is \(truthText)", "答案是 \(truthText)")
     let verdict = Verdict(
       form: currentQuestion?.form ?? .word, given: nil, right: truth, isRight: false)

@@ -232,6 +232,7 @@ extension Walkthrough {
       phase = .working
     }
     walkState = WalkState()
+    closedQuestion = nil
     hints.restartStep()
     showOpening()
   }

@@ -6,18 +6,16 @@ import Snapshots
 
 /// Guidance after an unknown command, which may have been an answer or a misspelled lesson verb.
 extension Walkthrough {
-  /// Returns true if there was something to say.
-  mutating func guide(after line: String) -> Bool {
+  mutating func guide(after line: String) {
     let words = line.narrowed.lowercased().split { " ?.,!，、？".contains($0) }.map(String.init)
     guard exit == Self.notFound, !console.isElsewhere, let first = words.first,
       !console.has(command: first)
-    else { return false }
+    else { return }
     let verb: String? = Spelling.nearest(to: first, among: Self.table.actionNames)
-    guard verb != nil || isLikeAnswer(line) else { return false }
+    guard verb != nil || isLikeAnswer(line) else { return }
     let stray = Message(
       "(There is no question right now. Press Enter to continue.)", "（现在没有提问。按回车继续。）")
     say(.note, verb.map { Message("(Did you mean `\($0)`?)", "（你是想输入 `\($0)` 吗？）") } ?? stray)
-    return true
   }
 
   /// An answer that is typed where a command is expected: in a task, at an inspection, or after a verdict.

@@ -1,18 +1,39 @@
 import Console
 import CourseFormat
 import LessonContent
+import Markdown
 import Messages
 import Scoring
 import Typography
 
 /// A lesson's help and lists: about itself, the course and its words.
 extension Walkthrough {
-  /// The commands that `help` lists.
+  /// The commands that `help` lists in every lesson.
   private static let first: [String] = [
-    "next", "previous", "hint", "done", "solution", "skip", "map", "view", "changes", "rewind",
-    "forward", "why", "undo",
-    "ask", "glossary", "basics", "quit",
+    "previous", "hint", "done", "skip", "why", "undo", "ask", "basics", "quit",
   ]
+
+  /// The tutor's commands that the lesson has named or run so far, with repeats.
+  private var taughtCommands: [String] {
+    var blocks: [Block] = []
+    var lines: [String] = []
+    for (place, step) in lesson.steps.enumerated().prefix(index + 1) {
+      let text: LessonText.StepText? = lesson.text(in: language).step(step.id)
+      let isOver: Bool = place < index || [.over, .complete].contains(phase)
+      let reached: [Walk.Pause] = Array(step.walkPauses.prefix(isOver ? .max : reachedPauseCount))
+      let names: [String] =
+        reached.map { "pause " + $0.id } + (isOver ? ["solved", "explain"] : [])
+      blocks += (text?.opening ?? []) + names.flatMap { text?.part($0) ?? [] }
+      lines += reached.compactMap(\.inspection?.command)
+    }
+    for block in blocks {
+      lines += block.commands(isLesson: true)
+      if case .commands(let shown) = block.content { lines += shown }
+    }
+    return lines.map { String($0.prefix { $0 != " " }) }
+  }
+
+  private var reachedPauseCount: Int { if case .paused(let pause) = phase { pause + 1 } else { 0 } }
 
   /// Answers a request for help; false if the console has the rest to say.
   mutating func help(_ line: String) -> Bool {
@@ -22,7 +43,9 @@ extension Walkthrough {
         Text(
           "Type an answer, or any command as you would on a real system. Read-only commands change nothing. Tutor commands:",
           "直接输入答案，或像在真实环境中一样输入任何命令。查看不会改变什么。此外还有："))
-      list(Self.first.compactMap(commands.named))
+      var listed: Set<String> = []
+      let known: [TutorCommand] = (Self.first + taughtCommands).compactMap(commands.named)
+      list(known.filter { listed.insert($0.name).inserted })
       if settings.withholdsSolutions { say(.note, .solutionsWithheld) }
       say(
         .note,

@@ -71,6 +71,7 @@ extension Walkthrough {
 
   /// Compares the pending guess with what has happened.
   mutating func judgeGuess() {
+    closedQuestion = nil
     guard let guess = walkState.guess.take(), let pause = currentWalk?.pauses[guess.pause],
       let prediction = pause.prediction
     else { return }
@@ -92,6 +93,8 @@ extension Walkthrough {
     if score.steps[index].guesses[guess.pause] == nil {
       score.steps[index].guesses[guess.pause] = isRight
     }
+    closedQuestion = ClosedQuestion(
+      pause: pause, answer: guess.words, truth: truth, isRight: isRight == true)
     if isRight == false, let words = guess.words {
       missedGuess = MissedGuess(
         answer: words.joined(separator: ", "), truth: truth.joined(separator: ", "))
@@ -161,6 +164,13 @@ extension Walkthrough {
     pieces += later
   }
 
+  mutating func offer(_ inspection: Walk.Inspection) {
+    say(
+      .hint,
+      Message("Try this, or type `skip` to have it run for you:", "试试这条命令，或输入 `skip` 代为执行："))
+    page { $0.commandLine(inspection.command) }
+  }
+
   /// `hint`, `skip`, `solution` and `done` at a waiting pause; false for anything else.
   mutating func perform(atPause verb: String) -> Bool {
     guard let pause = waitingPause else { return false }
@@ -174,11 +184,7 @@ extension Walkthrough {
           "猜错不扣分。也可以先查看一下：`changes` 会列出到目前为止的变化。"))
     case ("skip", let inspection?):
       finishInspection(after: show(resolvingRewind(inspection.command)))
-    case ("hint", let inspection?), ("solution", let inspection?):
-      say(
-        .hint,
-        Message("Try this, or type `skip` to have it run for you:", "试试这条命令，或输入 `skip` 代为执行："))
-      page { $0.commandLine(inspection.command) }
+    case ("hint", let inspection?), ("solution", let inspection?): offer(inspection)
     case ("done", _): sayWhatIsWanted()
     default: return false
     }

@@ -16,7 +16,6 @@ extension Walkthrough {
     open.subtract(([task.solution] + task.others).joined().flatMap(Self.placeholders))
     let typed: [Substring] = Self.placeholders(in: lastLine).filter { open.remove($0) != nil }
     guard !typed.isEmpty else { return }
-    hints.dropNotes()
     let names: [String] = typed.map(String.init)
     say(
       .hint,

@@ -38,7 +38,9 @@ extension Walkthrough {
       if currentWalk == nil { finishStep() } else { beginAnnouncedWalk() }
     case .paused(let pause):
       if returnToStop(pause) { return }
-      if walkState.isWaiting { sayWhatIsWanted() } else { walk(to: pause + 1) }
+      guard walkState.isWaiting else { return walk(to: pause + 1) }
+      guard let inspection = currentPause?.inspection else { return sayWhatIsWanted() }
+      offer(inspection)
     case .asking: remindOfAnswer()
     case .working where currentTask?.script != nil: sayWhatIsWanted()
     case .working:
@@ -66,6 +68,7 @@ extension Walkthrough {
       enter(next)
     } else {
       phase = .complete
+      closedQuestion = nil
       sayComplete()
     }
   }
@@ -137,7 +140,9 @@ extension Walkthrough {
     rehearsal = nil
     lastLine = ""
     truth = []
-    hints.beginStep()
+    closedQuestion = nil
+    hints = HintState()
+    advice = Advice()
     shownFolds = []
     stoppedClock = StoppedClock()
     walkState = WalkState()

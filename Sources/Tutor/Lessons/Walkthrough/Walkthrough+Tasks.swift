@@ -31,7 +31,7 @@ extension Walkthrough {
       // The author's hints assume that a goal is unmet.
       guard guards.violations.isEmpty else { return }
     }
-    defer { mentionStoppedClock(after: line) }
+    advise(.reminder) { $0.mentionStoppedClock(after: line) }
     // A slip of the keyboard is no attempt.
     guard console.exit != Self.notFound else { return }
     let scene = Check.Scene(console, lastLine: line, lastExit: console.exit)
@@ -47,11 +47,11 @@ extension Walkthrough {
       // While an earlier hint explains the state, only a hint about this command adds to it.
       return !isExplained || !hold(hint.when, in: Check.Scene(console))
     }
-    defer { explainPlaceholders() }
+    advise(.placeholder) { $0.explainPlaceholders() }
     guard let hint = found else { return }
     score.steps[index].attempts += 1
     hints.didAppearUnasked(hint.id)
-    show(hint: hint)
+    advise(.hint) { $0.show(hint: hint) }
   }
 
   /// True in a task that is solved already, whose points no longer change.
@@ -104,13 +104,15 @@ extension Walkthrough {
     }
     listViolations()
     guard guards.violations.isEmpty else { return }
-    if offer == nil { explainFailure() }
-    if let hint = diagnosis(of: task) { show(hint: hint) }
-    if let offer { say(.hint, offer) }
+    if let hint = diagnosis(of: task) { return show(hint: hint) }
+    guard let offer else { return explainFailure() }
+    say(.hint, offer)
   }
 
   mutating func showSolution(_ task: Task) {
-    for line in task.solution { page { $0.commandLine(line) } }
+    for part in isHeadless ? [] : SolutionPart.all(of: task.solution, from: beginning) {
+      page { $0.show(part) }
+    }
     say(
       .note,
       Message(
@@ -156,12 +158,26 @@ extension Walkthrough {
     }
     if console.differs(from: beginning) { putBack(to: beginning) }
     reveal {
-      for (number, line) in task.solution.enumerated() {
-        $0.show(line, staysOnMachine: number > 0 && $0.rules.skipFollowsSSH)
-      }
+      $0.run(solution: task.solution)
       $0.page { $0.verbatim(.text, "\n") }
       $0.show(part: "solved")
     }
     sayDone()
+  }
+
+  private mutating func run(solution lines: [String]) {
+    let parts: [SolutionPart] =
+      isHeadless ? lines.map(SolutionPart.command) : SolutionPart.all(of: lines, from: console)
+    var isFirst: Bool = true
+    for part in parts {
+      let start: Int = pieces.count
+      for line in part.lines {
+        show(line, staysOnMachine: !isFirst && rules.skipFollowsSSH)
+        isFirst = false
+      }
+      guard case .edit = part else { continue }
+      pieces.removeSubrange(start...)
+      page { $0.show(part) }
+    }
   }
 }

@@ -52,6 +52,7 @@ extension Walkthrough {
   package var helpPolicy: HelpPolicy {
     // A visit leaves the learner's own step open.
     var policy: HelpPolicy = visit?.home.helpPolicy ?? HelpPolicy()
+    policy.lesson = lesson.id
     if phase == .asking, step.points > 0, !guidesStudy {
       let asked: [Block] = Array(
         questionBlocks.drop { if case .question = $0.content { false } else { true } })

@@ -60,6 +60,8 @@ package struct Walkthrough: Sendable {
   package internal(set) var guards = TaskGuards()
   package internal(set) var hints = HintState()
   var stoppedClock = StoppedClock()
+  var advice = Advice()
+  @Shared var closedQuestion: ClosedQuestion?
   /// A wrong prediction at a pause that the last line revealed.
   @Shared package internal(set) var missedGuess: MissedGuess?
   /// The numbers of the step's folded blocks that have been offered.
@@ -188,6 +190,7 @@ package struct Walkthrough: Sendable {
     running = line
     lastLine = line
     console.settings.hidesCauses = isDiagnosing
+    console.settings.isLesson = true
     if !isHeadless { console.focus = focus }
     if line.prefix(while: { $0 != " " }) == "why" { console.findings.unmetGoal = unmetGoal }
     console.submit(resolvingRewind(line))
@@ -198,20 +201,21 @@ package struct Walkthrough: Sendable {
   package mutating func advance(events limit: Int) -> Advance {
     guard let line = running else { return .finished }
     let reached = console.advance(events: limit)
-    hints.hold(notes: console.drainNotes(onlyMistakes: true))
+    let mistakes: [String] = console.drainNotes(onlyMistakes: true)
+    advice.hold(mistakes: mistakes, limitations: console.drainNotes())
     collect()
     guard case .finished = reached else { return reached }
     let end: Int = pieces.count
-    defer { pieces.insert(contentsOf: hints.takeNotes(), at: end) }
     running = nil
     takeUpTrace()
-    let isGuided = guide(after: line)
-    if exit == Self.notFound, !isFree, !isGuided || isAsking { sayWhatIsExpected() }
+    advise(.spelling) { $0.guide(after: line) }
+    if exit == Self.notFound, !isFree { advise(.reminder) { $0.sayWhatIsExpected() } }
     let start = pieces.count
     judgeInspection(by: line)
     // A state that the learner has only rewound to is not an attempt.
     if console.isRewound { guards.timelineWasRewound() } else { judge(after: line) }
     keepPause(printedFrom: start)
+    giveAdvice(afterOutputAt: end)
     return .finished
   }
 
@@ -238,7 +242,7 @@ package struct Walkthrough: Sendable {
     guard running != nil else { return }
     console.interrupt()
     collect()
-    pieces += hints.takeNotes()
+    giveAdvice(afterOutputAt: pieces.count)
     running = nil
   }
 

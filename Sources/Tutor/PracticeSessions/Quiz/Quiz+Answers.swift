@@ -3,15 +3,23 @@ import Console
 import Judging
 import LessonContent
 import Lessons
+import Markdown
 import Messages
 import Scoring
+import Tree
+import Typography
 
 /// Asking, marking, explaining.
 extension Quiz {
   // MARK: Asking
 
   package var heading: Heading? {
-    phase == .complete ? nil : Heading(number: itemIndex + 1, title: questionTitle[language])
+    guard phase != .complete else { return nil }
+    // The title on the screen is the same for many questions, so a report needs their words.
+    let paragraphs: [String] = question.ask[language].map { [$0].wording }.filter { !$0.isEmpty }
+    let asked: String? = paragraphs.last { $0.narrowed.contains("?") } ?? paragraphs.first
+    let title: String = asked?.squeezed.truncated(to: 120) ?? questionTitle[language]
+    return Heading(number: itemIndex + 1, title: title)
   }
 
   private var questionTitle: Text {
@@ -123,6 +131,18 @@ extension Quiz {
     }
     explain(question.experiment)
     end(printedFrom: start, withheld: brief)
+  }
+
+  package var closedQuestionExplanation: [Span]? {
+    guard phase == .over, !isTask, !stage.withholdsSolutions, let result = results.last,
+      !question.explanation[language].isEmpty
+    else { return nil }
+    return preview { quiz in
+      quiz.stage.show(question.explanation)
+      guard !result.wasSkipped, result.score < worth else { return }
+      let words = { (text: String) in text.split(separator: " ").map(String.init) }
+      quiz.correct(words(result.answer), words(result.right))
+    }
   }
 
   /// What a right answer earns, in thousandths.

@@ -5,11 +5,17 @@ import Scoring
 import TranscriptFormat
 
 extension Transcript {
+  /// The tutor's views that can show a fault which no real command would point out.
+  private static let revealingVerbs: Set<String> = [
+    "map", "picture", "inspect", "changes", "diff", "trace", "rewind", "forward",
+  ]
+
   /// The help that cost no points, other than hints and questions, while a task or a question was open.
   package func freeHelp(lessons: [Lesson]) -> [Moment] {
     guard ["lesson", "quiz"].contains(start?.kind) else { return [] }
     var closed = Set<String>(
       lessons.first?.steps.filter { [.text, .walk].contains($0.kind) }.map(\.id) ?? [])
+    let diagnoses = Set<String>(lessons.first?.steps.filter(\.isDiagnosis).map(\.id) ?? [])
     return lines.enumerated().compactMap { index, line in
       let (record, text): (LineRecord, String) = (line.record, line.record.line.trimmed)
       defer { closed.formUnion(record.items.filter { $0.outcome != .open }.map(\.id)) }
@@ -18,8 +24,11 @@ extension Transcript {
       if let verb, verb.name == "open", verb.argument.contains("@"), !record.isFinished {
         return Moment(.study, at: index + 1, verb.argument, id: record.step)
       }
-      let isHelp: Bool = ["why", "glossary", "details"].contains(
-        verb?.name ?? String(text.prefix { $0 != " " }))
+      let name: String = verb?.name ?? String(text.prefix { $0 != " " })
+      let isDiagnosis: Bool = diagnoses.contains(record.step ?? "")
+      let isHelp: Bool =
+        ["why", "glossary", "details"].contains(name)
+        || isDiagnosis && Self.revealingVerbs.contains(name)
       return isHelp && !closed.contains(record.step ?? "")
         ? Moment(.help, at: index + 1, text, id: record.step) : nil
     }

@@ -1,0 +1,59 @@
+/// What the parts of the tutor want to say after one command. Only the most specific is printed.
+struct Advice: Sendable {
+  /// From the least specific to the most.
+  enum Rank: Comparable {
+    /// Which kind of input is expected, or that time is stopped.
+    case reminder
+    /// The verb that an unknown command resembles.
+    case spelling
+    /// The author's hint for this mistake.
+    case hint
+    /// A word of a template that the learner typed as it is.
+    case placeholder
+  }
+
+  private var best: (rank: Rank, spans: [Span])?
+  /// The simulator's notes about a mistake in the command.
+  private var mistakes: [String] = []
+  /// Its notes about what is not simulated, including those that a hint has postponed.
+  private var limitations: [String] = []
+
+  mutating func offer(_ spans: [Span], as rank: Rank) {
+    guard !spans.isEmpty, best.map({ $0.rank < rank }) ?? true else { return }
+    best = (rank, spans)
+  }
+
+  mutating func hold(mistakes: [String], limitations: [String]) {
+    self.mistakes += mistakes
+    self.limitations += limitations
+  }
+
+  /// Returns the notes that go under the command's output, and the message. A hint replaces the
+  /// notes about a mistake, and postpones the others to the next command.
+  mutating func take() -> (notes: [Span], message: [Span]) {
+    let isExplained: Bool = best.map { $0.rank >= .hint } ?? false
+    let notes: [String] = isExplained ? [] : mistakes + limitations
+    let message: [Span] = best?.spans ?? []
+    best = nil
+    mistakes = []
+    if !isExplained { limitations = [] }
+    return (notes.map { Span(.error, $0 + "\n") }, message)
+  }
+}
+
+extension Walkthrough {
+  /// Offers what `speak` prints, instead of printing it.
+  mutating func advise(_ rank: Advice.Rank, _ speak: (inout Walkthrough) -> Void) {
+    let start: Int = pieces.count
+    speak(&self)
+    advice.offer(Array(pieces[start...]), as: rank)
+    pieces.removeSubrange(start...)
+  }
+
+  /// - Parameter end: the position in `pieces` at which the command's output ends.
+  mutating func giveAdvice(afterOutputAt end: Int) {
+    let (notes, message): ([Span], [Span]) = advice.take()
+    pieces.insert(contentsOf: notes, at: end)
+    pieces += message
+  }
+}

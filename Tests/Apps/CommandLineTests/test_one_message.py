@@ -1,0 +1,162 @@
+"""The tutor says one thing, about what is on the screen."""
+
+import json
+import re
+
+import pexpect
+import pytest
+import yaml
+from judging import exam, screen, task
+from support import ROOT, edit_yaml, run, terminal, write
+
+FIRST = "docker-and-kubernetes"
+SHOWCASE = ["01-docker-and-kubernetes", "03-architecture", "05-selectors", "07-flannel", "10-ingress"]
+
+
+def reply(step, *lines, lesson=FIRST):
+    """What the last line adds to the output."""
+    before, after = (run("learn", lesson, "--step", step, lines=part).stdout for part in (lines[:-1], lines))
+    assert after.startswith(before)
+    return " ".join(after[len(before) :].split())
+
+
+@pytest.mark.parametrize("question", ["why", "why is it 0?", "why not", "but why", "shouldn't there be one?"])
+def test_why_explains_the_question_that_just_closed(question):
+    text = reply("image-and-container", "1", question)
+    assert text.startswith("The answer is 0. The build produced") and "CMD" in text and text.endswith("docker ps -a")
+
+
+def test_a_pause_has_feedback_in_the_language_of_the_question():
+    texts = [reply("crash", "", letter, "为什么？") for letter in "ab"]
+    assert all(text.startswith("答案是 c") for text in texts) and texts[0] != texts[1]
+
+
+def test_why_turns_to_the_cluster_for_an_object_or_after_a_change():
+    assert "The answer is" not in reply("own-layer", "a", "why web")
+    assert "The answer is" not in reply("own-layer", "a", "docker stop web", "why")
+
+
+def test_a_real_fault_follows_the_explanation():
+    assert re.match("The answer is b.* Cause: .*nowhere", reply("own-layer", "a", "docker logs nowhere", "why"))
+
+
+@pytest.mark.parametrize("folder", SHOWCASE)
+@pytest.mark.parametrize("language", ["en", "zh-Hans"])
+def test_every_wrong_option_of_a_showcase_lesson_has_feedback(folder, language):
+    text = (ROOT / "lessons" / folder / f"{language}.md").read_text()
+    steps = {step["id"]: step for step in yaml.safe_load((ROOT / "lessons" / folder / "lesson.yaml").read_text())["steps"]}
+    questions = 0
+    for step_id, body in re.findall(r"(?ms)^## ([\w-]+):(.*?)(?=^## |\Z)", text):
+        for section in re.split(r"(?m)^(?=### )", body):
+            pause = re.match(r"### pause (\S+)", section)
+            if (letters := re.findall(r"(?m)^([a-h])\. ", section)) and steps[step_id].get("form", "choice") == "choice":
+                prefix = f"### wrong {pause[1]} " if pause else "### wrong "
+                assert sum(f"{prefix}{letter}\n" in body for letter in letters) == len(letters) - 1, step_id
+                questions += 1
+    assert questions > 3
+
+
+@pytest.mark.parametrize(("question", "verb"), [("how do I go back?", "previous"), ("怎么跳过", "skip")])
+def test_a_question_about_the_tutor_gets_its_verb(question, verb):
+    assert re.match(f"(Type|输入) {verb}", reply("run", question))
+
+
+def test_a_hint_postpones_the_simulators_notes():
+    words, mistake = ["learn", FIRST, "--step=run"], "docker run -d shop/web:1 -p 8080:80"
+    result = run(*words, lines=[mistake])
+    assert "before the image" in result.stdout and "not simulated" not in result.stderr
+    assert "not simulated" in run(*words, lines=[mistake, "docker ps"]).stderr
+
+
+def test_why_under_a_goal_ends_with_the_next_step():
+    task([{"object": "deploy/web", "path": ".spec.replicas", "equals": 3}], "kubectl scale deploy web --replicas=3")
+    text = screen("lesson", "kubectl scale deploy web --replicas=2", "why")
+    assert text.endswith("expected 3, found 2. Type hint for more help.")
+
+
+def test_help_grows_with_the_lesson():
+    early, late = (reply(step, "help") for step in ["run", "delete-pod"])
+    assert "rewind" not in early and "rewind" in late and "glossary" not in late
+
+
+def test_enter_repeats_the_command_that_a_pause_asks_for():
+    assert reply("crash", "", "a", "").endswith("$ docker logs web")
+
+
+def test_back_shows_the_previous_pause_and_no_event():
+    assert not re.search(r"#\d+", reply("run", "docker run -d shop/web:1", "back"))
+    child = terminal("learn", FIRST, "--step", "image-and-container")
+    for line in ["0", "back"]:
+        child.expect(r"(answer\?|>) $")
+        child.sendline(line)
+    child.expect("Earlier pause")
+    child.sendline("quit")
+    child.expect(pexpect.EOF)
+
+
+@pytest.mark.parametrize(("rows", "expected"), [(2, "<<'EOF' > row 1 > new > last > EOF"), (40, "... row 39 row 40 last")])
+def test_a_solution_shows_the_file_and_not_the_edit(rows, expected):
+    setup = [f"seq {rows} | sed 's/^/row /' > a.txt"]
+    task([{"output": "cat a.txt", "contains": "last"}], ["sed -i 's/^row 2$/new/' a.txt", "echo last >> a.txt"], setup)
+    for lines in ["solution", "yes"], ["skip"]:
+        text = screen("lesson", *lines)
+        assert expected in text and "sed" not in text
+
+
+def test_why_hides_credentials_in_helm_values():
+    write("chart/Chart.yaml", "apiVersion: v2\nname: chart\nversion: 1.0.0\n")
+    write("chart/values.yaml", "auth: {password: a}\n")
+    template = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\ndata: {p: {{ .Values.auth.password }} }\n"
+    write("chart/templates/c.yaml", template)
+    write("mine.yaml", "auth:\n  password: hunter2\n")
+    lines = ["helm install shop ./chart -f mine.yaml --set auth.password=swordfish", "why"]
+    lines += ["why release/shop auth.password", "why configmap/c .data.p"]
+    output = run("sandbox", "--json", *(word for line in lines for word in ("-c", line))).stdout
+    answers = [json.loads(line)["out"] for line in output.splitlines()[1:]]
+    assert "auth.password" in answers[0] and "auth.password" in answers[1]
+    assert not re.search("hunter2|swordfish", "".join(answers[:2]))
+
+
+@pytest.mark.parametrize(
+    ("check", "expected"),
+    [
+        ({"output": "test -f a && echo same", "equals": "same"}, "[ ] Done Sample solution"),
+        ({"output": "kubectl get pods -o name | wc -l", "equals": 2}, "Expected 2, found 1"),
+        (
+            {"object": "deploy/web", "matches": {"$anyOf": [{"a": 1, "b": 2}, {"spec": {"replicas": 2}}]}},
+            ".spec.replicas: expected 2, found 1",
+        ),
+    ],
+)
+def test_a_difference_shows_the_mistake_and_no_script(check, expected):
+    task([check], "touch a; kubectl scale deploy web --replicas=2")
+    text = screen("exam", "ls")
+    assert expected in text and "wc -l" not in text and "echo same" not in text
+
+
+@pytest.mark.parametrize(("text", "score"), [("a saved.", 1), ("unsaved", 0), ("saved.com", 0), ("saved-1", 0)])
+def test_a_word_is_not_part_of_a_longer_one(text, score):
+    task([{"output": "cat a", "matches": {"$word": "saved"}}], "echo saved > a")
+    assert exam(f"echo {text} > a")["score"] == score
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "kubectl set image deploy/web nginx=nginx:1.27",
+        "kubectl patch svc web -p '{\"spec\":{\"type\":\"NodePort\"}}'",
+        "kubectl cordon node-2",
+    ],
+)
+def test_settings_are_guarded_only_on_request(line):
+    solution = "kubectl create configmap a"
+    task([{"object": "configmap/a"}], solution, world={"nodes": 2})
+    edit_yaml("demo/practice.yaml", lambda practice: practice.update(guardSettings=True))
+    assert exam(solution, line)["score"] == 0.5
+    task([{"object": "configmap/a"}], solution, world={"nodes": 2})
+    assert exam(solution, line)["score"] == 1
+
+
+def test_an_ephemeral_container_changes_nothing():
+    task([{"object": "pod/p", "unchanged": True}], "ls", ["kubectl run p --image=nginx"])
+    assert exam("kubectl debug p --image=busybox:1.36 -- true")["score"] == 1

@@ -188,7 +188,8 @@ package final class Gradebook {
     work.upload = portfolio.upload
     let record = GradeRecord(portfolio.assignment, work, now: now)
     guard let flag = record.doubt(from: unmatched) else { return (record, indices) }
-    work.flags = [flag]
+    // A student's own server sees only the flags that the attempts carry.
+    for index in work.attempts.indices { work.attempts[index].add(flag) }
     return (GradeRecord(portfolio.assignment, work, now: now), indices)
   }
 

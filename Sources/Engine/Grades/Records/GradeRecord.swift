@@ -18,7 +18,7 @@ package struct GradeRecord: Sendable {
   package struct Work: Sendable {
     package let learner: String
     /// Oldest first, and those that were handed in as files before those on a class server.
-    package let attempts: [Grade]
+    package var attempts: [Grade]
     /// The number of attempts that were handed in as files.
     package var fileCount: Int
     /// True if the student works on a class server, so that the latest attempt may still continue.
@@ -29,8 +29,6 @@ package struct GradeRecord: Sendable {
     /// Flags that are accepted in addition to the decision's.
     package var accepted: [String] = []
     package var upload: Upload?
-    /// Findings that need the whole class.
-    package var flags: [GradeFlag] = []
     /// The ID of an assignment that no longer exists, under which the student did the same work.
     package var formerAssignment: String?
 
@@ -87,7 +85,7 @@ package struct GradeRecord: Sendable {
     continuation = possibleContinuation
     let late: GradeFlag? = attempt?.lateFlag(best: atDeadline)
     let comparisons: [GradeFlag?] = [betterAttempt, surplusAttempts, copiedAttempt, formerWork]
-    findings = work.flags + uploadFlags + ([outdated, late] + comparisons).compactMap(\.self)
+    findings = uploadFlags + ([outdated, late] + comparisons).compactMap(\.self)
     holds = (findings + (attempt?.grade.remarks ?? [])).filter { isHolding($0.code) }
     state = currentState
   }

@@ -39,7 +39,7 @@ extension CheckReport {
     let tree: Value = [
       "subject": .string(subject), "findings": trees(findings), "warnings": trees(warnings),
       "counts": .array(counts.map { [.string($0.name), .int(Int64($0.count))] }),
-      "isBroken": .bool(isBroken), "answers": trees(answers),
+      "isBroken": .bool(isBroken), "answers": trees(answers), "predictions": trees(predictions),
       "verdict": verdict.map(Value.string) ?? .null, "stops": .bool(stops),
       "unguarded": .array(unguardedVariations.map(Value.string)),
       "omissions": .array(omissions.map(Value.string)),
@@ -62,6 +62,7 @@ extension CheckReport {
       for item in tree.list("warnings") { add(finding(item), .warning, isStrict: false) }
       for item in tree.list("counts") { count(item[0]?.string ?? "", Int(item[1]?.int ?? 0)) }
       answers += tree.list("answers").map(finding)
+      predictions += tree.list("predictions").map(finding)
       unguardedVariations += tree.list("unguarded").compactMap(\.string)
       omissions += tree.list("omissions").compactMap(\.string).filter { !omissions.contains($0) }
       verdict = verdict ?? tree["verdict"]?.string

@@ -35,8 +35,10 @@ package struct CheckReport: Sendable {
   var unguardedVariations: [String] = []
   /// The files that a lesson's worlds leave out of their folders.
   var omissions: [String] = []
-  /// The computed answers of an author's predictions, or all that were asked for.
+  /// The computed answers, if they were asked for.
   var answers: [Finding] = []
+  /// The computed answers of an author's predictions, which follow the verdict.
+  var predictions: [Finding] = []
   /// Counts of the things proved, such as `wrong answers`.
   package internal(set) var counts: [(name: String, count: Int)] = []
   /// A scenario's verdict.
@@ -63,6 +65,7 @@ package struct CheckReport: Sendable {
     let facts = counts.map { "\($0.count) \($0.name)" }.joined(separator: ", ")
     let summary: String = verdict.map { "\($0) (\(facts))" } ?? facts
     return notes + (stops ? "stop" : "ok  ") + "  \(subject): \(summary)\n"
+      + predictions.map { "key   \(subject): \($0)\n" }.joined()
   }
 
   /// What an author should know, but never fails a check.

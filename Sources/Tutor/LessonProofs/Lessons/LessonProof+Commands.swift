@@ -69,8 +69,11 @@ extension LessonProof {
     }.joined(separator: ", ")
     // An author sees a prediction's answer nowhere else, and swapped choices still pass.
     let isPrediction: Bool = walkthrough.step.kind != .question
-    if options.listsAnswers || isPrediction && !isBuiltIn {
-      proof.answers.append(Finding(file, source?.line, "\(name): \(answer)"))
+    let key = Finding(file, source?.line, "\(name): \(answer)")
+    if options.listsAnswers {
+      proof.answers.append(key)
+    } else if isPrediction, !isBuiltIn {
+      proof.predictions.append(key)
     }
     guard !question.truth.commands.isEmpty else { return }
     let log: [CommandLog.Line] = CommandLog.record {

@@ -1,5 +1,6 @@
 import Console
 import CourseFormat
+import Messages
 import Resources
 import Tree
 
@@ -55,6 +56,33 @@ struct TrafficViolations: ComputedSubject {
       }
     }
     return .null
+  }
+
+  func difference(in tree: Value) -> Difference? {
+    guard let port = (tree["allowed"] ?? tree["denied"])?.string else { return nil }
+    let (pod, peer): (Text, Text) = (Self.name(of: tree["pod"]), Self.name(of: tree["peer"]))
+    let (source, target): (Text, Text) = isIngress ? (peer, pod) : (pod, peer)
+    let connection = Text(
+      "\(port) from \(source.english) to \(target.english)",
+      "从\(source.chinese)到\(target.chinese)的 \(port)")
+    let (allowed, denied): (Text, Text) = (Text("allowed", "放行"), Text("denied", "拒绝"))
+    let isAllowed: Bool = tree["allowed"] != nil
+    return Difference(
+      .connection(connection), expected: isAllowed ? denied : allowed,
+      found: isAllowed ? allowed : denied)
+  }
+
+  /// A violation's pod or peer in words.
+  private static func name(of party: Value?) -> Text {
+    guard let party, let labels = party["labels"]?.object else {
+      return Text("an IP address", "某个 IP 地址")
+    }
+    let namespace: String = party.text("namespace")
+    let selector: String = labels.map { "\($0.key)=\($0.value.brief)" }.joined(separator: ",")
+    guard !selector.isEmpty else {
+      return Text("an unlabeled pod in \(namespace)", "命名空间 \(namespace) 中没有标签的 Pod ")
+    }
+    return Text("\(selector) in \(namespace)", "命名空间 \(namespace) 中带有 \(selector) 的 Pod ")
   }
 
   private func violation(of rules: [TrafficRule], with peer: TrafficPeer) -> Value? {

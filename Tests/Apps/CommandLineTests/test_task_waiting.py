@@ -101,7 +101,7 @@ def test_a_diagnosis_task_withholds_the_cause():
 
 def test_a_quiz_task_withholds_a_fault_in_the_world():
     text = output("quiz", "route-lost", "--seed", "1", lines=["on pod1 ping -c 1 -W 1 10.244.2.3", "done"])
-    assert text.count("0 received") == 2
+    assert text.count("0 received") == 3
     assert "Cause:" not in text
 
 

@@ -12,9 +12,11 @@ package struct Difference: Hashable, Sendable {
     case request(String, from: String?, host: String?)
     case command(String)
     case permissions(String)
+    /// A port with its source and destination, in words.
+    case connection(Text)
     /// What the learner typed.
     case input
-    /// A property of the whole cluster, such as the traffic that its policies allow.
+    /// A property of the whole cluster, such as who has a permission.
     case cluster
   }
 
@@ -43,14 +45,14 @@ package struct Difference: Hashable, Sendable {
   /// - Parameter hidesCommand: true while the task is open, because a check's command can be its solution.
   package func text(_ language: Language, hidesCommand: Bool = false) -> String? {
     guard expected[language].displayWidth <= Self.longestValue else { return nil }
-    var name: String = subject.name[language].truncated(to: Self.longestValue)
-    if case .command(let line) = subject, hidesCommand || !line.isSimpleCommand {
+    var name: String = subject.name[language].truncated(to: 2 * Self.longestValue)
+    if case .command(let line) = subject, hidesCommand || !line.isSimpleCommand || line.count > 60 {
       guard line.isSimpleCommand || comparesValues(printedBy: line) else { return nil }
       name = ""
     }
     let place: String = [name, path].filter { !$0.isEmpty }.joined(separator: " ")
     let expected: String = expected[language]
-    let found: String = Self.excerpt(of: found[language], near: expected)
+    guard let found = Self.excerpt(of: found[language], near: expected) else { return nil }
     guard language == .english else {
       return (place.isEmpty ? "" : place + "：") + "期望".spaced(before: expected) + "，"
         + "实际".spaced(before: found)
@@ -67,18 +69,20 @@ package struct Difference: Hashable, Sendable {
     return !isVerdict && found.english != "\"\"" && found.english.displayWidth <= Self.longestValue
   }
 
-  /// A long value's line that has the most words in common with the expected text.
-  private static func excerpt(of value: String, near expected: String) -> String {
+  /// Of a long text or list, the line or item that has the most words in common with the expected
+  /// text. Nil for a long object, whose beginning would not show what differs.
+  private static func excerpt(of value: String, near expected: String) -> String? {
     guard value.displayWidth > longestValue else { return value }
+    guard !value.hasPrefix("{"), !value.hasPrefix("[{") else { return nil }
     let words = { (text: Substring) in Set(text.split { !$0.isLetter && !$0.isNumber }) }
     let wanted: Set<Substring> = words(expected[...])
-    let lines: [Substring] = value.split(separator: "\\n")
-    let closest: Substring? = lines.max {
+    let parts: [Substring] = value.split(separator: value.hasPrefix("[") ? ", " : "\\n")
+    let closest: Substring? = parts.max {
       words($0).intersection(wanted).count < words($1).intersection(wanted).count
     }
-    guard lines.count > 1, let closest else { return value.truncated(to: longestValue) }
-    let line: String = closest.filter { $0 != "\"" && $0 != "\\" }.squeezed
-    return "\"…" + line.truncated(to: longestValue - 4) + "…\""
+    guard parts.count > 1, let closest else { return value.truncated(to: longestValue) }
+    let part: String = closest.filter { $0 != "\"" && $0 != "\\" }.squeezed
+    return "\"…" + part.truncated(to: longestValue - 4) + "…\""
   }
 
   /// For an author, who also needs the check's command.
@@ -118,6 +122,7 @@ extension Difference.Subject {
       return Text("\(request) from \(client.english)", "从 \(client.chinese) 访问 \(request)")
     case .command(let line): return Text(verbatim: line.squeezed)
     case .permissions(let subject): return Text(verbatim: subject)
+    case .connection(let words): return words
     case .input, .cluster: return .none
     }
   }

@@ -58,6 +58,9 @@ struct MatchesCheck: CheckType {
     let console: Console = scene.console
     let trees: [Value] = subject.trees(in: scene, path: path, &cache, view: console.resolved)
     guard let first = trees.first else { return [subject.absence(in: console)] }
+    if case .computed(let computed) = subject, let difference = computed.difference(in: first) {
+      return [difference]
+    }
     let root: String = if case .backends = subject { "endpoints" } else { "" }
     let mismatches: [Difference] = trees.flatMap {
       pattern.mismatches(

@@ -13,7 +13,7 @@ summary:
 parts:
   - {title: {en: "Many shops, one address", zh-Hans: 多家网店共用一个地址}, start: scene, minutes: 15}
   - {title: {en: "Backends, paths and TLS", zh-Hans: 后端、路径与 TLS}, start: behind, minutes: 14}
-  - {title: {en: Gateway API and canaries, zh-Hans: Gateway API 与灰度发布}, start: gateway, minutes: 16}
+  - {title: {en: Gateway API and canaries, zh-Hans: Gateway API 与灰度发布}, start: gateway, minutes: 12}
 scene: objects
 needs: [services]
 primer:
@@ -675,38 +675,16 @@ steps:
         when: [{not: [*shared]}, {not: [*testers]}]
       - id: two-rules
     solution:
+      - &withdraw "sed -i 's/weight: 1/weight: 0/' route.yaml"
       - |-
-        cat > route.yaml <<'EOF'
-        apiVersion: gateway.networking.k8s.io/v1
-        kind: HTTPRoute
-        metadata:
-          name: tea
-        spec:
-          parentRefs:
-            - name: public
-          hostnames:
-            - tea.example
-          rules:
-            - backendRefs:
-                - name: tea
-                  port: 80
-                  weight: 9
-                - name: tea-new
-                  port: 80
-                  weight: 0
-            - matches:
-                - headers:
-                    - name: X-Canary
-                      value: always
-              backendRefs:
-                - name: tea-new
-                  port: 80
-        EOF
+        echo '    - matches:
+                - headers: [{name: X-Canary, value: always}]
+              backendRefs: [{name: tea-new, port: 80}]' >> route.yaml
       - kubectl apply -f route.yaml
     others:
       - - "kubectl patch httproute tea --type=merge -p 'spec: {rules: [{matches: [{headers: [{name: x-canary, value: always}]}], backendRefs: [{name: tea-new, port: 80}]}, {backendRefs: [{name: tea, port: 80}]}]}'"
     attempts:
-      - {lines: ["sed -i 's/weight: 1/weight: 0/' route.yaml", kubectl apply -f route.yaml], draws: no-testers}
+      - {lines: [*withdraw, kubectl apply -f route.yaml], draws: no-testers}
       - lines:
           - &add-rule "echo '    - {matches: [{headers: [{name: X-Canary, value: always}]}], backendRefs: [{name: tea-new, port: 80}]}' >> route.yaml"
           - kubectl apply -f route.yaml

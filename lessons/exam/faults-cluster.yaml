@@ -311,6 +311,7 @@ tasks:
         solution: >-
           kubectl patch pv <app>-disk -p '{"spec":{"claimRef":null}}'
       - id: volume-on-other-node
+        study: {step: claims}
         replace: "      containers:"
         with: "      nodeSelector: {kubernetes.io/hostname: node-<b>}\n      containers:"
         field: [nodeSelector|nodeAffinity|node affinity, node-<a>, node-<b>]

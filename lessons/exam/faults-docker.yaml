@@ -290,7 +290,7 @@ tasks:
         solution: ["sed -i 's,//<name>,//<api>,' <app>/proxy/default.conf", *up]
       - id: compose-wrong-upstream-port
         lesson: docker-and-kubernetes
-        step: talking-without
+        study: {step: talking-without}
         replace: "http://<api>:<inner>;"
         with: "http://<api>:<port>;"
         field: [<port>, <inner>]

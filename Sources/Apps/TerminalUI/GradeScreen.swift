@@ -113,19 +113,18 @@ package struct GradeScreen {
   /// The steps in order, each whole, until the screen is full.
   private func table(limit: Int, _ screen: Screen) -> [Screen.Row] {
     let blocks: [[Screen.Row]] = steps.map { rows(of: $0, screen) }
-    let whole = [Screen.Row](blocks.joined())
-    guard whole.count > limit else { return whole }
+    let isCut: Bool = steps.contains { $0.moments.count > Self.mostMoments }
+    guard isCut || blocks.joined().count > limit else { return Array(blocks.joined()) }
     var shown: [Screen.Row] = []
-    var count: Int = 0
-    for block in blocks {
+    var left: Int = steps.reduce(0) { $0 + 1 + $1.moments.count }
+    for (step, block) in zip(steps, blocks) {
       guard shown.isEmpty || shown.count + block.count < limit else { break }
       shown += block.prefix(limit - 1)
-      count += 1
+      left -= 1 + min(step.moments.count, Self.mostMoments)
     }
-    let left: Int = steps.count - count
     let rest: String = screen.tr(
-      "  Steps left out: \(left). Type list in the player for everything.",
-      "  省略了 \(left) 个步骤。在播放器中输入 list 可查看全部。")
+      "  Rows left out: \(left). Type list in the player for all of them.",
+      "  省略了 \(left) 行。在播放器中输入 list 可查看全部。")
     return shown + [[Span(.note, rest)]]
   }
 

@@ -39,10 +39,11 @@ def test_why_starts_from_the_unmet_goal():
 
 @pytest.mark.slow
 def test_why_in_a_diagnosis_gives_the_next_observation():
-    command = "kubectl describe httproute bookshop"
-    first, second = reply("ingress/route", "why", command + " ", "why").split("Unmet goal")[1:]
+    # The step's text shows the failing ping.
+    command = "trace --list pod1 10.244.2.3"
+    first, second = reply("flannel/lost-route", "why", command, "why").split("Unmet goal")[1:]
     assert f"yourself: {command}" in first and command not in second
-    assert "yourself: " in second and "Cause" not in first + second
+    assert "yourself: on pod1 ping" not in first + second and "Cause" not in second
 
 
 @pytest.mark.parametrize(("options", "is_suggested"), [("-s", True), ("-s -X POST", False), ("-s -d a=1", False)])

@@ -44,12 +44,13 @@ def test_a_real_fault_follows_the_explanation():
 @pytest.mark.parametrize("language", ["en", "zh-Hans"])
 def test_every_wrong_option_of_a_showcase_lesson_has_feedback(folder, language):
     text = (ROOT / "lessons" / folder / f"{language}.md").read_text()
-    steps = {step["id"]: step for step in yaml.safe_load((ROOT / "lessons" / folder / "lesson.yaml").read_text())["steps"]}
+    lesson = yaml.safe_load((ROOT / "lessons" / folder / "lesson.yaml").read_text())
+    forms = {step["id"]: step.get("form", "choice") for step in lesson["steps"]}
     questions = 0
     for step_id, body in re.findall(r"(?ms)^## ([\w-]+):(.*?)(?=^## |\Z)", text):
         for section in re.split(r"(?m)^(?=### )", body):
             pause = re.match(r"### pause (\S+)", section)
-            if (letters := re.findall(r"(?m)^([a-h])\. ", section)) and steps[step_id].get("form", "choice") == "choice":
+            if (letters := re.findall(r"(?m)^([a-h])\. ", section)) and forms[step_id] == "choice":
                 prefix = f"### wrong {pause[1]} " if pause else "### wrong "
                 assert sum(f"{prefix}{letter}\n" in body for letter in letters) == len(letters) - 1, step_id
                 questions += 1
@@ -94,7 +95,7 @@ def test_back_shows_the_previous_pause_and_no_event():
     child.expect(pexpect.EOF)
 
 
-@pytest.mark.parametrize(("rows", "expected"), [(2, "<<'EOF' > row 1 > new > last > EOF"), (40, "... row 39 row 40 last")])
+@pytest.mark.parametrize(("rows", "expected"), [(2, "> row 1 > new > last > EOF"), (40, "... row 39 row 40 last")])
 def test_a_solution_shows_the_file_and_not_the_edit(rows, expected):
     setup = [f"seq {rows} | sed 's/^/row /' > a.txt"]
     task([{"output": "cat a.txt", "contains": "last"}], ["sed -i 's/^row 2$/new/' a.txt", "echo last >> a.txt"], setup)

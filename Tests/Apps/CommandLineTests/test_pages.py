@@ -70,6 +70,8 @@ def test_a_load_report_and_an_offer_to_wait_cause_no_notice():
     page = data(convert(path))
     assert_whole(page, path)
     assert "500 requests from" in screen(page)
+    assert page["notices"] == []
+    page = data(convert(ROOT / "transcripts/configuration-and-storage.en.cast"))
     assert "This task only needs time" in screen(page)
     assert page["notices"] == []
 

@@ -118,7 +118,9 @@ def test_the_report_and_the_page_have_the_players_moments(cast):
     listed = [int(row.split()[-1]) for row in rows if row.startswith("    ")]
     page = run("transcript", "convert", cast, "--to", "html", *MINE).stdout
     marks, _ = json.JSONDecoder().raw_decode(page.split('"marks":')[1])
-    assert listed == [mark["at"] for mark in marks if mark["kind"] != "task"] == [2, 3, 6]
+    assert [mark["at"] for mark in marks if mark["kind"] != "task"] == [2, 3, 6]
+    # The step that lost a point comes first, and free help is only counted.
+    assert listed == [6, 2]
 
 
 def test_a_long_run_fits_one_screen(cast):

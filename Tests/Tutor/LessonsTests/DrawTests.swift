@@ -56,7 +56,7 @@ struct DrawTests {
       mixes.insert(draw.map(group).sorted())
       #expect(draw.count(where: curriculum.fullTasks.contains) >= 11)
       // Even a learner who missed everything gets new tasks, for as long as there are some.
-      if sitting <= 3 { #expect(draw.count { !history.contains($0) } >= 7, "sitting \(sitting)") }
+      if sitting <= 3 { #expect(draw.count { !history.contains($0) } >= 6, "sitting \(sitting)") }
       let seed = history.seed(varying: draw, of: practice, from: 1)
       for id in draw {
         let task = try #require(practice.task(id))

@@ -106,7 +106,7 @@ extension Console {
   /// True if something other than `stop` keeps a component from running, such as a wrong flag.
   private func staysDown(_ components: [Component]) -> Bool {
     var trial: Console = self
-    trial.finish { Console.noDisk($0) }
+    _ = trial.run(toward: world.now + .seconds(15), atMost: 5_000)
     return components.contains(where: trial.world.isDown)
   }
 

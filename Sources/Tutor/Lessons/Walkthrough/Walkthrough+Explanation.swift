@@ -15,8 +15,9 @@ extension Walkthrough {
       // After the learner has changed something, `why` is about that.
       pastPauses.last.map({ !console.differs(from: $0.console) }) ?? true
     else { return nil }
-    let blocks: [Block] = explanation(of: closed) + feedback(on: closed)
-    guard !blocks.isEmpty else { return nil }
+    let (general, own): ([Block], [Block]) = (explanation, feedback(on: closed))
+    // A pause's text moves on to the next matter, so the feedback would not follow from it.
+    let blocks: [Block] = closed.pause == nil ? general + own : own + general
     return preview { lesson in
       lesson.truth = closed.truth
       let result: String = lesson.truthText(in: questionBlocks(in: language, at: closed.pause))
@@ -28,14 +29,17 @@ extension Walkthrough {
     }
   }
 
-  /// A prediction at a pause is explained by the text that follows it, up to the next question.
-  private func explanation(of closed: ClosedQuestion) -> [Block] {
+  /// A prediction at a pause is explained by the text that follows it, up to the next request.
+  private var explanation: [Block] {
     let name: String = currentPause.map { "pause " + $0.id } ?? "explain"
-    return (text?.part(name) ?? []).prefix { block in
-      if case .question = block.content { false } else { true }
-    }.filter { block in
-      if case .commands = block.content { false } else { true }
+    var blocks: [Block] = []
+    for block in text?.part(name) ?? [] {
+      if case .question = block.content { break }
+      if case .commands = block.content { continue }
+      blocks.append(block)
     }
+    let endsWithRequest: Bool = currentPause?.inspection != nil && blocks.count > 1
+    return endsWithRequest ? blocks.dropLast() : blocks
   }
 
   private func feedback(on closed: ClosedQuestion) -> [Block] {
@@ -46,7 +50,9 @@ extension Walkthrough {
 
   /// A command that shows the result and changes nothing.
   private func observation(of closed: ClosedQuestion) -> String? {
-    guard let question = closed.pause?.prediction?.question ?? currentQuestion else { return nil }
+    if case .hop? = closed.pause?.stop { return "picture" }
+    guard closed.pause == nil else { return "changes" }
+    guard let question = currentQuestion else { return nil }
     let computed: [String] = question.truth.commands.map(\.text)
     // An experiment can go on to other matters, so the line that is most like the answer's comes first.
     let asked = Set<Substring>(computed.flatMap { $0.split(separator: " ") })
@@ -57,6 +63,6 @@ extension Walkthrough {
     let shown: [String] = question.experiment.reversed().sorted { likeness($0) > likeness($1) }
     let candidates: [String] = shown + computed.filter(\.isSimpleCommand)
     let found: String? = candidates.first { !$0.hasPrefix("sleep ") && onlyObserves($0) }
-    return found ?? (closed.pause != nil || !question.experiment.isEmpty ? "changes" : nil)
+    return found ?? (question.experiment.isEmpty ? nil : "changes")
   }
 }

@@ -13,13 +13,7 @@ extension Walkthrough {
   var unmetGoal: UnmetGoal? {
     guard let task = currentTask, phase == .working, !isFree, !isHeadless else { return nil }
     var goal = UnmetGoal(since: beginning.snapshot)
-    goal.shownCommands = (text?.opening ?? []).flatMap { block -> [String] in
-      if case .commands(let lines) = block.content {
-        lines
-      } else {
-        block.commands(isLesson: false)
-      }
-    }
+    goal.shownCommands = commandsInText
     if let violation = guards.violations.first {
       goal.sentences = [violation.kind.requirement[language]]
       if !hidesExpectedValues {
@@ -51,10 +45,7 @@ extension Walkthrough {
       goal.cause = console.snapshot.cause(about: [name])
     }
     if isDiagnosing {
-      // The goal states the symptom already, so running its test again would show nothing new.
-      let tests: [String] = task.checks.flatMap(\.commands).map(\.text)
-      goal.observations =
-        suggestedObservations + probes.filter { !tests.contains($0) && onlyObserves($0) }
+      goal.observations = suggestedObservations + probes.filter(onlyObserves)
     } else if case .command? = differences.first?.subject {
       goal.observations = differences[0].subject.observations.filter(onlyObserves)
     } else {
@@ -73,6 +64,16 @@ extension Walkthrough {
         .joined()
     }
     return words.count == 2 ? Text(words[0], words[1]) : nil
+  }
+
+  /// The commands that the step's text runs or names, each also without the filter on its output.
+  private var commandsInText: [String] {
+    var lines: [String] = []
+    for block in text?.opening ?? [] {
+      lines += block.commands(isLesson: false)
+      if case .commands(let shown) = block.content { lines += shown }
+    }
+    return lines + lines.map { String($0.prefix { $0 != "|" }).trimmed }
   }
 
   /// The options with which curl and wget send data or choose a method.

@@ -199,17 +199,33 @@ revisions:
   - {subject: lesson-troubleshooting, number: 9, releases: ["0.9.0"], contents: ["4062ebad5013dc9c7190ba60e8de5ad1"]}
   - {subject: lesson-services, number: 11, releases: ["0.9.0"], contents: ["7db3151a17a2fd13b6fb8e4200c09e46","bf53ac7ebd5a36a0490512c975272afd"]}
   - {subject: lesson-manifests, number: 8, releases: ["0.9.0"], contents: ["3971f5d86d05606488901d8b5b5120c4"]}
-  - {subject: lesson-selectors, number: 13, releases: ["0.9.0"], contents: ["383ed12b7fd684b0026363174ca001dc"]}
-  - {subject: lesson-flannel, number: 13, releases: ["0.9.0"], contents: ["33f52b52db8f1699d5855fb20bab49d8","648cd0608fcd1fa01841c3a830ab8b24"]}
+  - {subject: lesson-selectors, number: 13, releases: ["0.9.0"], contents: ["383ed12b7fd684b0026363174ca001dc","1163c1c5d82fc57454b70a1036693973"]}
+  - {subject: lesson-flannel, number: 13, releases: ["0.9.0"], contents: ["33f52b52db8f1699d5855fb20bab49d8","648cd0608fcd1fa01841c3a830ab8b24","712024bd9cbdb1ec3f20d0fc5f55cf73"]}
   - {subject: lesson-kubelet, number: 9, releases: ["0.9.0"], contents: ["6ad9c14602a318e901204d96f83d01b6"]}
   - {subject: lesson-monitoring, number: 10, releases: ["0.9.0"], contents: ["e393f8e7bca5e3aca4163b3d7e38394b"]}
   - {subject: lesson-ingress, number: 10, releases: ["0.9.0"], contents: ["9137b14e504c2daa7a67df43b8f932fb"]}
-  - {subject: lesson-docker-and-kubernetes, number: 11, releases: ["0.9.0"], contents: ["11d44df93f07b98aac3399a034df54d1"]}
+  - {subject: lesson-docker-and-kubernetes, number: 11, releases: ["0.9.0"], contents: ["11d44df93f07b98aac3399a034df54d1","ed03bb180e82381a2604ca79ea83b1b2"]}
   - {subject: lesson-docker-in-practice, number: 1, releases: ["0.9.0"], contents: ["b31b047c37d8fc709cccc593f53a9576"]}
   - {subject: lesson-persistent-volumes, number: 1, releases: ["0.9.0"], contents: ["d954ad410aa9159b3194ed8903a94564"]}
   - {subject: lesson-gateway-api, number: 1, releases: ["0.9.0"], contents: ["06dee693b28b98e1ef61a83f28d1fccc","2c448670099c10c466ef9c7f1b936369"]}
-  - {subject: lesson-build-a-cluster, number: 1, releases: ["0.9.0"], contents: ["e4bef24d20d4d0732a0339a6133975fa"]}
+  - {subject: lesson-build-a-cluster, number: 1, releases: ["0.9.0"], contents: ["e4bef24d20d4d0732a0339a6133975fa","21b3d5592df29b60f480fa3b7c673994"]}
   - {subject: lesson-exam-technique, number: 1, releases: ["0.9.0"], contents: ["435868af064b253ebf118aab04ec4b05","11e124b6fe68d3b5a232f6f0d1e9c52a"]}
   - {subject: exam, number: 13, releases: ["0.9.0"], contents: ["28d0a1b596e4684b72f421946dd0a611"]}
   - {subject: interview, number: 12, releases: ["0.9.0"], contents: ["2d2a9aa7aaf5b002964a3b4624f8e4a1"]}
   - {subject: quiz, number: 14, releases: ["0.9.0"], contents: ["314d992fb765a4ccc9f794f7e37a2138"]}
+  - {subject: lesson-manifests, number: 9, releases: [], contents: ["d5ba47a1834600e8d2a205922af98b05"]}
+  - {subject: lesson-architecture, number: 11, releases: [], contents: ["bb6f6ac3d8b01d9a00dbda3daa2dd380"]}
+  - {subject: lesson-ingress, number: 11, releases: [], contents: ["22c504335f6e4a03b3da2761c9add324"]}
+  - {subject: lesson-images-and-containers, number: 9, releases: [], contents: ["49bc8f8e8abd05cc3b23a042aaebcee4"]}
+  - {subject: lesson-docker-in-practice, number: 2, releases: [], contents: ["fd76a2bfa6536f58a754616e1339c99b"]}
+  - {subject: lesson-configuration-and-storage, number: 9, releases: [], contents: ["611d02ba3cc7e512d231d8f013a778b4"]}
+  - {subject: lesson-jobs-and-quotas, number: 5, releases: [], contents: ["eeb8c32d0b60db4bf4df4fd8a56dd0a7"]}
+  - {subject: lesson-helm-and-kustomize, number: 7, releases: [], contents: ["83ac53da1d76b5c3ca34e1a4d97cc55a"]}
+  - {subject: lesson-scheduler, number: 9, releases: [], contents: ["3951c17b5d2f341536c81c8554e41bef"]}
+  - {subject: lesson-controller-manager, number: 10, releases: [], contents: ["20e0a50313807f49ac89c45bdafd0e6b"]}
+  - {subject: lesson-etcd, number: 9, releases: [], contents: ["1e125941909b3ba077f68d454db5caf4"]}
+  - {subject: lesson-cluster-maintenance, number: 5, releases: [], contents: ["f610922744cd95704c828ce9916e22d2"]}
+  - {subject: lesson-troubleshooting, number: 10, releases: [], contents: ["a68408320bc0aaf94bf60a630408b780"]}
+  - {subject: quiz, number: 15, releases: [], contents: ["fe9215e90bf2569e5a26262ff59959f4"]}
+  - {subject: exam, number: 14, releases: [], contents: ["b486c642555eda7c8470c5d6b127ec54"]}
+  - {subject: interview, number: 13, releases: [], contents: ["907ea0628bb8edd0e9c002c6433cccee"]}

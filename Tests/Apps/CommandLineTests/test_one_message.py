@@ -26,6 +26,28 @@ def test_why_explains_the_question_that_just_closed(question):
     assert text.startswith("The answer is 0. The build produced") and "CMD" in text and text.endswith("docker ps -a")
 
 
+@pytest.mark.parametrize(
+    ("lesson", "step", "answer", "remark"),
+    [
+        ("docker-in-practice", "2", "a", "but I just built that image"),
+        ("flannel", "13", "b", "how can the ping work if flanneld is stopped?"),
+        ("persistent-volumes", "4", "a", "策略明明是 Delete，怎么没删掉？"),
+        ("gateway-api", "9", "a", "我以为会显示博客啊"),
+    ],
+)
+def test_a_remark_in_the_steps_words_is_about_the_step(lesson, step, answer, remark):
+    assert re.match("The answer is|答案是", reply(step, answer, remark, lesson=lesson))
+
+
+def test_a_lookup_after_a_question_still_searches_the_course():
+    assert reply("image-and-container", "1", "how do I list pods?").startswith("List pods")
+
+
+def test_why_invents_no_amount_and_no_fault():
+    assert "reached its limit of 64Mi" in reply("6", "a", "why", lesson="images-and-containers")
+    assert "Cause:" not in reply("7", "a", "why", lesson="build-a-cluster")
+
+
 def test_a_pause_has_feedback_in_the_language_of_the_question():
     texts = [reply("crash", "", letter, "为什么？") for letter in "ab"]
     assert all(text.startswith("答案是 c") for text in texts) and texts[0] != texts[1]

@@ -58,7 +58,7 @@ extension GuidedSession {
     let result: CourseSearch.Result =
       flags.isEmpty
       ? search.result(for: query, under: policy) : .found(flags, isCertain: true, link: nil)
-    if let reply = replyAboutStep(to: query, found: result, language) { return reply }
+    if let reply = replyAboutStep(to: query, found: result, in: search, language) { return reply }
     var reply = QuestionReply(spans: [], exit: 1)
     var isAnswered: Bool = false
     switch result {
@@ -100,15 +100,24 @@ extension GuidedSession {
   }
 
   /// While a closed question is on the screen, it is the subject of every why-question, and of
-  /// whatever else the course has no certain answer for.
+  /// whatever else the course has no certain answer for. A lookup counts only if it uses the step's words.
   private func replyAboutStep(
-    to query: SearchIndex.Query, found result: CourseSearch.Result, _ language: Language
+    to query: SearchIndex.Query, found result: CourseSearch.Result, in search: CourseSearch,
+    _ language: Language
   ) -> QuestionReply? {
-    let isLookup: Bool = [.how, .define, .compare].contains(query.kind)
-    guard query.kind == .why || !isLookup && !result.isCertain else { return nil }
     var copy: Self = self
     copy.surroundings.language = language
     guard let explanation = copy.closedQuestionExplanation else { return nil }
+    let stepText: String = (copy.guidance + explanation).map(\.text).joined()
+    let stepTerms = Set(search.index.query(stepText).terms)
+    let usesStepsWords: Bool = 2 * query.terms.count(where: stepTerms.contains) > query.terms.count
+    let isAboutStep: Bool =
+      switch query.kind {
+      case .why: true
+      case .how, .define, .compare: !result.isCertain && usesStepsWords
+      case nil: !result.isCertain || usesStepsWords && query.terms.count > 1
+      }
+    guard isAboutStep else { return nil }
     let diagnosis: [Span] = copy.run("why", readFile: { Console.noDisk($0) })
     let hasCause: Bool = diagnosis.contains { span in
       guard case .endOfPassage(.why(let rows)) = span.source else { return false }

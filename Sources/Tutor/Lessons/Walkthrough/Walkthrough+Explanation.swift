@@ -15,15 +15,23 @@ extension Walkthrough {
       // After the learner has changed something, `why` is about that.
       pastPauses.last.map({ !console.differs(from: $0.console) }) ?? true
     else { return nil }
-    let (general, own): ([Block], [Block]) = (explanation, feedback(on: closed))
-    // A pause's text moves on to the next matter, so the feedback would not follow from it.
-    let blocks: [Block] = closed.pause == nil ? general + own : own + general
+    let asked: [Block] = questionBlocks(in: language, at: closed.pause)
+    let feedback: [Block] = feedback(on: closed)
     return preview { lesson in
       lesson.truth = closed.truth
-      let result: String = lesson.truthText(in: questionBlocks(in: language, at: closed.pause))
+      let result: String = lesson.truthText(in: asked)
       lesson.say(.emphasis, Text("The answer is \(result)", "答案是 \(result)"))
-      lesson.page { $0.show(blocks, values) }
-      guard let command = observation(of: closed) else { return }
+      lesson.page { $0.show(explanation, values) }
+      if let answer = closed.answer, !feedback.isEmpty {
+        lesson.truth = answer
+        let choice: String = lesson.truthText(in: asked)
+        lesson.page { $0.blank() }
+        lesson.say(.emphasis, Text("You answered \(choice)", "你的回答是 \(choice)"))
+        lesson.page { $0.show(feedback, values) }
+      }
+      let named: [String] = explanation.flatMap(\.inlines).map(\.words)
+      guard let command = observation(of: closed), currentPause == nil || !named.contains(command)
+      else { return }
       lesson.say(.note, Text("To see it yourself:", "可以自己查看："))
       lesson.page { $0.commandLine(command) }
     }
@@ -35,7 +43,6 @@ extension Walkthrough {
     var blocks: [Block] = []
     for block in text?.part(name) ?? [] {
       if case .question = block.content { break }
-      if case .commands = block.content { continue }
       blocks.append(block)
     }
     let endsWithRequest: Bool = currentPause?.inspection != nil && blocks.count > 1
@@ -50,6 +57,7 @@ extension Walkthrough {
 
   /// A command that shows the result and changes nothing.
   private func observation(of closed: ClosedQuestion) -> String? {
+    if let inspection = waitingPause?.inspection { return inspection.command }
     if case .hop? = closed.pause?.stop { return "picture" }
     guard closed.pause == nil else { return "changes" }
     guard let question = currentQuestion else { return nil }

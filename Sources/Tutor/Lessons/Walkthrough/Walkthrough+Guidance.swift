@@ -31,6 +31,9 @@ extension Walkthrough {
     let isIdle: Bool =
       line.text == "b"
       ? !console.snapshot.hasMoved(since: beginning.snapshot) : line.text == "c" && !canContinue
+    // Chinese has no spaces, so a whole sentence would pass for a name.
+    let isRemark: Bool = line.text.hasHan && line.phrase.words.count > 4 && isQuestionClosed
+    guard !isRemark || phase == .working else { return nil }
     let isName: Bool = !line.text.contains(" ") && !console.has(command: line.text)
     guard !isFree, !console.isElsewhere, isIdle || isName || line.isSentence else { return nil }
     if phase == .working, isLikeAnswer(line.text) {

@@ -65,6 +65,7 @@ extension World {
     }
     if let part = controlPlane?.part(component) { return outage(of: part, title) }
     let status = Evidence.on(host, "systemctl status \(name) --no-pager", shows: "Active: ")
+    if case .kubelet(let node) = component, let reason = idleKubelet(on: node) { return reason }
     let last: UnitLog.Change? = unitLog.lastIndex(name, on: host).map { unitLog.entries[$0].change }
     if last == .stopped, kubelets[host] != nil, !enabledUnits(on: host).contains(name + ".service")
     {
@@ -97,6 +98,24 @@ extension World {
         "\(title.chinese) 已退出或正在启动，很快会恢复"),
       severity: .waiting, evidence: unit == nil ? [] : [status]
     ).blocked(by: component == .apiServer ? [.component(.etcd(0))] : [])
+  }
+
+  /// A kubelet has nothing to run until kubeadm has made its machine a node.
+  private func idleKubelet(on machine: String) -> Reason? {
+    guard api.store.get(Node.self, ObjectKey("", machine)) == nil,
+      case .missing(.file(NodePaths.kubeletConfig), _)? = kubeletFault(on: machine)?.rule,
+      let entry = unitLog.lastIndex("kubelet", on: machine),
+      unitLog.entries[entry].change == .stopped
+    else { return nil }
+    return Reason(
+      .component(.kubelet(machine)), .missing(.file(NodePaths.kubeletConfig)),
+      Text(
+        "\(machine) has not joined a cluster, so its kubelet is not running",
+        "\(machine) 尚未加入集群，所以它的 kubelet 没有运行"),
+      severity: .remark,
+      fix: Text(
+        "Run kubeadm init or kubeadm join on \(machine)",
+        "在 \(machine) 上运行 kubeadm init 或 kubeadm join"))
   }
 
   /// A containerd that is not installed, or that runs without its CRI plugin.

@@ -1,3 +1,4 @@
+import Containers
 import Files
 import Simulation
 import Tree
@@ -19,7 +20,7 @@ extension System {
   package mutating func exhaustMemory() throws(Halt) -> Halt {
     // As fast as pages are cleared.
     try sleep(.seconds(1))
-    try use(memory: .max / 2, cpu: 1000)
+    try use(memory: ContainerNotes.endlessMemory, cpu: 1000)
     return .exit(1, "memory exhausted")
   }
 

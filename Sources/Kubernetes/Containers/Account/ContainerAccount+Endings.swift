@@ -39,18 +39,7 @@ extension ContainerAccount {
       return reason(for: check, notes.servers, isFatal: true)
     }
     if end.killer != nil, let (used, limit) = notes.memory {
-      let field: String =
-        isPod ? "resources.limits.memory" : isComposeService ? "mem_limit" : "--memory"
-      return Reason(
-        subject,
-        .exceeded(
-          isPod ? .field(field) : .resource("memory"), needed: "\(used >> 20)Mi",
-          limit: "\(limit >> 20)Mi"),
-        says(
-          Text(
-            "needed \(used >> 20)Mi of memory or more, but may use \(limit >> 20)Mi, so the kernel killed it",
-            "至少需要 \(used >> 20)Mi 内存，但最多只能用 \(limit >> 20)Mi，因此被内核杀死")),
-        fix: Text("Raise \(field), or make the program use less", "提高 \(field)，或减少程序的内存用量"))
+      return memoryShortage(used: used, limit: limit)
     }
     if end.exitCode != 0, age == nil, let repair { return repair }
     if !end.startError.isEmpty { return startFailure(end.startError) }
@@ -103,6 +92,31 @@ extension ContainerAccount {
     // A script may retry a request before it gives up.
     if !isOwn || logsNetworkError, let failed = loggedFailure { return failed }
     return lastLogLine?.because(isOwn ? ran : nil) ?? ran
+  }
+
+  /// Both amounts are in bytes.
+  private func memoryShortage(used: Int64, limit: Int64) -> Reason {
+    let dockerField: String = isComposeService ? "mem_limit" : "--memory"
+    let field: String = isPod ? "resources.limits.memory" : dockerField
+    let setting: Setting = isPod ? .field(field) : .resource("memory")
+    let allowed: String = "\(limit >> 20)Mi"
+    guard used < ContainerNotes.endlessMemory else {
+      return Reason(
+        subject, .exceeded(setting, needed: "more than " + allowed, limit: allowed),
+        says(
+          Text(
+            "kept allocating memory until it reached its limit of \(allowed), so the kernel killed it",
+            "不断申请内存，直到达到 \(allowed) 的上限，因此被内核杀死")),
+        fix: Text("Make the program use less memory", "减少程序的内存用量"))
+    }
+    let needed: String = "\(used >> 20)Mi"
+    return Reason(
+      subject, .exceeded(setting, needed: needed, limit: allowed),
+      says(
+        Text(
+          "needed \(needed) of memory or more, but may use \(allowed), so the kernel killed it",
+          "至少需要 \(needed) 内存，但最多只能用 \(allowed)，因此被内核杀死")),
+      fix: Text("Raise \(field), or make the program use less", "提高 \(field)，或减少程序的内存用量"))
   }
 
   /// An option that shares its argument with a value or another option. `--name=two words` is valid.

@@ -149,6 +149,9 @@ package struct ContainerAccount {
 
 /// What the runtime has seen of a container that is gone once it has ended.
 package struct ContainerNotes: Sendable {
+  /// The request, in bytes, of a program that allocates memory without end.
+  package static let endlessMemory: Int64 = .max / 2
+
   /// Why its last run gave up.
   package var failure: FailedCall?
   /// The latest failure that its script has printed and gone on from without testing it.

@@ -197,6 +197,8 @@ extension Investigation {
     if names == ["metadata", "namespace"] || names.starts(with: ["metadata", "annotations"]) {
       return write.command(showing: field.value).map { Origin(label, from: .command($0)) }
     }
+    // Controllers and users add finalizers, too.
+    if names.starts(with: ["metadata", "finalizers"]) { return nil }
     let isAssigned: Bool =
       names.first == "metadata" || ["clusterIP", "clusterIPs", "nodePort"].contains(names.last)
     if isAssigned { return Origin(label, from: .component(Component.apiServer.name, for: nil)) }

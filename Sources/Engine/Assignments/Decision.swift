@@ -52,6 +52,8 @@ package struct Decision: Sendable {
 
   /// Combines two entries for one student, field by field.
   func merging(_ later: Decision) -> Decision {
+    if overrules(later) { return self }
+    if later.overrules(self) { return later }
     var merged: Decision = self
     merged.accepted += later.accepted.filter { !accepted.contains($0) }
     if later.comment != comment {
@@ -67,6 +69,13 @@ package struct Decision: Sendable {
 
   /// True for a hand-written entry that confirms the student's other entries for the present work.
   private var isConfirmation: Bool { basis == nil && accepted.contains("outdated-decision") }
+
+  /// True if the teacher's page showed the other entry, under an ID that it could not match, and
+  /// the teacher accepted the work in spite of it. A platform's sheet can match that ID.
+  private func overrules(_ other: Decision) -> Bool {
+    basis != nil && accepted.contains("outdated-decision") && other.basis == nil
+      && other.learner != learner
+  }
 
   private func conflict(with later: Decision) -> Text? {
     func differ<Field: Equatable>(_ field: (Decision) -> Field?) -> Bool {

@@ -33,10 +33,6 @@ import TranscriptFormat
       var record = line.record
       (record.asked, record.time) = (expected.record.asked, expected.record.time)
       record.date = expected.record.date
-      // The sample's release recorded no headings or choices.
-      record.heading = nil
-      record.headingBefore = nil
-      record.choices = [:]
       #expect(record == expected.record)
       #expect(line.screen == expected.screen)
     }

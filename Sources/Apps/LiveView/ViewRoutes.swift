@@ -60,10 +60,13 @@ extension FrameHistory {
   private static let sequenceTime: Int64 = 25
 
   /// What a path of `ViewRoutes` names.
-  func value(at path: [String]) -> Value? {
+  ///
+  /// - Parameter service: see `ViewFrame.streamedService`.
+  func value(at path: [String], streamingTo service: String? = nil) -> Value? {
     guard path.count >= 2, let number = Int(path[1]) else { return nil }
     let frames: [NumberedFrame] = entries.filter { $0.number <= number }.map(\.numbered)
-    guard let last = frames.last, last.number == number else { return nil }
+    guard var last = frames.last, last.number == number else { return nil }
+    last.frame.streamedService = service
     switch (path[0], path.count) {
     case ("frames", 2):
       var tree: Value = last.tree

@@ -21,7 +21,8 @@ package final class ViewWorker: Sendable {
     notify: @escaping @Sendable () -> Void
   ) throws(WebError) {
     let isAdded: Bool = add(yields) {
-      if let value = frames.value(at: request.strings("path")) {
+      let service: String? = request.fields["service"]?.string
+      if let value = frames.value(at: request.strings("path"), streamingTo: service) {
         request.respond(.json(value.json(escapingHTML: true), status: 200))
       } else {
         request.respond(WebError.notFound.response(in: request.language))

@@ -6,7 +6,7 @@ import Tree
 package struct NumberedFrame: Sendable {
   /// Unlike the frame's own number, it continues across sessions.
   package let number: Int
-  package let frame: ViewFrame
+  package var frame: ViewFrame
   private let deferredChanges: Deferred<FrameChanges>
 
   package init(_ frame: ViewFrame, number: Int) {

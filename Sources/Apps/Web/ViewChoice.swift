@@ -11,9 +11,6 @@ import Snapshots
 /// A step or a pause picks the scene when it begins. After that, only `map`, `trace`, `picture` and a
 /// `why` that finds a cause change it, and a request that the scene cannot draw.
 struct ViewChoice: Sendable {
-  /// The most things that stay on the stage because the learner created them.
-  private static let keptLimit: Int = 12
-
   /// The scene besides Focus. Nil leaves it to the world, which a quiz or an exam may not have built yet.
   private(set) var overview: SceneKind?
   private(set) var isFocused: Bool
@@ -26,36 +23,35 @@ struct ViewChoice: Sendable {
   private var requested: Focus?
   private var stage = Stage()
 
-  init(_ session: any Session, line: String, after previous: (any Session, ViewChoice)?) {
-    guard let (earlier, old) = previous, earlier.itemIndex == session.itemIndex,
-      earlier.shownWalkPause?.id == session.shownWalkPause?.id,
-      earlier.showsResult == session.showsResult
-    else {
+  init(_ session: any Session, after previous: (any Session, ViewChoice)?) {
+    guard let (earlier, old) = previous, earlier.itemIndex == session.itemIndex else {
       self.init(opening: session)
-      if let (earlier, old) = previous, earlier.itemIndex == session.itemIndex {
-        (stage, hasRunCommand) = (old.stage, old.hasRunCommand)
-        if let (now, before) = Self.snapshots(around: line, session, earlier),
-          !now.looksTheSame(as: before)
-        {
-          highlight(now.learnerSubjects(since: before))
-        }
+      return
+    }
+    let command: Command? = Command(in: session, since: earlier)
+    let isSameScreen: Bool =
+      earlier.shownWalkPause?.id == session.shownWalkPause?.id
+      && earlier.showsResult == session.showsResult
+    guard isSameScreen else {
+      self.init(opening: session)
+      stage = old.stage
+      hasRunCommand = old.hasRunCommand
+      // Between the pauses of a walk, the commands are the tutor's.
+      if let command, command.hasChanges, session.lessonPosition?.step.kind == .task {
+        highlight(command.subjects)
       }
       return
     }
     self = old
     isAsked = false
-    guard let (now, before) = Self.snapshots(around: line, session, earlier) else {
-      if session.builtConsole != nil, earlier.builtConsole != nil,
-        session.eventCount != earlier.eventCount
-      {
-        requested = nil
-      }
+    guard let command else {
+      let areBuilt: Bool = session.builtConsole != nil && earlier.builtConsole != nil
+      if areBuilt, session.eventCount != earlier.eventCount { requested = nil }
       return
     }
     hasRunCommand = true
-    let hasChanged: Bool = !now.looksTheSame(as: before)
-    if hasChanged { highlight(now.learnerSubjects(since: before)) }
-    follow(line, in: session, now, before, hasChanged: hasChanged)
+    if command.hasChanges { highlight(command.subjects) }
+    follow(command, in: session)
   }
 
   private init(opening session: any Session) {
@@ -72,32 +68,23 @@ struct ViewChoice: Sendable {
     }
   }
 
-  /// Nil unless the line ran as a command. An answer may look like one.
-  private static func snapshots(around line: String, _ session: any Session, _ earlier: any Session)
-    -> (now: Snapshot, before: Snapshot)?
-  {
-    guard let console = session.builtConsole, console.typed.last?.trimmed == line else {
-      return nil
-    }
-    return (console.snapshot, earlier.console.snapshot)
-  }
-
   /// What was highlighted before stays on the stage.
   private mutating func highlight(_ subjects: [VisibleChange.Subject]) {
-    stage.earlier = (stage.earlier + stage.latest).suffix(Self.keptLimit)
-    stage.latest = subjects.suffix(Self.keptLimit)
+    stage.earlier = (stage.earlier + stage.latest).suffix(Stage.subjectLimit)
+    stage.latest = subjects.suffix(Stage.subjectLimit)
   }
 
-  private mutating func follow(
-    _ line: String, in session: any Session, _ now: Snapshot, _ before: Snapshot, hasChanged: Bool
-  ) {
+  private mutating func follow(_ command: Command, in session: any Session) {
+    let line: String = command.line
+    let now: Snapshot = command.after
+    let before: Snapshot = command.before
     let verb: Substring = line.prefix { $0 != " " }
     if ["map", "trace"].contains(verb), session.exit == 0 {
       overview = line == "map" ? now.suitableScene : SceneKind(line: line)
       (isFocused, isAsked, isPinned, requested) = (false, true, verb == "map", nil)
       return
     }
-    let framing = Framing(suggestedBy: line, in: now)
+    let framing = Framing(suggestedByLastLineOf: now)
     if line == "picture" || framing != nil && ["picture", "why"].contains(verb) {
       (isFocused, isAsked, isPinned) = (true, verb == "picture", false)
       requested = line == "picture" ? nil : Focus(framing)
@@ -114,7 +101,7 @@ struct ViewChoice: Sendable {
     } else if let last = traffic.last {
       requested = session.focus.adding(traffic)
       needsFocus = last.request.program != "ping" || (overview ?? now.suitableScene) != .packet
-    } else if !hasChanged || session.console.isLookingBack {
+    } else if !command.hasChanges || session.console.isLookingBack {
       return
     } else {
       (requested, needsFocus) = (nil, false)
@@ -126,20 +113,44 @@ struct ViewChoice: Sendable {
     let own: Focus = session.focus
     var focus: Focus = requested ?? own
     focus.stage = own.stage
-    (focus.stage.latest, focus.stage.earlier) = (stage.latest, stage.earlier)
-    if requested == nil, own.framing?.subjects.contains(where: \.sendsRequest) != true {
-      focus.stage.goalRequests = session.goalRequests
-    }
+    focus.stage.latest = stage.latest
+    focus.stage.earlier = stage.earlier
+    focus.stage.streams = !session.hidesStream
+    guard requested == nil else { return focus }
+    focus.stage.goal = session.goalTraffic
+    // The step's own request may succeed although the goal's fails.
+    if focus.stage.goal?.isMet == false { focus.framing?.subjects.removeAll(where: \.sendsRequest) }
     return focus
   }
 }
 
-extension Snapshot {
-  /// In the sandbox, a second passes even for a line that only reads. A long wait is not examined.
-  fileprivate func looksTheSame(as earlier: Snapshot) -> Bool {
-    continues(earlier) && eventCount - earlier.eventCount < 500 && steppedChange == nil
-      && visibleChanges(since: earlier).isEmpty && creations(since: earlier).isEmpty
+/// A command that ran between two states of a session. It may have several lines.
+private struct Command {
+  /// The changes of a longer wait are not examined.
+  private static let eventLimit: Int = 500
+
+  let line: String
+  let before: Snapshot
+  let after: Snapshot
+  /// In the sandbox, a second passes even for a command that only reads.
+  let hasChanges: Bool
+
+  /// Nil if the input was an answer or a lesson's verb, which the console never sees.
+  init?(in session: any Session, since earlier: any Session) {
+    guard let console = session.builtConsole, let line = console.typed.last,
+      console.typed.count != earlier.console.typed.count
+    else { return nil }
+    self.line = line.trimmed
+    before = earlier.console.snapshot
+    after = console.snapshot
+    let looksTheSame: Bool =
+      after.continues(before) && after.eventCount - before.eventCount < Self.eventLimit
+      && after.steppedChange == nil && after.visibleChanges(since: before).isEmpty
+      && after.creations(since: before).isEmpty
+    hasChanges = !looksTheSame
   }
+
+  var subjects: [VisibleChange.Subject] { after.learnerSubjects(since: before) }
 }
 
 extension Session {

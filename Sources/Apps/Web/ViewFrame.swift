@@ -29,14 +29,15 @@ package struct ViewFrame: Sendable {
   private let choice: ViewChoice
   /// Finding the requests of a task's goals runs their commands, so that is done once.
   private let deferredFocus: Deferred<Focus>
+  /// The card ID of the Service to which a page wants a stream of requests. Only a sandbox sends one.
+  package var streamedService: String?
 
   package init(_ session: any Session, input: String, previous: ViewFrame?) {
     number = previous.map { $0.number + 1 } ?? 0
     self.input = input
     self.session = session
     earlier = previous?.session
-    let choice = ViewChoice(
-      session, line: input.trimmed, after: previous.map { ($0.session, $0.choice) })
+    let choice = ViewChoice(session, after: previous.map { ($0.session, $0.choice) })
     self.choice = choice
     deferredFocus = Deferred { choice.focus(in: session) }
   }
@@ -85,8 +86,8 @@ package struct ViewFrame: Sendable {
     tree["objects"] = scenes.objects.tree
     tree["requests"] = .array(scenes.requests)
     let focus: Focus = focus
-    let sent: [RequestTally] = focus.addsTraffic ? focus.traffic ?? [] : focus.stage.goalRequests
-    let ping: SentRequest? = sent.map(\.request).last { $0.program == "ping" }
+    let sent: [RequestTally]? = focus.addsTraffic ? focus.traffic : focus.stage.goal?.requests
+    let ping: SentRequest? = sent?.map(\.request).last { $0.program == "ping" }
     tree["packet"] = snapshot.packetScene(&cache, ping: scene == .packet ? ping : nil)
     addPicture(to: &tree, in: snapshot, at: snapshot.steppedChange)
     let illustrator = Illustrator(snapshot, Focus())
@@ -101,6 +102,9 @@ package struct ViewFrame: Sendable {
       session.quizQuestion.map { $0.world == nil || !illustrator.hasWorkloads }
       ?? session.lacksSubject
     tree["isBlank"] = lacksSubject && !choice.hasRunCommand ? true : nil
+    tree["part"] = session.lessonPosition.map {
+      .int(Int64($0.lesson.partRange(ofStep: session.itemIndex).lowerBound))
+    }
     tree["pause"] = session.shownWalkPause.map { .string($0.id) }
     changes?.add(to: &tree, language)
     return tree
@@ -113,7 +117,11 @@ package struct ViewFrame: Sendable {
       ?? snapshot.steppedChange.map { snapshot.picture(at: $0).plain }
   }
 
-  private var focus: Focus { deferredFocus.value }
+  private var focus: Focus {
+    var focus: Focus = deferredFocus.value
+    if session.mode == .sandbox { focus.stage.service = streamedService }
+    return focus
+  }
 
   /// True if its picture sends a request in a copy of the world.
   var sendsRequest: Bool {

@@ -1,3 +1,4 @@
+import Cluster
 import Messages
 import Narration
 import Pictures
@@ -12,8 +13,12 @@ package enum NodeFailureReplay {
   private static var failures: [String: [Console]] = [:]
 
   private static let healthy: Console = {
-    var console = Console(.standard)
+    var setup: WorldSetup = .standard
+    setup.hasCloud = true
+    var console = Console(setup)
     run("kubectl create deployment web --image=nginx:1.27 --replicas=3", in: &console)
+    run("kubectl expose deployment web --port=80 --type=LoadBalancer", in: &console)
+    run("sleep 30", in: &console)
     // After a heartbeat, so that the time until NotReady is close to the grace period.
     run("sleep 6", in: &console)
     return console
@@ -55,11 +60,11 @@ package enum NodeFailureReplay {
       stops.map { stop in
         var console: Console = stop
         console.language = language
-        let focus: Focus = Focus(Framing(words: ["nodes", "plain"])).at(
-          console.snapshot.shownChange)
-        var tree: Value = [
-          "picture": .array(Illustrator(console.snapshot, focus).cards.map(\.tree))
-        ]
+        var focus: Focus = Focus(Framing(words: ["nodes", "plain"]))
+        focus.stage.subjects = []
+        focus.stage.service = "Service default/web"
+        var tree: Value = .emptyObject
+        Illustrator(console.snapshot, focus.at(console.snapshot.shownChange)).graph.write(to: &tree)
         guard let change = console.snapshot.shownChange, let failure else { return tree }
         tree["kind"] = .string(change.kind.rawValue)
         tree["subject"] = .string(change.subject.name)

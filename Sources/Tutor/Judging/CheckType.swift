@@ -46,10 +46,13 @@ extension CheckType {
   var needsClusterDNS: Bool? { nil }
 
   /// Those of `commands` that run a network client.
-  var clientLines: [String] {
+  var clientLines: [String] { commands.map(\.text).filter(\.runsNetworkClient) }
+}
+
+extension String {
+  /// True for a command line that names a program which sends requests.
+  package var runsNetworkClient: Bool {
     let clients: Set<Substring> = ["curl", "wget", "ping", "nc", "nslookup", "dig", "getent"]
-    return commands.map(\.text).filter { line in
-      !clients.isDisjoint(with: line.split { !$0.isLetter })
-    }
+    return !clients.isDisjoint(with: split { !$0.isLetter })
   }
 }

@@ -31,9 +31,9 @@ package struct ControlPlanePicture {
     let symbol =
       switch condition {
       case .running: ""
-      case .down, .hung: "  ✗ "
+      case .down, .hung, .cannotVote: "  ✗ "
       case .slow: "  ! "
-      case .waitsForLease, .standsBy: "  … "
+      case .waitsForLease, .standsBy, .waitsForJoin: "  … "
       case .leads: "  ✓ "
       }
     return symbol + condition.text[language]

@@ -3,6 +3,7 @@ import Messages
 import Narration
 import Resources
 import Snapshots
+import Tree
 
 // A command's changes as a page plays them: a few beats, and a sentence about the outcome.
 extension Snapshot {
@@ -31,7 +32,8 @@ extension Snapshot {
       let result: Card.Fact = Illustrator(self, Focus()).outcome(of: $0.request)[0]
       return Text("\(result.label): \(result.text).", "\(result.label)：\(result.text)。")
     }
-    for state in changes.compactMap(state(after:)) where !states.contains(state) {
+    for state in changes.compactMap({ state(after: $0, since: earlier) })
+    where !states.contains(state) {
       states.append(state)
     }
     guard !states.isEmpty else {
@@ -42,7 +44,7 @@ extension Snapshot {
     return (states.prefix(2) + rest).map { $0[language] }.joined(separator: Text(" ", "")[language])
   }
 
-  private func state(after change: VisibleChange) -> Text? {
+  private func state(after change: VisibleChange, since earlier: Snapshot?) -> Text? {
     if case .container(let name, let host) = change.subject {
       let all: [DockerContainer] = world.dockers.filter { $0.host == host }.flatMap(\.containers)
       guard let container = all.first(where: { $0.name == name }) else { return nil }
@@ -76,12 +78,31 @@ extension Snapshot {
         "\(title) 有 \(count) 个就绪的 Pod。")
     }
     guard !progress.isEmpty else { return nil }
-    guard record is Object<Deployment>, Panorama.rolloutHealth(of: record) != nil else {
-      return Text("\(title) has \(progress) pods ready.", "\(title) 有 \(progress) 个 Pod 就绪。")
+    if Panorama.rolloutHealth(of: record) != nil {
+      return Text(
+        "\(title) has \(progress) pods ready, and has not finished its rollout.",
+        "\(title) 有 \(progress) 个 Pod 就绪，发布尚未完成。")
     }
-    return Text(
-      "\(title) has \(progress) pods ready, and has not finished its rollout.",
-      "\(title) 有 \(progress) 个 Pod 就绪，发布尚未完成。")
+    if let update = update(of: record, since: earlier) {
+      return Text(
+        "\(title) has rolled out \(update.english), with \(progress) pods ready.",
+        "\(title) 已发布\(update.chinese)，有 \(progress) 个 Pod 就绪。")
+    }
+    return Text("\(title) has \(progress) pods ready.", "\(title) 有 \(progress) 个 Pod 就绪。")
+  }
+
+  /// What is new in a Deployment's pod template; nil if nothing is.
+  private func update(of record: any Record, since earlier: Snapshot?) -> Text? {
+    guard record is Object<Deployment>,
+      let old = earlier?.world.api.store.get(Deployment.self, record.key)?.tree
+    else { return nil }
+    let new: Value = record.tree
+    guard new.value(at: ".spec.template") != old.value(at: ".spec.template") else { return nil }
+    let images: (Value) -> [String] = { tree in
+      tree.list(".spec.template.spec.containers").map { Card.Fact(image: $0.text(".image")).text }
+    }
+    let added: String? = images(new).first { !images(old).contains($0) }
+    return added.map { Text($0, " " + $0) } ?? Text("a new revision", "新的修订版本")
   }
 }
 

@@ -104,20 +104,3 @@ package struct Focus: Sendable {
     return focus
   }
 }
-
-/// What a page keeps around the subject of a picture.
-package struct Stage: Sendable {
-  /// Nil stands for the nodes and all of the learner's workloads, Services and containers.
-  package var subjects: [Framing.Subject]?
-  /// What the learner's last command created or broke, and what those before it did.
-  package var latest: [VisibleChange.Subject] = []
-  package var earlier: [VisibleChange.Subject] = []
-  /// The requests that the goals of a task send.
-  package var goalRequests: [RequestTally] = []
-  /// True while the learner has to find a fault, which the stage must not point out.
-  package var hidesCauses: Bool = false
-
-  package init() {}
-
-  package var hasCustomer: Bool { subjects?.contains { $0.kind == "customer" } == true }
-}

@@ -26,16 +26,28 @@ extension Snapshot {
       .compactMap(ChangeReader.change(of:))
     let created: [VisibleChange.Subject] = creations(since: earlier)
     let hasContainer: Bool = created.contains { if case .container = $0 { true } else { false } }
-    return faults.map(\.subject)
-      + created.filter { subject in
-        switch subject {
-        case .object(let kind, let key): world.api.store.get(kind, key)?.isAutomatic == false
-        // A container's card names its image, and `docker run` may add an anonymous volume.
-        case .image: !hasContainer
-        case .volume(let name, _): name.count < 64
-        default: true
-        }
+    let own: [VisibleChange.Subject] = created.filter { subject in
+      switch subject {
+      case .object(let kind, let key): world.api.store.get(kind, key)?.isAutomatic == false
+      // A container's card names its image, and `docker run` may add an anonymous volume.
+      case .image: !hasContainer
+      case .volume(let name, _): name.count < 64
+      default: true
       }
+    }
+    return faults.map(\.subject) + (own.count > Stage.subjectLimit ? mainSubjects(among: own) : own)
+  }
+
+  /// An installer creates dozens of objects. Its nodes, or else its workloads, say more than its roles.
+  private func mainSubjects(among all: [VisibleChange.Subject]) -> [VisibleChange.Subject] {
+    let nodes: [VisibleChange.Subject] = all.filter { $0.objectKind == Catalog.nodes }
+    let components: [VisibleChange.Subject] = nodes.flatMap { node in
+      world.controlPlaneParts(on: node.name).map { .component($0.0, host: node.name) }
+    }
+    let workloads: [VisibleChange.Subject] = all.filter { subject in
+      subject.objectKind.map(Catalog.workloadKinds.contains) ?? true
+    }
+    return [nodes + components, workloads].first { !$0.isEmpty } ?? all
   }
 }
 

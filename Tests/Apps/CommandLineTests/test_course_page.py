@@ -10,8 +10,12 @@ from support import MINE, ROOT, author, edit_yaml, grade, learn, run
 from web_client import Refused, Web
 
 
+def nodes(stop):
+    return [card for card in stop["picture"] if card["icon"] == "Node"]
+
+
 def pods(stop):
-    return {node["name"]: [pod["health"] for pod in node["parts"]] for node in stop["picture"]}
+    return {node["name"]: [pod["health"] for pod in node["parts"]] for node in nodes(stop)}
 
 
 def test_the_replay_comes_from_the_simulator_and_saves_nothing():
@@ -32,8 +36,10 @@ def test_the_replay_unplugs_any_of_its_nodes():
     with Web(*MINE) as web:
         for node in pods(web.post("replay")[0]):
             _, fault, noticed, evicted, bound, ready = web.post("replay", node=node)
-            homes = {pod["name"]: card["name"] for card in ready["picture"] for pod in card["parts"]}
+            homes = {pod["name"]: card["name"] for card in nodes(ready) for pod in card["parts"]}
             assert fault["subject"] == noticed["subject"] == homes[evicted["subject"]] == node
+            before, after = (next(it["stream"] for it in at["picture"] if "stream" in it) for at in (fault, ready))
+            assert not all(it["isServed"] for it in before) and all(it["isServed"] for it in after)
             assert bound["subject"] == ready["subject"] and homes[ready["subject"]] != node
             assert sum(healths.count("ok") for name, healths in pods(ready).items() if name != node) == 3
         with pytest.raises(Refused, match="400"):

@@ -40,7 +40,7 @@ def test_an_object_has_one_card_and_all_its_links(draw):
     cards, links, _ = draw(*WEB, *secret, "picture svc/web deploy/web secret/db component/kubelet nodes")
     pods = [name for name, card in cards.items() if card["icon"] == "Pod"]
     assert [kinds(links, pod) for pod in pods] == [["uses"]] * 2
-    assert kinds(links, SERVICE) == ["sends"] * 2
+    assert kinds(links, SERVICE) == ["selects"] * 2
     assert cards["Component kubelet@node-1"] in cards["Node node-1"]["parts"]
     assert "health" not in cards[SERVICE] and "health" not in cards["Secret default/db"]
 
@@ -51,7 +51,7 @@ def test_a_stuck_rollout_is_not_healthy_and_its_pod_gets_no_traffic(draw):
         cards, links, frame = draw(f"sleep {seconds}", "picture deploy/web svc/web")
         things = {thing["id"]: thing for thing in frame["objects"]["things"]}
         assert cards["Deployment default/web"]["health"] == things["Deployment default/web"]["health"] == health
-        assert sorted(kinds(links, SERVICE)) == ["selects", "sends", "sends"]
+        assert kinds(links, SERVICE) == ["selects"] * 3
         assert sorted(kinds(frame["objects"]["ties"], SERVICE)) == ["leads", "leads", "selects"]
 
 
@@ -128,7 +128,7 @@ def test_a_task_outlines_what_it_asks_for_until_it_exists(draw):
 
 
 def test_a_rollout_keeps_its_service_and_is_pending_from_the_edit(draw):
-    assert kinds(draw(*WEB, "kubectl set image deploy/web nginx=nginx:1.26")[1], SERVICE) == ["sends"] * 2
+    assert kinds(draw(*WEB, "kubectl set image deploy/web nginx=nginx:1.26")[1], SERVICE) == ["selects"] * 2
     cards, _, _ = draw("stop kube-controller-manager", "kubectl set image deploy/web nginx=nginx:1.27")
     assert cards["Deployment default/web"]["health"] == "pending"
 
@@ -164,7 +164,7 @@ def test_a_proxy_connects_to_the_pod_and_only_reads_the_ingress(draw):
     (proxy,) = [name for name in cards if name.startswith("Pod ingress-nginx/")]
     targets = {cards[link["to"]]["kind"]: link["kind"] for link in links if link["from"] == proxy}
     assert targets == {"Ingress": "uses", "Pod": "sends"}
-    assert kinds(links, "Service default/tea") == ["selects"]
+    assert kinds(links, "Service default/tea") == ["selects"] * 2
 
 
 def test_a_command_keeps_the_end_of_a_long_line_and_compares_two_samples(draw):

@@ -21,7 +21,8 @@ package struct RequestTally: Sendable {
 }
 
 extension SentRequest {
-  fileprivate func isLike(_ other: SentRequest) -> Bool {
+  /// True if both took the same path and ended in the same way.
+  package func isLike(_ other: SentRequest) -> Bool {
     server?.place == other.server?.place && stages.name == other.stages.name
       && place == other.place && program == other.program && stages.port == other.stages.port
       && stages.address == other.stages.address && stages.status == other.stages.status

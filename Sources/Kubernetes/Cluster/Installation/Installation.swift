@@ -90,3 +90,8 @@ package struct GKECluster: Sendable {
   /// The name of the cluster, user and context in a kubeconfig.
   package var context: String { "gke_\(Self.project)_\(location)_\(name)" }
 }
+
+extension World {
+  /// The address of the load balancer in front of the API servers; nil if there is none.
+  package var apiServerBalancer: String? { installation.wrappedValue.loadBalancer }
+}

@@ -1,4 +1,5 @@
 import Machines
+import Simulation
 
 extension World {
   /// Runs a client at a place and follows its request, proxies included. Call it on a copy of the world.
@@ -22,5 +23,39 @@ extension World {
     (record.frames, record.drops) = (Array(network.frames), network.drops)
     (record.relays, record.stages) = (network.relays, request.stages)
     return (Trace(record, from: space), request)
+  }
+
+  /// Runs several copies of a client, and waits for all. Call it on a copy of the world.
+  ///
+  /// Each starts when the one before has ended, but at most 5 ms after it. Waiting for timeouts would
+  /// sample a later and later world.
+  package mutating func sample(_ command: [String], count: Int, from place: Place) -> [(
+    request: SentRequest, output: String
+  )] {
+    guard let space = prepareNetwork(for: command, at: place, cause: nil),
+      let tool = command.first.flatMap(HostTools.find)
+    else { return [] }
+    var clients: [Int] = []
+    for _ in 0..<count {
+      let id: ProcessID? = change(cause: nil) { fabric, now, out in
+        fabric.within(now, &out) { $0.start(tool, arguments: command, in: space) }
+      }
+      guard let number = id?.number else { break }
+      beginRequest(of: number, from: place, by: nil, for: nil)
+      clients.append(number)
+      let deadline: Instant = now + Milliseconds(5)
+      while isRunning(tool: number), let next = queue.nextInstant, next <= deadline { advance() }
+    }
+    for number in clients {
+      while isRunning(tool: number), advance() {}
+    }
+    return clients.compactMap { number in
+      guard let request = lastRequest(where: { $0.tool == number }) else { return nil }
+      return (request, network?.fabric.processes[number]?.output.text ?? "")
+    }
+  }
+
+  private func isRunning(tool number: Int) -> Bool {
+    network?.fabric.processes[number]?.exitStatus == nil
   }
 }

@@ -6,8 +6,17 @@ extension Check.Scene {
   /// The most commands whose requests are drawn.
   private static let drawnLineLimit: Int = 3
 
-  /// The requests that some checks send, each in its own copy of the world.
-  package func requests(of checks: [Check]) -> [RequestTally] {
+  /// The requests of the first check that sends any and fails. If none fails, those of all checks.
+  package func traffic(of checks: [Check]) -> GoalTraffic? {
+    let senders: [Check] = checks.filter { !$0.body.requestLines(in: self).isEmpty }
+    let failing: [Check] = senders.filter { ![$0].areMet(in: self) }
+    let drawn: [[Check]] = failing.isEmpty ? [senders] : failing.map { [$0] }
+    let sent: [RequestTally]? = drawn.lazy.map(requests).first { !$0.isEmpty }
+    return sent.map { GoalTraffic(requests: $0, isMet: failing.isEmpty) }
+  }
+
+  /// Each command runs in its own copy of the world.
+  private func requests(of checks: [Check]) -> [RequestTally] {
     var seen: Set<String> = []
     let lines: [String] = checks.flatMap { $0.body.requestLines(in: self) }.filter {
       seen.insert($0).inserted

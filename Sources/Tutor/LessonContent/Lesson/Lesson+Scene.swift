@@ -28,7 +28,8 @@ extension Lesson {
     }
   }
 
-  private func partRange(ofStep step: Int) -> Range<Int> {
+  /// The indices of the steps in the same part.
+  package func partRange(ofStep step: Int) -> Range<Int> {
     let starts: [Int] = parts.compactMap { index(of: $0.start) }
     return (starts.last { $0 <= step } ?? 0)..<(starts.first { $0 > step } ?? steps.count)
   }

@@ -15,8 +15,10 @@ package protocol PicturedSession: RunningSession {
   var showsResult: Bool { get }
   /// True while a picture of requests could give away an answer.
   var hidesTraffic: Bool { get }
+  /// True while the counts and responses of many requests could give away an answer or a cause.
+  var hidesStream: Bool { get }
   /// The requests that the goals of the task on the screen send.
-  var goalRequests: [RequestTally] { get }
+  var goalTraffic: GoalTraffic? { get }
   /// True at a lesson's question that names nothing to draw.
   var lacksSubject: Bool { get }
 
@@ -33,7 +35,8 @@ extension PicturedSession {
   package var isFree: Bool { false }
   package var showsResult: Bool { false }
   package var hidesTraffic: Bool { false }
-  package var goalRequests: [RequestTally] { [] }
+  package var hidesStream: Bool { false }
+  package var goalTraffic: GoalTraffic? { nil }
   package var lacksSubject: Bool { false }
   package var shownWalkPause: Walk.Pause? { nil }
   package var pausedChange: (change: VisibleChange, unseen: [VisibleChange])? { nil }

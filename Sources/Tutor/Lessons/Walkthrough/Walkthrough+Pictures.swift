@@ -30,6 +30,15 @@ extension Walkthrough {
   /// True while a picture of requests could give away an answer.
   package var hidesTraffic: Bool { isAsking && !isFree }
 
+  /// A stream shows the present, so it gives away only a prediction that requests decide.
+  package var hidesStream: Bool {
+    if isDiagnosing { return true }
+    guard isAsking, !isFree, let question = currentQuestion else { return false }
+    let lines: [String] = question.experiment + question.truth.commands.map(\.text)
+    return step.kind == .question
+      || lines.contains { $0.runsNetworkClient || $0.hasPrefix("load ") }
+  }
+
   /// Adds the requests between the last screen and this one, if they answer a question or the picture names them.
   private func withTraffic(_ plain: Focus, of step: Step) -> Focus {
     var focus: Focus = plain
@@ -73,9 +82,11 @@ extension Walkthrough {
   }
 
   /// The requests that the goals of the task on the screen send. An assignment may keep its checks secret.
-  package var goalRequests: [RequestTally] {
-    guard let task = currentTask, !isFree, shownPause == nil, !hidesSolution else { return [] }
-    return scene.requests(of: task.goals.flatMap(\.checks))
+  package var goalTraffic: GoalTraffic? {
+    guard let task = currentTask, !isFree, shownPause == nil, !hidesSolution else { return nil }
+    var scene: Check.Scene = scene
+    scene.isGuarded = task.policy.isGuarded
+    return scene.traffic(of: task.goals.flatMap(\.checks))
   }
 
   /// True at a question that names nothing to draw.
@@ -92,6 +103,7 @@ extension Walkthrough {
     var focus: Focus = withTraffic(Focus(own ?? step.framing ?? last), of: step)
     focus.goals = goals
     focus.stage.hidesCauses = isDiagnosing
+    focus.stage.hasOpenTask = step.kind == .task && !showsResult
     let stage: [Framing.Subject] = lesson.stage(ofStep: itemIndex)
     focus.stage.subjects = stage.isEmpty && focus.framing == nil ? nil : stage
     guard shownPause == nil, isAtPause else { return focus }

@@ -15,6 +15,8 @@ package struct Card: Hashable, Sendable {
     var isTag: Bool = false
     /// The used share of a capacity and the share that is asked for on top of it, in percent.
     var meter: [Int] = []
+    /// True for what a customer reads on the response, which a page draws large.
+    var isHeading: Bool = false
     /// True if a page shows it only on the subject.
     var isRoutine: Bool = false
   }
@@ -26,6 +28,13 @@ package struct Card: Hashable, Sendable {
   struct Traffic: Hashable, Sendable {
     var count: Int
     let hop: Int
+  }
+
+  /// One request of a stream.
+  struct Journey: Hashable, Sendable {
+    /// The IDs of the cards that it passes, from its client on.
+    let cards: [String]
+    let isServed: Bool
   }
 
   /// The ID of a child that only says that there are none.
@@ -48,6 +57,8 @@ package struct Card: Hashable, Sendable {
   /// What its parent does to it.
   var relation: CardGraph.Link.Kind = .owns
   var traffic: Traffic?
+  /// The requests that a client sends again and again on a page.
+  var stream: [Journey] = []
   /// Its icon, if it stands for another thing than its ID names.
   var form: String?
   /// True if the arrow points back to its parent.
@@ -96,8 +107,11 @@ package struct Card: Hashable, Sendable {
       Self.object([
         ("label", .string($0.label)), ("text", .string($0.text)), ("isTag", .bool($0.isTag)),
         ("tone", .string($0.tone?.rawValue ?? "")), ("isRoutine", .bool($0.isRoutine)),
-        ("meter", .array($0.meter.map { .int(Int64($0)) })),
+        ("isHeading", .bool($0.isHeading)), ("meter", .array($0.meter.map { .int(Int64($0)) })),
       ])
+    }
+    let stream: [Value] = stream.map {
+      ["cards": .array($0.cards.map(Value.string)), "isServed": .bool($0.isServed)]
     }
     return Self.object([
       ("id", .string(id)), ("kind", .string(kind)), ("name", .string(name)),
@@ -106,7 +120,7 @@ package struct Card: Hashable, Sendable {
       ("icon", .string(form ?? icon)), ("isMarked", .bool(isMarked)),
       ("isGoal", .bool(isGoal)), ("cause", .string(cause)), ("isNamed", .bool(isNamed)),
       ("hasRoutineState", .bool(hasRoutineState)), ("isBackdrop", .bool(isBackdrop)),
-      ("role", .string(role?.rawValue ?? "")),
+      ("role", .string(role?.rawValue ?? "")), ("stream", .array(stream)),
     ])
   }
 

@@ -38,6 +38,7 @@ package struct CardGraph: Hashable, Sendable {
       if known.state.isEmpty { known.state = card.state }
       known.isBackdrop = known.isBackdrop && card.isBackdrop
       known.role = known.role ?? card.role
+      if known.stream.isEmpty { known.stream = card.stream }
       known.health = known.health ?? card.health
       cards[card.id] = known
     } else {
@@ -106,11 +107,10 @@ package struct CardGraph: Hashable, Sendable {
     links[index].traffic?.count += link.traffic?.count ?? 0
   }
 
-  /// A proxy connects to the pods itself, so a Service behind a route only selects them.
-  mutating func bypassRoutedServices() {
-    let routed = Set(links.filter { $0.kind == .routes }.map(\.to))
+  /// Only real requests are drawn as such. Without any, a Service merely selects its pods.
+  mutating func demoteIdleEndpoints() {
     for (index, link) in links.enumerated()
-    where link.kind == .sends && link.traffic == nil && routed.contains(link.from) {
+    where link.kind == .sends && link.traffic == nil && cards[link.from]?.kind == "Service" {
       links[index].kind = .selects
     }
   }

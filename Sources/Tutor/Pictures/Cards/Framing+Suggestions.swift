@@ -3,13 +3,13 @@ import Resources
 import Snapshots
 
 extension Framing {
-  /// The picture for a line whose idea the overview scenes do not show; nil for any other line.
-  ///
-  /// - Parameter snapshot: the snapshot after the line.
-  package init?(suggestedBy line: String, in snapshot: Snapshot) {
-    // An answer or a refused line may look like a command.
-    guard snapshot.typed.last?.trimmed == line else { return nil }
-    let words: [String] = line.prefix { $0 != "|" }.split(separator: " ").map(String.init)
+  /// The picture for a command whose idea the overview scenes do not show; nil for any other.
+  package init?(suggestedByLastLineOf snapshot: Snapshot) {
+    guard let line = snapshot.typed.last?.trimmed else { return nil }
+    // The words of a here-document are not arguments.
+    let command: Substring = line.split(separator: "<<").first?.prefix { $0 != "|" } ?? ""
+    let words: [String] = command.split(whereSeparator: \.isWhitespace).map(String.init)
+      .filter { $0 != "\\" }
     let isAtChange: Bool = snapshot.shownChange != nil || snapshot.isAtEvent || snapshot.isPaused
     if words.first == "picture", snapshot.exit == 0 {
       self.init(words: Array(words.dropFirst()))

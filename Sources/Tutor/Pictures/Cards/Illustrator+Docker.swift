@@ -34,6 +34,22 @@ extension Illustrator {
     return Self.has(id, all) ? all : all + [gone(kind, subject.name, id: id)]
   }
 
+  /// The registries that images have been pushed to, each with those images.
+  var registryCards: [Card] {
+    let names: [String] = world.registry.pushedNames
+    let hosts: [String: [String]] = Dictionary(grouping: names) { String($0.prefix { $0 != "/" }) }
+    return hosts.keys.sorted().map { host in
+      var card = Card(say("registry", "镜像仓库"), host, id: "Registry " + host)
+      card.parts = limited(hosts[host] ?? [], keeping: { _ in false }) {
+        Card("image", String($0.dropFirst(host.count + 1)), id: "Pushed " + $0)
+      }
+      for index in card.parts.indices where card.parts[index].kind == "image" {
+        card.parts[index].form = "Image"
+      }
+      return card
+    }
+  }
+
   func card(ofHost engine: DockerEngine) -> Card {
     var card = Card("", engine.host, id: "Host " + engine.host)
     let daemon = ClusterStatus(world).processes(["dockerd"], on: engine.host)[0].condition
@@ -49,7 +65,7 @@ extension Illustrator {
     func card(_ prefix: String, _ name: String, _ state: String, _ parts: [Card]) -> Card {
       var card = Card(kind, name, id: "\(prefix) \(name)@\(engine.host)", state: state)
       card.parts = parts
-      if kind == "network" { card.home = "Host " + engine.host }
+      card.home = "Host " + engine.host
       if engine.host != Place.workstationName { card.note("", engine.host) }
       return card
     }

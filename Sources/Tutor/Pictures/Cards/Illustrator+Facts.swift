@@ -41,7 +41,9 @@ extension Illustrator {
       let text: String = card.kind == "Secret" && path != ".type" ? "" : tree.text(path)
       let keys: [Substring] = path.split(separator: ".")
       let isVague: Bool = ["name", "cpu", "memory"].contains(keys.last)
-      card.note(keys.suffix(isVague ? 2 : 1).joined(separator: ".") + ":", text)
+      // A volume or a claim has no other resource, so `requests` or `capacity` says more.
+      let named: [Substring] = keys.last == "storage" ? keys.dropLast() : keys
+      card.note(named.suffix(isVague ? 2 : 1).joined(separator: ".") + ":", text)
     }
     return card
   }
@@ -120,8 +122,7 @@ extension Illustrator {
     let (tree, progress): (Value, String) = (record.tree, record.progress)
     card.state = [".phase", ".loadBalancer.ingress[0].ip", ".addresses[0].value"]
       .map { tree.text(".status" + $0) }.joined()
-    card.health = Panorama.health(
-      of: record, state: progress.isEmpty ? card.state : progress, in: world.api)
+    card.health = Panorama.health(of: record, in: world.api)
     switch card.kind {
     case "Job":
       card.state = card.health == .down ? "Failed" : say("\(progress) complete", "已完成 \(progress)")
@@ -134,6 +135,11 @@ extension Illustrator {
       }
     case "Ingress", "Gateway":
       if card.state.isEmpty { card.state = say("no address", "没有地址") }
+      card.parts = listenerCards(of: record)
+      if snapshot.hidesCauses, card.health == .down { card.health = nil }
+    case "HTTPRoute":
+      if snapshot.hidesCauses { card.health = nil }
+      if card.health == .down { card.state = Panorama.failedCondition(of: record) ?? "" }
     case "ClusterRole" where wants(.plain) && tree.list(".rules").count > 7:
       card.state = "\(tree.list(".rules").count)" + say(" rules", " 条规则")
     case "Role", "ClusterRole":

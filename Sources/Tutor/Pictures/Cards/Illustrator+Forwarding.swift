@@ -35,8 +35,19 @@ extension Illustrator {
     }.filter { !$0.facts.isEmpty || $0.kind.isEmpty }
   }
 
-  /// The cloud's load balancers, with the nodes that are their backends.
+  /// The load balancers of the API servers and of the cloud, with the nodes that are their backends.
   func balancerCards(named subject: Framing.Subject) -> [Card] {
+    (subject.name == nil ? apiBalancerCards : []) + cloudBalancerCards(named: subject)
+  }
+
+  private var apiBalancerCards: [Card] {
+    guard let address = world.apiServerBalancer else { return [] }
+    var card = Card(say("load balancer", "负载均衡器"), address, id: "Balancer kube-apiserver")
+    card.note("", say("for the API servers", "用于 API 服务器"))
+    return [card]
+  }
+
+  private func cloudBalancerCards(named subject: Framing.Subject) -> [Card] {
     let all = world.cloudManager?.cloud?.loadBalancers.filter { subject.matches($0.service.name) }
     return (all ?? []).map { balancer in
       let (kind, id) = (say("load balancer", "负载均衡器"), "Balancer " + balancer.service.text)

@@ -23,7 +23,13 @@ extension Illustrator {
       }
     }
     for id in graph.order where graph.holders[id] == nil {
-      if let home = graph.cards[id]?.home, graph.cards[home] != nil { graph.nest(id, in: home) }
+      guard let home = graph.cards[id]?.home else { continue }
+      if id.hasPrefix("Image "), graph.cards[home] == nil {
+        var host = Card("", String(home.dropFirst("Host ".count)), id: home)
+        host.isBackdrop = true
+        graph.add(host)
+      }
+      if graph.cards[home] != nil { graph.nest(id, in: home) }
     }
     let records: [any Record] = graph.order.filter { graph.cards[$0]?.form == nil }.compactMap(
       record(withID:))
@@ -32,8 +38,10 @@ extension Illustrator {
       let id: String = sceneID(of: service)
       graph.cards[id] = graph.cards[id].map { namingProblem(of: service, on: $0) }
     }
+    for record in records { placeInNamespace(record, &graph) }
+    placeComponents(&graph)
     joinComponents(&graph)
-    graph.bypassRoutedServices()
+    graph.demoteIdleEndpoints()
     for id in graph.order {
       guard let holder = graph.holders[id], let name = graph.cards[holder]?.name else { continue }
       graph.cards[id]?.facts.removeAll { $0.label.isEmpty && $0.text == name }
@@ -78,13 +86,11 @@ extension Illustrator {
     switch record.resource.kind {
     case "Service", "NetworkPolicy", "PodDisruptionBudget":
       if record is Object<Service> { graph.connect("Balancer " + record.key.text, .uses, id) }
-      let ready: Set<String> = Panorama.readyEndpoints(in: world.api, record.namespace)[id] ?? []
       for pod in pods
       where pod.namespace == record.namespace
         && record.selection?.matches(pod.metadata.labels) == true
       {
-        let target: String = sceneID(of: pod)
-        graph.connect(id, ready.contains(target) ? .sends : .selects, target)
+        graph.connect(id, .selects, sceneID(of: pod))
       }
     case "PersistentVolumeClaim":
       graph.connect(id, .uses, "PersistentVolume " + tree.text(".spec.volumeName"))
@@ -132,7 +138,45 @@ extension Illustrator {
     return pod.spec.containers.contains { $0.args.contains(flag) }
   }
 
-  /// Puts components into their machines, and links them to the API server if there is just one.
+  private func placeInNamespace(_ record: any Record, _ graph: inout CardGraph) {
+    let id: String = sceneID(of: record)
+    let namespace: String = "Namespace " + record.namespace
+    guard graph.cards[namespace]?.isBackdrop == false, graph.holders[id] == nil else { return }
+    // A request's path reads better in the open.
+    guard !(record is Object<Pod> || record is Object<Service>) || graph.cards[id]?.isNamed == true
+    else { return }
+    graph.nest(id, in: namespace)
+  }
+
+  /// Puts each component into its machine, and adds the machine if the picture lacks it.
+  private func placeComponents(_ graph: inout CardGraph) {
+    // An etcd member has its machine's name.
+    for member in world.etcd.members where graph.cards["Node " + member.name] != nil {
+      let id: String = "Component " + member.name
+      guard graph.cards[id] != nil, graph.holders[id] == nil else { continue }
+      graph.nest(id, in: "Node " + member.name)
+      graph.cards[id]?.name = "etcd"
+    }
+    for id in graph.order where id.hasPrefix("Component ") {
+      let words: [String] = id.split { " @".contains($0) }.map(String.init)
+      guard words.count > 2, let component = graph.cards[id] else { continue }
+      let machine: String = words[2]
+      // A machine with a role and no health is only a station on a request's path.
+      var holder: String? = ["Node " + machine, "Host " + machine].first { name in
+        graph.cards[name].map { $0.health != nil || $0.role == nil } ?? false
+      }
+      if holder == nil, graph.holders[id] == nil {
+        var card: Card = card(ofMachine: machine)
+        card.isBackdrop = component.isBackdrop
+        holder = graph.add(card)
+      }
+      guard let holder else { continue }
+      graph.nest(id, in: holder)
+      graph.cards[id]?.name = words[1]
+    }
+  }
+
+  /// Links components to the API server, if there is just one.
   private func joinComponents(_ graph: inout CardGraph) {
     let ids: [String] = graph.order.filter { $0.hasPrefix("Component ") }
     let servers: [String] = ids.filter { $0.hasPrefix("Component kube-apiserver") }
@@ -140,16 +184,12 @@ extension Illustrator {
     for id in ids {
       let words: [String] = id.split { " @".contains($0) }.map(String.init)
       guard words.count > 1 else { continue }
-      for machine in words.dropFirst(2) {
-        for holder in ["Node " + machine, "Host " + machine]
-        where graph.cards[holder]?.health != nil {
-          graph.nest(id, in: holder)
-          graph.cards[id]?.name = words[1]
-        }
-      }
       guard servers.count == 1,
         [id, servers[0]].allSatisfy({ graph.cards[$0]?.isBackdrop == false })
       else { continue }
+      // A machine has no room for lines between its components.
+      let holder: String? = graph.holders[id]
+      if holder?.hasPrefix("Node ") == true, holder == graph.holders[servers[0]] { continue }
       let isDown: Bool = graph.cards[servers[0]]?.health == .down
       if clients.contains(words[1]), graph.cards[id]?.health != .down {
         graph.connect(id, isDown ? .blocked : .uses, servers[0])

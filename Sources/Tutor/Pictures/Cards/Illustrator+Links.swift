@@ -47,10 +47,7 @@ extension Illustrator {
       for it in tree.list(".status.conditions") where it.text(".status") == "True" {
         card.note("", it.text(".type"), tone: .match)
       }
-      for route in Panorama.routes(of: world.api)
-      where route.tree.list(".spec.parentRefs").contains(where: {
-        ObjectKey($0["namespace"]?.string ?? route.namespace, $0.text(".name")) == record.key
-      }) { card.children += link("httproute", route.name, in: route.namespace) }
+      card.children = routeCards(of: record)
     case _ where record is CustomObject:
       let owned: [any Record] = Catalog.workloadKinds.flatMap {
         world.api.store.tables[$0].sorted(namespace: namespace) {

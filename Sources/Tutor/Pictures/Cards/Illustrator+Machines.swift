@@ -59,13 +59,23 @@ extension Illustrator {
     }
   }
 
+  /// A node without its pods, or a machine that is not a node.
+  func card(ofMachine name: String) -> Card {
+    if let node = world.api.store.get(Node.self, ObjectKey("", name)) { return card(ofNode: node) }
+    var card = Card("", name, id: "Host " + name)
+    if let fault = world.networkFault(of: name) {
+      card.state = fault[language]
+      card.health = .down
+    }
+    return card
+  }
+
   private func card(ofNode node: Object<Node>) -> Card {
     var card: Card = card(of: node)
     card.kind = ""
     card.state =
       (node.isMarkedReady ? "Ready" : "NotReady")
       + (node.spec.unschedulable ? ",SchedulingDisabled" : "")
-    card.health = !node.isMarkedReady ? .down : node.spec.unschedulable ? .pending : .ok
     if world.faults.cutOff.contains(node.name) {
       card.note("", ClusterStatus.cutOff[language], tone: .mismatch)
       card.health = .down

@@ -150,7 +150,6 @@ extension Illustrator {
       return card.reached(by: "", isReady ? .sends : .selects)
     }
     guard service.spec.type != "ExternalName" else { return card }
-    if endpoints.allSatisfy({ $0.conditions.ready == false }) { card.health = .down }
     if endpoints.isEmpty {
       card.children = [Card("", Self.noEndpoints[language], id: Card.absenceID).reached(by: "")]
     }

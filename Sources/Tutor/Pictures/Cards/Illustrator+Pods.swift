@@ -13,7 +13,7 @@ extension Illustrator {
 
   func describe(_ pod: Object<Pod>, on card: inout Card, isOnNode: Bool) {
     let summary: Pod.Summary = pod.body.summary(pod.metadata)
-    card.health = Panorama.health(of: pod, state: summary.reason, in: world.api)
+    card.health = Panorama.health(of: pod, in: world.api)
     // A lost node's containers keep their last status.
     card.state =
       summary.reason == "Running" && summary.ready == summary.total && card.health != .ok

@@ -15,12 +15,9 @@ extension Illustrator {
     }
     let hasSubject: Bool = !graph.order.isEmpty
     let subjects: [Framing.Subject] = stage.subjects ?? defaultStage(around: graph)
-    // The learner's or the step's own requests come first, then the goal's, then the stage's.
+    // The learner's or the step's own requests come first.
     if !graph.links.contains(where: { $0.traffic != nil }), snapshot.traceWalk == nil {
-      let goal: [Card] = cards(of: stage.goalRequests, keepsClients: true)
-      for card in goal.isEmpty ? subjects.filter(\.sendsRequest).flatMap(cards(named:)) : goal {
-        graph.add(card)
-      }
+      for card in requestCards(onStage: subjects) { graph.add(card) }
     }
     plain.framing.subjects = subjects.filter { !$0.sendsRequest }
     for var tree in plain.namedCards + plain.existingCards(of: stage.earlier) {
@@ -42,6 +39,14 @@ extension Illustrator {
       graph.add(tree)
     }
     if graph.order.isEmpty { for card in plain.emptyMachines(for: framing) { graph.add(card) } }
+  }
+
+  /// An unmet goal's requests displace those of the stage, which displace a met goal's.
+  private func requestCards(onStage subjects: [Framing.Subject]) -> [Card] {
+    let goal: [Card] = stage.goal.map { cards(of: $0.requests, verdict: $0.isMet) } ?? []
+    if stage.goal?.isMet == false { return goal }
+    let own: [Card] = pickedStreamCards + subjects.filter(\.sendsRequest).flatMap(cards(named:))
+    return own.isEmpty ? goal : own
   }
 
   /// Where subjects that do not exist yet will appear. Docker starts only with its first command.

@@ -9,6 +9,9 @@ import Wire
 
 // The requests that the model recorded, each from its client to where it arrived or stopped.
 extension Illustrator {
+  /// A customer accepts any certificate, and waits for two seconds.
+  static let curl: [String] = ["curl", "-sk", "-m", "2"]
+
   /// The last requests, or the trace so far. A URL is requested in a copy of the world, from the
   /// place that the subject has as its namespace. `HOST@ADDRESS` needs no DNS record.
   func requestCards(named subject: Framing.Subject) -> [Card] {
@@ -29,16 +32,17 @@ extension Illustrator {
       sender == Place.workstationName ? .workstation : copy.place(named: sender).place
     let ends: [String] = url.contains("/") ? [] : url.split(separator: "@").map(String.init)
     let target: [String] = ends.count == 2 ? ["-H", "Host: " + ends[0], ends[1]] : [url]
-    guard let place,
-      let sent = copy.trace(["curl", "-sk", "-m", "2"] + target, from: place)?.request
-    else { return [] }
+    guard let place else { return [] }
+    let command: [String] = Self.curl + target
+    if stage.streams { return streamCards(of: command, from: place) }
+    guard let sent = copy.sample(command, count: 1, from: place).first?.request else { return [] }
     var tally: RequestTally = copy.newTally(of: sent)
     tally.events = [eventCount]
     return cards(of: [tally])
   }
 
-  /// - Parameter keepsClients: also draws the client of a request that has yet to be sent.
-  func cards(of tallies: [RequestTally], keepsClients: Bool = false) -> [Card] {
+  /// - Parameter verdict: whether the check that sent the requests holds; nil if no check did.
+  func cards(of tallies: [RequestTally], verdict: Bool? = nil) -> [Card] {
     var (trees, policies): ([Card], [Card]) = ([], [])
     var others: Int = 0
     for (index, tally) in tallies.enumerated() {
@@ -46,10 +50,11 @@ extension Illustrator {
       let sent: SentRequest = tally.request
       var client: Card = sender(tally.client)
       guard count > 0 else {
-        if keepsClients { add([client], to: &trees) }
+        // On the slider, a goal's client stays in the picture before it sends.
+        if verdict != nil { add([client], to: &trees) }
         continue
       }
-      client.facts += outcome(of: sent)
+      client.facts += outcome(of: sent, verdict: verdict)
       // Past the limit, only further backends of a request that is drawn already are added, as one card.
       let isFolded: Bool = index >= Self.siblingLimit
       if isFolded,
@@ -82,7 +87,7 @@ extension Illustrator {
   }
 
   /// The workstation's shell has its own card, apart from the Docker host that it may send to.
-  private func sender(_ party: RequestTally.Party) -> Card {
+  func sender(_ party: RequestTally.Party) -> Card {
     var card: Card = card(of: party)
     if party.place == .workstation {
       let name: String = Place.workstationName
@@ -111,30 +116,52 @@ extension Illustrator {
   }
 
   /// What the client asked for and got, and where the network dropped it.
-  func outcome(of sent: SentRequest) -> [Card.Fact] {
-    let stages: RequestStages = sent.stages
-    let port: String = stages.port.flatMap { $0 == 80 ? nil : ":\($0)" } ?? ""
-    let path: String = sent.decision.flatMap { $0.path == "/" ? nil : $0.path } ?? ""
-    let target: String = (sent.decision?.host ?? stages.name) + port + path
-    let success: String? =
-      sent.isLookup ? stages.address?.description : stages.status.map { "HTTP \($0)" }
+  func outcome(of sent: SentRequest, verdict: Bool? = nil) -> [Card.Fact] {
     let problem: String? = problem(of: sent)
-    let result = Card.Fact(
-      label: sent.program + " " + target.oneLine.truncated(to: 48),
-      text: problem ?? success ?? say("OK", "成功"),
-      tone: problem == nil && (stages.status ?? 0) < 400 ? .match : .mismatch)
+    let answer: String? =
+      sent.isLookup ? sent.stages.address?.description : sent.stages.status.map { "HTTP \($0)" }
+    var result = Card.Fact(label: title(of: sent), text: problem ?? answer ?? say("OK", "成功"))
+    result.tone = tone(isSuccess: verdict ?? isServed(sent))
+    if verdict == false, isServed(sent) {
+      result.text += say(", but the goal isn't met", "，但目标尚未达成")
+    }
     // An ARP request is flooded, so where it was dropped says nothing about the request.
     guard problem != nil, sent.drop?.flow != nil, !snapshot.hidesCauses,
       denyingPolicies(of: sent).isEmpty,
       let reason = sent.drop?.reason, let site = sent.dropSite?.machine
     else { return [result] }
     if case .noTCPListener = reason { return [result] }
+    // The simulated LAN looks for a load balancer's address when no forwarding rule has the port.
+    if case .arpTimeout(let address) = reason, world.balancer(of: address) != nil {
+      return [result]
+    }
     let text: String = say("dropped on \(site): \(reason)", "在 \(site) 被丢弃：\(reason.chinese)")
     return [result, Card.Fact(text: text)]
   }
 
+  /// The program and its target, such as `curl shop.example/cart`.
+  func title(of sent: SentRequest) -> String {
+    let port: String = sent.stages.port.flatMap { $0 == 80 ? nil : ":\($0)" } ?? ""
+    let path: String = sent.decision.flatMap { $0.path == "/" ? nil : $0.path } ?? ""
+    let target: String = (sent.decision?.host ?? sent.stages.name) + port + path
+    // Database clients send their bytes through a helper program that learners never see.
+    let isHelper: Bool = sent.program == Exchange.tool.name
+    let program: String = isHelper ? say("connection to", "连接") : sent.program
+    return program + " " + target.oneLine.truncated(to: 48)
+  }
+
+  func isServed(_ sent: SentRequest) -> Bool {
+    problem(of: sent) == nil && (sent.stages.status ?? 0) < 400
+  }
+
+  /// Nothing gets a check mark while a task is unsolved.
+  func tone(isSuccess: Bool) -> Card.Fact.Tone? {
+    guard isSuccess else { return .mismatch }
+    return stage.hasOpenTask ? nil : .match
+  }
+
   /// Nil if the request got through.
-  private func problem(of sent: SentRequest) -> String? {
+  func problem(of sent: SentRequest) -> String? {
     switch sent.stages.failure {
     case .unknownName?: say("no such name", "域名不存在")
     case .nameServer?: say("DNS failed", "DNS 查询失败")
@@ -174,16 +201,19 @@ extension Illustrator {
     let decision: ControllerDecision? = ControllerDecision(sent, finder)
     var path: [Card] = balancer(stages.address)
     // A provider's firewall drops a packet before it is translated.
-    if let problem, !path.isEmpty, dropped == stages.address,
-      sent.dropSite?.machine == Place.outsideName
-    {
+    let isFiltered: Bool = dropped == stages.address && sent.dropSite?.machine == Place.outsideName
+    let hasPort: Bool =
+      service?.spec.ports.contains { Int($0.port) == Int(stages.port ?? 0) } == true
+    if let problem, !path.isEmpty, isFiltered || !hasPort {
       return [path[0].reached(by: problem, .blocked)]
     }
     if let service {
       let isNamed: Bool = framing.subjects.contains {
         records(named: $0).contains { $0.uid == service.uid }
       }
-      if path.isEmpty || isNamed || target == nil { path.append(card(of: service)) }
+      let card: Card = card(of: service)
+      let isToBlame: Bool = target == nil && card.health == .down
+      if path.isEmpty || isNamed || isToBlame { path.append(card) }
     }
     if let target { path.append(target) }
     if path.isEmpty { path = [Card("", stages.name, id: "Address " + stages.name)] }

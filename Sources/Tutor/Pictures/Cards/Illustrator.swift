@@ -92,6 +92,7 @@ package struct Illustrator {
     case "commands": return commandCards(named: subject)
     case "traffic", "request": return requestCards(named: subject)
     case "customer" where snapshot.kind("customer") == nil: return [customerCard]
+    case "registry" where snapshot.kind("registry") == nil: return registryCards
     case "kubectl":
       var card = Card("", "kubectl", id: "Client kubectl")
       card.form = "Terminal"

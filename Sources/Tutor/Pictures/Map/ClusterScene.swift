@@ -213,14 +213,3 @@ extension Object where K == Node {
     cells(.zero).first { $0.hasPrefix("Ready") || $0.hasPrefix("NotReady") } ?? "Unknown"
   }
 }
-
-extension DockerContainer {
-  var condition: Health {
-    switch state {
-    case .running:
-      health?.status == .unhealthy ? .down : health?.status == .starting ? .pending : .ok
-    case .created, .paused, .restarting: .pending
-    case .exited, .dead: .down
-    }
-  }
-}

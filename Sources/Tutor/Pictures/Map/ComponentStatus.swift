@@ -8,6 +8,10 @@ import Simulation
 struct ComponentStatus {
   enum Condition {
     case running, down, hung, slow, waitsForLease, standsBy, leads
+    /// A kubelet whose machine is not a node yet.
+    case waitsForJoin
+    /// An etcd member that runs, but does not reach the others.
+    case cannotVote
 
     /// Empty for a component that simply runs.
     var text: Text {
@@ -19,14 +23,16 @@ struct ComponentStatus {
       case .waitsForLease: Text("waits for its Lease", "等待 Lease")
       case .standsBy: Text("stands by", "待命")
       case .leads: Text("leads", "领导者")
+      case .waitsForJoin: Text("not joined", "尚未加入")
+      case .cannotVote: Text("cannot vote", "无法投票")
       }
     }
 
     var health: Health {
       switch self {
       case .running, .leads, .standsBy: .ok
-      case .slow, .waitsForLease: .pending
-      case .down, .hung: .down
+      case .slow, .waitsForLease, .waitsForJoin: .pending
+      case .down, .hung, .cannotVote: .down
       }
     }
   }
@@ -59,11 +65,21 @@ struct ClusterStatus {
 
   func condition(of component: Component) -> ComponentStatus.Condition {
     switch world.state(of: component) {
-    case .down: .down
+    case .down: isIdleKubelet(component) ? .waitsForJoin : .down
     case .hung: .hung
     case .slow: .slow
-    case .running: .running
+    case .running: isLostMember(component) ? .cannotVote : .running
     }
+  }
+
+  private func isIdleKubelet(_ component: Component) -> Bool {
+    guard case .kubelet = component else { return false }
+    return world.outage(of: component)?.severity == .remark
+  }
+
+  private func isLostMember(_ component: Component) -> Bool {
+    guard case .etcd(let index) = component, world.etcd.members.count > 1 else { return false }
+    return world.etcd.members.indices.contains(index) && !world.etcd.members[index].isUp
   }
 
   /// The condition of the scheduler or a controller manager, with its leader election.
@@ -96,7 +112,9 @@ struct ClusterStatus {
   }
 
   private func standing(_ name: String, _ component: Component) -> ComponentStatus.Condition {
-    guard world.faults.state(of: component) == .running else { return condition(of: component) }
+    guard world.faults.state(of: component) == .running, !isLostMember(component) else {
+      return condition(of: component)
+    }
     switch component {
     case .standby where name != "kube-apiserver": return .standsBy
     case .scheduler, .controllerManager:

@@ -65,7 +65,6 @@ extension Panorama {
   ) {
     let byID = Dictionary(records.map { (sceneID(of: $0), $0) }) { first, _ in first }
     let parents = Dictionary(things.map { ($0.id, $0.parent) }) { first, _ in first }
-    let selected = Dictionary(grouping: ties.filter { $0.kind == .selects }, by: \.from)
     for index in things.indices {
       guard let record = byID[things[index].id] else { continue }
       var thing = things[index]
@@ -74,7 +73,7 @@ extension Panorama {
       thing.carried = record.metadata.labels
       thing.created = record.metadata.creationTimestamp.map { $0.unixSeconds * 1000 }
       thing.pods = census.ofController[record.uid]
-      thing.health = thing.health ?? Self.health(of: record, state: thing.state, in: api)
+      thing.health = thing.health ?? Self.health(of: record, in: api)
       if let pod = record as? Object<Pod> {
         // A ReplicaSet has a Deployment above it, and a Job may have a CronJob.
         thing.owner = thing.parent.map { parents[$0].flatMap { $0 } ?? $0 }
@@ -85,59 +84,11 @@ extension Panorama {
         }
       } else if record.isBeingDeleted {
         thing.state = "Terminating"
-      } else if thing.kind == "Service", !thing.labels.isEmpty, omitted["Pod"] == nil {
-        let hasEndpoint = (selected[thing.id] ?? []).contains {
-          (byID[$0.to] as? Object<Pod>)?.status.isReady == true
-        }
-        if !hasEndpoint { thing.health = .down }
+      } else if let condition = Self.failedCondition(of: record) {
+        thing.state = condition
       }
       things[index] = thing
     }
-  }
-
-  /// True if the pod's node has stopped reporting, so the pod's status may be out of date.
-  static func isLost(_ pod: Object<Pod>, in api: APIServer) -> Bool {
-    api.store.get(Node.self, ObjectKey("", pod.spec.nodeName))?.status.conditions
-      .contains { $0.type == "Ready" && $0.status == "Unknown" } == true
-  }
-
-  static func isFailure(_ state: String) -> Bool {
-    ["Err", "BackOff", "Invalid", "Signal", "ExitCode", "OOMKilled", "Unknown"]
-      .contains { state.contains($0) }
-  }
-
-  /// Nil unless a Deployment's rollout is under way or has failed. Old pods can keep its ready count full.
-  static func rolloutHealth(of record: any Record) -> Health? {
-    guard let status = (record as? Object<Deployment>)?.body.status else { return nil }
-    if status.conditions.contains(where: { $0.type == "Progressing" && $0.status == "False" }) {
-      return .down
-    }
-    let isStale: Bool = status.observedGeneration < record.metadata.generation
-    return isStale || status.updatedReplicas < status.replicas ? .pending : nil
-  }
-
-  /// Nil for an object that runs nothing and has no problem, such as a policy or a ConfigMap.
-  static func health(of record: any Record, state: String, in api: APIServer) -> Health? {
-    if record.isBeingDeleted { return isFailure(state) ? .down : .pending }
-    switch record {
-    case let pod as Object<Pod>:
-      if pod.status.phase == "Succeeded" { return .ok }
-      if state == "Running", pod.status.isReady, !isLost(pod, in: api) { return .ok }
-      return isFailure(state) || pod.body.isTerminal ? .down : .pending
-    case let job as Object<Job>:
-      let conditions = job.tree[path: ["status", "conditions"]]?.array ?? []
-      let types = conditions.filter { $0["status"] == "True" }.compactMap { $0["type"]?.string }
-      return types.contains("Failed") ? .down : types.contains("Complete") ? .ok : .pending
-    default: break
-    }
-    if ["Ingress", "Gateway"].contains(record.resource.kind) {
-      return state.isEmpty ? .pending : nil
-    }
-    if ["Lost", "Failed"].contains(state) { return .down }
-    if ["Pending", "Released", "<pending>"].contains(state) { return .pending }
-    let counts = state.split(separator: "/").compactMap { Int($0) }
-    guard counts.count == 2, counts[1] > 0 else { return state == "Bound" ? .ok : nil }
-    return rolloutHealth(of: record) ?? (counts[0] < counts[1] ? .pending : .ok)
   }
 
   /// Adds a placeholder for each object that another one refers to and that does not exist.

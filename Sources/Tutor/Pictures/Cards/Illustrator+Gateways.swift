@@ -1,0 +1,46 @@
+import Cluster
+import Narration
+import Resources
+import Tree
+
+// A Gateway's listeners, and the routes that name it.
+extension Illustrator {
+  /// Empty for any object other than a Gateway.
+  func listenerCards(of gateway: any Record) -> [Card] {
+    let tree: Value = gateway.tree
+    return limited(tree.list(".spec.listeners"), keeping: { _ in false }) { listener in
+      let name: String = listener.text(".name")
+      var card = Card(say("listener", "监听器"), name, id: "Listener \(gateway.key.text)/\(name)")
+      card.state = listener.text(".protocol") + " :" + listener.text(".port")
+      card.note("", listener.text(".hostname"))
+      card.note(say("routes from", "路由来源"), listener.text(".allowedRoutes.namespaces.from"))
+      let status: Value? = tree.list(".status.listeners").first { $0.text(".name") == name }
+      guard let conditions = status?.list(".conditions"), !snapshot.hidesCauses else { return card }
+      let failure: String? = Panorama.failedCondition(among: conditions)
+      card.health = failure == nil ? .ok : .down
+      card.note("", failure ?? "", tone: .mismatch)
+      return card
+    }
+  }
+
+  /// A route that the Gateway has not accepted is at the end of a blocked link.
+  func routeCards(of gateway: any Record) -> [Card] {
+    var cards: [Card] = []
+    for route in Panorama.routes(of: world.api) {
+      let namesGateway: Bool = route.tree.list(".spec.parentRefs").contains {
+        ObjectKey($0["namespace"]?.string ?? route.namespace, $0.text(".name")) == gateway.key
+      }
+      guard namesGateway, var card = link("httproute", route.name, in: route.namespace).first
+      else { continue }
+      let conditions: [Value] = route.tree.list(".status.parents").flatMap {
+        $0.list(".conditions")
+      }
+      let isRejected: Bool = conditions.contains {
+        $0["type"] == "Accepted" && $0["status"] == "False"
+      }
+      if isRejected, !snapshot.hidesCauses { card.relation = .blocked }
+      cards.append(card)
+    }
+    return cards
+  }
+}

@@ -19,12 +19,20 @@ MEASURE = """(selector) => {
       }
     }
   }
-  const box = (it) => ["x", "y", "width", "height"].map((name) => Math.round(it.getBoundingClientRect()[name]));
+  // Boxes are in the layout's pixels, before the stage is magnified and centered.
+  const surface = scene.querySelector(".graph-surface");
+  const origin = (surface || scene).getBoundingClientRect();
+  const scale = surface ? new DOMMatrix(surface.style.transform).a : 1;
+  const box = (it) => {
+    const { x, y, width, height } = it.getBoundingClientRect();
+    return [x - origin.x, y - origin.y, width, height].map((length) => Math.round(length / scale));
+  };
   const faces = [...scene.querySelectorAll(".graph-surface .graph-face")].filter((it) => it.offsetWidth);
   return {
     scrolling: [scene, ...scene.querySelectorAll("*")].filter(isScrolling).map((it) => it.className),
     broken,
-    pane: box(scene.querySelector(".graph-scroller") || scene),
+    scale,
+    pane: box(surface || scene),
     cards: Object.fromEntries(faces.map((it) => [it.dataset.id, box(it.parentNode)])),
     linked: [...scene.querySelectorAll("[data-from]")].map((it) => it.dataset.from),
     labels: [...scene.querySelectorAll(".graph-label")].map(box),
@@ -56,6 +64,7 @@ class Screen:
         self.scrolling, self.broken, self.pane = found["scrolling"], found["broken"], Box(*found["pane"])
         self.cards = {name: Box(*box) for name, box in found["cards"].items()}
         self.labels = [Box(*box) for box in found["labels"]]
+        self.scale = found["scale"]
         self.linked = set(found["linked"])
 
     def parts(self, holder):
@@ -71,6 +80,9 @@ class Screen:
         return self.holder(name), self.cards[name].x - holder.x, self.cards[name].y - holder.y
 
     def moved(self, before):
+        """Another magnification is another layout."""
+        if self.scale != before.scale:
+            return []
         return [name for name in self.cards if name in before.cards and self.place(name) != before.place(name)]
 
     def has_room(self, name, before):

@@ -73,7 +73,7 @@ def test_live_view_steps_both_ways_with_the_scene_of_each_change(page, kubestep)
         expect(page.locator(".viewer-status")).to_have_text("Viewing the past")
         assert press(page, ",", 2) == "No new changes."
         assert press(page, ",", 1) == "Pod web is now Running."
-        expect(page.locator(".change-position")).to_have_text(f"{count} changes")
+        expect(page.locator(".change-position")).to_have_text("Result")
         backward = [press(page, ",", 1, index) for index in reversed(range(count))]
         assert "creates" in backward[-1]
         expect(subject(page)).to_have_attribute("data-id", "Pod default/web")

@@ -20,18 +20,21 @@ def scrolls_sideways(page):
     return page.evaluate(OVERFLOW, "html, .tutor-log, .tutor-log pre, .tutor-dock")
 
 
-def test_output_wraps_and_copies_as_it_was_printed(page, url):
+def test_text_wraps_tables_scroll_and_both_copy_as_printed(page, url):
     visit(page, url, "sandbox")
     enter(page, "kubectl run web --image=nginx:nope; sleep 20; kubectl describe pod web")
-    expect(page.locator(".cell", has_text="Failed to pull image")).to_be_in_viewport(ratio=1)
+    expect(page.locator(".line", has_text="Failed to pull image")).to_be_in_viewport(ratio=1)
 
     enter(page, "kubectl get pods -A -o wide")
     table = last_turn(page).locator(".prose-screen")
-    # Every row wraps at the same columns as the header.
-    lefts = table.locator(".line").evaluate_all("rows => rows.map(row => [...row.children].map(c => c.offsetLeft))")
-    assert len(lefts) > 1 and all(row == lefts[0] for row in lefts)
-    assert lefts[0] != sorted(lefts[0])
+    heights = table.locator(".table > span").evaluate_all("rows => rows.map(row => row.offsetHeight)")
+    assert len(heights) > 1 and max(heights) < 20
+    assert table.locator(".table").evaluate("it => it.scrollWidth > it.clientWidth")
     assert table.evaluate(COPY) == table.text_content()
+
+    enter(page, "kubectl run ok --image=nginx --port=80 --expose; sleep 10")
+    enter(page, "load 20 ok")
+    expect(last_turn(page).locator(".table")).to_contain_text("100%")
 
     text = "a:   " + "word " * 40 + "end\n\n    b"
     enter(page, f"echo '{text}'")
@@ -145,14 +148,14 @@ def test_the_skip_link(page, url):
     expect(page.locator("#prompt")).to_be_focused()
 
 
-def test_a_transcript_page_wraps_output(page, kubestep, tmp_path):
+def test_only_a_table_scrolls_on_a_transcript_page(page, kubestep, tmp_path):
     cast, html = tmp_path / "a.cast", tmp_path / "a.html"
     lines = b"kubectl run web --image=nginx; kubectl get pods -o wide\n"
     subprocess.run([kubestep, "sandbox", "--record", cast], input=lines, capture_output=True, check=True)
     subprocess.run([kubestep, "transcript", "convert", cast, "--to", "html", "--output", html], check=True)
     page.goto(html.as_uri())
     page.keyboard.press("End")
-    expect(page.locator(".terminal .cell", has_text="READINESS GATES")).to_be_in_viewport(ratio=1)
+    expect(page.locator(".terminal .table", has_text="READINESS GATES")).to_be_in_viewport(ratio=1)
     assert page.evaluate(OVERFLOW, ".terminal") == []
 
 

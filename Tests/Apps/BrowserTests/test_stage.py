@@ -100,3 +100,43 @@ def test_the_theme_does_not_depend_on_the_port(page, begin):
     page.evaluate("localStorage.clear()")
     page.reload()
     expect(page.locator("html")).to_have_attribute("data-theme", "dark")
+
+
+def test_a_stream_moves_unless_motion_is_reduced(page, begin):
+    begin("sandbox", CREATE, "kubectl expose deployment web --port=80")
+    page.locator('#scene-focus [data-id="Service default/web"]').click()
+    page.get_by_role("button", name="Send customers").click()
+    customer = page.locator("#scene-focus .graph-face", has_text="Welcome to nginx!")
+    expect(customer).to_contain_text("12")
+    expect(page.locator("#scene-focus .graph-dot")).to_have_count(0)
+
+    page.emulate_media(reduced_motion="no-preference")
+    run(page, "kubectl scale deployment web --replicas=0")
+    expect(page.locator("#scene-focus .graph-dot.graph-blocked")).to_have_count(12)
+    views = []
+    page.on("request", lambda request: request.url.endswith("/view") and views.append(request))
+    dot = page.locator("#scene-focus .graph-dot").first
+    dot.evaluate("(it) => it.getAnimations().forEach((it) => (it.currentTime += 60000))")
+    assert dot.evaluate("(it) => it.getAnimations()[0].playState") == "running" and views == []
+    page.get_by_role("button", name="Hide the dots").click()
+    expect(page.locator("#scene-focus .graph-dots")).to_be_hidden()
+
+
+def test_a_small_stage_is_magnified_and_a_step_without_one_has_the_window(page, begin):
+    begin("lesson/docker-and-kubernetes")
+    assert Screen(page).scale > 1.3
+    begin("lesson/architecture@two-parts")
+    expect(page.locator(".viewer")).to_be_hidden()
+
+
+def test_other_links_appear_when_a_card_has_the_focus(page, begin):
+    begin("sandbox", CREATE, "kubectl expose deployment web --port=80", "picture nodes")
+    lines = page.locator('#scene-focus .graph-line[data-from="Service default/web"]')
+    expect(lines.first).to_be_hidden()
+    page.locator('#scene-focus [data-id="Service default/web"]').focus()
+    expect(lines.first).to_be_visible()
+
+
+def test_a_phone_keeps_the_first_container(page, begin):
+    begin("lesson/docker-and-kubernetes@run", "docker run -d --name mine -p 8080:80 shop/web:1", size=(390, 720))
+    expect(page.locator(".figure-canvas .graph-face", has_text="mine").last).to_be_visible()

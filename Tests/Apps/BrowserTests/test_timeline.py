@@ -4,6 +4,7 @@ import re
 
 import pytest
 from playwright.sync_api import expect
+from screens import Screen
 from test_tutor import enter, last_turn, settle, url, visit  # noqa: F401
 from test_viewer import thing
 
@@ -124,13 +125,14 @@ def test_dragging_only_looks_and_inspect_here_moves_the_prompt(page, begin, tmp_
 
 def test_cards_keep_their_columns_through_a_rollout(page, begin):
     begin("sandbox", CREATE, ROLLOUT, "rewind 3")
-    cards, places = page.locator('#scene-focus [data-id^="ReplicaSet "]'), set()
+    places = set()
     for _ in range(12):
-        places.add(tuple(round(card.bounding_box()["x"]) for card in cards.all()))
+        screen = Screen(page)
+        places.add((screen.scale, *(box.x for name, box in screen.cards.items() if name.startswith("ReplicaSet "))))
         change = page.get_attribute(".viewer", "data-change")
         slider(page).press("ArrowLeft")
         expect(page.locator(".viewer")).not_to_have_attribute("data-change", change)
-    assert [len(found) for found in places] == [2]
+    assert len(places) == len({scale for scale, _, _ in places})
 
 
 def test_inspect_here_reaches_every_change(page, begin):

@@ -26,7 +26,7 @@ const OUTLINES = {
   NetworkPolicy: "M1.5 3h13v10h-13zM1.5 6.3h13M1.5 9.7h13M8 3v3.3M5 6.3v3.4M11 6.3v3.4M8 9.7V13",
   PodDisruptionBudget: "M1.5 8a6.5 6.3 0 0 1 13 0zM8 8v5c0 2-3 2-3 0",
   "Network Address Internet DNS": `${ring(8, 8, 6.3)}M2 8h12M8 1.7c-3.6 3.3-3.6 9.3 0 12.6 3.6-3.3 3.6-9.3 0-12.6`,
-  "Interface Bridge Hop": "M2 4h12v6.5h-3V13H5v-2.5H2zM5.5 4v2.5M8 4v2.5M10.5 4v2.5",
+  "Interface Bridge Hop Listener": "M2 4h12v6.5h-3V13H5v-2.5H2zM5.5 4v2.5M8 4v2.5M10.5 4v2.5",
   Node: "M2 2.5h12V7H2zM2 9h12v4.5H2zM4.5 4.8H5M4.5 11.3H5",
   "Host Machine": "M1.5 2.5h13V11h-13zM8 11v3M5 14h6",
   ControlPlane: "M3.5 2v12M8 2v12M12.5 2v12M1.8 10.5h3.4M6.3 5h3.4M10.8 9h3.4",
@@ -48,7 +48,7 @@ const OUTLINES = {
   "Key Lease": `${ring(5, 11, 3.2)}M7.3 8.7L14 2M11.5 4.5l2 2`,
   "Image Build": "M8 1.8L14.5 5 8 8.2 1.5 5zM1.5 8.2L8 11.4l6.5-3.2M1.5 11.3L8 14.5l6.5-3.2",
   Layer: "M8 4.5L14.5 8 8 11.5 1.5 8z",
-  "Release Revision": "M1.5 2.5h13V6h-13zM2.7 6v8h10.6V6M6.5 9h3",
+  "Release Revision Registry": "M1.5 2.5h13V6h-13zM2.7 6v8h10.6V6M6.5 9h3",
   Selector: "M1.8 2.5h12.4L9.5 8.5V14l-3-1.5v-4z",
   Sandbox: "M2 5V2h3M11 2h3v3M14 11v3h-3M5 14H2v-3M6.5 6v4M9.5 6v4",
   "Namespace Project": "M1.5 3h5L8 5h6.5v8.5h-13z",
@@ -61,7 +61,7 @@ const BY_KIND = new Map(
   Object.entries(OUTLINES).flatMap(([kinds, path]) => kinds.split(" ").map((kind) => [kind.toLowerCase(), path]))
 );
 /** Neighbors in this list are far apart, and none is the red of a failure. */
-const HUES = [218, 24, 300, 172, 78, 335, 265, 195];
+const HUES = [218, 24, 300, 172, 78, 265, 195, 130];
 /** @type {Map<string, number>} Apps take the hues in the order in which the page first draws them. */
 const APP_HUES = new Map();
 

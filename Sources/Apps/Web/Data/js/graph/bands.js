@@ -6,7 +6,7 @@ const BANDS = [
     "CustomResourceDefinition Namespace Release Address",
   "",
   "Service EndpointSlice ReplicaSet ReplicationController StatefulSet DaemonSet Job Selector NetworkPolicy " +
-    "PodDisruptionBudget ConfigMap Secret PersistentVolumeClaim Role ClusterRole Image Volume Rules DNS Unscheduled",
+    "PodDisruptionBudget ConfigMap Secret PersistentVolumeClaim Role ClusterRole Image Registry Volume Rules DNS Unscheduled",
   "Node Host Network Pod Container More",
 ].map((kinds) => kinds.split(" "));
 export const BAND_COUNT = BANDS.length;

@@ -1,7 +1,7 @@
 import { el, svg, tr } from "../base.js";
+import { findCurve } from "./curves.js";
 import { drawLine } from "./lines.js";
 import { byID } from "./model.js";
-import { routeLinks } from "./routes.js";
 
 /** Draws the API request of a change or of a read as an arrow with a caption, if the picture has the control plane. */
 export class CallLayer {
@@ -28,11 +28,9 @@ export class CallLayer {
     if (!request || (frame.outcome && !frame.change) || !boxes.has("ControlPlane")) return;
     const [from, to] = [anchor(request.from), anchor(request.to)];
     // A component that is at work sends nothing, so it has a ring but no arrow.
-    const routes = routeLinks(from === to ? [] : [{ from, to, kind: "calls" }], boxes, layout, () => ({ w: 0, h: 0 }));
-    const rings = [from, to]
-      .flatMap((id) => boxes.get(id) || [])
-      .map(({ x, y, w, h }) => svg("rect", { class: "graph-endpoint", x, y, width: w, height: h, rx: 7 }));
-    this.element.append(...rings, ...routes.map(({ points }) => drawLine(points, "calls")));
+    const ends = [from, to].flatMap((id) => boxes.get(id) || []);
+    this.element.append(...ends.map(({ x, y, w, h }) => svg("rect", { class: "graph-endpoint", x, y, width: w, height: h, rx: 7 })));
+    if (from !== to) this.element.append(drawLine(findCurve(ends[0], ends[1], [...boxes.values()], [], layout).curve, "calls"));
     const [source, target] = [thing(request.from).name, thing(request.to).name];
     this.caption.title = request.text || request.label;
     this.caption.append(

@@ -4,6 +4,11 @@ import { byID, formOf, groupBy, isImage } from "./model.js";
 import { describe, markName } from "./words.js";
 
 const IMAGE_COLORS = 5;
+/** @type {Map<string, number>} An image keeps its color for as long as the page is open. */
+const colors = new Map();
+
+/** @type {(image: string) => string} An image is the same in a registry as on the machine that built it. */
+const version = (image) => image.slice(image.lastIndexOf("/") + 1);
 
 /** Keeps one element for each card of a graph, in reading order. */
 export class CardLayer {
@@ -17,8 +22,6 @@ export class CardLayer {
     this.element = el("div", { class: "graph-cards" });
     /** @type {Map<string, {card: GraphCard, box: HTMLElement, face: HTMLElement, badge: HTMLElement, drawn: string}>} */
     this.entries = new Map();
-    /** @type {Map<string, number>} An image keeps its color for as long as it is in the picture. */
-    this.colors = new Map();
   }
 
   /** @param {Graph} graph */
@@ -33,7 +36,7 @@ export class CardLayer {
       entry.box.remove();
       this.entries.delete(id);
     }
-    this.chooseColors(cards);
+    chooseColors(cards);
     let next = this.element.firstChild;
     for (const card of cards) {
       const entry = this.entries.get(card.id) || this.create(card);
@@ -42,7 +45,7 @@ export class CardLayer {
       if (drawn !== entry.drawn) {
         face.replaceChildren(drawFace(card));
         for (const chip of face.querySelectorAll("[data-image]")) {
-          chip.classList.add(`graph-image-${this.colors.get(chip.getAttribute("data-image") || "")}`);
+          chip.classList.add(`graph-image-${colors.get(version(chip.getAttribute("data-image") || ""))}`);
         }
       }
       this.entries.set(card.id, Object.assign(entry, { card, drawn }));
@@ -91,17 +94,6 @@ export class CardLayer {
     return { card, face, badge, box: el("div", { onclick }, face, badge), drawn: "" };
   }
 
-  /** @param {GraphCard[]} cards */
-  chooseColors(cards) {
-    const images = new Set(cards.flatMap(({ facts }) => facts.filter(isImage).map(({ text }) => text || "")));
-    this.colors = new Map([...this.colors].filter(([image]) => images.has(image)));
-    for (const image of [...images].filter((it) => !this.colors.has(it))) {
-      const taken = new Set(this.colors.values());
-      const free = [...Array(IMAGE_COLORS).keys()].find((color) => !taken.has(color));
-      this.colors.set(image, free === undefined ? IMAGE_COLORS - 1 : free);
-    }
-  }
-
   /**
    * @param {Map<string, GraphBox>} boxes
    * @param {Map<string, GraphBox> | null} before Where the cards glide from.
@@ -119,6 +111,17 @@ export class CardLayer {
       box.animate({ translate: [`${from.x - to.x}px ${from.y - to.y}px`, "0 0"] }, { duration: 260, easing: "ease-out" });
     }
     return glides;
+  }
+}
+
+/** @param {GraphCard[]} cards A new image gets an unused color, or else one that no image in the picture has. */
+function chooseColors(cards) {
+  const images = new Set(cards.flatMap(({ facts }) => facts.filter(isImage).map(({ text }) => version(text || ""))));
+  const all = [...Array(IMAGE_COLORS).keys()];
+  for (const image of [...images].filter((it) => !colors.has(it))) {
+    const unused = all.filter((color) => ![...colors.values()].includes(color));
+    const absent = all.filter((color) => ![...images].some((it) => colors.get(it) === color));
+    colors.set(image, [...unused, ...absent, IMAGE_COLORS - 1][0]);
   }
 }
 

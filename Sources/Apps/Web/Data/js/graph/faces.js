@@ -54,7 +54,7 @@ export function drawFace(card) {
   const tile = el("span", { class: "graph-tile" }, card.number || kindIcon(card.icon));
   if (APP_KINDS.test(card.icon)) {
     tile.classList.add("has-app");
-    tile.style.setProperty("--hue", String(appHue(((card.members || [card])[0].name || "").split(":")[0])));
+    tile.style.setProperty("--hue", String(appHue(appName((card.members || [card])[0]))));
   }
   // Five characters of a generated name tell it from the others. The tooltip has all of it.
   const suffix = hash.slice(last).replace(/^(.{6}).+/, "$1…");
@@ -76,12 +76,18 @@ export function drawFace(card) {
   );
 }
 
+/** @param {GraphCard} card Compose puts its project's name before a service's. */
+function appName({ name = "", thing }) {
+  const labels = (thing && thing.carried) || {};
+  return labels["com.docker.compose.service"] || name.split(":")[0];
+}
+
 /** @param {GraphCard} card Short facts share a line. A long one would be hard to tell from its neighbors. */
 function factLines(card) {
   const { icon } = card;
   const facts = card.facts.filter(({ isRoutine, isFresh }) => !isRoutine || isFresh || !isQuiet(card));
-  const isLong = (/** @type {GraphFact} */ { label = "", text = "", isTag }) =>
-    icon === "Command" || icon === "Rules" || label.startsWith("/") || (!isTag && label.length + text.length > 19);
+  const isLong = (/** @type {GraphFact} */ { label = "", text = "", isTag, isHeading }) =>
+    isHeading || icon === "Command" || icon === "Rules" || label.startsWith("/") || (!isTag && label.length + text.length > 19);
   /** @type {GraphFact[][]} */
   const lines = [];
   facts.forEach((fact, index) => {
@@ -98,8 +104,8 @@ function oldValue(text) {
 
 /** @param {GraphFact} fact */
 function drawFact(fact) {
-  const { label, text, tone, isTag, meter, isFresh, old } = fact;
-  const classes = ["graph-fact", meter && "has-meter", tone && `is-${tone}`];
+  const { label, text, tone, isTag, isHeading, meter, isFresh, old } = fact;
+  const classes = ["graph-fact", isHeading && "is-heading", meter && "has-meter", tone && `is-${tone}`];
   const value = { class: `${isTag ? "graph-chip" : cut(text).length > 24 ? "graph-now is-long" : "graph-now"}${isFresh ? " is-fresh" : ""}` };
   return el(
     "span",

@@ -5,8 +5,9 @@ import { countName, healthName } from "./words.js";
 
 /** More changed pods than this in one place are grouped like the others. */
 const MOST_CHANGED = 4;
-/** So many cards with a problem are never folded. */
+/** So many cards with a problem are never folded, and so many that the last input created. */
 const MOST_UNHEALTHY = 6;
+const MOST_CREATED = 4;
 
 /**
  * Groups the pods of each crowded node or owner: by workload and state, or else by state, or else by health.
@@ -125,9 +126,12 @@ export function foldTo(graph, count) {
   };
   graph.cards.filter(({ isMarked, isNamed, cause }) => isMarked || isNamed || cause).forEach(keep);
   graph.cards.filter(({ health = "ok", isBackdrop }) => health !== "ok" && !isBackdrop).slice(0, MOST_UNHEALTHY).forEach(keep);
+  graph.cards.filter(({ isCreated }) => isCreated).slice(-MOST_CREATED).forEach(keep);
   // Without its blocked request, a result would read as a success.
-  const blocked = graph.links.find(({ kind }) => kind === "blocked");
-  if (blocked) [blocked.from, blocked.to].forEach((id) => keep(cards.get(id)));
+  const requests = graph.links.filter(({ kind, count }) => kind === "blocked" || count);
+  const last = requests.find(({ kind }) => kind === "blocked") || requests[requests.length - 1];
+  const first = requests.find(({ hop }) => !hop) || last;
+  if (last) [first.from, first.to, last.from, last.to].forEach((id) => keep(cards.get(id)));
   const families = groupBy(graph.cards, above);
   /** @type {[GraphCard, number][]} */
   const ranks = [];

@@ -69,8 +69,8 @@ export class Grid {
   }
 
   /** @param {GraphCell} cell The middle of the cards that it is linked to. A client starts at the left, and a Gateway stays out of its way. */
-  center({ ties, card }) {
-    if (isClient(card)) return 0;
+  center({ ties, card, isMachine }) {
+    if (isClient(card) || isMachine) return 0;
     if (card.icon === "Gateway") return this.width;
     const known = ties.filter(({ other }) => this.placed.has(other));
     const owners = known.filter(({ link }) => link.kind === "owns" && link.to === card.id);

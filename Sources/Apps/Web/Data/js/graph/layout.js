@@ -9,7 +9,7 @@ const WIDTHS = { column: 146, inner: 64, part: 128, container: 190 };
 /** A card takes another column if it is taller than this, and that makes it shorter by a fifth. */
 const TALL = { card: 84, row: 30, alone: 140 };
 /** In a pane that is at least `height` tall, each band starts a share of it below the one before. Routes to Services need room for labels. */
-const BAND = { height: 400, share: 0.17, withServices: 0.25 };
+const BAND = { height: 320, share: 0.17, withServices: 0.25 };
 const EMPTY_MACHINE = 68;
 
 /** The rectangles of a graph's cards. They depend only on the graph, the pane and the earlier places. */
@@ -69,7 +69,8 @@ export class Layout {
     while (w < grid.width - 1 && height(w) > limit && height(w + grid.pitch) < 0.81 * height(w)) w += grid.pitch;
     const row = this.isList(card) ? 0 : Math.min(parts.length * 1.4 * WIDTHS.column, 0.74 * grid.width);
     if (card.icon === "Network" && card.parent) return grid.width;
-    return Math.max(w, grid.round(row), ...parts.map((part) => this.ample(part, grid, tall)));
+    const padding = card.parent ? 2 * GAP.padding : 0;
+    return Math.max(w, grid.round(row), ...parts.map((part) => grid.round(this.ample(part, grid, tall) + padding)));
   }
 
   /**
@@ -102,7 +103,7 @@ export class Layout {
       to.ties.push({ other: from, link, label: this.ruler.label(link) });
     }
     // Machines stand in the order of their names, whichever is the subject.
-    const machines = cells.filter(({ isMachine }) => isMachine).sort((a, b) => a.card.id.localeCompare(b.card.id, "en", { numeric: true }));
+    const machines = cells.filter(({ isMachine }) => isMachine).sort((a, b) => (a.card.name || "").localeCompare(b.card.name || "", "en", { numeric: true }));
     const rows = grid.fill([...machines, ...cells.filter(({ isMachine }) => !isMachine)], !holder);
     for (const cell of cells) {
       cell.h = cell.head = this.ruler.height(cell.card, cell.w);
@@ -129,7 +130,8 @@ export class Layout {
     }
     // Every component has a straight line to an API server that is alone in its band.
     if (band.length === 1 && band[0].card.parent === "ControlPlane") band[0].narrow = band[0].wanted = grid.width;
-    if (machines.some(({ old, wanted }) => old && old.w > wanted + 1)) for (const cell of machines) cell.old = undefined;
+    // A machine that arrives takes its place in the order of names.
+    if (machines.some(({ old, wanted }) => !old || !old.isShown || old.w > wanted + 1)) for (const cell of machines) cell.old = undefined;
   }
 
   /**

@@ -121,6 +121,8 @@ function markValues(card, old) {
   card.facts = card.facts.map((fact) => {
     // The backdrop has no details to compare with.
     if (!gained.includes(fact) || old.isBackdrop) return fact;
+    // A stream's counts are a sample, and its old ones would only be noise.
+    if (card.stream) return fact;
     const [olds, news] = [lost, gained].map((facts) => facts.filter((it) => topic(it) === topic(fact)));
     if (olds.length === 1 && news.length === 1) {
       // Of a meter's "used+asked/capacity", only the first belongs to the card.

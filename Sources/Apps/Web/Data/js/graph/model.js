@@ -72,6 +72,7 @@ export function makeGraph(cards, links) {
     label: [...new Set(same.map(({ label }) => label).filter(Boolean))].join(", "),
     count: sum(same.map(({ count }) => count || 0)),
   }));
-  const showsCount = merged.some(({ count }) => count > 1);
+  // A stream's client has the counts.
+  const showsCount = merged.some(({ count }) => count > 1) && !cards.some(({ stream }) => stream);
   return { cards: [...kept.values()], links: merged.map((link) => ({ ...link, showsCount })) };
 }

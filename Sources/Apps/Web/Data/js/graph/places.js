@@ -25,6 +25,22 @@ export class Places {
   }
 
   /**
+   * True if a graph fits with all cards that exist, no broken word, and its machines side by side.
+   * @param {Graph} whole
+   * @param {GraphSize} pane
+   */
+  holds(whole, pane) {
+    if (whole.cards.length > MOST_CARDS.focus) return false;
+    const graph = withoutRemoved(whole);
+    const tries = pane.w === this.width ? [this.known, this.withoutGaps(graph)] : [new Map()];
+    return tries.some((earlier) => {
+      const { fits, cells } = new Layout(graph, this.ruler, pane, this.view, earlier);
+      const isCramped = (/** @type {GraphCell} */ { card, isMachine, row, w }) => (isMachine && row > 0) || this.ruler.face(card).least > w;
+      return fits && ![...cells.values()].some(isCramped);
+    });
+  }
+
+  /**
    * @param {Graph} whole
    * @param {GraphSize} pane
    * @param {boolean} showsAll True to scroll rather than leave cards out.
@@ -62,12 +78,17 @@ export class Places {
   }
 }
 
+/** @param {Graph} graph */
+function withoutRemoved({ cards, links }) {
+  return makeGraph(cards.filter(({ mark, isMarked }) => mark !== "removed" || isMarked), links);
+}
+
 /**
  * Ever smaller forms of a graph: without what was removed, with crowds grouped, with less and less backdrop, and folded around its subject.
  * @param {Graph} whole
  */
 function* reductions(whole) {
-  let graph = makeGraph(whole.cards.filter(({ mark, isMarked }) => mark !== "removed" || isMarked), whole.links);
+  let graph = withoutRemoved(whole);
   if (graph.cards.length <= MOST_CARDS.focus) yield graph;
   graph = groupPods(graph, MOST_PODS);
   for (const band of [-1, 2, 1, 0, 3]) {

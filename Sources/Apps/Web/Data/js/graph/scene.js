@@ -1,7 +1,9 @@
 import { el, pageLanguage, reducedMotion, setText } from "../base.js";
 import { isNewScreen, sceneFrameKey } from "../scene/subject.js";
 import { CallLayer } from "./calls.js";
+import { Camera } from "./camera.js";
 import { CardLayer } from "./cards.js";
+import { DotLayer } from "./dots.js";
 import { LineLayer, drawLegend } from "./lines.js";
 import { markedGraph } from "./marks.js";
 import { MemberPanel } from "./members.js";
@@ -13,8 +15,6 @@ import { emptyText } from "./words.js";
 
 /** A picture with more cards than this changes without motion. */
 const MOST_ANIMATED = 60;
-/** In a larger pane, the picture is magnified, up to `most` times. */
-const PANE = { w: 720, h: 530, most: 1.3 };
 
 /** The Focus, Cluster or Objects view of a frame. */
 export class GraphScene {
@@ -34,7 +34,9 @@ export class GraphScene {
     this.graph = { cards: [], links: [] };
     /** @type {Map<string, GraphBox>} */
     this.boxes = new Map();
-    this.scale = 1;
+    this.camera = new Camera();
+    /** @type {EventTarget | null} What the pointer is over. */
+    this.pointed = null;
     /** What is on display, to tell what an update changes. */
     this.drawn = { setting: "", moment: "", routes: "", requests: "" };
 
@@ -43,9 +45,10 @@ export class GraphScene {
     this.scope = new Scope(view, context, () => this.refresh(false));
     this.cards = new CardLayer(context, (card) => this.activate(card));
     this.lines = new LineLayer();
+    this.dots = new DotLayer();
     this.calls = new CallLayer();
     this.panel = new MemberPanel(this.cards);
-    this.surface = el("div", { class: "graph-surface" }, this.cards.element, this.lines.element, this.calls.element);
+    this.surface = el("div", { class: "graph-surface" }, this.cards.element, this.lines.element, this.dots.element, this.calls.element);
     this.sizer = el("div", { class: "graph-sizer" }, this.surface);
     this.empty = el("p", { class: "graph-empty", hidden: true });
     this.scroller = el("div", { class: "graph-scroller" }, this.sizer, this.empty);
@@ -55,11 +58,17 @@ export class GraphScene {
       { class: `graph-scene graph-view-${view}`, onkeydown: (event) => this.panel.handleKey(event) },
       this.scope.element,
       this.scroller,
-      el("div", { class: "graph-footer" }, this.calls.caption, this.legend),
+      el("div", { class: "graph-footer" }, this.calls.caption, this.legend, this.dots.toggle),
       this.panel.element,
       this.ruler.element
     );
     container.append(this.root);
+    for (const name of ["pointerover", "pointerout", "focusin", "focusout"]) {
+      this.cards.element.addEventListener(name, ({ target }) => {
+        if (name.startsWith("pointer")) this.pointed = name === "pointerover" ? target : null;
+        this.highlightLinks();
+      });
+    }
     new ResizeObserver(() => this.refresh(false)).observe(this.root);
   }
 
@@ -72,6 +81,7 @@ export class GraphScene {
     if (this.frame && (isNewScreen(this.frame, frame) || (this.view === "focus" && frame.n !== this.frame.n))) {
       this.scope.showsAll = false;
     }
+    if (this.frame && (frame.part !== this.frame.part || (frame.isNewWorld && frame.n !== this.frame.n))) this.camera.reset();
     [this.frame, this.previous] = [frame, previous];
     this.refresh(isNew);
   }
@@ -89,31 +99,38 @@ export class GraphScene {
     const { offsetWidth: w, offsetHeight: h } = this.scroller;
     if (!w) drawn.setting = "";
     if (!frame || !w) return;
-    // The picture grows with the page's text.
     const zoom = Math.max(1, parseFloat(getComputedStyle(document.documentElement).fontSize) / 16);
     const setting = [w, h, zoom, pageLanguage(), this.scope.key(frame)].join();
     const isSameSetting = setting === drawn.setting;
     drawn.setting = setting;
-    this.scale = Math.max(zoom, Math.min(PANE.most, w / PANE.w, h / PANE.h));
-    if (isNew || !isSameSetting) this.draw(frame, { w: Math.floor(w / this.scale), h: Math.floor(h / this.scale) }, isSameSetting);
+    if (!isSameSetting) this.camera.reset();
+    if (isNew || !isSameSetting) this.draw(frame, { w, h }, zoom, isSameSetting);
     else this.cards.show(this.graph);
     this.panel.draw();
-    /** @type {(selector: string) => (id: string) => boolean} */
-    const is = (selector) => (id) => {
+    this.highlightLinks();
+  }
+
+  highlightLinks() {
+    const pointed = this.pointed instanceof Element ? this.pointed.closest(".graph-card") : null;
+    /** @type {(selector: string, box?: Element | null) => (id: string) => boolean} */
+    const is = (selector, box) => (id) => {
       const entry = this.cards.entries.get(id);
-      return entry !== undefined && entry.face.matches(selector);
+      return entry !== undefined && (entry.box === box || entry.face.matches(selector));
     };
-    this.lines.highlight(is('[aria-pressed="true"]'), is(".is-dimmed > *, .is-removed > *, .is-backdrop > *"));
+    this.lines.highlight(is('[aria-pressed="true"], :focus', pointed), is(".is-dimmed > *, .is-removed > *"));
   }
 
   /**
    * @param {Frame} frame
-   * @param {GraphSize} pane
+   * @param {GraphSize} size The pane's.
+   * @param {number} textZoom
    * @param {boolean} mayMove
    */
-  draw(frame, pane, mayMove) {
-    const { drawn, scale, boxes: before } = this;
+  draw(frame, size, textZoom, mayMove) {
+    const { drawn, camera, boxes: before } = this;
+    const isStage = this.view === "focus";
     const whole = this.scope.narrow(markedGraph(frame, this.previous, this.view), frame);
+    const pane = camera.zoom(size, textZoom, (it) => isStage && this.places.holds(whole, it));
     const layout = this.places.fit(whole, pane, this.scope.unfolds(frame));
     const { graph } = layout;
     if (frame.isNewWorld) this.places.forgetAbsent();
@@ -124,8 +141,10 @@ export class GraphScene {
     this.sizer.hidden = graph.cards.length === 0;
     this.empty.hidden = !this.sizer.hidden;
     setText(this.empty, this.sizer.hidden ? emptyText(this.view) : "");
-    this.sizer.style.height = `${Math.floor(layout.h * scale)}px`;
-    this.surface.style.transform = `scale(${scale})`;
+    this.sizer.style.height = `${Math.floor(layout.h * camera.scale)}px`;
+    const transform = camera.center(isStage && layout.fits ? [...layout.boxes.values()] : [], pane);
+    this.surface.classList.toggle("is-gliding", isAnimated);
+    Object.assign(this.surface.style, { transform, width: `${pane.w}px`, height: `${pane.h}px` });
     this.scroller.classList.toggle("overflows", !layout.fits);
     this.scope.draw(graph, frame);
     this.cards.show(graph);
@@ -145,15 +164,19 @@ export class GraphScene {
    * @param {boolean} glides Whether cards are on their way, for which the lines wait.
    */
   drawLinks(frame, layout, glides) {
-    const { drawn, graph: { links } } = this;
-    const routes = JSON.stringify([links, [...this.boxes], pageLanguage()]);
-    const requests = JSON.stringify([frame.n, links.filter(({ count }) => count)]);
+    const { drawn, graph } = this;
+    const roles = graph.cards.map(({ isBackdrop, isMarked, cause, stream }) => [isBackdrop, isMarked, cause, stream]);
+    const routes = JSON.stringify([graph.links, roles, [...this.boxes], pageLanguage()]);
+    const requests = JSON.stringify([frame.n, graph.links.filter(({ count }) => count)]);
     if (routes !== drawn.routes) {
-      this.lines.show(routeLinks(links, this.boxes, layout, (link) => this.ruler.label(link)));
-      this.legend.replaceChildren(...drawLegend(links));
+      const found = routeLinks(graph, this.boxes, layout, (link) => this.ruler.label(link), this.view === "focus");
+      this.lines.show(found);
+      this.legend.replaceChildren(...drawLegend(found.flatMap(({ link, isLatent }) => (isLatent ? [] : link))));
     }
-    if (glides) this.lines.element.animate({ opacity: [0, 0, 1] }, 340);
-    if ((routes !== drawn.routes || requests !== drawn.requests) && !reducedMotion()) this.lines.travel();
+    for (const layer of glides ? [this.lines.below, this.lines.above, this.lines.labels, this.dots.element] : []) {
+      layer.animate({ opacity: [0, 0, 1] }, 340);
+    }
+    if (routes !== drawn.routes || requests !== drawn.requests) this.dots.show([...this.lines.drawn.keys()], graph.cards);
     Object.assign(drawn, { routes, requests });
   }
 
@@ -163,7 +186,7 @@ export class GraphScene {
    * @param {boolean} hasJumped The scroll position then means nothing, so what needs repair is the next best target.
    */
   reveal(isSmooth, hasJumped) {
-    const { scroller, graph: { cards }, scale } = this;
+    const { scroller, graph: { cards }, camera: { scale } } = this;
     const targets = [
       ...cards.filter(({ cause }) => cause),
       ...cards.filter(({ isMarked }) => isMarked),

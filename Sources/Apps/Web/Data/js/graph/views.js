@@ -1,14 +1,11 @@
 import { tr } from "../base.js";
 import { sceneByCard, sceneCauses, sceneThings } from "../scene/folding.js";
+import { bandOf } from "./bands.js";
 import { byID, makeGraph } from "./model.js";
 import { countName } from "./words.js";
 
 /** With more nodes than this, their components are drawn only when they are down. */
 const DETAILED_NODES = 12;
-/** A stage with more links than this draws none for its backdrop. */
-const MOST_LINKS = 8;
-/** With more owners of pods on machines, only the colors show whose pods they are. */
-const MOST_OWNERS = 3;
 /** Labels that controllers add, which say no more than the name does. */
 const GENERATED = /^(pod-template-|controller-(uid|revision-hash)=|(batch|statefulset|apps)\.kubernetes\.io\/)/;
 /** @type {Record<Tie["kind"], GraphLink["kind"]>} */
@@ -48,6 +45,7 @@ export function viewGraph(frame, view) {
 /** @param {Frame} frame */
 function focusGraph(frame) {
   const things = sceneThings(frame);
+  const created = new Set(frame.created);
   /** @type {(cards: Card[], holder: Card | null) => GraphCard[]} */
   const flatten = (cards, holder) => {
     const containers = holder && holder.icon === "Pod" ? cards.filter(({ icon }) => icon === "Container") : [];
@@ -59,21 +57,29 @@ function focusGraph(frame) {
         kind: card.kind || placeKind(icon),
         parent: holder ? holder.id : "",
         thing: things.get(id),
-        tier: holder && icon === "Component" ? (/apiserver/.test(id) ? -1 : -2) : undefined,
+        isCreated: created.has(id),
         number: containers.length > 1 ? containers.indexOf(card) + 1 : 0,
       };
-      return [{ ...card, ...fields }, ...flatten(parts, card)];
+      const own = { ...card, ...fields };
+      return [{ ...own, tier: holder ? tierOf(own, holder) : undefined }, ...flatten(parts, card)];
     });
   };
-  const links = frame.links || [];
   const cards = withAllPods(flatten(frame.picture || [], null), frame);
   const backdrop = byID(cards.filter(({ isBackdrop }) => isBackdrop));
-  const isFaint = (/** @type {Link} */ { from, to }) => backdrop.has(from) || backdrop.has(to);
-  const wanted = links.flatMap((link) => (!isFaint(link) ? link : links.length <= MOST_LINKS ? { ...link, label: "" } : []));
-  const nested = byID(cards.filter(({ parent }) => parent));
-  const owning = wanted.filter((link) => link.kind === "owns" && nested.has(link.to));
-  const omitted = new Set(new Set(owning.map(({ from }) => from)).size > MOST_OWNERS ? owning : []);
-  return makeGraph(cards, wanted.filter((link) => !omitted.has(link)));
+  const isFaint = (/** @type {Link} */ { from, to, count }) => !count && (backdrop.has(from) || backdrop.has(to));
+  return makeGraph(cards, (frame.links || []).map((link) => (isFaint(link) ? { ...link, label: "" } : link)));
+}
+
+/**
+ * A part's band in its holder. A namespace repeats the bands of the stage.
+ * @param {GraphCard} card
+ * @param {Card} holder
+ */
+function tierOf(card, holder) {
+  if (holder.icon === "Namespace") return bandOf({ ...card, parent: "" });
+  if (card.icon === "Component") return /apiserver/.test(card.id) ? -1 : -2;
+  // Containers stand above the images and volumes that they use.
+  return ["Image", "Volume"].includes(card.icon) ? 1 : undefined;
 }
 
 /**
@@ -114,14 +120,13 @@ function thingCard(thing, view) {
     const texts = labels.split(kind === "Container" ? " " : /,(?![^(]*\))/).filter((text) => text && !GENERATED.test(text));
     facts.push(...texts.map((text) => ({ text, isTag: true })));
   }
-  const hasFinished = kind === "Container" && state === "exited (0)";
   return {
     id,
     icon: kind === "Client" ? "Terminal" : kind,
     kind: ["Client", "ControlPlane", "Component"].includes(kind) ? "" : placeKind(kind) || kind,
     name: kind === "ControlPlane" ? tr("Control plane", "控制平面") : name,
     state,
-    health: hasFinished ? undefined : thing.health,
+    health: thing.health,
     facts,
     parent: "",
     thing,

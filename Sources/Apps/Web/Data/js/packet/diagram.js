@@ -248,9 +248,9 @@ function drawPacketDevice(box) {
       svg("rect", { x: cx - r, y: cy - r, width: 2 * r, height: 2 * r, rx: box.kind === "stack" ? r : 4 }),
       svg("circle", { cx, cy, r: 3.5 }),
       box.kind === "stack"
-        ? svg("text", { class: "packet-name", x: x + 37, y: cy - 6 }, box.name)
+        ? svg("text", { class: "packet-name", x: x + 37, y: cy - 5 }, box.name)
         : svg("text", { class: "packet-detail", x: x + 37, y: cy - 7 }, box.id),
-      svg("text", { class: "packet-detail", x: x + 37, y: cy + 15 }, box.detail),
+      box.kind === "port" && svg("text", { class: "packet-detail", x: x + 37, y: cy + 15 }, box.detail),
     ]);
   }
   return fillElement(group, null, [

@@ -20,13 +20,27 @@ const PACKET_GRID = {
   rowHeight: 290,
 };
 
+const MOST_STRETCH = 1.45;
+
+/** @param {number} room The grid with its rows spread over that height. */
+function stretched(room) {
+  const factor = Math.max(1, Math.min(MOST_STRETCH, room / PACKET_GRID.rowHeight));
+  const grid = { ...PACKET_GRID };
+  for (const key of /** @type {const} */ (["vethY", "bridgeY", "stackY", "uplinkY", "wireY", "rowHeight"])) {
+    grid[key] = Math.round(grid[key] * factor);
+  }
+  grid.machineHeight += grid.uplinkY - PACKET_GRID.uplinkY + Math.round(20 * (factor - 1));
+  return grid;
+}
+
 /** The positions of a network's machines and devices, and the links that a packet can follow. */
 export class PacketLayout {
   /**
    * @param {PacketNetwork} network
    * @param {number} rowWidth The width at which machines wrap to another row.
+   * @param {number} room The height that the diagram may spread over. It never shrinks.
    */
-  constructor(network, rowWidth) {
+  constructor(network, rowWidth, room) {
     this.network = network;
     this.things = new Map(network.things.map((thing) => [thing.id, thing]));
     /** @type {PacketBox[]} Machines and namespaces. */
@@ -44,11 +58,10 @@ export class PacketLayout {
     this.width = 0;
     this.height = 0;
 
-    const grid = PACKET_GRID;
     /** @type {PacketMachine[][]} */
     const rows = [[]];
     const widthOf = (/** @type {PacketMachine[]} */ row) =>
-      row.reduce((sum, machine) => sum + machine.width + grid.gap, 0);
+      row.reduce((sum, machine) => sum + machine.width + PACKET_GRID.gap, 0);
     for (const thing of network.things) {
       if (thing.parent || network.switches.includes(thing.id)) continue;
       const machine = this.plan(thing);
@@ -56,6 +69,8 @@ export class PacketLayout {
       if (row.length > 0 && widthOf(row) + machine.width > rowWidth) rows.push([machine]);
       else row.push(machine);
     }
+    const grid = stretched(room / rows.length);
+    this.grid = grid;
     const left = rows.length > 1 ? 24 : 2;
     this.width = left + Math.max(280, ...rows.map(widthOf)) - grid.gap + 2;
     rows.forEach((row, index) => {
@@ -142,7 +157,9 @@ export class PacketLayout {
    */
   connect(from, to, cost = 1) {
     const [start, end] = [packetSocket(from), packetSocket(to)];
-    const rise = from.kind === "process" ? 4 : from.kind === "vxlan" || to.kind === "process" ? 9 : 0;
+    let rise = 0;
+    if (from.kind === "vxlan" || to.kind === "process") rise = 9;
+    else if (from.kind === "process" || to.kind === "bridge") rise = 4;
     const y = from.kind === "stack" && from.y === to.y ? end[1] : to.y - rise;
     /** @type {PacketPoint[]} */
     const points = [start, [start[0], y], [end[0], y], end];
@@ -155,7 +172,7 @@ export class PacketLayout {
    * @param {number} top
    */
   placeMachine(machine, left, top) {
-    const grid = PACKET_GRID;
+    const { grid } = this;
     const { thing, columns, others, uplink, width } = machine;
     const x = left + grid.padding + 6;
     const inner = width - 2 * grid.padding - 12;
@@ -206,13 +223,13 @@ export class PacketLayout {
    * @param {PacketBox} stack
    */
   placeColumn(machine, index, left, top, stack) {
-    const grid = PACKET_GRID;
+    const { grid } = this;
     const { bridge, veth, guest, device } = machine.columns[index];
     const x = left + index * grid.column;
     const width = grid.column - 20;
     const toStack = (/** @type {PacketBox} */ box) => {
       const [start, end] = [packetSocket(box), packetSocket(stack)];
-      const y = stack.y - 5;
+      const y = stack.y - 7;
       /** @type {PacketPoint[]} */
       const points = [start, [start[0], y], [end[0], y], end];
       this.links.push({ from: box.id, to: stack.id, points, cost: 1 });

@@ -4,6 +4,9 @@ import { PacketDiagram, isEncapsulated } from "./diagram.js";
 import { PacketHeaders, packetChanges, packetName } from "./headers.js";
 import { PacketLayout } from "./layout.js";
 
+/** Pixels below the diagram, for the switch, the legend, a result and a hint. */
+const NOTES_HEIGHT = 140;
+
 /** The Packet scene: the network and, during a trace, the packet at one of its hops. */
 export class PacketScene {
   /**
@@ -41,16 +44,18 @@ export class PacketScene {
     const trace = data ? data.trace : null;
     const rem = parseFloat(getComputedStyle(document.documentElement).fontSize);
     const rowWidth = trace ? 900 : Math.floor(this.element.clientWidth / Math.max(1, rem / 16)) - 24;
+    // A trace needs the lower part of the pane for its headers.
+    const room = trace ? 0 : Math.floor(this.element.clientHeight / Math.max(1, rem / 16)) - NOTES_HEIGHT;
     const traceKey = JSON.stringify(trace || (data && data.ping));
     const drawn = this.drawn;
     this.drawn = {
-      diagram: JSON.stringify([data && data.network, pageLanguage(), rowWidth]) + traceKey,
+      diagram: JSON.stringify([data && data.network, pageLanguage(), rowWidth, room]) + traceKey,
       position: `${frame.n} ${data && data.position}`,
     };
     this.body.classList.toggle("tracing", Boolean(trace));
     this.stack.hidden = this.story.hidden = !trace;
     const isNewDiagram = drawn.diagram !== this.drawn.diagram;
-    if (isNewDiagram) this.drawNetwork(data, rowWidth);
+    if (isNewDiagram) this.drawNetwork(data, rowWidth, room);
     if (data && trace && (isNewDiagram || drawn.position !== this.drawn.position)) {
       this.showHop(Math.min(data.position, trace.hops.length - 1));
     }
@@ -60,8 +65,9 @@ export class PacketScene {
   /**
    * @param {PacketSceneData | null} data
    * @param {number} rowWidth
+   * @param {number} room
    */
-  drawNetwork(data, rowWidth) {
+  drawNetwork(data, rowWidth, room) {
     const note = (/** @type {Child[]} */ ...parts) => el("p", { class: "packet-hint" }, parts);
     const hint = note(
       tr("To follow a packet, type ", "要跟踪数据包，请在命令行输入 "),
@@ -74,7 +80,7 @@ export class PacketScene {
       return;
     }
     const { network, trace, ping } = data;
-    const layout = new PacketLayout(network, rowWidth);
+    const layout = new PacketLayout(network, rowWidth, room);
     this.diagram = new PacketDiagram(layout, trace || ping || null);
     this.picture.replaceChildren(this.diagram.viewport);
     this.owners = new Map();

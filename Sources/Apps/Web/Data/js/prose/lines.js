@@ -5,10 +5,16 @@ import { alignedText } from "./prose.js";
 const SHORT_LINE = 36;
 /** A line with more cells is not taken for a header. */
 const MOST_COLUMNS = 24;
+/** Longer lines are not tested for being rows. */
+const MOST_ROW_LENGTH = 240;
+/** A row of the histogram that `load` prints. */
+const BAR = /^[ »]+\S.* \d+ +\d+%$/;
+/** A line with several wide gaps and no sentence, such as a row that `grep` has kept. */
+const LONE_ROW = /^(?!.*(\S+ ){4}\S).*\S {3,}\S.* {3,}\S/;
 
 /**
- * Lays out preformatted text so that it wraps with a hanging indent, and the rows of a table wrap at
- * the same columns. No character is added or removed, so a copy has the original lines.
+ * Lays out preformatted text so that it wraps with a hanging indent, except for tables, which scroll sideways.
+ * No character is added or removed, so a copy has the original lines.
  * @param {[className: string, text: string][]} runs
  * @param {Set<string>} wide
  * @returns {HTMLElement[]}
@@ -16,51 +22,65 @@ const MOST_COLUMNS = 24;
 export function wrappedLines(runs, wide) {
   const lines = splitRuns(runs);
   const texts = lines.map((line) => line.map(([, text]) => text).join("").replace(/\n$/, ""));
-  /** @type {(TextTable | null)[]} */
-  const tables = [];
-  while (tables.length < texts.length) {
-    const table = findTable(texts, tables.length);
-    for (let row = table ? table.rows : 1; row > 0; row--) tables.push(table);
-  }
+  /** @type {HTMLElement[]} */
+  const elements = [];
   /** @type {HTMLElement | null} Short lines share an element, which keeps a long output cheap. */
   let group = null;
-  return lines.flatMap((line, index) => {
+  for (let index = 0; index < lines.length; ) {
+    const rows = texts.slice(index, index + tableLength(texts, index));
+    if (rows.length > 0) {
+      elements.push(drawTable(lines.slice(index, index + rows.length), rows, wide));
+      group = null;
+      index += rows.length;
+      continue;
+    }
     const text = texts[index];
-    const found = tables[index];
-    const table = found && found.width > SHORT_LINE ? found : null;
-    const shared = line.every(([name]) => name === line[0][0]) ? line[0][0] : "";
-    /** @param {number} start @param {number} end */
-    const slice = (start, end) => {
-      let next = 0;
-      return line.map(([name, run]) => {
-        const part = run.slice(Math.max(0, start - next), Math.max(0, end - next));
-        next += run.length;
-        const pieces = wide.size ? alignedText(part, wide) : unbrokenFlags(part);
-        return part && name !== shared ? el("span", { class: name }, pieces) : pieces;
-      });
-    };
-    const isShort = !table && text.length <= SHORT_LINE && !/[^ -~]/.test(text);
+    const { shared, pieces } = styledLine(lines[index], wide);
+    const isShort = text.length <= SHORT_LINE && !/[^ -~]/.test(text);
     const className = `line ${isShort ? "is-short " : ""}${shared}`;
+    index += 1;
     if (group && group.className === className) {
-      fillElement(group, null, slice(0, Infinity));
-      return [];
+      fillElement(group, null, pieces);
+      continue;
     }
-    const element = el("span", { class: className });
+    /** @type {HTMLElement} */
+    const element = el("span", { class: className }, pieces);
+    elements.push(element);
     group = isShort ? element : null;
-    if (isShort) return fillElement(element, null, slice(0, Infinity));
-    if (/^[\s+=─━┌┐└┘┬┴├┤┼-]{20,}$/.test(text) && !/- +-/.test(text)) {
-      element.classList.add("is-rule");
-    } else if (table) {
-      element.classList.add(tables[index - 1] === table ? "is-row" : "is-header");
-      element.style.setProperty("--hang", String(table.indent + 3));
-      element.classList.toggle("is-underline", /^[ -]+$/.test(text));
-      element.style.setProperty("--table", String(table.width + table.padding * table.starts.length));
-      return fillElement(element, null, [tableCells(table, text, slice), slice(text.length, Infinity)]);
-    } else {
-      element.style.setProperty("--hang", String(hangingIndent(text)));
-    }
-    return fillElement(element, null, slice(0, Infinity));
+    if (isShort) continue;
+    if (/^[\s+=─━┌┐└┘┬┴├┤┼-]{20,}$/.test(text)) element.classList.add("is-rule");
+    else element.style.setProperty("--hang", String(hangingIndent(text)));
+  }
+  return elements;
+}
+
+/**
+ * A line's pieces, and the class that all of them share, if there is one.
+ * @param {[string, string][]} line
+ * @param {Set<string>} wide
+ */
+function styledLine(line, wide) {
+  const shared = line.every(([name]) => name === line[0][0]) ? line[0][0] : "";
+  const pieces = line.map(([name, run]) => {
+    const parts = wide.size ? alignedText(run, wide) : unbrokenFlags(run);
+    return name === shared ? parts : el("span", { class: name }, parts);
   });
+  return { shared, pieces };
+}
+
+/**
+ * @param {[string, string][][]} lines
+ * @param {string[]} texts
+ * @param {Set<string>} wide
+ */
+function drawTable(lines, texts, wide) {
+  const table = el("span", { class: "table" }, lines.map((line, index) => {
+    const { shared, pieces } = styledLine(line, wide);
+    const isHeader = index === 0 && hasHeader(texts, 0);
+    return el("span", { class: `${isHeader ? "is-header " : ""}${shared}` }, pieces);
+  }));
+  table.style.setProperty("--width", String(texts.reduce((most, text) => Math.max(most, text.length), 0)));
+  return table;
 }
 
 /**
@@ -101,45 +121,43 @@ function hangingIndent(text) {
 }
 
 /**
- * Recognizes a header, which has names in capitals or dashes below it, and the rows that line up with it.
+ * The number of lines in the table or histogram that starts at a line; 0 if none does.
+ * A table's header has names in capitals or dashes below it, and its rows line up with it.
  * @param {string[]} texts
  * @param {number} first
- * @returns {TextTable | null}
  */
-function findTable(texts, first) {
+function tableLength(texts, first) {
+  /** @param {(text: string) => boolean} isRow */
+  const count = (isRow) => {
+    let end = first;
+    while (end < texts.length && isRow(texts[end])) end += 1;
+    return end - first;
+  };
   const header = texts[first];
-  const isNamed = /^[ »|]*[A-Z][^a-z]*$/.test(header.replace(/\([a-z]+\)/g, "")) && !/[^\t -~»]/.test(header);
-  if (!isNamed && !/^ *-+ +-[ -]*$/.test(texts[first + 1] || "")) return null;
-  const gap = header.includes("\t") ? /\t/g : /^[ »]*\|/.test(header) ? /[^|]\|(?= )/g : /[^ »] {2,}(?=\S)/g;
-  const starts = [0, ...[...header.matchAll(gap)].map((match) => Number(match.index) + match[0].length)];
-  if (starts.length < 2 || starts.length > MOST_COLUMNS) return null;
-  /** @param {string} text */
-  const isRow = (text) =>
-    /^ *\+-/.test(text) ||
-    (text.length > starts[1] && starts.slice(1).every((at) => at > text.length || text[at - 1] === header[at - 1]));
-  let [rows, width] = [0, 0];
-  for (; first + rows < texts.length && isRow(texts[first + rows]); rows++) {
-    width = Math.max(width, texts[first + rows].trimEnd().length);
-  }
-  const [indent, padding] = [header.search(/[^ »]/), header.includes("\t") ? 1 : 0];
-  return rows > 0 ? { starts, rows, width, indent, padding } : null;
+  if (header.length < MOST_ROW_LENGTH && BAR.test(header)) return count((text) => BAR.test(text));
+  if (!hasHeader(texts, first)) return count((text) => text.length < MOST_ROW_LENGTH && LONE_ROW.test(text));
+  // The messages of events are sentences to read, so they wrap.
+  if (/message\s*$/i.test(header)) return 0;
+  const starts = [...header.matchAll(columnGap(header))].map((match) => Number(match.index) + match[0].length);
+  if (starts.length === 0 || starts.length >= MOST_COLUMNS) return 0;
+  const linesUp = (/** @type {string} */ text) => starts.every((at) => at > text.length || text[at - 1] === header[at - 1]);
+  return count((text) => /^ *\+-/.test(text) || (text.length > starts[0] && linesUp(text)));
 }
 
 /**
- * @param {TextTable} table
- * @param {string} text
- * @param {(start: number, end: number) => Child} slice
+ * @param {string[]} texts
+ * @param {number} first
  */
-function tableCells({ starts, width, padding }, text, slice) {
-  return starts.flatMap((start, column) => {
-    if (start >= text.length) return [];
-    const end = starts[column + 1];
-    const cell = el("span", { class: "cell" }, slice(start, Math.min(end || Infinity, text.length)));
-    cell.style.setProperty("--width", String((end || width) - start + padding));
-    if (!end) cell.style.setProperty("--start", String(start + column * padding));
-    cell.classList.toggle("is-last", !end);
-    return [cell];
-  });
+function hasHeader(texts, first) {
+  const header = texts[first];
+  const isNamed = /^[ »|]*[A-Z][^a-z]*$/.test(header.replace(/\([a-z]+\)/g, "")) && !/[^\t -~»]/.test(header);
+  return isNamed || /^ *-+ +-[ -]*$/.test(texts[first + 1] || "");
+}
+
+/** @param {string} header */
+function columnGap(header) {
+  if (header.includes("\t")) return /\t/g;
+  return /^[ »]*\|/.test(header) ? /[^|]\|(?= )/g : /[^ »] {2,}(?=\S)/g;
 }
 
 /**

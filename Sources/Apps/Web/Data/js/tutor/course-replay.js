@@ -123,6 +123,7 @@ export class CourseReplay {
     this.schedule();
     if (!stop) return this.caption.replaceChildren(el("p", { class: "muted" }, tr("Starting a cluster…", "正在启动集群……")));
     this.scene.update(this.frames[this.index], null);
+    this.scene.dots.pause(!this.isPlaying);
     [...this.track.querySelectorAll("button")].forEach((button, index) => {
       button.setAttribute("aria-current", index === this.index ? "step" : "false");
       button.classList.toggle("is-past", index < this.index);
@@ -137,10 +138,10 @@ export class CourseReplay {
 }
 
 /** @param {ReplayStop} stop A card is a button if the cluster lists it, so only the nodes are listed. */
-function replayFrame({ picture }) {
-  const things = picture.map(({ id, name, state }) => ({ id, name, state, kind: "Node" }));
+function replayFrame({ picture, links }) {
+  const things = picture.filter(({ icon }) => icon === "Node").map(({ id, name, state }) => ({ id, name, state, kind: "Node" }));
   const objects = /** @type {Panorama} */ ({ things: [], ties: [] });
-  return /** @type {Frame} */ ({ picture, cluster: { ...objects, things }, objects });
+  return /** @type {Frame} */ ({ picture, links, cluster: { ...objects, things }, objects });
 }
 
 /**
@@ -170,12 +171,12 @@ function replayWords(stop, stops) {
     fault: [
       tr("Unplugged", "断网"),
       tr(`${node} drops off the network.`, `${node} 断网了。`),
-      tr("Kubernetes hasn't noticed yet, so the node still says Ready.", "Kubernetes 还没有察觉，所以节点仍显示 Ready。"),
+      tr("Kubernetes hasn't noticed yet, so some requests still go there and fail.", "Kubernetes 还没有察觉，部分请求仍发往那里并失败。"),
     ],
     "not-ready": [
       tr("Noticed", "发现"),
       tr(`Kubernetes notices that ${node} has gone silent.`, `Kubernetes 发现 ${node} 失联了。`),
-      tr("It waits, in case the node comes back.", "节点也许还会恢复，所以先等一等。"),
+      tr("It stops sending requests there, and waits in case the node comes back.", "它不再把请求发往那里，并等待节点恢复。"),
     ],
     evicted: [
       tr("Evicted", "驱逐"),

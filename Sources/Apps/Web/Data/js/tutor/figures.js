@@ -40,6 +40,7 @@ export class TextFigures {
   show(frame) {
     const hasChanged = !this.frame || JSON.stringify(this.frame.picture) !== JSON.stringify(frame.picture);
     this.frame = frame;
+    this.page.panes.classList.toggle("is-blank", frame.isBlank === true);
     this.things = byID(frame.isBlank ? [] : [...frame.cluster.things, ...frame.objects.things]);
     const turn = this.page.log.latest();
     if (turn) markNames(turn, [...this.things.values()]);

@@ -16,12 +16,14 @@ export class TutorSource extends ServedSource {
   constructor(client, session, reopen) {
     super(async (...path) => {
       try {
-        return await client.request("view", { session, path: path.map(String) });
+        return await client.request("view", { session, path: path.map(String), service: this.service });
       } catch (error) {
         reopen();
         throw error;
       }
     });
+    /** @type {string | undefined} The card ID of the Service to which the pictures send a stream of requests. */
+    this.service = undefined;
   }
 
   /** @param {TutorState} state */

@@ -39,6 +39,17 @@ export class TutorViewer extends Viewer {
     this.listeners.push(listener);
   }
 
+  /** @param {string | undefined} service The ID of a Service's card; undefined ends the stream. */
+  async streamTo(service) {
+    const { page: { source }, playhead, stage } = this;
+    source.service = service;
+    source.frames.values.clear();
+    playhead.sequences.values.clear();
+    stage.closeInspector();
+    stage.openTab("focus");
+    await playhead.seek(playhead.at);
+  }
+
   /**
    * Shows the session's latest frame.
    * @param {number} n
@@ -99,6 +110,11 @@ function viewerSession(page) {
       prompt.field.focus();
     },
     insertName: (name) => insertName(prompt, name),
+    stream(id) {
+      if (page.key !== "sandbox" || !id.startsWith("Service ")) return null;
+      const isOn = source.service === id;
+      return { isOn, toggle: () => page.viewer && page.viewer.streamTo(isOn ? undefined : id) };
+    },
   };
 }
 

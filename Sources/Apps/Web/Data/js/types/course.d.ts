@@ -1,6 +1,7 @@
 /** One moment of `NodeFailureReplay`. The first is before the failure, and has only a picture. */
 interface ReplayStop {
   picture: Card[];
+  links: Link[];
   /** A `VisibleChange.Kind`. */
   kind?: "fault" | "not-ready" | "evicted" | "bound" | "ready";
   /** The name of the node or the pod that changed. */

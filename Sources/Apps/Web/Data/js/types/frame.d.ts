@@ -102,8 +102,16 @@ interface Card {
   /** True for a component whose state says no more than its health. */
   hasRoutineState?: boolean;
   role?: "client" | "proxy";
+  /** A sample of this client's requests, which the page sends again and again. */
+  stream?: Journey[];
   /** The root cause that `why` found. */
   cause?: string;
+}
+
+interface Journey {
+  /** The IDs of the cards that a request passes, from its client on. */
+  cards: string[];
+  isServed: boolean;
 }
 
 /** CardGraph.swift produces it. Either end may be a part. */
@@ -124,6 +132,8 @@ interface CardFact {
   tone?: "match" | "mismatch";
   /** A short token, such as a label or an image. */
   isTag?: boolean;
+  /** True for what a customer reads on the response. */
+  isHeading?: boolean;
   /** True if only the subject shows it. */
   isRoutine?: boolean;
   /** Percent of a capacity: the used share, and perhaps the share that is asked for on top of it. */
@@ -142,6 +152,8 @@ interface Frame {
   isBlank?: boolean;
   /** True if the world has nothing to do with the previous frame's. */
   isNewWorld?: boolean;
+  /** The index of the first step in the lesson's part. */
+  part?: number;
   /** The ID of the walk's pause. */
   pause?: string;
 }

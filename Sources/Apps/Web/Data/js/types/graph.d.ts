@@ -22,6 +22,8 @@ interface GraphCard extends Omit<Card, "parts"> {
   /** A container's place in its pod. */
   number?: number;
   mark?: GraphMark;
+  /** True if the frame's input created its thing. */
+  isCreated?: boolean;
   oldState?: string;
   /** The cards that a group stands for. */
   members?: GraphCard[];
@@ -88,8 +90,17 @@ interface GraphBox extends GraphRect {
 
 interface GraphRoute {
   link: GraphLink;
+  /** The four points of a cubic Bézier curve, and evenly spaced samples of it. */
+  curve: number[][];
   points: number[][];
-  /** True if it shares a trunk with other links at its target, not at its source. */
-  isGathered: boolean;
+  /** True if it appears only while one of its cards is pointed at, focused or selected. */
+  isLatent: boolean;
   label?: GraphRect;
+}
+
+/** Where a curve meets a card, the direction in which it leaves, and how far it goes that way at least. */
+interface GraphPort {
+  point: number[];
+  normal: number[];
+  reach: number;
 }

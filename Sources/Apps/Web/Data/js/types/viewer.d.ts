@@ -17,6 +17,8 @@ interface ViewerSession {
   commands(id: string): Promise<ThingCommands | null>;
   insertLine(line: string): void;
   insertName(name: string): void;
+  /** The switch for a stream of requests to a thing; null if it can have none. */
+  stream(id: string): { isOn: boolean; toggle(): unknown } | null;
 }
 
 /** A tick on the timeline: a frame, one of its `changes` (-1 is the state before them), or a hop of its trace. */

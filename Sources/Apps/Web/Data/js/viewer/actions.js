@@ -31,12 +31,15 @@ export class CardActions {
     const button = (label, line) =>
       line && el("button", { type: "button", title: line, onclick: () => session.insertLine(line) }, label);
     const insert = () => session.insertName(commands.name);
+    const stream = session.stream(this.id || "");
+    const streamLabel = stream && stream.isOn ? tr("Stop the customers", "停止发送请求") : tr("Send customers", "持续发送请求");
     fillElement(this.element, { "aria-label": tr("Insert at the prompt", "填入命令行") }, [
       el("span", { "aria-hidden": true }, "$"),
       el("button", { type: "button", title: commands.name, onclick: insert }, tr("Insert name", "填入名称")),
       button(tr("Describe", "详细信息"), commands.describe),
       button(tr("Logs", "日志"), commands.logs),
       button(tr("Why", "原因"), commands.why),
+      stream && el("button", { type: "button", class: "primary", onclick: stream.toggle }, streamLabel),
     ]);
   }
 }

@@ -48,5 +48,5 @@ function describe({ change, changeIndex, changeCount: count = 0, command, outcom
   const line = command && el("code", null, command);
   if (change) return [count > 1 ? `${change.number} / ${count}` : "", el("span", { lang: change.language }, change.text)];
   if (changeIndex !== undefined) return [tr("Before", "执行前"), line];
-  return [count > 0 ? tr(`${count} ${count === 1 ? "change" : "changes"}`, `${count} 个变化`) : "", outcome];
+  return [count > 0 ? tr("Result", "结果") : "", outcome];
 }

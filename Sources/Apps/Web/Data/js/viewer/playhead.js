@@ -4,8 +4,16 @@ import { isEnd } from "./track.js";
 
 /** @typedef {import("./stage.js").ViewerStage} ViewerStage */
 
-/** The milliseconds for which each beat of a command stays. */
+/** The milliseconds for which each beat of a command stays at least. */
 export const BEAT_TIME = 1400;
+/** A beginner reads about four words in a second. */
+const READING = { word: 250, longest: 4000 };
+
+/** @param {VisibleChange | undefined} change A Chinese word has about two characters. */
+function readingTime(change) {
+  const words = ((change ? change.text : "").match(/\p{Script=Han}{1,2}|[^\s\p{Script=Han}]+/gu) || []).length;
+  return Math.max(BEAT_TIME, Math.min(READING.longest, words * READING.word));
+}
 
 /** @param {number} milliseconds */
 function delay(milliseconds) {
@@ -24,7 +32,7 @@ export class Playhead {
     this.source = source;
     this.stage = stage;
     this.onChange = onChange;
-    this.pace = pace || (({ hop }) => (hop === undefined ? BEAT_TIME : BEAT_TIME / 2));
+    this.pace = pace || (({ hop }) => (hop === undefined ? readingTime(stage.frame ? stage.frame.change : undefined) : BEAT_TIME / 2));
     /** @type {ViewerTrack} */
     this.track = { stops: [], prompt: 0, now: 0 };
     /** The stop that was asked for last. */
@@ -100,7 +108,7 @@ export class Playhead {
       if (!holds() || !sequence.loaded.has(index)) break;
       this.at = Math.max(0, this.track.stops.findIndex((stop) => stop.n === frame.n && stop.index === index));
       this.draw(sequence.at(index), sequence.before(index), false);
-      await Promise.all([delay(BEAT_TIME), sequence.load(beats, holds)]);
+      await Promise.all([delay(readingTime(sequence.at(index).change)), sequence.load(beats, holds)]);
     }
     if (holds()) await this.seek(this.track.prompt, true);
   }

@@ -62,7 +62,7 @@ reference:
 site: build
 	@python3 scripts/build_site.py $(BINARY) "$(or $(SITE),.build/site)"
 
-# Regenerates the README's animation from the flannel lesson's transcript.
+# Regenerates the README's animation from the first lesson's transcript.
 screenshot: needs-browser
 	@$(FIND_PROGRAM) && $$(scripts/venv $(PACKAGES) pillow==11.3.0)/python scripts/screenshot.py "$$KUBESTEP" docs/images/web.gif
 

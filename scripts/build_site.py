@@ -55,8 +55,8 @@ def bundled(*names: str) -> list[str]:
 def index_page(version: str, lessons: list[str], sandboxes: list[str], has_screenshot: bool) -> str:
     style, script = bundled("gallery.css", "gallery.js")
     picture = (
-        '<a href="flannel.en.html"><img src="web.gif" '
-        'alt="The flannel lesson: its text beside a packet that crosses nodes in a VXLAN tunnel"></a>'
+        '<a href="docker-and-kubernetes.en.html"><img src="web.gif" '
+        'alt="The first lesson: customers keep coming while a container crashes and a node fails"></a>'
     )
     return Template((ROOT / "scripts/gallery.html").read_text(encoding="utf-8")).substitute(
         policy=f"default-src 'none'; script-src {hash_source(script)}; style-src {hash_source(style)}; "

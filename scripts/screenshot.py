@@ -1,10 +1,11 @@
-"""Records the README's animation from the flannel lesson in `kubestep web`: screenshot.py KUBESTEP FILE.gif."""
+"""Records the README's animation from the first lesson in `kubestep web`: screenshot.py KUBESTEP FILE.gif."""
 
 import io
 import os
 import subprocess
 import sys
 import tempfile
+from collections import Counter
 from pathlib import Path
 
 from cast import Cast
@@ -13,31 +14,65 @@ from PIL import Image
 from playwright.sync_api import Page, sync_playwright
 
 ROOT = Path(__file__).resolve().parents[1]
-TRANSCRIPT = ROOT / "transcripts/flannel.en.cast"
-# The step that walks a packet through the vxlan backend.
-STEP = "kernel"
+LESSON = "docker-and-kubernetes"
+TRANSCRIPT = ROOT / f"transcripts/{LESSON}.en.cast"
+# The night on Kubernetes: a container crashes, and a node drops off the network.
+STEPS = ["same-crash", "same-plug"]
 MAXIMUM_BYTES = 600_000
+# Fewer shades around the letters make a much smaller file.
+COLORS = 80
+FRAME_MILLISECONDS = 100
+FRAMES_PER_SCREEN = 36
+MOVE_DOTS = """(time) => document.querySelectorAll(".graph-dot").forEach((dot, index) => {
+  const [animation] = dot.getAnimations();
+  animation.pause();
+  animation.currentTime = 10000 + time - 340 * index;
+})"""
 
 
-def record_step(page: Page, url: str) -> list[Image.Image]:
-    """Types the sample's inputs, and takes a frame before each one in the step."""
+def palette_of(frame: Image.Image) -> Image.Image:
+    """The most frequent colors, unchanged. An averaged palette would tint the page's flat backgrounds."""
+    pixels = frame.tobytes()
+    counts = Counter(pixels[start : start + 3] for start in range(0, len(pixels), 3))
+    palette = Image.new("P", (1, 1))
+    palette.putpalette(b"".join(color for color, _ in counts.most_common(COLORS)))
+    return palette
+
+
+def record_screen(page: Page) -> list[Image.Image]:
+    """Steps the dots by hand, so that the frames are evenly spaced. A shared palette keeps the file small."""
+    latest = page.get_attribute("[data-latest]", "data-latest")
+    page.wait_for_selector(f'.viewer[data-frame="{latest}"][data-playing="false"]')
+    page.wait_for_timeout(1_000)
     frames: list[Image.Image] = []
-    page.goto(url + "?open=lesson/flannel")
+    for number in range(FRAMES_PER_SCREEN):
+        page.evaluate(MOVE_DOTS, number * FRAME_MILLISECONDS)
+        frame = Image.open(io.BytesIO(page.screenshot())).convert("RGB")
+        palette = frames[0] if frames else palette_of(frame)
+        frames.append(frame.quantize(palette=palette, dither=Image.Dither.NONE))
+    return frames
+
+
+def record_steps(page: Page, url: str) -> list[Image.Image]:
+    """Types the sample's inputs, and records each question of the steps and its answer."""
+    frames: list[Image.Image] = []
+    page.goto(f"{url}?open=lesson/{LESSON}")
     page.wait_for_selector('main[data-busy="false"]')
     for record in Cast(TRANSCRIPT.read_text(encoding="utf-8")).lines:
-        if record["step"] == STEP:
-            # The picture follows the text.
-            page.wait_for_timeout(2_000)
-            frames.append(Image.open(io.BytesIO(page.screenshot(animations="disabled"))).convert("RGB"))
-        elif frames:
-            return frames
+        is_answer = record["step"] in STEPS and len(record["line"]) == 1
+        if is_answer:
+            frames += record_screen(page)
         # Enter would show unread text instead of sending the line.
         while page.get_attribute("main", "data-unread") == "true":
             page.press("#prompt", "PageDown")
         page.fill("#prompt", record["line"])
         page.keyboard.press("Enter")
         page.wait_for_selector('main[data-busy="false"]')
-    sys.exit(f"the sample has no step {STEP}")
+        if is_answer:
+            frames += record_screen(page)
+        if is_answer and record["step"] == STEPS[-1]:
+            return frames
+    sys.exit(f"the sample has no answer in the step {STEPS[-1]}")
 
 
 def main(kubestep: str, output: Path) -> None:
@@ -48,15 +83,14 @@ def main(kubestep: str, output: Path) -> None:
             try:
                 assert server.stderr
                 browser = launch_chromium(playwright)
-                page = browser.new_page(
-                    viewport={"width": 1366, "height": 768}, color_scheme="light", reduced_motion="reduce"
-                )
-                frames = record_step(page, server.stderr.readline().split()[-1])
+                page = browser.new_page(viewport={"width": 1280, "height": 720}, color_scheme="light")
+                frames = record_steps(page, server.stderr.readline().split()[-1])
                 browser.close()
             finally:
                 server.terminate()
     file = io.BytesIO()
-    frames[0].save(file, "GIF", save_all=True, append_images=frames[1:], duration=2_500, loop=0)
+    first, *others = frames
+    first.save(file, "GIF", save_all=True, append_images=others, duration=FRAME_MILLISECONDS, loop=0, optimize=True)
     picture = file.getvalue()
     if len(picture) >= MAXIMUM_BYTES:
         sys.exit(f"the picture has {len(picture)} bytes, but must stay under {MAXIMUM_BYTES}")

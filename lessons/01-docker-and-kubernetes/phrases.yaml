@@ -28,8 +28,9 @@ steps:
        docker starts it back up, docker brings the same container back up, 自己恢复, 自动恢复, 自动拉起, 自动重启, docker 会把它拉起来,
        docker 会自动把它拉起来]
     Docker creates a new container.: [a fresh one, docker starts a new one, docker replaces it, a new container, 起一个新的]
-    Nothing. web stays down.:
-      ["nothing, no restart policy", nobody restarts it, doesn't come back, stays down, stays stopped, stays exited, stays dead, remains offline,
+    Nothing. web stays down until someone starts it.:
+      [Nothing. web stays down., "什么也不会发生，web 一直停着。",
+       "nothing, no restart policy", nobody restarts it, doesn't come back, stays down, stays stopped, stays exited, stays dead, remains offline,
        nobody notices, down until i wake up, down until i restart it, it just sits there dead, down all night, nothing happens, web remains stopped,
        没人管, 没人重启, 一直挂着, 不会自己起来, 不会恢复, 等我醒来, 没有重启策略, 挂到天亮, 啥都不会发生, 网站一直是挂的]
   many-machines:

@@ -401,9 +401,10 @@ steps:
     checks:
       - goal: {en: "pod1 can ping pod4.", zh-Hans: "pod1 能 ping 通 pod4。"}
         when:
-          - {output: on pod1 ping -c 1 -W 1 10.244.2.3, contains: 1 received}
+          - &routed {output: on pod1 ping -c 1 -W 1 10.244.2.3, contains: 1 received}
       - goal: {en: "You added the routes yourself, and flanneld is still stopped.", zh-Hans: "路由是手动添加的，flanneld 仍然处于停止状态。"}
         when:
+          - *routed
           - &stopped-1 {output: on node1 systemctl is-active flanneld, equals: inactive}
           - &stopped-2 {output: on node2 systemctl is-active flanneld, equals: inactive}
           - {any: [{ran: "* via *"}, {ran: "* gw *"}, {not: [{ran: "*start*flanneld*"}]}]}

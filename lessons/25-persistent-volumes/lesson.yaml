@@ -28,7 +28,7 @@ steps:
     kind: walk
     autostart: true
     stage: pvc pv
-    picture: pvc pv .spec.capacity.storage .spec.resources.requests.storage
+    picture: pvc pv .spec.capacity.storage .spec.resources.requests.storage .status.capacity.storage
     needs: [{count: pv, equals: 3}, {count: pvc, equals: 0}, {count: sc, equals: 0}]
     run: kubectl apply -f logs.yaml
     pauses:

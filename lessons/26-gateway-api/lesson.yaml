@@ -129,7 +129,7 @@ steps:
   - id: https
     kind: predict
     picture: gateway/public secret/tea-cert plain
-    result: svc/public-nginx plain addresses traffic
+    result: gateway/public plain traffic
     form: choice
     needs: [*address, *one-listener, &plain {request: "http://203.0.113.11/", host: tea.example}]
     fails: ["curl *"]
@@ -145,7 +145,7 @@ steps:
   # guides/user-guides/tls, "Client/Server and TLS" and "Listeners and TLS".
   - id: tls
     kind: task
-    picture: gateway/public secret/tea-cert svc/public-nginx plain addresses
+    picture: gateway/public secret/tea-cert plain
     needs: [*address, *plain, {object: secret/tea-cert}]
     checks:
       - goal: {en: "The listener https accepts HTTPS for tea.example on port 443.", zh-Hans: "监听器 https 在 443 端口接收 tea.example 的 HTTPS 请求。"}
@@ -277,7 +277,7 @@ steps:
     needs: [*address, *secure, *redirected, *live, {object: ingress/tea}, {output: on lan cat /etc/hosts, contains: 203.0.113.10 tea.example}]
     run: kubectl delete ingress tea
     then: sleep 5
-    result: request/https://tea.example gateway/public plain
+    result: request/https://tea.example plain
     pauses:
       - id: deleted
         event: {change: deleted, kind: ingress}
@@ -294,8 +294,8 @@ steps:
   - id: attach
     kind: walk
     autostart: true
-    stage: pod/public-nginx-*
-    picture: marketing:httproute/blog plain .metadata.namespace
+    stage: gateway/public
+    picture: gateway/public marketing:httproute/blog plain .metadata.namespace
     world:
       base: shop.yaml
       files: [gateway.yaml, routes.yaml, blog.yaml, pay.yaml]
@@ -319,13 +319,13 @@ steps:
               - {id: c, when: [{output: on lan curl -sk -m 2 https://tea.example/blog, contains: 404 Not Found}]}
       - id: refused
         event: {change: condition, kind: httproute}
-        picture: marketing:httproute/blog httproute/tea request/https://tea.example/blog plain
+        picture: gateway/public marketing:httproute/blog plain .metadata.namespace
         inspect: {command: kubectl describe httproute blog -n marketing | grep Reason, shows: NotAllowedByListeners}
 
   # guides/user-guides/multiple-ns, "Shared Gateway".
   - id: allowed-routes
     kind: task
-    picture: request/https://tea.example/blog ns/default ns/marketing .metadata.labels.gateway
+    picture: httproute/tea marketing:httproute/blog plain .metadata.namespace
     needs: [*no-blog, {object: "marketing:httproute/blog"}, {backends: "marketing:svc/blog", matches: {$count: 1}}]
     checks:
       - goal: {en: "The listener https admits namespaces labeled `gateway=public`.", zh-Hans: "监听器 https 只接受带 `gateway=public` 标签的命名空间。"}
@@ -372,9 +372,9 @@ steps:
   # reference/api-types/referencegrant. apis/v1/httproute_types.go, HTTPRouteRule.BackendRefs: an invalid backend gives 500.
   - id: backend
     kind: predict
-    stage: pod/public-nginx-*
-    picture: billing:svc/pay .metadata.namespace
-    result: traffic billing:svc/pay
+    stage: gateway/public
+    picture: gateway/public billing:svc/pay plain .metadata.namespace
+    result: traffic httproute/pay billing:svc/pay plain
     form: choice
     needs:
       - *live
@@ -397,7 +397,7 @@ steps:
   # reference/api-types/referencegrant, "Structure" and "Exceptions". CHANGELOG/1.5-CHANGELOG.md: the kind moves to v1.
   - id: grant
     kind: task
-    picture: request/https://tea.example/pay billing:svc/pay
+    picture: request/https://tea.example/pay httproute/pay billing:svc/pay plain
     needs: [*no-pay, *pay-ready]
     checks:
       - goal: {en: "`https://tea.example/pay` reaches pay.", zh-Hans: "`https://tea.example/pay` 转发到 pay。"}
@@ -438,6 +438,7 @@ steps:
     kind: task
     diagnosis: true
     points: 6
+    stage: svc/tea
     picture: request/https://tea.example
     fails: ["on lan curl *"]
     before:
@@ -492,4 +493,4 @@ steps:
 
   - id: summary
     kind: text
-    picture: request/https://tea.example
+    picture: gateway/public plain

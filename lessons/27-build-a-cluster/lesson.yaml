@@ -27,12 +27,12 @@ steps:
   # ha, "Before you begin" and "Create load balancer for kube-apiserver".
   - id: scene
     kind: text
-    picture: component/kubelet@*
+    stage: balancer component/kubelet@*
+    picture: balancer component/kubelet@*
 
   # runtimes, "containerd": a package may disable the CRI plugin.
   - id: package
     kind: predict
-    stage: component/kubelet@*
     picture: component/kubelet@cp-1
     result: component/containerd@cp-1 commands/*config.toml
     form: choice
@@ -145,8 +145,8 @@ steps:
   # ha, "Steps for the first control plane node"; isAllowedFlag in cmd/kubeadm/app/apis/kubeadm/validation/validation.go.
   - id: init
     kind: task
-    picture: component/containerd@cp-1 component/kubelet@cp-1
-    result: node/cp-1 kube-system:pod/*-cp-1 plain
+    picture: balancer component/containerd@cp-1 component/kubelet@cp-1
+    result: balancer component/containerd@cp-1 component/kubelet@cp-1
     points: 2
     needs: [*systemd, *forwarding, *valid, *endpoint, *subnet]
     fails: ["*kubectl*", "*admin.conf*"]

@@ -37,8 +37,8 @@ steps:
   # /engine/security/protect-access/
   - id: client
     kind: predict
-    picture: image/shop:1 hosts
-    result: text
+    picture: hosts
+    result: image/shop:1 hosts
     form: choice
     needs: [*patched]
     experiment: [docker images shop, "docker -H ssh://server-1 images shop"]
@@ -131,7 +131,7 @@ steps:
   # /reference/cli/docker/image/tag/ and /reference/cli/docker/image/push/
   - id: push
     kind: task
-    picture: image/*shop:2 hosts
+    picture: registry image/*shop:2 hosts
     checks:
       - goal: {en: "shop/index.html says `Hats: 20 dollars`.", zh-Hans: "shop/index.html 的内容是 `Hats: 20 dollars`。"}
         when: [{output: cat ~/shop/index.html, contains: "Hats: 20 dollars"}]
@@ -163,7 +163,7 @@ steps:
   # /reference/cli/docker/container/run/#pull
   - id: moved-tag
     kind: predict
-    picture: hosts
+    picture: registry hosts
     result: text
     form: choice
     world: fresh
@@ -188,7 +188,7 @@ steps:
   # https://github.com/sigstore/docs/blob/main/content/en/cosign/verifying/verify.md
   - id: deploy
     kind: task
-    picture: hosts
+    picture: registry hosts
     needs: [*stale]
     checks:
       - goal: {en: "On server-1, store runs the registry's current image.", zh-Hans: "server-1 上的 store 运行仓库里最新的镜像。"}

@@ -206,9 +206,9 @@ revisions:
   - {subject: lesson-ingress, number: 10, releases: ["0.9.0"], contents: ["9137b14e504c2daa7a67df43b8f932fb"]}
   - {subject: lesson-docker-and-kubernetes, number: 11, releases: ["0.9.0"], contents: ["11d44df93f07b98aac3399a034df54d1","ed03bb180e82381a2604ca79ea83b1b2"]}
   - {subject: lesson-docker-in-practice, number: 1, releases: ["0.9.0"], contents: ["b31b047c37d8fc709cccc593f53a9576"]}
-  - {subject: lesson-persistent-volumes, number: 1, releases: ["0.9.0"], contents: ["d954ad410aa9159b3194ed8903a94564"]}
-  - {subject: lesson-gateway-api, number: 1, releases: ["0.9.0"], contents: ["06dee693b28b98e1ef61a83f28d1fccc","2c448670099c10c466ef9c7f1b936369"]}
-  - {subject: lesson-build-a-cluster, number: 1, releases: ["0.9.0"], contents: ["e4bef24d20d4d0732a0339a6133975fa","21b3d5592df29b60f480fa3b7c673994"]}
+  - {subject: lesson-persistent-volumes, number: 1, releases: ["0.9.0"], contents: ["d954ad410aa9159b3194ed8903a94564","68f41d5fb8c9f819de04dc5d902f9da5"]}
+  - {subject: lesson-gateway-api, number: 1, releases: ["0.9.0"], contents: ["06dee693b28b98e1ef61a83f28d1fccc","2c448670099c10c466ef9c7f1b936369","631cb84b763fae87c603e17ebef1434a","bab1a5e9337c143f6b8bfd04d04d7560"]}
+  - {subject: lesson-build-a-cluster, number: 1, releases: ["0.9.0"], contents: ["e4bef24d20d4d0732a0339a6133975fa","21b3d5592df29b60f480fa3b7c673994","95a4854808779169adf6b2143aaeac04"]}
   - {subject: lesson-exam-technique, number: 1, releases: ["0.9.0"], contents: ["435868af064b253ebf118aab04ec4b05","11e124b6fe68d3b5a232f6f0d1e9c52a"]}
   - {subject: exam, number: 13, releases: ["0.9.0"], contents: ["28d0a1b596e4684b72f421946dd0a611"]}
   - {subject: interview, number: 12, releases: ["0.9.0"], contents: ["2d2a9aa7aaf5b002964a3b4624f8e4a1"]}
@@ -217,7 +217,7 @@ revisions:
   - {subject: lesson-architecture, number: 11, releases: [], contents: ["bb6f6ac3d8b01d9a00dbda3daa2dd380"]}
   - {subject: lesson-ingress, number: 11, releases: [], contents: ["22c504335f6e4a03b3da2761c9add324"]}
   - {subject: lesson-images-and-containers, number: 9, releases: [], contents: ["49bc8f8e8abd05cc3b23a042aaebcee4"]}
-  - {subject: lesson-docker-in-practice, number: 2, releases: [], contents: ["fd76a2bfa6536f58a754616e1339c99b"]}
+  - {subject: lesson-docker-in-practice, number: 2, releases: [], contents: ["fd76a2bfa6536f58a754616e1339c99b","298dbdd93892c2c7418bfe982e080d9d"]}
   - {subject: lesson-configuration-and-storage, number: 9, releases: [], contents: ["611d02ba3cc7e512d231d8f013a778b4"]}
   - {subject: lesson-jobs-and-quotas, number: 5, releases: [], contents: ["eeb8c32d0b60db4bf4df4fd8a56dd0a7"]}
   - {subject: lesson-helm-and-kustomize, number: 7, releases: [], contents: ["83ac53da1d76b5c3ca34e1a4d97cc55a"]}
@@ -229,3 +229,5 @@ revisions:
   - {subject: quiz, number: 15, releases: [], contents: ["fe9215e90bf2569e5a26262ff59959f4"]}
   - {subject: exam, number: 14, releases: [], contents: ["b486c642555eda7c8470c5d6b127ec54"]}
   - {subject: interview, number: 13, releases: [], contents: ["907ea0628bb8edd0e9c002c6433cccee"]}
+  - {subject: lesson-docker-and-kubernetes, number: 12, releases: [], contents: ["6de3e48a8c1462f96e194dd93f05fc07"]}
+  - {subject: lesson-flannel, number: 14, releases: [], contents: ["fa4f55a8ca7dfeb88ff1f282fdc355de"]}

@@ -50,6 +50,8 @@ extension Snapshot {
   }
 
   func commandsOnScreen(_ goal: UnmetGoal?) -> Set<String> {
-    Set(endedLines.map(\.text) + (goal?.shownCommands ?? []))
+    // A tutor verb, such as `trace`, runs no process and so leaves no ended line.
+    let recent: [String] = Array(typed.suffix(3))
+    return Set(endedLines.map(\.text) + recent + (goal?.shownCommands ?? []))
   }
 }

@@ -35,11 +35,14 @@ MEASURE = """(selector) => {
     pane: box(surface || scene),
     cards: Object.fromEntries(faces.map((it) => [it.dataset.id, box(it.parentNode)])),
     linked: [...scene.querySelectorAll("[data-from]")].map((it) => it.dataset.from),
+    hasLatentLinks: scene.querySelector(".graph-line.is-latent") !== null,
     labels: [...scene.querySelectorAll(".graph-label")].map(box),
   };
 }"""
 # The room between two cards for a line with its stop sign, and between two parts.
 LANE, PADDING = 47, 9
+# A link that is not drawn keeps the room for its label, of up to two lines.
+HIDDEN_LABEL = 40
 
 
 @dataclass
@@ -64,6 +67,8 @@ class Screen:
         self.scrolling, self.broken, self.pane = found["scrolling"], found["broken"], Box(*found["pane"])
         self.cards = {name: Box(*box) for name, box in found["cards"].items()}
         self.labels = [Box(*box) for box in found["labels"]]
+        if found["hasLatentLinks"]:
+            self.labels.append(Box(0, 0, 0, HIDDEN_LABEL))
         self.scale = found["scale"]
         self.linked = set(found["linked"])
 

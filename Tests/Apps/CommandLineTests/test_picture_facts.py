@@ -29,7 +29,9 @@ def check_requests(frame):
     taken = [link for link in frame["links"] if "count" in link]
     for link in frame["links"]:
         source, target = cards[link["from"]], cards[link["to"]]
-        if link["kind"] in ("sends", "blocked"):
+        if link["kind"] == "blocked" and source.get("icon") == "Gateway":
+            assert target["state"] == "Accepted=False" and "count" not in link, link
+        elif link["kind"] in ("sends", "blocked"):
             assert not CONFIGURATION & {source.get("icon"), target.get("icon")}, link
             assert (source.get("role"), target.get("icon")) != ("proxy", "Service"), link
         if link["kind"] == "blocked" and link.get("label", "").startswith("NetworkPolicy"):

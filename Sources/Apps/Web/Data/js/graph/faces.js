@@ -102,10 +102,13 @@ function oldValue(text) {
   return text ? [el("span", { class: "graph-old" }, el("span", null, cut(text)), "\u00a0→"), " "] : null;
 }
 
+/** A longer heading, such as a pod's name, would wrap several times in large type. */
+const LARGE_HEADING = 20;
+
 /** @param {GraphFact} fact */
 function drawFact(fact) {
   const { label, text, tone, isTag, isHeading, meter, isFresh, old } = fact;
-  const classes = ["graph-fact", isHeading && "is-heading", meter && "has-meter", tone && `is-${tone}`];
+  const classes = ["graph-fact", isHeading && (text || "").length <= LARGE_HEADING && "is-heading", meter && "has-meter", tone && `is-${tone}`];
   const value = { class: `${isTag ? "graph-chip" : cut(text).length > 24 ? "graph-now is-long" : "graph-now"}${isFresh ? " is-fresh" : ""}` };
   return el(
     "span",

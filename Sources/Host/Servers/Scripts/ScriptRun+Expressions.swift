@@ -228,7 +228,18 @@ extension ScriptRun {
     if sign == "%", language == .python, case .text(let format) = left {
       return .text(try self.format(format, right))
     }
-    if sign == "*", case .text(let part) = left, case .number(let count) = right {
+    if language == .javaScript, ["-", "*", "/", "%"].contains(sign) {
+      // These operators convert a string to a number.
+      if case .text(let digits) = left, let number = Int64(digits.trimmed) {
+        return try calculate(sign, .number(number), right)
+      }
+      if case .text(let digits) = right, let number = Int64(digits.trimmed) {
+        return try calculate(sign, left, .number(number))
+      }
+    }
+    if sign == "*", language == .python, case .text(let part) = left,
+      case .number(let count) = right
+    {
       let count = Int(clamping: max(0, count))
       try spend(parts: part.utf8.count * min(count, ScriptEffort.mostParts))
       return .text(String(repeating: part, count: count))

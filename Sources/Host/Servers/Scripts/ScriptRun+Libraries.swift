@@ -146,7 +146,7 @@ extension ScriptRun {
         throw .unknown("calculating with fractions")
       }
       if case .flag(let flag) = given[0] { return .number(flag ? 1 : 0) }
-      if let number = Int64(first.prefixed(upTo: ".")) { return .number(number) }
+      if let number = Int64(first.trimmed.prefixed(upTo: ".")) { return .number(number) }
       if language == .javaScript { return .decimal("NaN") }
       throw error(
         "ValueError", "invalid literal for int() with base 10: \(inspect(given[0]))",

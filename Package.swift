@@ -195,7 +195,8 @@ let tools: [Target] = layer(
       "Shell", ["ClientHelp", "Cluster", "Getopt", "GoTemplates", "Manifest", "Sites"],
       embedsData: true),
     library(
-      "Kubectl", ["Cluster", "Flags", "GoTemplates", "Manifest", "Sites", "Typography"], testable,
+      "Kubectl",
+      ["Cluster", "Flags", "GoTemplates", "Manifest", "Patterns", "Sites", "Typography"], testable,
       embedsData: true),
     library("Charts", ["GoTemplates", "Manifest", "Sprig"]),
     library(

@@ -13,6 +13,12 @@ package struct Glob: Sendable {
 
   package init(_ text: String) { self.init(Array(text.unicodeScalars)) }
 
+  /// A pattern in which only `*` is special.
+  package init(starsOnly text: String) {
+    let scalars: [Unicode.Scalar] = Array(text.unicodeScalars)
+    self.init(scalars, quoted: scalars.map { $0 != "*" })
+  }
+
   /// A pattern in which a backslash quotes the next character.
   package init(escaped text: some StringProtocol) {
     var (scalars, quoted): ([Unicode.Scalar], [Bool]) = ([], [])

@@ -1,5 +1,6 @@
 import Cluster
 import Flags
+import Patterns
 import Tree
 
 /// `kubectl set env`.
@@ -60,9 +61,7 @@ struct SetEnv: Verb {
   }
 
   private func isChosen(_ name: String, _ flags: ParsedFlags) -> Bool {
-    let pattern = flags.string("containers")
-    if pattern.hasSuffix("*") { return name.hasPrefix(pattern.dropLast()) }
-    return name == pattern
+    Glob(starsOnly: flags.string("containers")).matches(Array(name.unicodeScalars))
   }
 
   private func change(

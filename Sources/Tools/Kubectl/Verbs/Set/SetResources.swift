@@ -1,5 +1,6 @@
 import Cluster
 import Flags
+import Patterns
 import Tree
 
 /// `kubectl set resources`.
@@ -30,7 +31,7 @@ struct SetResources: Verb {
       }
       var wanted = tree
       let count = wanted.changeContainers(
-        spec, where: { pattern == "*" || $0 == pattern }
+        spec, where: { Glob(starsOnly: pattern).matches(Array($0.unicodeScalars)) }
       ) { container in
         for (list, values) in [("limits", limits), ("requests", requests)] {
           for (name, value) in values { container.set("resources", list, name, to: value) }

@@ -29,3 +29,13 @@ def test_every_limitation_table_loads(path):
     for title in re.findall(r"(?m)^\[(.+)\]$", text):
         assert f"## {title}\n" in listing
     assert [name for name in re.findall(r"<(\w+)>", text) if re.search(rf"<{name}\\?>", listing)] == []
+
+
+def test_no_typed_field_is_read_from_rest():
+    """`rest` holds only the fields that have no property, so such a read would always find nothing."""
+    sources = "".join(path.read_text() for path in (ROOT / "Sources").rglob("*.swift"))
+    read = set(re.findall(r'\brest\["(\w+)"\]', sources))
+    typed = set(re.findall(r'\.field\(\s*"(\w+)"', sources))
+    kept = set(re.findall(r'"(\w+)"', "".join(re.findall(r"\.kept\([^)]*", sources))))
+    # A container's image is typed. The one in `rest` is the volume source of newer releases.
+    assert len(read) > 20 and read & typed - kept == {"image"}

@@ -70,7 +70,7 @@ extension ContainerView {
       return String(text.unicodeScalars.prefix(4096))
     }
     guard status != 0,
-      spec.rest["terminationMessagePolicy"]?.string == "FallbackToLogsOnError",
+      spec.terminationMessagePolicy == "FallbackToLogsOnError",
       let log
     else { return "" }
     let lines = ContainerLog.lines(log.current).suffix(80).map { $0.text + "\n" }

@@ -38,7 +38,8 @@ package struct PodVolumes<Environment: VolumeEnvironment>: Sendable {
       return mount
     }
     var end = mount(
-      container.spec.rest["terminationMessagePath"]?.string ?? "/dev/termination-log",
+      container.spec.terminationMessagePath.isEmpty
+        ? "/dev/termination-log" : container.spec.terminationMessagePath,
       ContainerView.terminationLog(container.spec.name), { "" })
     end.isReadOnly = false
     end.layers = [FileTree([(end.folder, FileNode(.text(""), mode: 0o666))])]

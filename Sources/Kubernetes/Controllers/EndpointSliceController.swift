@@ -30,7 +30,9 @@ enum EndpointSliceController {
       let node = look.cache.get(Node.self, ObjectKey("", pod.spec.nodeName))
       groups[place].endpoints.append(endpoint(pod, service, zone: node?.metadata.labels[zoneLabel]))
     }
-    if service.spec.rest["trafficDistribution"]?.string == "PreferClose" {
+    // PreferSameZone is the newer name of PreferClose.
+    if ["PreferClose", "PreferSameZone"].contains(service.spec.rest["trafficDistribution"]?.string)
+    {
       for place in groups.indices { addHints(to: &groups[place].endpoints) }
     }
     // A Service without pods keeps one empty slice.

@@ -6,6 +6,8 @@ public struct Limitation: Hashable, Sendable {
   public let real: Text
   /// Complete sentences on what to try here.
   public let instead: Text
+  /// True for a doubt about an absence or an abridged view. It never changes a verdict.
+  public private(set) var isAdvice: Bool = false
 
   public init(_ subject: Text, real: Text, instead: Text) {
     self.subject = subject
@@ -24,6 +26,12 @@ public struct Limitation: Hashable, Sendable {
 
   /// A likely mistake of the user's, which is reported in place of a limitation that it resembles.
   public init(mistake: Text) { self.init(mistake, real: .none, instead: .none) }
+
+  public var asAdvice: Limitation {
+    var advice: Limitation = self
+    advice.isAdvice = true
+    return advice
+  }
 
   /// The diagnosis, if this is a mistake rather than a limitation.
   public var mistake: Text? { real == .none && instead == .none ? subject : nil }

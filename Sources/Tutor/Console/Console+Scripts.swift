@@ -112,7 +112,8 @@ extension Console {
       exit: wasEnded && process?.exitStatus != 124 ? nil : process?.exitStatus,
       output: String(
         output.split(separator: Shell.clearing, omittingEmptySubsequences: false).last ?? ""),
-      errors: process?.text(.error) ?? "", limitations: Array(world.limitations.entries))
+      errors: process?.text(.error) ?? "",
+      limitations: world.limitations.entries.filter { !$0.isAdvice })
     (settings, visited, running.notes, debugger) = before
     (running.pieces, running.exit, running.left) = ([], 0, Array(running.left.prefix(jobs)))
     running.notes.position = 0

@@ -269,6 +269,11 @@ extension ClusterProgram {
       guard let path = options[flag], let problem = host.problem(with: path) else { continue }
       try host.fail("unable to load client CA provider: " + problem)
     }
+    if let path = options["service-account-private-key-file"],
+      let problem = host.problem(with: path)
+    {
+      try host.fail("error reading key for service account token controller: " + problem)
+    }
     if isScheduler {
       host.log(
         "I", "server.go:166", "\"Starting Kubernetes Scheduler\" version=\"\(host.release)\"")

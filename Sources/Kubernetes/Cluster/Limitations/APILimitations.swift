@@ -7,6 +7,7 @@ import Tree
 package enum APILimitations {
   package static let tables: [LimitationTable] = [
     kinds, customKinds, versions, allFields, NewerPodFields.table, annotations, gkeIngress,
+    BuiltInObjects.table,
   ]
 
   /// The limitations that an object runs into.

@@ -4,7 +4,7 @@ import Wire
 /// Standard endpoints, kernel files and documentation examples whose real content the model lacks.
 package enum PathLimitations {
   package static let tables: [LimitationTable] = [
-    endpoints, kernelFiles, machineFiles, examples, providers,
+    endpoints, kernelFiles, machineFiles, RealImageFiles.table, abridgedViews, examples, providers,
   ]
 
   private static let providers = LimitationTable("ingress-nginx providers", in: .networkTools)
@@ -16,6 +16,18 @@ package enum PathLimitations {
   private static let machineFiles = LimitationTable("Files of a machine", in: .networkTools)
 
   private static let examples = LimitationTable("Documentation examples", in: .networkTools)
+
+  private static let abridgedViews = LimitationTable("Abridged views", in: .networkTools)
+
+  package static var componentLog: Limitation? {
+    abridgedViews["a Kubernetes component's log"]?.asAdvice
+  }
+
+  /// The note for a kernel file that the model has only in part.
+  static func abridgedFile(_ path: String) -> Limitation? {
+    guard path.hasPrefix("/proc/"), path.hasSuffix("/status") else { return nil }
+    return abridgedViews["/proc/PID/status"]?.asAdvice
+  }
 
   /// The note for a file whose beginning is dropped, because output has made it too large.
   static func truncatedFile(_ name: String) -> Limitation? {

@@ -39,6 +39,7 @@ extension World {
     if let limitation = AddOnLimitations.limitation(of: request, api) {
       limitations.report(limitation)
     }
+    if let advice = BuiltInObjects.advice(about: request, api) { limitations.report(advice) }
     let isGKE = self.isGKE
     for index in index..<api.store.history.endIndex {
       let change = api.store.history[index]
@@ -49,6 +50,9 @@ extension World {
         let note = KubeletLimitations.orphanedPods["nodeName", shownAs: pod.spec.nodeName]
       {
         limitations.report(note)
+      }
+      if let advice = change.new.flatMap({ BuiltInObjects.advice(aboutRoleOf: $0, api) }) {
+        limitations.report(advice)
       }
       reportDesktopDifference(of: change)
       for limitation in AddOnLimitations.limitations(after: change, api) {
@@ -68,6 +72,7 @@ extension System {
   package mutating func report(_ limitation: Limitation?) {
     guard let limitation else { return }
     limitations.append(limitation)
+    if limitation.isAdvice { return }
     lastLimitation = Shared(wrappedValue: limitation)
   }
 }

@@ -41,6 +41,13 @@ extension System {
     if isNamed { record(.open(path, problem, actingUser)) }
   }
 
+  /// Says that the real image may have the file that the last command failed on.
+  package mutating func reportMissingImageFile() {
+    guard case .open(_, .missing, _)? = failure?.call else { return }
+    report(
+      RealImageFiles.advice(about: failure?.call, in: world.fileView(at: context.place), disks))
+  }
+
   /// The user for a record. Unlike `fileUser`, it adds nothing to the tape.
   package var actingUser: FileUser { context.account ?? world.fileUser(at: context.place) }
 }

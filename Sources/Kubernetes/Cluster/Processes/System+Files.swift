@@ -115,7 +115,9 @@ extension System {
     if whole == "/dev/null" { return .file(.text("")) }
     if let text = try readKernelParameter(at: whole) { return .file(.text(text)) }
     switch look(at: whole) {
-    case .found(_, let node): return node.isFile ? .file(node.content) : .folder
+    case .found(let real, let node):
+      report(PathLimitations.abridgedFile(real))
+      return node.isFile ? .file(node.content) : .folder
     case .problem(let problem): return .missing(problem == .missing ? "" : problem.text)
     default: break
     }

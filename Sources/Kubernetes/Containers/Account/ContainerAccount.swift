@@ -105,7 +105,7 @@ package struct ContainerAccount {
     if let end = found.first, end.isSymptom, end.severity == .fault, ending?.exitCode != 0,
       end.causes.first?.severity != .waiting
     {
-      found[0] = end.because(limitations.map(reason(for:)))
+      found[0] = end.because(limitations.filter { !$0.isAdvice }.map(reason(for:)))
     }
     if let check, let age, found.first?.severity != .fault || ending?.killer == nil {
       found.insert(reason(for: check, servers, isFatal: age >= check.allowance ?? .max), at: 0)

@@ -126,6 +126,12 @@ package enum ServerRunner {
       } catch {
         if case .exit(let status) = error {
           make(host, at: place, process: process, &env)
+          let view: FileView = env.fileView(at: place)
+          if status != 0,
+            let advice = RealImageFiles.advice(about: host.failure, in: view, env.files)
+          {
+            env.report(advice, at: place, process: process)
+          }
           return ServerStart(
             server: nil, status: status, log: host.log, waited: host.waited,
             failure: status == 0 ? nil : host.failure)

@@ -32,13 +32,7 @@ package enum BuildLimitations {
 
   /// True for a path at which the real base image, or a package installed in it, may have files that the model lacks.
   static func mayReallyHave(_ image: DockerImage, _ path: String) -> Bool {
-    let folders = [
-      "/bin", "/etc", "/lib", "/lib64", "/opt", "/root/.local", "/sbin", "/usr", "/var",
-    ]
-    // These hold people's own projects.
-    let projects = ["/usr/src", "/usr/app", "/var/www", "/usr/share/nginx/html"]
-    return !image.base.isEmpty && folders.contains { FilePath.isWithin(path, $0) }
-      && !projects.contains { FilePath.isWithin(path, $0) }
+    !image.base.isEmpty && RealImageFiles.isSystemPath(path)
   }
 
   /// The limitations that a Dockerfile's parser directives run into.

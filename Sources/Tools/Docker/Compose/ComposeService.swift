@@ -132,7 +132,7 @@ struct ComposeService {
       keys.skip("bind.propagation", if: ["rprivate", "private"])
       return Self.mount(&keys)
     }.compactMap { $0 }
-    order.mounts += keys.list("tmpfs").map(OrderFlags.tmpfs)
+    order.mounts += keys.list("tmpfs").map { OrderFlags.tmpfs($0).mount }
     for section in ["configs", "secrets"] {
       files += keys.map(section) { _, keys in
         let source = keys.text("source")

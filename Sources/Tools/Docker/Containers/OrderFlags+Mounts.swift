@@ -1,5 +1,6 @@
 import Cluster
 import Flags
+import Messages
 import Tree
 
 // `--volume`, `--mount` and `--tmpfs`.
@@ -8,6 +9,14 @@ extension OrderFlags {
     "ro", "rw", "z", "Z", "nocopy", "consistent", "cached", "delegated", "private", "rprivate",
     "shared", "rshared", "slave", "rslave",
   ]
+
+  private static let sharedPropagations: [Substring] = ["shared", "rshared", "slave", "rslave"]
+  /// The model's tmpfs behaves like this anyway.
+  private static let assumedTmpfsOptions: [String] = ["rw", "exec", "private", "rprivate"]
+
+  private static func ignored(option: some StringProtocol, of flag: String) -> Limitation? {
+    DockerLimitations.features["other mount options", shownAs: "\(flag) \(option)"]?.asAdvice
+  }
 
   /// `-v [SOURCE:]PATH[:OPTIONS]`. A source that starts with a slash or a dot is a host path.
   static func volume(_ text: String, _ docker: inout DockerClient) throws(Halt) -> DockerMount {
@@ -32,6 +41,9 @@ extension OrderFlags {
       isBind ? .bind : .volume, source: isBind ? docker.system.absolute(parts[0]) : parts[0],
       target: parts[1], isReadOnly: modes.contains("ro"))
     mount.skipsCopy = modes.contains("nocopy")
+    for mode in modes where sharedPropagations.contains(mode) {
+      docker.system.report(ignored(option: mode, of: "--volume"))
+    }
     if let problem = mount.problem, problem != DockerVolume.problem(ofName: mount.source) {
       docker.system.explain(mount.reasonForProblem)
       throw docker.problem("\(invalid): \(problem)")
@@ -73,6 +85,9 @@ extension OrderFlags {
           throw invalid("invalid value for \(key): \(value)")
         }
         mount.mode = mode
+      case "bind-propagation" where sharedPropagations.contains(value[...]):
+        docker.system.report(ignored(option: field, of: "--mount"))
+      // No mount here has submounts, and Linux ignores the consistency.
       case "consistency", "bind-propagation", "bind-nonrecursive", "bind-recursive": break
       case "volume-driver" where value == "local": break
       case "volume-driver", "volume-label", "volume-opt", "image-subpath":
@@ -98,16 +113,18 @@ extension OrderFlags {
   }
 
   /// `--tmpfs PATH[:OPTIONS]`.
-  static func tmpfs(_ text: String) -> DockerMount {
+  static func tmpfs(_ text: String) -> (mount: DockerMount, notes: [Limitation]) {
     var mount = DockerMount(.tmpfs, source: "", target: String(text.prefix { $0 != ":" }))
+    var notes: [Limitation?] = []
     for option in text.dropFirst(mount.target.count + 1).split(separator: ",") {
       switch pair(String(option)) {
       case ("ro", _): mount.isReadOnly = true
       case ("size", let value): mount.size = DockerUnits.bytes(parsing: value)
       case ("mode", let value): mount.mode = UInt16(value, radix: 8) ?? mount.mode
-      default: break
+      case (let name, _) where assumedTmpfsOptions.contains(name): break
+      default: notes.append(ignored(option: option, of: "--tmpfs"))
       }
     }
-    return mount
+    return (mount, notes.compactMap { $0 })
   }
 }

@@ -76,7 +76,10 @@ enum OrderFlags {
     order.sources = sources
     for text in flags.list("volume") { order.mounts.append(try volume(text, &docker)) }
     for text in flags.list("mount") { order.mounts.append(try mount(text, &docker)) }
-    order.mounts += flags.list("tmpfs").map(tmpfs)
+    for (mount, notes) in flags.list("tmpfs").map(tmpfs) {
+      order.mounts.append(mount)
+      for note in notes { docker.system.report(note) }
+    }
     order.volumesFrom = flags.list("volumes-from")
     try applyNetworks(flags, to: &order, &docker)
     order.limits.memory = try bytes(flags.string("memory"), flag: "-m, --memory")

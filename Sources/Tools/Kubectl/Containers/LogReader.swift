@@ -107,6 +107,15 @@ struct LogReader {
           "container \(goQuoted(name)) in pod \(goQuoted(source.pod.name)) is waiting to start: \(text)"
         ))
     }
+    // The log of a component that has failed ends with the real error.
+    let isRunning: Bool = status?["state"]?["running"] != nil && !choice.isPrevious
+    let isComponent: Bool =
+      source.pod.text("metadata", "namespace") == "kube-system"
+      && source.pod.text("metadata", "labels", "tier") == "control-plane"
+      && name.hasPrefix("kube-")
+    if isRunning, isComponent {
+      kubectl.system.report(PathLimitations.componentLog)
+    }
     // While a container waits to be started again, its last run is still the newest log.
     return kubectl.system.containerLog(
       node: node, pod: source.pod.runtimeUID, container: name,

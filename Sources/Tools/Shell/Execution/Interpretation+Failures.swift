@@ -23,6 +23,9 @@ extension Interpretation {
     guard system.failure != nil else { return }
     system.failure?.isTested = conditions > 0
     let isTest: Bool = ["[", "[[", "test"].contains(name)
+    if !isTest, system.session.status != 0, system.errorSink != .nowhere {
+      system.reportMissingImageFile()
+    }
     if conditions == 0, !isTest, system.session.status != 0, system.errorSink != .nowhere,
       system.failure?.call != nil, system.conversations == 0
     {

@@ -47,9 +47,9 @@ extension Console {
     timeline.reduceCheckpoints()
   }
 
-  /// The notes since then that are not about a mistake.
+  /// The notes since then that are neither advice nor about a mistake.
   package var recentLimitations: [Limitation] {
-    running.notes.shown.entries.filter { $0.mistake == nil }
+    running.notes.shown.entries.filter { $0.mistake == nil && !$0.isAdvice }
   }
 
   package var firstLimitation: Limitation? { recentLimitations.first }

@@ -11,16 +11,25 @@ from pathlib import Path
 from control_plane import ControlPlane
 
 LIST = Path(__file__).resolve().parents[2] / "Sources/Kubernetes/Cluster/Data/built-in-objects.txt"
-HEADER = "# The objects that a new Kubernetes 1.32 control plane creates. `make differential RECORD=1` writes this file.\n"
-RESOURCES = """apiservices clusterrolebindings clusterroles configmaps flowschemas priorityclasses
-    prioritylevelconfigurations rolebindings roles""".split()
+HEADER = "# What a new Kubernetes 1.32 control plane creates. `make differential RECORD=1` writes this file.\n"
+RESOURCES = [
+    "apiservices",
+    "clusterrolebindings",
+    "clusterroles",
+    "configmaps",
+    "flowschemas",
+    "priorityclasses",
+    "prioritylevelconfigurations",
+    "rolebindings",
+    "roles",
+]
 
 
 def real_rows(plane: ControlPlane) -> list[str]:
     """Each row is `RESOURCE NAME` or `RESOURCE NAMESPACE/NAME`."""
     rows = []
     for resource in RESOURCES:
-        command = [plane.programs / "kubectl", f"--kubeconfig={plane.kubeconfig}", "get", resource, "-A", "-o", "json"]
+        command = [f"{plane.programs}/kubectl", f"--kubeconfig={plane.kubeconfig}", "get", resource, "-A", "-ojson"]
         listed = subprocess.run(command, env={"HOME": str(plane.folder)}, capture_output=True, check=True).stdout
         for item in json.loads(listed)["items"]:
             key = [item["metadata"].get("namespace"), item["metadata"]["name"]]

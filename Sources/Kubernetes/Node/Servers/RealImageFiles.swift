@@ -22,11 +22,13 @@ package enum RealImageFiles {
 
   /// The note for a call that failed on a missing path which the real image may have.
   ///
-  /// Nil if the path was deleted, is hidden by a volume or looks like a typo.
+  /// Nil if the path was deleted, is hidden by a volume or looks like a mistake.
+  /// What a command misses under `/opt` is usually the learner's own file.
   package static func advice(about call: FailedCall?, in view: FileView, _ disks: Disks)
     -> Limitation?
   {
     guard case .open(let path, .missing, _)? = call, isSystemPath(path),
+      !FilePath.isWithin(path, "/opt"), !path.contains(" "),
       view.mount(of: path)?.point == "/", !view.isHidden(path, disks),
       !isTypo(path, in: view, disks)
     else { return nil }

@@ -70,7 +70,7 @@
   - {run: ssh node-1 ls /var/run/netns, exit: 2, notes: [nsenter]}
   - {run: ssh node-1 ls /run/containerd/containerd.sock, exit: 2, notes: [Unix socket]}
   - {run: "ssh node-2 'echo debug: true > /etc/crictl.yaml; crictl stats -o json'", notes: [--debug, stats -o]}
-  - {run: kubectl exec web -- cat /var/log/syslog, exit: 1}
+  - {run: kubectl exec web -- cat /var/log/syslog, exit: 1, notes: [real image may have it]}
   - {run: "ssh node-1 'crictl inspectp $(crictl pods -q --name web)'", out: '"pid"', notes: [runtime spec]}
   - docker run -d --name web nginx
   - {run: "sudo cat $(docker inspect -f {{.LogPath}} web)", exit: 1, notes: [/var/lib/docker/containers]}

@@ -14,7 +14,8 @@ package final class AtomicFile {
     let temporary = isSpecial ? nil : path + ".\(CurrentProcess.id).new"
     let options: [FileDescriptor.Option] = [.writeOnly, .create, isStream ? .append : .truncate]
     file = try .open(temporary ?? path, options, mode: mode)
-    (self.path, self.temporary) = (path, temporary)
+    self.path = path
+    self.temporary = temporary
   }
 
   deinit { if let temporary { FileSystem.removeFile(temporary) } }

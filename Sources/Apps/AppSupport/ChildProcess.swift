@@ -17,11 +17,13 @@ package final class ChildProcess {
     // A trace of a crash takes seconds and is of no use here.
     environment["SWIFT_BACKTRACE"] = "enable=no"
     do {
-      let (mine, theirs) = (try FileDescriptor.pipe(), try FileDescriptor.pipe())
+      let mine = try FileDescriptor.pipe()
+      let theirs = try FileDescriptor.pipe()
       process = try Subprocess(
         CurrentProcess.executable, arguments: ["kubestep"] + arguments, environment: environment,
         input: theirs.read, output: mine.write)
-      (input, lines) = (theirs.write, LineBuffer(mine.read))
+      input = theirs.write
+      lines = LineBuffer(mine.read)
     } catch {
       let reason: Text = error.text
       throw ExitError(

@@ -27,12 +27,14 @@ extension ExitError {
     let place = path.map { [$0 + (line.map { ":\($0)" } ?? "")] } ?? []
     let parts = ["kubestep"] + place + [text[CLIMessages.language]]
     self.init(status: status, message: parts.joined(separator: localized(": ", "：")))
-    (self.text, self.place) = (text, (path, line))
+    self.text = text
+    self.place = (path, line)
   }
 
   /// The usage error for a number outside its range.
   package init(option: String, outside range: ClosedRange<Int>) {
-    let (low, high) = (range.lowerBound, range.upperBound)
+    let low = range.lowerBound
+    let high = range.upperBound
     self.init(
       Text("\(option) must be between \(low) and \(high)", "\(option) 应为 \(low) 到 \(high) 的整数"))
   }

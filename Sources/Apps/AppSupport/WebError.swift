@@ -8,7 +8,8 @@ package struct WebError: Error {
   package let text: Text
 
   package init(_ status: Int32, _ english: String, _ chinese: String) {
-    (self.status, text) = (status, Text(english, chinese))
+    self.status = status
+    text = Text(english, chinese)
   }
 
   package init(_ error: any Error) {

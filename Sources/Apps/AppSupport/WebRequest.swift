@@ -18,7 +18,10 @@ package final class WebRequest: Sendable {
   package let received: Int64 = SystemClock.monotonic.milliseconds
   private let answer = Mutex<ServerResponse?>(nil)
 
-  package init(_ action: Action, _ fields: Value) { (self.action, self.fields) = (action, fields) }
+  package init(_ action: Action, _ fields: Value) {
+    self.action = action
+    self.fields = fields
+  }
 
   package var response: ServerResponse? { answer.withLock { $0 } }
   package var language: Language {

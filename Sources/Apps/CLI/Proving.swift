@@ -48,7 +48,8 @@ struct Proving {
       (0..<targets[place].shardCount).map { (place: place, shard: $0) }
     }[...]
     var outputs = targets.map { [String?](repeating: nil, count: $0.shardCount) }
-    var (written, worst) = (0, Int32(0))
+    var written = 0
+    var worst = Int32(0)
     while written < targets.count {
       while running.count < Self.width, let (place, shard) = waiting.popFirst() {
         let target = targets[place]

@@ -15,7 +15,8 @@ package struct AssignmentWindow {
 
   package init(_ file: AssignmentFile, learner: String?, isEnforced: Bool) {
     let now: Int64 = SystemClock.unixTime
-    (self.file, self.isEnforced) = (file, isEnforced)
+    self.file = file
+    self.isEnforced = isEnforced
     own = file.window(for: learner ?? "")
     phase = own.schedule.phase(at: now)
     release = file.solutionsRelease(for: learner ?? "").flatMap {

@@ -29,14 +29,16 @@ package enum Greeting {
 
   /// The greeting when something other than the next lesson comes first.
   package static func text(for advice: Value) -> Text {
-    let (title, reason) = (advice.briefText("title"), advice.briefText("reason"))
+    let title = advice.briefText("title")
+    let reason = advice.briefText("reason")
     let end: String = advice["kind"] == "study" ? "\n\n" : "\n  \(advice.briefText("command"))\n\n"
     return Text("Welcome back. \(title). \(reason)\(end)", "欢迎回来。\(title)。\(reason)\(end)")
   }
 
   private static func welcome(_ lesson: Lesson, _ track: Track, _ course: Course) -> [Message] {
     let path: [CourseItem] = track.has(lesson.id) ? track.lessons : course.present
-    let (place, count) = ((path.firstIndex { $0.id == lesson.id } ?? 0) + 1, path.count)
+    let place = (path.firstIndex { $0.id == lesson.id } ?? 0) + 1
+    let count = path.count
     let number: Int = lesson.parts.count
     let parts: Text = number > 1 ? Text(" in \(number) parts", "，分 \(number) 个部分") : .none
     return [
@@ -84,7 +86,8 @@ package enum Greeting {
 
   /// - Parameter step: counted from 1; nil if the lesson is passed.
   private static func welcomeBack(_ lesson: Lesson, _ step: Int?) -> Text {
-    let (title, count) = (lesson.title, lesson.steps.count)
+    let title = lesson.title
+    let count = lesson.steps.count
     guard let step else {
       return Text(
         "Welcome back. You have completed \(title.english).", "欢迎回来。你已完成“\(title.chinese)”。")

@@ -77,7 +77,8 @@ package struct InterviewChoice {
   private func selection(
     in classroom: LoadedCourse, _ memory: ReviewSchedule, shuffledBy seed: UInt64?
   ) throws -> [InterviewQuestion] {
-    let (practice, today) = (try classroom.practice(for: "interview"), MemoryFile.today)
+    let practice = try classroom.practice(for: "interview")
+    let today = MemoryFile.today
     let all = try PracticeFiles.reading { () throws(LessonProblem) in
       try practice.interviewQuestions(seed: seed, memory: memory, today: today)
     }

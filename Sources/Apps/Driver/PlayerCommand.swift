@@ -30,7 +30,8 @@ package enum PlayerCommand: Hashable {
       separator: " "
     ).map(String.init)
     guard words.count <= 2 else { return nil }
-    let (name, argument): (String, String?) = (words.first ?? "next", words.dropFirst().first)
+    let name: String = words.first ?? "next"
+    let argument: String? = words.dropFirst().first
     switch (name, Unit(rawValue: argument ?? "input"), argument.flatMap { Int($0) }) {
     case ("next", let unit?, _), ("n", let unit?, _): self = .next(unit)
     case ("previous", let unit?, _), ("prev", let unit?, _), ("p", let unit?, _):

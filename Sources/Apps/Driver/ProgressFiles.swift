@@ -233,11 +233,15 @@ package struct ProgressFiles {
       let progress: CourseList.Progress? =
         best(.passed) ?? (earlier?.state == .passed ? earlier : nil) ?? best(.notPassed)
         ?? results.first ?? earlier
-      (overview.progress[lesson], overview.latest[lesson]) = (progress, attempts.first)
+      overview.progress[lesson] = progress
+      overview.latest[lesson] = attempts.first
       if progress?.state == .passed { overview.completed.append(lesson) }
       if progress?.state == .notPassed { overview.notPassed.append(lesson) }
       guard let first = attempts.first, !first.isComplete, !first.hasPassed else { continue }
-      if lastChange < first.changed { (overview.last, lastChange) = (lesson, first.changed) }
+      if lastChange < first.changed {
+        overview.last = lesson
+        lastChange = first.changed
+      }
     }
     return overview
   }

@@ -105,7 +105,8 @@ package enum RecordFile {
   private static func conflict(_ recorded: ProgressFiles.Attempt, _ saved: ProgressFiles.Attempt)
     -> ExitError
   {
-    let (count, savedCount) = (recorded.transcript.lines.count, saved.transcript.lines.count)
+    let count = recorded.transcript.lines.count
+    let savedCount = saved.transcript.lines.count
     let cause: Text =
       recorded.hasSameStart(as: saved)
       ? Text("were continued separately and have diverged", "曾分别继续作答，内容已不一致")

@@ -116,7 +116,8 @@ package final class Recording {
   ///
   /// - Parameter isSecret: true if the command treats the file as a secret, whatever it looks like.
   func deferFile(_ admitted: Admitted<ReadPolicy.Response>, isSecret: Bool) -> DeferredFile {
-    let (path, text): (String, String) = (admitted.content.request, admitted.content.text ?? "")
+    let path: String = admitted.content.request
+    let text: String = admitted.content.text ?? ""
     let file: DeferredFile = deferredFiles.file(
       at: path, holding: text, isSecret: isSecret || Credentials.kind(of: text, at: [path]) != nil)
     if stoppedPath == nil { diskFiles.addCopy(of: path) }

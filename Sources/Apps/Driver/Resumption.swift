@@ -43,7 +43,8 @@ package struct Resumption {
       let edition = try? factory.candidates(for: part.start).first, edition.isExact,
       let original = try? factory.session(start, attempt.path, on: edition)
     {
-      (fresh, start.provenance.content) = (original, part.start.provenance.content)
+      fresh = original
+      start.provenance.content = part.start.provenance.content
     }
     var replay = Replay(
       transcript, session: fresh,
@@ -71,7 +72,8 @@ package struct Resumption {
       guard let restarted = try? factory.session(start, attempt.path, on: current) else {
         return nil
       }
-      (session, isRestart) = (restarted, true)
+      session = restarted
+      isRestart = true
     } else if wasInterrupted
       || start.kind == "interview" && !session.items.hasSamePoints(as: transcript.items)
     {

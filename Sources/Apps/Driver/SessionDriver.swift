@@ -81,7 +81,9 @@ package final class SessionDriver<Front: FrontEnd> {
   private var hasFileProblem: Bool = false
 
   package init(_ session: any Session, recording: Recording, frontEnd: Front) {
-    (self.session, self.recording, self.frontEnd) = (session, recording, frontEnd)
+    self.session = session
+    self.recording = recording
+    self.frontEnd = frontEnd
   }
 
   /// True if this is an exam whose time has run out.
@@ -296,7 +298,8 @@ package final class SessionDriver<Front: FrontEnd> {
     case .running, .finished, .cutOff: break
     case .longWait(let wait):
       let continues: Bool? = keepsWaiting(after: wait, isFirst: !hasHadLongWait)
-      (hasHadLongWait, isAtLongWait) = (true, continues == nil)
+      hasHadLongWait = true
+      isAtLongWait = continues == nil
       if continues == false { interrupt() }
       return continues == true
     case .wantsFile(let path): supply(file: path)

@@ -37,7 +37,8 @@ extension SessionFactory {
       switch start.kind {
       case "quiz":
         var quiz = try Quiz(practice, asking: chosen, seed: start.seed, on: stage)
-        (quiz.course, quiz.passMark) = (classroom.course, passMark)
+        quiz.course = classroom.course
+        quiz.passMark = passMark
         return quiz
       case "exam":
         var exam = try Exam(

@@ -16,7 +16,12 @@ import Tree
 /// graded as the others are.
 package final class SessionFactory {
   /// The folder of the lessons, where it was named.
-  package var folder: String? { didSet { (opened, openedEditions) = (nil, [:]) } }
+  package var folder: String? {
+    didSet {
+      opened = nil
+      openedEditions = [:]
+    }
+  }
   private var opened: LoadedCourse?
   /// By the tag of the content's language.
   private var openedEditions: [String?: Editions] = [:]
@@ -30,7 +35,9 @@ package final class SessionFactory {
 
   /// An assignment's factory. It uses a course that is loaded already, until its folder is changed.
   package init(sharing course: LoadedCourse?, folder: String?) {
-    (self.folder, opened, takesSnapshot) = (folder, course, true)
+    self.folder = folder
+    opened = course
+    takesSnapshot = true
   }
 
   /// The course with what has been read of it.
@@ -44,7 +51,10 @@ package final class SessionFactory {
   }
 
   /// Switches to a newer reading of the same folder.
-  package func use(_ course: LoadedCourse) { (opened, openedEditions) = (course, [:]) }
+  package func use(_ course: LoadedCourse) {
+    opened = course
+    openedEditions = [:]
+  }
 
   /// The options that a command needs to reach this course and a learner's progress.
   package func options(for learner: String) -> [String] {

@@ -217,7 +217,8 @@ package struct SessionOpener<Front: FrontEnd> {
     if assignment != nil { driver.policy.protect(CourseGuard(try self.factory.classroom())) }
     driver.allowsDocs = { [reload, assignment] in (reload() ?? assignment)?.allowsDocs ?? true }
     driver.window = { [reload, learner = start.learner] in reload()?.window(for: learner) }
-    let (factory, learner): (SessionFactory, String) = (factory, start.learner)
+    let factory: SessionFactory = factory
+    let learner: String = start.learner
     driver.courseOptions = factory.options(for: learner)
     driver.progressReport = { try ProgressReport(factory, learner, $0, choice: $1) }
     // Freeing a large world is slow.

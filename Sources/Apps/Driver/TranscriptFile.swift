@@ -85,10 +85,12 @@ package final class TranscriptFile {
     guard !text.isEmpty else { return }
     waiting += text
     guard let file else { return }
-    let (before, isFirst) = (try? file.status().size, writeProblem == nil)
+    let before = try? file.status().size
+    let isFirst = writeProblem == nil
     do {
       try file.write(waiting)
-      (waiting, writeProblem) = ("", nil)
+      waiting = ""
+      writeProblem = nil
       if !isFirst {
         CLIMessages.warn(path: path, Text("the transcript is up to date again", "记录已补写完整"))
       }

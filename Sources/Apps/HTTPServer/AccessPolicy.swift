@@ -9,7 +9,8 @@ struct AccessPolicy: Sendable {
   var forbidden: String?
 
   init(address: ListenAddress?, needsToken: Bool, acceptsPosts: Bool) {
-    (self.address, self.acceptsPosts) = (address, acceptsPosts)
+    self.address = address
+    self.acceptsPosts = acceptsPosts
     token =
       needsToken ? (0..<32).map { _ in String(Int.random(in: 0..<16), radix: 16) }.joined() : nil
   }

@@ -33,8 +33,11 @@ final class EventLoop {
       defer { event_base_free(base) }
       throw .last
     }
-    (self.base, self.http, self.listener) = (base, http, listener)
-    (self.socket, self.wakeUp) = (socket, wakeUp)
+    self.base = base
+    self.http = http
+    self.listener = listener
+    self.socket = socket
+    self.wakeUp = wakeUp
     responder = Responder(policy: policy, handler: handler)
   }
 

@@ -50,7 +50,8 @@ package final class HTTPServer {
     // The terminal's signals go to the prompt, and SIGPIPE has no effect.
     try DetachedThread.start(blockingSignals: true) { loop.run() }
     url = "http://\(origin)/" + (policy.token.map { $0 + "/" } ?? "")
-    (listener, wakeUp) = (socket, ends.1)
+    listener = socket
+    wakeUp = ends.1
   }
 
   /// Stops the server. The port is free at once, even while a handler is still running.

@@ -33,7 +33,8 @@ extension ListenAddress {
     if !text.hasSuffix("]"), let colon = text.lastIndex(of: ":") {
       let digits = text[colon...].dropFirst()
       guard digits.first?.isNumber == true, let number = UInt16(digits) else { return nil }
-      (name, port) = (text[..<colon], number)
+      name = text[..<colon]
+      port = number
     }
     let isIPv6 = name.hasPrefix("[") && name.hasSuffix("]")
     if name.lowercased() == "localhost" { name = "127.0.0.1" }

@@ -16,7 +16,8 @@ struct Responder {
   private var rateLimit = RateLimit()
 
   init(policy: AccessPolicy, handler: @escaping HTTPServer.Handler) {
-    (self.policy, self.handler) = (policy, handler)
+    self.policy = policy
+    self.handler = handler
   }
 
   /// Returns true if the request was authorized.

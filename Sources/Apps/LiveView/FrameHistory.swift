@@ -22,7 +22,8 @@ package final class FrameHistory: Sendable {
     let events: Int
 
     init(number: Int, frame: ViewFrame, events: Int) {
-      (numbered, self.events) = (NumberedFrame(frame, number: number), events)
+      numbered = NumberedFrame(frame, number: number)
+      self.events = events
     }
 
     package var number: Int { numbered.number }

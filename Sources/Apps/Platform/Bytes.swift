@@ -10,8 +10,10 @@ package enum Bytes {
       return nil
     }
     defer { iconv_close(converter) }
-    var (input, output) = (bytes, [UInt8](repeating: 0, count: bytes.count * 4))
-    var (inputLeft, outputLeft) = (input.count, output.count)
+    var input = bytes
+    var output = [UInt8](repeating: 0, count: bytes.count * 4)
+    var inputLeft = input.count
+    var outputLeft = output.count
     let status = input.withUnsafeMutableBytes { input in
       output.withUnsafeMutableBytes { output in
         var source = input.baseAddress?.assumingMemoryBound(to: CChar.self)
@@ -26,7 +28,8 @@ package enum Bytes {
 extension String {
   /// A substring search by bytes, which is fast enough for whole files.
   package func hasBytes(_ needle: String) -> Bool {
-    var (haystack, needle): (String, String) = (self, needle)
+    var haystack: String = self
+    var needle: String = needle
     return haystack.withUTF8 { all in
       needle.withUTF8 { part in
         guard let base = all.baseAddress, let wanted = part.baseAddress else { return false }

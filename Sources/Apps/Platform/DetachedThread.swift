@@ -22,7 +22,8 @@ package final class DetachedThread {
     pthread_attr_setstacksize(&attributes, stackSize)
     pthread_attr_setdetachstate(&attributes, Int32(PTHREAD_CREATE_DETACHED))
     // A new thread inherits the signal mask.
-    var (blocked, previous) = (sigset_t(), sigset_t())
+    var blocked = sigset_t()
+    var previous = sigset_t()
     if blockingSignals { sigfillset(&blocked) }
     pthread_sigmask(SIG_BLOCK, &blocked, &previous)
     defer { pthread_sigmask(SIG_SETMASK, &previous, nil) }

@@ -34,6 +34,8 @@ package struct FileStatus {
     try check(call(&status))
     identity = Identity(device: status.st_dev, inode: status.st_ino)
     changed = (status.st_ctim.tv_sec, status.st_ctim.tv_nsec)
-    (size, modified, mode) = (status.st_size, status.st_mtim.tv_sec, status.st_mode)
+    size = status.st_size
+    modified = status.st_mtim.tv_sec
+    mode = status.st_mode
   }
 }

@@ -11,7 +11,8 @@ package struct LineBuffer {
   private var lines: ArraySlice<[UInt8]> = []
 
   package init(_ file: FileDescriptor, limit: Int = .max) {
-    (self.file, self.limit) = (file, limit)
+    self.file = file
+    self.limit = limit
   }
 
   /// Reads once, blocking until there is data or a signal; false at the end of the input.

@@ -28,7 +28,8 @@ package enum Sockets {
     setsockopt(file, Int32(IPPROTO_TCP), TCP_NODELAY, &one, 4)
     // Both families start with the family and the port. An IPv4 address follows them directly.
     var storage = sockaddr_in6()
-    (storage.sin6_family, storage.sin6_port) = (sa_family_t(family), port.bigEndian)
+    storage.sin6_family = sa_family_t(family)
+    storage.sin6_port = port.bigEndian
     let parsed =
       family == AF_INET6
       ? inet_pton(family, address, &storage.sin6_addr)

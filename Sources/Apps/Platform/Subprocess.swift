@@ -30,7 +30,8 @@ package struct Subprocess {
   package init(
     _ path: String, arguments: [String], environment: [String: String], terminal: FileDescriptor
   ) throws(SystemError) {
-    var (locked, number): (Int32, UInt32) = (0, 0)
+    var locked: Int32 = 0
+    var number: UInt32 = 0
     // TIOCSPTLCK and TIOCGPTN: what unlockpt and ptsname do.
     try check(ioctl(terminal.rawValue, 0x4004_5431, &locked))
     try check(ioctl(terminal.rawValue, 0x8004_5430, &number))
@@ -53,9 +54,12 @@ package struct Subprocess {
   }
 
   private func wait(options: Int32) -> (hasEnded: Bool, termination: Termination) {
-    var (status, usage, result) = (Int32(0), rusage(), Int32(0))
+    var status = Int32(0)
+    var usage = rusage()
+    var result = Int32(0)
     repeat { result = wait4(id, &status, options, &usage) } while result < 0 && errno == EINTR
-    let (signal, code) = (status & 0x7F, status >> 8 & 0xFF)
+    let signal = status & 0x7F
+    let code = status >> 8 & 0xFF
     return (
       result == id, Termination(signal: signal, exitCode: code, peakMemory: usage.ru_maxrss << 10)
     )
@@ -65,7 +69,8 @@ package struct Subprocess {
     _ path: String, _ arguments: [String], _ environment: [String: String], flags: Int16,
     redirect: (inout posix_spawn_file_actions_t) -> Void
   ) throws(SystemError) {
-    var (actions, attributes) = (posix_spawn_file_actions_t(), posix_spawnattr_t())
+    var actions = posix_spawn_file_actions_t()
+    var attributes = posix_spawnattr_t()
     posix_spawn_file_actions_init(&actions)
     defer { posix_spawn_file_actions_destroy(&actions) }
     posix_spawnattr_init(&attributes)

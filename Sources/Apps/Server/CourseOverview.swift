@@ -43,7 +43,8 @@ struct CourseOverview {
     for item in report.course.present where choice != nil {
       sessions.find(.lesson(item.id))?.driver.follow(report)
     }
-    (tree["lessons"], tree["progress"]) = (lessons(in: report), report.tree)
+    tree["lessons"] = lessons(in: report)
+    tree["progress"] = report.tree
     let kinds: [SessionKey.Practice] =
       Practice.exists(in: classroom.files) ? SessionKey.Practice.allCases : [.sandbox]
     tree["practice"] = .array(kinds.map { row(for: $0, report) })
@@ -51,7 +52,9 @@ struct CourseOverview {
   }
 
   private func lessons(in report: ProgressReport) -> Value {
-    let (course, overview, track) = (report.course, report.overview, report.track)
+    let course = report.course
+    let overview = report.overview
+    let track = report.track
     let next: String? = course.next(on: track, passed: overview.completed)?.id
     let assigned: [AssignmentFolder.Assignment] = workspace.courseAssignments
     return .array(
@@ -103,9 +106,8 @@ struct CourseOverview {
     let closed: Set<String> =
       kind == .quiz ? report.closed.questions : kind == .exam ? report.closed.tasks : []
     let isOpen: Bool = closed.isDisjoint(with: last?.transcript.start?.chosen ?? [])
-    let (tasks, questions): (Int64, Int64) = (
-      Int64(PracticeDefaults.taskCount), Int64(PracticeDefaults.questionCount)
-    )
+    let tasks = Int64(PracticeDefaults.taskCount)
+    let questions = Int64(PracticeDefaults.questionCount)
     let counts: [Int64] = kind == .exam ? [tasks, 8, 4] : kind == .quiz ? [questions, 5, 20] : []
     let isGoal: Bool = kind == .exam && report.track.goal == .exam
     let preset: String = isGoal ? report.track.id : topics.first?.id ?? ""

@@ -13,7 +13,8 @@ import Tree
 @MainActor
 final class FileStore {
   nonisolated static let uploadLimit: Int = 1 << 20
-  private static let (fileLimit, byteLimit): (Int, Int) = (100, 16 << 20)
+  private static let fileLimit: Int = 100
+  private static let byteLimit: Int = 16 << 20
 
   private let folder: String
   private(set) lazy var files: [String: [UInt8]] = load()

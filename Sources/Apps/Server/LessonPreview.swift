@@ -29,7 +29,8 @@ final class LessonPreview {
   private var hasPassed: Bool = false
 
   init(folder: String, _ sessions: WebSessions) {
-    (self.folder, self.sessions) = (folder, sessions)
+    self.folder = folder
+    self.sessions = sessions
   }
 
   /// `PreviewStatus` in `types/tutor.d.ts`.
@@ -126,7 +127,8 @@ final class LessonPreview {
 
   /// Leaves out hidden files, such as an editor's swap file, and transcripts.
   private var currentStamps: [String] {
-    var (stamps, pending): ([String], [String]) = ([], [CourseDisk.zipPath(of: folder) ?? folder])
+    var stamps: [String] = []
+    var pending: [String] = [CourseDisk.zipPath(of: folder) ?? folder]
     for _ in 0..<Self.mostFiles {
       guard let path = pending.popLast() else { break }
       if let names = Disk.list(path) {

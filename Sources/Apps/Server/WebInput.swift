@@ -9,7 +9,8 @@ struct WebInput {
     case interrupt, end
   }
 
-  private static let (byteLimit, lineLimit): (Int, Int) = (256 << 10, 2_000)
+  private static let byteLimit: Int = 256 << 10
+  private static let lineLimit: Int = 2_000
 
   /// Chosen by the page, and the same in every retry.
   let id: String
@@ -22,7 +23,11 @@ struct WebInput {
 
   /// An input of the server's own.
   init(id: String, line: String, position: String) {
-    (self.id, kind, lines, self.position, edit) = (id, .text, [line], position, nil)
+    self.id = id
+    kind = .text
+    lines = [line]
+    self.position = position
+    edit = nil
   }
 
   init(_ request: WebRequest) throws(WebError) {

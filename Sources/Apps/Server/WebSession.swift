@@ -71,7 +71,10 @@ final class WebSession {
   private var frontEnd: WebFrontEnd { driver.frontEnd }
 
   init(_ key: SessionKey, title: Text, _ driver: SessionDriver<WebFrontEnd>, path: String) {
-    (self.key, self.title, self.driver, self.path) = (key, title, driver, path)
+    self.key = key
+    self.title = title
+    self.driver = driver
+    self.path = path
     itemIDs = driver.session.items.map(\.id)
     refresh()
     addFrame(input: "")
@@ -105,7 +108,8 @@ final class WebSession {
       }
       return
     }
-    let (old, wasClosed): (SessionSettings, Bool) = (driver.session.surroundings, isClosed)
+    let old: SessionSettings = driver.session.surroundings
+    let wasClosed: Bool = isClosed
     var settings: SessionSettings = old
     settings.withholdsSolutions = window.release != nil
     if exam != nil { settings.closingTime = closingTime }
@@ -141,7 +145,8 @@ final class WebSession {
   private func cancelInput() {
     while let edit = driver.openEdit { driver.finishEdit((edit.text, "")) }
     driver.finishWait(keepsWaiting: false)
-    (current, driver.question) = (nil, nil)
+    current = nil
+    driver.question = nil
   }
 
   // MARK: Inputs
@@ -341,8 +346,12 @@ final class WebSession {
     state["firstFrame"] = .int(Int64(entries.first?.number ?? 0))
     state["frames"] = .array(entries.filter { $0.number > seen }.map(\.summary))
     switch outcome {
-    case nil: (state["outcome"], state["progress"]) = ("running", .string(frontEnd.progress))
-    case .done(let draft)?: (state["outcome"], state["draft"]) = ("done", .string(draft))
+    case nil:
+      state["outcome"] = "running"
+      state["progress"] = .string(frontEnd.progress)
+    case .done(let draft)?:
+      state["outcome"] = "done"
+      state["draft"] = .string(draft)
     case .editing?: state["outcome"] = "editing"
     case .asking?: state["outcome"] = "asking"
     case .stale?: state["outcome"] = "stale"
@@ -356,7 +365,8 @@ final class WebSession {
       ],
     ]
     if let edit = driver.openEdit {
-      (pending["name"], pending["text"]) = (.string(edit.name), .string(edit.text))
+      pending["name"] = .string(edit.name)
+      pending["text"] = .string(edit.text)
       state["editor"] = pending
     } else {
       state["question"] = pending

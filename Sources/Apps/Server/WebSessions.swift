@@ -31,7 +31,8 @@ final class WebSessions {
       $0.file.mode == "exam"
     }
     guard exams.map(\.version) != examFiles else { return }
-    (exam, examFiles) = (nil, exams.map(\.version))
+    exam = nil
+    examFiles = exams.map(\.version)
     for assignment in exams {
       let window: AssignmentWindow = workspace.window(of: assignment)
       guard window.phase == .open,

@@ -218,7 +218,8 @@ package final class WebTutor {
     guard subcommand == "learn", let name = arguments.first else { return nil }
     let current: any Session = session.driver.session
     guard name == current.lessonPosition?.lesson.id, !current.isStudying else {
-      let (id, step) = (String(name.prefix { $0 != "@" }), name.drop { $0 != "@" })
+      let id = String(name.prefix { $0 != "@" })
+      let step = name.drop { $0 != "@" }
       let course: Course = try sessions.workspace.factory.classroom().course
       let key: SessionKey = sessions.workspace.target(
         of: .lesson(try CourseFiles.item(id, in: course).id + step))
@@ -239,7 +240,8 @@ package final class WebTutor {
   private func problems(_ request: WebRequest) throws -> Value {
     try sessions.checkAccess(to: request.key())
     guard let session = sessions.find(try request.key())?.driver.session else { return [] }
-    let (check, path) = (DraftCheck(try request.string("text")), try request.string("path"))
+    let check = DraftCheck(try request.string("text"))
+    let path = try request.string("path")
     let console: Console? = session.mode.isRestricted ? nil : session.promptConsole
     let isYAML: Bool = request.fields["format"] != "dockerfile"
     let found = isYAML ? check.yamlProblems(at: path, in: console) : check.dockerfileProblems()

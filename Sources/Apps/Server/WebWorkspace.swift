@@ -202,7 +202,8 @@ struct WebWorkspace {
 
   private func session(_ key: SessionKey, _ work: Work, _ opened: Opener.Opened) -> WebSession {
     let driver: SessionDriver<WebFrontEnd> = opened.driver
-    let (frontEnd, language): (WebFrontEnd, Language) = (driver.frontEnd, driver.session.language)
+    let frontEnd: WebFrontEnd = driver.frontEnd
+    let language: Language = driver.session.language
     let path: String = driver.recording.paths.first ?? ""
     connect(driver)
     if opened.isResumed {
@@ -232,7 +233,8 @@ struct WebWorkspace {
           language], .emphasis)
     }
     let session = WebSession(key, title: work.title, driver, path: path)
-    (session.siblings, session.factory) = (Self.siblings(of: session.path), work.factory)
+    session.siblings = Self.siblings(of: session.path)
+    session.factory = work.factory
     if work.assignment != nil, let transcript = work.progress.latestAttempt(work.name)?.transcript {
       session.owesSolutions =
         ([transcript.start?.surroundings] + transcript.lines.map(\.record.surroundings))
@@ -249,7 +251,8 @@ struct WebWorkspace {
 
   /// Gives a session the learner's progress and review schedule.
   private func connect(_ driver: SessionDriver<WebFrontEnd>) {
-    let (session, recording): (any Session, Recording) = (driver.session, driver.recording)
+    let session: any Session = driver.session
+    let recording: Recording = driver.recording
     driver.transcriptNotice = Text(
       "In the browser, every session is recorded. You can download the transcript under Files.",
       "浏览器中的每个会话都会记录。可以在“文件”中下载记录。")

@@ -7,7 +7,9 @@ package struct CourseZip: Sendable {
   }
 
   package static let byteLimit: Int = 64 << 20
-  private static let (entryLimit, pathBytes, depthLimit): (Int, Int, Int) = (10_000, 512, 16)
+  private static let entryLimit: Int = 10_000
+  private static let pathBytes: Int = 512
+  private static let depthLimit: Int = 16
 
   private static let ignored: Set<Substring> = ["__MACOSX", ".DS_Store", ".git"]
 

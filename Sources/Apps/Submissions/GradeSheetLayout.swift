@@ -42,7 +42,8 @@ struct GradeSheetLayout: Sendable {
         "Moodle 只导入“\(headers[gradeColumn])”列，请去掉 --column")
       throw RosterError(line: table.header.line, message: message)
     }
-    (grade, maximum) = (gradeColumn, found)
+    grade = gradeColumn
+    maximum = found
     let dates: [Int] = Self.dateColumns(table, after: found)
     statuses = MoodleStatuses(table, grade: grade, maximum: found, dates: dates, phrases: phrases)
     feedback =

@@ -9,7 +9,9 @@ enum LegacyEncoding {
 
   /// Returns the name for iconv, or nil if the evidence is mixed or fits neither encoding.
   static func guess(_ bytes: [UInt8]) -> String? {
-    var (chinese, western, seen) = (0, 0, 0)
+    var chinese = 0
+    var western = 0
+    var seen = 0
     var rest = bytes[...]
     while seen < sampleWords, let high = rest.firstIndex(where: { $0 >= 0x80 }) {
       let start = rest[..<high].lastIndex { !isLetter($0) }.map { $0 + 1 } ?? rest.startIndex
@@ -32,11 +34,15 @@ enum LegacyEncoding {
   private static func isLetter(_ byte: UInt8) -> Bool { (0x61...0x7A).contains(byte | 0x20) }
 
   private static func isChinese(_ word: ArraySlice<UInt8>) -> Bool {
-    var (run, hasCommon, hasLetters) = (0, false, false)
+    var run = 0
+    var hasCommon = false
+    var hasLetters = false
     var rest = word
     while let lead = rest.popFirst() {
       guard lead >= 0x80, let trail = rest.popFirst() else {
-        (run, hasCommon, hasLetters) = (0, false, true)
+        run = 0
+        hasCommon = false
+        hasLetters = true
         continue
       }
       run += 1

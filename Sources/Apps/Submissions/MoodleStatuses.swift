@@ -44,7 +44,8 @@ struct MoodleStatuses: Sendable {
   }
 
   func read(_ row: CSVReader.Row, into entry: inout GradeSheet.Entry) {
-    let (text, answer): (String, String) = (row[optional: status], row[optional: canChange])
+    let text: String = row[optional: status]
+    let answer: String = row[optional: canChange]
     let parts: [String] = parts(of: row)
     let first: String = parts.first ?? ""
     let isKnown: Bool = means(first, "submitted", "draft")

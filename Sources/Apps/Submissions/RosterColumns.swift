@@ -71,7 +71,8 @@ struct RosterColumns: Sendable {
       ids.append(email)
     }
     if ids.isEmpty, moodle == nil { return nil }
-    (identifiers, moodleID) = (ids, moodle)
+    identifiers = ids
+    moodleID = moodle
     let isCanvas =
       !columns(["sisuserid", "sisloginid", "canvasuserid"]).isEmpty
       || header.starts(with: ["Student", "ID", "Section"])
@@ -121,7 +122,8 @@ struct RosterColumns: Sendable {
     func cell(_ column: Int?) -> String {
       column.map { row[$0].split(whereSeparator: \.isWhitespace).joined(separator: " ") } ?? ""
     }
-    let (first, last) = (cell(firstName), cell(lastName))
+    let first = cell(firstName)
+    let last = cell(lastName)
     let isChinese = (last + first).unicodeScalars.allSatisfy(\.properties.isIdeographic)
     return [cell(fullName), isChinese ? last + first : "", "\(first) \(last)".trimmed]
       .filter { !$0.isEmpty }

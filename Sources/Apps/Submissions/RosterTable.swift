@@ -39,8 +39,11 @@ struct RosterTable: Sendable {
       throw RosterError(line: nil, message: message)
     }
     var found = try Self.findHeader(in: text)
-    (self.encoding, self.text, delimiter) = (encoding, text, found.reader.delimiter)
-    (header, columns) = (found.row, found.columns)
+    self.encoding = encoding
+    self.text = text
+    delimiter = found.reader.delimiter
+    header = found.row
+    columns = found.columns
     let titles = header.cells
     while let row = try found.reader.next() {
       let label = row[0].prefix(100).folded

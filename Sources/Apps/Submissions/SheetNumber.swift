@@ -13,7 +13,8 @@ struct SheetNumber: Sendable {
     guard whole.isDigits, whole.count <= 7, fraction.isDigits,
       let value = Int(String(whole) + String(fraction.prefix(2)))
     else { return nil }
-    (hundredths, separator) = (value, cell[point...].first ?? ".")
+    hundredths = value
+    separator = cell[point...].first ?? "."
   }
 
   var text: String {

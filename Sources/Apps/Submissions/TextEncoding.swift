@@ -38,7 +38,8 @@ package struct TextEncoding: Equatable, Sendable {
     } else if TextDecoding.utf8(bytes[...]) != nil {
       name = "UTF-8"
     } else if let guess = LegacyEncoding.guess(bytes) {
-      (name, isGuess) = (guess, true)
+      name = guess
+      isGuess = true
     } else {
       let line = bytes.prefix { $0 < 0x80 }.count { $0 == 10 } + 1
       let message = Text(

@@ -17,7 +17,8 @@ package final class ZipWriter {
   /// Returns false if the entry could not be written.
   package func add(_ name: String, _ bytes: [UInt8], isExecutable: Bool = false) -> Bool {
     var info: zip_fileinfo = zip_fileinfo()
-    (info.tmz_date.tm_year, info.tmz_date.tm_mday) = (2000, 1)
+    info.tmz_date.tm_year = 2000
+    info.tmz_date.tm_mday = 1
     info.external_fa = (isExecutable ? 0o100755 : 0o100644) << 16
     let utf8Flag: UInt = 1 << 11
     let status: Int32 = zipOpenNewFileInZip4(

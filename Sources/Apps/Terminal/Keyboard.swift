@@ -17,7 +17,8 @@ import Typography
   /// Nil unless the process is in the foreground of a terminal.
   package init?(_ profile: TerminalProfile) {
     guard ce_is_foreground(), let editor = LineEditor(profile: profile) else { return nil }
-    (self.profile, self.editor) = (profile, editor)
+    self.profile = profile
+    self.editor = editor
   }
 
   /// Nil after a signal or the timeout, which is in milliseconds.

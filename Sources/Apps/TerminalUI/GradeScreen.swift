@@ -37,7 +37,9 @@ package struct GradeScreen {
   package init?(_ grade: Grade, _ transcript: Transcript, _ moments: [Moment], play: String) {
     let starts: [Moment] = moments.filter { $0.kind == .task }
     guard grade.status == .verified, !starts.isEmpty, transcript.format > 1 else { return nil }
-    (self.grade, self.moments, self.play) = (grade, moments, play)
+    self.grade = grade
+    self.moments = moments
+    self.play = play
     let times: [Int64] = [0] + transcript.lines.map(\.record.time)
     // The heading counts the free help.
     let listed: [Moment] = moments.filter { $0.kind != .task && $0.kind != .help }
@@ -73,7 +75,8 @@ package struct GradeScreen {
   }
 
   private func addVerdict(to screen: inout Screen) {
-    let (points, mark): (Points, Int) = (grade.points, grade.mark.percent)
+    let points: Points = grade.points
+    let mark: Int = grade.mark.percent
     let percent: String = points.percent?.points ?? "0"
     let style: Span.Style = grade.hasPassed.map { $0 ? .right : .wrong } ?? .emphasis
     let word: String? = grade.hasPassed.map {
@@ -87,9 +90,8 @@ package struct GradeScreen {
     screen.line(
       [Span(style, word.map { $0 + score } ?? grade.verdict[screen.language])]
         + screen.bar(points.score, of: points.maximum, style))
-    let (mistakes, help): (Int, Int) = (
-      moments.count(where: \.isMistake), moments.count(where: \.isHelp)
-    )
+    let mistakes: Int = moments.count(where: \.isMistake)
+    let help: Int = moments.count(where: \.isHelp)
     let facts: [String] = [
       grade.learner, grade.lesson.isEmpty ? grade.kind : grade.lesson,
       hasTimes ? Self.duration(grade.time) : "",

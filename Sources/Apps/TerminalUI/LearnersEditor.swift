@@ -2,6 +2,7 @@ import AppSupport
 import Messages
 import Platform
 import Terminal
+
 import struct Cluster.Edit
 
 /// The editor of whoever sits at the terminal, opened on a file of its own that is removed afterwards.
@@ -28,7 +29,8 @@ enum LearnersEditor {
       if InstalledEditor(wanted) == nil,
         let other = ["editor", "vi", "nano", "vim"].first(where: { InstalledEditor($0) != nil })
       {
-        (words, editor) = ([other, path], other)
+        words = [other, path]
+        editor = other
       }
       let isThroughShell: Bool = editor.contains(" -c ")
       if let missing = [edit.program, wanted].first(where: { InstalledEditor($0) == nil }),

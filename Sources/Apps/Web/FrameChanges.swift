@@ -34,7 +34,9 @@ struct FrameChanges: Sendable {
     let earlierPause = earlier?.0.pausedChange
     let shown: VisibleChange? = snapshot.steppedChange ?? pause?.change
     let before: VisibleChange? = earlier?.1.steppedChange ?? earlierPause?.change
-    (self.snapshot, self.shown, origin) = (snapshot, shown, earlier?.1)
+    self.snapshot = snapshot
+    self.shown = shown
+    origin = earlier?.1
     isShownNew = shown.map { before?.isSame(as: $0) != true } ?? false
 
     var changes: [VisibleChange] = earlier.map { snapshot.visibleChanges(since: $0.1) } ?? []

@@ -17,8 +17,10 @@ extension NumberedFrame {
       first >= -1, last < changes.steps.count,
       zip(indices, indices.dropFirst()).allSatisfy({ $0 < $1 })
     else { return nil }
-    let (end, isAboutDocker): (Snapshot, Bool) = (frame.snapshot, frame.isAboutDocker)
-    var (pool, cache) = (ValuePool(), SceneCache())
+    let end: Snapshot = frame.snapshot
+    let isAboutDocker: Bool = frame.isAboutDocker
+    var pool = ValuePool()
+    var cache = SceneCache()
     var previous: Snapshot?
     var entries: [Int] = []
     for index in indices {

@@ -30,7 +30,8 @@ package struct FrameTrack {
 
   /// - Parameter history: the frames up to `latest`, oldest first.
   package init(of latest: NumberedFrame, in history: [NumberedFrame]) {
-    let (session, snapshot): (any Session, Snapshot) = (latest.frame.session, latest.frame.snapshot)
+    let session: any Session = latest.frame.session
+    let snapshot: Snapshot = latest.frame.snapshot
     let recent = history.suffix(min(latest.frame.number + 1, 50)).reversed()
       .prefix { $0.frame.session.itemIndex == session.itemIndex }
     var frames: [NumberedFrame] = Array(recent.reversed())
@@ -43,7 +44,8 @@ package struct FrameTrack {
       frames.removeSubrange((present + 1)...)
     }
     stops = Self.stops(leadingTo: frames.last ?? latest, in: frames)
-    (self.session, self.snapshot) = (session, snapshot)
+    self.session = session
+    self.snapshot = snapshot
   }
 
   private static func stops(leadingTo present: NumberedFrame, in frames: [NumberedFrame]) -> [Stop]
@@ -52,14 +54,16 @@ package struct FrameTrack {
     let end: TimelinePosition = present.frame.snapshot.timeline.place
     // What came after this state was undone, or has its stops already.
     var bound: Snapshot = present.frame.snapshot
-    var (stops, start): ([Stop], [Stop]) = ([], [])
+    var stops: [Stop] = []
+    var start: [Stop] = []
     var next: Int = frames.count - 1
     while next >= 0, stops.count < limit.stops, end.events - bound.eventCount < limit.events {
       // A trip to the past and back adds nothing.
       let first: Int? = (0..<next).first {
         frames[$0].isAtPause(of: frames[next]) && snapshots[next].isUnchanged(since: snapshots[$0])
       }
-      let (frame, snapshot) = (frames[first ?? next], snapshots[first ?? next])
+      let frame = frames[first ?? next]
+      let snapshot = snapshots[first ?? next]
       next = (first ?? next) - 1
       let changes: FrameChanges = frame.changes
       guard let origin = changes.origin, snapshot.continues(origin), bound.continues(origin),

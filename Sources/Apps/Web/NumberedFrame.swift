@@ -10,7 +10,8 @@ package struct NumberedFrame: Sendable {
   private let deferredChanges: Deferred<FrameChanges>
 
   package init(_ frame: ViewFrame, number: Int) {
-    (self.frame, self.number) = (frame, number)
+    self.frame = frame
+    self.number = number
     deferredChanges = Deferred { frame.changes }
   }
 

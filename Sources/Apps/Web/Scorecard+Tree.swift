@@ -12,7 +12,8 @@ extension Scorecard {
       "details": log.turns(after: 0).array?.first?["blocks"] ?? [],
       "domains": .array(domains.map(\.tree)), "rows": .array(rows.map(\.tree)),
     ]
-    (tree["lesson"], tree["step"]) = (lesson.map(Value.string), step.map(Value.string))
+    tree["lesson"] = lesson.map(Value.string)
+    tree["step"] = step.map(Value.string)
     if !links.isEmpty { tree["links"] = .array(links.map(\.tree)) }
     tree["passMark"] = passMark.map { .int(Int64($0)) }
     tree["hasPassed"] = hasPassed.map(Value.bool)

@@ -22,7 +22,8 @@ package struct SessionLog {
 
   private static let turnLimit: Int = 100
   /// The most preformatted text in one turn, and in all turns.
-  private static let (bytesPerTurn, byteLimit): (Int, Int) = (256 << 10, 2 << 20)
+  private static let bytesPerTurn: Int = 256 << 10
+  private static let byteLimit: Int = 2 << 20
 
   private var turns: [Turn] = [Turn(number: 0, revision: 1)]
   /// Grows with every change, so that a page can ask for what it lacks.
@@ -49,7 +50,8 @@ package struct SessionLog {
   package mutating func continueInput(with line: String) {
     update { turn in
       turn.input?.append("\n" + line)
-      (turn.blocks, turn.runs) = ([], [])
+      turn.blocks = []
+      turn.runs = []
     }
   }
 
@@ -104,7 +106,10 @@ package struct SessionLog {
     if text.utf8.contains(0x1B), let last = text.ranges(of: Shell.clearing).last {
       turn.clearsScreen = text == Shell.clearing
       text = String(text[last.upperBound...])
-      (turn.blocks, turn.runs, turn.bytes, turn.isTruncated) = ([], [], 0, false)
+      turn.blocks = []
+      turn.runs = []
+      turn.bytes = 0
+      turn.isTruncated = false
     }
     if turn.bytes + text.utf8.count > bytesPerTurn {
       text = String(decoding: text.utf8.prefix(max(0, bytesPerTurn - turn.bytes)), as: UTF8.self)

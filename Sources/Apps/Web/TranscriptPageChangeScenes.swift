@@ -31,14 +31,16 @@ struct PageChangeScenes {
   ) {
     defer { lastScenes = present }
     guard !changes.steps.isEmpty else { return }
-    let (end, isAboutDocker): (Snapshot, Bool) = (frame.snapshot, frame.isAboutDocker)
+    let end: Snapshot = frame.snapshot
+    let isAboutDocker: Bool = frame.isAboutDocker
     let hasPacket: Bool = frame.scene == .packet
     let needsReplay: Bool =
       hasPacket || frame.sendsRequest
       || lastScenes.map { present.keepsMachines(of: $0, through: changes.new) } != true
     let size: Int = max(1, present.thingCount / 50)
     var previous: Snapshot?
-    var (scenes, count): (Int?, Int) = (nil, 0)
+    var scenes: Int? = nil
+    var count: Int = 0
     for (index, change) in changes.steps.map(\.change).enumerated() {
       // Changes of one event have the same scenes.
       if scenes == nil || change.place != changes.steps[index - 1].change.place {

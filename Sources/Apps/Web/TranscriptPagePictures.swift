@@ -77,7 +77,8 @@ struct PagePictures {
   mutating func add(_ frame: ViewFrame) {
     guard !isFull else { return }
     let changes: FrameChanges? = listsChanges ? frame.changes : nil
-    let (snapshot, earlier): (Snapshot, Snapshot?) = (frame.snapshot, frame.previousSnapshotOfWorld)
+    let snapshot: Snapshot = frame.snapshot
+    let earlier: Snapshot? = frame.previousSnapshotOfWorld
     if earlier.map({ $0.timeline.start == snapshot.timeline.start }) != true {
       sceneCache = SceneCache()
     }
@@ -90,7 +91,8 @@ struct PagePictures {
         changes, of: frame, number: frames.count - 1, present: scenes, &sceneCache)
     }
     if bytes > budget, let scenes = changeScenes {
-      (changeScenes, hasDroppedChangeScenes) = (nil, !scenes.isEmpty)
+      changeScenes = nil
+      hasDroppedChangeScenes = !scenes.isEmpty
     }
     while bytes > budget, let layer = layers.popLast() { dropped.append(layer.title) }
     if layers.isEmpty { moves = [] }
@@ -100,13 +102,17 @@ struct PagePictures {
   }
 
   /// Leaves out all details and visible changes, which often take longer than the replay.
-  mutating func omitDetails() { (layers, listsChanges) = ([], false) }
+  mutating func omitDetails() {
+    layers = []
+    listsChanges = false
+  }
 
   private mutating func addDetails(of frame: ViewFrame, _ scenes: Scenes, changes: [VisibleChange])
   {
     let number: Int = frames.count - 1
     guard !layers.isEmpty, detailedFrames == number else { return }
-    let (snapshot, earlier): (Snapshot, Snapshot?) = (frame.snapshot, frame.previousSnapshot)
+    let snapshot: Snapshot = frame.snapshot
+    let earlier: Snapshot? = frame.previousSnapshot
     let origin: Snapshot? = frame.previousSnapshotOfWorld
     let ids: [String] = tracker.advance(
       to: snapshot, from: origin, scenes: scenes, changes: changes)

@@ -18,7 +18,9 @@ struct PageProse {
     if spans.contains(where: { $0.source != .verbatim }) {
       for (index, line) in lines.enumerated() { places[line, default: []].append(index) }
     }
-    var (found, text, next): ([Value], String, Int) = ([], "", 0)
+    var found: [Value] = []
+    var text: String = ""
+    var next: Int = 0
     for span in spans where span.source != .verbatim {
       text += span.text
       guard case .endOfPassage(let passage) = span.source else { continue }
@@ -36,7 +38,8 @@ struct PageProse {
 
   private static func markingErrors(_ spans: [Span]) -> [Span] {
     let isError = { (span: Span) in span.style == .error && span.source == .verbatim }
-    var (rest, marked): (ArraySlice<Span>, [Span]) = (spans[...], [])
+    var rest: ArraySlice<Span> = spans[...]
+    var marked: [Span] = []
     while let first = rest.first {
       let errors: ArraySlice<Span> = rest.prefix(while: isError)
       var failure = Span(.error, errors.map(\.text).joined())

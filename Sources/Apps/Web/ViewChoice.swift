@@ -81,12 +81,17 @@ struct ViewChoice: Sendable {
     let verb: Substring = line.prefix { $0 != " " }
     if ["map", "trace"].contains(verb), session.exit == 0 {
       overview = line == "map" ? now.suitableScene : SceneKind(line: line)
-      (isFocused, isAsked, isPinned, requested) = (false, true, verb == "map", nil)
+      isFocused = false
+      isAsked = true
+      isPinned = verb == "map"
+      requested = nil
       return
     }
     let framing = Framing(suggestedByLastLineOf: now)
     if line == "picture" || framing != nil && ["picture", "why"].contains(verb) {
-      (isFocused, isAsked, isPinned) = (true, verb == "picture", false)
+      isFocused = true
+      isAsked = verb == "picture"
+      isPinned = false
       requested = line == "picture" ? nil : Focus(framing)
       highlight([])
       return
@@ -104,7 +109,8 @@ struct ViewChoice: Sendable {
     } else if !command.hasChanges || session.console.isLookingBack {
       return
     } else {
-      (requested, needsFocus) = (nil, false)
+      requested = nil
+      needsFocus = false
     }
     if !isPinned { isFocused = usual.isFocused || needsFocus }
   }

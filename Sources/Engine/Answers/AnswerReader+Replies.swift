@@ -34,7 +34,8 @@ extension AnswerReader {
     }
     for word in ["points", "point", "and", "only"] { text = text.replacing(word, with: " ") }
     for word in ["through", "to"] { text = text.replacing(word, with: "-") }
-    var (found, isRange) = ([Int](), false)
+    var found = [Int]()
+    var isRange = false
     for character in text where !" ,、;和跟与第点条".contains(character) {
       if "-–—~到至".contains(character) {
         guard !found.isEmpty else { return nil }

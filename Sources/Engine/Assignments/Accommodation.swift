@@ -26,7 +26,12 @@ package struct Accommodation: Sendable {
   init(learners: [String], due: Deadline) {
     self.learners = learners
     self.due = due
-    (extraMinutes, minutes, closes, attempts, resume, granted) = (nil, nil, nil, nil, nil, nil)
+    extraMinutes = nil
+    minutes = nil
+    closes = nil
+    attempts = nil
+    resume = nil
+    granted = nil
   }
 
   init(_ entry: Entry, isExam: Bool, zone: ClassTimeZone) throws(LessonProblem) {

@@ -31,9 +31,10 @@ package struct Schedule: Sendable {
       }
       times[name] = time
     }
-    (opens, due, closes, solutions) = (
-      times["opens"], times["due"], times["closes"], times["solutions"]
-    )
+    opens = times["opens"]
+    due = times["due"]
+    closes = times["closes"]
+    solutions = times["solutions"]
   }
 
   /// - Parameter time: Unix time in seconds.

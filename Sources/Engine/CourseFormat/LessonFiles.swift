@@ -68,9 +68,8 @@ package struct LessonFiles: Sendable {
   package func allPaths(atMost limit: Int, where isIncluded: (String) -> Bool = { _ in true })
     -> [String]?
   {
-    var (paths, pending): ([String], [String]) = (
-      [], (list(".") ?? []).filter(isIncluded).reversed()
-    )
+    var paths: [String] = []
+    var pending: [String] = (list(".") ?? []).filter(isIncluded).reversed()
     for _ in 0...limit {
       guard let path = pending.popLast() else { return paths }
       guard path != ".git" else { continue }

@@ -31,9 +31,9 @@ package struct LessonText: Sendable {
     location = files.location(of: path)
     var loader = TextLoader(files)
     let blocks: [Block] = loader.blocks(of: try files.text(path), in: path)
-    (warnings, includedPaths, imagePaths) = (
-      loader.warnings, loader.includedPaths, loader.imagePaths
-    )
+    warnings = loader.warnings
+    includedPaths = loader.includedPaths
+    imagePaths = loader.imagePaths
     var problems: [LessonProblem] = loader.errors
     for block in blocks {
       do throws(LessonProblem) {

@@ -39,7 +39,8 @@ package final class ProblemLog: Sendable {
   /// - Parameter leavesGap: true if the enclosing mapping now lacks something.
   func add(_ problem: LessonProblem, at entry: Entry, leavesGap: Bool) {
     add(problem)
-    let (file, path): (String, String) = (entry.file.location, entry.path)
+    let file: String = entry.file.location
+    let path: String = entry.path
     state.withLock { state in
       state.explained.insert([file, path])
       if leavesGap {

@@ -41,7 +41,8 @@ package struct WorldFolder {
       return false
     }
     guard let paths else { return nil }
-    (self.paths, self.omissions) = (paths, omissions)
+    self.paths = paths
+    self.omissions = omissions
   }
 
   /// Hidden files, such as `.env`, often hold secrets.

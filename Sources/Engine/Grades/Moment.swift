@@ -34,7 +34,10 @@ package struct Moment: Hashable, Sendable {
   package var answer: String?
 
   package init(_ kind: Kind, at position: Int, _ text: String, id: String?) {
-    (self.kind, self.position, self.text, self.id) = (kind, position, Self.shortened(text), id)
+    self.kind = kind
+    self.position = position
+    self.text = Self.shortened(text)
+    self.id = id
   }
 
   package static func shortened(_ text: String) -> String {

@@ -30,7 +30,10 @@ extension Transcript {
       questions = ""
       pending = ""
     }
-    if turns.count > 1 { (turns[0].output, turns[1].before) = (turns[1].before, "") }
+    if turns.count > 1 {
+      turns[0].output = turns[1].before
+      turns[1].before = ""
+    }
     turns[turns.count - 1].output += pending + questions
     return turns
   }

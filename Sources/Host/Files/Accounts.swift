@@ -47,7 +47,8 @@ package struct Accounts: Sendable {
   package func find(_ text: String) throws(AccountProblem) -> (user: FileUser, home: String) {
     let parts = text.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
       .map(String.init)
-    let (name, groupName) = (parts.first ?? "", parts.count > 1 ? parts[1] : "")
+    let name = parts.first ?? ""
+    let groupName = parts.count > 1 ? parts[1] : ""
     let known = users.first {
       name.isEmpty ? $0.number == 0 : $0.name == name || String($0.number) == name
     }

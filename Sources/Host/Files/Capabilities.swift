@@ -28,7 +28,8 @@ package struct Capabilities: OptionSet, Hashable, Sendable {
 
   /// A container's: `ALL` counts first, then what is added by name, then what is dropped by name.
   package init(adding added: [String], dropping dropped: [String], isPrivileged: Bool) {
-    let (added, dropped) = (added.map { $0.uppercased() }, dropped.map { $0.uppercased() })
+    let added = added.map { $0.uppercased() }
+    let dropped = dropped.map { $0.uppercased() }
     var set: Capabilities = dropped.contains("ALL") ? [] : added.contains("ALL") ? .all : .usual
     for name in added { set.formUnion(Self.named(name)) }
     for name in dropped { set.subtract(Self.named(name)) }

@@ -16,7 +16,8 @@ package enum FilePath {
 
   /// True for an absolute path with no empty name and no name that starts with a dot.
   private static func isClean(_ path: String) -> Bool {
-    let (slash, dot): (UInt8, UInt8) = (UInt8(ascii: "/"), UInt8(ascii: "."))
+    let slash = UInt8(ascii: "/")
+    let dot = UInt8(ascii: ".")
     var previous: UInt8 = 0
     for byte in path.utf8 {
       if previous == slash, byte == slash || byte == dot { return false }

@@ -9,7 +9,8 @@ package struct FileView: Sendable {
 
   /// Mounts something over what is there; links on the way to its place are followed, as runc does.
   package mutating func add(_ mount: Mount) {
-    var (mount, here) = (mount, "")
+    var mount = mount
+    var here = ""
     for part in mount.point.split(separator: "/") {
       let next = here + "/" + part
       here = linkTarget(at: next).map { FilePath.absolute($0, in: here) } ?? next
@@ -83,7 +84,8 @@ package struct FileView: Sendable {
   /// True when a path, or a folder on its way, was removed here.
   package func isHidden(_ path: String, _ disks: Disks) -> Bool {
     guard let mount = mount(of: path), let disk = mount.disk else { return false }
-    var (inside, nearest): (String, FileEntry?) = (mount.inside(path), nil)
+    var inside: String = mount.inside(path)
+    var nearest: FileEntry? = nil
     while !inside.isEmpty {
       nearest = nearest ?? disks[disk, inside]
       inside = FilePath.split(inside).folder
@@ -99,7 +101,8 @@ package struct FileView: Sendable {
     _ path: String, _ disks: Disks, as who: FileUser = .root, followsLast: Bool = true
   ) throws(FileProblem) -> Found {
     var rest = Array(path.split(separator: "/").reversed()).map(String.init)
-    var (here, links) = ("/", 0)
+    var here = "/"
+    var links = 0
     var node = node(at: "/", disks) ?? .folder
     while let part = rest.popLast() {
       guard node.isFolder else { throw .notFolder }
@@ -113,11 +116,13 @@ package struct FileView: Sendable {
       let next = (here == "/" ? "" : here) + "/" + part
       guard let found = self.node(at: next, disks) else { throw .missing }
       guard let target = found.target, followsLast || !rest.isEmpty else {
-        (here, node) = (next, found)
+        here = next
+        node = found
         continue
       }
       if let entered = magicFolder(at: next, disks) {
-        (here, node) = (next, entered)
+        here = next
+        node = entered
         continue
       }
       links += 1

@@ -25,8 +25,10 @@ package enum GzipFile {
     var status: Int32 = Z_OK
     let output = [UInt8](unsafeUninitializedCapacity: limit) { buffer, count in
       input.withUnsafeMutableBufferPointer { bytes in
-        (stream.next_in, stream.avail_in) = (bytes.baseAddress, UInt32(clamping: bytes.count))
-        (stream.next_out, stream.avail_out) = (buffer.baseAddress, UInt32(limit))
+        stream.next_in = bytes.baseAddress
+        stream.avail_in = UInt32(clamping: bytes.count)
+        stream.next_out = buffer.baseAddress
+        stream.avail_out = UInt32(limit)
         withUnsafeMutablePointer(to: &stream) { stream in
           // Adding 16 selects the gzip header and checksum.
           inflateInit2_(stream, MAX_WBITS + 16, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))

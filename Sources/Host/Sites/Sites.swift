@@ -13,7 +13,8 @@ package enum Sites {
 
   package static func get(_ url: String) -> Answer {
     let address = URLParts(url)
-    let (host, path): (String, String) = (address.authority, address.path)
+    let host: String = address.authority
+    let path: String = address.path
     var parts: [String] = path.split(separator: "/").map(String.init)
     // GitHub also takes a branch or a tag in full: OWNER/NAME/refs/heads/main/….
     if parts.count > 4, parts[2] == "refs" { parts.removeSubrange(2...3) }

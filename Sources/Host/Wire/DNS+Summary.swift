@@ -8,7 +8,8 @@ extension DNS {
   /// A message as tcpdump prints it without `-v`, and without its length; nil if it is malformed.
   static func summary(of bytes: [UInt8]) -> String? {
     guard bytes.count >= 12, let message = try? Message(parsing: bytes) else { return nil }
-    let (flags, additional): (UInt16, UInt16) = (bytes.number16(at: 2), bytes.number16(at: 10))
+    let flags: UInt16 = bytes.number16(at: 2)
+    let additional: UInt16 = bytes.number16(at: 10)
     func name(_ type: UInt16) -> String { typeNames[type] ?? "Type\(type)" }
     guard message.isResponse else {
       return "\(message.identifier)\(flags & 0x100 == 0 ? "" : "+")"

@@ -66,7 +66,8 @@ package struct HTTPRequest: Hashable, Sendable {
   package static func chunks(_ bytes: ArraySlice<UInt8>, isPartial: Bool = false) -> (
     data: [UInt8], length: Int
   )? {
-    var (data, place): ([UInt8], Int) = ([], bytes.startIndex)
+    var data: [UInt8] = []
+    var place: Int = bytes.startIndex
     while let newline = bytes[place...].firstIndex(of: 10) {
       let digits = String(decoding: bytes[place..<newline], as: UTF8.self)
         .prefix { $0.isHexDigit }

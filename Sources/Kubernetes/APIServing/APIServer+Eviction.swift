@@ -22,7 +22,8 @@ extension APIServer {
         message: "Eviction API: evicting"),
       at: Time(moment.now))
     var marking = request
-    (marking.verb, marking.subresource) = (.update, "status")
+    marking.verb = .update
+    marking.subresource = "status"
     marking.body = .record(Object(pod.metadata, body))
     _ = try update(marking, moment)
     var deletion = request

@@ -61,7 +61,8 @@ extension APIServer {
     for (name, list) in [
       ("containers", \PodSpec.containers), ("initContainers", \PodSpec.initContainers),
     ] {
-      let (after, before) = (new.spec[keyPath: list], old.spec[keyPath: list])
+      let after = new.spec[keyPath: list]
+      let before = old.spec[keyPath: list]
       guard after.map(\.name) == before.map(\.name) else {
         let change = after.count == before.count ? "renamed or reordered" : "added or removed"
         return errors.forbidden("spec." + name, "containers may not be \(change) on resize")
@@ -73,7 +74,8 @@ extension APIServer {
         {
           return errors.forbidden("spec", "resources for non-sidecar init containers are immutable")
         }
-        let (path, known) = ("spec.\(name)[\(index)].resources", before[index].resources)
+        let path = "spec.\(name)[\(index)].resources"
+        let known = before[index].resources
         Self.forbidRemoval(container.resources, known, at: path, &errors)
         if !release.has(.memoryLimitDecrease), !container.restartsToResize("memory"),
           let limit = container.resources.limits["memory"],

@@ -12,17 +12,17 @@ package enum Scale {
     let selector: String
     switch record {
     case let set as Object<Deployment>:
-      (spec, status, selector) = (
-        set.spec.replicas ?? 0, set.status.replicas, set.spec.selector?.text ?? ""
-      )
+      spec = set.spec.replicas ?? 0
+      status = set.status.replicas
+      selector = set.spec.selector?.text ?? ""
     case let set as Object<ReplicaSet>:
-      (spec, status, selector) = (
-        set.spec.replicas ?? 0, set.status.replicas, set.spec.selector?.text ?? ""
-      )
+      spec = set.spec.replicas ?? 0
+      status = set.status.replicas
+      selector = set.spec.selector?.text ?? ""
     case let set as Object<StatefulSet>:
-      (spec, status, selector) = (
-        set.spec.replicas ?? 0, set.status.replicas, set.spec.selector?.text ?? ""
-      )
+      spec = set.spec.replicas ?? 0
+      status = set.status.replicas
+      selector = set.spec.selector?.text ?? ""
     case let custom as CustomObject:
       guard let scale = custom.definition.scale else {
         throw Status(404, "NotFound", "the server could not find the requested resource")
@@ -31,9 +31,9 @@ package enum Scale {
       status = Int32(clamping: custom.content[path: scale.statusReplicas]?.int ?? 0)
       selector = custom.content[path: scale.selector]?.string ?? ""
     case let set as Object<ReplicationController>:
-      (spec, status, selector) = (
-        set.spec.replicas ?? 0, set.status.replicas, set.spec.selector.selectorText
-      )
+      spec = set.spec.replicas ?? 0
+      status = set.status.replicas
+      selector = set.spec.selector.selectorText
     default:
       throw Status(404, "NotFound", "the server could not find the requested resource")
     }

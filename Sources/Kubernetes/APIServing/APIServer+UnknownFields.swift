@@ -36,13 +36,15 @@ extension APIServer {
     _ tree: Value, old: (any Record)?, _ request: Request, _ warnings: inout [String],
     refusal: (String) -> Status
   ) throws(Status) -> Value {
-    let (version, kind) = (tree["apiVersion"]?.string ?? "", tree["kind"]?.string ?? "")
+    let version = tree["apiVersion"]?.string ?? ""
+    let kind = tree["kind"]?.string ?? ""
     guard let shape = OlderVersion.structure(version, of: kind)?["spec"]?.shape,
       let spec = tree["spec"]
     else { return tree }
     if let share = spec[OlderVersion.share], share.int == nil, !share.isNull {
       var failure = DecodingFailure(found: share, expected: .int32)
-      (failure.owner, failure.path) = (kind + "Spec", ["spec", OlderVersion.share])
+      failure.owner = kind + "Spec"
+      failure.path = ["spec", OlderVersion.share]
       throw refusal(failure.message)
     }
     try report(unknown: shape.unknownFields(in: spec, at: "spec"), request, &warnings, refusal)

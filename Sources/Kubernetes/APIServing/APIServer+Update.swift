@@ -122,7 +122,8 @@ extension APIServer {
   private func checkIdentity(
     _ record: any Record, _ old: any Record, _ request: Request
   ) throws(Status) {
-    let (wanted, resource) = (record.metadata, old.resource)
+    let wanted = record.metadata
+    let resource = old.resource
     let isOther = !wanted.uid.isEmpty && wanted.uid != old.uid
     if isOther, request.verb != .patch {
       throw Self.otherObject(record, found: old.uid, request, resource)

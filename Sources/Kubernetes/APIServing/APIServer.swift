@@ -99,7 +99,8 @@ package struct APIServer: Sendable {
   }
 
   private func inAskedVersion(_ response: Response, _ request: Request) -> Response {
-    var (response, version): (Response, String) = (response, request.apiVersion)
+    var response: Response = response
+    var version: String = request.apiVersion
     if case .tree(let tree) = request.body { version = tree["apiVersion"]?.string ?? version }
     if let record = response.record {
       response.body = .record(OlderVersion.view(of: record, in: version))

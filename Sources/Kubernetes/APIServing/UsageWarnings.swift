@@ -105,7 +105,8 @@ enum UsageWarnings {
 
   private static func of(_ spec: ServiceSpec, _ release: Release) -> [String] {
     let isHeadless: Bool = spec.clusterIP == "None" && release.has(.warningsOnHeadlessServices)
-    let (isName, hasIPs): (Bool, Bool) = (spec.type == "ExternalName", !spec.externalIPs.isEmpty)
+    let isName: Bool = spec.type == "ExternalName"
+    let hasIPs: Bool = !spec.externalIPs.isEmpty
     let all: [(applies: Bool, text: String)] = [
       (isHeadless && hasIPs, "externalIPs is ignored for headless services"),
       (

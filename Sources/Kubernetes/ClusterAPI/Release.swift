@@ -17,7 +17,10 @@ public struct Release: Hashable, Comparable, Sendable {
   /// `1.32, 1.33, …`, for messages.
   public static var supportedNames: String { supported.map(\.name).joined(separator: ", ") }
 
-  private init(minor: Int, patch: Int) { (self.minor, self.patch) = (minor, patch) }
+  private init(minor: Int, patch: Int) {
+    self.minor = minor
+    self.patch = patch
+  }
 
   /// Reads `v1.32.13`, and a package's `1.32.13-1.1`; nil where the text is no release that there is.
   public init?(_ text: some StringProtocol) {

@@ -24,7 +24,8 @@ package struct CPUQuota: Hashable, Sendable {
   package mutating func compute(_ work: Int64, at now: Int64, limit: Int64?) {
     total += work
     if now / Self.window != latestWindow {
-      (previousWork, latestWork) = (workInLastWindow(at: now), 0)
+      previousWork = workInLastWindow(at: now)
+      latestWork = 0
       latestWindow = now / Self.window
     }
     latestWork += work

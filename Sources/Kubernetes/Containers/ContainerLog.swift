@@ -9,7 +9,9 @@ package struct OutputPiece: Hashable, Sendable {
   package let at: Instant
 
   package init(stream: Stream, text: String, at: Instant) {
-    (self.stream, self.text, self.at) = (stream, text, at)
+    self.stream = stream
+    self.text = text
+    self.at = at
   }
 }
 

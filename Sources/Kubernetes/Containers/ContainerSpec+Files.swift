@@ -19,8 +19,10 @@ extension ContainerSpec {
     var view = FileView([root])
     let disk = DiskName.layer(place)
     for mount in kernelMounts { view.add(mount) }
-    let (name, own) = (hostName, address)
-    let (hosts, resolver) = (hosts, resolver)
+    let name = hostName
+    let own = address
+    let hosts = hosts
+    let resolver = resolver
     func file(_ path: String, _ text: @escaping @Sendable () -> String) {
       var mount = Mount(path, source: "/dev/sda1", type: "ext4")
       mount.disk = disk

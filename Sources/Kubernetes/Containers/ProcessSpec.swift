@@ -14,7 +14,9 @@ package struct ProcessSpec: Sendable {
     line: String, context: ProcessContext, role: Role,
     timeout: (time: Milliseconds, message: String)? = nil
   ) {
-    (self.line, self.context, self.role) = (line, context, role)
+    self.line = line
+    self.context = context
+    self.role = role
     self.timeout = timeout
   }
 }
@@ -29,8 +31,11 @@ package struct ProcessStatus: Sendable {
   package let memory: Int64
 
   package init(place: Place, startedAt: Instant, isRunning: Bool, cpu: Int64, memory: Int64) {
-    (self.place, self.startedAt, self.isRunning) = (place, startedAt, isRunning)
-    (self.cpu, self.memory) = (cpu, memory)
+    self.place = place
+    self.startedAt = startedAt
+    self.isRunning = isRunning
+    self.cpu = cpu
+    self.memory = memory
   }
 }
 

@@ -9,8 +9,11 @@ package struct ProgramSearch {
   package let image: Image?
 
   package init(view: FileView, disks: Disks, folder: String, searchPath: String, image: Image?) {
-    (self.view, self.disks, self.folder) = (view, disks, folder)
-    (self.searchPath, self.image) = (searchPath, image)
+    self.view = view
+    self.disks = disks
+    self.folder = folder
+    self.searchPath = searchPath
+    self.image = image
   }
 
   package static let defaultPath: String =

@@ -39,11 +39,14 @@ package struct RunningServer: Sendable {
     server: any Server, arguments: [String], folder: String, ports: [UInt16],
     bindings: [SocketAddress] = [], process: Int? = nil, starter: Int? = nil, isFrozen: Bool = false
   ) {
-    (self.server, self.arguments, self.folder) = (server, arguments, folder)
+    self.server = server
+    self.arguments = arguments
+    self.folder = folder
     self.ports = ports
     self.bindings = bindings
     self.process = process
-    (self.starter, self.isFrozen) = (starter, isFrozen)
+    self.starter = starter
+    self.isFrozen = isFrozen
   }
 
   /// Closes its ports until `end`.
@@ -111,7 +114,10 @@ package final class ServerStart: Sendable {
     failure: FailedCall? = nil
   ) {
     self.failure = failure
-    (self.server, self.status, self.log, self.waited) = (server, status, log, waited)
+    self.server = server
+    self.status = status
+    self.log = log
+    self.waited = waited
     isShared = server.map { !type(of: $0.server).servesCluster } ?? false
   }
 }

@@ -20,7 +20,8 @@ enum TokenController {
     guard let secret = look.cache.get(Secret.self, look.key), let name = account(of: secret) else {
       return
     }
-    var (metadata, body) = (secret.metadata, secret.body)
+    var metadata = secret.metadata
+    var body = secret.body
     guard let account = look.cache.get(ServiceAccount.self, ObjectKey(secret.namespace, name)),
       metadata.annotations[uidKey] ?? account.uid == account.uid
     else { return look.delete(secret, kind: Catalog.secrets) }

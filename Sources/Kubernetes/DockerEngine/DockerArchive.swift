@@ -10,7 +10,8 @@ enum DockerArchive {
 
   static func text(_ images: [(image: DockerImage, tags: [String])]) -> String {
     var blobs: [String: String] = [:]
-    var (manifests, index): ([Value], [Value]) = ([], [])
+    var manifests: [Value] = []
+    var index: [Value] = []
     for (image, tags) in images {
       let id = String(image.id.dropFirst(7))
       blobs[id] = configuration(of: image).json()

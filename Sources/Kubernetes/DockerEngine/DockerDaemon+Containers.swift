@@ -17,7 +17,8 @@ extension DockerDaemon {
     for mount in container.mounts where mount.kind == .tmpfs {
       env.files.remove(tmpfsDisk(mount, of: container))
     }
-    var (problem, status): (String?, Int32) = (prepareMounts(of: container, on: host, &env), 127)
+    var problem: String? = prepareMounts(of: container, on: host, &env)
+    var status: Int32 = 127
     do throws(AccountProblem) {
       if problem == nil {
         let spec = try containerSpec(for: container, on: host, env)
@@ -26,7 +27,8 @@ extension DockerDaemon {
         problem = env.startContainer(spec, cause: cause).map { $0 + ": unknown" }
       }
     } catch {
-      (problem, status) = (error.text, 128)
+      problem = error.text
+      status = 128
       if container.order.groups.isEmpty,
         let index = env.docker.engines[place].container(container.id)
       {

@@ -46,7 +46,8 @@ extension DockerDaemon {
       result.disk = DiskName.machine(host)
       switch mount.kind {
       case .tmpfs:
-        (result.source, result.type) = ("tmpfs", "tmpfs")
+        result.source = "tmpfs"
+        result.type = "tmpfs"
         result.disk = tmpfsDisk(mount, of: container)
         result.root = FileNode(.folder, mode: mount.mode)
         result.size = mount.size

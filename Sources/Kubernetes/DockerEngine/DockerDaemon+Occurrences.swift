@@ -15,7 +15,8 @@ extension DockerDaemon {
     guard let after = env.docker.engine(on: host)?.images else { return }
     var built: [String] = []
     if case .commitImage(_, let tags) = request { built = tags.map(FamiliarName.text) }
-    let (old, new): ([String: String], [String: String]) = (ids(of: before), ids(of: after))
+    let old: [String: String] = ids(of: before)
+    let new: [String: String] = ids(of: after)
     for tag in after.flatMap(\.tags) where old[tag] != new[tag] || built.contains(tag) {
       env.record(.imageTagged(tag, isBuilt: built.contains(tag)), on: host)
     }

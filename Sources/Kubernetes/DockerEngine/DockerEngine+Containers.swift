@@ -25,12 +25,14 @@ extension DockerEngine {
       if container.state == .paused {
         return .failure(409, "cannot start a paused container, try unpause instead")
       }
-      (containers[place].restarts, containers[place].delay) = (0, 0)
+      containers[place].restarts = 0
+      containers[place].delay = 0
       return start(place, at: now, &effects)
     case .stop(_, let ending): return stop(place, ending, from: pid, at: now, &effects)
     case .restart(_, let ending):
       containers[place].wasStopped = false
-      (containers[place].restarts, containers[place].delay) = (0, 0)
+      containers[place].restarts = 0
+      containers[place].delay = 0
       guard container.isRunning else { return start(place, at: now, &effects) }
       // The client that waits for the container's exit gets its response from the start that follows.
       waiting.append(Waiting(pid: pid, container: container.id, wantsStatus: false))
@@ -129,8 +131,10 @@ extension DockerEngine {
     _ place: Int, at now: Instant, _ effects: inout [DockerEffect]
   ) -> DockerResponse {
     let container = containers[place]
-    (containers[place].wasStopped, containers[place].wasInterrupted) = (false, false)
-    (containers[place].problem, containers[place].refusal) = ("", nil)
+    containers[place].wasStopped = false
+    containers[place].wasInterrupted = false
+    containers[place].problem = ""
+    containers[place].refusal = nil
     containers[place].stop = nil
     containers[place].endedWithDaemon = false
     containers[place].startedWithDaemon = false

@@ -129,7 +129,8 @@ extension DockerEngine {
     guard let found = registry.find(reference) else { return Self.missingImage(reference) }
     var image = registry.build(reference) ?? DockerImage(found)
     // The other names that the image had where it was pushed do not travel with it.
-    (image.tags, image.digests) = ([], [])
+    image.tags = []
+    image.digests = []
     let known = images.first { $0.id == image.id }
     image = known ?? image
     let isNew = known == nil || !(known?.tags.contains(FamiliarName.text(reference)) ?? false)

@@ -18,7 +18,8 @@ extension DockerEnvironment {
   package func reasons(
     of container: DockerContainer, on engine: DockerEngine, hasFailedRequest: Bool = false
   ) -> [Reason] {
-    let (name, order): (String, DockerCreateOptions) = (container.name, container.order)
+    let name: String = container.name
+    let order: DockerCreateOptions = container.order
     let account: ContainerAccount = account(of: container, on: engine.host)
     var found: [Reason] = [refusal(of: container, on: engine), cause(ofFailed: container, account)]
       .compactMap { $0 }
@@ -146,7 +147,8 @@ extension DockerEnvironment {
     for mount: DockerMount, of container: DockerContainer, _ engine: DockerEngine,
     _ account: ContainerAccount
   ) -> Reason? {
-    let (source, target): (String, String) = (mount.source, mount.target)
+    let source: String = mount.source
+    let target: String = mount.target
     let own = FileView([DockerDaemon.imageSpec(for: container, on: engine.host, self).rootMount])
     let view: FileView = view(of: container, engine)
     let names: [Substring] =
@@ -228,7 +230,8 @@ extension DockerContainer {
 
   /// Adds what dockerd knows to the runtime's account.
   fileprivate func complete(_ account: inout ContainerAccount, at now: Instant) {
-    (account.restarts, account.exposedPorts) = (restarts, ports.map(\.container))
+    account.restarts = restarts
+    account.exposedPorts = ports.map(\.container)
     if isRunning { account.age = (now - (startedAt ?? now)).count / 1000 }
     account.isComposeService = composeService != nil
     account.isBuildStep = isBuildStep

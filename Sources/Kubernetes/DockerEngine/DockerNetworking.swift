@@ -267,7 +267,8 @@ package enum DockerNetworking {
         names[networks] = known
         inner.append(PodService(DNS.port, known, kind: .udp, address: IPv4Address(127, 0, 0, 11)))
       }
-      let (services, name) = (inner, container.networkNamespace)
+      let services = inner
+      let name = container.networkNamespace
       env.changeFabric(cause: cause) { fabric in
         // It answers from the names of the moment.
         if let space = fabric.namespace(named: name) { fabric.stopServing(DNS.port, in: space) }

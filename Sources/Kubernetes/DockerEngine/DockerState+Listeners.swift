@@ -9,11 +9,13 @@ extension DockerState {
       let index = engine.container(id)
     else { return nil }
     let own = engine.networkOwner(of: engine.containers[index])
-    var (target, namespace): (DockerEngine?, String) = (engine, host)
+    var target: DockerEngine? = engine
+    var namespace: String = host
     if address.hasPrefix("127.") {
       if !own.usesHostNetwork { namespace = own.networkNamespace }
     } else if let (machine, other) = peer(of: own, at: address, engine) {
-      (target, namespace) = (self.engine(on: machine), other.networkNamespace)
+      target = self.engine(on: machine)
+      namespace = other.networkNamespace
     } else if !engine.networks.contains(where: { $0.gateway == address })
       || !own.usesHostNetwork && engine.externalEndpoint(of: own) == nil
     {
@@ -63,7 +65,8 @@ extension DockerEngine {
     in namespace: String, port: UInt16, servers: (ProcessContext.Place) -> [RunningServer]
   ) -> (place: ProcessContext.Place, port: UInt16)? {
     let running = containers.filter(\.isRunning)
-    var (members, port) = (running.filter { $0.networkNamespace == namespace }, port)
+    var members = running.filter { $0.networkNamespace == namespace }
+    var port = port
     var isPublished = false
     if namespace == host {
       members = running.filter { networkOwner(of: $0).usesHostNetwork }
@@ -71,7 +74,8 @@ extension DockerEngine {
         guard let own = container.ports.first(where: { $0.host == port && $0.transport == "tcp" })
         else { continue }
         members = running.filter { $0.networkNamespace == container.networkNamespace }
-        (port, isPublished) = (own.container, true)
+        port = own.container
+        isPublished = true
         break
       }
     }

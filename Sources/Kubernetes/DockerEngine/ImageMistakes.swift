@@ -96,7 +96,8 @@ private struct NearImages {
 
   /// True for a missing or different registry or account, and for a typo.
   private func isSimilar(_ other: ImageName) -> Bool {
-    let (own, theirs) = (FamiliarName.repository(name), FamiliarName.repository(other))
+    let own = FamiliarName.repository(name)
+    let theirs = FamiliarName.repository(other)
     if theirs.hasSuffix("/" + own) { return true }
     // Another account's image of the same name, such as bitnami/kafka, may really exist.
     if other.shortName == name.shortName {
@@ -108,12 +109,15 @@ private struct NearImages {
 
   /// True when one character is added, dropped or replaced, or two neighbors are swapped.
   private func isTypo(_ one: String, _ other: String) -> Bool {
-    var (left, right) = (Array(one.utf8)[...], Array(other.utf8)[...])
+    var left = Array(one.utf8)[...]
+    var right = Array(other.utf8)[...]
     while let byte = left.first, byte == right.first {
-      (left, right) = (left.dropFirst(), right.dropFirst())
+      left = left.dropFirst()
+      right = right.dropFirst()
     }
     while let byte = left.last, byte == right.last {
-      (left, right) = (left.dropLast(), right.dropLast())
+      left = left.dropLast()
+      right = right.dropLast()
     }
     return max(left.count, right.count) <= 1
       || left.count == 2 && left.reversed().elementsEqual(right)

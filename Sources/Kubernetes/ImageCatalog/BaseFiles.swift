@@ -13,10 +13,8 @@ package enum BaseFiles {
   }
 
   static let users: [ImageBase: [Accounts.User]] = {
-    let (debian, busybox) = (
-      Accounts(passwd: debianUsers, group: "").users,
-      Accounts(passwd: busyboxUsers, group: "").users
-    )
+    let debian = Accounts(passwd: debianUsers, group: "").users
+    let busybox = Accounts(passwd: busyboxUsers, group: "").users
     return [
       .debian: debian, .ubuntu: debian, .redhat: debian, .busybox: busybox, .distroless: busybox,
       .alpine: Accounts(passwd: alpineUsers, group: "").users,

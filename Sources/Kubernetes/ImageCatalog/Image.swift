@@ -52,7 +52,8 @@ package struct Image: Sendable {
 
   /// True when the image contains a server of this name or path.
   package func serves(_ program: String) -> Bool {
-    let (name, own) = (FilePath.split(program).name, FilePath.split(self.program).name)
+    let name = FilePath.split(program).name
+    let own = FilePath.split(self.program).name
     if base == .busybox, Servers.applets.contains(name) { return true }
     if isPlaceholder { return !PlaceholderServer.isSystemTool(name) && layer[program] == nil }
     if isAlias(name) { return true }

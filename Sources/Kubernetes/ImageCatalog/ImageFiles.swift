@@ -100,7 +100,8 @@ extension Image {
         paths.append((Self.folders[name] ?? "/usr/local/bin") + "/" + name)
       }
     }
-    let (local, system): (String, String) = ("/usr/local/bin/", "/usr/bin/")
+    let local: String = "/usr/local/bin/"
+    let system: String = "/usr/bin/"
     switch main {
     case "redis-server": return paths + [local + "redis-cli"]
     case "postgres":

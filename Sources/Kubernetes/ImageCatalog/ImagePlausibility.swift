@@ -57,12 +57,15 @@ enum ImagePlausibility {
 
   /// True when one inserted, deleted, replaced or transposed letter separates two names.
   private static func isTypo(_ text: String, of name: String) -> Bool {
-    var (left, right) = (Array(text.utf8)[...], Array(name.utf8)[...])
+    var left = Array(text.utf8)[...]
+    var right = Array(name.utf8)[...]
     while let first = left.first, first == right.first {
-      (left, right) = (left.dropFirst(), right.dropFirst())
+      left = left.dropFirst()
+      right = right.dropFirst()
     }
     while let last = left.last, last == right.last {
-      (left, right) = (left.dropLast(), right.dropLast())
+      left = left.dropLast()
+      right = right.dropLast()
     }
     // Digits tell real images apart.
     if (left + right).contains(where: { (48...57).contains($0) }) { return false }

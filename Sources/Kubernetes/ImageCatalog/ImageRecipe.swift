@@ -77,7 +77,10 @@ package final class ImageRecipe: Sendable {
     self.environment = environment
     self.presets = presets
     self.folder = folder
-    (self.user, self.userName, self.users, group) = (user, userName, users, nil)
+    self.user = user
+    self.userName = userName
+    self.users = users
+    group = nil
     var nodes = folders.map { ($0, FileNode.folder) }
     nodes += groupWritableFolders.map { ($0, FileNode(.folder, mode: 0o775)) }
     nodes += links.map { ($0.key, FileNode(.link($0.value))) }
@@ -129,7 +132,8 @@ package final class ImageRecipe: Sendable {
     let accounts = Accounts(passwd: text("/etc/passwd"), group: text("/etc/group"))
     let account: FileUser? = (try? accounts.find(configuration.user))?.user
     let name = String(configuration.user.prefix { $0 != ":" })
-    (user, userName) = (account?.user ?? 0, Int64(name) == nil ? name : "")
+    user = account?.user ?? 0
+    userName = Int64(name) == nil ? name : ""
     group = configuration.user.contains(":") ? account?.group : nil
     users = accounts.users.map {
       ImageUser(name: $0.name, number: $0.number, group: ("", $0.group), home: $0.home)
@@ -181,7 +185,8 @@ struct ImageUser: Sendable {
       if case .node(let node)? = below[path] { return node.text ?? "" }
       return ""
     }
-    var (passwd, group) = (text("/etc/passwd"), text("/etc/group"))
+    var passwd = text("/etc/passwd")
+    var group = text("/etc/group")
     var nodes: [(String, FileNode)] = []
     for user in users {
       let number: Int64 = user.number(on: base)

@@ -6,9 +6,8 @@ extension ImageRegistry {
   /// Why a reference cannot be pulled, with the nearest tag or repository that can.
   package func reason(pulling reference: String, for subject: Reason.Subject) -> Reason {
     let name = ImageName(reference)
-    let (repository, mayExist) = (
-      FamiliarName.repository(name), limitation(pulling: reference) != nil
-    )
+    let repository = FamiliarName.repository(name)
+    let mayExist = limitation(pulling: reference) != nil
     let known: [String] = Self.repositories.map { FamiliarName.repository(ImageName($0)) }
     var near: String? = known.first {
       !mayExist && Spelling.distance($0, String(repository.prefix(99))) == 1

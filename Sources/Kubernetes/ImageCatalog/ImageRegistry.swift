@@ -103,7 +103,9 @@ package struct ImageRegistry: Sendable {
     let name = ImageName(reference)
     let key: String = Self.key(ofStandIn: name)
     switch standIn {
-    case .image(let other): (aliases[key], placeholders[key]) = (find(other), nil)
+    case .image(let other):
+      aliases[key] = find(other)
+      placeholders[key] = nil
     case .placeholder(let ports):
       aliases[key] = nil
       placeholders[key] = ImageRecipe(

@@ -69,7 +69,8 @@ struct ImageTags: Sendable {
       version = series.last { $0.covers(wanted ?? $0) }
       words.removeFirst()
     }
-    var (isAlpine, isSlim) = (false, false)
+    var isAlpine = false
+    var isSlim = false
     for word in words {
       if word.starts(with: "alpine".utf8), word.count == 6 || Version(word.dropFirst(6)) != nil,
         Self.hasSystems(variants)
@@ -113,7 +114,8 @@ extension ImageTags {
     }
 
     init?(_ text: Substring.UTF8View) {
-      var (parts, digits) = ([0], 0)
+      var parts = [0]
+      var digits = 0
       let letter = text.first == UInt8(ascii: "v")
       for byte in letter ? text.dropFirst() : text {
         if byte == UInt8(ascii: ".") {
@@ -127,7 +129,8 @@ extension ImageTags {
         }
       }
       guard digits > 0 else { return nil }
-      (hasLetter, self.parts) = (letter, parts)
+      hasLetter = letter
+      self.parts = parts
     }
 
     /// True when a tag names this series: a prefix of its version, or any release up to its last.

@@ -18,7 +18,8 @@ package struct PlaceholderServer: Server {
     let kind: Kind
 
     package init(image: String, kind: Kind) {
-      (self.image, self.kind) = (image, kind)
+      self.image = image
+      self.kind = kind
     }
   }
 

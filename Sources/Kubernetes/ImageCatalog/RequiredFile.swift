@@ -20,7 +20,8 @@ package struct RequiredFile: Sendable {
     let missing: String = "No such file or directory"
     switch image.program {
     case "httpd-foreground":
-      let (root, configuration) = ("/usr/local/apache2/", "/usr/local/apache2/conf/httpd.conf")
+      let root = "/usr/local/apache2/"
+      let configuration = "/usr/local/apache2/conf/httpd.conf"
       return [
         RequiredFile(
           path: configuration,

@@ -46,7 +46,8 @@ package struct SystemRelease {
     guard image.base != .redhat,
       let tags = ImageRegistry.systems.first(where: { $0.repository == repository })?.tags
     else {
-      (version, codename) = (image.version, "")
+      version = image.version
+      codename = ""
       return
     }
     // A variant such as `3.12-bullseye` or `20-alpine3.19` names the release.

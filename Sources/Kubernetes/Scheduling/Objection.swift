@@ -159,7 +159,9 @@ struct Objection {
   }
 
   private var resourceReason: Reason {
-    let (name, asked, total) = (scarce, amount(cycle.demand.requests), amount(info.allocatable))
+    let name = scarce
+    let asked = amount(cycle.demand.requests)
+    let total = amount(info.allocatable)
     func size(_ placed: NodeRecord.Placed) -> Int64 { amount(placed.demand.content.requests) }
     func text(_ amount: Int64) -> String {
       let rounded: Int64 = amount >= 1 << 20 ? (amount >> 20) << 20 : amount
@@ -178,7 +180,8 @@ struct Objection {
     } else if limits.contains(pod.requests[name]) {
       fix = Text("Set a lower request; by default it equals the limit", "设置更小的请求；请求值默认等于 limits")
     }
-    let (request, used) = (pod.requests[name]?.text ?? "", text(total -| free))
+    let request = pod.requests[name]?.text ?? ""
+    let used = text(total -| free)
     let reason = Reason(
       .init(pod), .exceeded(.resource(name), needed: request, limit: text(total)),
       Text(

@@ -159,7 +159,8 @@ struct Preemption {
 
   /// `util.MoreImportantPod`: the higher priority, then the longer life.
   private func isMoreImportant(_ left: NodeRecord.Placed, _ right: NodeRecord.Placed) -> Bool {
-    let (mine, theirs) = (left.demand.content.priority, right.demand.content.priority)
+    let mine = left.demand.content.priority
+    let theirs = right.demand.content.priority
     return mine == theirs ? start(left) < start(right) : mine > theirs
   }
 

@@ -5,7 +5,8 @@ import Resources
 extension Scheduler {
   /// Why a pod has no node: each filter's objection to the node that comes closest.
   package func reasons(for pod: Object<Pod>) -> [Reason] {
-    let (gate, name) = (pod.spec.schedulingGates.first?.name, pod.spec.schedulerName)
+    let gate = pod.spec.schedulingGates.first?.name
+    let name = pod.spec.schedulerName
     if let field = gate != nil ? "schedulingGates" : hasProfile(name) ? nil : "schedulerName" {
       let reason = Reason(
         .init(pod),

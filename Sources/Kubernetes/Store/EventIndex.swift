@@ -6,7 +6,8 @@ struct EventIndex: Sendable {
   private var index = SlotIndex()
 
   mutating func update(slot: Int, from old: (any Record)?, to new: (any Record)?) {
-    let (before, after) = (old.flatMap(Self.hash), new.flatMap(Self.hash))
+    let before = old.flatMap(Self.hash)
+    let after = new.flatMap(Self.hash)
     guard before != after else { return }
     if let before { index.remove(before, slot) }
     if let after { index.insert(after, slot) }

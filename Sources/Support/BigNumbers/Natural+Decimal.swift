@@ -38,7 +38,8 @@ extension Natural {
 
   /// Returns true if there was no remainder.
   public mutating func divide(byPowerOfTen exponent: Int) -> Bool {
-    var (isExact, remaining) = (true, exponent)
+    var isExact = true
+    var remaining = exponent
     while remaining > 0, !isZero {
       if divide(by: remaining >= 18 ? Self.group : 10) != 0 { isExact = false }
       remaining -= remaining >= 18 ? 18 : 1

@@ -11,13 +11,16 @@ public struct Natural: Comparable, Hashable, Sendable {
 
   /// From bytes, the highest first.
   public init(_ bytes: some BidirectionalCollection<UInt8>) {
-    var (words, word, count): ([UInt64], UInt64, UInt64) = ([], 0, 0)
+    var words: [UInt64] = []
+    var word: UInt64 = 0
+    var count: UInt64 = 0
     for byte in bytes.reversed() {
       word |= UInt64(byte) << (8 * count)
       count += 1
       if count == 8 {
         words.append(word)
-        (word, count) = (0, 0)
+        word = 0
+        count = 0
       }
     }
     self.init(words: words + [word])
@@ -25,7 +28,8 @@ public struct Natural: Comparable, Hashable, Sendable {
 
   /// From hexadecimal digits.
   public init(hex: String) {
-    var (words, rest): ([UInt64], Substring) = ([], hex[...])
+    var words: [UInt64] = []
+    var rest: Substring = hex[...]
     while !rest.isEmpty {
       words.append(UInt64(rest.suffix(16), radix: 16) ?? 0)
       rest = rest.dropLast(16)
@@ -60,7 +64,8 @@ public struct Natural: Comparable, Hashable, Sendable {
 
   /// Without its lowest bits.
   private func shifted(down places: Int) -> Natural {
-    let (kept, shift) = (words.dropFirst(places / 64), UInt64(places % 64))
+    let kept = words.dropFirst(places / 64)
+    let shift = UInt64(places % 64)
     return Natural(
       words: kept.indices.map { place in
         let above = place + 1 < words.count ? words[place + 1] : 0
@@ -77,7 +82,8 @@ public struct Natural: Comparable, Hashable, Sendable {
   }
 
   public static func + (left: Natural, right: Natural) -> Natural {
-    var (sum, carry): ([UInt64], Bool) = ([], false)
+    var sum: [UInt64] = []
+    var carry: Bool = false
     for place in 0..<max(left.words.count, right.words.count) {
       let first = place < left.words.count ? left.words[place] : 0
       let second = place < right.words.count ? right.words[place] : 0
@@ -91,7 +97,8 @@ public struct Natural: Comparable, Hashable, Sendable {
 
   /// The left one must not be smaller.
   public static func - (left: Natural, right: Natural) -> Natural {
-    var (difference, borrow) = (left.words, false)
+    var difference = left.words
+    var borrow = false
     for place in difference.indices {
       let second = place < right.words.count ? right.words[place] : 0
       let (half, under) = difference[place].subtractingReportingOverflow(second)

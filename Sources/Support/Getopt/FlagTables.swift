@@ -84,7 +84,8 @@ package struct FlagTables: Sendable {
     var words: ArraySlice<UInt8> = line
     var description: Text?
     if case let cells = line.split(on: "|"), cells.count > 2 {
-      let (english, chinese) = (cells[cells.count - 2], cells[cells.count - 1].text)
+      let english = cells[cells.count - 2]
+      let chinese = cells[cells.count - 1].text
       let space: String = chinese.utf8.first.map { $0 < 128 } == true ? " " : ""
       description = Text("It \(english.text).", "它用于\(space)\(chinese)。")
       words = line[..<(english.startIndex - 1)]

@@ -147,10 +147,18 @@ enum GoPrintf {
     private func integer(_ number: Int64) -> String? {
       let (radix, prefix): (Int, String)
       switch verb {
-      case "d": (radix, prefix) = (10, "")
-      case "b": (radix, prefix) = (2, sharp ? "0b" : "")
-      case "o": (radix, prefix) = (8, sharp ? "0" : "")
-      case "x", "X": (radix, prefix) = (16, sharp ? "0\(verb)" : "")
+      case "d":
+        radix = 10
+        prefix = ""
+      case "b":
+        radix = 2
+        prefix = sharp ? "0b" : ""
+      case "o":
+        radix = 8
+        prefix = sharp ? "0" : ""
+      case "x", "X":
+        radix = 16
+        prefix = sharp ? "0\(verb)" : ""
       case "c":
         return padded(Unicode.Scalar(UInt32(clamping: number)).map { String($0) } ?? "\u{FFFD}")
       case "q":

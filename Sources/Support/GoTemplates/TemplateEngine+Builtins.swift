@@ -57,7 +57,9 @@ extension TemplateEngine {
     for value in call.values.dropFirst() { arguments.append(try printfArgument(value)) }
     guard format.contains("%[") else { return GoPrintf.format(format, arguments) }
     // Rewrites `%[2]s` as `%s` and repeats the arguments in the order of their use.
-    var (rest, plain, next): (Substring, String, Int) = (format[...], "", 0)
+    var rest: Substring = format[...]
+    var plain: String = ""
+    var next: Int = 0
     var used: [GoPrintf.Argument] = []
     while let character: Character = rest.popFirst() {
       plain.append(character)

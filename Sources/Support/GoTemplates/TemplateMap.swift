@@ -40,14 +40,18 @@ package final class TemplateMap {
 
   convenience init(fields: Fields) {
     self.init([])
-    (source, names) = (fields, fields.names)
+    source = fields
+    names = fields.names
   }
 
   package var count: Int { names.count }
 
   /// In byte order.
   package var keys: [String] {
-    if !isSorted { (names, isSorted) = (names.sortedByBytes(), true) }
+    if !isSorted {
+      names = names.sortedByBytes()
+      isSorted = true
+    }
     return names
   }
 
@@ -78,5 +82,9 @@ package final class TemplateMap {
     }
   }
 
-  package func removeAll() { (members, source, names) = ([:], Fields(), []) }
+  package func removeAll() {
+    members = [:]
+    source = Fields()
+    names = []
+  }
 }

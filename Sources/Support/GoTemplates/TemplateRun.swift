@@ -15,7 +15,9 @@ final class TemplateRun {
     var operand: TemplateTrace.Operand { TemplateTrace.Operand(value: value, inputs: inputs) }
 
     init(_ value: TemplateValue, isInterface: Bool = false, path: [String]? = nil) {
-      (self.value, self.isInterface, self.path) = (value, isInterface, path)
+      self.value = value
+      self.isInterface = isInterface
+      self.path = path
     }
   }
 
@@ -138,17 +140,21 @@ final class TemplateRun {
     switch subject.value {
     case .missing, .null: return try walk(otherwise, dot)
     case .list(let list):
-      (count, element) = (list.items.count, { (.int(Int64($0)), list.items[$0]) })
+      count = list.items.count
+      element = { (.int(Int64($0)), list.items[$0]) }
       isInterface = list.type == TemplateList.plain
     case .map(let map) where !map.type.isStruct:
       let entries: [(String, TemplateValue)] = map.entries
       try engine.spend(elements: entries.count)
-      (count, element) = (entries.count, { (.string(entries[$0].0), entries[$0].1) })
+      count = entries.count
+      element = { (.string(entries[$0].0), entries[$0].1) }
       isInterface = map.type.element == .interface
     case .int(let number) where engine.isRecentGo && pipe.variables.count < 2:
-      (count, element) = (max(0, Int(number)), { (.missing, .int(Int64($0))) })
+      count = max(0, Int(number))
+      element = { (.missing, .int(Int64($0))) }
     case .int64(let number) where engine.isRecentGo && pipe.variables.count < 2:
-      (count, element) = (max(0, Int(number)), { (.missing, .int64(Int64($0))) })
+      count = max(0, Int(number))
+      element = { (.missing, .int64(Int64($0))) }
     case .bytes: throw .notSimulated("range over the bytes of a file")
     default:
       engine.trace?.fail(.notIterable(code("range " + pipe.source, pipe.position), subject.operand))

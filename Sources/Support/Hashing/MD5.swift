@@ -25,7 +25,10 @@ package enum MD5 {
       let words = (0..<16).map { word in
         (0..<4).reduce(UInt32(0)) { $0 | UInt32(bytes[start + 4 * word + $1]) << UInt32(8 * $1) }
       }
-      var (a, b, c, d) = (state[0], state[1], state[2], state[3])
+      var a = state[0]
+      var b = state[1]
+      var c = state[2]
+      var d = state[3]
       for step in 0..<64 {
         let (mixed, word): (UInt32, Int) =
           switch step / 16 {
@@ -47,7 +50,8 @@ package enum MD5 {
 
   /// A password as Apache and glibc keep it (`crypt-md5`): a thousand rounds over password and salt.
   public static func crypt(_ password: String, salt: String, magic: String) -> String {
-    let (word, grain) = (Array(password.utf8), Array(salt.utf8.prefix(8)))
+    let word = Array(password.utf8)
+    let grain = Array(salt.utf8.prefix(8))
     let inner = hash(word + grain + word)
     var text = word + Array(magic.utf8) + grain
     for start in stride(from: 0, to: word.count, by: 16) {

@@ -21,7 +21,11 @@ package enum SHA1 {
       let mixed = words[place - 3] ^ words[place - 8] ^ words[place - 14] ^ words[place - 16]
       words.append(rotated(mixed, 1))
     }
-    var (a, b, c, d, e) = (state[0], state[1], state[2], state[3], state[4])
+    var a = state[0]
+    var b = state[1]
+    var c = state[2]
+    var d = state[3]
+    var e = state[4]
     for place in 0..<80 {
       let (mixed, constant): (UInt32, UInt32) =
         switch place {

@@ -64,8 +64,14 @@ public enum SHA256 {
   private static func absorb(_ block: ArraySlice<UInt8>, _ state: inout [UInt32]) {
     let words = schedule(block)
     // The working variables have the standard's names.
-    var (a, b, c, d) = (state[0], state[1], state[2], state[3])
-    var (e, f, g, h) = (state[4], state[5], state[6], state[7])
+    var a = state[0]
+    var b = state[1]
+    var c = state[2]
+    var d = state[3]
+    var e = state[4]
+    var f = state[5]
+    var g = state[6]
+    var h = state[7]
     for (constant, word) in zip(constants, words) {
       let first = rotated(e, 6) ^ rotated(e, 11) ^ rotated(e, 25)
       let choice = (e & f) ^ (~e & g)

@@ -56,7 +56,8 @@ struct YAMLComposer {
     try next()  // The stream's start.
     try next()
     while event.type == YAML_DOCUMENT_START_EVENT {
-      (tree, anchors) = (YAMLTree(), [:])
+      tree = YAMLTree()
+      anchors = [:]
       try next()
       tree.root = try node()
       trees.append(tree)
@@ -194,9 +195,8 @@ struct YAMLComposer {
         plain: "go-yaml load error in reader at <unknown position>: \(problem)\(value)")
     }
     func text(_ mark: yaml_mark_t) -> String { "L\(mark.line + 1).C\(mark.column + 1)" }
-    var (stage, range) = (
-      parser.error == YAML_SCANNER_ERROR ? "scanner" : "parser", text(parser.problem_mark)
-    )
+    var stage = parser.error == YAML_SCANNER_ERROR ? "scanner" : "parser"
+    var range = text(parser.problem_mark)
     if let context = parser.context {
       stage += " (\(String(cString: context)))"
       if text(parser.context_mark) != range { range = text(parser.context_mark) + "-" + range }

@@ -7,9 +7,11 @@ enum YAMLMask {
   /// Nil if there is nothing to hide, or the text contains such a character itself.
   static func applied(to text: [UInt8]) -> [UInt8]? {
     var result: [UInt8] = []
-    var (copied, isEscaping): (Int, Bool) = (0, false)
+    var copied: Int = 0
+    var isEscaping: Bool = false
     for index in text.indices.dropLast() {
-      let (byte, next): (UInt8, UInt8) = (text[index], text[index + 1])
+      let byte: UInt8 = text[index]
+      let next: UInt8 = text[index + 1]
       if byte == 0xEF, next == 0xA3 { return nil }
       isEscaping = byte == UInt8(ascii: "\\") && !isEscaping
       let endsScalar: Bool =

@@ -95,7 +95,8 @@ struct YAMLResolver {
   ) throws(YAMLError) {
     var lines: [String: Int] = [:]
     for (key, member) in pairs {
-      let (name, line) = (try value(key), tree[key].place.line)
+      let name = try value(key)
+      let line = tree[key].place.line
       guard let text = name.string else {
         let place = path.isEmpty ? "at top level" : "in " + path.joined(separator: ".")
         throw YAMLError(plain: "non-string key \(place): \(name.goPrinted)")

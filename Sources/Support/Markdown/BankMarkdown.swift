@@ -9,7 +9,8 @@ package enum BankMarkdown {
 
   /// The text as HTML in which line breaks count. HTML in the source is passed through.
   package static func html(_ source: String, readsOnlyFences: Bool) -> String {
-    var (masked, startsBlock): (String, Bool) = ("", true)
+    var masked: String = ""
+    var startsBlock: Bool = true
     for line in maskingPreformatted(source).split(separator: "\n", omittingEmptySubsequences: false)
     {
       let body: Substring = line.drop { $0 == " " }
@@ -44,7 +45,8 @@ package enum BankMarkdown {
   }
 
   private static func maskingInline(_ line: Substring) -> String {
-    var (rest, result): (Substring, String) = (line, "")
+    var rest: Substring = line
+    var result: String = ""
     while let first = rest.first {
       let isEscape: Bool =
         first == "\\" && rest.dropFirst().first.map("\\`*_{}[]()#+-.!>|".contains) == true

@@ -37,7 +37,10 @@ package struct Block: Hashable, Sendable {
   /// True for a fence whose language is a shell's.
   package var isShell: Bool = false
 
-  package init(content: Content, line: Int) { (self.content, self.line) = (content, line) }
+  package init(content: Content, line: Int) {
+    self.content = content
+    self.line = line
+  }
 
   package var inlines: [Inline] {
     switch content {

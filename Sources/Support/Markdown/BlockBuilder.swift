@@ -179,8 +179,11 @@ struct BlockBuilder {
     _ content: Block.Content, _ node: MarkdownNode, _ nesting: Nesting, actions: [CodeAction] = []
   ) {
     var block = Block(content: content, line: line(of: node).number)
-    (block.browserText, block.nonCommands) = (browserText.take(), nonCommands)
-    (block.depth, block.fold, block.actions) = (nesting.lists, openFolds.last?.id, actions)
+    block.browserText = browserText.take()
+    block.nonCommands = nonCommands
+    block.depth = nesting.lists
+    block.fold = openFolds.last?.id
+    block.actions = actions
     document.blocks.append(block)
   }
 

@@ -53,9 +53,8 @@ struct InlineBuilder {
   }
 
   private mutating func reference(_ node: MarkdownNode) -> [Inline] {
-    let (label, url): (String, String) = (
-      Masking.restored(node.plainText), Masking.restored(node.url)
-    )
+    let label: String = Masking.restored(node.plainText)
+    let url: String = Masking.restored(node.url)
     if ["http://", "https://"].contains(where: url.lowercased().hasPrefix) {
       if node.kind == .image { warnings.append("a remote image is shown as a link: \(url)") }
       return [.link(label.isEmpty ? url : label, url: url)]
@@ -101,7 +100,8 @@ struct InlineBuilder {
   /// Separates the live values from a text, and restores it.
   private func split(_ text: String, _ styled: (String) -> Inline) -> [Inline] {
     guard text.utf8.contains(0xF3) else { return [styled(text)] }
-    var (parts, run): ([Inline], String) = ([], "")
+    var parts: [Inline] = []
+    var run: String = ""
     for scalar in text.unicodeScalars {
       switch scalar {
       case Masking.liveStart, Masking.liveEnd:
@@ -120,7 +120,9 @@ struct InlineBuilder {
 extension [Inline] {
   /// Without empty text, and with neighbors of one style joined.
   var merged: [Inline] {
-    var (parts, run, isEmphasized): ([Inline], String, Bool) = ([], "", false)
+    var parts: [Inline] = []
+    var run: String = ""
+    var isEmphasized: Bool = false
     func flush() {
       if !run.isEmpty { parts.append(isEmphasized ? .emphasis(run) : .text(run)) }
       run = ""

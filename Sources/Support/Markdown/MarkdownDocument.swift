@@ -30,5 +30,8 @@ package struct MarkdownProblem: Sendable {
   package let line: Int
   package let message: String
 
-  init(_ line: Int, _ message: String) { (self.line, self.message) = (line, message) }
+  init(_ line: Int, _ message: String) {
+    self.line = line
+    self.message = message
+  }
 }

@@ -60,7 +60,8 @@ struct MarkdownNode {
 
   /// The text of all descendants, however deep they are.
   var plainText: String {
-    var (text, pending): (String, [MarkdownNode]) = ("", [self])
+    var text: String = ""
+    var pending: [MarkdownNode] = [self]
     while let node = pending.popLast() {
       text += node.kind == .softbreak || node.kind == .paragraph ? " " : node.literal
       pending += node.children.reversed()

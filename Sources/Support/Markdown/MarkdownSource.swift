@@ -117,7 +117,9 @@ struct MarkdownSource {
   private mutating func endParagraph() {
     if masker.openTicks > 0 { fail("unclosed `: missing `") }
     if masker.isInLiveValue { fail("unclosed {{: missing }}") }
-    (masker, paragraphStart, tableColumns) = (InlineMasker(dialect), nil, nil)
+    masker = InlineMasker(dialect)
+    paragraphStart = nil
+    tableColumns = nil
     lines.append(Line(text: "", number: number))
   }
 
@@ -229,7 +231,8 @@ struct MarkdownSource {
 
   /// The text up to a closing tag. What follows that tag is read next.
   private mutating func take(_ first: Substring, upTo end: String, of subject: String) -> String {
-    var (text, line): (String, (text: Substring, number: Int)?) = ("", (first, number))
+    var text: String = ""
+    var line: (text: Substring, number: Int)? = (first, number)
     while let (rest, number) = line {
       if let range = rest.firstRange(of: end) {
         pending.append((rest[range.upperBound...].drop(while: \.isWhitespace), number))

@@ -109,10 +109,12 @@ struct InlineMasker {
         {
           take(tag.count, as: [Masking.lineBreak])
         } else if dialect == .scenario, openTicks == 0, start.hasPrefix("<code>"), hasCodeTags {
-          (openTicks, isInCodeTag) = (1, true)
+          openTicks = 1
+          isInCodeTag = true
           take(6, as: ["`"])
         } else if isInCodeTag, start.hasPrefix("</code>") {
-          (openTicks, isInCodeTag) = (0, false)
+          openTicks = 0
+          isInCodeTag = false
           take(7, as: ["`"])
         } else {
           let isLink: Bool =
@@ -125,7 +127,8 @@ struct InlineMasker {
         isInLiveValue = true
       case "*" where openTicks == 0:
         let stars = [Unicode.Scalar](rest.prefix { $0 == "*" })
-        let (before, after) = (result.last ?? " ", rest.dropFirst(stars.count).first ?? " ")
+        let before = result.last ?? " "
+        let after = rest.dropFirst(stars.count).first ?? " "
         // CommonMark ends no emphasis between punctuation and a letter, and Chinese has no spaces.
         let isPadded: Bool =
           (!before.isASCII || !after.isASCII || stars.count == 2)

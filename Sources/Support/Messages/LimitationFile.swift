@@ -82,8 +82,10 @@ extension LimitationTable {
     func text(_ lines: [String]) -> Text {
       lines.count == 1 ? Text(lines[0], in: file) : Text(filled(lines[0]), filled(lines[1]))
     }
-    var (prefix, real): (Text, Text) = (.none, Limitation.undescribed)
-    var (names, rows): ([String], [Row]) = ([], [])
+    var prefix: Text = .none
+    var real: Text = Limitation.undescribed
+    var names: [String] = []
+    var rows: [Row] = []
     for (key, lines) in file.fields(under: title) {
       switch key {
       case "subject": prefix = text(lines)

@@ -21,7 +21,8 @@ package struct Glob: Sendable {
 
   /// A pattern in which a backslash quotes the next character.
   package init(escaped text: some StringProtocol) {
-    var (scalars, quoted): ([Unicode.Scalar], [Bool]) = ([], [])
+    var scalars: [Unicode.Scalar] = []
+    var quoted: [Bool] = []
     var rest: ArraySlice<Unicode.Scalar> = Array(text.unicodeScalars)[...]
     while let scalar: Unicode.Scalar = rest.popFirst() {
       scalars.append(scalar == "\\" ? rest.popFirst() ?? scalar : scalar)
@@ -66,7 +67,8 @@ package struct Glob: Sendable {
 
   /// The same for a part of a text; at most the product of both lengths in steps, and no more than are left.
   package func matches(_ text: ArraySlice<Unicode.Scalar>, _ effort: inout Effort) -> Bool {
-    var (place, piece) = (text.startIndex, 0)
+    var place = text.startIndex
+    var piece = 0
     var retry: (place: Int, piece: Int)?
     var steps = 0
     defer { effort.spend(steps / 8) }

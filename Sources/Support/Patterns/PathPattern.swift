@@ -94,7 +94,9 @@ package struct PathPattern: Sendable {
           if let glob {
             if glob.matches(name) { next[index + 1] = true }
           } else {
-            (next[index], next[index + 1], reached[index + 1]) = (true, true, true)
+            next[index] = true
+            next[index + 1] = true
+            reached[index + 1] = true
           }
         }
         reached = next

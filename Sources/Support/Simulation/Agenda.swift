@@ -129,7 +129,8 @@ public struct Agenda: Sendable {
 
   /// Forgets all that is due; the clock and the numbering stay.
   public mutating func removeAll() {
-    let (now, issued) = (now, issued)
+    let now = now
+    let issued = issued
     self = Agenda()
     self.now = now
     self.issued = issued

@@ -55,7 +55,8 @@ public struct Random: Hashable, Sendable {
     return String(unsafeUninitializedCapacity: 36) { bytes in
       for place in [8, 13, 18, 23] { bytes[place] = UInt8(ascii: "-") }
       let bytes = UnsafeMutableRawBufferPointer(bytes)
-      let (second, third) = (eightDigits(high), eightDigits(low >> 32))
+      let second = eightDigits(high)
+      let third = eightDigits(low >> 32)
       bytes.write(eightDigits(high >> 32), at: 0)
       bytes.write(UInt32(truncatingIfNeeded: second), at: 9)
       bytes.write(UInt32(truncatingIfNeeded: second >> 32), at: 14)

@@ -19,8 +19,11 @@ package struct SemanticVersion: Sendable, Comparable, CustomStringConvertible {
 
   init(_ numbers: [UInt64], _ parts: VersionParts, original: String) {
     let padded: [UInt64] = numbers + [0, 0, 0]
-    (major, minor, patch) = (padded[0], padded[1], padded[2])
-    (prerelease, metadata) = (parts.prerelease, parts.metadata)
+    major = padded[0]
+    minor = padded[1]
+    patch = padded[2]
+    prerelease = parts.prerelease
+    metadata = parts.metadata
     self.original = original
   }
 

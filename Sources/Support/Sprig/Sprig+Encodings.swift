@@ -22,7 +22,8 @@ extension Sprig {
     .text("sha1sum") { hex(SHA1.bytes(of: $0.fileBytes)) },
     .text("sha256sum") { hex(SHA256.bytes(of: $0.fileBytes)) },
     .text("adler32sum") { text in
-      var (low, high): (Int, Int) = (1, 0)
+      var low: Int = 1
+      var high: Int = 0
       for byte in text.fileBytes {
         low = (low + Int(byte)) % 65521
         high = (high + low) % 65521
@@ -57,7 +58,8 @@ extension Sprig {
     _ groups: [UInt8], from source: Int, to target: Int, pads: Bool
   ) -> [UInt8] {
     var result: [UInt8] = []
-    var (buffer, bits): (Int, Int) = (0, 0)
+    var buffer: Int = 0
+    var bits: Int = 0
     for group in groups {
       buffer = buffer << source | Int(group)
       bits += source

@@ -109,7 +109,8 @@ extension Sprig {
   {
     let count: Int = call.values.count
     guard (1...3).contains(count) else { return "" }
-    let (start, end): (Int, Int) = (count == 1 ? 1 : call.int(0), call.int(count - 1))
+    let start: Int = count == 1 ? 1 : call.int(0)
+    let end: Int = call.int(count - 1)
     let direction: Int = end < start ? -1 : 1
     let step: Int = count == 3 ? call.int(1) : direction
     let numbers: [Value] = try range(start, end &+ direction, step, &context)

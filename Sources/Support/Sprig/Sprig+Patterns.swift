@@ -60,7 +60,8 @@ extension Sprig {
   private static func replaced(
     _ regex: GoRegex, _ call: Arguments, expands: Bool, _ context: inout Context
   ) throws(Failure) -> Value {
-    let (text, template): ([Unicode.Scalar], String) = (call.string(1).scalars, call.string(2))
+    let text: [Unicode.Scalar] = call.string(1).scalars
+    let template: String = call.string(2)
     var result: String = ""
     var start: Int = 0
     for match in try regex.matches(in: text, limit: -1, &context) {
@@ -75,11 +76,13 @@ extension Sprig {
   private static func split(
     _ regex: GoRegex, _ call: Arguments, _ context: inout Context
   ) throws(Failure) -> [String] {
-    let (text, limit): ([Unicode.Scalar], Int) = (call.string(1).scalars, call.int(2))
+    let text: [Unicode.Scalar] = call.string(1).scalars
+    let limit: Int = call.int(2)
     if limit == 0 { return [] }
     if text.isEmpty, !call.string(0).isEmpty { return [""] }
     var pieces: [String] = []
-    var (start, end): (Int, Int) = (0, 0)
+    var start: Int = 0
+    var end: Int = 0
     for match in try regex.matches(in: text, limit: limit, &context) {
       if pieces.count + 1 == limit { break }
       end = match[0]

@@ -7,11 +7,13 @@ extension Sprig {
     .text("trim") { $0.trimming(where: \.isSpace) },
     trimAll, trimAll.named("trimall"),
     Function("trimPrefix", [.string, .string]) { call, _ in
-      let (prefix, text): ([UInt8], [UInt8]) = (call.bytes(0), call.bytes(1))
+      let prefix: [UInt8] = call.bytes(0)
+      let text: [UInt8] = call.bytes(1)
       return text.starts(with: prefix) ? string(text.dropFirst(prefix.count)) : call[1]
     },
     Function("trimSuffix", [.string, .string]) { call, _ in
-      let (suffix, text): ([UInt8], [UInt8]) = (call.bytes(0), call.bytes(1))
+      let suffix: [UInt8] = call.bytes(0)
+      let text: [UInt8] = call.bytes(1)
       return text.reversed().starts(with: suffix.reversed())
         ? string(text.dropLast(suffix.count)) : call[1]
     },
@@ -26,11 +28,13 @@ extension Sprig {
       return .bool(part.isEmpty || call.string(1).pieces(separatedBy: part, limit: 2).count == 2)
     },
     Function("trunc", [.int, .string]) { call, _ in
-      let (count, text): (Int, [UInt8]) = (call.int(0), call.bytes(1))
+      let count: Int = call.int(0)
+      let text: [UInt8] = call.bytes(1)
       return string(count < 0 ? text.suffix(0 -| count) : text.prefix(count))
     },
     Function("abbrev", [.int, .string]) { call, _ in
-      let (width, text): (Int, [UInt8]) = (call.int(0), call.bytes(1))
+      let width: Int = call.int(0)
+      let text: [UInt8] = call.bytes(1)
       return width < 4 || text.count <= width ? call[1] : abbreviated(text[...], width)
     },
     Function("abbrevboth", [.int, .int, .string], body: abbreviateBoth),
@@ -116,7 +120,9 @@ extension Sprig {
   }
 
   private static func substring(_ call: Arguments, _: inout Context) throws(Failure) -> Value {
-    let (start, end, text): (Int, Int, [UInt8]) = (call.int(0), call.int(1), call.bytes(2))
+    let start: Int = call.int(0)
+    let end: Int = call.int(1)
+    let text: [UInt8] = call.bytes(2)
     let prefix: String = "runtime error: slice bounds out of range "
     if start < 0 {
       guard end >= 0 else { throw .failed(prefix + "[:\(end)]") }
@@ -133,7 +139,8 @@ extension Sprig {
   }
 
   private static func abbreviateBoth(_ call: Arguments, _: inout Context) -> Value {
-    let (width, text): (Int, [UInt8]) = (call.int(1), call.bytes(2))
+    let width: Int = call.int(1)
+    let text: [UInt8] = call.bytes(2)
     if width < 4 || (call.int(0) > 0 && width < 7) || text.count <= width { return call[2] }
     let offset: Int = min(call.int(0), text.count - (width - 3))
     if offset <= 4 { return abbreviated(text[...], width) }

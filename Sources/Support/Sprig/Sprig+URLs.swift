@@ -15,7 +15,10 @@ extension Sprig {
     let unsupported: Failure = .notSimulated("urlParse of \(goQuoted(rest))")
     let fragment: String = take(after: "#")
     let query: String = take(after: "?")
-    var (scheme, userinfo, host, opaque): (String, String, String, String) = ("", "", "", "")
+    var scheme: String = ""
+    var userinfo: String = ""
+    var host: String = ""
+    var opaque: String = ""
     let head: Substring = rest.prefix { $0 != ":" && $0 != "/" }
     if rest.dropFirst(head.count).first == ":" {
       guard head.first?.isLetter == true,
@@ -28,7 +31,8 @@ extension Sprig {
     if rest.hasPrefix("//") {
       let authority: Substring = rest.dropFirst(2).prefix { $0 != "/" }
       let pieces: [String] = String(authority).pieces(separatedBy: "@")
-      (userinfo, host) = (pieces.dropLast().joined(separator: "%40"), pieces.last ?? "")
+      userinfo = pieces.dropLast().joined(separator: "%40")
+      host = pieces.last ?? ""
       rest = String(rest[authority.endIndex...])
     }
     let isBracketed: Bool = host.hasPrefix("[")

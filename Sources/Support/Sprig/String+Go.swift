@@ -24,12 +24,14 @@ extension String {
       borders.append(border)
     }
     var pieces: [String] = []
-    var (start, matched): (Int, Int) = (0, 0)
+    var start: Int = 0
+    var matched: Int = 0
     for (index, scalar) in text.enumerated() where pieces.count + 1 != limit {
       matched = advanced(matched, by: scalar)
       guard matched == needle.count else { continue }
       pieces.append(String(scalars: text[start..<(index + 1 - matched)]))
-      (start, matched) = (index + 1, 0)
+      start = index + 1
+      matched = 0
     }
     return pieces + [String(scalars: text[start...])]
   }

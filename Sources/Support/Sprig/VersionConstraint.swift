@@ -22,7 +22,8 @@ package struct VersionConstraint: Sendable {
           words.removeFirst()
           guard let lower = Comparison(">=", version) else { return nil }
           group.append(lower)
-          (symbol, version) = ("<=", words.popFirst() ?? "")
+          symbol = "<="
+          version = words.popFirst() ?? ""
         }
         guard let comparison = Comparison(symbol, version) else { return nil }
         group.append(comparison)

@@ -19,7 +19,8 @@ package struct LineDifference {
   package private(set) var steps: Int = 0
 
   package init(_ old: [String], _ new: [String]) {
-    (self.old, self.new) = (old, new)
+    self.old = old
+    self.new = new
     // `rounds[d][i]` is the furthest index in `old` after `d` edits, of which `i` are removals.
     var rounds: [[Int]] = []
     while steps < Self.maxSteps {
@@ -30,7 +31,9 @@ package struct LineDifference {
         var y: Int = x + edits - 2 * removals
         steps += 1
         while x < old.count, y < new.count, old[x] == new[y] {
-          (x, y, steps) = (x + 1, y + 1, steps + 1)
+          x += 1
+          y += 1
+          steps += 1
         }
         if x >= old.count, y >= new.count {
           changes = Self.path(through: rounds, removals: removals)
@@ -85,13 +88,15 @@ package struct LineDifference {
     var rest: ArraySlice<Change> = changes[...]
     while let first = rest.first {
       let before: Int = min(context, first.old.lowerBound)
-      var (line, newLine): (Int, Int) = (first.old.lowerBound - before, 0)
+      var line: Int = first.old.lowerBound - before
+      var newLine: Int = 0
       var body: String = ""
       while let change = rest.first, change.old.lowerBound - line <= 2 * context {
         for kept in old[line..<change.old.lowerBound] { body += " \(kept)\n" }
         for removed in old[change.old] { body += "-\(removed)\n" }
         for added in new[change.new] { body += "+\(added)\n" }
-        (line, newLine) = (change.old.upperBound, change.new.upperBound)
+        line = change.old.upperBound
+        newLine = change.new.upperBound
         rest.removeFirst()
       }
       let after: Int = min(context, old.count - line)

@@ -131,28 +131,61 @@ private struct QuantitySuffix {
 
   init?(_ text: [UInt8]) {
     switch String(decoding: text, as: UTF8.self) {
-    case "": (format, exponent) = (.decimalSI, 0)
-    case "n": (format, exponent) = (.decimalSI, -9)
-    case "u": (format, exponent) = (.decimalSI, -6)
-    case "m": (format, exponent) = (.decimalSI, -3)
-    case "k": (format, exponent) = (.decimalSI, 3)
-    case "M": (format, exponent) = (.decimalSI, 6)
-    case "G": (format, exponent) = (.decimalSI, 9)
-    case "T": (format, exponent) = (.decimalSI, 12)
-    case "P": (format, exponent) = (.decimalSI, 15)
-    case "E": (format, exponent) = (.decimalSI, 18)
-    case "Ki": (format, exponent) = (.binarySI, 10)
-    case "Mi": (format, exponent) = (.binarySI, 20)
-    case "Gi": (format, exponent) = (.binarySI, 30)
-    case "Ti": (format, exponent) = (.binarySI, 40)
-    case "Pi": (format, exponent) = (.binarySI, 50)
-    case "Ei": (format, exponent) = (.binarySI, 60)
+    case "":
+      format = .decimalSI
+      exponent = 0
+    case "n":
+      format = .decimalSI
+      exponent = -9
+    case "u":
+      format = .decimalSI
+      exponent = -6
+    case "m":
+      format = .decimalSI
+      exponent = -3
+    case "k":
+      format = .decimalSI
+      exponent = 3
+    case "M":
+      format = .decimalSI
+      exponent = 6
+    case "G":
+      format = .decimalSI
+      exponent = 9
+    case "T":
+      format = .decimalSI
+      exponent = 12
+    case "P":
+      format = .decimalSI
+      exponent = 15
+    case "E":
+      format = .decimalSI
+      exponent = 18
+    case "Ki":
+      format = .binarySI
+      exponent = 10
+    case "Mi":
+      format = .binarySI
+      exponent = 20
+    case "Gi":
+      format = .binarySI
+      exponent = 30
+    case "Ti":
+      format = .binarySI
+      exponent = 40
+    case "Pi":
+      format = .binarySI
+      exponent = 50
+    case "Ei":
+      format = .binarySI
+      exponent = 60
     default:
       guard text.count > 1, text[0] | 0x20 == UInt8(ascii: "e"),
         let number = Int64(String(decoding: text[1...], as: UTF8.self))
       else { return nil }
       // Upstream cuts the exponent to 32 bits.
-      (format, exponent) = (.decimalExponent, Int(Int32(truncatingIfNeeded: number)))
+      format = .decimalExponent
+      exponent = Int(Int32(truncatingIfNeeded: number))
     }
   }
 }

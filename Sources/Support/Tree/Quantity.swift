@@ -111,7 +111,8 @@ struct ScaledMagnitude: Hashable, Sendable {
   }
 
   static func + (left: ScaledMagnitude, right: ScaledMagnitude) -> ScaledMagnitude {
-    var (left, right) = (left, right)
+    var left = left
+    var right = right
     guard align(&left, &right) else {
       return left.magnitude.isZero || !right.magnitude.isZero && left.scale > right.scale
         ? right : left
@@ -143,7 +144,8 @@ struct ScaledMagnitude: Hashable, Sendable {
   static func compare(_ left: ScaledMagnitude, _ right: ScaledMagnitude) -> Int {
     let signs = (left.sign, right.sign)
     if signs.0 != signs.1 || signs.0 == 0 { return (signs.0 - signs.1).signum() }
-    var (left, right) = (left, right)
+    var left = left
+    var right = right
     guard align(&left, &right) else { return left.scale < right.scale ? signs.0 : -signs.0 }
     if left.magnitude == right.magnitude { return 0 }
     return left.magnitude < right.magnitude ? -signs.0 : signs.0

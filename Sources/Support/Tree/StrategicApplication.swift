@@ -11,7 +11,8 @@ struct StrategicApplication {
     if let directive = patch[StrategicMerge.directive] {
       return try whole(patch, directive)
     }
-    var (original, patch) = (original, patch)
+    var original = original
+    var patch = patch
     try applyRetainKeys(&original, &patch)
     try applyOrders(&original, &patch, shape)
     for (key, value) in patch {
@@ -122,8 +123,10 @@ struct StrategicApplication {
       patch[key] = nil
       let name = try name(key, StrategicMerge.orderPrefix, malformed)
       let names = try array(order)
-      let (old, new) = (original[name], patch[name])
-      let (oldItems, newItems) = (try old.map(array), try new.map(array))
+      let old = original[name]
+      let new = patch[name]
+      let oldItems = try old.map(array)
+      let newItems = try new.map(array)
       let field = try StrategicMerge.field(name, of: shape)
       let mergeKey = field.mergeKey
       try checkOrder(newItems ?? [], names, mergeKey)
@@ -150,7 +153,8 @@ struct StrategicApplication {
   ) throws(PatchError) {
     if patch.isEmpty || order.isEmpty { return }
     let kept = mergeKey == nil ? patch : patch.filter { !StrategicLists.isDeletion($0) }
-    var (index, place) = (0, 0)
+    var index = 0
+    var place = 0
     while index < kept.count, place < order.count {
       if kept[index][StrategicMerge.directive] != nil {
         index += 1
@@ -176,7 +180,8 @@ struct StrategicApplication {
   ) throws(PatchError) -> [Value] {
     guard field.strategy == .merge else { return patch }
     if original.isEmpty, patch.isEmpty { return original }
-    var (original, patch) = (original, patch)
+    var original = original
+    var patch = patch
     var merged: [Value]
     var mergeKey: String?
     if try StrategicLists.holdMaps(original, patch) {

@@ -119,8 +119,10 @@ struct StrategicDifference {
   ) throws(PatchError) -> (changes: [Value], deletions: [Value]) {
     let before = StrategicLists.sortedMaps(old, mergeKey)
     let after = StrategicLists.sortedMaps(new, mergeKey)
-    var (changes, deletions): ([Value], [Value]) = ([], [])
-    var (oldIndex, newIndex) = (0, 0)
+    var changes: [Value] = []
+    var deletions: [Value] = []
+    var oldIndex = 0
+    var newIndex = 0
     while oldIndex < before.count || newIndex < after.count {
       let left =
         oldIndex < before.count
@@ -128,7 +130,8 @@ struct StrategicDifference {
       let right =
         newIndex < after.count
         ? try StrategicLists.requireMergeKey(after[newIndex], mergeKey) : nil
-      let (leftText, rightText) = (left?.value.goPrinted, right?.value.goPrinted)
+      let leftText = left?.value.goPrinted
+      let rightText = right?.value.goPrinted
       if let left, let right, leftText == rightText {
         var difference = try of(left.fields, right.fields, shape)
         if !difference.isEmpty {
@@ -158,8 +161,10 @@ struct StrategicDifference {
     // Upstream sorts the old list in place, and compares the sorted one below.
     let before = StrategicLists.sortedScalars(old)
     let after = StrategicLists.sortedScalars(new)
-    var (additions, deletions): ([Value], [Value]) = ([], [])
-    var (oldIndex, newIndex) = (0, 0)
+    var additions: [Value] = []
+    var deletions: [Value] = []
+    var oldIndex = 0
+    var newIndex = 0
     while oldIndex < before.count || newIndex < after.count {
       let left = oldIndex < before.count ? before[oldIndex].goPrinted : nil
       let right = newIndex < after.count ? after[newIndex].goPrinted : nil

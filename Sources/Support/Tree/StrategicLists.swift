@@ -119,7 +119,8 @@ enum StrategicLists {
       position(of: identity(item, mergeKey), in: serverOrder, mergeKey)
     }
     var merged: [Value] = []
-    var (leftIndex, rightIndex) = (0, 0)
+    var leftIndex = 0
+    var rightIndex = 0
     while leftIndex < left.count, rightIndex < right.count {
       if let first = place(left[leftIndex]), let second = place(right[rightIndex]), first < second {
         merged.append(left[leftIndex])

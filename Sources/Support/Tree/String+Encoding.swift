@@ -14,7 +14,8 @@ extension String {
     self = ""
     var index = 0
     while index < bytes.count {
-      var (rest, decoder) = (bytes[index...].makeIterator(), UTF8())
+      var rest = bytes[index...].makeIterator()
+      var decoder = UTF8()
       if case .scalarValue(let scalar) = decoder.decode(&rest), Self.byte(escapedBy: scalar) == nil
       {
         unicodeScalars.append(scalar)

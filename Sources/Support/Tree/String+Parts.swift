@@ -16,7 +16,8 @@ extension Substring {
 
   /// The non-empty parts between an ASCII character. It goes by bytes, for long tables that are read at the start.
   public func parts(between separator: Unicode.Scalar) -> [Substring] {
-    var (parts, rest): ([Substring], Substring.UTF8View) = ([], utf8)
+    var parts: [Substring] = []
+    var rest: Substring.UTF8View = utf8
     while !rest.isEmpty {
       let end = rest.firstIndex(of: UInt8(ascii: separator)) ?? rest.endIndex
       if end != rest.startIndex { parts.append(Substring(rest[..<end])) }

@@ -9,7 +9,8 @@ extension Timestamp {
 
   /// As `strftime` writes it: `%Y-%m-%d`; GNU's `%-d` and `%3N` too.
   public func formatted(_ format: String) -> String {
-    let (seconds, time) = (seconds, civil)
+    let seconds = seconds
+    let time = civil
     var result = ""
     var rest = format.unicodeScalars[...]
     func padded(_ number: Int64, _ width: Int, _ filler: Character = "0") -> String {

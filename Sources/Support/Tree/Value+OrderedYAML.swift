@@ -4,7 +4,8 @@ extension Value {
   /// - Parameter keyOrder: returns the keys of the mapping at a path, in order. In a path, `[]` stands for a list item.
   public func yaml(width: Int = 80, keyOrder: @escaping ([String], Fields) -> [String]) -> String {
     var writer = YAMLWriter()
-    (writer.width, writer.keyOrder) = (width, keyOrder)
+    writer.width = width
+    writer.keyOrder = keyOrder
     writer.document(self)
     return String(decoding: writer.bytes, as: UTF8.self)
   }

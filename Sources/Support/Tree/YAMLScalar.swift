@@ -66,10 +66,18 @@ public enum YAMLScalar: Hashable, Sendable {
     var radix: UInt64 = 10
     if digits.first == UInt8(ascii: "0"), digits.count > 1 {
       switch digits[digits.startIndex + 1] | 0x20 {
-      case UInt8(ascii: "x"): (radix, digits) = (16, digits.dropFirst(2))
-      case UInt8(ascii: "b"): (radix, digits) = (2, digits.dropFirst(2))
-      case UInt8(ascii: "o"): (radix, digits) = (8, digits.dropFirst(2))
-      default: (radix, digits) = (8, digits.dropFirst())
+      case UInt8(ascii: "x"):
+        radix = 16
+        digits = digits.dropFirst(2)
+      case UInt8(ascii: "b"):
+        radix = 2
+        digits = digits.dropFirst(2)
+      case UInt8(ascii: "o"):
+        radix = 8
+        digits = digits.dropFirst(2)
+      default:
+        radix = 8
+        digits = digits.dropFirst()
       }
     }
     guard !digits.isEmpty else { return nil }

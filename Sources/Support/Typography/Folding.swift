@@ -9,7 +9,9 @@ extension StringProtocol {
     while start < characters.count {
       let lead = lines.isEmpty ? "" : continuation
       let room = Swift.max(2, width - lead.displayWidth)
-      var (used, end, last) = (0, start, nil as Int?)
+      var used = 0
+      var end = start
+      var last = nil as Int?
       while end < characters.count {
         used += DisplayWidth.of(characters[end])
         if used > room, end > start { break }

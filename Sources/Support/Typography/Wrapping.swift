@@ -34,7 +34,9 @@ struct Wrapping {
       let blank = piece.blankBefore && !isFresh ? 1 : 0
       if !isFresh && used + blank + piece.width > width {
         lines.append(line)
-        (line, used, isFresh) = (rest, rest.displayWidth, true)
+        line = rest
+        used = rest.displayWidth
+        isFresh = true
       }
       if isFresh && used + piece.width > width {
         split(piece, line: &line, used: &used, into: &lines)
@@ -58,7 +60,8 @@ struct Wrapping {
       while taken > 1 && Self.closing.contains(left[left.startIndex + taken]) { taken -= 1 }
       lines.append(line + String(left.prefix(taken)))
       left = left.dropFirst(taken)
-      (line, used) = (rest, rest.displayWidth)
+      line = rest
+      used = rest.displayWidth
     }
     line += String(left)
     used += left.reduce(0) { $0 + DisplayWidth.of($1) }

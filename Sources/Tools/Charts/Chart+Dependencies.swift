@@ -6,7 +6,8 @@ import Tree
 extension Chart {
   /// The chart with only its enabled subcharts, under their aliases.
   func resolved(for values: Fields) throws(ChartFailure) -> Chart {
-    var (chart, count): (Chart, Int) = (self, chartCount)
+    var chart: Chart = self
+    var count: Int = chartCount
     try chart.selectSubcharts(values, path: [], &count)
     try chart.importValues()
     return chart

@@ -130,7 +130,8 @@ package enum ChartMetadata {
     }
     var seen: Set<String> = []
     for entry in metadata["dependencies"]?.array ?? [] {
-      let (name, alias): (String, String?) = (entry["name"]?.string ?? "", entry["alias"]?.string)
+      let name: String = entry["name"]?.string ?? ""
+      let alias: String? = entry["alias"]?.string
       if alias?.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || "-_".contains($0)) })
         == false
       {

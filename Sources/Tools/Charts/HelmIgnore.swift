@@ -19,7 +19,8 @@ package struct HelmIgnore {
       var rule: Substring = line.trimmed[...]
       if rule.isEmpty || rule.hasPrefix("#") { continue }
       if rule.contains("**") { throw .helm("double-star (**) syntax is not supported") }
-      let (isNegated, needsFolder): (Bool, Bool) = (rule.hasPrefix("!"), rule.hasSuffix("/"))
+      let isNegated: Bool = rule.hasPrefix("!")
+      let needsFolder: Bool = rule.hasSuffix("/")
       rule = rule.dropFirst(isNegated ? 1 : 0).dropLast(needsFolder ? 1 : 0)
       guard let pattern = PathPattern(filepath: String(rule.trimmingPrefix("/"))) else {
         throw .helm("syntax error in pattern")

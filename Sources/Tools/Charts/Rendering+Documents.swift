@@ -22,7 +22,8 @@ extension Rendering {
         var kept: Substring.UTF8View = current[...].utf8
         while let last: UInt8 = kept.last, isSpace(last) { kept = kept.dropLast() }
         if !kept.isEmpty { documents.append(String(Substring(kept))) }
-        (current, isAtStart) = ("", false)
+        current = ""
+        isAtStart = false
         rest = rest.dropFirst(3).drop(while: isSpace)
       }
       if !current.isEmpty { current += "\n" }

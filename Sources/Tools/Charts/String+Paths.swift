@@ -4,10 +4,12 @@ extension String {
   /// The parts between an ASCII character, including empty ones.
   func components(_ separator: Unicode.Scalar) -> [String] {
     // A plain loop, because generic algorithms are slow in this unoptimized module.
-    var (text, parts): (String, [String]) = (self, [])
+    var text: String = self
+    var parts: [String] = []
     let byte = UInt8(ascii: separator)
     text.withUTF8 { bytes in
-      var (start, index): (Int, Int) = (0, 0)
+      var start: Int = 0
+      var index: Int = 0
       let count: Int = bytes.count
       while index <= count {
         if index == count || bytes[index] == byte {

@@ -279,7 +279,8 @@ package struct ValuesSchema {
     }
     for keyword in ["allOf", "anyOf", "oneOf"] {
       guard let rules: [Value] = schema[keyword]?.array else { continue }
-      var (causes, matched): ([Problem], [Int]) = ([], [])
+      var causes: [Problem] = []
+      var matched: [Int] = []
       for (index, rule) in rules.enumerated() {
         let found: [Problem] = try nested(value, rule, at: path)
         if found.isEmpty { matched.append(index) } else { causes += found }

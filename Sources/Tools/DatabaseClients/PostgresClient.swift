@@ -190,7 +190,9 @@ struct PostgresClient: Command {
     _ bytes: [UInt8], _ options: Options, _ system: inout System
   ) -> Int32 {
     var rest = bytes[...]
-    var (names, numbers, rows): ([String], [Bool], [[String]]) = ([], [], [])
+    var names: [String] = []
+    var numbers: [Bool] = []
+    var rows: [[String]] = []
     while let (kind, body, more) = PostgresMessages.read(rest) {
       rest = more
       switch kind {

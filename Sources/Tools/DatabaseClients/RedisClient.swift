@@ -72,7 +72,9 @@ struct RedisClient: Command {
 
   /// The words of a line; quotes hold one together.
   private static func words(_ line: String) -> [String] {
-    var (words, current, quote): ([String], String?, Character?) = ([], nil, nil)
+    var words: [String] = []
+    var current: String? = nil
+    var quote: Character? = nil
     for letter in line {
       if let open = quote {
         if letter == open { quote = nil } else { current = (current ?? "") + String(letter) }

@@ -37,9 +37,8 @@ struct EndpointStatusCommand: EtcdCommand {
     var rows: [[String]] = []
     var silent: [String] = []
     var objects: [String] = []
-    let (version, isWide): (String, Bool) = (
-      system.serverRelease().etcdVersion, system.etcdctlRelease().has(.etcdStatusColumns)
-    )
+    let version: String = system.serverRelease().etcdVersion
+    let isWide: Bool = system.etcdctlRelease().has(.etcdStatusColumns)
     for (endpoint, place) in flags.endpoints(reply, system) {
       guard let place, case .members(let etcd, let revision, let size?) = reply else {
         silent.append(endpoint)
@@ -122,9 +121,13 @@ extension EtcdCommand {
 
   /// `20 kB`, `4.1 MB`, as go-humanize writes it.
   func bytes(_ count: Int) -> String {
-    var (unit, size) = (0, count * 10)
+    var unit = 0
+    var size = count * 10
     let units = ["B", "kB", "MB", "GB", "TB"]
-    while size >= 10_000, unit < units.count - 1 { (unit, size) = (unit + 1, size / 1000) }
+    while size >= 10_000, unit < units.count - 1 {
+      unit += 1
+      size = size / 1000
+    }
     let isWhole = unit == 0 || size >= 100
     return isWhole
       ? "\((size + 5) / 10) \(units[unit])" : "\(size / 10).\(size % 10) \(units[unit])"

@@ -96,7 +96,8 @@ package struct CommandTree<Command: Sendable>: Sendable {
         match.firstArgument = word
         break
       }
-      (match.path, match.command) = (entry?.path ?? path, entry?.command)
+      match.path = entry?.path ?? path
+      match.command = entry?.command
       match.arguments.remove(at: position)
     }
     return match

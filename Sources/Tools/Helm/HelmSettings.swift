@@ -17,7 +17,8 @@ struct HelmSettings {
       variable("HELM_\(kind)_HOME")
         ?? (variable("XDG_\(kind)_HOME") ?? (variable("HOME") ?? "") + "/" + folder) + "/helm"
     }
-    let (cache, config) = (home("CACHE", ".cache"), home("CONFIG", ".config"))
+    let cache = home("CACHE", ".cache")
+    let config = home("CONFIG", ".config")
     let data: String = home("DATA", ".local/share")
     let table: [(name: String, flag: String, value: String)] = [
       ("BIN", "", "helm"), ("BURST_LIMIT", "burst-limit", "100"), ("CACHE_HOME", "", cache),

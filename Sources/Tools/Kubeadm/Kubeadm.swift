@@ -105,7 +105,8 @@ package struct Kubeadm: Command, DocumentedClient {
 
   /// The error for a command whose last word does not exist, or that needs a subcommand.
   static func unknown(_ words: [String]) -> Halt {
-    let (parent, last) = ((["kubeadm"] + words.dropLast()).joined(separator: " "), words.last ?? "")
+    let parent = (["kubeadm"] + words.dropLast()).joined(separator: " ")
+    let last = words.last ?? ""
     if [["certs"], ["config"], ["config", "print"], ["token"], ["upgrade"]].contains(words) {
       return missingSubcommand(last)
     }

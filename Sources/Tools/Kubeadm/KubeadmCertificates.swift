@@ -85,7 +85,8 @@ struct KubeadmCertificates {
   private func check(_ system: inout System) throws(Halt) -> Int32 {
     system.print(Kubeadm.reads("check-expiration") + "\n")
     let now = system.now().unixSeconds
-    var (own, authorities): ([[String]], [[String]]) = ([], [])
+    var own: [[String]] = []
+    var authorities: [[String]] = []
     for item in ClusterCertificates.items {
       let label = item.name.replacing("/", with: "-")
       let above = item.authority.replacing("/", with: "-")

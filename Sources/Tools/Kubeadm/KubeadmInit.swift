@@ -19,7 +19,8 @@ struct KubeadmInit {
 
   init(_ flags: ParsedFlags, _ system: inout System) throws(Halt) {
     let installation: Installation = system.installation()
-    (self.flags, self.installation) = (flags, installation)
+    self.flags = flags
+    self.installation = installation
     configuration = try KubeadmConfiguration(flags, &system)
     let own: Release = system.release(of: "kubeadm") ?? installation.setup.release
     let wanted: String = configuration.cluster["kubernetesVersion"]?.string ?? "stable-1"

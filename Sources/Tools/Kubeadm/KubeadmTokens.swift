@@ -106,7 +106,8 @@ struct KubeadmTokens {
     _ token: String, seconds: Int64 = day, fields: [String: String] = joining,
     _ system: inout System
   ) throws(Halt) -> Metadata {
-    let (name, secret) = (String(token.prefix(6)), String(token.dropFirst(7)))
+    let name = String(token.prefix(6))
+    let secret = String(token.dropFirst(7))
     let end = Timestamp(seconds: system.now().unixSeconds + seconds).text
     var body = Secret()
     body.type = Self.type

@@ -8,7 +8,8 @@ extension KubeadmUpgrade {
     _ system: inout System
   ) throws(Halt) {
     let wanted = "Specified version to upgrade to \"\(target.text)\""
-    var (fatal, others): ([String], [String]) = ([], [])
+    var fatal: [String] = []
+    var others: [String] = []
     if target.minor > current.minor + 1 {
       fatal.append("\(wanted) is too high; kubeadm can upgrade only 1 minor version at a time")
     }

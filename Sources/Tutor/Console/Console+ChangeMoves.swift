@@ -37,7 +37,8 @@ extension Console {
     let isTip: Bool =
       target == cursor.log.changes.count && stop.events == timeline.branch.tip.events
     timeline.go(to: isTip ? timeline.branch.tip : stop)
-    (cursor.count, cursor.place) = (target, timeline.place)
+    cursor.count = target
+    cursor.place = timeline.place
     return Outcome(picture: snapshot.page(at: cursor), err: isShort ? limit[language] + "\n" : "")
   }
 

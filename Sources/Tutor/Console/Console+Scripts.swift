@@ -67,10 +67,12 @@ extension Console {
     var session: ShellSession = world.memory(at: homePlace)
     returnHome()
     clearStops()
-    (settings.isTerminal, settings.isLookingFree, settings.rules) = (false, false, .v080)
-    (settings.longestLine, settings.language, settings.isManual) = (
-      .seconds(seconds), .english, true
-    )
+    settings.isTerminal = false
+    settings.isLookingFree = false
+    settings.rules = .v080
+    settings.longestLine = .seconds(seconds)
+    settings.language = .english
+    settings.isManual = true
     // A world reports each limitation once, but every script has to name its own.
     var fresh: World = world
     fresh.limitations = LimitationLog()
@@ -97,12 +99,14 @@ extension Console {
       pid = job.pid
       wait(for: pid)
     }
-    let (process, wasEnded) = (world.process(pid), running.exit == 124)
+    let process = world.process(pid)
+    let wasEnded = running.exit == 124
     if mode == .foreground {
-      (session.folder, session.variables, session.exported) = (
-        after.folder, after.variables, after.exported
-      )
-      (session.aliases, session.functions) = (after.aliases, after.functions)
+      session.folder = after.folder
+      session.variables = after.variables
+      session.exported = after.exported
+      session.aliases = after.aliases
+      session.functions = after.functions
     }
     timeline.inject(.remember(session, homePlace))
     settle()
@@ -126,7 +130,8 @@ extension Console {
   }
 
   private mutating func wait(for pid: Int) {
-    let (start, limit): (LineStart, Milliseconds) = (LineStart(world), settings.longestLine)
+    let start = LineStart(world)
+    let limit: Milliseconds = settings.longestLine
     let proceeds: (World) -> Bool = {
       $0.process(pid)?.isRunning == true && !start.isOverBudget(in: $0, timeLimit: limit)
     }

@@ -90,7 +90,8 @@ extension Console {
     guard notice.kind == Catalog.nodes, notice.type == .modified,
       let old = timeline.world.api.store.tables[Catalog.nodes][notice.record.key]
     else { return false }
-    let (new, now) = (notice.record, timeline.world.now)
+    let new = notice.record
+    let now = timeline.world.now
     return old.cells(now) == new.cells(now) && old.tree["spec"] == new.tree["spec"]
       && old.metadata.labels == new.metadata.labels
   }

@@ -62,7 +62,9 @@ package struct DetailsTracker {
     let earlier: Snapshot? = isTranslated ? nil : earlier
     let continues: Bool = earlier.map(snapshot.continues) ?? false
     cache.move(from: earlier, to: snapshot, machines: scenes.machines, changes: changes)
-    let (old, oldLinks, oldFaults) = (isTranslated ? [:] : versions, links, faults)
+    let old = isTranslated ? [:] : versions
+    let oldLinks = links
+    let oldFaults = faults
     let oldIDs: [String] = ids
     readVersions(of: scenes, in: snapshot)
     let gone: [String] = oldIDs.filter { versions[$0] == nil }
@@ -89,7 +91,8 @@ package struct DetailsTracker {
   }
 
   private mutating func readVersions(of scenes: Scenes, in snapshot: Snapshot) {
-    (ids, versions) = ([], [:])
+    ids = []
+    versions = [:]
     var investigation = Investigation(snapshot)
     defer { cache.investigation = investigation }
     for var thing in scenes.cluster.things + scenes.objects.things {

@@ -80,7 +80,8 @@ extension Snapshot {
     let title = String(id.prefix { $0 != " " })
     let rest = String(id.dropFirst(title.count + 1))
     let sign: String.Index = rest.lastIndex(of: "@") ?? rest.endIndex
-    let (name, host) = (String(rest[..<sign]), String(rest[sign...].dropFirst()))
+    let name = String(rest[..<sign])
+    let host = String(rest[sign...].dropFirst())
     switch title {
     case "Host": return Candidates(name: name, subject: name)
     case "Component": return Candidates(name: name, subject: rest)

@@ -62,10 +62,14 @@ package struct DetailsCache {
     guard let earlier else { return self = DetailsCache() }
     if snapshot.world.api.types.count != earlier.world.api.types.count { kinds = [:] }
     if snapshot.continues(earlier) {
-      (earlierMachinery, machinery) = (machinery, [:])
+      earlierMachinery = machinery
+      machinery = [:]
       if snapshot.earliestChange != earlier.earliestChange { changes = nil }
     } else if earlier.continues(snapshot) {
-      (earlierMachinery, machinery, changes, kubeconfig) = (machinery, [:], nil, nil)
+      earlierMachinery = machinery
+      machinery = [:]
+      changes = nil
+      kubeconfig = nil
       causes.truncate(to: snapshot.eventCount)
     } else {
       self = DetailsCache()
@@ -148,7 +152,8 @@ extension Snapshot {
   /// The output of a read-only line on a machine; empty if it fails.
   private func output(of line: String, on host: String) -> String {
     var context = ProcessContext()
-    (context.place, context.language) = (Place(machine: host), language)
+    context.place = Place(machine: host)
+    context.language = language
     context.switches = world.switches
     var look = Look(line, context, in: world)
     guard case .seen = look.run(), look.exitStatus == 0 else { return "" }

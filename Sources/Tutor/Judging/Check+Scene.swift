@@ -33,7 +33,8 @@ extension Check {
       timeline.go(toEvent: timeline.start)
       var scene = Scene(console)
       scene.console.timeline = Timeline(timeline.world)
-      (scene.isBeginning, scene.isGuarded) = (true, isGuarded)
+      scene.isBeginning = true
+      scene.isGuarded = isGuarded
       return scene
     }
 

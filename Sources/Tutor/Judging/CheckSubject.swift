@@ -99,7 +99,9 @@ extension CheckSubject {
     let operand = try entry.required(key)
     let options: [String]
     switch key {
-    case "object": (self, options) = (.object(try operand.objectName()), [])
+    case "object":
+      self = .object(try operand.objectName())
+      options = []
     case "objects":
       self = .objects(try ObjectSelection(kind: operand.string(), entry))
       options = ["namespace", "selector"]
@@ -115,8 +117,12 @@ extension CheckSubject {
         of: try operand.objectName(), lists: lists, name: try entry["name"]?.word(),
         file: try entry["file"]?.string())
       options = ["name", "init", "every", "file"]
-    case "backends": (self, options) = (.backends(service: try operand.objectName()), [])
-    case "quota": (self, options) = (.quota(namespace: try operand.word()), [])
+    case "backends":
+      self = .backends(service: try operand.objectName())
+      options = []
+    case "quota":
+      self = .quota(namespace: try operand.word())
+      options = []
     case "request":
       let target = try operand.string()
       let parts = target.split(separator: ":")
@@ -126,7 +132,9 @@ extension CheckSubject {
       self = .request(
         target, from: try entry["from"]?.objectName(), host: try entry["host"]?.string())
       options = ["from", "host"]
-    default: (self, options) = (.output(try operand.string()), [])
+    default:
+      self = .output(try operand.string())
+      options = []
     }
     try entry.only([key] + options + ["path", "matches", "unchanged", "except"])
   }

@@ -6,6 +6,8 @@ package struct CheckedCommand {
   package var sought: [String] = []
 
   package init(text: String, isCounted: Bool = false, sought: [String] = []) {
-    (self.text, self.isCounted, self.sought) = (text, isCounted, sought)
+    self.text = text
+    self.isCounted = isCounted
+    self.sought = sought
   }
 }

@@ -128,7 +128,8 @@ extension Console {
   /// True when a workload has pods, and all that it wants are up to date and ready, with no others left.
   func isRolledOut(_ name: String, replicas: Int?) -> Bool {
     guard let record = record(name), !record.isBeingDeleted else { return false }
-    let (tree, pods) = (record.tree, pods(of: record).filter { $0.status.phase != "Failed" })
+    let tree = record.tree
+    let pods = pods(of: record).filter { $0.status.phase != "Failed" }
     let status = tree["status"] ?? .null
     let wanted = tree[["spec", "replicas"]] ?? status["desiredNumberScheduled"] ?? 1
     let hasRevisions = ["deployments", "statefulsets", "daemonsets"].contains(

@@ -20,7 +20,8 @@ package struct Outlook {
   package init(_ scene: Check.Scene) {
     start = (scene.console.world.now, scene.console.eventCount)
     end = scene.detached
-    (end.lastLine, end.lastExit) = ("sleep", 0)
+    end.lastLine = "sleep"
+    end.lastExit = 0
     // A delay that doubles is about as long as the failure is old.
     let isOld: Bool = scene.beginning.console.world.now + .seconds(600) <= start.time
     for seconds in Self.usualWaits + (isOld ? [Self.longWait] : []) {

@@ -11,7 +11,8 @@ struct ResolvedContainer {
 
   var tree: Value {
     var tree = container
-    let (environment, words) = (environment, words)
+    let environment = environment
+    let words = words
     tree["env"] = .object(environment)
     tree["commandLine"] = .string(Self.expand(words.joined(separator: " "), environment))
     tree["flags"] = Self.flags(in: words)
@@ -35,7 +36,8 @@ struct ResolvedContainer {
   // MARK: Command
 
   private var words: [String] {
-    let (command, arguments) = (container.strings("command"), container.strings("args"))
+    let command = container.strings("command")
+    let arguments = container.strings("args")
     guard command.isEmpty, let image = console.world.registry.find(container.text("image")) else {
       return command + arguments
     }

@@ -60,12 +60,14 @@ struct TrafficViolations: ComputedSubject {
 
   func difference(in tree: Value) -> Difference? {
     guard let port = (tree["allowed"] ?? tree["denied"])?.string else { return nil }
-    let (pod, peer): (Text, Text) = (Self.name(of: tree["pod"]), Self.name(of: tree["peer"]))
+    let pod: Text = Self.name(of: tree["pod"])
+    let peer: Text = Self.name(of: tree["peer"])
     let (source, target): (Text, Text) = isIngress ? (peer, pod) : (pod, peer)
     let connection = Text(
       "\(port) from \(source.english) to \(target.english)",
       "从\(source.chinese)到\(target.chinese)的 \(port)")
-    let (allowed, denied): (Text, Text) = (Text("allowed", "放行"), Text("denied", "拒绝"))
+    let allowed = Text("allowed", "放行")
+    let denied = Text("denied", "拒绝")
     let isAllowed: Bool = tree["allowed"] != nil
     return Difference(
       .connection(connection), expected: isAllowed ? denied : allowed,
@@ -123,7 +125,8 @@ struct TrafficViolations: ComputedSubject {
 
   /// Pods with any labels, in the existing namespaces and in new ones that have only their name as a label.
   private static func peers(for rules: [TrafficRule], _ console: Console) -> [TrafficPeer]? {
-    var (podSelectors, names): ([Selector], Set<String>) = ([], ["(other)"])
+    var podSelectors: [Selector] = []
+    var names: Set<String> = ["(other)"]
     for case .pods(let pods, let namespaces) in rules.map(\.peers) {
       podSelectors.append(pods)
       names.formUnion(

@@ -62,7 +62,8 @@ struct TraceRow: Sendable {
   private static func summary(_ dissection: Dissection) -> String {
     let layers = dissection.layers
     if let arp = layers.first(where: { $0.name == "ARP" }) {
-      let (sender, target) = (arp.value("sender IP") ?? "?", arp.value("target IP") ?? "?")
+      let sender = arp.value("sender IP") ?? "?"
+      let target = arp.value("target IP") ?? "?"
       return arp.value("operation") == "request"
         ? "ARP who-has \(target) tell \(sender)"
         : "ARP \(sender) is-at \(arp.value("sender MAC") ?? "?")"

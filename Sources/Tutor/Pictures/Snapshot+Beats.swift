@@ -61,9 +61,8 @@ extension Snapshot {
       return Text("\(node.name) is \(state).", "\(node.name) 处于 \(state) 状态。")
     }
     while let owner = world.api.controller(of: record), owner.ranksAbove(record) { record = owner }
-    let (title, progress): (String, String) = (
-      record.resource.kind + " " + record.name, record.progress
-    )
+    let title: String = record.resource.kind + " " + record.name
+    let progress: String = record.progress
     if record is Object<Pod> {
       return Text("\(title) is now \(progress).", "\(title) 现在的状态是 \(progress)。")
     }

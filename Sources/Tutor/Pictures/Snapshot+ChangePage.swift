@@ -9,7 +9,8 @@ import Why
 extension Snapshot {
   /// The same text for a stop, from whichever side it is reached.
   package func page(at cursor: ChangeCursor) -> TintedText {
-    let (log, count): (ChangeLog, Int) = (cursor.log, cursor.count)
+    let log: ChangeLog = cursor.log
+    let count: Int = cursor.count
     let hashes = NameHashes(self)
     var text: TintedText = ""
     if count > 0, let command = log.command(ofChange: count - 1) {

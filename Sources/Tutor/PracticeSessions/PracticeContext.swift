@@ -56,7 +56,8 @@ package struct PracticeContext: Sendable {
       around.isStyled = isStyled
       around.isHeadless = isHeadless
       around.isInteractive = isInteractive
-      (around.withholdsSolutions, around.closingTime) = (withholdsSolutions, closingTime)
+      around.withholdsSolutions = withholdsSolutions
+      around.closingTime = closingTime
       return around
     }
     set {
@@ -89,7 +90,8 @@ package struct PracticeContext: Sendable {
   private func adopting(_ other: Console) -> Console {
     var other = other
     other.surroundings = foreground.surroundings
-    (other.debugger.traceWalk, other.settings.hidesCauses) = (nil, foreground.settings.hidesCauses)
+    other.debugger.traceWalk = nil
+    other.settings.hidesCauses = foreground.settings.hidesCauses
     return other
   }
 
@@ -118,14 +120,16 @@ package struct PracticeContext: Sendable {
 
   /// Shows a text; what it quotes and runs is the model's as it is now.
   mutating func show(_ prose: Prose) {
-    let (blocks, values) = (prose[language], values(for: prose))
+    let blocks = prose[language]
+    let values = values(for: prose)
     page { $0.show(blocks, values) }
   }
 
   /// A line of a list behind its mark; wrapped lines stand under its text.
   mutating func item(_ mark: String, _ prose: Prose, _ style: Span.Style = .text) {
     if prose.imported != nil { return importedItem(mark, prose, style) }
-    let (parts, values) = (prose.inlines(in: language), values(for: prose))
+    let parts = prose.inlines(in: language)
+    let values = values(for: prose)
     page { $0.item(mark, parts, values, style) }
   }
 

@@ -24,7 +24,8 @@ struct GeneratedNames: Sendable {
   /// Pairs the names in the recorded and the replayed output of one input.
   mutating func learn(recorded: String, replayed: String) {
     guard recorded != replayed || !replacements.isEmpty else { return }
-    let (old, new) = (Self.occurrences(in: recorded), Self.occurrences(in: replayed))
+    let old = Self.occurrences(in: recorded)
+    let new = Self.occurrences(in: replayed)
     // Addresses are reused, so only the latest row that shows one counts.
     var addresses = Dictionary(grouping: new.reversed().filter { $0.shape == "ip" }, by: \.context)
     for address in old where address.shape == "ip" {

@@ -99,7 +99,8 @@ package struct Recorder: Sendable {
     var record = LineRecord(line: line, asked: asked, time: max(asked, now - beginning))
     if session.surroundings != surroundings { record.surroundings = session.surroundings }
     record.reading = reading
-    (record.ownWords, ownWords) = (ownWords, [])
+    record.ownWords = ownWords
+    ownWords = []
     record.names = GeneratedNames.objectNames(in: line).map {
       TypedName(String($0), in: session.console.world.api)
     }

@@ -91,7 +91,9 @@ package struct Replay: Sendable {
       session.surroundings = surroundings
     }
     let isWanted = stepIDs[played - lines.startIndex].map { session.skipAhead(to: $0) } ?? true
-    let (viewed, wasFinished, step) = (session.viewedSolutions, session.isFinished, session.stepID)
+    let viewed = session.viewedSolutions
+    let wasFinished = session.isFinished
+    let step = session.stepID
     let clusterSeconds: Int? = session.examStatus?.clusterSeconds
     let loads: Int? = omittedLoads
     if let minutes = record.minutes { session.extend(toMinutes: minutes) }

@@ -10,7 +10,8 @@ extension TypedName {
     for table in api.store.tables where table.count > 0 {
       guard let record = (namespaces + [""]).lazy.compactMap({ table[ObjectKey($0, name)] }).first
       else { continue }
-      (kind, namespace) = (record.resource.kind, record.namespace)
+      kind = record.resource.kind
+      namespace = record.namespace
       index = siblings(in: api).firstIndex(of: name) ?? 0
       return
     }

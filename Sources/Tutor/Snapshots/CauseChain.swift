@@ -47,7 +47,8 @@ extension Snapshot {
 
   /// The root cause of an event, and how many steps away it is.
   func root(of event: EventID) -> (id: EventID, distance: Int) {
-    var (id, distance) = (event, 0)
+    var id = event
+    var distance = 0
     while let cause = world.journal.cause(of: id) {
       id = cause
       distance += 1
@@ -111,7 +112,8 @@ extension Snapshot {
   // MARK: In words
 
   /// The most lines that a chain is told in, and how many of them are its beginning.
-  private static let (mostLines, firstLines) = (60, 20)
+  private static let mostLines = 60
+  private static let firstLines = 20
 
   /// A chain's lines. A run of similar events (a repeating timer) shows only its first and last; a very long chain only
   /// its beginning and end.

@@ -92,7 +92,8 @@ package struct Focus: Sendable {
   /// The same picture with requests on top of it.
   package func adding(_ traffic: [RequestTally]) -> Focus {
     var focus: Focus = self
-    (focus.traffic, focus.addsTraffic) = (traffic, !traffic.isEmpty)
+    focus.traffic = traffic
+    focus.addsTraffic = !traffic.isEmpty
     return focus
   }
 
@@ -100,7 +101,8 @@ package struct Focus: Sendable {
   package func at(_ change: VisibleChange?) -> Focus {
     guard let change else { return self }
     var focus: Focus = self
-    (focus.subject, focus.change) = (change.subject, change.kind)
+    focus.subject = change.subject
+    focus.change = change.kind
     return focus
   }
 }

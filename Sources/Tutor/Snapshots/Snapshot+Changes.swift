@@ -38,7 +38,10 @@ extension Snapshot {
     if var cursor = changeCursor?.wrappedValue, cursor.start == start,
       cursor.log.isCurrent(for: timeline)
     {
-      if cursor.place != here { (cursor.count, cursor.place) = (cursor.log.count(at: here), here) }
+      if cursor.place != here {
+        cursor.count = cursor.log.count(at: here)
+        cursor.place = here
+      }
       return cursor
     }
     let log = ChangeLog(
@@ -84,7 +87,8 @@ extension Snapshot {
       return TintedText(familiarSentence(for: entry), nil)
     }
     let objects = ObjectChanges(write, entry, ChangeReader(world))
-    let (english, chinese): (String, String) = (objects.name.english, objects.name.chinese)
+    let english: String = objects.name.english
+    let chinese: String = objects.name.chinese
     let action: Text =
       write.old == nil
       ? Text("creates \(english)", "创建 \(chinese)")

@@ -7,7 +7,8 @@ extension Snapshot {
   /// Everything that was created since an earlier state of the session, as far as the store's history goes back.
   package func creations(since earlier: Snapshot) -> [VisibleChange.Subject] {
     guard continues(earlier) else { return [] }
-    let (revision, events): (Int64, Int) = (earlier.world.api.store.revision, earlier.eventCount)
+    let revision: Int64 = earlier.world.api.store.revision
+    let events: Int = earlier.eventCount
     let objects: [VisibleChange.Subject] = world.api.store.history.reversed()
       .prefix { $0.revision > revision }.reversed()
       .filter { $0.old == nil && $0.kind != Catalog.events }.map { .object(kind: $0.kind, $0.key) }

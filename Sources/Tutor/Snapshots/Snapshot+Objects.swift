@@ -68,7 +68,8 @@ extension Snapshot {
 
   /// True when an earlier snapshot's state is in this one's past, or is its present.
   package func continues(_ earlier: Snapshot) -> Bool {
-    let (old, new) = (earlier.timeline, timeline)
+    let old = earlier.timeline
+    let new = timeline
     guard old.start == new.start, old.place.events <= new.place.events,
       old.place.injections <= new.place.injections
     else { return false }

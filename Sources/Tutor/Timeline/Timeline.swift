@@ -269,7 +269,8 @@ package struct Timeline: Sendable {
   package func includes(_ place: TimelinePosition, of other: Int) -> Bool {
     // The point may come from a timeline that this one has replaced.
     guard branches.indices.contains(other) else { return false }
-    let (mine, its) = (branch.injections, branches[other].injections.prefix(place.injections))
+    let mine = branch.injections
+    let its = branches[other].injections.prefix(place.injections)
     guard self.place >= place, mine.count >= its.count else { return false }
     let isSame = zip(mine, its).allSatisfy {
       $0.events == $1.events && $0.injection.isSame(as: $1.injection)

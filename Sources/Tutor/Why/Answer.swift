@@ -99,7 +99,8 @@ package struct Answer: Hashable, Sendable {
   func reasoning(_ language: Language, rows: Int, things: (Reason) -> [String]) -> Reasoning {
     var seen: Set<Text> = isUnknown ? [] : [root.sentence]
     var steps: [Reason] = chain.filter { seen.insert($0.sentence).inserted }
-    var (others, evidence): ([Other], [Evidence]) = (others, evidence)
+    var others: [Other] = others
+    var evidence: [Evidence] = evidence
     while true {
       let told: Reasoning = reasoning(steps, others, evidence, language, things)
       guard Self.rows(of: told.text) > rows else { return told }

@@ -7,7 +7,8 @@ import Resources
 extension Investigation {
   /// An object's events, the latest first.
   func events(of record: any Record) -> [ClusterEvent] {
-    let (uid, namespace): (String, String) = (record.uid, record.namespace)
+    let uid: String = record.uid
+    let namespace: String = record.namespace
     let events: [ClusterEvent] = world.api.store.tables[Catalog.events].records.compactMap {
       guard namespace.isEmpty || $0.namespace == namespace else { return nil }
       return ($0 as? Object<ClusterEvent>).flatMap {

@@ -49,9 +49,11 @@ extension Snapshot {
     guard words.count == 1 else { return nil }
     let investigation = Investigation(self)
     if let image = investigation.dockerSubject(named: words[0], prefix: "") { return image }
-    var (word, namespace): (String, String?) = (words[0], nil)
+    var word: String = words[0]
+    var namespace: String? = nil
     if let colon = word.firstIndex(of: ":"), !word[..<colon].contains("/") {
-      (namespace, word) = (String(word[..<colon]), String(word[colon...].dropFirst()))
+      namespace = String(word[..<colon])
+      word = String(word[colon...].dropFirst())
     }
     let prefix: String = prefixes.first { word.hasPrefix($0 + "/") } ?? ""
     let name = String(word.dropFirst(prefix.isEmpty ? 0 : prefix.count + 1))

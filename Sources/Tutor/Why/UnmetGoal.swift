@@ -19,7 +19,8 @@ package struct UnmetGoal: Sendable {
   private let earlierProblem: Answer?
 
   package init(since beginning: Snapshot) {
-    (start, earlierProblem) = (beginning.timeline.place, beginning.currentProblem)
+    start = beginning.timeline.place
+    earlierProblem = beginning.currentProblem
   }
 
   /// Prefers the learner's own failed command to the goal's cause, and that to a problem that is new in this task.

@@ -38,7 +38,8 @@ extension Snapshot {
   /// The namespace comes from `-n`, `--namespace` or `NAMESPACE/KIND/NAME`. Without one, an object that
   /// is not in `default` is found in the only other namespace that has it.
   func qualified(_ arguments: [String]) -> [String]? {
-    var (words, rest): ([String], ArraySlice<String>) = ([], arguments[...])
+    var words: [String] = []
+    var rest: ArraySlice<String> = arguments[...]
     var namespace: String?
     while let word = rest.popFirst() {
       if word == "-n" || word == "--namespace" {
@@ -53,7 +54,8 @@ extension Snapshot {
     guard let first = words.first, !first.contains(":") else { return words }
     let parts: [Substring] = first.split(separator: "/")
     if parts.count == 3 {
-      (namespace, words[0]) = (String(parts[0]), parts[1] + "/" + parts[2])
+      namespace = String(parts[0])
+      words[0] = parts[1] + "/" + parts[2]
     }
     words = withKind(words, in: namespace ?? "default")
     guard let object = object(in: words) else { return words }

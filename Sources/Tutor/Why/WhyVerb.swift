@@ -69,7 +69,8 @@ package struct WhyVerb: Sendable {
         // What an old run left behind can still be the answer, and must not be contradicted.
         case .repaired where found.answer?.line == nil && found.answer?.root == last.root: break
         case .repaired(let sentence, let wait):
-          (given, question.followsRepair) = (nil, true)
+          given = nil
+          question.followsRepair = true
           page.add(sentence, as: .repaired, label: Text("Repaired: ", "已修复："))
           // A failure from before the repair is not news.
           if let line = found.answer?.line, line.before <= last.place {

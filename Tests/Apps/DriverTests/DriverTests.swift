@@ -31,7 +31,8 @@ import TranscriptFormat
     #expect(transcript.lines.count == sample.lines.count)
     for (line, expected) in zip(transcript.lines, sample.lines) {
       var record = line.record
-      (record.asked, record.time) = (expected.record.asked, expected.record.time)
+      record.asked = expected.record.asked
+      record.time = expected.record.time
       record.date = expected.record.date
       #expect(record == expected.record)
       #expect(line.screen == expected.screen)

@@ -27,7 +27,8 @@ import Testing
   }
 
   @Test func statusFollowsLinksUnlessToldOtherwise() throws {
-    let (path, link) = (try create("a"), root + "/link")
+    let path = try create("a")
+    let link = root + "/link"
     try FileSystem.makeSymbolicLink(link, to: "a")
     #expect(try FileStatus(of: link).identity == FileStatus(of: path).identity)
     #expect(try FileStatus(of: link).isRegular)

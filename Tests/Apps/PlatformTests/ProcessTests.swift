@@ -24,7 +24,8 @@ import Testing
   }
 
   @Test func inheritsNoDescriptors() throws {
-    let (pipe, file) = (try FileDescriptor.pipe(), try FileDescriptor.open("/dev/null"))
+    let pipe = try FileDescriptor.pipe()
+    let file = try FileDescriptor.open("/dev/null")
     for file in [pipe.read, pipe.write, file] {
       #expect(try run("test -e /proc/$$/fd/\(file.rawValue)").end.exitCode == 1)
     }

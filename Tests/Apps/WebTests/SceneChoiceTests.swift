@@ -56,7 +56,8 @@ import Web
     #expect(run.requests.map { $0["label"] } == ["list nodes"])
     let opening = run.frame.summary["step"]
     for line in ["", "kubectl get deployment web -o yaml", ""] { run.type(line) }
-    let (request, cluster) = (try #require(run.requests.last), run.things("cluster"))
+    let request = try #require(run.requests.last)
+    let cluster = run.things("cluster")
     #expect(run.frame.summary["step"]?["id"] == "journey")
     run.type("c")
     #expect(run.requests.last != request)

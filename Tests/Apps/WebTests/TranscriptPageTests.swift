@@ -69,7 +69,8 @@ struct TranscriptPageTests {
 
   @Test func detailsFollowTheThingAndWhatItDependsOn() throws {
     var page = try Page("kubectl run web --image=nginx", "kubectl expose pod web --port=80")
-    let (pod, service) = ("Pod default/web", "Service default/web")
+    let pod = "Pod default/web"
+    let service = "Service default/web"
     let yaml = page.type("kubectl annotate pod web note=one", field: "yaml")
     #expect(yaml[pod]?.string?.contains("note: one") == true)
     #expect(yaml[pod] == page.liveText("yaml", of: pod))

@@ -24,7 +24,8 @@ import Testing
     let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
       .appendingPathComponent("Scenarios/answers.tsv")
     let rows = try String(contentsOf: file, encoding: .utf8).split(separator: "\n")
-    var (current, count) = (AnswerReader(.number), 0)
+    var current = AnswerReader(.number)
+    var count = 0
     for row in rows where !row.hasPrefix("#") {
       let fields = row.split(separator: "\t").map(String.init)
       try #require(fields.count == 2)

@@ -24,7 +24,10 @@ import Tree
 
   @Test func anItemSurvivesItsRecord() {
     var item = ScoredItem(id: "port", kind: "question", outcome: .failed, maximum: 2_000)
-    (item.score, item.attempts, item.answer, item.truth) = (500, 2, "b", "a")
+    item.score = 500
+    item.attempts = 2
+    item.answer = "b"
+    item.truth = "a"
     #expect(ScoredItem(item.tree) == item)
     #expect(ScoredItem(["id": "port", "kind": "task", "outcome": "won"]) == nil)
   }

@@ -13,7 +13,8 @@ import Testing
     let recording = try #require(Self.recordings.first { $0.name == name })
     var recorded = RecordedFiles()
     var balance = NginxBalance()
-    var (count, question): (Int, Recording.Part?) = (0, nil)
+    var count: Int = 0
+    var question: Recording.Part? = nil
     for part in recording.parts {
       let words = part.title.split(separator: " ").map(String.init)
       if part.title.hasPrefix("/") {

@@ -46,7 +46,8 @@ import Testing
   @Test func transports() throws {
     var random = Random(seed: 3)
     for _ in 0..<300 {
-      let (source, target) = (Self.address(&random), Self.address(&random))
+      let source = Self.address(&random)
+      let target = Self.address(&random)
       let payload = Self.bytes(random.below(80), &random)
       let datagram = UDP.Datagram(
         from: UInt16(random.below(65_536)), to: UInt16(random.below(65_536)), payload: payload)

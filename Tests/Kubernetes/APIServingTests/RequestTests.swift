@@ -66,7 +66,8 @@ import Tree
   }
 
   @Test func specAndStatusAreWrittenSeparately() {
-    let (main, status) = ("patch deployments.apps a/web", "patch deployments.apps a/web/status")
+    let main = "patch deployments.apps a/web"
+    let status = "patch deployments.apps a/web/status"
     check([
       ("create deployments.apps a", deployment, "201 spec.replicas=1 status.replicas=null"),
       (main, #"{"metadata":{"labels":{"x":"y"}}}"#, "200 metadata.generation=1"),
@@ -93,7 +94,8 @@ import Tree
   }
 
   @Test func onlyAScheduledPodHasAGracePeriodAndItOnlyShrinks() {
-    let (delete, grace) = ("delete pods a/web", "200 metadata.deletionGracePeriodSeconds=")
+    let delete = "delete pods a/web"
+    let grace = "200 metadata.deletionGracePeriodSeconds="
     check([
       ("create pods a", pod, #"201 status.phase="Pending""#),
       (delete, "", "200"),

@@ -26,7 +26,8 @@ import Testing
 
   /// A write to one of a few pods. Many fail, because the pod is missing or already exists.
   private func write(_ random: inout Random) -> Request {
-    let (namespace, name) = (["a", "b"][random.below(2)], "p\(random.below(3))")
+    let namespace = ["a", "b"][random.below(2)]
+    let name = "p\(random.below(3))"
     let path = "\(namespace)/\(name)"
     let labels = #""labels":{"app":"\#(["web", "db"][random.below(2)])"}"#
     let spec = #""spec":{"containers":[{"name":"c","image":"i"}]}"#
@@ -55,7 +56,8 @@ import Testing
     ("/", "", "spec.nodeName="), ("/", "", "status.phase!=Running"), ("b", "", "metadata.name=p1"),
   ].map { path, labels, fields in
     var request = TestServer.request("watch pods " + path)
-    (request.labelSelector, request.fieldSelector) = (labels, fields)
+    request.labelSelector = labels
+    request.fieldSelector = fields
     return request
   }
 
@@ -78,7 +80,8 @@ import Testing
         request.resourceVersion = String(server.api.store.revision)
         late.append(Informer(request: request, versions: versions(server.list(request))))
       }
-      let (request, before) = (write(&random), server.api.store.revision)
+      let request = write(&random)
+      let before = server.api.store.revision
       let response = server.send(request)
       let changes = try server.api.store.changes(since: before)
       if request.isDryRun || response.failure != nil { #expect(changes.isEmpty) }
@@ -97,7 +100,8 @@ import Testing
       }
     }
     for informer in open.values + late {
-      let (request, listed) = (informer.request, versions(server.list(informer.request)))
+      let request = informer.request
+      let listed = versions(server.list(informer.request))
       #expect(informer.versions == listed, "\(request.labelSelector) \(request.fieldSelector)")
     }
   }

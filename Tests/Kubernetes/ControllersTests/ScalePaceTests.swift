@@ -12,7 +12,9 @@ import Testing
     rules.selectPolicy = choice
     rules.policies = policies.map { type, value, period in
       var policy = ScalingPolicy()
-      (policy.type, policy.value, policy.periodSeconds) = (type, value, period)
+      policy.type = type
+      policy.value = value
+      policy.periodSeconds = period
       return policy
     }
     return rules

@@ -53,7 +53,10 @@ import Testing
     host.run("default")
     host.run("command") { $0.command = ["test"] }
     host.run("entrypoint") { $0.entrypoint = ["sh"] }
-    host.run("cleared") { ($0.entrypoint, $0.command) = ([""], ["ls"]) }
+    host.run("cleared") {
+      $0.entrypoint = [""]
+      $0.command = ["ls"]
+    }
     let lines = host.engine.containers.map(\.line)
     #expect(lines == [["app", "serve"], ["app", "test"], ["sh"], ["ls"]])
   }
@@ -111,7 +114,10 @@ import Testing
   /// A manual start resets the count: `containerStart` in moby's `daemon/start.go`.
   @Test func onFailureRetriesUpToItsLimitAfterEachStart() {
     var host = TestHost()
-    host.run("web") { ($0.limits.restart.policy, $0.limits.restart.limit) = (.onFailure, 2) }
+    host.run("web") {
+      $0.limits.restart.policy = .onFailure
+      $0.limits.restart.limit = 2
+    }
     var delays = [1, 1, 1].map { crash(&host, code: $0) }
     host.send(.start("web"))
     delays += [1, 0].map { crash(&host, code: $0) }

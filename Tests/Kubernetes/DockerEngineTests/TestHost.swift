@@ -20,7 +20,8 @@ struct TestHost {
 
   init() {
     var configuration = DockerImageConfiguration()
-    (configuration.entrypoint, configuration.command) = (["app"], ["serve"])
+    configuration.entrypoint = ["app"]
+    configuration.command = ["serve"]
     configuration.volumes = ["/data"]
     send(.commitImage(DockerImage(layers: [], configuration, base: ""), tags: ["app"]))
   }
@@ -43,7 +44,8 @@ struct TestHost {
     -> DockerRequest
   {
     var options = DockerCreateOptions()
-    (options.name, options.image) = (name, "app")
+    options.name = name
+    options.image = "app"
     configure(&options)
     return .create(options)
   }

@@ -52,8 +52,12 @@ import Testing
       let key = ObjectKey("", "web-\(random.below(700))")
       switch random.below(6) {
       case 0: #expect(table.removeValue(forKey: key) == expected.removeValue(forKey: key))
-      case 1: (table[key], expected[key]) = ([number], [number])
-      case 2: (table[key], expected[key]) = (nil, nil)
+      case 1:
+        table[key] = [number]
+        expected[key] = [number]
+      case 2:
+        table[key] = nil
+        expected[key] = nil
       case 3:
         table[key]?.append(number)
         expected[key]?.append(number)

@@ -89,7 +89,8 @@ import Testing
     var random = Random(seed: 3)
     for _ in 0..<200 {
       var copy = random
-      let (high, low) = ((copy.next() & ~0xF000) | 0x4000, (copy.next() & ~(3 << 62)) | (2 << 62))
+      let high = (copy.next() & ~0xF000) | 0x4000
+      let low = (copy.next() & ~(3 << 62)) | (2 << 62)
       let digits = hexadecimal(high, digits: 16) + hexadecimal(low, digits: 16)
       let uuid = random.uuid()
       #expect(uuid.filter { $0 != "-" } == digits)

@@ -32,7 +32,8 @@ private func call(_ rest: inout Substring, _ context: inout Sprig.Context) throw
 }
 
 private func token(_ rest: inout Substring) -> String {
-  var (isQuoted, isEscaped) = (false, false)
+  var isQuoted = false
+  var isEscaped = false
   let token = rest.prefix { character in
     if character == "\"", !isEscaped { isQuoted.toggle() }
     isEscaped = character == "\\" && !isEscaped

@@ -100,7 +100,8 @@ private struct Shape: MergeShape {
   @Test func patchesLeadThere() throws {
     var random = Random(seed: 11)
     for _ in 0..<2_000 {
-      let (from, to) = (document(&random), document(&random))
+      let from = document(&random)
+      let to = document(&random)
       #expect(MergePatch.applied(MergePatch.difference(from: from, to: to), to: from) == to)
       let patch = try StrategicMerge.difference(from: from, to: to, shape: Shape())
       let result = try StrategicMerge.applied(patch, to: from, shape: Shape())

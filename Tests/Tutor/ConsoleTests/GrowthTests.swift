@@ -59,7 +59,8 @@ import Timeline
     "kubectl create deployment web --image=nginx --replicas=8; sleep 9; kubectl delete pods --all",
   ])
   func lookingAheadMatchesReplaying(_ line: String) {
-    let (ahead, replayed) = (run(line), run(line, replaysOnly: true))
+    let ahead = run(line)
+    let replayed = run(line, replaysOnly: true)
     #expect(ahead.trace == replayed.trace)
     #expect(Array(ahead.process.output) == Array(replayed.process.output))
     #expect(ahead.process.effort < replayed.process.effort)

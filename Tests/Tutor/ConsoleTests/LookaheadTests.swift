@@ -19,7 +19,8 @@ import Testing
       let outcome = console.run(line) { PromptScenario.read($0, in: "Tests/Fixtures") }
       return (outcome: outcome, world: console.world)
     }
-    let (on, off) = (runs[0], runs[1])
+    let on = runs[0]
+    let off = runs[1]
     #expect(on.outcome.exit == 0 && !on.outcome.out.isEmpty)
     #expect(on.outcome.out == off.outcome.out && on.outcome.err == off.outcome.err)
     #expect(on.world.digest == off.world.digest)

@@ -59,7 +59,8 @@ import Testing
       guard depth == 3 || depth > 0 && random.below(2) == 0 else {
         return commands[random.below(commands.count)]
       }
-      let (name, body) = ("i\(depth)", script(depth: depth - 1, &random))
+      let name = "i\(depth)"
+      let body = script(depth: depth - 1, &random)
       let loop = "for \(name) in a b c; do \(body); done"
       return [
         loop, "(\(loop))", "\(loop) > /tmp/g\(depth); cat /tmp/g\(depth)",

@@ -21,7 +21,9 @@ import Testing
     var random = Random(seed: 1)
     for _ in 0..<500 {
       let line = String((0..<20).map { _ in alphabet[random.below(alphabet.count)] })
-      var (text, depth, lowest) = ("", 0, 0)
+      var text = ""
+      var depth = 0
+      var lowest = 0
       for token in ShellScanner(line[...]) {
         text += token.source
         if token.kind == .open { depth += 1 }

@@ -9,7 +9,8 @@ import Testing
   private let files = SmallLesson.course
 
   @Test func everyClusterHasDNS() throws {
-    let (course, practice) = (try Course(files), try Practice(files))
+    let course = try Course(files)
+    let practice = try Practice(files)
     var worlds = Worlds.all.map { ($0.name, $0.setup) }
     for item in course.present {
       let lesson = try course.lesson(item, files)

@@ -19,7 +19,8 @@ import Testing
 
   private static func play(_ text: String) throws -> String {
     var found = ""
-    var (file, old) = ("", "")
+    var file = ""
+    var old = ""
     for line in text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init) {
       if line.hasPrefix("= ") { continue }
       found += line + "\n"

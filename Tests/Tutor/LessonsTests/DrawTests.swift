@@ -29,7 +29,8 @@ struct DrawTests {
     var history = ExamHistory()
     let first = try #require(
       practice.setTasks(topics: topics, count: 16, seed: 1, history: history))
-    let (missed, solved) = (first.prefix(3), first.dropFirst(3))
+    let missed = first.prefix(3)
+    let solved = first.dropFirst(3)
     history.add(first.map { ($0, solved.contains($0)) }, seed: 1)
     for seed in UInt64(1)...20 {
       let next = Set(

@@ -15,7 +15,8 @@ import Testing
     var walkthrough = Walkthrough(try SmallLesson.lesson())
     // The first line comes with the lesson's first page.
     _ = walkthrough.typed("where")
-    let (now, count) = (walkthrough.console.world.now, walkthrough.eventCount)
+    let now = walkthrough.console.world.now
+    let count = walkthrough.eventCount
     let first = walkthrough.typed(line)
     #expect(walkthrough.typed(line) == first)
     #expect(walkthrough.console.world.now == now)

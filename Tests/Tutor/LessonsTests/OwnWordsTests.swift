@@ -31,7 +31,8 @@ import Testing
     var current = AnswerReader(.choice)
     var index = 0
     // English, then Chinese.
-    var (answers, again) = ([0, 0], [[String](), [String]()])
+    var answers = [0, 0]
+    var again = [[String](), [String]()]
     for row in text.split(separator: "\n") where !row.hasPrefix("#") {
       let fields = row.split(separator: "\t").map(String.init)
       if row.hasPrefix("@ ") {

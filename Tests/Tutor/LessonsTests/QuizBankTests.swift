@@ -126,7 +126,8 @@ import Testing
   }
 
   @Test(arguments: Language.allCases) func lengthIsNoCue(_ language: Language) throws {
-    var (longest, chance) = (0.0, 0.0)
+    var longest = 0.0
+    var chance = 0.0
     for asked in try Self.bank.get() where asked.form == "choice" {
       guard case .question(let question) = asked.content else { continue }
       let reader = asked.reader(for: question, in: language)

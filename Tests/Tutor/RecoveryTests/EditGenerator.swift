@@ -114,7 +114,8 @@ struct EditGenerator {
 
   /// Saves an object, deletes it, and creates it again with its old status, owners and references.
   private mutating func addRecreation() {
-    let (target, file) = (target(), "/tmp/saved-\(lines.count).yaml")
+    let target = target()
+    let file = "/tmp/saved-\(lines.count).yaml"
     lines += [
       "kubectl get \(target) -o yaml > \(file)", Self.forcedDeletion(of: target),
       "kubectl create -f " + file,

@@ -117,7 +117,8 @@ import Testing
 
   /// Removes runs of lines, from long runs to single lines, for as long as the failure stays.
   private func shrink(_ script: [String], fails: ([String]) -> Bool) -> [String] {
-    var (lines, length) = (script, script.count / 2)
+    var lines = script
+    var length = script.count / 2
     while length > 0 {
       for start in stride(from: 0, to: lines.count, by: length).reversed() {
         let candidate = Array(lines.prefix(start) + lines.dropFirst(start + length))

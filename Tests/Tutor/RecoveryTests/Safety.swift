@@ -12,7 +12,8 @@ struct Safety {
   private var acknowledged: [Object<ConfigMap>] = []
 
   init(_ world: World) {
-    (revision, eventCount) = (world.api.store.revision, world.journal.count)
+    revision = world.api.store.revision
+    eventCount = world.journal.count
   }
 
   mutating func check(_ world: World) throws(Violation) {
@@ -27,7 +28,8 @@ struct Safety {
     for number in revision..<store.revision {
       if let change = store.change(number + 1), change.kind != Catalog.leases { try check(change) }
     }
-    (revision, eventCount) = (store.revision, world.journal.count)
+    revision = store.revision
+    eventCount = world.journal.count
     for map in acknowledged {
       try require(
         store.get(ConfigMap.self, map.key)?.uid == map.uid, "etcd keeps an acknowledged write",
@@ -44,7 +46,8 @@ struct Safety {
   }
 
   private mutating func check(_ change: Change) throws(Violation) {
-    let (record, name) = (change.record, change.key.text)
+    let record = change.record
+    let name = change.key.text
     if change.new == nil || record.isBeingDeleted { deleted.insert(record.uid) }
     guard let old = change.old else { return }
     guard let new = change.new else {

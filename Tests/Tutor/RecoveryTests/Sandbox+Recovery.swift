@@ -47,7 +47,8 @@ extension Sandbox {
   }
 
   private mutating func checkRequests(_ testbed: Testbed) throws(Violation) {
-    let (agents, servers) = (world.activePods("agent"), world.activePods("web"))
+    let agents = world.activePods("agent")
+    let servers = world.activePods("web")
     let curl = "curl -sS -m 3 -o /dev/null -w '[%{http_code}]'"
     for agent in agents {
       let targets = ["web", "db-0.db"] + agents.map(\.status.podIP)

@@ -80,7 +80,8 @@ private struct RestartView {
 
   /// The first field that differs; nil if there is none.
   func difference(from other: World) -> String? {
-    let (before, after) = (fields(of: world), fields(of: other))
+    let before = fields(of: world)
+    let after = fields(of: other)
     let changed = Set(before.keys).union(after.keys).filter { before[$0] != after[$0] }
     return changed.min().map { "\($0): \(before[$0] ?? "none") became \(after[$0] ?? "none")" }
   }

@@ -32,7 +32,9 @@ struct ScriptGenerator {
   }
 
   private init(seed: Int, _ testbed: Testbed) {
-    (self.testbed, world, random) = (testbed, testbed.console.world, Random(seed: UInt64(seed)))
+    self.testbed = testbed
+    world = testbed.console.world
+    random = Random(seed: UInt64(seed))
     victim = pick(machines)
   }
 
@@ -116,7 +118,9 @@ struct ScriptGenerator {
       return
         "on pod\(1 + random.below(4)) \(pick(["ping -c 2 -w 3 10.244.1.3", "curl -m 2 10.244.2.3:8080"]))"
     }
-    let (id, node, app) = (lines.count, pick(world.kubelets.names), pick(["web", "db", "agent"]))
+    let id = lines.count
+    let node = pick(world.kubelets.names)
+    let app = pick(["web", "db", "agent"])
     let workload = pick(["deploy/web", "sts/db", "ds/agent"])
     let cascade = pick(["background", "foreground", "orphan"])
     return pick([

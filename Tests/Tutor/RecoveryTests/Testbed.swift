@@ -43,7 +43,10 @@ struct Testbed: Sendable {
       ? [] : Workloads.cluster(sandbox.world) + Workloads.containers.map { Self.line($0, on: host) }
     for line in workloads { try sandbox.expect(line) }
     setup = lines + workloads
-    (name, self.release, console, dockerHost) = (builtIn.name, release, sandbox.console, host)
+    name = builtIn.name
+    self.release = release
+    console = sandbox.console
+    dockerHost = host
   }
 
   /// Adds the objects that `EditGenerator` changes, in a namespace of their own.

@@ -108,7 +108,8 @@ struct CheckCommand: ParsableCommand {
 
   /// The ID that a name stands for: a lesson, a question, an exam task, or `practice`.
   private func id(of name: String, _ proof: CourseChecker) throws -> String {
-    let (course, files) = (proof.course, proof.files)
+    let course = proof.course
+    let files = proof.files
     if name == "practice" || name == PracticeProof.docsTarget && course.hasExamples { return name }
     if let known = try? Practice(files), known.question(name) ?? known.task(name) != nil {
       return name

@@ -45,7 +45,8 @@ struct LearnCommand: ParsableCommand {
 
   mutating func run() throws {
     if let name = lesson, let folder = try CourseFolder.path(named: name, lessons: lessons) {
-      (lesson, lessons) = (nil, folder)
+      lesson = nil
+      lessons = folder
     }
     let asked = self
     try MainActor.assumeIsolated { try asked.start() }
@@ -75,7 +76,8 @@ struct LearnCommand: ParsableCommand {
       greets = false
     }
     var status: Int32 = 1
-    var (record, step): (String?, String?) = (record, step)
+    var record: String? = record
+    var step: String? = step
     // After an interview or a quiz the learner is where they were, also at a lesson's end.
     var isReturning = false
     var isAfterExam: Bool = false
@@ -137,7 +139,8 @@ struct LearnCommand: ParsableCommand {
       }
       if case .open(let next)? = last.handover, isInteractive {
         if !last.isStudying { origin = (found.id, record) }
-        (name, step) = (next, nil)
+        name = next
+        step = nil
         record = record.map { nextRecord($0, found.id, next) }
       }
       if name != nil { report = try read() }

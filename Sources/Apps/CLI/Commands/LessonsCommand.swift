@@ -22,7 +22,8 @@ struct LessonsCommand: ParsableCommand {
   mutating func run() throws {
     let language = try Languages.chosen(lang, lessons: lessons)
     let report = try ProgressReport(SessionFactory(lessons: lessons), learner, language)
-    let (course, progress) = (report.course, report.overview.progress)
+    let course = report.course
+    let progress = report.overview.progress
     let verdicts: [String: ScenarioVerdicts.Verdict] = Self.verdicts(in: report.classroom)
     guard json else {
       let profile = TerminalProfile.current()

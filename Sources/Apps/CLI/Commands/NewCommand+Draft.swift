@@ -25,9 +25,8 @@ extension NewLessonCommand {
     var replay = Replay(transcript, session: try SessionFactory().session(start, path))
     var commands = DraftCommands()
     while !replay.isAtEnd {
-      let (before, record): (Console, LineRecord) = (
-        replay.session.console, transcript.lines[replay.played].record
-      )
+      let before: Console = replay.session.console
+      let record: LineRecord = transcript.lines[replay.played].record
       _ = replay.next()
       for file in record.files
       where !file.path.hasSuffix("/") && DiskQuery(request: file.path) == nil

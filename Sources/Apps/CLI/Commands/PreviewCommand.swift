@@ -34,7 +34,8 @@ struct PreviewCommand: ParsableCommand {
       name += "@" + (start.firstStep ?? "")
     }
     var web: WebCommand = try .parse([])
-    (web.options, web.lessons) = (server, folder)
+    web.options = server
+    web.lessons = folder
     web.options.learner = server.learner ?? "preview"
     try MainActor.assumeIsolated { [web, name] in try web.start(previewing: name) }
   }

@@ -35,7 +35,8 @@ struct SchemaCommand: ParsableCommand {
 
   /// The schema with the definitions that it uses, one on each line.
   static func schema(_ name: String) -> String {
-    var (names, rows): ([String], [String]) = ([name], [])
+    var names: [String] = [name]
+    var rows: [String] = []
     while rows.count < names.count {
       let next: String = names[rows.count]
       rows.append(
@@ -73,7 +74,8 @@ struct SchemaCommand: ParsableCommand {
     if let value = type["$map"] {
       return ["type": "object", "additionalProperties": expand(value, at: path, &names)]
     }
-    var (properties, required): (Value, [Value]) = (.emptyObject, [])
+    var properties: Value = .emptyObject
+    var required: [Value] = []
     for key in type.object?.names ?? [] {
       let field = String(key.prefix { $0 != "!" })
       properties[field] = expand(type[key] ?? .null, at: path + "." + field, &names)

@@ -45,7 +45,8 @@ extension StartCommand {
 
   /// Prints the result, and returns true if the work passed and is saved.
   @MainActor func conclude(_ file: AssignmentFile, _ driver: TerminalDriver) -> Bool {
-    let (session, recording) = (driver.session, driver.recording)
+    let session = driver.session
+    let recording = driver.recording
     let again: Text =
       fresh
       ? Text("the same command without --fresh", "同一条命令（去掉 --fresh）")

@@ -86,7 +86,8 @@ struct StartCommand: ParsableCommand {
     var opener = TerminalOpener(
       start, factory, profile, progress: ProgressFiles(learner: learner, assignment: file),
       record: record)
-    (opener.assignment, opener.keepsLanguage) = (file, lang == nil && !isFresh)
+    opener.assignment = file
+    opener.keepsLanguage = lang == nil && !isFresh
     opener.reload = { try? AssignmentFile(AssignmentFile.text(at: assignment), path: assignment) }
     let opened: TerminalOpener.Opened = try isFresh ? opener.restart() : opener.open()
     let driver: TerminalDriver = opened.driver

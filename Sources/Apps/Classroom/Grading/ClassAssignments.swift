@@ -41,7 +41,8 @@ final class ClassAssignments {
     let folder: String = Self.folder(near: stateFolder)
     if folders[folder] == nil {
       folders[folder] = (AssignmentFile.names(in: folder) ?? []).compactMap { name in
-        let (path, factory) = (folder + "/" + name, SessionFactory(lessons: course.folder))
+        let path = folder + "/" + name
+        let factory = SessionFactory(lessons: course.folder)
         let zone: ClassTimeZone? =
           (try? ClassTimeZone(besideAssignment: path))
           ?? LastGoodCopies(of: folder).texts(of: ClassTimeZone.fileName).first.flatMap(

@@ -35,7 +35,9 @@ package struct FilledSheet {
 
     init(_ row: Grade, _ record: GradeRecord) {
       let language: Language = CLIMessages.language
-      (file, learner, points) = (row.file, row.learner, row.points)
+      file = row.file
+      learner = row.learner
+      points = row.points
       atDeadline = row.atDeadline
       subject = [row.assignment, row.lesson, row.kind].first { !$0.isEmpty } ?? ""
       state = record.state
@@ -74,7 +76,10 @@ package struct FilledSheet {
   private var lines: [String] = []
   /// The lines that are not about blank cells, which the teacher's page lists itself.
   private var pageLines: [String] = []
-  private var (filled, held, missing, kept): (Int, Int, Int, Int) = (0, 0, 0, 0)
+  private var filled: Int = 0
+  private var held: Int = 0
+  private var missing: Int = 0
+  private var kept: Int = 0
   private var inProgress: Int = 0
   private var hasUnlistedLearners: Bool = false
 
@@ -82,7 +87,9 @@ package struct FilledSheet {
     _ sheet: GradeSheet, with gradebook: Gradebook, replacing replacement: Replacement?,
     assignment: AssignmentFile?
   ) throws {
-    (self.sheet, self.assignment, self.replacement) = (sheet, assignment, replacement)
+    self.sheet = sheet
+    self.assignment = assignment
+    self.replacement = replacement
     var works: [String: [Work]] = [:]
     var subjects: [String: Int] = [:]
     try gradebook.read { grade, record in

@@ -71,10 +71,14 @@ package struct Grader {
   private func describe(_ transcript: Transcript, _ start: SessionStart, file: String) -> Grade {
     var grade = Grade(file)
     let provenance = transcript.parts.last?.start.provenance ?? start.provenance
-    (grade.engine, grade.build) = (provenance.engine, provenance.build)
+    grade.engine = provenance.engine
+    grade.build = provenance.build
     grade.content = provenance.content
-    (grade.kind, grade.lesson, grade.learner) = (start.kind, start.lesson, start.learner)
-    (grade.assignment, grade.minutes) = (start.assignment, transcript.minutes)
+    grade.kind = start.kind
+    grade.lesson = start.lesson
+    grade.learner = start.learner
+    grade.assignment = start.assignment
+    grade.minutes = transcript.minutes
     grade.seed = String(start.seed)
     grade.lessonVersion = start.setup["version"]?.string ?? ""
     grade.started = Timestamp(seconds: transcript.startDate).text
@@ -82,7 +86,8 @@ package struct Grader {
     grade.questions = transcript.questions
     grade.time = transcript.lines.last?.record.time ?? 0
     if let minutes = grade.minutes { grade.time = min(grade.time, Int64(minutes) * 60_000) }
-    (grade.isTorn, grade.isEnded) = (transcript.isTorn, transcript.isComplete)
+    grade.isTorn = transcript.isTorn
+    grade.isEnded = transcript.isComplete
     grade.history = AttemptHistory(transcript)
     grade.changedAt = transcript.changedAt
     grade.mark = passMark ?? assignment?.passMark ?? .standard(for: start.kind)
@@ -179,7 +184,8 @@ package struct Grader {
 
   /// Decides what a difference between an intact recording and its replay means.
   private func verify(_ transcript: Transcript, _ result: Reproduction, _ grade: inout Grade) {
-    let (recorded, replayed) = (grade.recorded?.text ?? "?", grade.points.text)
+    let recorded = grade.recorded?.text ?? "?"
+    let replayed = grade.points.text
     let scores = Text(
       "recorded \(recorded), replayed \(replayed)", "记录得分 \(recorded)，重放得分 \(replayed)")
     let isDeterministic =

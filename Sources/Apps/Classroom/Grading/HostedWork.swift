@@ -27,7 +27,8 @@ package struct HostedWork {
   private var verdicts: (state: String, byPath: [String: Verdict]) = ("", [:])
 
   package init(assignment: AssignmentFile?, includesPractice: Bool, course: SessionFactory) {
-    (self.assignment, self.includesPractice) = (assignment, includesPractice)
+    self.assignment = assignment
+    self.includesPractice = includesPractice
     classAssignments = ClassAssignments(course: course)
   }
 

@@ -49,7 +49,8 @@ package enum PageWorker {
             transcript, reason: reason, lessons: factory.lessons(of: transcript), language: language
           )
         }
-        (job["stop"], job["reason"]) = (.int(Int64(input)), .string(reason))
+        job["stop"] = .int(Int64(input))
+        job["reason"] = .string(reason)
       }
     }
   }

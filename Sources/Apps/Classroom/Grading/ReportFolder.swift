@@ -67,7 +67,8 @@ package final class ReportFolder {
     let digest = SHA256.bytes(of: content).prefix(4)
       .map { String(Int($0) + 256, radix: 16).dropFirst() }.joined()
     let stem = prefix + number + "-" + digest
-    var (name, copy) = (stem + ".html", 1)
+    var name = stem + ".html"
+    var copy = 1
     while !isAvailable(name) {
       copy += 1
       name = "\(stem)-\(copy).html"

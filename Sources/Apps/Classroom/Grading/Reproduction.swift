@@ -82,10 +82,9 @@ package struct Reproduction {
       if isExam, examAtDeadline == nil, transcript.date(of: transcript.lines[index]) > due ?? .max {
         examAtDeadline = replay
       }
-      let (line, before): (String, any Session) = (
-        transcript.lines[index].record.reading ?? transcript.lines[index].record.line,
-        replay.session
-      )
+      let line: String =
+        transcript.lines[index].record.reading ?? transcript.lines[index].record.line
+      let before: any Session = replay.session
       willPlay(index + 1, line)
       if isExam, let items = before.expiredItems(before: transcript.lines[index].record) {
         milestones.append(AttemptHistory.Milestone(inputs: index, items, since: &scores))

@@ -38,7 +38,8 @@ final class WorkerProcess {
     file = request["file"]?.string ?? ""
     draft = nil
     last = (0, "")
-    (graded, pageRequest) = (request["graded"], nil)
+    graded = request["graded"]
+    pageRequest = nil
     process.send(request.json(escapingHTML: false))
   }
 

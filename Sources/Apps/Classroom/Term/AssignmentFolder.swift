@@ -129,7 +129,8 @@ package final class AssignmentFolder {
     let cache: [String: [String: Loaded]] = loaded
     loaded = [:]
     for (name, text, _) in texts.sorted(by: { $0.rank < $1.rank }) {
-      let (location, known): (String, Entry?) = (path + "/" + name, previous[name])
+      let location: String = path + "/" + name
+      let known: Entry? = previous[name]
       func read(_ text: String) -> Entry {
         let result: Loaded = load(text, at: location, cached: cache[name]?[text], copies)
         loaded[name, default: [:]][text] = result

@@ -54,7 +54,8 @@ package struct CourseFolder {
 
   /// A course whose files come from somewhere else than the disk.
   package init(_ files: LessonFiles, lesson: String?) {
-    (self.files, self.lesson) = (files, lesson)
+    self.files = files
+    self.lesson = lesson
   }
 
   /// The folder that a command-line argument names, directly or by a file in it; nil for an ID.

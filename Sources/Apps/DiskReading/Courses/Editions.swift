@@ -75,7 +75,8 @@ package final class Editions {
 
   /// The snapshot that a server saved of a transcript's content; nil if that is still installed.
   package func saved(for start: SessionStart, _ stateFolder: String) -> Edition? {
-    let (digest, root): (String, String) = (start.provenance.content, classroom.files.root)
+    let digest: String = start.provenance.content
+    let root: String = classroom.files.root
     guard digest.allSatisfy(\.isHexDigit), digest != (try? installed(for: start))?.digest else {
       return nil
     }

@@ -18,7 +18,9 @@ struct WorldSource {
     try CourseDisk.validate(path)
     if CourseFolder.isLesson(path) {
       let course = try CourseFolder(path)
-      (files, name, self.path) = (course.files, (course.lesson ?? ".") + "/lesson.yaml", path)
+      files = course.files
+      name = (course.lesson ?? ".") + "/lesson.yaml"
+      self.path = path
       return
     }
     let text: String = try Self.text(at: path)
@@ -28,7 +30,9 @@ struct WorldSource {
       self = try WorldSource(folder)
       return
     }
-    (files, self.name, self.path) = (LessonFiles(folder: folder), name, path)
+    files = LessonFiles(folder: folder)
+    self.name = name
+    self.path = path
     // The user named this one, so it can be a link.
     files.read = { [read = files.read] in $0 == name ? text : read($0) }
   }

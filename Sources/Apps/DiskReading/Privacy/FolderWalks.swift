@@ -28,7 +28,10 @@ struct FolderWalks {
   mutating func begin(_ line: String, running: [Int]) {
     unfinished = Dictionary(
       running.map { ($0, unfinished[$0, default: []].union(listed)) }, uniquingKeysWith: { $1 })
-    (self.line, listed, simulated, read) = (line, [], [], [])
+    self.line = line
+    listed = []
+    simulated = []
+    read = []
     noteWritten(line)
   }
 
@@ -69,7 +72,8 @@ struct FolderWalks {
 
   /// The outermost folder of the walk that leads to a path; nil if its folder was not listed.
   func root(of path: String) -> String? {
-    var (root, current): (String?, String) = (nil, path)
+    var root: String? = nil
+    var current: String = path
     while current != ".", current != "/", hasFound(current) || hasListed(Self.parent(of: current)) {
       current = Self.parent(of: current)
       root = current
@@ -86,7 +90,8 @@ struct FolderWalks {
   /// True if the line or a Dockerfile has the file's path, a glob for it, or a path in the folder `part`.
   func refers(to path: String, in part: String, below root: String) -> Bool {
     let length: Int = root == "." ? 0 : root.count + 1
-    let (file, folder): (Substring, Substring) = (path.dropFirst(length), part.dropFirst(length))
+    let file: Substring = path.dropFirst(length)
+    let folder: Substring = part.dropFirst(length)
     let typed: [Name] = Self.words(in: line[...]).map(Name.inInstruction)
     return (typed + written + read).contains { name in
       guard case .inInstruction(let word) = name else { return false }

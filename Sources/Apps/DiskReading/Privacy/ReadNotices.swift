@@ -80,7 +80,10 @@ package struct ReadNotices {
 
   /// The messages for a line. What was recorded comes last, where it is easiest to see.
   package mutating func drain() -> [Text] {
-    defer { (pending, omissions) = ([], []) }
+    defer {
+      pending = []
+      omissions = []
+    }
     return [
       courseMessage, refusalMessage, omissionMessage, outsideMessage, lostMessage, recordedMessage,
     ].compactMap { $0 }

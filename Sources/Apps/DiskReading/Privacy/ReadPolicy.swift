@@ -19,7 +19,8 @@ package struct Admitted<Content> {
   package let paths: [String]
 
   fileprivate init(_ content: Content, paths: [String] = []) {
-    (self.content, self.paths) = (content, paths)
+    self.content = content
+    self.paths = paths
   }
 }
 

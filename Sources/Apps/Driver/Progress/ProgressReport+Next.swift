@@ -56,7 +56,9 @@ extension ProgressReport {
   }
 
   private func advice(_ item: CourseItem) -> Value {
-    let (name, path, command) = (item.title[language], track.title[language], "learn " + item.id)
+    let name = item.title[language]
+    let path = track.title[language]
+    let command = "learn " + item.id
     var reason: String = tr("You haven't passed it yet.", "这一课还没有通过。")
     if let (part, count) = part(of: item.id) {
       reason = tr("You have reached part \(part) of \(count).", "已学到第 \(part) 部分，共 \(count) 个部分。")

@@ -28,7 +28,8 @@ extension ProgressReport {
   }
 
   package func text(columns: Int) -> String {
-    let (tree, width) = (tree, min(columns, 80))
+    let tree = tree
+    let width = min(columns, 80)
     let rows = { (key: String) in tree[key]?.array ?? [] }
     var text: String = ""
     func say(_ head: String, _ line: String) { text += line.hanging(behind: head, width: width) }

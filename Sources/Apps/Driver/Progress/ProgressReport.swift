@@ -30,9 +30,12 @@ package struct ProgressReport {
   )
     throws
   {
-    (classroom, options) = (try factory.classroom(), factory.options(for: learner ?? ""))
-    (self.learner, self.language) = (learner, language)
-    let (course, tracks) = (classroom.course, classroom.course.tracks.map(\.id))
+    classroom = try factory.classroom()
+    options = factory.options(for: learner ?? "")
+    self.learner = learner
+    self.language = language
+    let course = classroom.course
+    let tracks = classroom.course.tracks.map(\.id)
     let files = ProgressFiles(learner: learner, course: course)
     if let id = choice?.lowercased() {
       if tracks.isEmpty { throw ExitError(Text("this course has no tracks", "此课程没有学习路线")) }
@@ -75,9 +78,11 @@ package struct ProgressReport {
 
   private func row(_ item: CourseItem) -> Value? {
     guard var row = overview.progress[item.id]?.tree else { return nil }
-    (row["id"], row["title"]) = (.string(item.id), .string(item.title[language]))
+    row["id"] = .string(item.id)
+    row["title"] = .string(item.title[language])
     guard let (part, count) = part(of: item.id) else { return row }
-    (row["part"], row["parts"]) = (.int(Int64(part)), .int(Int64(count)))
+    row["part"] = .int(Int64(part))
+    row["parts"] = .int(Int64(count))
     return row
   }
 
@@ -110,14 +115,16 @@ package struct ProgressReport {
 
   /// Those that the track or an exam names, or else the one with most of the tasks that were tried.
   private var curricula: [Curriculum] {
-    let (all, names) = (practice?.exams ?? [], exams.map(\.curriculum) + [track.id])
+    let all = practice?.exams ?? []
+    let names = exams.map(\.curriculum) + [track.id]
     let tried = { (exam: Curriculum) in exams.latest.keys.compactMap(exam.domain).count }
     let named: [Curriculum] = all.filter { names.contains($0.id) }
     return named.isEmpty ? Array(all.sorted { tried($0) > tried($1) }.prefix(1)) : named
   }
 
   private func row(_ domain: Curriculum.Domain, of curriculum: Curriculum) -> Value {
-    let (tasks, latest) = (Set(domain.competencies.flatMap(\.tasks)), exams.latest)
+    let tasks = Set(domain.competencies.flatMap(\.tasks))
+    let latest = exams.latest
     let tried: [ScoredItem] = tasks.compactMap { latest[$0] }
     let history: [Value] = exams.compactMap { exam in
       let items: [ScoredItem] = exam.items.filter { tasks.contains($0.id) }

@@ -10,7 +10,8 @@ extension AssignmentDraft {
 
   func fields(in language: Language) -> Value {
     let mode: String = Self.modes.first { value[$0]?.isNull == false } ?? ""
-    let (work, title): (Value?, Value?) = (value[mode], value["title"])
+    let work: Value? = value[mode]
+    let title: Value? = value["title"]
     let topics: Value? = work?["topics"]
     var fields: Value = [
       "mode": .string(mode), "count": Self.word(work?[mode == "quiz" ? "count" : "tasks"]),
@@ -28,7 +29,8 @@ extension AssignmentDraft {
   /// Applies the fields that differ from the file's, and describes them.
   mutating func apply(_ form: Value, in language: Language, zone: ClassTimeZone) -> [String] {
     let old: Value = fields(in: language)
-    var (new, changes): (Value, [String: String]) = (old, [:])
+    var new: Value = old
+    var changes: [String: String] = [:]
     for (name, before) in (old.object ?? Fields()).map({ ($0.key, $0.value) }) {
       guard let given = form[name], given != before else { continue }
       var text: String = Self.word(given).string?.inOneLine.trimmed ?? ""
@@ -38,7 +40,10 @@ extension AssignmentDraft {
       }
       let after: Value =
         name == "topics" ? .array((given.array ?? []).map(Self.word)) : .string(text)
-      if after != before { (new[name], changes[name]) = (after, after.json(escapingHTML: false)) }
+      if after != before {
+        new[name] = after
+        changes[name] = after.json(escapingHTML: false)
+      }
     }
     let text = { (name: String) in new[name] == "" ? nil : new[name] }
     let number = { (name: String) in

@@ -13,7 +13,8 @@ struct AssignmentDraft {
 
   /// Replaces, adds or, with nil, removes a field.
   mutating func set(_ name: String, _ new: Value?) {
-    let (old, document): (Value?, ManifestDocument?) = (value[name], Self.document(text))
+    let old: Value? = value[name]
+    let document: ManifestDocument? = Self.document(text)
     guard new != old else { return }
     var lines: [String] = text.split(separator: "\n", omittingEmptySubsequences: false)
       .map(String.init)
@@ -41,7 +42,8 @@ struct AssignmentDraft {
       forms.first { Self.document($0.joined(separator: "\n"))?.value == expected }
       ?? comments(in: lines.indices, of: lines)
       + (expected.object ?? Fields()).flatMap { Self.lines($0.key, $0.value) } + [""]
-    (text, value) = (form.joined(separator: "\n"), expected)
+    text = form.joined(separator: "\n")
+    value = expected
   }
 
   mutating func append(_ item: Value, to name: String) {

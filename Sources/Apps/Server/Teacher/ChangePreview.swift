@@ -78,7 +78,8 @@ struct ChangePreview {
       .map { (name: $0.title ?? Text($0.id, $0.id), release: $0.solutionsRelease(for: "")) }
       .sorted { $0.release ?? 0 < $1.release ?? 0 }
     guard let last = pair[1].release, last > now, pair[0].release != last else { return nil }
-    let (first, second): (Text, Text) = (pair[0].name, pair[1].name)
+    let first: Text = pair[0].name
+    let second: Text = pair[1].name
     guard let time = pair[0].release.map(file.zone.text) else {
       return Text(
         "“\(first.english)” shares work with “\(second.english)”, so its solutions are also withheld until \(file.zone.text(last)). Students may have seen them already.",
@@ -132,9 +133,8 @@ struct ChangePreview {
       warnings.append(Text("Exams in progress that end now: \(count).", "有 \(count) 场进行中的考试将立即结束。"))
     }
     let held: [String] = affected.filter { student in
-      let (before, after): (StudentWindow, StudentWindow) = (
-        old.window(for: student.id), file.window(for: student.id)
-      )
+      let before: StudentWindow = old.window(for: student.id)
+      let after: StudentWindow = file.window(for: student.id)
       let isOverLimit = { (window: StudentWindow) -> Bool in
         (student.attempt?.transcript.clock).map { $0.minutes ?? 0 > window.minutes(of: $0) ?? .max }
           ?? false
@@ -159,9 +159,8 @@ struct ChangePreview {
         ? [Text("This releases the solutions now.", "这会立即公布解答。")] : []
     }
     let gainsWork: Bool = affected.contains { student in
-      let (before, after): (StudentWindow, StudentWindow) = (
-        old.window(for: student.id), file.window(for: student.id)
-      )
+      let before: StudentWindow = old.window(for: student.id)
+      let after: StudentWindow = file.window(for: student.id)
       return after.attempts ?? .max > before.attempts ?? .max
         || before.schedule.phase(at: now) == .closed && after.schedule.phase(at: now) != .closed
     }

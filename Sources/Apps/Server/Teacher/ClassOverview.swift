@@ -77,8 +77,11 @@ struct ClassOverview {
 
   private func grade(_ id: String, _ attempt: RecordedAttempt) -> Grade {
     var grade = Grade("")
-    (grade.learner, grade.kind, grade.assignment) = (id, file.mode, file.id)
-    (grade.items, grade.mark) = (attempt.items, file.passMark)
+    grade.learner = id
+    grade.kind = file.mode
+    grade.assignment = file.id
+    grade.items = attempt.items
+    grade.mark = file.passMark
     grade.isCompleted = attempt.transcript.isFinished
     grade.lines = attempt.transcript.lines.count
     grade.time = attempt.transcript.lines.last?.record.time ?? 0
@@ -94,7 +97,8 @@ struct ClassOverview {
     let window: StudentWindow = file.window(for: student.id)
     let attempt: RecordedAttempt? = student.attempt
     let end: Int64? = attempt.flatMap { window.end(of: $0.transcript.clock) }
-    let (items, isExam): ([ScoredItem], Bool) = (attempt?.items ?? [], file.mode == "exam")
+    let items: [ScoredItem] = attempt?.items ?? []
+    let isExam: Bool = file.mode == "exam"
     let isRunning: Bool = end ?? 0 > now
     let state: String =
       attempt == nil ? "new" : end == nil ? "finished" : isRunning ? "in-progress" : "expired"

@@ -25,11 +25,14 @@ struct RecordedAttempt {
     _ transcript: Transcript, items untouched: [ScoredItem], lessons: [Lesson],
     wording: (String, String) -> Text
   ) {
-    (self.transcript, items, arrival) = (transcript, untouched, transcript.startDate)
+    self.transcript = transcript
+    items = untouched
+    arrival = transcript.startDate
     let isExam: Bool = transcript.start?.kind == "exam"
     let found = Mistakes(transcript, lessons: lessons)
     for (number, line) in transcript.lines.enumerated() {
-      let (record, before): (LineRecord, Int) = (line.record, position)
+      let record: LineRecord = line.record
+      let before: Int = position
       let command = String(record.line.trimmed.prefix(200))
       let mistake: Mistakes.Kind? = found.kinds[number]
       for item in record.items {
@@ -55,7 +58,10 @@ struct RecordedAttempt {
       failures = mistake != nil ? failures + 1 : 0
       position =
         isExam ? task(after: command) : items.firstIndex { $0.outcome == .open } ?? items.count - 1
-      if position != before { (arrival, failures) = (transcript.date(of: line), 0) }
+      if position != before {
+        arrival = transcript.date(of: line)
+        failures = 0
+      }
     }
     items = found.recounting(items)
   }
@@ -76,7 +82,8 @@ struct RecordedAttempt {
   /// Why a student who is at work seems to need help. After half an hour without input, they have left.
   func difficulty(at now: Int64) -> Text? {
     guard now - transcript.lastDate < 1_800, items.indices.contains(position) else { return nil }
-    let (item, minutes): (ScoredItem, Int64) = (items[position], (now - arrival) / 60)
+    let item: ScoredItem = items[position]
+    let minutes: Int64 = (now - arrival) / 60
     let tries: Int = max(failures, item.attempts)
     if tries >= 3 { return Text("\(tries) failed tries", "失败 \(tries) 次") }
     if item.hints >= 2 { return Text("\(item.hints) hints", "已用 \(item.hints) 条提示") }

@@ -29,7 +29,8 @@ extension TeacherDesk {
     let text: Text
 
     init(_ field: String?, _ english: String, _ chinese: String) {
-      (self.field, text) = (field, Text(english, chinese))
+      self.field = field
+      text = Text(english, chinese)
     }
 
     init(_ error: ExitError) {
@@ -76,7 +77,8 @@ extension TeacherDesk {
 
   private func store(_ change: Change, _ log: FileDescriptor, _ request: WebRequest) throws -> Value
   {
-    let (path, text): (String, String) = (path(of: change.name), change.draft.text)
+    let path: String = path(of: change.name)
+    let text: String = change.draft.text
     guard text.utf8.count <= AssignmentFile.maximumBytes else {
       throw Refusal(nil, "An assignment file can have 1 MiB.", "作业文件最大为 1 MiB。")
     }
@@ -137,7 +139,8 @@ extension TeacherDesk {
   }
 
   func validated(_ change: Change) throws -> AssignmentFolder.Assignment {
-    let (path, text): (String, String) = (path(of: change.name), change.draft.text)
+    let path: String = path(of: change.name)
+    let text: String = change.draft.text
     let written: AssignmentFile? = try? AssignmentFile(text, path: path, zone: zone)
     let factory: SessionFactory = assignments.factory(for: written)
     return assignments.assignment(

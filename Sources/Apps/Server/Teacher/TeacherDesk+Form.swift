@@ -61,7 +61,8 @@ extension TeacherDesk {
     }
     let words: [Substring] = id.prefix(100).split { !$0.isASCII || !$0.isLetter && !$0.isNumber }
     let stem: String = words.isEmpty ? "assignment" : words.joined(separator: "-")
-    var (name, number): (String, Int) = (stem + ".yaml", 1)
+    var name: String = stem + ".yaml"
+    var number: Int = 1
     while (try? FileStatus(of: path(of: name), followingLinks: false)) != nil {
       number += 1
       name = "\(stem)-\(number).yaml"

@@ -94,7 +94,8 @@ extension TeacherDesk {
       if let value = request.fields[name]?.string { options.append("--\(name)=" + value.inOneLine) }
     }
     try start(request) { [options] folder in
-      let (upload, held): (String, String) = (folder + "/upload.csv", folder + "/held.json")
+      let upload: String = folder + "/upload.csv"
+      let held: String = folder + "/held.json"
       if let reason = Disk.put(upload, bytes) { throw WebError.notSaved(reason) }
       try WebJob.run(
         ["grade", "--gradebook=" + upload, "--held-json=" + held] + options, in: folder, request)
@@ -109,7 +110,8 @@ extension TeacherDesk {
         }
       }
       let filled: [UInt8] = (try? Disk.bytes(folder + "/output", limit: 64 << 20)) ?? []
-      (result["name"], result["base64"]) = (.string(name), .string(Base64.encoded(filled)))
+      result["name"] = .string(name)
+      result["base64"] = .string(Base64.encoded(filled))
       return .json(result.json(escapingHTML: true), status: 200)
     }
   }

@@ -59,9 +59,8 @@ extension TeacherDesk {
     let named: [String] = files.flatMap {
       $0.decisions.map(\.learner) + $0.accommodations.flatMap(\.learners)
     }
-    let (before, after): (Set<String>, Set<String>) = (
-      Set(present.map(old.key)), Set(present.map(new.key))
-    )
+    let before: Set<String> = Set(present.map(old.key))
+    let after: Set<String> = Set(present.map(new.key))
     let reduced: [Enrollment.Student] = old.students.filter {
       $0.extraTime > new.student($0.id)?.extraTime ?? 0
         || $0.extraDays > new.student($0.id)?.extraDays ?? 0

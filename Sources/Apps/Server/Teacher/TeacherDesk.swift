@@ -40,7 +40,9 @@ final class TeacherDesk {
 
   init?(_ settings: WebSettings, course: SessionFactory) {
     guard let folder = settings.classFolder else { return nil }
-    (self.settings, self.folder, self.course) = (settings, folder, course)
+    self.settings = settings
+    self.folder = folder
+    self.course = course
     ClassTimeZone.pin(in: folder + "/assignments")
     grades = ClassGrades(root: folder, course: course)
     grading = BackgroundGrading(grades, lessons: settings.lessons)
@@ -137,7 +139,8 @@ final class TeacherDesk {
 
   private func list(_ language: Language) throws -> Value {
     let now: Int64 = SystemClock.unixTime
-    var (valid, broken): ([Value], [Value]) = ([], [])
+    var valid: [Value] = []
+    var broken: [Value] = []
     for entry in assignments.entries() {
       let problem: Value = entry.problem.map { .string(describe($0)[language]) } ?? .null
       guard let assignment = entry.assignment else {
@@ -198,9 +201,8 @@ final class TeacherDesk {
     let options = { (items: [(id: String, name: Text)]) -> Value in
       .array(items.map { ["id": .string($0.id), "name": .string($0.name[language])] })
     }
-    let (quiz, exam): (Practice?, Practice?) = (
-      try? classroom.practice(for: "quiz"), try? classroom.practice(for: "exam")
-    )
+    let quiz: Practice? = try? classroom.practice(for: "quiz")
+    let exam: Practice? = try? classroom.practice(for: "exam")
     let exams: [String] = exam?.exams.map(\.id) ?? []
     return [
       "lesson": options(try lessons()),

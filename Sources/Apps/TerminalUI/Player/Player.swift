@@ -29,7 +29,8 @@ package final class Player {
   private var driver: TerminalDriver?
 
   package init(_ transcript: Transcript, _ factory: SessionFactory, _ keyboard: Keyboard?) {
-    (self.transcript, self.keyboard) = (transcript, keyboard)
+    self.transcript = transcript
+    self.keyboard = keyboard
     var replayed: [[ScoredItem]] = []
     do {
       var cursor = try ReplayCursor(transcript, factory)
@@ -46,7 +47,8 @@ package final class Player {
   }
 
   package func play(speed: Double) throws {
-    (self.speed, mode) = (speed, .playing)
+    self.speed = speed
+    mode = .playing
     screen.show(turn: 0, cursor?.replay)
     try run()
   }
@@ -102,7 +104,8 @@ package final class Player {
   }
 
   private func advance() throws {
-    (position, driver) = (position + 1, nil)
+    position += 1
+    driver = nil
     try cursor?.go(to: position)
     screen.show(turn: position, cursor?.replay)
     if profile.isOutputTerminal { screen.showMoments(at: position) }
@@ -112,7 +115,8 @@ package final class Player {
     isBrowsing = true
     if mode == .playing { mode = .paused }
     guard let target else { return screen.sayThereIsNo(unit) }
-    (position, driver) = (target, nil)
+    position = target
+    driver = nil
     screen.showContext(of: target)
     try cursor?.go(to: target)
     screen.show(turn: target, cursor?.replay)
@@ -155,7 +159,8 @@ package final class Player {
     console.surroundings = SessionSettings(profile, CLIMessages.language)
     let prompt: TerminalDriver = driver ?? makeDriver(console, cursor)
     if driver == nil, profile.isOutputTerminal { screen.showStatus(at: position, cursor.replay) }
-    (driver, prompt.ending) = (prompt, nil)
+    driver = prompt
+    prompt.ending = nil
     prompt.playbackPosition = "[\(position)/\(transcript.lines.count)] "
     prompt.run(historyName: "play.history")
     if case .player(let command)? = prompt.ending { return command }

@@ -23,7 +23,8 @@ struct PlayerScreen {
   private let profile: TerminalProfile = .current()
 
   init(_ transcript: Transcript, lessons: [Lesson], replayedItems: [[ScoredItem]]) {
-    (self.transcript, turns) = (transcript, transcript.turns)
+    self.transcript = transcript
+    turns = transcript.turns
     moments = Moments(transcript, turns: turns, replayedItems: replayedItems, lessons: lessons).all
     (mistakes, steps) = (moments.filter(\.isMistake), moments.filter { $0.kind == .task })
     var known: [String: Int] = [:]
@@ -86,7 +87,10 @@ struct PlayerScreen {
         for (index, text) in run.text.split(separator: "\n", omittingEmptySubsequences: false)
           .enumerated()
         {
-          if index > 0 { (colored[row.text], row) = (StyledText(joining: row.parts), ("", [])) }
+          if index > 0 {
+            colored[row.text] = StyledText(joining: row.parts)
+            row = ("", [])
+          }
           row.text += text
           row.parts += TintedText(String(text), run.tint).runs.map {
             printer.styled($0, in: span.style)

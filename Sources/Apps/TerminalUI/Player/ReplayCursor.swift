@@ -31,7 +31,8 @@ package struct ReplayCursor {
   var isArchived: Bool { state.isArchived }
 
   package init(_ transcript: Transcript, _ factory: SessionFactory, canGoBack: Bool = true) throws {
-    (self.transcript, self.factory) = (transcript, factory)
+    self.transcript = transcript
+    self.factory = factory
     _ = try transcript.replayable()
     spacing = canGoBack ? transcript.lines.count / Self.mostCopies + 1 : .max
     state = try Self.start(ofPart: 0, transcript, factory)

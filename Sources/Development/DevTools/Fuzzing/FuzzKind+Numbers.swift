@@ -17,7 +17,8 @@ extension FuzzKind {
       random: { session(mutators, &$0).joined(separator: "\n") }, seeds: [],
       attempt: { text in
         var console: Console = base
-        var (objects, accepted): (Int, Int) = (0, 0)
+        var objects: Int = 0
+        var accepted: Int = 0
         for line in text.split(separator: "\n").map(String.init) {
           let outcome: Outcome = console.run(line) { _ in (nil, "no such file or directory") }
           if line.hasSuffix(create) {

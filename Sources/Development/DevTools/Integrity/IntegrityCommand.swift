@@ -66,7 +66,10 @@ struct IntegrityCommand: ParsableCommand {
       return Entry(grade)
     }
     var editor = TranscriptEditor(seed: seed)
-    var (refused, told, harmless, silent) = (0, 0, 0, 0)
+    var refused = 0
+    var told = 0
+    var harmless = 0
+    var silent = 0
     for _ in 0..<max(0, runs) {
       let place = editor.below(texts.count)
       let (changed, how) = editor.change(texts[place])

@@ -5,7 +5,9 @@ extension AnswerReader {
     if let answer = statement(phrase) { return answer }
     // `b, no wait, c`: what precedes the correction must be an answer too, so that
     // `not actually b` is none.
-    var (tokens, start, hasAnswer) = (phrase.tokens, 0, false)
+    var tokens = phrase.tokens
+    var start = 0
+    var hasAnswer = false
     while start < tokens.count {
       guard let length = Vocabulary.corrections.lengths(in: tokens, at: start).max() else {
         start += 1
@@ -59,16 +61,20 @@ extension AnswerReader {
   /// The answer that all clauses agree on: `b, not a`, `不是 2，是 3`, `b. It runs.`
   private func agreement(of phrase: Phrase) -> [String]? {
     guard [.choice, .number, .word].contains(form) else { return nil }
-    var (answer, excluded) = (nil as [String]?, [[String]]())
+    var answer = nil as [String]?
+    var excluded = [[String]]()
     for clause in phrase.clauses {
       if let answer, form == .choice, isQuotation(clause, of: answer[0]) { continue }
-      var (stated, given) = (clause, value(of: clause))
+      var stated = clause
+      var given = value(of: clause)
       if given == nil, let mark = Vocabulary.exclusions.firstRange(in: clause.tokens) {
-        var (before, rest) = (clause.tokens[..<mark.lowerBound], clause.tokens[mark.upperBound...])
+        var before = clause.tokens[..<mark.lowerBound]
+        var rest = clause.tokens[mark.upperBound...]
         if Phrase(tokens: before).isFiller,
           let contrast = Vocabulary.contrasts.firstRange(in: Array(rest))
         {
-          (before, rest) = (rest.dropFirst(contrast.upperBound), rest.prefix(contrast.lowerBound))
+          before = rest.dropFirst(contrast.upperBound)
+          rest = rest.prefix(contrast.lowerBound)
         }
         stated = Phrase(tokens: before)
         if let other = value(of: Phrase(tokens: rest)) {

@@ -10,7 +10,9 @@ extension AnswerReader {
     }
     let ignored = [Vocabulary.leading, Vocabulary.trailing, Vocabulary.counting] + units
     // Each word that is not a number, and whether a list accounts for it.
-    var (numbers, others, index) = ([String](), [(word: String, isIgnored: Bool)](), 0)
+    var numbers = [String]()
+    var others = [(word: String, isIgnored: Bool)]()
+    var index = 0
     while index < tokens.count {
       let filler = ignored.flatMap { $0.lengths(in: tokens, at: index) }.max() ?? 0
       if let zero = Vocabulary.zero.lengths(in: tokens, at: index).max(), zero > filler {

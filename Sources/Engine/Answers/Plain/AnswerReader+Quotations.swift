@@ -13,7 +13,8 @@ extension AnswerReader {
     .flatMap { letter, texts in texts.map { (letter, Self.quotable($0)) } }
     .filter { !$0.text.isEmpty && !letters.contains($0.text) }
     var rest: Substring = Self.quotable(line)[...]
-    var (found, hasText) = ([String](), false)
+    var found = [String]()
+    var hasText = false
     /// The letter whose text may follow.
     var label: String?
     while !rest.isEmpty {
@@ -25,12 +26,16 @@ extension AnswerReader {
           matches.allSatisfy({ $0.text != match.text || $0.letter == match.letter })
         else { return nil }
         if label == nil { found.append(match.letter) }
-        (label, hasText, rest) = (nil, true, rest.dropFirst(match.text.count))
+        label = nil
+        hasText = true
+        rest = rest.dropFirst(match.text.count)
       } else if let letter = letters.first(where: { Self.starts(rest, with: $0) }) {
         found.append(letter)
-        (label, rest) = (letter, rest.dropFirst(letter.count))
+        label = letter
+        rest = rest.dropFirst(letter.count)
       } else if let separator = Self.separators.first(where: { Self.starts(rest, with: $0) }) {
-        (label, rest) = (nil, rest.dropFirst(separator.count))
+        label = nil
+        rest = rest.dropFirst(separator.count)
       } else if let mark = rest.first, " .:()-–—\"'“”".contains(mark) {
         rest.removeFirst()
       } else {

@@ -19,7 +19,8 @@ extension AnswerReader {
   static func isSpelling(_ text: String, of word: String) -> Bool {
     if shape(word) == .address { return text.prefix { $0 != "/" } == word }
     guard shape(word) == nil, word.contains(where: \.isLetter) else { return false }
-    let (given, known) = (text.filter(\.isAlphanumeric), word.filter(\.isAlphanumeric))
+    let given = text.filter(\.isAlphanumeric)
+    let known = word.filter(\.isAlphanumeric)
     return given == known
       || known.count >= 8 && word.allSatisfy(\.isLetter) && given.first == known.first
         && given.last == known.last && EditDistance.between(given, known) == 1

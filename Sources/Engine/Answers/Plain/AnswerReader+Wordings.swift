@@ -3,7 +3,8 @@ extension AnswerReader {
   /// The letter of the choice that a clause names.
   func letter(in phrase: Phrase) -> String? {
     if isFrozen, let letter = letter(quotedBy: phrase) { return letter }
-    let (first, rest) = (phrase.words.first ?? "", Phrase(tokens: phrase.words.dropFirst()))
+    let first = phrase.words.first ?? ""
+    let rest = Phrase(tokens: phrase.words.dropFirst())
     if letters.contains(first), letter(quotedBy: rest) == first { return first }
     guard phrase.clauses.count == 1 else { return nil }
     let cores = phrase.cores
@@ -23,9 +24,8 @@ extension AnswerReader {
     let choices = choices
     let longest = choices.map(\.tokens.count).max() ?? 0
     guard phrase.tokens.count <= longest + 20 else { return nil }
-    let (texts, openings) = (
-      choices.map(Self.comparable), choices.map { $0.clauses.first.map(Self.comparable) ?? [] }
-    )
+    let texts = choices.map(Self.comparable)
+    let openings = choices.map { $0.clauses.first.map(Self.comparable) ?? [] }
     for core in phrase.cores {
       let words = core.words
       // A letter on offer is that letter, even where another choice reads `B`.

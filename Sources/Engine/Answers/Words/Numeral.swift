@@ -75,12 +75,17 @@ package enum Numeral {
       let isEstimate = figures.count == 2 && (figures[1] == figures[0] + 1 || figures == [3, 5])
       return isEstimate ? nil : (figures.reduce(0) { $0 * 10 + $1 }, run.count)
     }
-    var (value, figure, lastUnit, hasGap) = (0, nil as Int?, 10_000, false)
+    var value = 0
+    var figure = nil as Int?
+    var lastUnit = 10_000
+    var hasGap = false
     for token in run {
       if let unit = units[token] {
         guard unit < lastUnit else { return nil }
         value += (figure ?? 1) * unit
-        (figure, lastUnit, hasGap) = (nil, unit, false)
+        figure = nil
+        lastUnit = unit
+        hasGap = false
       } else if digits[token] == 0 {
         hasGap = true
       } else {

@@ -6,7 +6,8 @@ package struct Phrase: Hashable, Sendable {
 
   package init(_ text: String) {
     let characters = Array(text.narrowed.lowercased().map { $0 == "’" ? "'" : $0 })
-    var (tokens, word) = ([String](), "")
+    var tokens = [String]()
+    var word = ""
     func endWord() {
       while let last = word.last, "'_".contains(last) { word.removeLast() }
       while let first = word.first, "'_".contains(first) { word.removeFirst() }
@@ -60,7 +61,8 @@ package struct Phrase: Hashable, Sendable {
   /// The phrase and what remains as fillers are removed from its ends, longest first.
   var cores: [Phrase] {
     let words = words
-    var (starts, ends) = ([0], [words.count])
+    var starts = [0]
+    var ends = [words.count]
     for start in words.indices where starts.contains(start) {
       starts += Vocabulary.leading.lengths(in: words, at: start).map { start + $0 }
     }
@@ -78,7 +80,8 @@ package struct Phrase: Hashable, Sendable {
 
   /// The tokens that are in none of the lists; the longest entry wins at each position.
   package func removing(_ lists: PhraseList...) -> Phrase {
-    var (kept, index) = ([String](), 0)
+    var kept = [String]()
+    var index = 0
     while index < tokens.count {
       let length = lists.flatMap { $0.lengths(in: tokens, at: index) }.max()
       if length == nil { kept.append(tokens[index]) }

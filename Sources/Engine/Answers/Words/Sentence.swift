@@ -69,7 +69,8 @@ package struct Sentence {
     let link: (link: Link, words: PhraseList)? = Self.links.max {
       longest($0.words) < longest($1.words)
     }
-    let (linked, negation) = (link.map { longest($0.words) } ?? 0, longest(Self.negations))
+    let linked = link.map { longest($0.words) } ?? 0
+    let negation = longest(Self.negations)
     let filler: Int = longest(Self.fillers)
     let length: Int = max(1, concept?.length ?? 0, number?.length ?? 0, linked, negation, filler)
     if token == "," {

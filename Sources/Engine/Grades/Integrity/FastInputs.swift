@@ -32,7 +32,8 @@ package struct FastInputs: Sendable {
     // Format 1 does not record when the prompt appeared.
     guard transcript.format > 1 else { return nil }
     let worked: [Item] = Self.items(of: transcript).filter { $0.characters > 0 }
-    (fast, total) = (worked.filter(\.isFast), worked.count)
+    fast = worked.filter(\.isFast)
+    total = worked.count
     guard fast.count >= max(2, min(3, total)) else { return nil }
   }
 

@@ -32,7 +32,8 @@ package struct NearCopy: Sendable {
     guard weighed.reduce(0, { $0 + $1.weight }) >= Self.threshold else { return nil }
     examples = weighed.map(\.input)
     let theirs = Set(other.all)
-    (shared, total) = (one.all.count(where: theirs.contains), one.all.count)
+    shared = one.all.count(where: theirs.contains)
+    total = one.all.count
     guard shared * 5 >= min(total, theirs.count) * 3 else { return nil }
   }
 

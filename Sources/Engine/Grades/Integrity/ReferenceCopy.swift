@@ -15,7 +15,8 @@ package struct ReferenceCopy: Sendable {
         "全部 \(inputs.count) 条输入与 --solve 自动输入的内容完全相同")
       return
     }
-    let (typed, solutions): ([String], [String]) = (Self.commands(inputs), Self.commands(reference))
+    let typed: [String] = Self.commands(inputs)
+    let solutions: [String] = Self.commands(reference)
     let matched: [String] = solutions.filter(Set(typed).contains)
     let others: Int = typed.count - typed.count(where: Set(solutions).contains)
     let chosen: Set<String> = Set(profile.personal.map(InputProfile.input))

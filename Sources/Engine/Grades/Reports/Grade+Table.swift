@@ -68,7 +68,8 @@ extension String {
   /// at the start, and after a semicolon, which is the separator in many locales.
   package var csvField: String {
     var text = ""
-    var (isAtStart, needsQuotes) = (true, false)
+    var isAtStart = true
+    var needsQuotes = false
     for scalar in inOneLine.unicodeScalars {
       if isAtStart, "=+-@＝＋－＠".unicodeScalars.contains(scalar) { text += "'" }
       isAtStart = scalar == ";" || isAtStart && (scalar == " " || scalar == "\"")

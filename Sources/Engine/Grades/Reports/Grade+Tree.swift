@@ -110,7 +110,8 @@ extension Grade {
     mark = PassMark(percent: number(tree["passMark"]) ?? 0)
     items = (tree["steps"]?.array ?? []).compactMap(ScoredItem.init)
     outline = tree["outline"].map(StepOutline.init)
-    (page, pageProblem) = (tree["page"]?.string, tree["pageProblem"]?.string)
+    page = tree["page"]?.string
+    pageProblem = tree["pageProblem"]?.string
     isCompleted = tree["completed"] == true
     isTorn = tree["torn"] == true
     isEnded = tree["ended"] == true

@@ -90,7 +90,8 @@ package struct GradeReport: Sendable {
     let total = Text(
       "\n\(passed) of \(count) passed (\(counts.joined(separator: ", "))).\n",
       "\n共 \(count) 份，通过 \(passed) 份（\(counts.joined(separator: "，"))）。\n")
-    let (late, duplicate) = (flags[.late] ?? 0, flags[.duplicate] ?? 0)
+    let late = flags[.late] ?? 0
+    let duplicate = flags[.duplicate] ?? 0
     let others = GradeFlag.Code.allCases
       .filter {
         $0.needsDecision && $0.status == .verified

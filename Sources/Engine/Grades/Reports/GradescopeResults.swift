@@ -41,8 +41,10 @@ package struct GradescopeResults: Sendable {
     language: Language, isDetailed: Bool = false, total: Int? = nil,
     visibility: Visibility = .afterPublished
   ) {
-    (self.language, self.isDetailed) = (language, isDetailed)
-    (self.total, self.visibility) = (total, visibility)
+    self.language = language
+    self.isDetailed = isDetailed
+    self.total = total
+    self.visibility = visibility
   }
 
   /// The whole file.

@@ -10,7 +10,8 @@ package struct RequestRecord: Sendable {
     let start: Int
 
     package init(in space: NamespaceID, after start: Int, request: [UInt8], to target: String) {
-      (self.space, self.start) = (space, start)
+      self.space = space
+      self.start = start
       hop = .relayed(request: Self.summary(request), to: target)
     }
 
@@ -38,7 +39,8 @@ extension Trace {
   /// connection and of each one that a proxy opened for it.
   package init(_ record: RequestRecord, from space: NamespaceID) {
     let stages: RequestStages = record.stages
-    (failure, isAnswered) = (stages.failure, stages.failure == nil)
+    failure = stages.failure
+    isAnswered = stages.failure == nil
     status = stages.status.map { "\($0)" }
     let isResolved: Bool = stages.port != nil
     var lineages: [UInt64] = []

@@ -27,7 +27,9 @@ package struct ClusterNames: Sendable {
     package let kind: String
     package let number: UInt16
     package init(_ name: String, _ kind: String, _ number: UInt16) {
-      (self.name, self.kind, self.number) = (name, kind.lowercased(), number)
+      self.name = name
+      self.kind = kind.lowercased()
+      self.number = number
     }
   }
 

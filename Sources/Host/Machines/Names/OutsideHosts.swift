@@ -113,7 +113,8 @@ extension Fabric {
       _ = addAddress(CIDR(host.address, 32), to: loopback, scope: .universe, here)
       for port: UInt16 in [80, 443] {
         var socket = Socket(.listener)
-        (socket.local, socket.localPort) = (host.address, port)
+        socket.local = host.address
+        socket.localPort = port
         socket.service = SocketService(answeredOutside: host.name)
         _ = open(socket, here)
       }

@@ -12,8 +12,10 @@ package struct FlowTuple: Hashable, Sendable {
 
   var inverted: FlowTuple {
     var other = self
-    (other.source, other.destination) = (destination, source)
-    (other.sourcePort, other.destinationPort) = (destinationPort, sourcePort)
+    other.source = destination
+    other.destination = source
+    other.sourcePort = destinationPort
+    other.destinationPort = sourcePort
     if kind == IPv4.icmp { other.icmpType = icmpType == 8 ? 0 : icmpType == 0 ? 8 : icmpType }
     return other
   }

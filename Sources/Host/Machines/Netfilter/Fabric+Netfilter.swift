@@ -122,7 +122,8 @@ extension Fabric {
       self[here].netfilter?.tables[table].chains[chain].rules[place].packets += 1
       self[here].netfilter?.tables[table].chains[chain].rules[place].bytes += UInt64(
         packet.ipLength)
-      let (before, mark) = (trail.count, packet.mark)
+      let before = trail.count
+      let mark = packet.mark
       if outbox.observesFrames, rule.target != .return, rule.target != .none {
         // Marks that only pass state between filter chains are of no use to the reader of a trace.
         if case .mark(let value, let mask) = rule.target,

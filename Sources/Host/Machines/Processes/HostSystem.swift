@@ -123,7 +123,10 @@ package struct HostSystem: Sendable {
   ) throws(Interruption) -> Errno? {
     // A connection to any other address belongs to the lookup.
     let isTarget: Bool = address == stages.address
-    if isTarget { (stages.port, stages.failure) = (port, .connection(.timedOut)) }
+    if isTarget {
+      stages.port = port
+      stages.failure = .connection(.timedOut)
+    }
     let error: Errno? =
       switch try call(.connect(socket, address, port, timeout: timeoutMicroseconds)) {
       case .failure(let reason, _): reason

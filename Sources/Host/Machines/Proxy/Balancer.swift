@@ -99,7 +99,8 @@ extension Fabric {
         continue
       }
       var socket = Socket(.listener)
-      (socket.local, socket.localPort) = (address, 80)
+      socket.local = address
+      socket.localPort = 80
       socket.service = SocketService(answeredOutside: "load-balancer")
       _ = open(socket, here)
     }

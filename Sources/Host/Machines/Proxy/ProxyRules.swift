@@ -27,7 +27,8 @@ package struct ProxyRules: Sendable {
   /// Sets the ports of a Service, `NAMESPACE/NAME`; none takes it out.
   package mutating func set(_ key: String, _ ports: [ProxyPort]) {
     let bytes = key.utf8
-    var (low, high) = (0, services.count)
+    var low = 0
+    var high = services.count
     while low < high {
       let middle = (low + high) / 2
       if services[middle].key.utf8.lexicographicallyPrecedes(bytes) {

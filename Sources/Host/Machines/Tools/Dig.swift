@@ -98,11 +98,15 @@ struct Dig {
         case "+tries": tries = max(1, number ?? 3)
         case "+retry": tries = 1 + (number ?? 2)
         case "+nosearch": searches = false
-        case "+all": (showsAll, showsAnswers) = (true, true)
+        case "+all":
+          showsAll = true
+          showsAnswers = true
         case "+notcp", "+recurse", "+noshort", "+nocookie", "+edns": continue
         case "+short": isShort = true
         case "+search": searches = true
-        case "+noall": (showsAll, showsAnswers) = (false, false)
+        case "+noall":
+          showsAll = false
+          showsAnswers = false
         case "+answer": showsAnswers = true
         case "+noanswer": showsAnswers = false
         default:

@@ -105,7 +105,8 @@ enum InterfaceTool {
 
   /// `298.2 KiB`.
   private static func size(_ bytes: UInt64) -> String {
-    var (tenths, units) = (bytes * 10, ["B", "KiB", "MiB", "GiB"][...])
+    var tenths = bytes * 10
+    var units = ["B", "KiB", "MiB", "GiB"][...]
     while tenths >= 10_240, units.count > 1 {
       tenths /= 1024
       units.removeFirst()

@@ -16,7 +16,10 @@ package struct PortForwarding {
   private let pod: String
   private var listeners: [Listener] = []
 
-  private init(user: String, pod: String) { (self.user, self.pod) = (user, pod) }
+  private init(user: String, pod: String) {
+    self.user = user
+    self.pod = pod
+  }
 
   /// A listening socket and where its connections go.
   private struct Listener {

@@ -118,7 +118,10 @@ extension HostSystem {
   ) throws(Interruption) -> Exchange {
     // Reverse lookups only decorate a program's output.
     let isStage: Bool = questions.first?.type != DNS.pointer
-    if isStage { (stages.nameServer, stages.failure) = (server, .nameServer) }
+    if isStage {
+      stages.nameServer = server
+      stages.failure = .nameServer
+    }
     if isStage { stages.queries += questions.map(\.name) }
     let socket = try socket(.udp)
     if try connect(socket, server, port) != nil {

@@ -121,9 +121,8 @@ struct SecureClient {
     for (place, certificate) in flight.certificates.enumerated() {
       host.print(" \(place) s:\(certificate.subject.text)\n   i:\(certificate.issuer.text)")
       host.print("   a:PKEY: rsaEncryption, \(certificate.key.length) (bit); sigalg: RSA-SHA256")
-      let (start, end) = (
-        CertificateText.date(certificate.notBefore), CertificateText.date(certificate.notAfter)
-      )
+      let start = CertificateText.date(certificate.notBefore)
+      let end = CertificateText.date(certificate.notAfter)
       host.print("   v:NotBefore: \(start); NotAfter: \(end)")
       if showsAll { host.print(certificate.pem, terminator: "") }
     }

@@ -58,11 +58,13 @@ enum SocketStatistics {
       let all = table.map { parts($0[column]) }
       return (all.map(\.address.count).max() ?? 0, all.map(\.port.count).max() ?? 0)
     }
-    let (local, peer) = (widths(4), widths(5))
+    let local = widths(4)
+    let peer = widths(5)
     for row in hasHeader ? table : rows {
       var text = showsKind ? row[0].rightPadded(to: width(0)) + " " : ""
       for column in 1...3 { text += row[column].rightPadded(to: width(column)) + " " }
-      let (own, other) = (parts(row[4]), parts(row[5]))
+      let own = parts(row[4])
+      let other = parts(row[5])
       text += own.address.leftPadded(to: local.0) + own.port.rightPadded(to: local.1) + " "
       text += other.address.leftPadded(to: peer.0) + other.port.rightPadded(to: peer.1)
       let process = row[6].isEmpty || row == titles ? row[6] : " " + row[6]

@@ -246,7 +246,9 @@ extension ClusterProgram {
   ) throws(ServerHalt) -> String? {
     var kubeconfig = options["kubeconfig"]
     if case .valid(let tree, let path, let given) = file {
-      (configuration, kubeconfig, durations) = (tree, path, given)
+      configuration = tree
+      kubeconfig = path
+      durations = given
     }
     // The leader election flags override the file.
     try durations.read(options, &host)

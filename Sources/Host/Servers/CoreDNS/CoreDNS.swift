@@ -20,7 +20,10 @@ package struct CoreDNS: Server {
     package let expires: Int64
 
     package init(name: String, type: UInt16, bytes: [UInt8], expires: Int64) {
-      (self.name, self.type, self.bytes, self.expires) = (name, type, bytes, expires)
+      self.name = name
+      self.type = type
+      self.bytes = bytes
+      self.expires = expires
     }
   }
 

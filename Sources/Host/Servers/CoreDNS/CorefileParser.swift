@@ -37,8 +37,11 @@ struct CorefileParser {
 
   init(_ text: String, path: String) {
     self.path = path
-    var (word, line) = ("", 1)
-    var (isQuoted, isComment, isEscaped) = (false, false, false)
+    var word = ""
+    var line = 1
+    var isQuoted = false
+    var isComment = false
+    var isEscaped = false
     for scalar in (text.withoutByteOrderMark + "\n").unicodeScalars {
       if isQuoted {
         if scalar == "\"", !isEscaped {
@@ -50,7 +53,10 @@ struct CorefileParser {
       } else if scalar.properties.isWhitespace {
         if !word.isEmpty { tokens.append(Token(text: word, line: line)) }
         word = ""
-        if scalar == "\n" { (line, isComment) = (line + 1, false) }
+        if scalar == "\n" {
+          line += 1
+          isComment = false
+        }
       } else if scalar == "#" || isComment {
         isComment = true
       } else if scalar == "\"", word.isEmpty {

@@ -31,7 +31,8 @@ package struct CorefileRewrite: Sendable {
       throw CorefileError(text: "plugin/rewrite: too few arguments for a name rule")
     }
     let kind = words.count > 2 ? words.removeFirst() : "exact"
-    let (from, to) = (words.removeFirst(), words.removeFirst())
+    let from = words.removeFirst()
+    let to = words.removeFirst()
     switch kind {
     case "exact": match = .exact
     case "prefix": match = .prefix

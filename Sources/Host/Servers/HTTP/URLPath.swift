@@ -5,7 +5,8 @@ package enum URLPath {
   /// Path and query of a target; the path decoded and normalised as nginx does. Nil where it leaves the root.
   package static func parse(_ target: String) -> (String, String)? {
     let url = URLParts(target)
-    let (raw, query): (String, String) = (url.path.isEmpty ? "/" : url.path, url.query ?? "")
+    let raw: String = url.path.isEmpty ? "/" : url.path
+    let query: String = url.query ?? ""
     guard let path = normalised(decoded(raw)) else { return nil }
     return (path, query)
   }

@@ -23,7 +23,9 @@ package enum MySQLMessage {
         String(decoding: $0, as: UTF8.self)
       }
       guard names.count > 2 else { return nil }
-      (user, password, database) = (names[0], names[1], names[2])
+      user = names[0]
+      password = names[1]
+      database = names[2]
       text = String(decoding: query.dropFirst(), as: UTF8.self)
     }
 
@@ -96,7 +98,8 @@ package enum MySQLMessage {
   }
 
   private static func texts(_ body: ArraySlice<UInt8>) -> [String?] {
-    var (texts, rest): ([String?], ArraySlice<UInt8>) = ([], body)
+    var texts: [String?] = []
+    var rest: ArraySlice<UInt8> = body
     while let first = rest.popFirst() {
       guard first != 0xFB else {
         texts.append(nil)
@@ -115,7 +118,8 @@ package enum MySQLMessage {
 
   /// The server's response to each statement, up to the first that failed.
   package static func answers(in bytes: [UInt8]) -> [Answer] {
-    var (answers, rest): ([Answer], ArraySlice<UInt8>) = ([], bytes[...])
+    var answers: [Answer] = []
+    var rest: ArraySlice<UInt8> = bytes[...]
     while let (body, more) = packet(rest) {
       rest = more
       switch body.first {
@@ -128,7 +132,8 @@ package enum MySQLMessage {
         let count = body.dropFirst().prefix(4).reversed().reduce(0) { $0 << 8 | Int($1) }
         answers.append(.done(rows: count))
       default:
-        var (columns, rows): ([(name: String, isNumber: Bool)], [[String?]]) = ([], [])
+        var columns: [(name: String, isNumber: Bool)] = []
+        var rows: [[String?]] = []
         var ends = 0
         while ends < 2, let (body, more) = packet(rest) {
           rest = more

@@ -252,7 +252,9 @@ struct Nginx: Server {
           if let port = UInt16(exactly: listen.port) { _ = host.listen(port, on: listen.address) }
         }
         Self.noteLoading(of: new, &host)
-        (configuration, balance, resolvedNames) = (new, NginxBalance(), [:])
+        configuration = new
+        balance = NginxBalance()
+        resolvedNames = [:]
         configuredAt = host.time.microseconds
         findWorker(host)
         workerGeneration += 1

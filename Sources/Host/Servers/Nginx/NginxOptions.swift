@@ -28,7 +28,9 @@ struct NginxOptions {
           host.print("nginx version: nginx/\(version)\n\(Self.usage)", isError: true)
           throw .exit(0)
         case "t": isTest = true
-        case "T": (isTest, showsConfiguration) = (true, true)
+        case "T":
+          isTest = true
+          showsConfiguration = true
         case "q": isQuiet = true
         case "c", "g", "s", "p", "e":
           guard let value = letters.isEmpty ? words.popFirst() : String(letters) else {

@@ -159,7 +159,10 @@ struct Postgres: DatabaseServer {
     } else if !password.isEmpty, password != stored[3] {
       host.ignoredVariable = "POSTGRES_PASSWORD"
     }
-    (user, name, trustsAll, password) = (stored[0], stored[1], stored[2] == "trust", stored[3])
+    user = stored[0]
+    name = stored[1]
+    trustsAll = stored[2] == "trust"
+    password = stored[3]
   }
 
   private mutating func initialise(_ host: inout ServerHost) throws(ServerHalt) {
@@ -259,7 +262,8 @@ struct Postgres: DatabaseServer {
   mutating func answer(
     _ request: ServerRequest, _ host: inout ServerHost
   ) throws(ServerHalt) -> ServerAnswer {
-    var (rest, out) = (request.bytes[...], PostgresMessages())
+    var rest = request.bytes[...]
+    var out = PostgresMessages()
     while !rest.isEmpty {
       let isNew = sessions[request.connection] == nil
       guard let (kind, body, more) = PostgresMessages.read(rest, isFirst: isNew) else {
@@ -411,7 +415,9 @@ package struct PostgresMessages: Sendable {
 
   /// The names of a row's columns, and whether each holds numbers.
   package static func columns(_ body: ArraySlice<UInt8>) -> ([String], [Bool]) {
-    var (names, numbers, rest): ([String], [Bool], ArraySlice<UInt8>) = ([], [], body.dropFirst(2))
+    var names: [String] = []
+    var numbers: [Bool] = []
+    var rest: ArraySlice<UInt8> = body.dropFirst(2)
     while let end = rest.firstIndex(of: 0), rest.distance(from: end, to: rest.endIndex) > 18 {
       names.append(String(decoding: rest[..<end], as: UTF8.self))
       numbers.append(rest[end + 10] == 23)
@@ -422,7 +428,8 @@ package struct PostgresMessages: Sendable {
 
   /// The texts of a row; an empty one for NULL.
   package static func row(_ body: ArraySlice<UInt8>) -> [String] {
-    var (cells, rest): ([String], ArraySlice<UInt8>) = ([], body.dropFirst(2))
+    var cells: [String] = []
+    var rest: ArraySlice<UInt8> = body.dropFirst(2)
     while rest.count >= 4 {
       let length = rest.prefix(4).reduce(0) { $0 << 8 | Int($1) }
       rest = rest.dropFirst(4)

@@ -27,7 +27,8 @@ struct Agnhost: HTTPHandler {
     switch command {
     case "netexec":
       work = .network
-      let (web, datagrams) = (port("http-port", 8080), port("udp-port", 8081))
+      let web = port("http-port", 8080)
+      let datagrams = port("udp-port", 8081)
       try host.open(web, "listen tcp :\(web): bind: address already in use")
       _ = host.listen(datagrams)
       host.print("Started HTTP server on port \(web)", isError: true)
@@ -124,7 +125,8 @@ struct Agnhost: HTTPHandler {
     let request = HTTPRequest(
       "GET", "/" + (item("request") ?? "hostname"),
       headers: HTTPHeaders([("Host", "\(target):\(port)"), ("Connection", "close")]))
-    var (found, problems): ([String], [String]) = ([], [])
+    var found: [String] = []
+    var problems: [String] = []
     for _ in 0..<max(1, min(100, item("tries").flatMap { Int($0) } ?? 1)) {
       if case .bytes(let bytes) = try host.ask(target, port, request.bytes),
         let answer = HTTPResponse(bytes, isClosed: true)

@@ -270,7 +270,8 @@ enum PHP {
   }
 
   static func output(of page: String, _ host: ServerHost) -> String {
-    var (result, rest) = ("", page[...])
+    var result = ""
+    var rest = page[...]
     while let start = String(rest).firstRange(of: "<?php") {
       let text = String(rest)
       result += text[..<start.lowerBound]

@@ -21,7 +21,8 @@ struct BusyboxHTTPD: HTTPHandler {
       return .exit(1)
     }
     root = host.folder
-    var (address, staysInFront) = ("80", false)
+    var address = "80"
+    var staysInFront = false
     var words = host.arguments.dropFirst()
     while let word = words.popFirst() {
       var letters = word.hasPrefix("-") ? word.dropFirst() : ""

@@ -35,7 +35,8 @@ extension Redis {
       return .text(items.indices.contains(place) ? items[place] : nil)
     default:
       guard let low = place(words[1]), let high = place(words[2]) else { return Self.notNumber }
-      let (first, last) = (max(0, low), min(items.count - 1, high))
+      let first = max(0, low)
+      let last = min(items.count - 1, high)
       return .texts(first <= last ? Array(items[first...last]) : [])
     }
   }

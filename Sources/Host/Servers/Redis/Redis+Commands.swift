@@ -162,7 +162,9 @@ extension Redis {
   private mutating func set(_ words: [String], _ now: Int64) -> RedisReply {
     let key = words[0]
     var options = words.dropFirst(2)
-    var (end, keepsEnd, givesOld): (Int64?, Bool, Bool) = (nil, false, false)
+    var end: Int64? = nil
+    var keepsEnd: Bool = false
+    var givesOld: Bool = false
     var old: String?
     if case .text(let text)? = keys[key] { old = text }
     while let option = options.popFirst()?.uppercased() {
@@ -192,7 +194,10 @@ extension Redis {
     switch name {
     case "DEL", "UNLINK":
       let found = words.filter { keys[$0] != nil }
-      for word in words { (keys[word], ends[word]) = (nil, nil) }
+      for word in words {
+        keys[word] = nil
+        ends[word] = nil
+      }
       return .number(Int64(found.count))
     case "EXISTS": return .number(Int64(words.count { keys[$0] != nil }))
     case "TYPE": return .simple(keys[key]?.type ?? "none")
@@ -206,11 +211,14 @@ extension Redis {
     case "RENAME":
       guard let value = keys[key] else { return .error("ERR no such key") }
       let end = ends[key]
-      (keys[key], ends[key]) = (nil, nil)
-      (keys[words[1]], ends[words[1]]) = (value, end)
+      keys[key] = nil
+      ends[key] = nil
+      keys[words[1]] = value
+      ends[words[1]] = end
       return .ok
     case "FLUSHALL", "FLUSHDB":
-      (keys, ends) = ([:], [:])
+      keys = [:]
+      ends = [:]
       return .ok
     case "EXPIRE", "PEXPIRE", "EXPIREAT", "PEXPIREAT":
       guard let time = Int64(words[1]), time.magnitude < 1 << 50 else { return Self.notNumber }

@@ -59,7 +59,8 @@ extension Redis: TimedServer {
     host.files = host.files.seen(by: account)
     do throws(FileProblem) {
       try host.write(snapshotPath, "REDIS0012\n" + commands)
-      (changes, lastSave) = (0, host.time.seconds)
+      changes = 0
+      lastSave = host.time.seconds
       Self.say("DB saved on disk", "*", &host)
       return true
     } catch {

@@ -199,7 +199,8 @@ struct Redis: DatabaseServer, Server {
   mutating func answer(
     _ request: ServerRequest, _ host: inout ServerHost
   ) throws(ServerHalt) -> ServerAnswer {
-    var (rest, text) = (request.bytes[...], "")
+    var rest = request.bytes[...]
+    var text = ""
     catchUp(&host)
     while !rest.isEmpty {
       var words: [String] = []
@@ -250,7 +251,10 @@ struct Redis: DatabaseServer, Server {
       return .error("NOAUTH Authentication required.")
     }
     let now = host.time.microseconds / 1000
-    for (key, end) in ends where end <= now { (keys[key], ends[key]) = (nil, nil) }
+    for (key, end) in ends where end <= now {
+      keys[key] = nil
+      ends[key] = nil
+    }
     switch name {
     case "SAVE": return save(&host) ? .ok : .error("ERR")
     case "BGSAVE":
@@ -279,7 +283,10 @@ struct Redis: DatabaseServer, Server {
     if keys.isEmpty, ["GET", "KEYS", "DBSIZE", "LRANGE", "HGETALL"].contains(name) {
       host.refuse(.database(.noData))
     }
-    if isWrite { (changes, lastChange) = (changes + 1, host.time.seconds) }
+    if isWrite {
+      changes += 1
+      lastChange = host.time.seconds
+    }
     if isAppendOnly, isWrite || !wasAppendOnly { try? writeAppendOnlyFile(&host) }
     if name == "FLUSHALL", !savePoints.isEmpty { save(&host) }
     catchUp(&host)

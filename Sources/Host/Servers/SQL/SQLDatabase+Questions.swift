@@ -27,7 +27,8 @@ extension SQLDatabase {
       let isFalling = reader.takes("desc")
       if !isFalling { _ = reader.takes("asc") }
       rows = rows.sorted { one, other in
-        let (left, right) = (one[target] ?? "", other[target] ?? "")
+        let left = one[target] ?? ""
+        let right = other[target] ?? ""
         return left != right && Self.holds(left, isFalling ? ">" : "<", right)
       }
     }
@@ -56,7 +57,8 @@ extension SQLDatabase {
 
   /// `SELECT 1, version()`: without a table.
   private func constants(_ items: [[SQLWord]], _ facts: Facts) throws(SQLProblem) -> Result {
-    var (columns, row): ([Column], [String?]) = ([], [])
+    var columns: [Column] = []
+    var row: [String?] = []
     for item in items {
       var words = item
       var label: String?

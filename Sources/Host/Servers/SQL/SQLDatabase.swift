@@ -147,7 +147,8 @@ struct SQLDatabase: Hashable, Sendable {
 
   /// Takes the words up to the next comma or bracket of this level.
   static func rest(of reader: inout SQLReader) -> [SQLWord] {
-    var (words, depth): ([SQLWord], Int) = ([], 0)
+    var words: [SQLWord] = []
+    var depth: Int = 0
     while let next = reader.rest.first, depth > 0 || next != .sign(",") && next != .sign(")") {
       if next == .sign("(") { depth += 1 }
       if next == .sign(")") { depth -= 1 }
@@ -326,7 +327,9 @@ struct SQLDatabase: Hashable, Sendable {
 
   /// The statements of a text: what stands between semicolons outside of quotes.
   static func statements(_ text: String) -> [String] {
-    var (result, current, quote): ([String], String, Unicode.Scalar?) = ([], "", nil)
+    var result: [String] = []
+    var current: String = ""
+    var quote: Unicode.Scalar? = nil
     for scalar in text.unicodeScalars {
       if let open = quote {
         if scalar == open { quote = nil }

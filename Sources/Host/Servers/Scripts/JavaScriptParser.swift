@@ -18,7 +18,8 @@ extension ScriptParser {
       return .function(try arrowBody([parameter]))
     }
     guard start.kind == .sign, start.text == "(" else { return nil }
-    var (open, end) = (0, shift)
+    var open = 0
+    var end = shift
     while ahead(end).kind != .end {
       if ahead(end).kind == .sign {
         if ahead(end).text == "(" { open += 1 }
@@ -170,7 +171,10 @@ extension ScriptParser {
       var target = try pattern()
       var value: ScriptExpression?
       // `pattern` reads `= value` as a preset; here it is the value.
-      if case .preset(let own, let given) = target { (target, value) = (own, given) }
+      if case .preset(let own, let given) = target {
+        target = own
+        value = given
+      }
       all.append(.declare(target, value, line: line))
     } while takes(",")
     return all

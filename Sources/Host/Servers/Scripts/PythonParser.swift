@@ -115,7 +115,8 @@ extension ScriptParser {
     var body = try body()
     var catches: [ScriptCatch] = []
     while takes("except") {
-      var (kinds, target): ([String], ScriptTarget?) = ([], nil)
+      var kinds: [String] = []
+      var target: ScriptTarget? = nil
       if !isSign(":") {
         let kind = try expression()
         let all = if case .list(let items, _) = kind { items.map(\.value) } else { [kind] }

@@ -183,7 +183,8 @@ struct ScriptLexer {
     let start = line
     let isLong = language == .python && rest.prefix(3).elementsEqual([quote, quote, quote])
     rest = rest.dropFirst(isLong ? 3 : 1)
-    var (parts, current) = ([String](), "")
+    var parts = [String]()
+    var current = ""
     while true {
       guard let next = rest.popFirst() else {
         throw ScriptProblem(line: start, name: "SyntaxError", text: "unterminated string literal")
@@ -248,7 +249,8 @@ struct ScriptLexer {
 
   /// The code up to the bracket that closes it.
   private mutating func code() throws(ScriptProblem) -> String {
-    var (text, open) = ("", 1)
+    var text = ""
+    var open = 1
     while let next = rest.popFirst() {
       if next == "{" { open += 1 }
       if next == "}" { open -= 1 }

@@ -296,7 +296,8 @@ extension ScriptRun {
     _ text: String, _ value: ScriptValue
   ) throws(ScriptStop) -> String {
     var values = (object(value)?.kind == "list" ? object(value)?.items ?? [] : [value])[...]
-    var (result, rest) = ("", text[...])
+    var result = ""
+    var rest = text[...]
     while let letter = rest.popFirst() {
       guard letter == "%", let next = rest.popFirst() else {
         result.append(letter)

@@ -315,7 +315,8 @@ extension ScriptRun {
     effort.step()
     let seed = SHA256.hex(of: "\(host.time.microseconds) \(effort.steps) \(host.hostName)")
     let parts = [8, 4, 4, 4, 12]
-    var (rest, words) = (seed[...], [String]())
+    var rest = seed[...]
+    var words = [String]()
     for count in parts {
       words.append(String(rest.prefix(count)))
       rest = rest.dropFirst(count)

@@ -68,7 +68,9 @@ extension ScriptRun {
     case "toString": return .text(own)
     case "slice", "substring": return slice(.text(own), given[0], given[1])
     case "format":
-      var (result, rest, place) = ("", own[...], 0)
+      var result = ""
+      var rest = own[...]
+      var place = 0
       while let letter = rest.popFirst() {
         guard letter == "{", let end = rest.firstIndex(of: "}") else {
           result.append(letter)
@@ -153,7 +155,8 @@ extension ScriptRun {
       var key = item
       if let own = named["key"], own != .nothing { key = try call(own, ScriptArguments([item])) }
       // Behind its equals, so that they keep their order.
-      var (low, high) = (0, result.count)
+      var low = 0
+      var high = result.count
       while low < high {
         let middle = (low + high) / 2
         let other = result[middle].key

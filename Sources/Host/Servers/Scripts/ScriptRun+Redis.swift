@@ -13,10 +13,14 @@ extension ScriptRun {
       ]
       .contains(name)
     else { return nil }
-    var (server, port, password) = ("localhost", "6379", "")
+    var server = "localhost"
+    var port = "6379"
+    var password = ""
     func take(_ text: String) {
       let url = URLParts(text)
-      (server, port, password) = (url.host, url.port ?? port, url.password ?? password)
+      server = url.host
+      port = url.port ?? port
+      password = url.password ?? password
     }
     let manifest: Value? = nodePackage("redis").flatMap { try? host.read($0 + "/package.json") }
       .flatMap { try? Value(json: $0) }

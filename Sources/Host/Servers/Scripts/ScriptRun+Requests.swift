@@ -78,11 +78,13 @@ extension ScriptRun {
   private mutating func makeRequest(
     _ asked: HTTPRequest, _ peer: String, readsJSON: Bool
   ) throws(ScriptStop) -> ScriptValue {
-    var (query, headers) = (ScriptFields(), ScriptFields())
+    var query = ScriptFields()
+    var headers = ScriptFields()
     for (name, value) in asked.queryItems { query[name] = .text(value) }
     for line in asked.headers.lines { headers[line.name.lowercased()] = .text(line.value) }
     let body = String(decoding: asked.body, as: UTF8.self)
-    var (parsed, form) = (ScriptValue.nothing, ScriptFields())
+    var parsed = ScriptValue.nothing
+    var form = ScriptFields()
     if headers["content-type"].map({ text($0).contains("json") }) ?? false {
       if readsJSON, !body.isEmpty { parsed = try parseJSON(body) }
     } else {
@@ -93,7 +95,8 @@ extension ScriptRun {
             String(pair.dropFirst(name.count + 1)).replacing("+", with: " ")))
       }
     }
-    let (arguments, fields) = (record(query), record(form))
+    let arguments = record(query)
+    let fields = record(form)
     return record(
       ScriptFields([
         "method": .text(asked.method), "url": .text(asked.target),
@@ -108,7 +111,8 @@ extension ScriptRun {
 
   /// The parts of a path that a pattern leaves open; nil where it does not fit.
   private func match(_ pattern: String, _ path: String, isPrefix: Bool) -> ScriptFields? {
-    let (wanted, found) = (pattern.split(separator: "/"), path.split(separator: "/"))
+    let wanted = pattern.split(separator: "/")
+    let found = path.split(separator: "/")
     guard wanted.count == found.count || isPrefix && wanted.count <= found.count else { return nil }
     var fields = ScriptFields()
     for (part, own) in zip(wanted, found) {
@@ -135,7 +139,8 @@ extension ScriptRun {
       guard let route = object(item), let own = route.fields["path"],
         let way = route.fields["method"]
       else { continue }
-      let (pattern, method) = (text(own), text(way))
+      let pattern = text(own)
+      let method = text(way)
       let isUse = method == "use"
       let head = asked.method == "HEAD" ? "GET" : asked.method
       guard method.isEmpty || isUse || method == head,
@@ -219,7 +224,8 @@ extension ScriptRun {
       if let pair = object(result), pair.kind == "list", isFlask, pair.items.count > 1,
         case .number(let number) = pair.items[1]
       {
-        (result, status) = (pair.items[0], Int(clamping: number))
+        result = pair.items[0]
+        status = Int(clamping: number)
       }
       var answer: HTTPResponse
       if object(result)?.kind == "response" {

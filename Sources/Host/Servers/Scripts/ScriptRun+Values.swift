@@ -246,7 +246,8 @@ extension ScriptRun {
       let whole = Int(clamping: number)
       return min(items.count, max(0, whole < 0 ? items.count + whole : whole))
     }
-    let (first, last) = (place(start, 0), place(end, items.count))
+    let first = place(start, 0)
+    let last = place(end, items.count)
     let part = first < last ? Array(items[first..<last]) : []
     if case .text = value { return .text(part.map { text($0) }.joined()) }
     return list(part)

@@ -153,7 +153,8 @@ extension ScriptRun {
         ?? .nothing
     case "on":
       // The whole body has come already.
-      let (event, body) = (text(given[0]), fields["data"] ?? .nothing)
+      let event = text(given[0])
+      let body = fields["data"] ?? .nothing
       if event == "data", isTrue(body) { _ = try call(given[1], ScriptArguments([body])) }
       if event == "end" { _ = try call(given[1], ScriptArguments()) }
       return .object(place)

@@ -53,7 +53,8 @@ struct ScriptServer: Sendable {
 
   mutating func wake(_ host: inout ServerHost) throws(ServerHalt) {
     wakeCount += 1
-    let (suspension, finish): (ScriptSuspension?, Finish) = (memory.suspension, finish)
+    let suspension: ScriptSuspension? = memory.suspension
+    let finish: Finish = finish
     try advance(&host) { run throws(ScriptStop) in
       guard let suspension else { return try run.fireTimers() }
       run.memory.suspension = nil
@@ -73,7 +74,8 @@ struct ScriptServer: Sendable {
       run.memory.suspension = suspension
     }
     run.memory.clean()
-    (memory, host) = (run.memory, run.host)
+    memory = run.memory
+    host = run.host
     guard alarm != nil || !memory.listeners.isEmpty else { throw .exit(0) }
     reportBuffering(&host)
   }

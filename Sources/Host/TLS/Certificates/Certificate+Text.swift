@@ -69,10 +69,8 @@ extension CertificateExtension {
     case Self.alternativeName:
       return item.parts.map { AlternativeName($0).text }.joined(separator: ", ")
     case Self.constraints:
-      let (isAuthority, length) = (
-        item.parts.first { $0.tag == 1 }?.content.first == 0xFF,
-        item.parts.first { $0.tag == DER.integer }?.content.last
-      )
+      let isAuthority = item.parts.first { $0.tag == 1 }?.content.first == 0xFF
+      let length = item.parts.first { $0.tag == DER.integer }?.content.last
       return "CA:\(isAuthority ? "TRUE" : "FALSE")" + (length.map { ", pathlen:\($0)" } ?? "")
     case Self.keyUsage:
       let names = [

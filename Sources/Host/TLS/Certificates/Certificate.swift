@@ -38,7 +38,8 @@ package struct Certificate: Hashable, Sendable {
     serial = parts[0].magnitude
     issuer = DistinguishedName(parts[2])
     subject = DistinguishedName(parts[4])
-    (notBefore, notAfter) = (start, end)
+    notBefore = start
+    notAfter = end
     self.key = key
     let rows = parts.first { $0.tag == 0xA3 }.flatMap { DERValue($0.content) }?.parts ?? []
     extensions = rows.compactMap(CertificateExtension.init)
@@ -108,7 +109,9 @@ package struct CertificateBody: Sendable {
     _ subject: DistinguishedName, _ key: PublicKey, serial: [UInt8], from notBefore: Int64,
     days: Int64
   ) {
-    (self.subject, self.key, self.serial) = (subject, key, serial)
+    self.subject = subject
+    self.key = key
+    self.serial = serial
     self.notBefore = notBefore
     notAfter = notBefore + days * 86_400
   }

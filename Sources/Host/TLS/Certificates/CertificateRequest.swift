@@ -15,7 +15,8 @@ package struct CertificateRequest: Hashable, Sendable {
     guard let whole = DERValue(bytes), whole.parts.count == 3, whole.parts[0].parts.count >= 3,
       let key = PublicKey(whole.parts[0].parts[2])
     else { return nil }
-    let (outer, parts) = (whole.parts, whole.parts[0].parts)
+    let outer = whole.parts
+    let parts = whole.parts[0].parts
     encoded = Array(whole.bytes)
     body = Array(outer[0].bytes)
     subject = DistinguishedName(parts[1])

@@ -24,7 +24,8 @@ package struct DistinguishedName: Hashable, Sendable {
   ]
 
   package init(_ parts: [(type: String, value: String)]) {
-    var (kept, content): ([Part], [UInt8]) = ([], [])
+    var kept: [Part] = []
+    var content: [UInt8] = []
     for (type, value) in parts {
       guard let identifier = Self.types.first(where: { $0.0 == type })?.1 else { continue }
       kept.append(Part(type: type, value: value))
@@ -58,7 +59,9 @@ package struct DistinguishedName: Hashable, Sendable {
     _ text: String
   ) throws(Problem) -> (name: DistinguishedName, unknown: [String]) {
     guard text.hasPrefix("/") else { throw .notInSlashes }
-    var (pieces, current, isEscaped): ([String], String, Bool) = ([], "", false)
+    var pieces: [String] = []
+    var current: String = ""
+    var isEscaped: Bool = false
     for letter in text.dropFirst() {
       if !isEscaped, letter == "\\" {
         isEscaped = true
@@ -70,7 +73,8 @@ package struct DistinguishedName: Hashable, Sendable {
         isEscaped = false
       }
     }
-    var (parts, unknown): ([(String, String)], [String]) = ([], [])
+    var parts: [(String, String)] = []
+    var unknown: [String] = []
     for piece in pieces + [current] where !piece.isEmpty {
       guard let sign = piece.firstIndex(of: "=") else { throw .notInSlashes }
       let given = String(piece[..<sign])

@@ -137,7 +137,8 @@ extension Certificate {
 
   /// Compares a name with a host's; a star stands for the first label (RFC 6125).
   private static func fits(_ pattern: String, _ host: String) -> Bool {
-    let (pattern, host) = (pattern.lowercased(), host.lowercased())
+    let pattern = pattern.lowercased()
+    let host = host.lowercased()
     if pattern == host { return true }
     guard pattern.hasPrefix("*."), let dot = host.firstIndex(of: "."), dot > host.startIndex else {
       return false

@@ -26,7 +26,8 @@ package struct DERValue: Hashable, Sendable {
 
   /// The values that stand in a row; nil where the bytes are no such row.
   static func row(_ input: ArraySlice<UInt8>) -> [DERValue]? {
-    var (values, rest): ([DERValue], ArraySlice<UInt8>) = ([], input)
+    var values: [DERValue] = []
+    var rest: ArraySlice<UInt8> = input
     while !rest.isEmpty {
       guard let value = DERValue(rest) else { return nil }
       values.append(value)
@@ -48,7 +49,8 @@ package struct DERValue: Hashable, Sendable {
 
   /// An object identifier in its dotted form.
   var identifier: String {
-    var (numbers, current): ([UInt64], UInt64) = ([], 0)
+    var numbers: [UInt64] = []
+    var current: UInt64 = 0
     for byte in content {
       current = current << 7 | UInt64(byte & 0x7F)
       if byte & 0x80 == 0 {

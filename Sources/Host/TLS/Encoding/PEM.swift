@@ -14,11 +14,14 @@ package struct PEM: Hashable, Sendable {
   /// The blocks of a text, in order; what stands between them is passed over.
   package static func blocks(in text: String) -> [PEM] {
     // By bytes: a server reads its certificates again and again.
-    var (blocks, label, body): ([PEM], String?, [UInt8]) = ([], nil, [])
+    var blocks: [PEM] = []
+    var label: String? = nil
+    var body: [UInt8] = []
     for line in text.utf8.split(whereSeparator: { $0 == 10 || $0 == 13 }) {
       let line = line.drop { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") }
       if let name = Self.name(line, "-----BEGIN ") {
-        (label, body) = (name, [])
+        label = name
+        body = []
       } else if let name = Self.name(line, "-----END ") {
         if name == label, let bytes = Base64.decoded(String(decoding: body, as: UTF8.self)) {
           blocks.append(PEM(name, bytes))
@@ -39,7 +42,8 @@ package struct PEM: Hashable, Sendable {
 
   /// With its last line's end.
   package var text: String {
-    var (rest, lines): (Substring, [Substring]) = (Base64.encoded(bytes)[...], [])
+    var rest: Substring = Base64.encoded(bytes)[...]
+    var lines: [Substring] = []
     while !rest.isEmpty {
       lines.append(rest.prefix(64))
       rest = rest.dropFirst(64)

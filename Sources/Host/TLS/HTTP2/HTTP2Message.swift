@@ -18,8 +18,11 @@ package struct HTTP2Message: Hashable, Sendable {
   package subscript(name: String) -> String? { fields.first { $0.name == name }?.value }
 
   private static let preface = Array("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".utf8)
-  private static let (data, head, settings): (UInt8, UInt8, UInt8) = (0, 1, 4)
-  private static let (isLast, isWholeHead): (UInt8, UInt8) = (1, 4)
+  private static let data: UInt8 = 0
+  private static let head: UInt8 = 1
+  private static let settings: UInt8 = 4
+  private static let isLast: UInt8 = 1
+  private static let isWholeHead: UInt8 = 4
 
   private static func frame(_ kind: UInt8, _ flags: UInt8, _ content: [UInt8]) -> [UInt8] {
     let size: [UInt8] = Array(content.sized(3).prefix(3))
@@ -49,7 +52,8 @@ package struct HTTP2Message: Hashable, Sendable {
   private static func text(_ text: String) -> [UInt8] {
     let bytes = Array(text.utf8)
     guard bytes.count >= 127 else { return [UInt8(bytes.count)] + bytes }
-    var (digits, rest): ([UInt8], Int) = ([127], bytes.count - 127)
+    var digits: [UInt8] = [127]
+    var rest: Int = bytes.count - 127
     while rest >= 128 {
       digits.append(UInt8(rest % 128) | 128)
       rest /= 128
@@ -74,7 +78,8 @@ package struct HTTP2Message: Hashable, Sendable {
   package init?(_ bytes: [UInt8]) {
     let start = bytes.starts(with: Self.preface) ? Self.preface.count : 0
     var reader = ByteReader(bytes[start...])
-    (fields, body) = ([], [])
+    fields = []
+    body = []
     while let length = reader.number(3), let kind = reader.number(1), let flags = reader.number(1),
       reader.number(4) != nil, let content = reader.bytes(length)
     {

@@ -106,8 +106,13 @@ package struct ClientHello: Hashable, Sendable {
     guard reader.number(2) != nil, let random = reader.bytes(32), let session = reader.sized(1),
       reader.sized(2) != nil, reader.sized(1) != nil
     else { return nil }
-    (self.random, self.session, share, isPadded) = (random, session, [], false)
-    var (name, protocols, version): (String, [String], SecureVersion) = ("", [], .tls12)
+    self.random = random
+    self.session = session
+    share = []
+    isPadded = false
+    var name: String = ""
+    var protocols: [String] = []
+    var version: SecureVersion = .tls12
     var rows = ByteReader(reader.sized(2) ?? [])
     while let kind = rows.number(2), let content = rows.sized(2) {
       switch kind {
@@ -123,6 +128,8 @@ package struct ClientHello: Hashable, Sendable {
       default: continue
       }
     }
-    (serverName, self.protocols, self.version) = (name, protocols, version)
+    serverName = name
+    self.protocols = protocols
+    self.version = version
   }
 }

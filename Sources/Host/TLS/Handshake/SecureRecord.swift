@@ -17,7 +17,8 @@ package struct SecureRecord: Hashable, Sendable {
 
   /// The whole records that some bytes begin with, and how many bytes they take; nil where these are no TLS.
   static func read(_ bytes: [UInt8]) -> (records: [SecureRecord], length: Int)? {
-    var (records, place): ([SecureRecord], Int) = ([], 0)
+    var records: [SecureRecord] = []
+    var place: Int = 0
     while place < bytes.count {
       guard (20...23).contains(bytes[place]), place + 1 >= bytes.count || bytes[place + 1] == 3
       else { return nil }

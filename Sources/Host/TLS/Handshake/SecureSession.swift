@@ -44,7 +44,8 @@ package struct SecureSession: Hashable, Sendable {
 
   /// Records of encrypted bytes.
   mutating func seal(_ content: [UInt8], as kind: UInt8) -> [UInt8] {
-    var (bytes, rest): ([UInt8], ArraySlice<UInt8>) = ([], content[...])
+    var bytes: [UInt8] = []
+    var rest: ArraySlice<UInt8> = content[...]
     repeat {
       let piece = Array(rest.prefix(SecureRecord.largest))
       rest = rest.dropFirst(piece.count)

@@ -30,7 +30,8 @@ package struct RSAKey: Hashable, Sendable {
     while !SmallPrime.isPrime(candidate) || (candidate - 1) % Self.usualExponent == 0 {
       candidate = candidate &+ 2 | 0xC000_0000_0000_0000
     }
-    let (small, one) = (Natural(candidate), Natural(1))
+    let small = Natural(candidate)
+    let one = Natural(1)
     func secret(_ order: Natural) -> Natural { Self.inverse(ofUsualExponentBy: order) }
     modulus = large * small
     exponent = Natural(Self.usualExponent)
@@ -48,7 +49,9 @@ package struct RSAKey: Hashable, Sendable {
   private static func inverse(ofUsualExponentBy order: Natural) -> Natural {
     let rest = order.divided(by: usualExponent).1
     // 65537 is a prime, so the inverse of the rest is a power of it.
-    var (inverse, power, left) = (UInt64(1), rest, usualExponent - 2)
+    var inverse = UInt64(1)
+    var power = rest
+    var left = usualExponent - 2
     while left > 0 {
       if left & 1 == 1 { inverse = inverse * power % usualExponent }
       power = power * power % usualExponent
@@ -69,8 +72,11 @@ package struct RSAKey: Hashable, Sendable {
       numbers[4].isOdd,
       numbers[5].isOdd, numbers[4] * numbers[5] == numbers[1]
     else { return nil }
-    (modulus, exponent, secret) = (numbers[1], numbers[2], numbers[3])
-    (primes, exponents) = ((numbers[4], numbers[5]), (numbers[6], numbers[7]))
+    modulus = numbers[1]
+    exponent = numbers[2]
+    secret = numbers[3]
+    primes = (numbers[4], numbers[5])
+    exponents = (numbers[6], numbers[7])
     coefficient = numbers[8]
   }
 
@@ -105,9 +111,8 @@ package struct RSAKey: Hashable, Sendable {
   private func signed(_ message: Natural) -> Natural? {
     guard let first = Modulus(primes.0), let second = Modulus(primes.1) else { return nil }
     // By each prime alone, and put together after Garner.
-    let (one, other) = (
-      first.power(message, exponents.0), second.power(message, exponents.1)
-    )
+    let one = first.power(message, exponents.0)
+    let other = second.power(message, exponents.1)
     let lifted = one + primes.0
     let difference = (lifted - other % primes.0) % primes.0
     return other + primes.1 * (difference * coefficient % primes.0)
@@ -137,7 +142,9 @@ enum SmallPrime {
       number.dividingFullWidth(left.multipliedFullWidth(by: right)).remainder
     }
     return bases.allSatisfy { base in
-      var (value, power, left) = (UInt64(1), base, odd)
+      var value = UInt64(1)
+      var power = base
+      var left = odd
       while left > 0 {
         if left & 1 == 1 { value = product(value, power) }
         power = product(power, power)

@@ -17,9 +17,9 @@ extension Authorizer {
     if let reference = (record as? Object<RoleBinding>)?.body.roleRef
       ?? (record as? Object<ClusterRoleBinding>)?.body.roleRef
     {
-      (exemption.verb, exemption.resource, exemption.name) = (
-        "bind", reference.kind.lowercased() + "s", reference.name
-      )
+      exemption.verb = "bind"
+      exemption.resource = reference.kind.lowercased() + "s"
+      exemption.name = reference.name
       role =
         reference.kind == "Role"
         ? store.get(Role.self, ObjectKey(record.namespace, reference.name))

@@ -90,7 +90,9 @@ package struct Authorizer {
     for (resource, namespace, name) in wanted {
       var attributes = AccessAttributes()
       attributes.verb = "impersonate"
-      (attributes.resource, attributes.namespace, attributes.name) = (resource, namespace, name)
+      attributes.resource = resource
+      attributes.namespace = namespace
+      attributes.name = name
       if decide(caller, attributes).isAllowed { continue }
       throw Self.refusal(
         caller, attributes, Resource("", "v1", "", plural: resource), name, "")

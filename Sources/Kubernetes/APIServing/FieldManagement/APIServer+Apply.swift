@@ -15,7 +15,8 @@ extension APIServer {
     let wanted: Value = OlderVersion.converted(given)
     try checkConfiguration(wanted, request, type.resource)
     try checkSchema(given, request)
-    var (request, warnings): (Request, [String]) = (request, [])
+    var request: Request = request
+    var warnings: [String] = []
     request.fieldValidation = .ignore
     let place = FieldPlace.root(of: type)
     let fields = FieldSet.named(by: wanted, place)
@@ -52,7 +53,8 @@ extension APIServer {
 
   private func checkSchema(_ tree: Value, _ request: Request) throws(Status) {
     let type: any KindType = types[request.kind]
-    let (resource, version) = (type.resource, tree["apiVersion"]?.string ?? "")
+    let resource = type.resource
+    let version = tree["apiVersion"]?.string ?? ""
     let kind: String = "\(resource.group.isEmpty ? "/" : "")\(version), Kind=\(resource.kind)"
     let title: String = "\(request.namespace)/\(request.name); \(kind)"
     let structure: Structure = OlderVersion.structure(version, of: resource.kind) ?? type.structure

@@ -97,7 +97,8 @@ extension APIServer {
     }
     if record is Object<Deployment>, !managers.isEmpty {
       // The controller writes the revision annotation with the status.
-      (status, rest) = (status.union(rest), FieldSet())
+      status = status.union(rest)
+      rest = FieldSet()
     }
     add(status, subresource: record.resource.hasStatus ? "status" : "")
     add(rest, subresource: "")

@@ -176,12 +176,14 @@ extension APIServer {
   }
 
   private func absence(of name: String, for request: Request) -> [Reason] {
-    var (kind, key) = (request.kind, ObjectKey(request.namespace, name))
+    var kind = request.kind
+    var key = ObjectKey(request.namespace, name)
     if !key.namespace.isEmpty, store.get(Catalog.namespaces, ObjectKey("", key.namespace)) == nil {
       kind = Catalog.namespaces
       key = ObjectKey("", key.namespace)
     }
-    let (table, client) = (store.tables[kind], String(request.manager.prefix { $0 != "-" }))
+    let table = store.tables[kind]
+    let client = String(request.manager.prefix { $0 != "-" })
     guard table[key] == nil, request.verb != .create || kind != request.kind else { return [] }
     var reason = Reason.missing(
       types[kind].resource, key, among: table, for: client, .command,

@@ -45,9 +45,9 @@ extension Authorizer {
     }
     let rules =
       (role as? Object<Role>)?.body.rules ?? (role as? Object<ClusterRole>)?.body.rules ?? []
-    let (title, action, scope): (String, String, String) = (
-      binding.title, wanted.action, wanted.namespace
-    )
+    let title: String = binding.title
+    let action: String = wanted.action
+    let scope: String = wanted.namespace
     if !rules.contains(where: { $0.allows(wanted) }) {
       let gaps = rules.indices.map { (index: $0, gap: rules[$0].gap(to: wanted, in: role.title)) }
       guard isBound, isInScope,
@@ -112,7 +112,8 @@ extension Authorizer {
 
   /// A binding's role and subjects; nil for other objects and for the control plane's own bindings.
   private func parts(of record: any Record) -> (kind: Int, role: ObjectKey, subjects: [Subject])? {
-    let (local, global) = (record as? Object<RoleBinding>, record as? Object<ClusterRoleBinding>)
+    let local = record as? Object<RoleBinding>
+    let global = record as? Object<ClusterRoleBinding>
     guard let role = local?.body.roleRef ?? global?.body.roleRef, !record.name.contains("system:"),
       !["system:", "extension-apiserver-"].contains(where: role.name.hasPrefix)
     else { return nil }
@@ -130,11 +131,13 @@ extension Authorizer {
     if store.get(kind, key) != nil, subjects.map(\.kind) == ["ServiceAccount"],
       let only = subjects.popLast()
     {
-      (kind, key) = (Catalog.serviceAccounts, ObjectKey(only.namespace, only.name))
+      kind = Catalog.serviceAccounts
+      key = ObjectKey(only.namespace, only.name)
     }
     guard store.get(kind, key) == nil else { return [] }
     let rule: String = kind == Catalog.serviceAccounts ? "subjects" : "roleRef"
-    let (resource, table) = (Catalog.builtIn[kind].resource, store.tables[kind])
+    let resource = Catalog.builtIn[kind].resource
+    let table = store.tables[kind]
     var reason = Reason.missing(
       resource, key, among: table, for: binding.title, .init(binding), field: rule)
     let reference: String =

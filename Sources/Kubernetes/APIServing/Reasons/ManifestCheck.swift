@@ -33,7 +33,8 @@ package struct ManifestCheck {
   /// The unknown fields, and the values of the wrong type.
   package func misfits() -> [Fault] {
     guard var body = manifest.object, !OlderVersion.isOlder(manifest) else { return [] }
-    (body["apiVersion"], body["kind"]) = (nil, nil)
+    body["apiVersion"] = nil
+    body["kind"] = nil
     return misfits(body.take("metadata") ?? .null, Metadata.shape, ["metadata"], "metadata")
       + misfits(.object(body), root, [], "")
   }

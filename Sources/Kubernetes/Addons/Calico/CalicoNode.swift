@@ -12,7 +12,9 @@ package struct CalicoNode: Sendable {
   package var announced: [String] = []
 
   package init(since: Instant, rules: PolicyRules? = nil, announced: [String] = []) {
-    (self.since, self.rules, self.announced) = (since, rules, announced)
+    self.since = since
+    self.rules = rules
+    self.announced = announced
   }
 
   /// True when Calico's plugin set up the network of a pod on this node.

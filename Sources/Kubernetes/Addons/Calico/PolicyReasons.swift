@@ -40,7 +40,8 @@ extension Store {
       }
     }
     guard let (policy, miss, _) = best else { return nil }
-    let (title, other): (String, String) = (policy.title, peer?.title ?? address)
+    let title: String = policy.title
+    let other: String = peer?.title ?? address
     let traffic: String = port == 53 ? "DNS (53/\(kind))" : "\(port)/\(kind)"
     let isolation: Reason = Reason(
       .init(policy), .denied(.port(Int(port)), by: .field("spec.\(side)")),
@@ -125,7 +126,8 @@ extension Store {
 
   /// A policy's selectors that match nothing. One is a fault only if a label looks like the one that was meant.
   package func emptySelectors(of policy: Object<NetworkPolicy>) -> [Reason] {
-    let (own, pods): (CalicoPolicy, [Object<Pod>]) = (CalicoPolicy(policy), policedPods)
+    let own = CalicoPolicy(policy)
+    let pods: [Object<Pod>] = policedPods
     let local: [any Record] = pods.filter { $0.namespace == policy.namespace }
     var checks: [(String, Selector, [any Record])] = [("spec.podSelector", own.selector, local)]
     for peer in ((own.ingress ?? []) + (own.egress ?? [])).compactMap(\.selector) {
@@ -134,7 +136,8 @@ extension Store {
     }
     return checks.compactMap { field, selector, records in
       guard let (near, miss) = Mismatch.labels(selector, among: records) else { return nil }
-      let (found, kind) = (miss.found ?? near.metadata.labels.selectorText.orNone, near.resource)
+      let found = miss.found ?? near.metadata.labels.selectorText.orNone
+      let kind = near.resource
       let isSameValue: Bool = found.drop { $0 != "=" } == miss.wanted.drop { $0 != "=" }
       return Reason(
         .init(policy), .mismatch(.selector(field), wanted: miss.wanted, found: miss.found),
@@ -158,9 +161,11 @@ extension CalicoRule {
     let named = pod?.spec.containers.flatMap(\.ports).filter { namedPorts.contains($0.name) } ?? []
     let names = ports.map { "\($0.lowerBound)" + ($0.count > 1 ? "-\($0.upperBound)" : "") }
     let isListed = ports.contains { $0 ~= port } || named.contains { $0.containerPort == port }
-    let (first, kind) = ((names + namedPorts).first, kind?.uppercased() ?? own)
+    let first = (names + namedPorts).first
+    let kind = kind?.uppercased() ?? own
     if kind == own, first == nil || isListed { return nil }
-    let (wanted, found): (String, String) = ("\(first ?? "")/\(kind)", "\(port)/\(own)")
+    let wanted: String = "\(first ?? "")/\(kind)"
+    let found: String = "\(port)/\(own)"
     return Mismatch("port", wanted: wanted, nearest: pod?.title ?? address, found: found)
   }
 }

@@ -98,7 +98,8 @@ struct GatewayFilters: Sendable {
     guard path.type == "PathPrefix" else { return nil }
     let given = change["replacePrefixMatch"]?.string ?? ""
     let new = given.isEmpty ? "/" : given
-    let (endsOld, endsNew) = (path.path.hasSuffix("/"), new.hasSuffix("/"))
+    let endsOld = path.path.hasSuffix("/")
+    let endsNew = new.hasSuffix("/")
     // Between the new beginning and the rest stands one slash.
     let rest = endsNew && !endsOld ? "(?:/([^?]*))?" : "([^?]*)?"
     return "^\(path.path)\(rest) \(new)\(endsOld && !endsNew ? "/" : "")$1?$args?"

@@ -52,7 +52,8 @@ extension CustomObject {
   private func reason(for reference: Parent, _ api: APIServer) -> Reason? {
     let (kind, key, parent) = reference
     guard let parent else {
-      let (resource, table) = (api.types[kind].resource, api.store.tables[kind])
+      let resource = api.types[kind].resource
+      let table = api.store.tables[kind]
       let rule: String = key.namespace.isEmpty ? "gatewayClassName" : "parentRefs"
       return .missing(resource, key, among: table, for: title, .init(self), field: rule)
     }

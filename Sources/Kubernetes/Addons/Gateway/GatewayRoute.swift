@@ -24,7 +24,8 @@ struct GatewayRoute: Sendable {
     init(_ tree: Value) {
       if let call = tree["method"]?.object {
         // gRPC calls a method by the path /SERVICE/METHOD.
-        let (service, name) = (call["service"]?.string, call["method"]?.string)
+        let service = call["service"]?.string
+        let name = call["method"]?.string
         type = name == nil ? "PathPrefix" : call["type"]?.string ?? "Exact"
         path = "/" + [service, name].compactMap { $0 }.joined(separator: "/")
       } else {

@@ -59,7 +59,9 @@ package struct IngressConfiguration: Sendable {
     hasPasswords: @escaping @Sendable (Object<Ingress>) -> Bool = { _ in false },
     find: @escaping @Sendable (IngressService, _ namespace: String) -> Backend
   ) {
-    (self.find, self.certificate, self.hasPasswords) = (find, certificate, hasPasswords)
+    self.find = find
+    self.certificate = certificate
+    self.hasPasswords = hasPasswords
     let all = ingresses.map { IngressAnnotations(ingress: $0, defaults: settings) }
     // The oldest has the say where two name the same path.
     for annotations in all where !annotations.isCanary { add(annotations) }
@@ -99,7 +101,8 @@ package struct IngressConfiguration: Sendable {
 
   private mutating func add(_ annotations: IngressAnnotations) {
     let ingress = annotations.ingress
-    let (spec, namespace) = (ingress.spec, ingress.namespace)
+    let spec = ingress.spec
+    let namespace = ingress.namespace
     let usesExpressions =
       annotations["rewrite-target"] != nil || annotations.flag("use-regex") == true
     if let service = spec.defaultBackend?.service {
@@ -234,7 +237,8 @@ package struct IngressConfiguration: Sendable {
     let locations =
       server.usesExpressions
       ? server.locations.enumerated().sorted { one, other in
-        let (left, right) = (one.element.path.utf8.count, other.element.path.utf8.count)
+        let left = one.element.path.utf8.count
+        let right = other.element.path.utf8.count
         return left == right ? one.offset < other.offset : left > right
       }.map(\.element) : server.locations
     var seen: [String] = []

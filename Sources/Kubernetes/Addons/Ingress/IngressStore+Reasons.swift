@@ -30,7 +30,8 @@ extension IngressStore {
 
   /// Why no controller serves an Ingress; nil if one does.
   package func neglect(of ingress: Object<Ingress>) -> Reason? {
-    let (title, classes): (String, [String]) = (ingress.title, classes)
+    let title: String = ingress.title
+    let classes: [String] = classes
     let listing: [Evidence] = [Evidence("kubectl get ingressclass", shows: classes.first ?? "")]
     guard home != nil else {
       let pod = store.tables[Catalog.pods].records.first { $0.name.contains("ingress-nginx-contr") }
@@ -85,7 +86,9 @@ extension IngressStore {
     guard host != "", let own = certificate(for: host, ingress), own.path == IngressFiles.fake,
       let name = own.secret ?? ingress.spec.tls.first?.secretName, !name.isEmpty
     else { return nil }
-    let (key, rule, title) = (ObjectKey(ingress.namespace, name), "tls.secretName", ingress.title)
+    let key = ObjectKey(ingress.namespace, name)
+    let rule = "tls.secretName"
+    let title = ingress.title
     let table: Table = store.tables[Catalog.secrets]
     guard table[key] != nil else {
       return .missing(Secret.resource, key, among: table, for: title, .init(ingress), field: rule)

@@ -11,7 +11,8 @@ package struct IngressStore: Sendable {
   package let controllers: [PodController]
 
   package init(store: Store, controllers: [PodController]) {
-    (self.store, self.controllers) = (store, controllers)
+    self.store = store
+    self.controllers = controllers
   }
 
   /// The view of the controller in one container, since several installations can serve different classes.
@@ -52,7 +53,8 @@ package struct IngressStore: Sendable {
 
   /// The Ingresses of the controller's classes, oldest first.
   var servedIngresses: [Object<Ingress>] {
-    let (classes, home) = (self.classes, self.home)
+    let classes = self.classes
+    let home = self.home
     return store.tables[Catalog.index(of: Ingress.self)].sorted()
       .compactMap { $0 as? Object<Ingress> }
       .filter { IngressConfiguration.selects($0, classes: classes, for: home) }
@@ -78,7 +80,8 @@ package struct IngressStore: Sendable {
   private func backend(
     _ wanted: IngressService, _ namespace: String
   ) -> IngressConfiguration.Backend {
-    let (port, name): (String, String) = (wanted.portText, wanted.upstream(in: namespace))
+    let port: String = wanted.portText
+    let name: String = wanted.upstream(in: namespace)
     let service = store.get(Service.self, ObjectKey(namespace, wanted.name))
     if let service, service.spec.type == "ExternalName", wanted.port.name.isEmpty {
       return IngressConfiguration.Backend(

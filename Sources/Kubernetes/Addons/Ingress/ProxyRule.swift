@@ -46,7 +46,8 @@ package struct ProxyRule {
 
   /// The field in which a request that matched no rule differs from the nearest one.
   package static func miss(of request: ProxyDecision, among rules: [ProxyRule]) -> Reason? {
-    let (host, path): (String, String) = (request.host, request.path)
+    let host: String = request.host
+    let path: String = request.path
     guard let rule = nearest(to: request, among: rules) else {
       let distance: (ProxyRule) -> Int = { Spelling.distance($0.host, host) }
       guard let rule = rules.min(by: { distance($0) < distance($1) }) else { return nil }
@@ -71,7 +72,8 @@ package struct ProxyRule {
     } else if rule.isExact, path.hasPrefix(rule.path) {
       fix = Text("Match by Prefix instead of Exact", "把匹配类型从 Exact 改为 Prefix")
     }
-    let (own, title) = (rule.path + (rule.isExact ? " (pathType Exact)" : ""), rule.owner.title)
+    let own = rule.path + (rule.isExact ? " (pathType Exact)" : "")
+    let title = rule.owner.title
     return Reason(
       .init(rule.owner), .mismatch(.field(rule.pathField), wanted: rule.path, found: path),
       Text(

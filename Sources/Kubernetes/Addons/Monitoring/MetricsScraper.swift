@@ -15,7 +15,9 @@ package struct MetricsServerState: Sendable {
   package var revision: Int64
 
   package init(places: [ProcessContext.Place], last: Instant, revision: Int64) {
-    (self.places, self.last, self.revision) = (places, last, revision)
+    self.places = places
+    self.last = last
+    self.revision = revision
   }
 }
 

@@ -39,7 +39,9 @@ package struct ControllerContainer: Sendable {
   package let arguments: [String]
 
   package init(place: ProcessContext.Place, pod: Object<Pod>, arguments: [String]) {
-    (self.place, self.pod, self.arguments) = (place, pod, arguments)
+    self.place = place
+    self.pod = pod
+    self.arguments = arguments
   }
 
   package var user: User { User(serviceAccount: pod.spec.serviceAccountName, in: pod.namespace) }

@@ -38,7 +38,9 @@ enum ConnectionHandler {
         $0.reply((bytes, closes), to: question, session: session, isHandshake: true)
       }
     case .request(let bytes, let opened, let first):
-      (content, session, before) = (bytes, opened, first)
+      content = bytes
+      session = opened
+      before = first
     }
     let proxy: String? = env.docker.proxyAddress(acceptedOn: question.request.host, for: place)
     let request = ServerRequest(

@@ -198,7 +198,8 @@ extension World {
       // A bridge floods a frame to hosts that then ignore it.
       if case .otherHost = drop.reason { continue }
       let space: NetworkNamespace = fabric.space(drop.namespace)
-      (sent.drop, sent.dropSite) = (drop, (space.name, fabric.machines[space.machine.index].name))
+      sent.drop = drop
+      sent.dropSite = (space.name, fabric.machines[space.machine.index].name)
     }
     return sent
   }

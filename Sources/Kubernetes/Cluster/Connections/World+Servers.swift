@@ -54,7 +54,9 @@ extension World: ConnectionEnvironment {
     }
     switch question {
     case .name(let name): sent.stages.name = name
-    case .connection(let host, let port, _, _): (sent.stages.name, sent.stages.port) = (host, port)
+    case .connection(let host, let port, _, _):
+      sent.stages.name = host
+      sent.stages.port = port
     }
     if [.unknownName, .addresses([])].contains(answer) { sent.stages.failure = .unknownName }
     if answer == .refused {
@@ -87,7 +89,8 @@ extension World: ConnectionEnvironment {
   private func target(
     of question: ServiceRequest
   ) -> (place: ProcessContext.Place, port: UInt16)? {
-    let (host, port) = (question.request.host, question.request.localPort)
+    let host = question.request.host
+    let port = question.request.localPort
     if let target = DockerNetworking.backend(
       host: host, port: port, turn: Int(question.socket.number), self)
     {

@@ -7,7 +7,8 @@ extension World {
   /// The reason for a port, or for a headless Service without one. `hasFailed` is true after a failed request.
   package func reason(of service: Object<Service>, _ port: ServicePort?, hasFailed: Bool) -> Reason?
   {
-    let (title, selector) = (service.title, Selector(labels: service.spec.selector))
+    let title = service.title
+    let selector = Selector(labels: service.spec.selector)
     if service.spec.type == "ExternalName" { return nil }
     if selector.isEmpty {
       guard let port, api.store.slices(of: service).ready(on: port).isEmpty else { return nil }
@@ -36,7 +37,8 @@ extension World {
   private func noPods(for service: Object<Service>, _ selector: Selector, _ hasFailed: Bool)
     -> Reason
   {
-    let (title, namespace): (String, String) = (service.title, service.namespace)
+    let title: String = service.title
+    let namespace: String = service.namespace
     let kinds: [Int] = [Catalog.deployments, Catalog.statefulSets, Catalog.daemonSets]
     for owner in kinds.flatMap({ api.store.tables[$0].sorted(namespace: namespace) }) {
       let labels = owner.tree[path: ["spec", "template", "metadata", "labels"]]
@@ -96,7 +98,8 @@ extension World {
   private func reason(
     for port: ServicePort, of service: Object<Service>, _ pods: [Object<Pod>], _ hasFailed: Bool
   ) -> Reason? {
-    let (title, target): (String, String) = (service.title, port.targetPort?.text ?? "")
+    let title: String = service.title
+    let target: String = port.targetPort?.text ?? ""
     let endpoints: [Object<Pod>] = pods.filter { $0.spec.port(port) != nil }
     func number(_ pod: Object<Pod>) -> UInt16 { UInt16(clamping: pod.spec.port(port) ?? 0) }
     func program(_ pod: Object<Pod>) -> Substring { pod.spec.imageNames.prefix { $0 != ":" } }
@@ -119,7 +122,8 @@ extension World {
             "get pods -l \(service.spec.selector.selectorText)", in: pod.namespace, shows: pod.name),
         ])
     }
-    let (declared, open) = (pod.spec.containers.flatMap(\.ports), listeningPorts(of: pod))
+    let declared = pod.spec.containers.flatMap(\.ports)
+    let open = listeningPorts(of: pod)
     let known: [UInt16] = declared.map { UInt16(clamping: $0.containerPort) }
     // `nc -l` is no server, and the model's servers omit secondary ports, such as those for metrics.
     let sleeps: Bool = pod.spec.containers.allSatisfy { ($0.command + $0.args).first == "sleep" }

@@ -8,7 +8,8 @@ enum EtcdCluster {
     _ place: Int, up isUp: Bool, cause: EventID?, _ env: inout some EtcdEnvironment
   ) {
     guard env.etcd.members.indices.contains(place) else { return }
-    let (leader, wasUp) = (env.etcd.leader, env.etcd.members[place].isUp)
+    let leader = env.etcd.leader
+    let wasUp = env.etcd.members[place].isUp
     env.etcd.set(place, up: isUp)
     if isUp, env.etcd.members[place].isRemoved, !rejoin(place, &env) {
       return exitRemovedMember(place, cause: cause, &env)

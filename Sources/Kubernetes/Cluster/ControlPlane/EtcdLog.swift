@@ -18,7 +18,8 @@ struct EtcdLog {
   private func memberID(_ index: Int) -> String { String(etcd.members[index].id, radix: 16) }
 
   func election(of leader: Int) -> [Line] {
-    let (id, term) = (memberID(leader), etcd.term)
+    let id = memberID(leader)
+    let term = etcd.term
     return [
       raft("raft.go:773", "\(id) is starting a new election at term \(term - 1)", at: leader),
       raft("raft.go:699", "\(id) became candidate at term \(term)", at: leader),
@@ -29,7 +30,8 @@ struct EtcdLog {
   /// What a member logs when it finds the leader.
   func knownLeader(at index: Int) -> [Line] {
     guard let leader = etcd.leader else { return [] }
-    let (id, term) = (memberID(index), etcd.term)
+    let id = memberID(index)
+    let term = etcd.term
     let elected = raft(
       "node.go:329", "raft.node: \(id) elected leader \(memberID(leader)) at term \(term)",
       at: index)

@@ -63,7 +63,8 @@ struct StoreAccess: Sendable {
   ) -> (number: Int, timeout: Milliseconds)? {
     guard var (time, failure) = timeout(of: request, api, etcd, isServerHung) else { return nil }
     if request.timeout > .zero, request.timeout < time {
-      (time, failure) = (request.timeout, .deadlineExceeded)
+      time = request.timeout
+      failure = .deadlineExceeded
     }
     return (add(request, ticket, background: background, failure: failure), time)
   }

@@ -84,7 +84,8 @@ extension System {
   private mutating func readDisk(
     below root: String, isRecursive: Bool
   ) throws(Halt) -> (files: [TarArchive.Entry], isComplete: Bool) {
-    var (files, bytes): ([TarArchive.Entry], Int) = ([], 0)
+    var files: [TarArchive.Entry] = []
+    var bytes: Int = 0
     // The root is tried as a directory and as a file.
     var pending: ArraySlice<(path: String, isFolder: Bool)> = [(root, true), (root, false)]
     while !pending.isEmpty, files.count < Self.mostSharedFiles, bytes < Self.mostSharedBytes {

@@ -36,7 +36,8 @@ package struct DiskQuery: Sendable {
         || (showsHidden || !name.hasPrefix(".")) && !name.contains("\n") && pattern.matches(name)
     }
     let expressions: [Regex] = self.expressions
-    var (rows, isTruncated): (String, Bool) = ("", matching.count > Self.entryLimit)
+    var rows: String = ""
+    var isTruncated: Bool = matching.count > Self.entryLimit
     for name in matching.prefix(Self.entryLimit) {
       guard let node = node(name) else { continue }
       var size: Int = node.size

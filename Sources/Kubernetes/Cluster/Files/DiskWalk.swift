@@ -40,7 +40,10 @@ extension System {
   ) throws(Halt) -> Result {
     let outer: DiskWalk? = diskWalk
     diskWalk = DiskWalk(purpose: purpose, root: World.diskPath(absolute(root)))
-    defer { (diskWalk, prefetched) = (outer, [:]) }
+    defer {
+      diskWalk = outer
+      prefetched = [:]
+    }
     return try work(&self)
   }
 }

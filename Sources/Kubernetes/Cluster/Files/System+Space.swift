@@ -26,7 +26,8 @@ extension System {
 
   /// The processors of the machine, which a container sees all of whatever its limit.
   package mutating func processors() -> Int64 {
-    let (world, place) = (world, context.place)
+    let world = world
+    let place = context.place
     let answer = tape.perform(at: { .number(Int(world.processors(at: place))) })
     if case .number(let count) = answer { return Int64(count) }
     return 1

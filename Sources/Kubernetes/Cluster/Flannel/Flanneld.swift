@@ -20,7 +20,8 @@ struct Flanneld {
     guard let machine = network?.fabric.machine(named: host),
       let process = network?.fabric.flanneldProcess(on: machine)
     else { return nil }
-    let (name, revision) = (notice.record.name, notice.revision)
+    let name = notice.record.name
+    let revision = notice.revision
     let delay = network?.fabric.processes[process.number]?.delay ?? 0
     if delay > 0 { return .wake(.leases(of: name, revision: revision), afterMicroseconds: delay) }
     network?.applyLease(

@@ -89,7 +89,8 @@ extension World {
 
   /// The API port on which a request arrived; nil when the request is for another server.
   func apiListener(for question: ServiceRequest) -> BoundListener? {
-    let (host, port) = (question.request.host, question.request.localPort)
+    let host = question.request.host
+    let port = question.request.localPort
     if port == Self.serverPort, host == Place.outsideName {
       return BoundListener(pid: nil, host: host, listener: Self.ownListener)
     }
@@ -197,7 +198,8 @@ extension World {
     let pieces = processes[pid].output.dropFirst(exchange.sent).filter { $0.stream == .output }
     var bytes = Exchange.bytes(pieces.map(\.text).joined())
     if let sealed = exchange.session?.seal(bytes) { bytes = exchange.before + sealed }
-    (exchange.sent, exchange.before) = (processes[pid].output.count, [])
+    exchange.sent = processes[pid].output.count
+    exchange.before = []
     processes[pid].role = .exchange(exchange)
     return change(cause: cause) { [bytes, exchange] fabric, now, out in
       fabric.within(now, &out) {

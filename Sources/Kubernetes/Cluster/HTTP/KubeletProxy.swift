@@ -10,7 +10,10 @@ struct KubeletProxy {
   /// Empty where the path names none.
   private let port: String
 
-  init(_ target: String, port: String) { (self.target, self.port) = (target, port) }
+  init(_ target: String, port: String) {
+    self.target = target
+    self.port = port
+  }
 
   private var segments: [String] {
     target.prefix { $0 != "?" }.split(separator: "/").map(String.init)

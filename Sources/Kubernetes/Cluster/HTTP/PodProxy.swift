@@ -8,7 +8,10 @@ struct PodProxy {
   private let target: ProxyTarget
   private let path: String
 
-  init(_ path: String, to target: ProxyTarget) { (self.path, self.target) = (path, target) }
+  init(_ path: String, to target: ProxyTarget) {
+    self.path = path
+    self.target = target
+  }
 
   func answer(
     _ request: HTTPRequest, _ response: Response, _ types: [any KindType], _ system: inout System

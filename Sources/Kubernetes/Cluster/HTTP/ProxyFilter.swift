@@ -8,8 +8,10 @@ package struct ProxyFilter: Hashable, Sendable {
   package var rejectedMethods: [String]
 
   package init(hosts: [String], paths: [String], without: [String], withoutMethods: [String]) {
-    (acceptedHosts, acceptedPaths) = (hosts, paths)
-    (rejectedPaths, rejectedMethods) = (without, withoutMethods)
+    acceptedHosts = hosts
+    acceptedPaths = paths
+    rejectedPaths = without
+    rejectedMethods = withoutMethods
   }
 
   /// The first expression that cannot be read, with the reason.

@@ -18,7 +18,8 @@ package struct WatchStream {
     if case .watching(let id) = response.body {
       watch = id
     } else if request.verb == .watch, response.code == 410 {
-      (watch, expiry) = (WatchID(0), response.failure)
+      watch = WatchID(0)
+      expiry = response.failure
     } else {
       return nil
     }

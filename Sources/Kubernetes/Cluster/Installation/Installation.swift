@@ -45,7 +45,8 @@ package struct ControlPlaneEndpoint: Hashable, Sendable {
   let otherNames: [String]
 
   package init(host: String? = nil, otherNames: [String] = []) {
-    (self.host, self.otherNames) = (host, otherNames)
+    self.host = host
+    self.otherNames = otherNames
   }
 }
 
@@ -66,7 +67,10 @@ package struct GKECluster: Sendable {
   package internal(set) var nodes: [WorldSetup.NodeSetup] = []
 
   package init(name: String, location: String, machineType: String, zones: [String]) {
-    (self.name, self.location, self.machineType, self.zones) = (name, location, machineType, zones)
+    self.name = name
+    self.location = location
+    self.machineType = machineType
+    self.zones = zones
   }
 
   /// The cluster of a world whose nodes have GKE's names and labels.

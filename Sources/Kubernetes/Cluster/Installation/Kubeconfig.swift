@@ -72,7 +72,9 @@ struct KubeconfigFile: FileLayer {
   private let kubeconfig: Kubeconfig
 
   init(home: String, owner: Int64, _ kubeconfig: Kubeconfig) {
-    (self.home, self.owner, self.kubeconfig) = (home, owner, kubeconfig)
+    self.home = home
+    self.owner = owner
+    self.kubeconfig = kubeconfig
     folder = home + "/.kube"
   }
 

@@ -10,7 +10,8 @@ extension System {
   package mutating func connectionFailure(to host: String, port: UInt16) throws(Halt)
     -> ConnectionFailure?
   {
-    let (world, place) = (world, context.network ?? context.place)
+    let world = world
+    let place = context.network ?? context.place
     let answer = tape.perform(at: {
       let result = world.tryConnection(to: host, port: port, from: place)
       return .connection(result.failure, milliseconds: result.microseconds / 1000)

@@ -34,7 +34,8 @@ extension Isolation {
 extension ProcessTable {
   /// The pause process holds the namespaces that a pod's containers share.
   static func sandboxIsolation(of worker: PodWorker) -> Isolation {
-    let (spec, id) = (worker.pod.spec, worker.sandboxID)
+    let spec = worker.pod.spec
+    let id = worker.sandboxID
     var isolation = Isolation(cgroup: worker.cgroup(of: id), owners: [.mnt: id])
     if !spec.hostNetwork {
       isolation.owners[.net] = id
@@ -57,7 +58,8 @@ extension ProcessTable {
         isolation.owners[kind] = spec.id
       }
       if !spec.network.isEmpty {
-        (isolation.owners[.net], isolation.network) = (spec.network, place)
+        isolation.owners[.net] = spec.network
+        isolation.network = place
       }
       return isolation
     }

@@ -61,7 +61,8 @@ enum KernelFiles {
           ("SwapFree", 0),
         ]
         return rows.map { name, bytes in
-          let (title, number) = (name + ":", String(bytes / 1024))
+          let title = name + ":"
+          let number = String(bytes / 1024)
           return title
             + String(repeating: " ", count: max(1, 24 - title.utf8.count - number.utf8.count))
             + number + " kB\n"

@@ -104,19 +104,25 @@ enum ProcessTable {
     }
     let isHung = env.faults.isHung(env.component(ofContainer: place))
     for (index, server) in env.servers(at: place).enumerated() {
-      var (master, parent, since) = (0, 0, container.startedAt ?? env.now)
+      var master = 0
+      var parent = 0
+      var since = container.startedAt ?? env.now
       if let pid = server.process, let own = entries.lastIndex(where: { $0.target.program == pid })
       {
         // The command that started it has become the server.
         let command = entries.remove(at: own)
-        (master, parent, since) = (command.number, command.parent, command.startedAt)
+        master = command.number
+        parent = command.parent
+        since = command.startedAt
       } else if let pid = server.starter {
         // A daemon has forked and left its parent.
         master = numbers.take(
           from: visibleNumber(of: pid, level: ProcessNumbers.block / 2, at: place, env))
-        (parent, since) = (1, env.processes[pid].startedAt)
+        parent = 1
+        since = env.processes[pid].startedAt
       } else if usesInit {
-        (master, parent) = (numbers.take(from: ProcessNumbers.firstChild), 1)
+        master = numbers.take(from: ProcessNumbers.firstChild)
+        parent = 1
       } else {
         master = numbers.take(from: first)
       }

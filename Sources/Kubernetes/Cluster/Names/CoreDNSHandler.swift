@@ -22,7 +22,8 @@ enum CoreDNSHandler {
     guard let question = try? DNS.Message(parsing: datagram.request.bytes),
       let process = env.coreDNS(at: place)
     else { return true }
-    var (answer, delay) = (question.failure(.refused), env.wait(for: place))
+    var answer = question.failure(.refused)
+    var delay = env.wait(for: place)
     var lines: [String] = []
     if let server = process.corefile.server(for: question.name, on: port) {
       let subject = "\(question.name). \(DNS.word(question.type))"
@@ -53,7 +54,8 @@ enum CoreDNSHandler {
       $0.expires > now.unixSeconds && $0.type == question.type && $0.name == question.name
     }
     guard let entry, var answer = try? DNS.Message(parsing: entry.bytes) else { return nil }
-    (answer.identifier, answer.extensionSize) = (question.identifier, question.extensionSize)
+    answer.identifier = question.identifier
+    answer.extensionSize = question.extensionSize
     for index in answer.answers.indices {
       answer.answers[index].timeToLive = UInt32(clamping: entry.expires - now.unixSeconds)
     }

@@ -19,7 +19,8 @@ struct CoreDNSQuery<Source: EndpointSource> {
   private(set) var hasTimedOut: Bool = false
 
   mutating func answer(_ question: DNS.Message) -> DNS.Message {
-    var (rewritten, rewritesAnswers) = (question, true)
+    var rewritten = question
+    var rewritesAnswers = true
     for rule in server.rewrites {
       guard let name = rule.apply(to: rewritten.name) else { continue }
       rewritten.name = name
@@ -102,7 +103,8 @@ struct CoreDNSQuery<Source: EndpointSource> {
       answer = inner.answer([], code: .nameError)
     }
     if answer.code == .nameError, isWithin(plugin.fallthroughZones, question) { return nil }
-    (answer.name, answer.identifier) = (question.name, question.identifier)
+    answer.name = question.name
+    answer.identifier = question.identifier
     for index in answer.answers.indices {
       answer.answers[index].timeToLive = plugin.timeToLive
       if answer.answers[index].name == inner.name { answer.answers[index].name = question.name }
@@ -129,12 +131,14 @@ struct CoreDNSQuery<Source: EndpointSource> {
     }
     for (address, port) in forward.upstreams {
       if port == DNS.port, OutsideHosts.isResolver(address) || address == env.routerAddress {
-        (error, hasTimedOut) = (nil, false)
+        error = nil
+        hasTimedOut = false
         return ClusterNames.forwarded(question)
       }
       let target = EndpointResolver.listener(on: address, port, from: place, env)
       if hops < 4, let target, let other = env.coreDNS(at: target.place) {
-        (error, hasTimedOut) = (nil, false)
+        error = nil
+        hasTimedOut = false
         guard let block = other.corefile.server(for: question.name, on: target.port) else {
           return question.failure(.refused)
         }

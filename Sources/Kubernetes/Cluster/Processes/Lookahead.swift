@@ -101,7 +101,8 @@ extension System {
   /// The results of a run that ended with `last`; nil when it did not look past any wait.
   func forecast(endingWith last: RunResult) -> Forecast? {
     guard let lookahead, !lookahead.forecast.isEmpty else { return nil }
-    var (forecast, last) = (lookahead.forecast, last)
+    var forecast = lookahead.forecast
+    var last = last
     if lookahead.isTransparent { last.chargedEffort = effort.steps }
     // A replay skips finished parts, so only a replay can tell whether the effort limit is exceeded.
     if !lookahead.isAbandoned, !effort.isSpent { forecast.append(last, at: lookahead.point) }

@@ -17,7 +17,9 @@ package struct PipeReader: Sendable {
   package init(
     of pipe: Sink, canClose: Bool, preview: @escaping @Sendable (inout System) -> Bool
   ) {
-    (self.pipe, self.canClose, self.preview) = (pipe, canClose, preview)
+    self.pipe = pipe
+    self.canClose = canClose
+    self.preview = preview
   }
 
   /// A preview reads the whole pipe, so long output is shown in growing blocks while the writer only sends requests.

@@ -178,7 +178,8 @@ enum ProcessLifecycle {
 extension [Int] {
   /// Removes a process ID from a list in ascending order.
   fileprivate mutating func removeSorted(_ pid: Int) {
-    var (low, high) = (0, count)
+    var low = 0
+    var high = count
     while low < high {
       let middle = (low + high) / 2
       if self[middle] < pid { low = middle + 1 } else { high = middle }

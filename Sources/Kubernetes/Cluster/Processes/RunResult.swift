@@ -44,9 +44,12 @@ struct RunResult: Sendable {
     pieces = system.pieces.drain()
     notes = system.newNotes
     system.newNotes = []
-    (limitations, system.limitations) = (system.limitations, [])
-    (writes, writtenPlaces) = (system.writes, system.writtenPlaces)
-    (system.writes, system.writtenPlaces) = ([], [])
+    limitations = system.limitations
+    system.limitations = []
+    writes = system.writes
+    writtenPlaces = system.writtenPlaces
+    system.writes = []
+    system.writtenPlaces = []
     progress = Process.Progress(
       output: system.pieces.shown.output - system.base.output,
       error: system.pieces.shown.error - system.base.error,
@@ -57,7 +60,8 @@ struct RunResult: Sendable {
     parsedInputs = system.parsedInputs
     isConversing = system.conversations > 0
     place = system.place
-    (hasBegunCommand, system.hasBegunCommand) = (system.hasBegunCommand, false)
+    hasBegunCommand = system.hasBegunCommand
+    system.hasBegunCommand = false
     running = system.visibleRunning ?? system.running
     pollingLoop = system.loops.first(where: \.isPolling)
     isTrapping = (system.outerTraps ?? system.session.traps)["TERM"]?.isEmpty == false

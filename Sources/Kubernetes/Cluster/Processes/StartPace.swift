@@ -15,7 +15,10 @@ struct StartPace: Hashable, Sendable {
   /// How long the latest start had to wait.
   private var delay: Int64 = 0
 
-  private init(turn: Int64, atOnce: Int64) { (self.turn, self.atOnce) = (turn, atOnce) }
+  private init(turn: Int64, atOnce: Int64) {
+    self.turn = turn
+    self.atOnce = atOnce
+  }
 
   /// Counts one more start, and gives the time that it waits.
   mutating func delay(at now: Instant) -> Int64 {

@@ -5,7 +5,9 @@ extension System {
   package mutating func limit(
     to time: Milliseconds, _ work: (inout System) throws(Halt) -> Void
   ) throws(Halt) -> Bool {
-    let (outer, own, level) = (deadline, now() + time, depth)
+    let outer = deadline
+    let own = now() + time
+    let level = depth
     deadline = min(outer ?? own, own)
     depth += 1
     var halt: Halt?
@@ -52,7 +54,8 @@ extension World {
     endServer(of: pid)
     closeListeners(of: pid)
     closeWatches(of: pid)
-    (processes[pid].memory, processes[pid].cpu) = (0, 0)
+    processes[pid].memory = 0
+    processes[pid].cpu = 0
     breakOff(pid, with: .lost(place), cause: cause)
   }
 

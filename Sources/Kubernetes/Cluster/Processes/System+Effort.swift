@@ -39,7 +39,8 @@ extension System {
 
   /// The error message of a program that was ended for exceeding its effort limit.
   func spentText() -> String {
-    let (commands, size) = (effort.commands, effort.bytes / 1_000_000)
+    let commands = effort.commands
+    let size = effort.bytes / 1_000_000
     return Text(
       "sh: ended: \(commands) commands and \(size) MB of text without a pause are more than one line may take here. Do it in smaller parts, or let time pass in between (sleep 1).",
       "sh: 已终止：不间断地执行了 \(commands) 条命令、处理了 \(size) MB 文本，超出一行命令的上限。请分成几次执行，或在中间停一下（sleep 1）。"

@@ -81,7 +81,10 @@ extension System {
   mutating func ask(
     _ work: (FileView, Disks, FileUser) throws(FileProblem) -> FileAnswer
   ) -> FileAnswer {
-    let (shared, context, disks, umask) = (sharedWorld, context, disks, session.umask)
+    let shared = sharedWorld
+    let context = context
+    let disks = disks
+    let umask = session.umask
     var seen = seenFiles
     let answer = tape.perform(at: {
       let files =
@@ -261,7 +264,8 @@ extension System {
 
   @discardableResult
   package mutating func writeFile(_ path: String, content: FileNode.Content) -> FileProblem? {
-    let (whole, time) = (absolute(path), world.now.unixSeconds)
+    let whole = absolute(path)
+    let time = world.now.unixSeconds
     return change(at: whole, content) { view, disks, user throws(FileProblem) in
       try view.write(whole, content: content, disks, as: user, time: time)
     }
@@ -283,7 +287,8 @@ extension System {
 
   /// Makes a folder or a link where nothing stands.
   package mutating func make(_ content: FileNode.Content, at path: String) -> FileProblem? {
-    let (whole, time) = (absolute(path), world.now.unixSeconds)
+    let whole = absolute(path)
+    let time = world.now.unixSeconds
     return change(at: whole, content) { view, disks, user throws(FileProblem) in
       try view.make(content, at: whole, disks, as: user, time: time)
     }
@@ -330,7 +335,8 @@ extension System {
       }
     }
     if let problem = writeFile(path, before) { return .failure(problem) }
-    let (whole, isOutside) = (absolute(path), context.place == .workstation)
+    let whole = absolute(path)
+    let isOutside = context.place == .workstation
     let answer = ask { view, disks, user throws(FileProblem) in
       do throws(FileProblem) {
         return .spot(try view.place(for: whole, disks, as: user).spot)
@@ -388,7 +394,8 @@ extension System {
     }
     if isPreview || effort.isSpent { return nil }
     reportRootRights(at: path, work)
-    let (isOutside, time) = (context.place == .workstation, world.now.unixSeconds)
+    let isOutside = context.place == .workstation
+    let time = world.now.unixSeconds
     let answer = ask { view, disks, user throws(FileProblem) in
       do throws(FileProblem) {
         return .change(try work(view, disks, user))

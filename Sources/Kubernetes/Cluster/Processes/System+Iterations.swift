@@ -38,7 +38,8 @@ extension System {
     guard case .iteration(let saved)? = tape.next, saved.number == loop.number else { return loop }
     _ = tape.perform(at: { .iteration(saved) })
     saved.restore(&self)
-    (loop.state, loop.iterationStart) = (saved.state, tape.position)
+    loop.state = saved.state
+    loop.iterationStart = tape.position
     return loop
   }
 

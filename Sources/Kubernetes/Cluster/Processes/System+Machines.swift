@@ -63,7 +63,8 @@ extension System {
 extension System {
   /// The node whose own files are mounted whole at a folder of the container; nil where none is.
   package mutating func node(mountedAt folder: String) -> String? {
-    let (world, place) = (world, context.place)
+    let world = world
+    let place = context.place
     let answer = tape.perform(at: {
       guard let view = world.container(at: place),
         let mount = view.spec.volumeMounts.first(where: { $0.mountPath == folder }),

@@ -14,7 +14,8 @@ package enum Sink: Hashable, Sendable {
 /// The output of a run that the world has not seen yet, in order, each piece with its stream.
 struct Pieces: Sendable {
   private var unseen: [(stream: Process.Stream, text: String)] = []
-  private var (outputs, errors) = (0, 0)
+  private var outputs = 0
+  private var errors = 0
   /// The bytes of each stream that this run, an earlier one or a pipe's preview has shown.
   private(set) var shown: (output: Int, error: Int)
 
@@ -33,7 +34,10 @@ struct Pieces: Sendable {
   mutating func skip(to counts: (output: Int, error: Int)) { (outputs, errors) = counts }
 
   /// Shows what a preview appended to a copy. The program prints the same bytes later.
-  mutating func include(preview: Pieces) { (unseen, shown) = (preview.unseen, preview.shown) }
+  mutating func include(preview: Pieces) {
+    unseen = preview.unseen
+    shown = preview.shown
+  }
 
   mutating func drain() -> [(stream: Process.Stream, text: String)] {
     defer { unseen = [] }

@@ -10,7 +10,8 @@ extension System {
 
   /// A container's processes with the IDs that they have on its machine.
   package mutating func processes(ofContainer place: ProcessContext.Place) -> [ProcessEntry] {
-    let (world, machine) = (world, Place(machine: place.machineName))
+    let world = world
+    let machine = Place(machine: place.machineName)
     let answer = tape.perform(at: {
       .table(world.processTable(at: machine).filter { $0.isolation.container == place })
     })
@@ -28,7 +29,10 @@ extension System {
 
   /// The processes that one sees here.
   package mutating func processTable() -> [ProcessEntry] {
-    let (world, place, pid, running) = (world, context.place, pid, running)
+    let world = world
+    let place = context.place
+    let pid = pid
+    let running = running
     let answer = tape.perform(at: {
       var seen = world
       // The record of this program is from before it came here.
@@ -64,7 +68,8 @@ extension System {
 
   /// Memory of the machine: all of it, and what is used.
   package mutating func memory() -> (total: Int64, used: Int64) {
-    let (world, place) = (world, context.place)
+    let world = world
+    let place = context.place
     let answer = tape.perform(at: {
       let memory = world.machineMemory(at: place)
       return .numbers([memory.total, memory.used])

@@ -43,7 +43,8 @@ extension System {
   package mutating func within<Result>(
     _ other: ProcessContext, _ work: (inout System) throws(Halt) -> Result
   ) throws(Halt) -> Result {
-    let (world, place) = (world, other.place)
+    let world = world
+    let place = other.place
     let answer = tape.perform(at: {
       .session(
         world.session(at: place), world.runtimeContainer(at: place).map { Shared(wrappedValue: $0) }
@@ -54,7 +55,9 @@ extension System {
     }
     let beforeEntered = entered
     entered = container.map { (place, $0) }
-    let (before, beforeSession, beforeRunning) = (context, session, running)
+    let before = context
+    let beforeSession = session
+    let beforeRunning = running
     context = other
     self.place = place
     let outer = (outputSink, errorSink, depth: depth, conversations, captures: captured.count)
@@ -78,7 +81,8 @@ extension System {
     } catch {
       // Restore only on exit: a suspended program is still on the other machine or in the other container.
       guard case .exit = error else { throw error }
-      (self.place, running) = (before.place, beforeRunning)
+      self.place = before.place
+      running = beforeRunning
       guard lostPlace == place, before.place != place else { throw error }
       // A killed program restores nothing itself.
       while captured.count > outer.captures { _ = endCapture() }
@@ -128,7 +132,9 @@ extension System {
 
   /// A signal that came since the last look, by name; only for programs that trap.
   package mutating func nextSignal() -> String? {
-    let (world, pid, taken) = (world, pid, signalsTaken)
+    let world = world
+    let pid = pid
+    let taken = signalsTaken
     let answer = tape.perform(at: {
       let signals = world.process(pid)?.signals ?? []
       return .text(signals.count > taken ? signals[taken] : nil)

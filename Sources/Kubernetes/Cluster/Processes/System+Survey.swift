@@ -55,8 +55,9 @@ extension System {
     guard context.place == .workstation else { return [] }
     // `/`, `/tmp` and their like belong to the workstation, so the real ones are not listed.
     let all: [String] = folders.map(absolute).filter { $0.dropFirst().contains("/") }
-    var (pending, subfolders, isTruncated): (ArraySlice<String>, [String], Bool) =
-      (all[...], [], false)
+    var pending: ArraySlice<String> = all[...]
+    var subfolders: [String] = []
+    var isTruncated: Bool = false
     while !pending.isEmpty, disk.nodes.count < DiskQuery.entryLimit {
       let batch: [String] = Array(pending.prefix(100))
       pending.removeFirst(batch.count)
@@ -87,7 +88,8 @@ extension System {
 
   /// Like `names(in:)`, with the disk's entries that have not been removed.
   package mutating func names(in path: String, or disk: DiskSurvey) -> [String]? {
-    let (whole, own): (String, [String]?) = (absolute(path), names(in: path))
+    let whole: String = absolute(path)
+    let own: [String]? = names(in: path)
     guard let found = disk.names[whole] else {
       return own ?? ((try? disk.nodes[whole]?.get())?.isFolder == true ? [] : nil)
     }

@@ -65,7 +65,10 @@ extension System {
       if case .link = entry.node.content { continue }
       _ = changeNode(at: place) { node in
         if !keepsMode { node.mode = entry.node.mode }
-        if keepsOwners { (node.user, node.group) = (entry.node.user, entry.node.group) }
+        if keepsOwners {
+          node.user = entry.node.user
+          node.group = entry.node.group
+        }
       }
     }
     return nil

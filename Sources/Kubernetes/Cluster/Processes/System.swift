@@ -247,7 +247,9 @@ package struct System: Sendable {
     guard canCheckpoint else { return }
     checkpoint = state
     hasCheckpointed = true
-    (hasShortTape, nestedLoopCount, skippedAnswers) = (true, 0, 0)
+    hasShortTape = true
+    nestedLoopCount = 0
+    skippedAnswers = 0
     hasWaited = true
     tape.forgetUsed()
     baseSignals = signalsTaken

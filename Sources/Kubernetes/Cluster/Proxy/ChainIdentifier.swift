@@ -11,7 +11,8 @@ extension SHA256 {
 
   /// The first hexadecimal digits of a text's hash, in base 32 without padding (RFC 4648).
   static func base32(of text: String, digits: Int) -> String {
-    var (bits, count) = (0, 0)
+    var bits = 0
+    var count = 0
     var result: [UInt8] = []
     for digit in hex(of: text).utf8.prefix(digits) {
       bits = bits << 4 | Int(digit < 58 ? digit - 48 : digit - 87)

@@ -29,7 +29,8 @@ enum ProxyServer {
   static func page(for question: ServiceRequest, healthChecks: [ObjectKey: UInt16], _ store: Store)
     -> HTTPResponse?
   {
-    let (node, port) = (question.request.host, question.request.localPort)
+    let node = question.request.host
+    let port = question.request.localPort
     let checks = healthChecks.filter { $0.value == port }.keys.sorted {
       $0.text.precedes($1.text)
     }

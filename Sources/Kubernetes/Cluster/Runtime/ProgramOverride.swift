@@ -9,7 +9,9 @@ extension System {
   /// Nil outside containers, and if the name has its usual meaning.
   package mutating func override(ofProgram name: String) -> ProgramOverride? {
     guard case .container = context.place else { return nil }
-    let (world, place, folder) = (world, context.place, session.folder)
+    let world = world
+    let place = context.place
+    let folder = session.folder
     let searchPath: String = session.variables["PATH"] ?? ProgramSearch.defaultPath
     let answer = tape.perform(at: {
       guard searchPath != ProgramSearch.defaultPath || world.mayOverridePrograms(at: place) else {

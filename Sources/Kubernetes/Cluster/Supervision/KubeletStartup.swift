@@ -264,7 +264,8 @@ extension UnitLog {
     .Piece]
   {
     var pieces: [Process.Piece] = []
-    var (isKubeletUp, since): (Bool, Instant?) = (true, nil)
+    var isKubeletUp: Bool = true
+    var since: Instant? = nil
     let changes: [Entry] = entries.filter {
       $0.host == host && ["containerd", "kubelet"].contains($0.unit)
     }

@@ -68,7 +68,8 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
   private mutating func inflict(_ fault: ComponentFault, onLaboratoryPod pod: String) {
     let component = Component.unit(UnitStatus.laboratoryProgram, on: pod)
     faults.apply(fault, toUnsupervised: component)
-    let (isDown, isHung) = (faults.isDown(component), faults.isHung(component))
+    let isDown = faults.isDown(component)
+    let isHung = faults.isHung(component)
     let delay = faults.delay(of: component)
     change(cause: nil) { fabric, now, out in
       fabric.within(now, &out) {

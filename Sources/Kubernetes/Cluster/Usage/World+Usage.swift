@@ -35,7 +35,8 @@ extension World: MonitoringEnvironment {
     let used: Int64 = memory > shortage.limit ? memory : shortage.used
     if killContainer(at: place, for: (used, shortage.limit), cause: cause) { return }
     processes[pid].output.append(Process.Piece(stream: .error, text: "Killed\n", at: now))
-    (processes[pid].memory, processes[pid].cpu) = (0, 0)
+    processes[pid].memory = 0
+    processes[pid].cpu = 0
     resolve(pid, .stopped(137), cause: cause)
   }
 

@@ -72,7 +72,8 @@ enum BootstrapRoles {
   }
 
   static func roles(of release: Release) -> [Entry] {
-    var (viewRules, editRules) = (rules("view"), rules("edit"))
+    var viewRules = rules("view")
+    var editRules = rules("edit")
     let adminRules: [PolicyRule] = rules("admin")
     if release.has(.resourceClaims) {
       let groups: [String] = ["resource.k8s.io"]

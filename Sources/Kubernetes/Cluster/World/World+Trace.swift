@@ -20,8 +20,10 @@ extension World {
       while record.scenes.count < network.frames.count { record.scenes.append(network.fabric) }
     }
     guard let request = lastRequest(where: { $0.tool == number }), let network else { return nil }
-    (record.frames, record.drops) = (Array(network.frames), network.drops)
-    (record.relays, record.stages) = (network.relays, request.stages)
+    record.frames = Array(network.frames)
+    record.drops = network.drops
+    record.relays = network.relays
+    record.stages = request.stages
     return (Trace(record, from: space), request)
   }
 

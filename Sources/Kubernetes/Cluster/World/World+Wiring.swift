@@ -19,7 +19,8 @@ extension World {
     let zones = machines.map { zone(of: $0.node) }
     // Where Calico's plugin came first, no pod needs a bridge.
     let bridged = names.filter { calico[$0]?.since != .zero }
-    let (lacksDNS, isHosted): (Bool, Bool) = (lacksCoreDNS, hasHostedDNS)
+    let lacksDNS: Bool = lacksCoreDNS
+    let isHosted: Bool = hasHostedDNS
     fabric.within(now, &out) {
       $0.build(machines, zones, range, supervised: !areAgentsPods, bridged: bridged)
       addRemoteAPIServer(to: &$0)
@@ -65,9 +66,9 @@ extension World {
     guard let kubelet = machines.last, let range = CIDR(parsing: podRange),
       let lan = network?.fabric.machine(named: Place.outsideName)
     else { return }
-    let (index, router, zone) = (
-      machines.count - 1, Fabric.router(machines), zone(of: kubelet.node)
-    )
+    let index = machines.count - 1
+    let router = Fabric.router(machines)
+    let zone = zone(of: kubelet.node)
     let address = CIDR(Fabric.address(of: kubelet, index, behind: router), router.length)
     change(cause: cause) { fabric, now, out in
       fabric.within(now, &out) { fabric in

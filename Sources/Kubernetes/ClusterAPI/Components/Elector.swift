@@ -87,7 +87,9 @@ public struct Elector: Sendable {
       if isFree(effects.now) { take(lease, &effects) } else { retry(&effects) }
       return false
     }
-    (observed, observedAt, renewalBegan) = (lease, effects.now, nil)
+    observed = lease
+    observedAt = effects.now
+    renewalBegan = nil
     effects.wake(component, .elect, after: timing.retryPeriod, background: true)
     if isLeading { return false }
     isLeading = true
@@ -151,7 +153,8 @@ public struct Elector: Sendable {
   private mutating func write(
     _ verb: RequestVerb, _ body: Lease, _ metadata: Metadata, _ effects: inout Effects
   ) {
-    var (body, metadata) = (body, metadata)
+    var body = body
+    var metadata = metadata
     metadata.namespace = "kube-system"
     body.spec.holderIdentity = identity
     body.spec.leaseDurationSeconds = timing.leaseSeconds

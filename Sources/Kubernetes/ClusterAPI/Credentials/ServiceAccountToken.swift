@@ -41,7 +41,8 @@ public struct ServiceAccountToken: Hashable, Sendable {
   public init(
     _ namespace: String, _ account: String, from issuedAt: Int64, seconds: Int64, identifier: String
   ) {
-    (self.namespace, self.account) = (namespace, account)
+    self.namespace = namespace
+    self.account = account
     self.issuedAt = issuedAt
     expiresAt = issuedAt +| seconds
     self.identifier = identifier
@@ -60,7 +61,8 @@ public struct ServiceAccountToken: Hashable, Sendable {
   /// A number in the form of a UUID that follows from a text.
   public static func identifier(from text: String) -> String {
     let digits = SHA256.hex(of: text)
-    var (parts, rest): ([Substring], Substring) = ([], digits[...])
+    var parts: [Substring] = []
+    var rest: Substring = digits[...]
     for length in [8, 4, 4, 4, 12] {
       parts.append(rest.prefix(length))
       rest = rest.dropFirst(length)

@@ -9,7 +9,8 @@ extension Reason {
       .filter { $0.kind == "ReplicaSet" }.map { $0.name[...] }
     let names: [Substring] = owners.map { $0[..<($0.lastIndex(of: "-") ?? $0.endIndex)] }
     if holder.metadata.isBeingDeleted {
-      (reason.severity, reason.fix) = (.waiting, nil)
+      reason.severity = .waiting
+      reason.fix = nil
     } else if Set(owners).count == 2, names[0] == names[1], holder.namespace == pod.namespace {
       reason.evidence.append(.kubectl("get pods -o wide", in: pod.namespace, shows: holder.name))
       reason.isFixedElsewhere = true

@@ -91,7 +91,8 @@ public struct Reason: Hashable, Sendable {
   /// For a subject that is gone, so that no command can show it.
   public var withoutEvidence: Reason {
     var reason: Reason = self
-    (reason.evidence, reason.causes) = ([], causes.map(\.withoutEvidence))
+    reason.evidence = []
+    reason.causes = causes.map(\.withoutEvidence)
     return reason
   }
 

@@ -4,7 +4,8 @@ import Servers
 // Compares a failed probe or health check with the servers that ran at the time.
 extension ContainerAccount {
   func reason(for check: Check, _ own: [RunningServer], isFatal: Bool) -> Reason {
-    let (name, last) = (check.name, String(check.output.split(separator: "\n").last ?? ""))
+    let name = check.name
+    let last = String(check.output.split(separator: "\n").last ?? "")
     if own.contains(where: { $0.initialization != nil }) {
       guard isFatal else {
         return Reason(
@@ -66,7 +67,8 @@ extension ContainerAccount {
 
   private func listenerMismatch(_ check: Check, _ own: [RunningServer], isFatal: Bool) -> Reason? {
     guard let port = check.port else { return nil }
-    let (name, ports) = (check.name, own.flatMap(\.ports))
+    let name = check.name
+    let ports = own.flatMap(\.ports)
     if !check.host.isEmpty, let local = own.flatMap(\.bindings).first(where: { $0.port == port }) {
       if own.contains(where: { $0.accepts(port, at: check.host) }) { return nil }
       return Reason(

@@ -5,10 +5,20 @@ import Messages
 extension ContainerAccount {
   func reason(for end: Ending) -> Reason {
     let code: Int32 = end.exitCode
-    var (how, zh) = ("exited with code \(code)", "以退出码 \(code) 退出")
-    if !end.startError.isEmpty { (how, zh) = ("could not start", "无法启动") }
-    if case .memory? = end.killer { (how, zh) = ("was OOMKilled", "被 OOMKilled") }
-    if case .check? = end.killer { (how, zh) = ("was killed by the kubelet", "被 kubelet 杀死") }
+    var how = "exited with code \(code)"
+    var zh = "以退出码 \(code) 退出"
+    if !end.startError.isEmpty {
+      how = "could not start"
+      zh = "无法启动"
+    }
+    if case .memory? = end.killer {
+      how = "was OOMKilled"
+      zh = "被 OOMKilled"
+    }
+    if case .check? = end.killer {
+      how = "was killed by the kubelet"
+      zh = "被 kubelet 杀死"
+    }
     var state: String = code == 0 && end.killer == nil ? "Completed" : "Exit Code:    \(code)"
     if case .memory? = end.killer { state = "OOMKilled" }
     let shown: [Evidence] = inspection(isPod ? state : "\"ExitCode\": \(code)")
@@ -23,7 +33,10 @@ extension ContainerAccount {
       .showing(shown, as: .remark).because(
         end.killer == nil && end.interruption != .reboot ? nil : cause(of: end))
     }
-    if restarts > 0 { (how, zh) = (how + " (restarts: \(restarts))", zh + "（已重启 \(restarts) 次）") }
+    if restarts > 0 {
+      how = how + " (restarts: \(restarts))"
+      zh = zh + "（已重启 \(restarts) 次）"
+    }
     let cause: Reason? = cause(of: end)
     if let cause, cause.severity == .remark { return cause.showing(shown) }
     return Reason(subject, .symptom, says(Text(how, zh)), evidence: shown).because(cause)

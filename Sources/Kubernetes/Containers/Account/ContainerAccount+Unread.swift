@@ -44,9 +44,8 @@ extension ContainerAccount {
           && !path.contains("-packages/") && !words.contains { $0.contains(path) }
       }
       guard let path = unread.first, let target = search.places.last else { continue }
-      let (files, places): (String, String) = (
-        unread.prefix(3).joined(separator: ", "), search.places.joined(separator: ", ")
-      )
+      let files: String = unread.prefix(3).joined(separator: ", ")
+      let places: String = search.places.joined(separator: ", ")
       let restart: Text =
         search.kind == .scripts ? Text(", and start from an empty volume", "，并从空卷重新启动") : .none
       return Reason(

@@ -17,7 +17,8 @@ package struct ContainerAccount {
     package var startError: String = ""
 
     package init(exitCode: Int32, seconds: Int64) {
-      (self.exitCode, self.seconds) = (exitCode, seconds)
+      self.exitCode = exitCode
+      self.seconds = seconds
     }
   }
 
@@ -36,7 +37,9 @@ package struct ContainerAccount {
     package var cause: Reason?
 
     package init(_ name: String, output: String, evidence: Evidence) {
-      (self.name, self.output, self.evidence) = (name, output, evidence)
+      self.name = name
+      self.output = output
+      self.evidence = evidence
     }
   }
 
@@ -58,7 +61,8 @@ package struct ContainerAccount {
   let (inspect, logs): (String, String)
   package let lookup: ProgramLookup
   /// Its command line, and the command that its main process waits for.
-  package var (words, current): ([String], [String]) = ([], [])
+  package var words: [String] = []
+  package var current: [String] = []
   package var user = FileUser.root
   package var hasInput: Bool = false
   package var isComposeService: Bool = false
@@ -95,8 +99,11 @@ package struct ContainerAccount {
   package var secrets: [String] = []
 
   package init(_ place: Place, title: Text, inspect: String, logs: String, lookup: ProgramLookup) {
-    (self.place, self.title, self.lookup) = (place, title, lookup)
-    (self.inspect, self.logs) = (inspect, logs)
+    self.place = place
+    self.title = title
+    self.lookup = lookup
+    self.inspect = inspect
+    self.logs = logs
   }
 
   package var reasons: [Reason] {

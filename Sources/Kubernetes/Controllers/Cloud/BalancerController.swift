@@ -83,7 +83,10 @@ package enum BalancerController {
   ) {
     let settings = Cloud.Settings(service)
     let nodes = look.cache.all(Node.self).filter(isBackend).map(\.name).sortedByBytes()
-    defer { (balancer.settings, balancer.nodes) = (settings, nodes) }
+    defer {
+      balancer.settings = settings
+      balancer.nodes = nodes
+    }
     if nodes.isEmpty, balancer.settings == nil || !balancer.nodes.isEmpty {
       look.event(
         service, "UnAvailableLoadBalancer", "There are no available nodes for LoadBalancer",

@@ -23,7 +23,8 @@ extension Cloud {
           .map { (.cloudIngress, $0.key) }
       }
     case Catalog.nodes:
-      let (before, after) = (old as? Object<Node>, new as? Object<Node>)
+      let before = old as? Object<Node>
+      let after = new as? Object<Node>
       work = [(.cloudNode, key), (.cloudRoute, key)]
       if before.map(BalancerController.isBackend) != after.map(BalancerController.isBackend) {
         work += loadBalancers.map { (.balancer, $0.service) }

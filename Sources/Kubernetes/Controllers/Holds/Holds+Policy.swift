@@ -80,7 +80,9 @@ extension Holds {
   mutating func size(
     _ wanted: Int32, _ spec: AutoscalerSpec, _ status: AutoscalerStatus, _ now: Instant
   ) {
-    let (least, most, current) = (spec.minReplicas ?? 1, spec.maxReplicas, status.currentReplicas)
+    let least = spec.minReplicas ?? 1
+    let most = spec.maxReplicas
+    let current = status.currentReplicas
     let isDone: Bool = min(max(wanted, least), most) == current
     var end: Text =
       isDone
@@ -110,7 +112,8 @@ extension Holds {
   mutating func allowance(
     _ budget: Object<PodDisruptionBudget>, _ pods: [Object<Pod>], _ cache: ClusterCache
   ) {
-    let (spec, status) = (budget.spec, budget.status)
+    let spec = budget.spec
+    let status = budget.status
     if pods.isEmpty {
       let all: [any Record] = cache.table(Catalog.pods).sorted(namespace: budget.namespace)
       let miss: Mismatch? = Mismatch.labels(Selector(spec.selector), among: all)?.mismatch
@@ -133,7 +136,8 @@ extension Holds {
     let field: String =
       spec.minAvailable.map { "minAvailable: " + $0.text }
       ?? "maxUnavailable: \(spec.maxUnavailable?.text ?? "0")"
-    let (needed, found): (Int32, Int32) = (status.desiredHealthy, status.currentHealthy)
+    let needed: Int32 = status.desiredHealthy
+    let found: Int32 = status.currentHealthy
     add(
       Reason(
         .init(record),

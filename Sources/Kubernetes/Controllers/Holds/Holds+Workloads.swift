@@ -108,11 +108,13 @@ extension Holds {
   }
 
   mutating func count(_ set: Object<DaemonSet>, hash: String, _ cache: ClusterCache) {
-    let (spec, pods) = (set.spec.template.spec, cache.managed(Pod.self, by: set.uid))
+    let spec = set.spec.template.spec
+    let pods = cache.managed(Pod.self, by: set.uid)
     if set.spec.updateStrategy.type == "OnDelete" {
       onDelete(pods.filter { $0.metadata.labels[Revisions.label] != hash })
     }
-    let (desired, covered) = (set.status.desiredNumberScheduled, Set(pods.map(NodeFit.target)))
+    let desired = set.status.desiredNumberScheduled
+    let covered = Set(pods.map(NodeFit.target))
     count(pods, of: desired)
     let nodes = cache.all(Node.self).filter { !covered.contains($0.name) }
     for node in nodes where reasons.count < 8 {
@@ -273,7 +275,8 @@ extension Holds {
 extension Reconciliation {
   /// Notes a failure, with the status of the pod behind it as `kubectl get pods` shows it.
   mutating func note(_ english: String, _ chinese: String, behind pod: Object<Pod>?) {
-    let (name, state) = (pod?.name ?? "", pod?.cells(now).dropFirst(2).first)
+    let name = pod?.name ?? ""
+    let state = pod?.cells(now).dropFirst(2).first
     note(
       english + (state.map { ", while \(name) is \($0)." } ?? "."),
       chinese + (state.map { "，此时 \(name) 的状态是 \($0)。" } ?? "。"))

@@ -40,8 +40,10 @@ extension ControllerManager {
       !disabled.contains(name),
       cache.table(kind)[key]?.metadata.generation == record.metadata.generation
     else { return holds }
-    var (copy, look) = (self, Reconciliation(name, key, cache, now))
-    (copy.metrics, look.holds) = (metrics, holds)
+    var copy = self
+    var look = Reconciliation(name, key, cache, now)
+    copy.metrics = metrics
+    look.holds = holds
     copy.reconcile(&look)
     holds = look.holds ?? holds
     holds.requests = look.requests

@@ -24,16 +24,20 @@ extension AutoscalerController {
       let found: (any Record)? = cache.table(kind)[ObjectKey(scaler.namespace, reference.name)]
       switch found {
       case let object as Object<Deployment>:
-        (record, replicas) = (object, object.spec.replicas ?? 1)
+        record = object
+        replicas = object.spec.replicas ?? 1
         selector = object.spec.selector?.requirements
       case let object as Object<ReplicaSet>:
-        (record, replicas) = (object, object.spec.replicas ?? 1)
+        record = object
+        replicas = object.spec.replicas ?? 1
         selector = object.spec.selector?.requirements
       case let object as Object<StatefulSet>:
-        (record, replicas) = (object, object.spec.replicas ?? 1)
+        record = object
+        replicas = object.spec.replicas ?? 1
         selector = object.spec.selector?.requirements
       case let object as Object<ReplicationController>:
-        (record, replicas) = (object, object.spec.replicas ?? 1)
+        record = object
+        replicas = object.spec.replicas ?? 1
         selector = Selector(labels: object.spec.selector)
       default:
         throw Failure(

@@ -11,7 +11,8 @@ extension VolumeBinder {
 
   /// Why a claim is not bound, not expanded or not deleted.
   func reasons(of claim: Claim, _ cache: ClusterCache, _ refusal: Refusal) -> [Reason] {
-    let (title, name): (String, String) = (claim.title, claim.spec.storageClassName ?? "")
+    let title: String = claim.title
+    let name: String = claim.spec.storageClassName ?? ""
     let users: [Object<Pod>] = pods(using: claim.key, cache)
     if claim.metadata.isBeingDeleted {
       return users.filter { $0.holds(claim) }.prefix(1).map { pod in
@@ -26,7 +27,8 @@ extension VolumeBinder {
       }
     }
     func missing(_ kind: Int, _ name: String, _ rule: String) -> [Reason] {
-      let (type, key) = (Catalog.builtIn[kind].resource, ObjectKey("", name))
+      let type = Catalog.builtIn[kind].resource
+      let key = ObjectKey("", name)
       return [.missing(type, key, among: cache.table(kind), for: title, .init(claim), field: rule)]
     }
     let storageClass = cache.get(StorageClass.self, ObjectKey("", name))
@@ -160,7 +162,8 @@ extension VolumeBinder {
   /// Why a volume that has a `claimRef` is not available to other claims.
   func owner(of volume: Object<PersistentVolume>) -> Reason? {
     guard let owner = volume.spec.claimRef.map({ $0.namespace + "/" + $0.name }) else { return nil }
-    let (isBound, isEnding) = (volume.status.phase == "Bound", volume.metadata.isBeingDeleted)
+    let isBound = volume.status.phase == "Bound"
+    let isEnding = volume.metadata.isBeingDeleted
     let phase: String = isEnding ? "Terminating" : volume.status.phase
     var fix = Text("Remove spec.claimRef to reuse the volume", "删除 spec.claimRef 以重用该卷")
     if isBound { fix = Text("Create a PersistentVolume for each claim", "为每个 PVC 各创建一个 PV") }

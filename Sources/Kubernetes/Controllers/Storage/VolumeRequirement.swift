@@ -11,7 +11,8 @@ enum VolumeRequirement: String, CaseIterable {
 
   /// The claim's value and the volume's, if they conflict.
   func conflict(_ claim: PersistentVolumeClaimSpec, _ volume: Volume) -> (String, String)? {
-    let (spec, name) = (volume.spec, claim.storageClassName ?? "")
+    let spec = volume.spec
+    let name = claim.storageClassName ?? ""
     let asked: Quantity = claim.resources.requests["storage"] ?? .zero
     let size: Quantity = spec.capacity["storage"] ?? .zero
     return switch self {

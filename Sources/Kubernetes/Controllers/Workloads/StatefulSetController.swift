@@ -20,7 +20,8 @@ enum StatefulSetController {
 
     /// The pods are in the order of their numbers.
     func pod(_ ordinal: Int32) -> Object<Pod>? {
-      var (low, high) = (0, pods.count)
+      var low = 0
+      var high = pods.count
       while low < high {
         let middle = (low + high) / 2
         if pods[middle].ordinal < ordinal { low = middle + 1 } else { high = middle }

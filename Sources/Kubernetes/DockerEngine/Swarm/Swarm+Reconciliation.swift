@@ -114,7 +114,8 @@ extension Swarm {
     // A slot stays taken when its task has finished and needs no replacement.
     let taken = tasks.filter { $0.service == service.id && $0.wanted != .remove }.map(\.slot)
     let own = Set(taken)
-    var (slot, missing) = (1, wanted - own.count)
+    var slot = 1
+    var missing = wanted - own.count
     while missing > 0 {
       if !own.contains(slot) {
         add(service, slot: slot, notBefore: now, at: now, &effects)

@@ -204,7 +204,8 @@ extension SwarmManager {
     _ env: inout some DockerEnvironment
   ) {
     guard let task = env.docker.swarms[place].task(id) else { return }
-    let (swarm, one) = (env.docker.swarms[place], env.docker.swarms[place].tasks[task])
+    let swarm = env.docker.swarms[place]
+    let one = env.docker.swarms[place].tasks[task]
     let service = swarm.services.first { $0.id == one.service }?.spec.name ?? ""
     var order = one.template.order
     order.name = swarm.name(of: one) + "." + one.id

@@ -61,7 +61,8 @@ package enum ContainerEnvironment {
 
   /// The variables of the spec; their values may name one another, and those of Services.
   static func variables(of view: ContainerView, services: StringMap) -> StringMap {
-    let (spec, worker) = (view.spec, view.worker)
+    let spec = view.spec
+    let worker = view.worker
     var result = StringMap()
     for from in spec.rest["envFrom"]?.array ?? [] {
       guard let (source, name, _) = reference(from, "configMapRef", "secretRef"),

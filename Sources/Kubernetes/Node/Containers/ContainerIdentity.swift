@@ -16,7 +16,8 @@ package struct ContainerIdentity: Sendable {
   private let (mustNotBeRoot, hasUser): (Bool, Bool)
 
   init(_ spec: Container, _ pod: PodSpec, _ image: Image?) {
-    let (own, common) = (spec.rest["securityContext"], pod.securityContext)
+    let own = spec.rest["securityContext"]
+    let common = pod.securityContext
     func number(_ name: String) -> Int64? { own?[name]?.int ?? common[name]?.int }
     user = number("runAsUser") ?? image?.user ?? 0
     hasUser = number("runAsUser") != nil

@@ -27,7 +27,8 @@ final class ContainerLaunch: Sendable {
     let program = line.first ?? ""
     let isServer: Bool =
       image?.serves(program) == true && !(spec.hasInput && InterpreterPrompt.text(of: line) != nil)
-    (self.line, self.isServer) = (line, isServer)
+    self.line = line
+    self.isServer = isServer
     isCommon =
       isServer && build == nil && ContainerView.isCommon(spec, pod) && AddonCommand(line) == nil
       && spec.resources.limits["memory"] == nil && pod.podResources?.limits["memory"] == nil

@@ -28,7 +28,10 @@ final class ContainerTexts: Sendable {
     invalidity = ImageRegistry.invalidity(of: spec.image)
     let statuses: [Value] = spec.volumeMounts.map { mount in
       var status: Value = ["mountPath": .string(mount.mountPath), "name": .string(mount.name)]
-      if mount.readOnly { (status["readOnly"], status["recursiveReadOnly"]) = (true, "Disabled") }
+      if mount.readOnly {
+        status["readOnly"] = true
+        status["recursiveReadOnly"] = "Disabled"
+      }
       return status
     }
     mounts = statuses.isEmpty ? .null : .array(statuses)

@@ -77,7 +77,8 @@ extension Kubelet {
       postNodeStatus(&effects)
     }
     if connection.hasLostRegistration { register(&effects) }
-    (connection.hasLostReports, connection.hasLostRegistration) = (false, false)
+    connection.hasLostReports = false
+    connection.hasLostRegistration = false
   }
 
   /// Asks for all of its pods, with which a watch begins anew.

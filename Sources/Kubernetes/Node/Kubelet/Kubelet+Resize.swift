@@ -58,7 +58,8 @@ extension Kubelet {
       } else {
         let before: PodSpec = worker.pod.spec
         worker.pod = desired
-        (resize.desired, resize.pending) = (nil, nil)
+        resize.desired = nil
+        resize.pending = nil
         resize.inProgress = desired.metadata.generation
         resizeEvent(worker, "Started", desired, &effects)
         for old in before.initContainers + before.containers

@@ -163,9 +163,12 @@ extension Kubelet {
     container.isReady = false
     container.hasStarted = false
     container.hook = nil
-    (container.lastKiller, container.killer, container.failures) = (container.killer, nil, [])
+    container.lastKiller = container.killer
+    container.killer = nil
+    container.failures = []
     container.interruption = container.hasInjectedFault ? .outage : nil
-    (container.isHung, container.hasInjectedFault) = (false, false)
+    container.isHung = false
+    container.hasInjectedFault = false
     container.notBefore =
       container.backOff > 0 ? effects.now + .seconds(container.backOff) : nil
     worker[container: name] = container

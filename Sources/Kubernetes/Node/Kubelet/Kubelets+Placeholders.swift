@@ -6,7 +6,10 @@ extension Kubelets {
   package mutating func setImages(_ images: [String], node: String) -> [(node: String, uid: String)]
   {
     let added: [String] = images.filter { self[node]?.images.contains($0) == false }
-    change(node) { ($0.images, $0.reports.imageCount) = (Set(images), -1) }
+    change(node) {
+      $0.images = Set(images)
+      $0.reports.imageCount = -1
+    }
     return added.isEmpty ? [] : resetPullBackOff(for: added)
   }
 

@@ -33,7 +33,9 @@ package struct NodeReports: Sendable {
   /// The same images, which a machine that is set up alike has.
   package var ofImages: NodeReports {
     var other = NodeReports()
-    (other.images, other.imageCount, other.imagesAt) = (images, imageCount, imagesAt)
+    other.images = images
+    other.imageCount = imageCount
+    other.imagesAt = imagesAt
     return other
   }
 

@@ -27,7 +27,8 @@ extension ContainerView {
     if (spec.command + spec.args).contains(where: { $0.contains("$(") }) {
       account.words = account.words.map(account.masked)
     }
-    (account.hasInput, account.restarts) = (spec.hasInput, Int(state.restarts))
+    account.hasInput = spec.hasInput
+    account.restarts = Int(state.restarts)
     account.age = state.hasProcesses ? state.startedAt.map { (now - $0).count / 1000 } : nil
     let policy: String = spec.restartPolicy ?? pod.spec.restartPolicy
     account.alwaysRestarts = policy == "Always" ? "restartPolicy: Always" : nil
@@ -50,7 +51,10 @@ extension ContainerView {
     ending.killer = state.lastKiller.map { .check(check(for: $0.wrappedValue, account)) }
     ending.interruption = end.reason == "StartError" ? nil : state.interruption
     if end.reason == "OOMKilled" { ending.killer = .memory }
-    if end.reason == "StartError" { (ending.startError, ending.killer) = (end.message, nil) }
+    if end.reason == "StartError" {
+      ending.startError = end.message
+      ending.killer = nil
+    }
     // The kubelet stops the sidecars of a finished pod on purpose.
     if spec.restartPolicy == nil || !pod.body.isTerminal { account.ending = ending }
   }
@@ -128,7 +132,8 @@ extension ContainerView {
             "的 \(name) 使用 httpGet，但该端口上的协议不是 HTTP")),
         fix: Text("Use tcpSocket or exec instead", "改用 tcpSocket 或 exec"))
     } else if case .response(let code) = outcome {
-      let (path, field) = (probe.httpGet?.path ?? "", code == 400 ? "scheme" : "path")
+      let path = probe.httpGet?.path ?? ""
+      let field = code == 400 ? "scheme" : "path"
       // A server that has just started may say that it is not ready yet.
       let grace: Int64 = Int64(probe.initialDelaySeconds) + min(tries, 60) + 10
       let isEarly: Bool =

@@ -23,7 +23,9 @@ extension ContainerView {
           "Set runAsUser, with an image that works without root", "设置 runAsUser，并使用不需要 root 的镜像"),
         evidence: account.specification("runAsNonRoot: true"))
     }
-    let (kind, name, keys) = (item.source.kind, item.name, item.data?.map(\.key) ?? [])
+    let kind = item.source.kind
+    let name = item.name
+    let keys = item.data?.map(\.key) ?? []
     guard let key else {
       let refs = spec.env.map { $0.valueFrom["configMapKeyRef"] ?? $0.valueFrom["secretKeyRef"] }
       let wanted: String = refs.first { $0?["name"]?.string == name }??["key"]?.string ?? ""
@@ -178,7 +180,8 @@ extension ContainerView {
 extension PodWorker {
   /// Why the kubelet has ended a pod, or keeps it from being ready although its containers are.
   package static func reason(for pod: Object<Pod>, _ worker: PodWorker?) -> Reason? {
-    let (rule, name) = (pod.status.reason, pod.title)
+    let rule = pod.status.reason
+    let name = pod.title
     if !pod.body.isTerminal,
       let gate = pod.spec.rest["readinessGates"]?.array?.compactMap({ $0["conditionType"]?.string })
         .first(where: { pod.status.condition($0)?.status != "True" })

@@ -36,7 +36,8 @@ extension ServerRunner {
         }
         return endServer(index, at: place, status, cause: cause, &env)
       }
-      (running.ports, running.bindings) = (host.ports, host.bindings)
+      running.ports = host.ports
+      running.bindings = host.bindings
       env.runtime.servers[place]?[index] = running
       if running.ports != before.ports { env.wireServers(at: place, cause: cause) }
       return

@@ -9,12 +9,16 @@ extension VolumeMounter {
     guard let worker = env.kubelets[pod.spec.nodeName]?.worker(pod.uid), worker.address.isEmpty,
       worker.configuration.failures > 0 || worker.configuration.awaitsDisk
     else { return [] }
-    var (trial, result, found) = (env, PodPreparation(), [Reason]())
+    var trial = env
+    var result = PodPreparation()
+    var found = [Reason]()
     for volume in pod.spec.volumes where pod.spec.uses(volume) {
       if volume.isExternal { mount(volume, of: pod, on: pod.spec.nodeName, &result, &trial) }
       guard let (item, key) = VolumeContents.gap(in: volume, worker.configuration) else { continue }
-      let (kind, name) = (item.source.kind, ObjectKey(pod.namespace, item.name))
-      let (table, type) = (env.api.store.tables[kind], Catalog.builtIn[kind].resource)
+      let kind = item.source.kind
+      let name = ObjectKey(pod.namespace, item.name)
+      let table = env.api.store.tables[kind]
+      let type = Catalog.builtIn[kind].resource
       found +=
         table[name].map { missing(key, in: $0, "items", pod) }
         ?? [.missing(type, name, among: table, for: pod.title, .init(pod), field: "spec.volumes")]

@@ -32,14 +32,19 @@ package enum EvictionSignals {
       used = used +| IdleUsage.node.memory << 20 +| amount(of: .memory, .host(kubelet.node), env)
     case .disk:
       let space = ResourceUsage.diskSpace(of: kubelet.node, env)
-      (capacity, used) = (space.size, space.used +| used)
+      capacity = space.size
+      used = space.used +| used
       // ext4 has one inode for each 16 KiB; an average file takes twice that.
       if threshold.signal.hasSuffix("inodesFree") {
-        (capacity, used) = (capacity >> 14, used >> 15)
+        capacity = capacity >> 14
+        used = used >> 15
       }
-    case .processes: (capacity, used) = (Self.processIDs.limit, Self.processIDs.used + used)
+    case .processes:
+      capacity = Self.processIDs.limit
+      used = Self.processIDs.used + used
     }
-    let (available, limit) = (max(0, capacity -| used), threshold.amount(of: capacity))
+    let available = max(0, capacity -| used)
+    let limit = threshold.amount(of: capacity)
     guard available < limit.value else { return nil }
     return Shortage(
       resource: threshold.resource, threshold: limit, available: available, usage: usage)

@@ -26,7 +26,8 @@ package enum ResourceUsage {
   package static func usage(of place: ProcessContext.Place, _ env: some UsageEnvironment) -> (
     cpu: Int64, memory: Int64
   ) {
-    var (cpu, memory): (Int64, Int64) = (0, 0)
+    var cpu: Int64 = 0
+    var memory: Int64 = 0
     for pid in env.programs(at: place) {
       let process = env.status(ofProcess: pid)
       cpu += process.cpu

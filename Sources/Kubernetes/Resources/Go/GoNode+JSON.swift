@@ -62,7 +62,8 @@ extension GoNode {
     }
     guard !type.isEmpty, depth < 16 else { return nil }
     rest = rest.dropFirst()
-    let (isList, isMap): (Bool, Bool) = (type.hasPrefix("[]"), type.hasPrefix("map["))
+    let isList: Bool = type.hasPrefix("[]")
+    let isMap: Bool = type.hasPrefix("map[")
     var members: [Member] = []
     while rest.first != "}" {
       var key: String = ""
@@ -96,8 +97,10 @@ extension GoNode {
 extension GoDifference {
   /// A unified diff of the two versions as indented JSON (`apimachinery/pkg/util/diff`).
   static func unified(_ old: GoNode, _ new: GoNode) -> String {
-    let (before, after) = (old.jsonLines(indent: " "), new.jsonLines(indent: " "))
-    var (removed, inserted): (Set<Int>, Set<Int>) = ([], [])
+    let before = old.jsonLines(indent: " ")
+    let after = new.jsonLines(indent: " ")
+    var removed: Set<Int> = []
+    var inserted: Set<Int> = []
     for change in after.difference(from: before) {
       switch change {
       case .remove(let offset, _, _): removed.insert(offset)
@@ -105,7 +108,8 @@ extension GoDifference {
       }
     }
     var rows: [(mark: String, text: String, left: Int, right: Int)] = []
-    var (left, right): (Int, Int) = (0, 0)
+    var left: Int = 0
+    var right: Int = 0
     while left < before.count || right < after.count {
       let mark: String = removed.contains(left) ? "-" : inserted.contains(right) ? "+" : " "
       rows.append((mark, mark == "+" ? after[right] : before[left], left + 1, right + 1))
@@ -120,7 +124,8 @@ extension GoDifference {
     }
     var text: String = ""
     for hunk in hunks {
-      let (first, shown) = (rows[hunk.lowerBound], rows[hunk])
+      let first = rows[hunk.lowerBound]
+      let shown = rows[hunk]
       let counts: [Int] = ["+", "-"].map { mark in shown.count { $0.mark != mark } }
       text += "@@ -\(first.left),\(counts[0]) +\(first.right),\(counts[1]) @@\n"
       for row in shown { text += row.mark + row.text + "\n" }

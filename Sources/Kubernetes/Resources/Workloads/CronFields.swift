@@ -34,7 +34,9 @@ struct CronFields: Hashable, Sendable {
   private static func range(_ text: String, _ bounds: CronBounds) throws(CronError) -> UInt64 {
     let parts = text.split(separator: "/", omittingEmptySubsequences: false).map { String($0) }
     let ends = parts[0].split(separator: "-", omittingEmptySubsequences: false).map { String($0) }
-    var (start, end, extra) = (bounds.least, bounds.most, star)
+    var start = bounds.least
+    var end = bounds.most
+    var extra = star
     if ends[0] != "*", ends[0] != "?" {
       start = try bounds.number(ends[0])
       guard ends.count <= 2 else { throw CronError("too many hyphens: \(text)") }

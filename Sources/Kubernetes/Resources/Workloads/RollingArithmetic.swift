@@ -15,12 +15,14 @@ public struct RollingArithmetic: Hashable, Sendable {
     self.replicas = replicas
     isRolling = spec.strategy.type != "Recreate"
     guard isRolling, let limits = spec.strategy.rollingUpdate else {
-      (surge, unavailable) = (0, 0)
+      surge = 0
+      unavailable = 0
       return
     }
     let extra: Int32 = limits.maxSurge?.count(of: replicas) ?? 0
     let missing: Int32 = limits.maxUnavailable?.count(of: replicas, roundingUp: false) ?? 0
-    (surge, unavailable) = (extra, extra == 0 && missing == 0 ? 1 : missing)
+    surge = extra
+    unavailable = extra == 0 && missing == 0 ? 1 : missing
   }
 
   /// `MaxUnavailable`, never more than there are replicas.

@@ -125,7 +125,8 @@ struct SchedulingProfile: Hashable, Sendable {
   {
     var resources: [ScoringStrategy.Resource] = []
     for (index, entry) in (tree["resources"]?.array ?? []).enumerated() {
-      let (name, weight) = (entry["name"]?.string ?? "", entry["weight"]?.int ?? 0)
+      let name = entry["name"]?.string ?? ""
+      let weight = entry["weight"]?.int ?? 0
       guard (0...100).contains(weight) else {
         throw .init(
           "resources[\(index)].weight: Invalid value: \(weight): resource weight of \(name) not in valid range (0, 100]"
@@ -155,7 +156,8 @@ struct SchedulingProfile: Hashable, Sendable {
     }
     var points: [ScoringStrategy.Point] = []
     for (index, entry) in entries.enumerated() {
-      let (utilization, score) = (entry["utilization"]?.int ?? 0, entry["score"]?.int ?? 0)
+      let utilization = entry["utilization"]?.int ?? 0
+      let score = entry["score"]?.int ?? 0
       for (key, value, limit) in [("utilization", utilization, 100), ("score", score, 10)]
       where value < 0 || value > limit {
         throw .init(

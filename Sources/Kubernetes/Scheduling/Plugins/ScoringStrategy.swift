@@ -20,7 +20,8 @@ struct ScoringStrategy: Hashable, Sendable {
   let resources: [Resource]
 
   func score(_ demand: PodDemand.Content, _ info: NodeRecord) -> Int64 {
-    var (sum, weights): (Int64, Int64) = (0, 0)
+    var sum: Int64 = 0
+    var weights: Int64 = 0
     for resource in resources {
       let (requested, capacity) = Self.amounts(of: resource.name, demand, info)
       guard capacity > 0 else { continue }
@@ -62,7 +63,8 @@ struct ScoringStrategy: Hashable, Sendable {
       return shape.last?.score ?? 0
     }
     if index == 0 { return shape[0].score }
-    let (low, high) = (shape[index - 1], shape[index])
+    let low = shape[index - 1]
+    let high = shape[index]
     return low.score + (high.score - low.score) * (utilization - low.utilization)
       / (high.utilization - low.utilization)
   }

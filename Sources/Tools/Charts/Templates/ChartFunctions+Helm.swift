@@ -42,8 +42,10 @@ extension ChartFunctions {
 
   private func lookup(_ call: TemplateArguments) throws(TemplateFailure) -> TemplateValue {
     try call.expect(4)
-    let (version, kind): (String, String) = (try call.string(0), try call.string(1))
-    let (namespace, name): (String, String) = (try call.string(2), try call.string(3))
+    let version: String = try call.string(0)
+    let kind: String = try call.string(1)
+    let namespace: String = try call.string(2)
+    let name: String = try call.string(3)
     try call.engine.spend(elements: 2_000)
     do throws(ChartFailure) {
       return TemplateValue(try options.lookup(version, kind, namespace, name) ?? .emptyObject)
@@ -69,9 +71,8 @@ extension ChartFunctions {
   private func decoded(_ call: TemplateArguments) throws(TemplateFailure) -> TemplateValue {
     let text: String = try call.onlyString()
     try call.engine.spend(text.utf8.count * 10)
-    let (isYAML, isList): (Bool, Bool) = (
-      call.name.hasPrefix("fromYaml"), call.name.hasSuffix("Array")
-    )
+    let isYAML: Bool = call.name.hasPrefix("fromYaml")
+    let isList: Bool = call.name.hasSuffix("Array")
     let problem: String
     do throws(ChartFailure) {
       let value: Value = try (isYAML ? Decoding.yaml(text) : Decoding.json(text)).withFloats

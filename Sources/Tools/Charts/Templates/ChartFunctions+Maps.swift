@@ -36,7 +36,8 @@ extension ChartFunctions {
       return .map(map)
     case "get", "hasKey":
       try call.expect(2)
-      let (map, key): (TemplateMap?, String) = (try call.map(0), try call.string(1))
+      let map: TemplateMap? = try call.map(0)
+      let key: String = try call.string(1)
       return call.name == "get" ? map?[key] ?? .string("") : .bool(map?[key] != nil)
     case "dig": return try dig(call.values)
     case "deepCopy", "mustDeepCopy":

@@ -28,7 +28,8 @@ struct BuildContext {
     isUsed = !sources.isEmpty
     for path in [dockerfile, folder + "/"].compactMap({ $0 }) {
       guard case .text(let text) = try system.find(path + ".dockerignore") else { continue }
-      (ignored, ignoreSize) = (IgnoreRules(file: text), text.utf8.count)
+      ignored = IgnoreRules(file: text)
+      ignoreSize = text.utf8.count
       ignoreFile = path + ".dockerignore"
       break
     }
@@ -42,7 +43,9 @@ struct BuildContext {
       }
       system.keep(reading, ofPartFrom: start)
     }
-    (files, size, listed) = (reading.files, reading.size, reading.listed)
+    files = reading.files
+    size = reading.size
+    listed = reading.listed
     if reading.isTruncated {
       system.report(BuildLimitations.features[BuildLimitations.largeContext])
     }
@@ -99,7 +102,10 @@ struct BuildContext {
     }
     let room =
       inner.count(where: { $0 == "/" }) < Self.depthLimit ? Self.fileLimit - reading.count : 0
-    if entries.count > room { (entries, reading.isTruncated) = (Array(entries.prefix(room)), true) }
+    if entries.count > room {
+      entries = Array(entries.prefix(room))
+      reading.isTruncated = true
+    }
     reading.count += entries.count
     let isOnDisk = entries.contains { system.known(root + inner + "/" + $0.name) == nil }
     let modes = isOnDisk ? try system.diskModes(in: root + inner) : [:]

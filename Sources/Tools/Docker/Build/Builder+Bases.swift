@@ -45,7 +45,8 @@ extension Builder {
       try Dockerfile(parsing: (["FROM scratch"] + triggers).joined(separator: "\n")).instructions
     }
     for place in steps.indices {
-      (steps[place].lines, steps[place].isTrigger) = (own.start.lines, true)
+      steps[place].lines = own.start.lines
+      steps[place].isTrigger = true
     }
     stages[index].steps = steps.dropFirst() + own.steps
   }
@@ -118,7 +119,8 @@ extension Builder {
       label: stages.count == 1 ? "" : own.name,
       total: own.steps.count(where: \.changesFiles) + (startsFromImage(index) ? 1 : 0))
     if let parent = stage(named: own.base, before: index).flatMap({ stages[$0].result }) {
-      (position.image, position.state) = (parent.image, parent.state)
+      position.image = parent.image
+      position.state = parent.state
     } else if own.base != "scratch" {
       position.number = 1
       position.image = try image(reference(own.base), titled: position.title, &docker)

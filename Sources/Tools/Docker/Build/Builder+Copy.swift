@@ -25,7 +25,8 @@ extension Builder {
 
     init(_ step: DockerfileInstruction, _ lexer: DockerfileLexer) throws(DockerfileError) {
       let words = try step.list.map(lexer.expand)
-      (sources, destination) = (words.dropLast(), words[words.count - 1])
+      sources = words.dropLast()
+      destination = words[words.count - 1]
       owner = try step.flag("chown").map(lexer.expand)
       excluded = IgnoreRules(try step.values(of: "exclude").map(lexer.expand))
       let chmod = try step.flag("chmod").map(lexer.expand) ?? ""
@@ -139,7 +140,8 @@ extension Builder {
   private static func expand(
     _ path: String, in view: FileView, _ system: inout System
   ) throws(Halt) -> [String] {
-    var (matches, hasWildcard) = ([""], false)
+    var matches = [""]
+    var hasWildcard = false
     for name in path.split(separator: "/") {
       let glob = Glob(escaped: name)
       hasWildcard = hasWildcard || glob.isPattern

@@ -64,7 +64,8 @@ extension Builder {
         position.steps.append(
           BuildStep(Self.title(of: step, position.state), size: old.size, isCached: true))
       }
-      (old.author, old.origin) = (layer.author, layer.origin)
+      old.author = layer.author
+      old.origin = layer.origin
       old.line = layer.line
       old.context = layer.context
       if step.name == "RUN", reuse == nil { reuse = reuse(of: step, position) }

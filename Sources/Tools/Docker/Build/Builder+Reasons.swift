@@ -208,7 +208,8 @@ extension Builder {
     ofFailed step: DockerfileInstruction, _ ending: RunEnding, _ position: BuildPosition,
     _ view: FileView
   ) -> Reason? {
-    let (own, user) = (stages[position.stage], position.state.configuration.user)
+    let own = stages[position.stage]
+    let user = position.state.configuration.user
     let manager: String =
       view.node(at: "/etc/alpine-release", Disks()) != nil
       ? "apk add"

@@ -48,7 +48,8 @@ extension Builder {
         let path = "/.pipes/" + heredoc.name
         run.mounted.replace(path, with: .node(FileNode(.text(script), mode: 0o755)))
         run.mountPoints.append(path)
-        (run.inputs, script) = (script, path)
+        run.inputs = script
+        script = path
       }
     }
     run.words = step.json ?? state.inShell(script)
@@ -101,7 +102,8 @@ extension Builder {
         if mount.target == nil { return }
       }
       written = mount.target ?? "/run/secrets/" + mount.id
-      (root.content, root.mode) = (secret, mount.mode ?? 0o400)
+      root.content = secret
+      root.mode = mount.mode ?? 0o400
     case .tmpfs:
       if mount.hasSize {
         docker.system.report(BuildLimitations.instructionFlags["RUN --mount=size"])
@@ -182,7 +184,8 @@ extension Builder {
         layer.files[path] = entry
       }
     }
-    (layer.cacheKey, layer.digest) = (key, key)
+    layer.cacheKey = key
+    layer.digest = key
     layer.size = DockerLayer.size(of: layer.files)
     layer.created = docker.system.now().unixSeconds
     let record = DockerImage(layers: [layer], DockerImageConfiguration(), base: "")
@@ -204,16 +207,17 @@ extension Builder {
     }
     // VOLUME and HEALTHCHECK have no effect during a build.
     var configuration = base.configuration
-    (configuration.volumes, configuration.health) = ([], nil)
+    configuration.volumes = []
+    configuration.health = nil
     var layer = DockerLayer()
     layer.files = run.mounted.files
     layer.digest = Self.digest(base.id, layer.files)
     let image = DockerImage(layers: base.layers + [layer], configuration, base: base.base)
     _ = try docker.ask(.commitImage(image, tags: []))
     var order = run.order
-    (order.image, order.entrypoint, order.command) = (
-      image.id, [program], Array(run.words.dropFirst())
-    )
+    order.image = image.id
+    order.entrypoint = [program]
+    order.command = Array(run.words.dropFirst())
     order.labels["kubestep.build-step"] = "true"
     guard case .text(let id) = try docker.ask(.create(order)) else { throw failure("no container") }
     var result: (files: FileTree, output: String, problem: String?) = (FileTree(), "", nil)

@@ -161,7 +161,8 @@ struct Builder {
       let start = docker.system.beginPart()
       defer { docker.system.endPart() }
       if let done = docker.system.keptOutcome() as? FinishedStep {
-        (self, position) = (done.builder, done.position)
+        self = done.builder
+        position = done.position
         continue
       }
       let before = position.image

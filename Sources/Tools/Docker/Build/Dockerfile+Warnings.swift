@@ -44,7 +44,8 @@ extension Dockerfile {
     var found: [(rule: String, text: String)] = []
     let name = step.name
     if name == "FROM", step.list.count == 3 {
-      let (word, stage) = (step.list[1], step.list[2])
+      let word = step.list[1]
+      let stage = step.list[2]
       if stage != stage.lowercased() {
         found.append(("StageNameCasing", "Stage name '\(stage)' should be lowercase"))
       }

@@ -64,7 +64,8 @@ package struct Dockerfile: Hashable {
     for line in lines.lazy.map(\.trimmed) {
       guard line.hasPrefix("#") else { return }
       let (key, text) = OrderFlags.pair(String(line.dropFirst()))
-      let (name, value) = (key.trimmed.lowercased(), text.trimmed)
+      let name = key.trimmed.lowercased()
+      let value = text.trimmed
       guard ["syntax", "escape", "check"].contains(name), !value.isEmpty else { return }
       guard directives.updateValue(value, forKey: name) == nil else {
         throw DockerfileError("only one \(name) parser directive can be used")
@@ -77,7 +78,9 @@ package struct Dockerfile: Hashable {
 
   /// Reads a line with its continuations, between which comments and empty lines may stand.
   private mutating func joinedLine(_ lines: [String], _ next: inout Int) -> String {
-    var (joined, continues, hasEmptyLine) = ("", false, false)
+    var joined = ""
+    var continues = false
+    var hasEmptyLine = false
     repeat {
       var line = lines[next].unicodeScalars[...]
       next += 1

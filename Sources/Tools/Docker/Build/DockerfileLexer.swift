@@ -23,7 +23,8 @@ struct DockerfileLexer {
 
   /// Splits at white space outside quotes. The words keep their quotes and escapes.
   static func split(_ text: String, escape: Unicode.Scalar) -> [String] {
-    var (words, word) = ([String](), "")
+    var words = [String]()
+    var word = ""
     var quote: Unicode.Scalar?
     var rest = text.unicodeScalars[...]
     while let scalar = rest.popFirst() {
@@ -55,7 +56,8 @@ struct DockerfileLexer {
     _ rest: inout Scalars, until end: Unicode.Scalar?, depth: Int
   ) throws(DockerfileError) -> String {
     guard depth < 20 else { throw DockerfileError("syntax error: bad substitution") }
-    var (result, expanded) = ("", 0)
+    var result = ""
+    var expanded = 0
     var quote: Unicode.Scalar?
     while let scalar = rest.popFirst() {
       if quote == nil, scalar == end { return result }
@@ -155,7 +157,8 @@ struct DockerfileLexer {
     _ pattern: Glob, in value: String, with new: String, all: Bool
   ) throws(DockerfileError) -> String {
     var rest = Array(value.unicodeScalars)[...]
-    var (result, effort) = ("", Effort())
+    var result = ""
+    var effort = Effort()
     while let first = rest.first {
       var length = rest.count
       while length > 0, try !matches(pattern, rest.prefix(length), &effort) { length -= 1 }

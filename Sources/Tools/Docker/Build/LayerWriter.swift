@@ -20,7 +20,8 @@ struct LayerWriter {
 
   /// An absolute path with its links resolved as far as it exists.
   func resolved(_ path: String) -> String {
-    var (here, links) = ("/", 0)
+    var here = "/"
+    var links = 0
     var rest = Array(path.split(separator: "/").reversed())
     while let name = rest.popLast() {
       let next = FilePath.absolute(String(name), in: here)

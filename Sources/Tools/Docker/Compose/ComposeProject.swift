@@ -63,7 +63,8 @@ struct ComposeProject {
   private func resolveEnvironment(of service: inout Value, _ system: inout System) throws(Halt)
     -> ComposeVariables
   {
-    var (environment, known) = (service["environment"]?.object ?? Fields(), StringMap())
+    var environment = service["environment"]?.object ?? Fields()
+    var known = StringMap()
     for (name, value) in environment {
       known[name] = value.string ?? sources.variables[name]
       environment[name] = known[name].map { .string($0) } ?? .null
@@ -139,7 +140,8 @@ struct ComposeProject {
 
   /// The named services, or all. Each comes after those that it depends on.
   func ordered(_ names: [String], withDependencies: Bool = true) throws(Halt) -> [ComposeService] {
-    var (result, seen): ([ComposeService], Set<String>) = ([], [])
+    var result: [ComposeService] = []
+    var seen: Set<String> = []
     func add(_ service: ComposeService) {
       guard seen.insert(service.name).inserted else { return }
       for dependency in service.dependencies {

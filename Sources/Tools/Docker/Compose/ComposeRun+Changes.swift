@@ -44,7 +44,8 @@ extension ComposeRun {
     guard ["", "all", "local"].contains(images) else {
       throw .failure("invalid value for --rmi: \(goQuoted(images))")
     }
-    let (services, all) = (try withDependents { _ in true }, try allContainers(&docker))
+    let services = try withDependents { _ in true }
+    let all = try allContainers(&docker)
     let orphans = all.filter { removesOrphans && (isOrphan($0) || $0.isOneOff) }
     for container in containers(in: services, among: all).reversed() + orphans {
       try remove(container, &docker)
@@ -63,7 +64,8 @@ extension ComposeRun {
   }
 
   func start(_ docker: inout DockerClient) throws(Halt) -> Int32 {
-    let (services, all) = (try project.ordered(flags.positional), try allContainers(&docker))
+    let services = try project.ordered(flags.positional)
+    let all = try allContainers(&docker)
     for service in services where service.replicas > 0 {
       let own = containers(in: [service], among: all)
       guard !own.isEmpty else {
@@ -91,13 +93,22 @@ extension ComposeRun {
     for container in command == "stop" ? selected.reversed() : selected {
       let (request, state): (DockerRequest, String)
       switch command {
-      case "stop": (request, state) = (.stop(container.id, ending), "Stopped")
-      case "restart": (request, state) = (.restart(container.id, ending), "Started")
+      case "stop":
+        request = .stop(container.id, ending)
+        state = "Stopped"
+      case "restart":
+        request = .restart(container.id, ending)
+        state = "Started"
       case _ where !container.isRunning: continue
       case "kill":
-        (request, state) = (.kill(container.id, signal: flags.string("signal")), "Killed")
-      case "pause": (request, state) = (.pause(container.id), "Paused")
-      default: (request, state) = (.unpause(container.id), "Unpaused")
+        request = .kill(container.id, signal: flags.string("signal"))
+        state = "Killed"
+      case "pause":
+        request = .pause(container.id)
+        state = "Paused"
+      default:
+        request = .unpause(container.id)
+        state = "Unpaused"
       }
       _ = try docker.ask(request)
       docker.tell("Container \(container.name)", state)

@@ -79,7 +79,8 @@ extension ComposeRun {
     shape = path.isEmpty ? nil : ComposeSchema.root[path: path]
     var lines: [String]
     if let items = value.array {
-      (lines, brackets) = (items.map { json($0, at: path + ["[]"]) }, ("[", "]"))
+      lines = items.map { json($0, at: path + ["[]"]) }
+      brackets = ("[", "]")
     } else if var members = value.object {
       let always: Fields =
         switch (path.first, path.count) {

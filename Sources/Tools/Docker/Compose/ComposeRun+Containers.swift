@@ -84,7 +84,8 @@ extension ComposeRun {
   func order(for service: ComposeService, _ docker: inout DockerClient) throws(Halt)
     -> DockerCreateOptions
   {
-    var (order, keys) = (service.order, service.reader)
+    var order = service.order
+    var keys = service.reader
     guard order.ports.count <= Self.maximumPorts else {
       docker.system.report(ComposeLimitations.features["more than 4,000 ports of a service"])
       throw .exit(1, "")
@@ -107,9 +108,9 @@ extension ComposeRun {
         staticAddress: $0.staticAddress)
     }
     if let first = endpoints.first {
-      (order.network, order.aliases, order.address) = (
-        first.network, first.aliases, first.staticAddress
-      )
+      order.network = first.network
+      order.aliases = first.aliases
+      order.address = first.staticAddress
       order.otherNetworks = Array(endpoints.dropFirst())
     } else if order.network.hasPrefix("service:") {
       order.network =
@@ -205,7 +206,9 @@ extension ComposeRun {
     var mounts: [DockerMount] = []
     for file in service.files {
       var keys = ComposeReader(project.model[file.section]?[file.source])
-      let (kind, name, path) = (file.section.dropLast(), keys.text("name"), keys.text("file"))
+      let kind = file.section.dropLast()
+      let name = keys.text("name")
+      let path = keys.text("file")
       if keys.flag("external") { throw .failure("unsupported external \(kind) \(name)") }
       keys.skip("environment", "content", "labels")
       docker.system.report(composeKeys: keys.unread, in: file.section + ".")

@@ -76,7 +76,8 @@ extension ComposeRun {
     _ service: ComposeService, options: [String] = [], _ docker: inout DockerClient
   ) throws(Halt) {
     var keys = ComposeReader(service.build)
-    let (context, inline) = (keys.text("context"), keys.take("dockerfile_inline")?.string)
+    let context = keys.text("context")
+    let inline = keys.take("dockerfile_inline")?.string
     let file = FilePath.absolute(keys.text("dockerfile"), in: context)
     var words = ["build", "--file=" + (inline == nil ? file : "-")]
     func add(_ flag: String, _ values: [String]) { words += values.map { "--\(flag)=\($0)" } }
@@ -100,7 +101,8 @@ extension ComposeRun {
     }
     for secret in keys.take("secrets")?.asList ?? [] {
       let source = secret["source"]?.string ?? ""
-      let (id, origin) = (secret["target"]?.string ?? source, project.model["secrets"]?[source])
+      let id = secret["target"]?.string ?? source
+      let origin = project.model["secrets"]?[source]
       if let variable = origin?["environment"]?.string {
         environment[variable] = project.sources.variables[variable]
         add("secret", ["id=\(id),env=\(variable)"])

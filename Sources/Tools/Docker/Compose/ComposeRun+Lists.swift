@@ -12,7 +12,8 @@ extension ComposeRun {
       guard key == "status" else { throw .failure("unknown filter \(key)") }
       states.append(value)
     }
-    let (images, now) = (try docker.images(), docker.system.now())
+    let images = try docker.images()
+    let now = docker.system.now()
     let names = try project.ordered(flags.positional, withDependencies: false).map(\.name)
     let showsOthers = flags.positional.isEmpty && flags.bool("orphans")
     let shown = try allContainers(&docker).filter { container in

@@ -59,7 +59,9 @@ extension ComposeRun {
     _ all: [DockerContainer], running: [Int], seen: inout [Int], _ choice: LogChoice,
     _ docker: inout DockerClient
   ) throws(Halt) -> Int32? {
-    var (running, polls, quiet) = (running, 0, 0)
+    var running = running
+    var polls = 0
+    var quiet = 0
     while true {
       let states = try docker.containers()
       quiet = showNews(of: all, seen: &seen, choice, &docker) ? 0 : quiet + 1

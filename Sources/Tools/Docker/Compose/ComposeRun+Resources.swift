@@ -16,7 +16,8 @@ extension ComposeRun {
     guard case .volumes(let volumes) = try docker.ask(.volumes) else { return }
     for (key, definition) in project.resources("volumes", usedBy: services) {
       var keys = ComposeReader(definition)
-      let (name, isExternal) = (keys.text("name"), keys.flag("external"))
+      let name = keys.text("name")
+      let isExternal = keys.flag("external")
       if let volume = volumes.first(where: { $0.name == name }) {
         guard !isExternal, volume.labels[Self.projectLabel] != project.name else { continue }
         let origin = volume.labels[Self.projectLabel].map {
@@ -55,7 +56,8 @@ extension ComposeRun {
     _ docker: inout DockerClient
   ) throws(Halt) {
     var keys = ComposeReader(definition)
-    let (name, hash) = (keys.text("name"), SHA256.hex(of: definition.json()))
+    let name = keys.text("name")
+    let hash = SHA256.hex(of: definition.json())
     let existing = networks.first { $0.name == name }
     if keys.flag("external") {
       if existing != nil { return }

@@ -288,7 +288,8 @@ extension ComposeRun {
     order.droppedCapabilities += flags.list("cap-drop")
     if flags.isSet("user") { order.user = flags.string("user") }
     if flags.isSet("workdir") { order.folder = flags.string("workdir") }
-    (order.isRemovedAtEnd, order.isExpectedToEnd) = (flags.bool("rm"), true)
+    order.isRemovedAtEnd = flags.bool("rm")
+    order.isExpectedToEnd = true
     order.limits.restart = DockerRestart()
     order.isInteractive = true
     order.hasTerminal = wantsTerminal && docker.system.context.isTerminal && docker.input.isEmpty

@@ -101,7 +101,8 @@ extension ComposeRun {
   private func update(
     _ service: ComposeService, _ changed: [String], _ docker: inout DockerClient
   ) throws(Halt) {
-    var (copies, restarts): ([(from: String, to: String)], Bool) = ([], false)
+    var copies: [(from: String, to: String)] = []
+    var restarts: Bool = false
     for file in changed {
       guard
         let (rule, part) = service.watches.lazy.compactMap({ rule in

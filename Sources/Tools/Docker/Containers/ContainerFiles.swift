@@ -16,7 +16,8 @@ struct DockerCopyVerb: DockerVerb {
   ]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    let (source, target) = (Self.split(flags.positional[0]), Self.split(flags.positional[1]))
+    let source = Self.split(flags.positional[0])
+    let target = Self.split(flags.positional[1])
     if source.container != nil, target.container != nil {
       throw .failure("copying between containers is not supported")
     }
@@ -29,7 +30,8 @@ struct DockerCopyVerb: DockerVerb {
     inside.place = docker.system.place(of: container)
     // dockerd itself does it, whoever the container runs as.
     inside.account = .root
-    let (path, folder) = (source.path, docker.system.session.folder)
+    let path = source.path
+    let folder = docker.system.session.folder
     let entries: [TarArchive.Entry]
     if path == "-", source.container == nil {
       guard let archive = TarArchive(parsing: docker.input) else {

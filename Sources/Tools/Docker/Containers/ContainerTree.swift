@@ -53,7 +53,8 @@ enum ContainerTree {
   }
 
   private static func host(_ container: DockerContainer) -> Value {
-    let (order, limits) = (container.order, container.limits)
+    let order = container.order
+    let limits = container.limits
     let binds = order.mounts.filter { $0.kind != .tmpfs && $0.createsSource && !$0.source.isEmpty }
       .map { "\($0.source):\($0.target)" + ($0.isReadOnly ? ":ro" : "") }
     func list(_ words: [String]) -> Value {
@@ -111,7 +112,8 @@ enum ContainerTree {
       "Propagation": .string(mount.kind == .bind ? "rprivate" : ""), "Name": "", "Driver": "",
     ]
     if mount.kind == .volume {
-      (tree["Name"], tree["Driver"]) = (.string(mount.source), "local")
+      tree["Name"] = .string(mount.source)
+      tree["Driver"] = "local"
       tree["Source"] = .string(DockerVolume(name: mount.source).mountpoint)
     }
     return tree

@@ -55,7 +55,8 @@ extension OrderFlags {
   static func mount(_ text: String, _ docker: inout DockerClient) throws(Halt) -> DockerMount {
     var mount = DockerMount(.volume, source: "", target: "")
     mount.createsSource = false
-    var (type, prefixes): (String, [Substring]) = ("volume", [])
+    var type: String = "volume"
+    var prefixes: [Substring] = []
     func invalid(_ reason: String) -> Halt { docker.invalid(text, for: "--mount", reason) }
     for field in CommaSeparated.split(text) {
       let (name, value) = pair(field)

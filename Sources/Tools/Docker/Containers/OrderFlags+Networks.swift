@@ -98,7 +98,8 @@ extension OrderFlags {
     ofLink link: String, _ order: DockerCreateOptions, _ docker: inout DockerClient
   ) throws(Halt) -> [String] {
     let parts = link.split(separator: ":").map(String.init)
-    let (name, alias) = (parts.first ?? link, parts.last ?? link)
+    let name = parts.first ?? link
+    let alias = parts.last ?? link
     guard case .success(.container(let other)) = try docker.try(.container(name)) else {
       throw docker.problem(
         "Error response from daemon: could not get container for \(name): No such container: \(name)"

@@ -49,7 +49,8 @@ package enum DockerUnits {
   private static func scaled(
     _ bytes: Int64, by step: Int64, _ units: [String], _ digits: Int
   ) -> String {
-    var (place, divisor) = (0, Int64(1))
+    var place = 0
+    var divisor = Int64(1)
     while bytes / divisor >= step, place < units.count - 1 {
       divisor *= step
       place += 1

@@ -80,7 +80,8 @@ struct DockerInspectVerb: DockerVerb {
       if showsSize {
         let size = docker.size(of: container)
         let image = try docker.images().first { $0.id == container.imageID }
-        (tree["SizeRw"], tree["SizeRootFs"]) = (.int(size), .int(size + (image?.size ?? 0)))
+        tree["SizeRw"] = .int(size)
+        tree["SizeRootFs"] = .int(size + (image?.size ?? 0))
       }
       return tree
     }

@@ -128,7 +128,8 @@ private enum Pruning {
   static func prune(
     _ kind: PruneVerb.Kind, _ rule: DockerPruneFilter, _ docker: inout DockerClient
   ) throws(Halt) -> Int64 {
-    var (lines, bytes): ([String], Int64) = ([], 0)
+    var lines: [String] = []
+    var bytes: Int64 = 0
     switch kind {
     case .container:
       // Measure the containers first: their files are gone after the prune.

@@ -135,7 +135,8 @@ struct SystemDiskVerb: DockerVerb {
   let flags = [FlagSpec.format]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    let (images, containers) = (try docker.images(), try docker.containers())
+    let images = try docker.images()
+    let containers = try docker.containers()
     guard case .volumes(let volumes) = try docker.ask(.volumes) else { return 1 }
     // A layer that several images share lies on the disk once.
     var layers: [String: Int64] = [:]
@@ -144,7 +145,8 @@ struct SystemDiskVerb: DockerVerb {
     var usedLayers: [String: Int64] = [:]
     for layer in used.flatMap(\.layers) { usedLayers[layer.digest] = layer.size }
     func sum(_ sizes: [String: Int64]) -> Int64 { sizes.reduce(0) { $0 + $1.value } }
-    let (size, free) = (sum(layers), sum(layers) - sum(usedLayers))
+    let size = sum(layers)
+    let free = sum(layers) - sum(usedLayers)
     func row(_ type: String, _ total: Int, _ active: Int, _ size: Int64, _ free: Int64)
       -> DockerRow
     {

@@ -126,7 +126,8 @@ struct PushVerb: DockerVerb {
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let name = flags.positional[0]
     if let problem = Reference.problem(name) { throw .failure(problem) }
-    let (repository, isQuiet) = (ImageName(name).repository, flags.bool("quiet"))
+    let repository = ImageName(name).repository
+    let isQuiet = flags.bool("quiet")
     var names = [name]
     if flags.bool("all-tags") {
       guard !Reference.hasTag(name) else { throw .failure("tag can't be used with --all-tags/-a") }

@@ -124,7 +124,8 @@ struct NetworkMemberVerb: DockerVerb {
   let ineffectiveFlags: [String] = ["force"]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    let (network, container) = (flags.positional[0], flags.positional[1])
+    let network = flags.positional[0]
+    let container = flags.positional[1]
     _ = try docker.ask(
       joins
         ? .connect(
@@ -147,7 +148,8 @@ struct RemoveVerb: DockerVerb {
   let flags = [FlagSpec("force", "f", .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    let (kind, force) = (kind, flags.bool("force"))
+    let kind = kind
+    let force = flags.bool("force")
     return try docker.each(flags.positional, allowsMissing: force) {
       kind == "network" ? .removeNetwork($0) : .removeVolume($0, force: force)
     }

@@ -113,7 +113,8 @@ enum ServiceFlags {
 extension DockerClient {
   /// Shows how a service comes to what was asked for, and waits until it has stayed so for five seconds.
   mutating func follow(service id: String, isQuiet: Bool = false) throws(Halt) {
-    var (seen, stableSince): (String, Instant?) = ("", nil)
+    var seen: String = ""
+    var stableSince: Instant? = nil
     // Tasks that cannot be placed would be waited for without end; the model's prompt comes back after two minutes.
     let giveUp = system.now() + .seconds(120)
     while true {

@@ -43,7 +43,8 @@ struct TaskListVerb: DockerVerb {
     }
     // Tasks of the same slot are listed together, the newest first.
     tasks = tasks.enumerated().sorted { one, other in
-      let (left, right) = (swarm.name(of: one.element), swarm.name(of: other.element))
+      let left = swarm.name(of: one.element)
+      let right = swarm.name(of: other.element)
       if left != right { return precedesNaturally(left, right) }
       return (other.element.created, other.offset) < (one.element.created, one.offset)
     }.map(\.element)

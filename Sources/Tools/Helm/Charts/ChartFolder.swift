@@ -27,7 +27,8 @@ enum ChartFolder {
   /// unless loading needs them, because a transcript includes what is read.
   static func read(_ folder: String, _ system: inout System) throws(Halt) -> [ChartFile] {
     let root: String = system.absolute(folder)
-    var (files, open): ([ChartFile], [String]) = ([], [""])
+    var files: [ChartFile] = []
+    var open: [String] = [""]
     var rules: HelmIgnore? = try? HelmIgnore("")
     while let prefix = open.popLast() {
       guard prefix.count(where: { $0 == "/" }) < depthLimit else {
@@ -92,7 +93,8 @@ enum ChartFolder {
       chart.raw.contains(where: { $0.content.contains("Files") || $0.path.hasSuffix(".tgz") })
         || Value.object(values).json().contains("Files")
     else { return }
-    var (read, trial): ([String: String], RenderOptions) = ([:], options)
+    var read: [String: String] = [:]
+    var trial: RenderOptions = options
     for _ in 0..<trialLimit {
       var wanted: Set<String> = []
       trial.readFile = { source in

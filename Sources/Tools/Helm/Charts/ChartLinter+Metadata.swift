@@ -19,7 +19,9 @@ extension ChartLinter {
       let type: String = value.isNull ? "<nil>" : value.bool != nil ? "bool" : "float64"
       report("\(key) should be of type string but it's of type \(type)")
     }
-    let (name, api, version) = (text("name"), text("apiVersion"), text("version"))
+    let name = text("name")
+    let api = text("apiVersion")
+    let version = text("version")
     if let key: String = ChartMetadata.unknownKey(in: untyped) {
       let problem: String = Decoding.yamlPrefix + "json: unknown field \(goQuoted(key))"
       report("failed to strictly parse chart metadata file\n\t" + problem, as: .warning)

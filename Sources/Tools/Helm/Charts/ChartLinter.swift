@@ -145,7 +145,8 @@ struct ChartLinter {
   private mutating func check(
     _ object: Header, in path: String, hasSelector: Bool, _ options: RenderOptions
   ) {
-    let (kind, name): (String, String) = (object.kind, object.name)
+    let kind: String = object.kind
+    let name: String = object.name
     let problems: [String] =
       switch kind.lowercased() {
       case "service": NameRules.dns1035Label(name)

@@ -122,7 +122,8 @@ struct ChartRepository: Sendable {
   /// Ends the command with a note unless the URL is within a simulated repository.
   private static func requireSimulated(_ address: String, _ system: inout System) throws(Halt) {
     let url = URLParts(address)
-    let (scheme, host): (String, String) = (url.scheme ?? "", url.authority)
+    let scheme: String = url.scheme ?? ""
+    let host: String = url.authority
     guard ["http", "https", "oci"].contains(scheme) else {
       throw .helm("could not find protocol handler for: \(scheme)")
     }

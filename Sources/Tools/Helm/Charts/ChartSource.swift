@@ -84,7 +84,8 @@ enum ChartSource {
   private static func entry(_ reference: String, _ flags: ParsedFlags, _ system: inout System)
     throws(Halt) -> ChartRepository.Entry
   {
-    let (url, version): (String, String) = (flags.string("repo"), flags.string("version").trimmed)
+    let url: String = flags.string("repo")
+    let version: String = flags.string("version").trimmed
     if let entry = try registryEntry(reference, version, &system) { return entry }
     if reference.contains("://") { return try ChartRepository.download(reference, &system) }
     if !url.isEmpty {

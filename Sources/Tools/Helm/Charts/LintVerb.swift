@@ -15,12 +15,14 @@ struct LintVerb: HelmVerb {
     let (values, layers) = try UserValues.read(flags, input: input, &system)
     var options = RenderOptions(
       releaseName: "test-release", namespace: try HelmSettings(flags, system).namespace(&system))
-    (options.isLinting, options.revision) = (true, 0)
+    options.isLinting = true
+    options.revision = 0
     options.skipsSchemaValidation = flags.bool("skip-schema-validation")
     try options.setKubeVersion(flags)
     let isQuiet: Bool = flags.bool("quiet")
     let paths: [String] = try charts(flags, &system)
-    var (failed, isClean): (Int, Bool) = (0, true)
+    var failed: Int = 0
+    var isClean: Bool = true
     for path in paths {
       let (lines, worst) = try lint(path, values, layers, options, flags, &system)
       if worst >= (flags.bool("strict") ? .warning : .error) { failed += 1 }

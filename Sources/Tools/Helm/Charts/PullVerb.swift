@@ -12,7 +12,8 @@ struct PullVerb: HelmVerb {
     + [FlagSpec("untardir", default: "."), FlagSpec("destination", "d", default: ".")]
 
   func run(_ flags: ParsedFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
-    let (destination, inner) = (flags.string("destination"), flags.string("untardir"))
+    let destination = flags.string("destination")
+    let inner = flags.string("untardir")
     for reference in flags.positional {
       let chart: Chart = try ChartSource.remote(reference, flags, &system)
       if flags.bool("prov") {

@@ -13,7 +13,8 @@ struct RepoAddVerb: HelmVerb {
     + ["ca-file", "cert-file", "key-file", "password", "username", "timeout"].map { FlagSpec($0) }
 
   func run(_ flags: ParsedFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
-    let (name, url): (String, String) = (flags.positional[0], flags.positional[1])
+    let name: String = flags.positional[0]
+    let url: String = flags.positional[1]
     if name.contains("/") {
       throw .helm(
         "repository name (\(name)) contains '/', please specify a different name without '/'")

@@ -36,7 +36,8 @@ struct SearchRepoVerb: HelmVerb {
   private func results(_ flags: ParsedFlags, _ system: inout System) throws(Halt) -> [[String]] {
     let file = try RepositoryFile(flags, &system)
     if file.entries.isEmpty { throw .helm("no repositories configured") }
-    let (term, constraint) = (flags.positional.joined(separator: " "), flags.string("version"))
+    let term = flags.positional.joined(separator: " ")
+    let constraint = flags.string("version")
     if !constraint.isEmpty, VersionConstraint(constraint) == nil {
       throw .helm(
         "an invalid version/constraint format: " + VersionConstraint.invalidMessage(constraint))

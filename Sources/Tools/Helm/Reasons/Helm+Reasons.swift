@@ -12,7 +12,8 @@ extension Helm {
     -> [Reason]
   {
     guard let release = ClusterClient.decode(secret.tree) else { return [] }
-    let (name, status): (String, String) = (release.name, release.status)
+    let name: String = release.name
+    let status: String = release.status
     let history = Evidence("helm history \(name) -n \(release.namespace)", shows: status)
     let subject: Reason.Subject = .release(ObjectKey(release.namespace, name))
     let scope: String = release.namespace == "default" ? "" : " -n " + release.namespace

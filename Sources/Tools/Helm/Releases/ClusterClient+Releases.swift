@@ -213,10 +213,10 @@ extension ClusterClient {
     }
     release.usesServerSideApply = try options.usesServerSideApply(after: release)
     guard options.dryRun == .none else { return }
-    (release.revision, release.deleted) = (current.revision + 1, nil)
-    (release.firstDeployed, release.lastDeployed) = (
-      current.firstDeployed, session.system.timestamp()
-    )
+    release.revision = current.revision + 1
+    release.deleted = nil
+    release.firstDeployed = current.firstDeployed
+    release.lastDeployed = session.system.timestamp()
     release.run = history.first { $0.revision == wanted }.flatMap(run(of:))
     release.run?.isRollback = true
     release.set("pending-rollback", "Rollback to \(wanted)")

@@ -106,7 +106,8 @@ extension ClusterClient {
     var run: Value = ["started_at": .time(session.system.timestamp()), "phase": "Running"]
     release.hooks[index].tree["last_run"] = run
     try update(release)
-    var (isCreated, failure): (Bool, String?) = (false, nil)
+    var isCreated: Bool = false
+    var failure: String? = nil
     do throws(Halt) {
       try create(objects, serverSide: release.usesServerSideApply)
       isCreated = true

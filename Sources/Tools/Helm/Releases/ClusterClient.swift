@@ -66,10 +66,12 @@ struct ClusterClient {
       do throws(ManifestError) {
         documents = try Manifest(parsing: manifest).documents.map(\.value)
       } catch { throw Halt.helm("error parsing : " + error.message) }
-      var (objects, problems): ([Target], [String]) = ([], [])
+      var objects: [Target] = []
+      var problems: [String] = []
       for tree in documents.flatMap({ $0["kind"] == "List" ? $0["items"]?.array ?? [] : [$0] })
       where !tree.isNull {
-        let (version, kind) = (tree.string(at: "apiVersion"), tree.string(at: "kind"))
+        let version = tree.string(at: "apiVersion")
+        let kind = tree.string(at: "kind")
         let name: String = tree.string(at: "metadata", "name")
         let namespace: String = tree.string(at: "metadata", "namespace")
         let unset: [String] = ["apiVersion", "kind"].filter { tree.string(at: $0).isEmpty }

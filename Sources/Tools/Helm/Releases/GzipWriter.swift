@@ -17,7 +17,8 @@ enum GzipWriter {
       file += littleEndian(block.count, 2) + littleEndian(~block.count, 2)
       file += block
     } while !rest.isEmpty
-    var (sum, index): (UInt32, Int) = (.max, 0)
+    var sum: UInt32 = .max
+    var index: Int = 0
     let table: [UInt32] = table
     while index < bytes.count {
       sum = table[Int((sum ^ UInt32(bytes[index])) & 0xFF)] ^ (sum >> 8)

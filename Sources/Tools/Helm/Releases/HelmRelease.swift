@@ -54,7 +54,8 @@ struct HelmRelease: Sendable {
   }
 
   mutating func set(_ status: String, _ description: String) {
-    (self.status, self.description) = (status, description)
+    self.status = status
+    self.description = description
   }
 
   var tree: Value {

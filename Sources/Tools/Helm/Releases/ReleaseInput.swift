@@ -107,7 +107,8 @@ struct ReleaseInput: Sendable {
     warn(about: rendering, &system)
     var release = HelmRelease(name: options.releaseName, namespace: options.namespace)
     release.revision = options.revision
-    (release.firstDeployed, release.lastDeployed) = (options.now, options.now)
+    release.firstDeployed = options.now
+    release.lastDeployed = options.now
     release.chart = chartRecord(rendering)
     release.config = values
     release.notes = rendering.notes
@@ -170,14 +171,16 @@ extension ClusterClient {
     try once { cluster throws(Halt) in
       var options: RenderOptions = input.renderOptions(
         name, cluster.session.namespace, &cluster.session.system)
-      (options.revision, options.isUpgrade) = (revision, isUpgrade)
+      options.revision = revision
+      options.isUpgrade = isUpgrade
       options.kubeVersion = cluster.serverVersion
       let resources: [Resource] = cluster.session.kinds().map(\.resource)
       options.apiVersions = resources.flatMap { [$0.apiVersion, $0.apiVersion + "/" + $0.kind] }
       try ChartFolder.readUsedFiles(
         of: input.chart, input.values, &options, &cluster.session.system)
       // The renderer knows nothing about suspended programs, so a halt is carried around it.
-      var (client, pending): (ClusterClient, Halt?) = (cluster, nil)
+      var client: ClusterClient = cluster
+      var pending: Halt? = nil
       var lookups: [[String]: Value] = [:]
       if dryRun != .client {
         options.lookup = { version, kind, namespace, name throws(ChartFailure) in

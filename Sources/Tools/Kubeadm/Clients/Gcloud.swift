@@ -38,7 +38,8 @@ package struct Gcloud: Command {
     guard let command = Self.commands.match(line.words).command else {
       throw unknown(line, arguments, &system)
     }
-    let (isPool, verb) = (line.words[1] == "node-pools", line.words[2])
+    let isPool = line.words[1] == "node-pools"
+    let verb = line.words[2]
     let installation: Installation = system.installation()
     guard installation.isGKE else {
       throw Self.unsimulated("in other worlds", shownAs: "in this world", &system)
@@ -165,7 +166,8 @@ package struct Gcloud: Command {
   private func create(
     _ line: GcloudArguments, _ installation: Installation, _ system: inout System
   ) throws(Halt) {
-    let (name, location) = (line.words[3], line.location ?? Self.defaultZone)
+    let name = line.words[3]
+    let location = line.location ?? Self.defaultZone
     let count: Int = try nodeCount(line["num-nodes"] ?? "3", line)
     try check(name, as: "cluster.name", line)
     guard let zones = GKENodePool.zones(of: location) else {

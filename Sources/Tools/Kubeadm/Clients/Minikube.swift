@@ -210,7 +210,8 @@ package struct Minikube: Command, DocumentedClient {
   private func status(
     _ node: String, isStopped: Bool, _ system: inout System
   ) throws(Halt) -> Int32 {
-    var (hasKubelet, hasServer) = (false, false)
+    var hasKubelet = false
+    var hasServer = false
     if !isStopped {
       hasKubelet = try system.output(of: "systemctl is-active kubelet", on: node).status == 0
       hasServer = try system.isAPIServerUp()

@@ -42,7 +42,8 @@ struct MinikubeServices {
   }
 
   private func show(_ service: Object<Service>, _ system: inout System) throws(Halt) {
-    let (name, urls) = ("\(service.namespace)/\(service.name)", urls(of: service))
+    let name = "\(service.namespace)/\(service.name)"
+    let urls = urls(of: service)
     if !flags.bool("url") { system.print(Minikube.table([Self.header, row(service)])) }
     if urls.isEmpty { return system.print("* service \(name) has no node port") }
     if flags.bool("url") { system.print(urls.joined(separator: "\n")) }

@@ -96,8 +96,10 @@ struct ConfigurationSchema {
 
   /// The simulated settings of a document, and what else it has.
   func read(_ document: Value) -> (settings: Value, findings: Findings) {
-    var (body, findings) = (document, Findings())
-    (body["apiVersion"], body["kind"]) = (nil, nil)
+    var body = document
+    var findings = Findings()
+    body["apiVersion"] = nil
+    body["kind"] = nil
     return (read(body, at: [], simulated, defaults, &findings) ?? [:], findings)
   }
 

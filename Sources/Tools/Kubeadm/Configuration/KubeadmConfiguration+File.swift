@@ -11,7 +11,8 @@ extension KubeadmConfiguration {
   mutating func read(_ path: String, isStrict: Bool, _ system: inout System) throws(Halt) {
     var kinds: [String] = []
     for document in try Self.documents(in: path, isStrict: isStrict, &system) {
-      let (version, kind) = (document["apiVersion"]?.string ?? "", document["kind"]?.string ?? "")
+      let version = document["apiVersion"]?.string ?? ""
+      let kind = document["kind"]?.string ?? ""
       let parts: [String] = version.split(separator: "/").map(String.init)
       guard parts.count == 2, !kind.isEmpty else {
         throw Kubeadm.error(

@@ -26,7 +26,10 @@ struct ControlPlaneFiles {
       (KubeadmUpgrade.components + ["etcd"]).allSatisfy(
         machine.staticPods.map(\.objectName).contains)
     else { return nil }
-    (self.machine, self.cluster, self.release, usual) = (machine, cluster, release, setup.release)
+    self.machine = machine
+    self.cluster = cluster
+    self.release = release
+    usual = setup.release
   }
 
   var peerURL: String { "https://\(machine.address):2380" }

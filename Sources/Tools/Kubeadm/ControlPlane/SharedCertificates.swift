@@ -119,7 +119,8 @@ enum SharedCertificates {
 
   /// The Role and RoleBinding that let a joining node read the Secret.
   private static var readers: [Value] {
-    let (group, role): (Value, Value) = ("rbac.authorization.k8s.io", .string("kubeadm:" + name))
+    let group: Value = "rbac.authorization.k8s.io"
+    let role: Value = .string("kubeadm:" + name)
     let common: Value = [
       "apiVersion": "rbac.authorization.k8s.io/v1",
       "metadata": ["name": role, "namespace": "kube-system"],

@@ -57,7 +57,8 @@ enum StackedEtcd {
 
   /// Removes this machine's member, unless it is the last one.
   static func leave(_ system: inout System) throws(Halt) {
-    let (all, host) = (try members(&system), system.hostName)
+    let all = try members(&system)
+    let host = system.hostName
     guard all.count > 1, let own = all.first(where: { $0.name == host }),
       let error = try change(.remove(own.id), &system)
     else { return }

@@ -194,7 +194,8 @@ struct TopVerb: Verb {
   ) -> [Item] {
     items.sorted { left, right in
       guard !resource.isEmpty else { return precedes(left, right) }
-      let (first, second) = (use(left, resource), use(right, resource))
+      let first = use(left, resource)
+      let second = use(right, resource)
       return first == second ? precedes(left, right) : second < first
     }
   }

@@ -39,7 +39,8 @@ struct ConfigRenameVerb: Verb {
       Help.print(path, &kubectl.system)
       return 0
     }
-    let (old, new) = (flags.positional[0], flags.positional[1])
+    let old = flags.positional[0]
+    let new = flags.positional[1]
     var configuration = try Configuration.read(&kubectl.system, flags)
     let file = Configuration.file(flags, kubectl.system)
     guard let context = configuration.entry("context", old) else {

@@ -41,7 +41,8 @@ struct CopyVerb: Verb {
       }
       specs.append(spec)
     }
-    let (source, target) = (specs[0], specs[1])
+    let source = specs[0]
+    let target = specs[1]
     switch (source.pod.isEmpty, target.pod.isEmpty) {
     case (false, false):
       throw kubectl.fail("one of src or dest must be a local file specification")

@@ -29,12 +29,12 @@ struct Endpoint: Sendable {
     _ configuration: Configuration, _ flags: ParsedFlags, _ system: inout System
   ) throws(Halt) -> Trust {
     let cluster: Value = configuration.cluster ?? .emptyObject
-    var (path, data) = (
-      cluster.text("certificate-authority"), cluster.text("certificate-authority-data")
-    )
+    var path = cluster.text("certificate-authority")
+    var data = cluster.text("certificate-authority-data")
     let skipsByFlag: Bool = flags.bool("insecure-skip-tls-verify")
     if skipsByFlag || flags.isSet("certificate-authority") {
-      (path, data) = (flags.string("certificate-authority"), "")
+      path = flags.string("certificate-authority")
+      data = ""
     }
     let skips: Bool =
       skipsByFlag

@@ -154,9 +154,8 @@ extension Configuration {
     guard namesNoServer, system.session.environment["KUBERNETES_SERVICE_HOST"] == nil else {
       return
     }
-    let (file, names) = (
-      files.joined(separator: ":"), tree.items("contexts").map { $0.text("name") }
-    )
+    let file = files.joined(separator: ":")
+    let names = tree.items("contexts").map { $0.text("name") }
     system.explain(
       Reason(
         .command, .missing(.object(kind: "context", name: currentContext), namedBy: .file(file)),

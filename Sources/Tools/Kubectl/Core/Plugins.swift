@@ -40,7 +40,9 @@ enum Plugins {
 
   /// The files with a plugin's name, in the order of `PATH`, and the folders that do not exist.
   static func search(_ system: inout System) throws(Halt) -> (files: [File], missing: [String]) {
-    var (files, missing, seen): ([File], [String], Set<Substring>) = ([], [], [])
+    var files: [File] = []
+    var missing: [String] = []
+    var seen: Set<Substring> = []
     for entry in (system.session.environment["PATH"] ?? "").split(separator: ":").prefix(64)
     where seen.insert(entry).inserted {
       let folder = String(entry)

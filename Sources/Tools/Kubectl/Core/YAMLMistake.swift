@@ -61,13 +61,15 @@ package enum YAMLMistake {
 
   /// Other versions of a line, each with the words for its change.
   private static func repairs(of line: String) -> [(String, String, String)] {
-    let (indent, body) = (line.prefix(while: \.isWhitespace), line.drop(while: \.isWhitespace))
+    let indent = line.prefix(while: \.isWhitespace)
+    let body = line.drop(while: \.isWhitespace)
     func indented(_ depth: Int) -> String { String(repeating: " ", count: max(0, depth)) + body }
     guard indent.allSatisfy({ $0 == " " }) else {
       return (0...16).map { (indented($0), "Indent with plain spaces, not tabs", "用普通空格缩进，不要用制表符") }
     }
     let key: Substring = body.prefix { !":：".contains($0) }
-    let (start, value): (String, Substring) = ("\(indent)\(key): ", body.dropFirst(key.count + 1))
+    let start: String = "\(indent)\(key): "
+    let value: Substring = body.dropFirst(key.count + 1)
     var repairs: [(String, String, String)] = [
       (start + value, "Put a colon and a space after the key", "在键后面写上半角冒号和空格"),
       (line.replacing("-", with: "- "), "Put a space after the dash", "在短横线后加空格"),

@@ -9,7 +9,10 @@ struct Description {
   /// kubectl's release.
   let release: Release
 
-  init(now: Int64, release: Release = .usual) { (self.now, self.release) = (now, release) }
+  init(now: Int64, release: Release = .usual) {
+    self.now = now
+    self.release = release
+  }
 
   var text: String { TabWriter.text(raw) }
 

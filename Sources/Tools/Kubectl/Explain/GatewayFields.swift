@@ -21,7 +21,8 @@ enum GatewayFields {
     owner.fields.map { field in
       let place: [String] = path + [field.name]
       var copy = FieldShape(field.name, described(field.shape, at: place), field.text)
-      (copy.required, copy.values) = (field.required, field.values)
+      copy.required = field.required
+      copy.values = field.values
       if field.text.english.isEmpty { copy.text = text(at: place) ?? field.text }
       return copy
     }

@@ -43,7 +43,8 @@ struct AuthReconcile: Verb {
           || $0["roleRef"]?["name"] != object.tree["roleRef"]?["name"]
       } ?? false
     let live = isReplaced ? nil : found.tree
-    let (wanted, present) = (object.tree.items(field), live?.items(field) ?? [])
+    let wanted = object.tree.items(field)
+    let present = live?.items(field) ?? []
     let uncovered = isBinding ? Self.subjects : Self.rules
     let missing = isReplaced ? [] : live == nil ? wanted : uncovered(wanted, present)
     let removes = flags.bool(isBinding ? "remove-extra-subjects" : "remove-extra-permissions")

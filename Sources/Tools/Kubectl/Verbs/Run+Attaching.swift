@@ -64,7 +64,8 @@ extension Run {
 
   /// The container's program, or its log where there is no program any more.
   private func show(_ attachment: Attachment, _ kubectl: inout KubectlSession) throws(Halt) {
-    let (pod, container): (Value, String) = (attachment.pod, attachment.container)
+    let pod: Value = attachment.pod
+    let container: String = attachment.container
     attachment.reportUnreadInput(&kubectl)
     if pod.text("status", "phase") == "Running" {
       let problem = try attachment.run(&kubectl)

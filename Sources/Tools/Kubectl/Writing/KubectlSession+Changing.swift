@@ -34,7 +34,9 @@ extension KubectlSession {
     var problems: [Problem]
     switch change(live, target) {
     case .failed(let found): return found
-    case .changed(let tree, let found): (wanted, problems) = (tree, found)
+    case .changed(let tree, let found):
+      wanted = tree
+      problems = found
     }
     let recorded = ChangeCause.recorded(wanted, flags, verb)
     if recorded == live {

@@ -52,7 +52,8 @@ extension Interpretation {
       throw .exit(127, notFound("sudo", system))
     }
     var rest = arguments[...]
-    var (user, wantsShell) = ("root", false)
+    var user = "root"
+    var wantsShell = false
     while let option = rest.first, option.hasPrefix("-") {
       rest.removeFirst()
       if option == "--" { break }

@@ -132,7 +132,8 @@ extension Interpretation {
     _ before: ShellSession, isWhole: Bool, _ system: inout System
   ) throws(Halt) {
     try runExitTrap(&system)
-    let (status, traps) = (system.session.status, system.session.traps)
+    let status = system.session.status
+    let traps = system.session.traps
     system.session = before
     system.session.status = status
     if isWhole { system.session.traps = traps }
@@ -340,7 +341,8 @@ extension Interpretation {
         hasWord = true
       } else if [" ", "\t", "\n"].contains(scalar) {
         if hasWord { words.append(word) }
-        (word, hasWord) = ("", false)
+        word = ""
+        hasWord = false
       } else {
         word.unicodeScalars.append(scalar)
         hasWord = true

@@ -13,7 +13,9 @@ extension Interpretation {
   mutating func watch(
     _ arguments: [String], _ frame: Frame, _ system: inout System
   ) throws(Halt) -> Flow {
-    var (interval, hasTitle, endsAtChange): (Int64, Bool, Bool) = (2_000, true, false)
+    var interval: Int64 = 2_000
+    var hasTitle: Bool = true
+    var endsAtChange: Bool = false
     var rest = arguments[...]
     while let option = rest.first, option.hasPrefix("-") {
       rest.removeFirst()
@@ -40,7 +42,9 @@ extension Interpretation {
         &system)
     }
     var last: String?
-    var (quiet, elapsed, frames): (Int64, Int64, Int) = (0, 0, 0)
+    var quiet: Int64 = 0
+    var elapsed: Int64 = 0
+    var frames: Int = 0
     while quiet < Self.patience, elapsed < Self.longestWatch, frames < Self.mostFrames {
       if last != nil {
         rounds = 0
@@ -57,7 +61,9 @@ extension Interpretation {
       if hasTitle { system.print("Every \(seconds)s: \(line)\n") }
       system.print(text)
       if last != nil, endsAtChange { return .next }
-      (last, quiet, frames) = (core, 0, frames + 1)
+      last = core
+      quiet = 0
+      frames += 1
     }
     system.stopFollowing(saying: quiet < Self.patience ? Self.watchLimit : Self.watchUnchanged)
     return .next

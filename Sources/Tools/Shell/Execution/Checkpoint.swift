@@ -156,7 +156,8 @@ extension Interpretation {
     if rounds > 200 {
       // A loop that never waits would stop the model's time; it takes a second for each 200 rounds.
       let isBusy = busyRounds >= 199
-      (rounds, busyRounds) = (0, 0)
+      rounds = 0
+      busyRounds = 0
       if isBusy { try system.work(.seconds(1)) } else { try system.sleep(.seconds(1)) }
     }
     guard system.canCheckpoint else { return }

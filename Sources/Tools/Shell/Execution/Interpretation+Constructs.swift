@@ -110,7 +110,10 @@ extension Interpretation {
     defer { loops -= 1 }
     var status: Int32 = 0
     var nested: NestedLoop? = system.depth > 0 ? system.enterNestedLoop() : nil
-    if let saved = nested?.state as? Iteration { (self, status) = (saved.shell, saved.status) }
+    if let saved = nested?.state as? Iteration {
+      self = saved.shell
+      status = saved.status
+    }
     while true {
       if !isFirst, mayPoll { system.loops[level].endIteration() }
       if !isFirst, let step = loop.step { _ = try number(step, &system) }

@@ -154,11 +154,17 @@ extension System {
 extension ShellSession {
   /// Drops what a new shell does not inherit.
   mutating func begin(isBash: Bool) {
-    (self.isBash, isPOSIX, isScript) = (isBash, !isBash, false)
-    (exitsOnError, isTracing, refusesUnset, failsPipes, exportsAll) = (
-      false, false, false, false, false
-    )
-    (traps, aliases, jobs) = ([:], [:], [])
+    self.isBash = isBash
+    isPOSIX = !isBash
+    isScript = false
+    exitsOnError = false
+    isTracing = false
+    refusesUnset = false
+    failsPipes = false
+    exportsAll = false
+    traps = [:]
+    aliases = [:]
+    jobs = []
     functions = [:]
     variables = environment
     variables["PWD"] = folder

@@ -40,7 +40,8 @@ extension Interpretation {
       system.hasServer(name)
         || system.hasOwnProgram(name)
     else { return false }
-    let (isKnown, isNode): (Bool, Bool) = (Servers.isInterpreter(name), Servers.isNode(name))
+    let isKnown: Bool = Servers.isInterpreter(name)
+    let isNode: Bool = Servers.isNode(name)
     if isKnown {
       let version: String = system.interpreter(name).version
       system.print(isNode ? "Welcome to Node.js v\(version)." : "Python \(version) on linux")

@@ -93,7 +93,8 @@ extension Interpretation {
 
   /// What the shell's messages begin with: `sh: 1`, `bash`, `./start.sh: line 3`.
   func origin(_ system: System, line shown: Int? = nil) -> String {
-    let (session, line) = (system.session, shown ?? line)
+    let session = system.session
+    let line = shown ?? line
     if system.dialect == .dash { return "\(session.isScript ? session.name : "sh"): \(line)" }
     if session.isScript { return "\(session.name): line \(line)" }
     return system.dialect == .bash ? "bash" : "sh"

@@ -17,7 +17,8 @@ extension Interpretation {
   private mutating func run(
     _ stages: [Statement], _ system: inout System
   ) throws(Halt) -> Flow {
-    let (before, beforeInput) = (system.session, input)
+    let before = system.session
+    let beforeInput = input
     var failure: Int32 = 0
     system.depth += 1
     for (place, stage) in stages.enumerated() {

@@ -152,7 +152,8 @@ struct Arithmetic {
     var result: Int64 = 1
     while exponent > 0 {
       if exponent & 1 == 1 { result &*= base }
-      (base, exponent) = (base &* base, exponent >> 1)
+      base = base &* base
+      exponent = exponent >> 1
     }
     return result
   }
@@ -230,9 +231,12 @@ struct Arithmetic {
     // In bash and ash, a value is itself an expression.
     guard expansions < 20 else { throw Failure(message: "expression recursion level exceeded") }
     var inner = Arithmetic(text, dialect: dialect, lookUp: lookUp)
-    (inner.depth, inner.expansions, inner.assignments) = (depth, expansions + 1, assignments)
+    inner.depth = depth
+    inner.expansions = expansions + 1
+    inner.assignments = assignments
     let value: Int64 = try inner.value()
-    (expansions, assignments) = (inner.expansions, inner.assignments)
+    expansions = inner.expansions
+    assignments = inner.assignments
     return value
   }
 

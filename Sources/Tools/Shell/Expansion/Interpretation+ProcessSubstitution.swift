@@ -49,9 +49,12 @@ extension Interpretation {
   }
 
   private static func asRoot(_ system: inout System, _ work: (inout System) -> Void) {
-    let (account, umask) = (system.context.account, system.session.umask)
-    (system.context.account, system.session.umask) = (.root, 0o022)
+    let account = system.context.account
+    let umask = system.session.umask
+    system.context.account = .root
+    system.session.umask = 0o022
     work(&system)
-    (system.context.account, system.session.umask) = (account, umask)
+    system.context.account = account
+    system.session.umask = umask
   }
 }

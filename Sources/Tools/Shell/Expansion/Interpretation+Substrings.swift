@@ -38,7 +38,8 @@ extension Interpretation {
     _ scalars: [Unicode.Scalar], _ parameter: Parameter, _ system: inout System
   ) throws(Halt) -> [Unicode.Scalar] {
     let glob = Glob(try pattern(parameter.word, &system))
-    let (isStart, isLongest) = (parameter.operator.first == "#", parameter.operator.count == 2)
+    let isStart = parameter.operator.first == "#"
+    let isLongest = parameter.operator.count == 2
     for count in isLongest ? Array((0...scalars.count).reversed()) : Array(0...scalars.count) {
       let fits = glob.matches(
         isStart ? scalars.prefix(count) : scalars.suffix(count), &system.effort)
@@ -51,7 +52,8 @@ extension Interpretation {
   private mutating func replaced(
     _ scalars: [Unicode.Scalar], _ parameter: Parameter, _ system: inout System
   ) throws(Halt) -> [Unicode.Scalar] {
-    let (field, sign) = (try pattern(parameter.word, &system), parameter.operator)
+    let field = try pattern(parameter.word, &system)
+    let sign = parameter.operator
     if field.scalars.isEmpty, sign.last == "/" { return scalars }
     let glob = Glob(field)
     let new = Array(try text(parameter.second ?? Word(), &system).unicodeScalars)
@@ -64,7 +66,8 @@ extension Interpretation {
     }
     // Without a star, a match is no longer than its pattern.
     let longest = field.scalars.contains("*") ? scalars.count : field.scalars.count
-    var (result, start): ([Unicode.Scalar], Int) = ([], 0)
+    var result: [Unicode.Scalar] = []
+    var start: Int = 0
     while true {
       var found: Int?
       for end in (start...min(scalars.count, start + longest)).reversed() {

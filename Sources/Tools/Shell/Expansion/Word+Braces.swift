@@ -98,7 +98,8 @@ extension Word {
     } else if let low = ends[0].unicodeScalars.first, let high = ends[1].unicodeScalars.first,
       ends[0].count == 1, ends[1].count == 1, low.isASCII, high.isASCII
     {
-      let (low, high) = (Int(low.value), Int(high.value))
+      let low = Int(low.value)
+      let high = Int(high.value)
       texts = stride(from: low, through: high, by: low <= high ? step : -step).compactMap {
         UInt8(exactly: $0).map { String(UnicodeScalar($0)) }
       }

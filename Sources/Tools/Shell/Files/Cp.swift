@@ -82,7 +82,9 @@ struct Cp: Command {
     _ = system.changeNode(at: target) { $0.mode = old.mode & ~mask }
     guard keepsOwner else { return }
     _ = system.changeNode(at: target) {
-      ($0.user, $0.group, $0.changed) = (old.user, old.group, old.changed)
+      $0.user = old.user
+      $0.group = old.group
+      $0.changed = old.changed
     }
   }
 

@@ -59,7 +59,9 @@ struct DateInput {
 
   /// Splits `2024-03-01t10:00+08:00` into date, time and zone, and `-1day` into count and unit.
   private static func words(of text: String) -> [Substring] {
-    var (spaced, previous, isInTime): (String, Character, Bool) = ("", " ", false)
+    var spaced: String = ""
+    var previous: Character = " "
+    var isInTime: Bool = false
     for character in text {
       if previous.isWholeNumber && character.isLetter || isInTime && "+-".contains(character) {
         spaced += " "
@@ -114,9 +116,10 @@ struct DateInput {
   private mutating func readTime(_ word: Substring) -> Bool {
     let parts: [Int] = word.prefix { $0 != "." }.split(separator: ":").map { Self.number($0) ?? -1 }
     guard !hasTime, (2...3).contains(parts.count), !word.hasPrefix("+") else { return false }
-    (time.hour, time.minute, time.second, hasTime) = (
-      parts[0], parts[1], parts.count > 2 ? parts[2] : 0, true
-    )
+    time.hour = parts[0]
+    time.minute = parts[1]
+    time.second = parts.count > 2 ? parts[2] : 0
+    hasTime = true
     if words.first == "am" || words.first == "pm" {
       time.hour = time.hour % 12 + (words.removeFirst() == "pm" ? 12 : 0)
     } else if let zone = words.first, zone.hasPrefix("+") || zone.hasPrefix("-"),
@@ -146,9 +149,13 @@ struct DateInput {
     } else if word.count == 8, let digits = Self.number(word) {
       (time.year, time.month, time.day) = (digits / 10_000, digits / 100 % 100, digits % 100)
     } else if parts.count == 3, parts[0] > 99 {
-      (time.year, time.month, time.day) = (parts[0], parts[1], parts[2])
+      time.year = parts[0]
+      time.month = parts[1]
+      time.day = parts[2]
     } else if parts.count == 3, parts[2] > 99, word.contains("/") {
-      (time.year, time.month, time.day) = (parts[2], parts[0], parts[1])
+      time.year = parts[2]
+      time.month = parts[0]
+      time.day = parts[1]
     } else {
       return false
     }

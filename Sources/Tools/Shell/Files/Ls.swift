@@ -179,7 +179,8 @@ extension Listing {
   static func columns(_ names: [String], in width: Int) -> [String] {
     guard !names.isEmpty else { return [] }
     let sizes = names.map(\.unicodeScalars.count)
-    var (height, widths) = (1, sizes.map { $0 + 2 })
+    var height = 1
+    var widths = sizes.map { $0 + 2 }
     while height < names.count {
       let columns = (names.count + height - 1) / height
       widths = (0..<columns).map { column in
@@ -205,7 +206,8 @@ enum HumanSize {
   /// `95.8G`, as BusyBox writes them: always with a tenth (`make_human_readable_str`).
   static func tenths(_ bytes: Int64) -> String {
     if bytes < 1024 { return String(bytes) }
-    var (value, letters) = (bytes.multiplied(by: 10, dividedBy: 1024), "KMGTPE"[...])
+    var value = bytes.multiplied(by: 10, dividedBy: 1024)
+    var letters = "KMGTPE"[...]
     while value >= 10_240, letters.count > 1 {
       value /= 1024
       letters.removeFirst()

@@ -11,7 +11,8 @@ extension NetworkTool {
   ) throws(Halt) -> [String] {
     var result = arguments
     for index in arguments.indices.dropFirst() {
-      let (option, value) = (arguments[index - 1], arguments[index])
+      let option = arguments[index - 1]
+      let value = arguments[index]
       let isCluster = option.hasPrefix("-") && !option.hasPrefix("--")
       let isForm = option == "--data" || isCluster && option.hasSuffix("d")
       if isForm || option == "--data-binary" || option == "--json", value.hasPrefix("@") {
@@ -40,11 +41,11 @@ extension NetworkTool {
   private static func clientCertificate(
     _ path: String, key: String, _ system: inout System
   ) throws(Halt) -> String {
-    var (text, reason): (String, String) = (
-      "", "80000002:system library::No such file or directory"
-    )
+    var text: String = ""
+    var reason: String = "80000002:system library::No such file or directory"
     if case .text(let found) = try system.find(path) {
-      (text, reason) = (found, "0480006C:PEM routines::no start line")
+      text = found
+      reason = "0480006C:PEM routines::no start line"
     }
     guard Certificate.all(in: text)?.isEmpty == false else {
       throw .exit(

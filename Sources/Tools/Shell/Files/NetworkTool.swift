@@ -19,7 +19,8 @@ struct NetworkTool: Command {
       return try command.run(input: input, &system)
     }
     try requireCapability(&system)
-    var (arguments, input) = (arguments, input)
+    var arguments = arguments
+    var input = input
     // Rules may lie where the learner works: machines have few files of their own.
     if name == "iptables-restore", let file = arguments.last, !file.hasPrefix("-") {
       input = try Self.text(file, &system)
@@ -118,8 +119,12 @@ struct NetworkTool: Command {
 
   private static func text(_ file: String, _ system: inout System) throws(Halt) -> String {
     if case .text(let text) = try system.find(file) { return text }
-    let (context, session) = (system.context, system.session)
-    defer { (system.context, system.session) = (context, session) }
+    let context = system.context
+    let session = system.session
+    defer {
+      system.context = context
+      system.session = session
+    }
     system.context.place = .workstation
     system.session.folder = ShellSession.home
     if case .text(let text) = try system.find(file) { return text }

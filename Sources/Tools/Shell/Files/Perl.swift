@@ -29,7 +29,8 @@ struct Perl: ImageSpecificCommand {
   static func pi(_ count: Int) -> String {
     let length = (count / 4 + 3) * 14
     var terms = [Int](repeating: 2000, count: length + 1)
-    var (text, carry) = ("", 0)
+    var text = ""
+    var carry = 0
     var end = length
     while end > 0, text.utf8.count < count + 4 {
       var sum = 0

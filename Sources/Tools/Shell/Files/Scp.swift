@@ -14,7 +14,8 @@ struct Scp: Command {
     guard options.operands.count > 1, let target = options.operands.last else {
       throw .exit(1, "usage: scp [-r] source ... target")
     }
-    var (sources, status): ([(name: String, entries: [TarArchive.Entry])], Int32) = ([], 0)
+    var sources: [(name: String, entries: [TarArchive.Entry])] = []
+    var status: Int32 = 0
     for (host, pattern) in options.operands.dropLast().map(Self.parts) {
       try visit(host, &system) { system throws(Halt) in
         for path in host == nil ? [pattern] : Self.matches(of: pattern, &system) {
@@ -82,8 +83,12 @@ struct Scp: Command {
     _ work: (inout System) throws(Halt) -> Result
   ) throws(Halt) -> Result {
     guard let host else { return try work(&system) }
-    let (context, session) = (system.context, system.session)
-    defer { (system.context, system.session) = (context, session) }
+    let context = system.context
+    let session = system.session
+    defer {
+      system.context = context
+      system.session = session
+    }
     system.context.place = .host(try On.place(of: SSHLogin([host]), &system))
     system.session.folder = "/root"
     return try work(&system)

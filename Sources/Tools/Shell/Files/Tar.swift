@@ -85,7 +85,8 @@ struct Tar: Command {
 
   /// As `tar tv` lists it.
   private static func long(_ entry: TarArchive.Entry, _ names: Accounts) -> String {
-    let (node, time) = (entry.node, Timestamp(seconds: entry.node.changed).text)
+    let node = entry.node
+    let time = Timestamp(seconds: entry.node.changed).text
     let owner =
       (names.userName(of: node.user) ?? "\(node.user)") + "/"
       + (names.groups.first { $0.number == node.group }?.name ?? "\(node.group)")
@@ -100,7 +101,8 @@ struct Tar: Command {
     guard !options.operands.isEmpty else {
       throw .exit(2, "tar: Cowardly refusing to create an empty archive")
     }
-    var (archive, status) = (TarArchive(), Int32(0))
+    var archive = TarArchive()
+    var status = Int32(0)
     for operand in options.operands {
       let start = FilePath.absolute(operand, in: system.absolute(folder))
       let found = try system.files(below: start)

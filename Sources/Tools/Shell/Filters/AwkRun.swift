@@ -85,7 +85,8 @@ struct AwkRun {
     }
     guard let regex, !text.isEmpty else { return [] }
     let scalars = Array(text.unicodeScalars)
-    var (parts, from): ([String], Int) = ([], 0)
+    var parts: [String] = []
+    var from: Int = 0
     while let found = regex.match(scalars, from: from, &effort), found[1] > found[0] {
       parts.append(String(scalars: scalars[from..<found[0]]))
       from = found[1]
@@ -265,15 +266,18 @@ struct AwkRun {
       }
     }
     if isNumber(left), isNumber(right) {
-      let (first, second) = (number(left), number(right))
+      let first = number(left)
+      let second = number(right)
       return first == second ? 0 : first < second ? -1 : 1
     }
-    let (first, second) = (string(left), string(right))
+    let first = string(left)
+    let second = string(right)
     return first == second ? 0 : first.precedes(second) ? -1 : 1
   }
 
   private func calculate(_ sign: String, _ left: AwkNumber, _ right: AwkNumber) -> AwkNumber {
-    let (first, second) = (left.millionths, right.millionths)
+    let first = left.millionths
+    let second = right.millionths
     switch sign {
     case "+": return AwkNumber(millionths: first &+ second)
     case "-": return AwkNumber(millionths: first &- second)

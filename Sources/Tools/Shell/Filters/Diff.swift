@@ -15,7 +15,8 @@ struct Diff: Command {
     }
     let texts = try Texts(options.operands, input: input, of: name, &system)
     guard !texts.hasFailed else { return 2 }
-    let (old, new) = (Lines.split(texts.all[0].text), Lines.split(texts.all[1].text))
+    let old = Lines.split(texts.all[0].text)
+    let new = Lines.split(texts.all[1].text)
     let difference = LineDifference(old, new)
     try system.spend(difference.steps / 4)
     if difference.changes.isEmpty { return 0 }

@@ -12,7 +12,10 @@ struct Echo: Command {
     // The echo of dash always decodes escapes, and its only option is a leading -n.
     let isDash = system.isInDash
     var escapes = isDash
-    if isDash, words.first == "-n" { (words, endsLine) = (words.dropFirst(), false) }
+    if isDash, words.first == "-n" {
+      words = words.dropFirst()
+      endsLine = false
+    }
     while !isDash, let word = words.first, word.count > 1, word.hasPrefix("-"),
       word.dropFirst().allSatisfy({ "neE".contains($0) })
     {

@@ -60,7 +60,8 @@ struct Expr: Command {
       case "match" where rest.count > 1: return try match(try operand(), try operand())
       case "substr" where rest.count > 2:
         let text = Array(try operand().unicodeScalars)
-        let (from, count) = (try number(try operand()), try number(try operand()))
+        let from = try number(try operand())
+        let count = try number(try operand())
         guard from > 0, count > 0, from <= text.count else { return "" }
         var piece = String.UnicodeScalarView()
         piece.append(
@@ -79,7 +80,8 @@ struct Expr: Command {
       case "&": return isTrue(left) && isTrue(right) ? left : "0"
       case ":": return try match(left, right)
       case "+", "-", "*", "/", "%":
-        let (first, second) = (try number(left), try number(right))
+        let first = try number(left)
+        let second = try number(right)
         if second == 0, sign == "/" || sign == "%" { throw .exit(2, "expr: division by zero") }
         let (value, isTooLarge) =
           switch sign {

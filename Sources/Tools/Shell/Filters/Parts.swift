@@ -82,7 +82,8 @@ struct Cmp: Command {
     guard options.operands.count == 2 else { throw .exit(2, "cmp: missing operand") }
     let texts = try Texts(options.operands, input: input, of: name, &system)
     guard !texts.hasFailed else { return 2 }
-    let (first, second) = (Array(texts.all[0].text.utf8), Array(texts.all[1].text.utf8))
+    let first = Array(texts.all[0].text.utf8)
+    let second = Array(texts.all[1].text.utf8)
     if first == second { return 0 }
     if options.has("s") { return 1 }
     if let place = zip(first, second).enumerated().first(where: { $0.element.0 != $0.element.1 }) {

@@ -12,7 +12,8 @@ struct SearchedTree {
   private var diskTexts: [String: String?] = [:]
 
   init(_ options: Arguments, name: String, patterns: [String]) {
-    (self.options, self.name) = (options, name)
+    self.options = options
+    self.name = name
     let isFixed: Bool = options.has("F") || name == "fgrep"
     let syntax: String =
       isFixed ? "F" : options.has("P") ? "P" : options.has("E") || name == "egrep" ? "E" : "G"

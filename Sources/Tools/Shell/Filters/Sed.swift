@@ -153,8 +153,12 @@ struct SedRun {
     }
     var isRestarting: Bool = false
     while place < lines.count, !effort.isSpent {
-      if !isRestarting { (space, hasSubstituted) = (lines[place], false) }
-      (appended, isRestarting) = ("", false)
+      if !isRestarting {
+        space = lines[place]
+        hasSubstituted = false
+      }
+      appended = ""
+      isRestarting = false
       let flow = runCycle()
       switch flow {
       case .quitSilently(let status): return status
@@ -288,7 +292,8 @@ struct SedRun {
     while from <= text.count, !effort.isSpent,
       let found = regex.match(text, from: from, &effort)
     {
-      let (start, end) = (found[0], found[1])
+      let start = found[0]
+      let end = found[1]
       // An empty match right behind another one does not count.
       if start == end, start == lastEnd {
         from = start + 1

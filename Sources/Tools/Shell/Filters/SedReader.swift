@@ -297,7 +297,8 @@ struct SedReader {
     let from = Escapes.decode(
       try part(until: mark, "unterminated `y' command"), octalNeedsZero: true)
     let to = Escapes.decode(try part(until: mark, "unterminated `y' command"), octalNeedsZero: true)
-    let (left, right) = (Array(from.text.unicodeScalars), Array(to.text.unicodeScalars))
+    let left = Array(from.text.unicodeScalars)
+    let right = Array(to.text.unicodeScalars)
     guard left.count == right.count else {
       throw failure("strings for `y' command are different lengths")
     }
@@ -311,7 +312,10 @@ struct SedReader {
     position += 1
     let pattern = try part(until: mark, "unterminated `s' command", isRegex: true)
     let replacement = try part(until: mark, "unterminated `s' command")
-    var (isGlobal, prints, foldsCase, nth) = (false, false, false, 1)
+    var isGlobal = false
+    var prints = false
+    var foldsCase = false
+    var nth = 1
     flags: while let flag = current {
       switch flag {
       case "g": isGlobal = true

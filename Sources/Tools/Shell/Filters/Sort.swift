@@ -125,9 +125,16 @@ struct Sort: Command {
   private func compare(_ left: String, _ right: String, _ flags: String) -> Int {
     if flags.contains("n") || flags.contains("g") { return Number.order(left, right) }
     if flags.contains("h") { return Number.humanOrder(left, right) }
-    var (left, right) = (left, right)
-    if flags.contains("b") { (left, right) = (left.trimmedStart, right.trimmedStart) }
-    if flags.contains("f") { (left, right) = (left.uppercased(), right.uppercased()) }
+    var left = left
+    var right = right
+    if flags.contains("b") {
+      left = left.trimmedStart
+      right = right.trimmedStart
+    }
+    if flags.contains("f") {
+      left = left.uppercased()
+      right = right.uppercased()
+    }
     if flags.contains("V") { return Number.versionOrder(left, right) }
     return left == right ? 0 : left.precedes(right) ? -1 : 1
   }
@@ -177,7 +184,8 @@ enum Number {
 
   /// `512`, `4K`, `2M`: the unit counts first.
   static func humanOrder(_ left: String, _ right: String) -> Int {
-    let (first, second) = (Decimal(left), Decimal(right))
+    let first = Decimal(left)
+    let second = Decimal(right)
     func unit(_ number: Decimal) -> Int {
       let units = Array("KMGTPEZY")
       let letter = number.rest.first.map { $0 == "k" ? "K" : $0 }
@@ -185,7 +193,8 @@ enum Number {
       let size = isZero ? 0 : 1 + (letter.flatMap { units.firstIndex(of: $0) }.map { $0 + 1 } ?? 0)
       return number.isNegative ? -size : size
     }
-    let (one, two) = (unit(first), unit(second))
+    let one = unit(first)
+    let two = unit(second)
     return one == two ? order(first, second) : one < two ? -1 : 1
   }
 
@@ -195,7 +204,8 @@ enum Number {
     var second = right.unicodeScalars[...]
     while let one = first.first, let two = second.first {
       if isDigit(one), isDigit(two) {
-        let (left, right) = (first.prefix(while: isDigit), second.prefix(while: isDigit))
+        let left = first.prefix(while: isDigit)
+        let right = second.prefix(while: isDigit)
         let result = order(String(left), String(right))
         if result != 0 { return result }
         first = first.dropFirst(left.count)

@@ -103,7 +103,8 @@ extension Datum: Comparable {
     case (.array(let one), .array(let other)): return one.lexicographicallyPrecedes(other)
     case (.object(let one), .object(let other)):
       // First the sets of keys, then the values key by key.
-      let (mine, its) = (one.sortedKeys, other.sortedKeys)
+      let mine = one.sortedKeys
+      let its = other.sortedKeys
       if mine != its { return mine.lexicographicallyPrecedes(its) { $0.precedes($1) } }
       return mine.compactMap { one[$0] }.lexicographicallyPrecedes(mine.compactMap { other[$0] })
     default: return left.rank < right.rank

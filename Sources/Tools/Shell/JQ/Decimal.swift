@@ -38,7 +38,8 @@ struct Decimal: Sendable, Comparable {
   }
 
   private init(_ digits: Int128, _ scale: Int) {
-    var (digits, scale) = (digits, scale)
+    var digits = digits
+    var scale = scale
     while scale > Self.mostScale || scale > 0 && digits % 10 == 0 {
       digits /= 10
       scale -= 1

@@ -39,7 +39,8 @@ struct JQ: Command {
     let texts = try Texts(Array(options.operands.dropFirst()), input: input, of: name, &system)
     var status: Int32 = texts.hasFailed ? 2 : 0
     var last: Datum?
-    var (inputs, problem) = ([(value: Datum.null, place: "<unknown>")], nil as String?)
+    var inputs = [(value: Datum.null, place: "<unknown>")]
+    var problem = nil as String?
     if !options.isWithoutInput { (inputs, problem) = Self.documents(texts.joined) }
     if options.isSlurping {
       inputs = [(.array(inputs.map(\.value)), inputs.last?.place ?? "<stdin>:0")]
@@ -129,7 +130,8 @@ struct JQ: Command {
     let bytes = Array(text.utf8)
     var reader = JSONReader(bytes)
     var values: [(value: Datum, place: String)] = []
-    var (line, seen) = (0, 0)
+    var line = 0
+    var seen = 0
     let newline = UInt8(ascii: "\n")
     do throws(JSONError) {
       var start: Int = 0

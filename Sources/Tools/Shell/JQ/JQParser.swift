@@ -33,7 +33,10 @@ struct JQParser {
   /// True for yq's dialect. Its functions and operators get the prefix `yq`, for `JQRun+YQ`.
   private let isYQ: Bool
 
-  private init(_ text: String, isYQ: Bool) { (self.text, self.isYQ) = (Array(text), isYQ) }
+  private init(_ text: String, isYQ: Bool) {
+    self.text = Array(text)
+    self.isYQ = isYQ
+  }
 
   static func parse(_ text: String, isYQ: Bool = false) throws(JQFailure) -> JQNode {
     var parser = JQParser(text, isYQ: isYQ)

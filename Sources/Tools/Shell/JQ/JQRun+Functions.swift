@@ -345,7 +345,8 @@ extension JQRun {
       throw .message("\(value.kind) (\(value.brief)) cannot be matched, as it is not a string")
     }
     let expression = try Self.expression(pattern)
-    var (result, rest) = ("", Array(text.unicodeScalars)[...])
+    var result = ""
+    var rest = Array(text.unicodeScalars)[...]
     while let found = expression.match(Array(rest), &effort.sum) {
       result.unicodeScalars.append(contentsOf: rest.prefix(found[0]))
       result += new.text

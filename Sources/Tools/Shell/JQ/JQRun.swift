@@ -205,7 +205,8 @@ struct JQRun {
   private static func part(of value: Datum, _ from: Int?, _ to: Int?) throws(JQFailure) -> Datum {
     func range(_ count: Int) -> Range<Int> {
       let place = { (number: Int) in min(max(0, number < 0 ? number + count : number), count) }
-      let (start, end) = (place(from ?? 0), place(to ?? count))
+      let start = place(from ?? 0)
+      let end = place(to ?? count)
       return start..<max(start, end)
     }
     switch value {

@@ -14,7 +14,8 @@ struct YQ: Command {
     let expression: String = try isExpression(files.first, &system) ? files.removeFirst() : "."
     func value(_ letter: Character) -> String? { options[letter]?.filter { $0 != "=" } }
     let format: String = value("o") ?? (files.first?.hasSuffix(".json") == true ? "json" : "yaml")
-    let (isJSON, indent): (Bool, Int) = (format.first == "j", Int(value("I") ?? "") ?? 2)
+    let isJSON: Bool = format.first == "j"
+    let indent: Int = Int(value("I") ?? "") ?? 2
     for (flag, word) in [("-o", format), ("-p", value("p") ?? "y")]
     where !["j", "json", "y", "yaml"].contains(word) {
       throw system.unsimulated("yq \(flag) \(word)")
@@ -78,7 +79,8 @@ struct YQ: Command {
   private func evaluate(_ expression: String, on documents: [Datum], _ system: inout System)
     throws(Halt) -> [[Datum]]
   {
-    let (effort, before) = (JQEffort(system.effort), system.effort.steps)
+    let effort = JQEffort(system.effort)
+    let before = system.effort.steps
     var variables: JQRun.Variables = [:]
     for (name, text) in system.session.environment { variables["yq" + name] = .string(text) }
     var results: [[Datum]] = []

@@ -94,7 +94,8 @@ struct CertificateSigning {
   private let input: String
 
   init(_ options: OpenSSLOptions, _ input: String) {
-    (self.options, self.input) = (options, input)
+    self.options = options
+    self.input = input
   }
 
   func sign(_ system: inout System) throws(Halt) -> Certificate {

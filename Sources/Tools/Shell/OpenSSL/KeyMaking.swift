@@ -54,7 +54,8 @@ struct KeyShowing {
   private let input: String
 
   init(_ verb: String, _ words: [String], _ input: String, _ system: inout System) throws(Halt) {
-    (self.verb, self.input) = (verb, input)
+    self.verb = verb
+    self.input = input
     options = try OpenSSLOptions(
       words, of: verb, flags: "noout modulus pubin pubout check traditional",
       values: "in out outform", &system)

@@ -105,7 +105,8 @@ struct OpenSSLOptions {
   init(_ words: [String], of verb: String, flags: String, values: String, _ system: inout System)
     throws(Halt)
   {
-    let (flags, values) = (flags.split(separator: " "), values.split(separator: " "))
+    let flags = flags.split(separator: " ")
+    let values = values.split(separator: " ")
     var rest = words[...]
     while let word = rest.popFirst() {
       guard word.hasPrefix("-"), word.utf8.count > 1 else {

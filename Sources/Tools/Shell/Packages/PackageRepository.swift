@@ -72,11 +72,13 @@ enum PackageRepository {
     let (call, code, target): (String, String, String)
     switch failure {
     case .lookup(let reason):
-      (call, code, target) = (
-        "getaddrinfo", reason == .temporary ? "EAI_AGAIN" : "ENOTFOUND", host
-      )
+      call = "getaddrinfo"
+      code = reason == .temporary ? "EAI_AGAIN" : "ENOTFOUND"
+      target = host
     case .connect(let address, let reason):
-      (call, code, target) = ("connect", nodeCodes[reason] ?? "EHOSTUNREACH", address + ":443")
+      call = "connect"
+      code = nodeCodes[reason] ?? "EHOSTUNREACH"
+      target = address + ":443"
     }
     let reason: String = "\(call) \(code) \(target)"
     throw .exit(

@@ -210,7 +210,8 @@ struct Packages: ImageSpecificCommand {
     _ packages: [String], answer: String, _ arguments: [String], _ isAlpine: Bool,
     _ system: inout System
   ) throws(Halt) -> Int32 {
-    let (base, isContainer) = (system.imageBase, system.machineName == nil)
+    let base = system.imageBase
+    let isContainer = system.machineName == nil
     // Images bring no lists of packages: without `update` none is found.
     let hasLists = isAlpine || !isContainer || system.worldFile(Self.index) != nil
     func server(_ package: String) -> ServerPackage? {

@@ -163,7 +163,10 @@ struct Stress: Command {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    var (cpu, workers, bytes, seconds): (Int64, Int64, Int64, Int64) = (0, 0, 256 << 20, 0)
+    var cpu: Int64 = 0
+    var workers: Int64 = 0
+    var bytes: Int64 = 256 << 20
+    var seconds: Int64 = 0
     var total: Int64 = 0
     var rest = arguments[...]
     while let word = rest.popFirst() {

@@ -14,7 +14,8 @@ struct Lsns: Command {
     let options = try system.options(
       arguments, of: name, flags: "nl", values: "tp",
       long: ["type": "t", "task": "p", "noheadings": "n", "list": "l"])
-    let (all, wanted) = (Isolation.Kind.allCases, options.all("t"))
+    let all = Isolation.Kind.allCases
+    let wanted = options.all("t")
     if let unknown = wanted.first(where: { !all.map(\.name).contains($0) }) {
       throw .exit(1, "lsns: unknown namespace type: \(unknown)")
     }

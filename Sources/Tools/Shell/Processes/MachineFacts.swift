@@ -91,7 +91,8 @@ struct MachineFact: Command {
     let text = "\(load / 1000).\(String(load % 1000 / 10).leftPadded(to: 2, with: "0"))"
     let minutes: Int64 =
       (Int64(system.worldFile("/proc/uptime")?.prefix { $0 != "." } ?? "") ?? 0) / 60
-    let (hours, rest) = (minutes / 60, String(minutes % 60).leftPadded(to: 2, with: "0"))
+    let hours = minutes / 60
+    let rest = String(minutes % 60).leftPadded(to: 2, with: "0")
     let up = hours > 0 ? "\(hours):\(rest)" : "\(minutes) min"
     let seconds = String(now.unixSeconds % 60).leftPadded(to: 2, with: "0")
     system.print(

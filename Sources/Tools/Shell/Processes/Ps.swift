@@ -21,7 +21,8 @@ struct Ps: Command {
       }
       return 0
     }
-    let (memory, now) = (max(1, system.memory().total), system.now())
+    let memory = max(1, system.memory().total)
+    let now = system.now()
     func column(_ word: String) throws(Halt) -> PsColumn {
       let name = String(word.prefix { $0 != "=" })
       guard var column = PsColumn(name, users: users, memory: memory, now: now) else {

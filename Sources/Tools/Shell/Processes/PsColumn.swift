@@ -11,11 +11,17 @@ struct PsColumn {
   let text: (ProcessEntry) -> String
 
   private init(_ title: String, left width: Int, _ text: @escaping (ProcessEntry) -> String) {
-    (self.title, self.width, isNumber, self.text) = (title, width, false, text)
+    self.title = title
+    self.width = width
+    isNumber = false
+    self.text = text
   }
 
   private init(_ title: String, right width: Int, _ text: @escaping (ProcessEntry) -> String) {
-    (self.title, self.width, isNumber, self.text) = (title, width, true, text)
+    self.title = title
+    self.width = width
+    isNumber = true
+    self.text = text
   }
 
   /// - Parameter memory: the bytes that the machine has.
@@ -62,7 +68,8 @@ struct PsColumn {
   }
 
   func precedes(_ left: ProcessEntry, _ right: ProcessEntry) -> Bool {
-    let (left, right) = (text(left), text(right))
+    let left = text(left)
+    let right = text(right)
     return isNumber && left.count != right.count ? left.count < right.count : left.precedes(right)
   }
 

@@ -329,7 +329,8 @@ extension Lexer {
   mutating func arithmetic(skipping count: Int, separator: Unicode.Scalar? = nil)
     throws(SyntaxError) -> [Word]?
   {
-    let (start, startLine) = (position, line)
+    let start = position
+    let startLine = line
     try deepen()
     defer { depth -= 1 }
     position += count
@@ -361,7 +362,8 @@ extension Lexer {
       position += 1
     }
     if current == nil { throw failure("Missing '))'", incomplete: true) }
-    (position, line) = (start, startLine)
+    position = start
+    line = startLine
     return nil
   }
 }

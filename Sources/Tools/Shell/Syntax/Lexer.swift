@@ -132,10 +132,12 @@ struct Lexer {
 
   /// Puts an alias's text in the place of the last token, to be read next.
   mutating func replaceToken(_ name: String, by other: String) throws(SyntaxError) {
-    let (scalars, start) = (Array(other.unicodeScalars), tokenStart)
+    let scalars = Array(other.unicodeScalars)
+    let start = tokenStart
     replacements += 1 + scalars.count / 100
     guard replacements <= 1000 else { throw failure("too many levels of nesting") }
-    let (end, oldEnd) = (start + scalars.count, position)
+    let end = start + scalars.count
+    let oldEnd = position
     text.replaceSubrange(start..<oldEnd, with: scalars)
     replaced = replaced.filter { $0.end > start }.map { ($0.name, end + max(0, $0.end - oldEnd)) }
     replaced.append((name, end))
@@ -144,8 +146,12 @@ struct Lexer {
 
   /// Goes on behind what a copy has read, in the text as its aliases have left it.
   mutating func follow(_ inner: Lexer) {
-    (text, replaced, replacements) = (inner.text, inner.replaced, inner.replacements)
-    (position, line, documents) = (inner.position, inner.line, inner.documents)
+    text = inner.text
+    replaced = inner.replaced
+    replacements = inner.replacements
+    position = inner.position
+    line = inner.line
+    documents = inner.documents
   }
 
   func starts(with symbol: String) -> Bool {

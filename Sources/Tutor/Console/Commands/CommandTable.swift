@@ -27,7 +27,10 @@ package struct CommandTable<Owner>: Sendable {
       _ command: TutorCommand, driver: DriverCommand? = nil, isListed: Bool = true,
       action: Action? = nil
     ) {
-      (self.command, self.driver, self.isListed, self.action) = (command, driver, isListed, action)
+      self.command = command
+      self.driver = driver
+      self.isListed = isListed
+      self.action = action
     }
 
     /// A command that only this mode has, and that ignores its argument.
@@ -45,7 +48,8 @@ package struct CommandTable<Owner>: Sendable {
   private let syntax: Syntax
 
   package init(_ rows: [Row], syntax: @escaping Syntax = { _ in nil }) {
-    (self.rows, self.syntax) = (rows, syntax)
+    self.rows = rows
+    self.syntax = syntax
   }
 
   package var commands: [TutorCommand] { rows.filter(\.isListed).map(\.command) }

@@ -7,13 +7,15 @@ import Tree
 extension APIServer {
   /// What decoding and validation find in a manifest that is not sent. A patch may be incomplete.
   func faults(in manifest: Value, isPatch: Bool) -> [ManifestCheck.Fault] {
-    let (kind, version) = (manifest["kind"]?.string ?? "", manifest["apiVersion"]?.string ?? "")
+    let kind = manifest["kind"]?.string ?? ""
+    let version = manifest["apiVersion"]?.string ?? ""
     let scored = types.map { ($0, Spelling.distance($0.resource.kind, String(kind.prefix(80)))) }
     guard let (type, distance) = scored.min(by: { $0.1 < $1.1 }), distance < 3 else {
       return kind.isEmpty && !version.isEmpty && manifest["metadata"] != nil
         ? [missing("kind")] : []
     }
-    let (meant, wanted): (String, String) = (type.resource.kind, type.resource.apiVersion)
+    let meant: String = type.resource.kind
+    let wanted: String = type.resource.apiVersion
     guard kind == meant, version == wanted else {
       // Another API group may well have a kind with a built-in name.
       let isForeign: Bool = version.contains(".") && !version.hasPrefix(type.resource.group + "/")
@@ -34,7 +36,8 @@ extension APIServer {
     guard misfits.isEmpty, !isPatch, var record = try? type.decode(manifest) else {
       return misfits + unmatched
     }
-    var (metadata, errors) = (record.metadata, newErrors())
+    var metadata = record.metadata
+    var errors = newErrors()
     if (metadata.name + metadata.generateName).isEmpty {
       return [missing("metadata.name")] + unmatched
     }

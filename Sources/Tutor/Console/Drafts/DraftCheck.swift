@@ -11,7 +11,8 @@ package struct DraftCheck {
   /// Lines are counted from 1.
   package typealias Problem = (line: Int, reason: Reason)
 
-  private static let (byteLimit, limit): (Int, Int) = (50_000, 20)
+  private static let byteLimit: Int = 50_000
+  private static let limit: Int = 20
   private let text: String
   private let lines: [String]
 
@@ -102,13 +103,15 @@ package struct DraftCheck {
     let sentence = Text("A character here looks like syntax but is ordinary text", "这一行含有全角字符或弯引号")
     // Quoted text, prose and block scalars have their own punctuation.
     let isText = { (c: Character) in c == "\"" || c == "'" || c.isLetter && !c.isASCII }
-    var (found, blockIndent): ([Problem], Int) = ([], .max)
+    var found: [Problem] = []
+    var blockIndent: Int = .max
     for (index, line) in lines.enumerated() where found.count < Self.limit {
       let indent: Int = line.prefix { $0 == " " }.count
       if indent > blockIndent || indent == line.count { continue }
       let words = line.split(separator: " ").drop { $0 == "-" }.prefix { $0.first != "#" }
       blockIndent = ["|", ">"].contains(words.last?.first) ? indent : .max
-      let (key, value) = (words.first?.prefix { !isText($0) } ?? "", words.dropFirst().joined())
+      let key = words.first?.prefix { !isText($0) } ?? ""
+      let value = words.dropFirst().joined()
       let isCode: Bool = words.count == 2 || value.first == "[" || value.first?.isASCII == false
       let code: String = key + (isCode && !value.contains(where: isText) ? String(value) : "")
       guard let fix = PunctuationHint.fix(for: code) else { continue }

@@ -99,7 +99,8 @@ extension Console {
       .joined(separator: "\n")
     }
     var folded = Outcome(out: fold(outcome.out), err: fold(outcome.err), exit: outcome.exit)
-    (folded.tinted, folded.form) = (outcome.tinted, outcome.form)
+    folded.tinted = outcome.tinted
+    folded.form = outcome.form
     return folded
   }
 

@@ -60,7 +60,9 @@ struct LoadPicture {
   private let language: Language
 
   init(_ load: Load, count: Int, language: Language) {
-    (self.load, self.count, self.language) = (load, count, language)
+    self.load = load
+    self.count = count
+    self.language = language
   }
 
   func text(isAccessible: Bool) -> String {

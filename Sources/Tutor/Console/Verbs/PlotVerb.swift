@@ -18,7 +18,9 @@ struct PlotVerb: ConsoleVerb {
   )
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
-    var (name, namespace, since): (String?, String?, Milliseconds?) = (nil, nil, nil)
+    var name: String? = nil
+    var namespace: String? = nil
+    var since: Milliseconds? = nil
     var words = arguments.flatMap { $0.split { "=/".contains($0) }.map(String.init) }[...]
     while let word = words.popFirst() {
       let period = (try? GoDuration(parsing: words.first ?? ""))?.nanoseconds ?? 0

@@ -53,7 +53,8 @@ extension Console {
     guard
       let index = visited.firstIndex(where: { world.hasShutDown($0, since: running.lineStart.at) })
     else { return }
-    let (host, status) = (visited[index], running.exit)
+    let host = visited[index]
+    let status = running.exit
     visited.removeSubrange(index...)
     if visited.isEmpty { returnHome() }
     let text = Text("Connection to \(host) closed by remote host.\n", "到 \(host) 的连接已被远程主机关闭。\n")

@@ -60,7 +60,8 @@ extension Console {
   /// Ends a `save` with the text that the disk now has, or its reason against writing.
   mutating func finish(_ saving: Saving, found: String?, problem: String) {
     running.activity = .idle
-    let (name, target) = (saving.name, saving.target)
+    let name = saving.name
+    let target = saving.target
     guard found == saving.text else {
       let text =
         problem == "file exists"

@@ -9,7 +9,9 @@ extension WorldSetup {
   package mutating func setNodes(_ names: [String?]) {
     var worker: NodeSetup = nodes.last ?? NodeSetup("")
     if controlPlanes.contains(worker.name) {
-      (worker.staticPods, worker.taints, worker.labels) = ([], [], [:])
+      worker.staticPods = []
+      worker.taints = []
+      worker.labels = [:]
     }
     nodes = Array(nodes.prefix(names.count))
     var taken = Set<String>(nodes.map(\.name))

@@ -32,9 +32,11 @@ package struct Difference: Hashable, Sendable {
     _ subject: Subject = .cluster, path: String = "", expected: Text, found: Text,
     detail: String = ""
   ) {
-    (self.subject, self.path, self.expected, self.found, self.detail) = (
-      subject, path, expected, found, detail
-    )
+    self.subject = subject
+    self.path = path
+    self.expected = expected
+    self.found = found
+    self.detail = detail
   }
 
   /// The most columns of an expected or a found value.

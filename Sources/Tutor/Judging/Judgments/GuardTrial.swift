@@ -23,7 +23,9 @@ struct GuardTrial: Sendable {
   private(set) var isCutShort: Bool = false
 
   init(_ scene: Check.Scene, start: Inventory, replacesPods: Bool) {
-    (self.scene, self.start, inventory) = (scene.detached, start, start)
+    self.scene = scene.detached
+    self.start = start
+    inventory = start
     // A pod that was relabeled out of its controller would not come back either.
     let pods: [any Record] = (replacesPods ? scene.console.records(ofKind: "pods") : []).filter {
       pod in

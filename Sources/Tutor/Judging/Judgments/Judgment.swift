@@ -36,7 +36,8 @@ package struct Judgment: Sendable {
   ) {
     var scene: Check.Scene = scene
     scene.findsLimitations = scene.console.settings.rules.holdsUncheckedTasks
-    (self.scene, self.goals) = (scene, goals)
+    self.scene = scene
+    self.goals = goals
     for (index, checks) in goals.enumerated() {
       let isSkipped: Bool = stopsAtFailure && hasFailedGoal
       let isMet: Bool = !isSkipped && checks.allHold(in: scene, &cache)
@@ -55,7 +56,8 @@ package struct Judgment: Sendable {
 
   /// The result of a verify script, as that of one goal.
   package init(of script: ScriptResult, in scene: Check.Scene) {
-    (self.scene, goals) = (scene, [[]])
+    self.scene = scene
+    goals = [[]]
     if scene.console.settings.rules.holdsUncheckedTasks {
       limitations[0] = script.limitations.first { $0.mistake == nil }
     }

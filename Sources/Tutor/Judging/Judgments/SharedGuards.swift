@@ -37,7 +37,8 @@ package struct SharedGuards: Sendable {
     _ policy: TaskPolicy, solutions: [[String]], start: DeferredConsole,
     intendedStart: DeferredConsole? = nil, scene: @escaping @Sendable (Console) -> Check.Scene
   ) {
-    (self.policy, self.start) = (policy, start)
+    self.policy = policy
+    self.start = start
     let runs: [(DeferredConsole, [String])] =
       solutions.map { (start, $0) } + zip([intendedStart].compactMap(\.self), solutions)
     self.solutions = runs.map { start, lines in

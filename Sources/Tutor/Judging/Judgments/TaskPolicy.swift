@@ -54,9 +54,8 @@ package struct TaskPolicy: Sendable {
   /// - Parameter entries: the task and its faults.
   package init(_ entries: [Entry], isGuarded: Bool) throws(LessonProblem) {
     self.isGuarded = isGuarded
-    let (guards, variations): ([String], [String]) = (
-      SharedGuard.allCases.map(\.rawValue), VariationKind.allCases.map(\.rawValue)
-    )
+    let guards: [String] = SharedGuard.allCases.map(\.rawValue)
+    let variations: [String] = VariationKind.allCases.map(\.rawValue)
     for field in entries.compactMap({ $0["waive"] }) {
       if field.value.object == nil { try field.report("expected a mapping of names to reasons") }
       for (name, reason) in field.members {

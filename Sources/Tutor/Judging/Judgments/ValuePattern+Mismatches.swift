@@ -28,7 +28,8 @@ extension ValuePattern {
       inner = patterns.flatMap { $0.mismatches(value, type, of: subject, at: path) }
     case .fields(let fields, _) where value.object != nil:
       for (name, pattern) in fields {
-        let (place, type): (String, ScalarType) = (path + "." + name, type.ofField(name))
+        let place: String = path + "." + name
+        let type: ScalarType = type.ofField(name)
         if let field = value[name] {
           inner += pattern.mismatches(field, type, of: subject, at: place)
         } else if !pattern.matches(nil, as: type) {

@@ -29,7 +29,8 @@ struct MatchesCheck: CheckType {
     writtenPattern = entry.value["matches"] ?? .null
     if Self.computedKeys.contains(key) {
       (subject, pattern) = try Self.computed(entry, key: key)
-      (path, isForEvery) = (nil, false)
+      path = nil
+      isForEvery = false
       return
     }
     subject = try CheckSubject(entry, key: key)

@@ -21,7 +21,8 @@ struct PermissionsCheck: CheckType {
     switch try (rules("exactly"), rules("atLeast"), rules("atMost")) {
     case (let exact?, nil, nil): (least, most) = (exact, exact)
     case (nil, let lower, let upper) where lower != nil || upper != nil:
-      (least, most) = (lower ?? [], upper)
+      least = lower ?? []
+      most = upper
     default: throw entry.problem("use one of exactly, unchanged, or atLeast and atMost")
     }
   }

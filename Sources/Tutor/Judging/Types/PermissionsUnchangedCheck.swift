@@ -34,9 +34,8 @@ struct PermissionsUnchangedCheck: CheckType {
     let console: Console = scene.console
     let before: [Permission] = scene.beginning.console.permissions(of: user) ?? []
     let after: [Permission] = console.permissions(of: user) ?? []
-    let (gained, lost): (String, String) = (
-      after.filter { !before.cover([$0]) }.text, before.filter { !after.cover([$0]) }.text
-    )
+    let gained: String = after.filter { !before.cover([$0]) }.text
+    let lost: String = before.filter { !after.cover([$0]) }.text
     return [
       Difference(
         user.identity, expected: .noChange,

@@ -25,9 +25,8 @@ struct RolledOutCheck: CheckType {
     let console: Console = scene.console
     guard let record = console.record(name) else { return [console.absence(of: name)] }
     let pods: [Object<Pod>] = console.pods(of: record)
-    let (status, ready): (Value, Int) = (
-      record.tree["status"] ?? .null, pods.count { $0.isReady }
-    )
+    let status: Value = record.tree["status"] ?? .null
+    let ready: Int = pods.count { $0.isReady }
     let updated: Text =
       (status["updatedReplicas"] ?? status["updatedNumberScheduled"]).map {
         Text(", \($0.brief) updated", "，\($0.brief) 个已更新")

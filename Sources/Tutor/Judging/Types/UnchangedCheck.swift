@@ -103,10 +103,8 @@ extension CheckSubject {
       ]
     }
     guard !after.isEmpty else { return [absence(in: scene.console)] }
-    let (old, new) = (
-      Dictionary(grouping: before.joined(), by: \.path),
-      Dictionary(grouping: after.joined(), by: \.path)
-    )
+    let old = Dictionary(grouping: before.joined(), by: \.path)
+    let new = Dictionary(grouping: after.joined(), by: \.path)
     /// Of a text with several lines, only those that the other side lacks.
     func text(_ leaves: [Leaf]?, besides others: [Leaf]?) -> Text {
       guard let lines = leaves?.flatMap({ $0.value.split(separator: "\n") }) else {

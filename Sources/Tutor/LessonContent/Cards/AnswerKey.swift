@@ -28,10 +28,12 @@ package struct AnswerKey: Sendable {
       right = zip(order, letters).filter { !pairs[$0.0].left.isEmpty }.sorted { $0.0 < $1.0 }
         .map(\.1)
     case .words(let answers):
-      (self.content, wordings) = (content, [])
+      self.content = content
+      wordings = []
       right = [Self.best(of: answers).squeezed.replacing("\\*", with: "*")]
     case .numbers(let answers):
-      (self.content, wordings) = (content, [])
+      self.content = content
+      wordings = []
       right = [NumericRange(Self.best(of: answers))?.label ?? ""]
     }
   }

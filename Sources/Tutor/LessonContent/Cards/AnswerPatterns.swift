@@ -8,9 +8,12 @@ package struct NumericRange {
   /// Reads `N`, `N:TOLERANCE`, `MIN..MAX` or `*`.
   package init?(_ text: String) {
     if text == "*" {
-      (middle, tolerance, label) = (0, .infinity, text)
+      middle = 0
+      tolerance = .infinity
+      label = text
     } else if let dots = text.firstRange(of: "..") {
-      let (first, last) = (text[..<dots.lowerBound].trimmed, text[dots.upperBound...].trimmed)
+      let first = text[..<dots.lowerBound].trimmed
+      let last = text[dots.upperBound...].trimmed
       guard let low = Self.number(first), let high = Self.number(last) else { return nil }
       (middle, tolerance, label) = (
         low / 2 + high / 2, abs(high / 2 - low / 2), first + ".." + last

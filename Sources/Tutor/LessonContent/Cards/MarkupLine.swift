@@ -50,7 +50,8 @@ struct MarkupLine {
   /// Code is often pasted without markup. An indented line counts as code, together with its neighbors up to the next sentence.
   private static func codeFlags(of lines: [MarkupLine]) -> [Bool] {
     var flags = lines.map(\.isPreformatted)
-    var (start, hasIndentation) = (0, false)
+    var start = 0
+    var hasIndentation = false
     for index in 0...lines.count {
       if index < lines.count, !lines[index].isPreformatted {
         let line = lines[index]
@@ -60,7 +61,8 @@ struct MarkupLine {
         }
       }
       if hasIndentation { for member in start..<index { flags[member] = true } }
-      (start, hasIndentation) = (index + 1, false)
+      start = index + 1
+      hasIndentation = false
     }
     return flags
   }

@@ -98,7 +98,9 @@ struct MarkupReader {
     while buffer.last?.isSpace == true { buffer.removeLast() }
     flush()
     if hasContent { addLine(parts, isPreformatted: preDepth > 0) }
-    (parts, hasContent, collapsesSpace) = ([], false, true)
+    parts = []
+    hasContent = false
+    collapsesSpace = true
   }
 
   /// A line break. A blank line ends a paragraph, but is kept inside code.

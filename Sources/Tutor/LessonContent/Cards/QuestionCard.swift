@@ -36,7 +36,8 @@ package struct QuestionCard: Hashable, Sendable {
     package var right: FormattedText
 
     package init(left: FormattedText, right: FormattedText) {
-      (self.left, self.right) = (left, right)
+      self.left = left
+      self.right = right
     }
   }
 
@@ -98,7 +99,8 @@ extension QuestionCard.Content {
   package var trueFalse: (isTrue: Bool, wrong: FormattedText, right: FormattedText)? {
     guard case .choices(let choices, true) = self, choices.count == 2 else { return nil }
     let isTrue = choices[0].weight > 0
-    let (wrong, right) = (choices[isTrue ? 1 : 0].feedback, choices[isTrue ? 0 : 1].feedback)
+    let wrong = choices[isTrue ? 1 : 0].feedback
+    let right = choices[isTrue ? 0 : 1].feedback
     return self == .trueFalse(isTrue, wrong: wrong, right: right) ? (isTrue, wrong, right) : nil
   }
 }
@@ -112,7 +114,8 @@ extension QuestionCard.Answer {
 
   /// The weight as `33.33333` or `-50`.
   package var percent: String {
-    let (whole, rest) = (weight.magnitude / 100_000, weight.magnitude % 100_000)
+    let whole = weight.magnitude / 100_000
+    let rest = weight.magnitude % 100_000
     var fraction = String(rest + 100_000).dropFirst()
     while fraction.last == "0" { fraction.removeLast() }
     return (weight < 0 ? "-" : "") + String(whole) + (fraction.isEmpty ? "" : ".\(fraction)")

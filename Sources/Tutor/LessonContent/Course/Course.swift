@@ -22,7 +22,8 @@ package final class Course: Sendable {
     isStandalone = !files.standaloneFolders.isEmpty
     if isStandalone {
       title = Text("Lessons", "课程列表")
-      (items, tracks) = (try Self.standaloneItems(files), [])
+      items = try Self.standaloneItems(files)
+      tracks = []
       return
     }
     let root = try DataFile("course.yaml", in: files).root

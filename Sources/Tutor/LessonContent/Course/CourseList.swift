@@ -51,7 +51,10 @@ package struct CourseList: Sendable {
   ///   - progress: by lesson ID.
   ///   - current: the ID of the lesson that is open.
   package init(_ course: Course, _ track: Track, _ progress: [String: Progress], current: String?) {
-    (self.course, self.track, self.progress, self.current) = (course, track, progress, current)
+    self.course = course
+    self.track = track
+    self.progress = progress
+    self.current = current
   }
 
   package func text(_ language: Language, columns: Int) -> String {

@@ -61,7 +61,8 @@ package struct Glossary: Sendable {
       let bytes: [UInt8] = name.utf8.filter { $0 != UInt8(ascii: " ") && $0 != UInt8(ascii: "-") }
       return String(decoding: bytes, as: UTF8.self).lowercased()
     }
-    let (all, word): ([Term], String) = (terms, key(text.bare))
+    let all: [Term] = terms
+    let word: String = key(text.bare)
     let singulars: [String] = [("s", ""), ("es", ""), ("ies", "y")]
       .filter { word.count > 3 && word.hasSuffix($0.0) }
       .map { String(word.dropLast($0.0.count)) + $0.1 }

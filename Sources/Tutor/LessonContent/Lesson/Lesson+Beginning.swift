@@ -55,7 +55,10 @@ extension LessonStart {
     build: () -> WorldCache.Built
   ) -> WorldCache.Built {
     guard case (let cache, var key)? = cached else { return build() }
-    (key.seed, key.lines, key.language, key.stepsTaken) = (seed, lines, language, stepsTaken)
+    key.seed = seed
+    key.lines = lines
+    key.language = language
+    key.stepsTaken = stepsTaken
     return cache.world(for: key, build: build)
   }
 }

@@ -31,7 +31,8 @@ extension Lesson {
     needs =
       try root["needs"]?.list().mapping { entry throws(LessonProblem) in try entry.identifier() }
       ?? []
-    let (world, entries) = (try root.required("world"), try root.required("steps").list())
+    let world = try root.required("world")
+    let entries = try root.required("steps").list()
     let additions: String = folder + "/" + ScenarioLesson.worldFile
     if isScenario, files.has(additions) {
       // Read alone, the file gets its own errors, with their lines.
@@ -82,7 +83,8 @@ extension Lesson {
   static func texts(in folder: String, _ files: LessonFiles) throws(LessonProblem)
     -> ([Language], [LessonText])
   {
-    var (languages, texts): ([Language], [LessonText]) = ([], [])
+    var languages: [Language] = []
+    var texts: [LessonText] = []
     let tags: [String] = Language.allCases.map(\.rawValue).filter {
       files.isStrict || files.has("\(folder)/\($0).md")
     }

@@ -75,12 +75,22 @@ extension Step {
   /// A text step that leaves the world as `step` would, so that `check` can go on after it.
   init(standingInFor step: Step?, _ entry: Entry) {
     id = entry["id"]?.value.brief ?? entry.path
-    (kind, content, points, legacyPredictionPoints) = (.text, .text, 0, 0)
-    (needs, claims, proves, marks) = ([], [], [], [])
-    (world, worldName, scene, framing) = (step?.world, nil, nil, nil)
+    kind = .text
+    content = .text
+    points = 0
+    legacyPredictionPoints = 0
+    needs = []
+    claims = []
+    proves = []
+    marks = []
+    world = step?.world
+    worldName = nil
+    scene = nil
+    framing = nil
     before = step.map { $0.before + $0.lines } ?? []
     line = entry.line
-    (isStandIn, isDiagnosis) = (true, false)
+    isStandIn = true
+    isDiagnosis = false
   }
 }
 

@@ -57,7 +57,8 @@ extension Walk.Prediction {
   fileprivate init(_ entry: Entry) throws(LessonProblem) {
     guard let choices = entry["next"] else {
       try entry.only("form", "answer")
-      (question, next) = (try Question(entry), [])
+      question = try Question(entry)
+      next = []
       guard [.number, .choice, .choices].contains(question.form) else {
         throw entry.problem("at a pause, form must be number, choice or choices")
       }

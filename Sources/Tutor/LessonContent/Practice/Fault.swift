@@ -52,7 +52,8 @@ package struct Fault: Sendable {
     if task["faults"] != nil { value["faults"] = nil }
     if let fault, fault["replace"] ?? fault["with"] != nil {
       let source: Entry = try fault.required("replace")
-      let (old, new): (String, String) = (try source.word(), try fault.required("with").word())
+      let old: String = try source.word()
+      let new: String = try fault.required("with").word()
       var count: Int = 0
       func edited(_ value: Value) -> Value {
         switch value {

@@ -20,7 +20,8 @@ package struct KeyPoint: Sendable {
   /// Prose with optional `keywords`: one rule or a list of them, such as `a|b + c|d`.
   init(_ entry: Entry) throws(LessonProblem) {
     guard entry.value.object != nil, let keywords = entry["keywords"] else {
-      (text, rules) = (try Prose(entry), [])
+      text = try Prose(entry)
+      rules = []
       return
     }
     var prose = entry.value

@@ -37,7 +37,8 @@ package struct Practice: Sendable {
     }
     self.files = files
     interview = try root["interview"]?.lines() ?? []
-    let (isQuiz, isExam) = (mode ?? "quiz" == "quiz", mode ?? "exam" == "exam")
+    let isQuiz = mode ?? "quiz" == "quiz"
+    let isExam = mode ?? "exam" == "exam"
     questions = isQuiz ? try Practice.templates(root["questions"], "questions", topics, files) : []
     tasks = isExam ? try Practice.templates(root["tasks"], "tasks", topics, files) : []
     // Without a list, the topics are those that the tasks name.

@@ -43,12 +43,17 @@ extension QuizQuestion {
     self.corrections = corrections
     guard entry["marks"] == nil else {
       content = .task(try TaskSpec(entry, isGuarded: template.isGuarded))
-      (options, reasons, places, stated) = ([], [], [], [])
+      options = []
+      reasons = []
+      places = []
+      stated = []
       return
     }
     let form = try entry.required("form").choice(AnswerForm.self)
     let truth = try letters.truth(entry, form)
-    (options, reasons, places) = (letters.options, letters.reasons, letters.places)
+    options = letters.options
+    reasons = letters.reasons
+    places = letters.places
     stated = letters.stated
     synonyms = letters.synonyms
     listed = try template.phrases(seed: seed)

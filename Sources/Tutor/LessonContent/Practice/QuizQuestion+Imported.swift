@@ -5,14 +5,16 @@ extension QuizQuestion {
   /// A question with `grading: moodle`: its texts are literal, and an `AnswerKey` grades it.
   init(_ card: QuestionCard, from entry: Entry, _ template: Template, seed: UInt64) {
     let form: AnswerForm
-    var (offered, items): ([FormattedText], [FormattedText]) = ([], [])
+    var offered: [FormattedText] = []
+    var items: [FormattedText] = []
     switch card.content {
     case .choices(let choices, let isSingle):
-      (form, offered) = (isSingle ? .choice : .choices, choices.map(\.text))
+      form = isSingle ? .choice : .choices
+      offered = choices.map(\.text)
     case .pairs(let pairs):
-      (form, offered, items) = (
-        .match, pairs.map(\.right), pairs.map(\.left).filter { !$0.isEmpty }
-      )
+      form = .match
+      offered = pairs.map(\.right)
+      items = pairs.map(\.left).filter { !$0.isEmpty }
     case .words: form = .word
     case .numbers: form = .number
     }

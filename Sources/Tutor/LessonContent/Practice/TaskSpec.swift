@@ -123,7 +123,8 @@ package struct TaskSpec: Sendable {
     copy.sitDownAnew()
     if isAtRest { copy.wait(seconds: 60) }
     var scene = Check.Scene(copy)
-    (scene.history, scene.isGuarded) = (console.timeline, policy.isGuarded)
+    scene.history = console.timeline
+    scene.isGuarded = policy.isGuarded
     return scene
   }
 

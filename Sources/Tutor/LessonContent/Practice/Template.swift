@@ -66,7 +66,8 @@ package struct Template: Sendable {
     guard combination == nil else { return [] }
     return (entry["faults"]?.items ?? []).map { fault in
       var template: Template = self
-      (template.id, template.variant) = (fault.value["id"]?.brief ?? fault.path, .fixed(fault))
+      template.id = fault.value["id"]?.brief ?? fault.path
+      template.variant = .fixed(fault)
       return template
     }
   }

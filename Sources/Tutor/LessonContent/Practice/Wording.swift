@@ -11,7 +11,8 @@ struct Wording: Sendable {
   private static let ignored: Set<String> = ["a", "an", "the", "的", "了"]
 
   init(_ text: String) {
-    var (words, current) = ([Word](), "")
+    var words = [Word]()
+    var current = ""
     func endWord(isHan: Bool = false) {
       defer { current = "" }
       guard !current.isEmpty, !Self.ignored.contains(current) else { return }

@@ -42,7 +42,8 @@ package struct RevisionIndex: Hashable, Sendable {
   package mutating func add(
     _ content: Content, release: String?, in files: LessonFiles
   ) throws(LessonProblem) -> (item: Item, newRevision: Revision?) {
-    let (revision, digest) = (try Revision(content), content.digest)
+    let revision = try Revision(content)
+    let digest = content.digest
     let candidates = items.indices.filter { items[$0].subject == content.subject }
     var match = candidates.first { items[$0].contents.contains(digest) }
     for index in candidates where match == nil {

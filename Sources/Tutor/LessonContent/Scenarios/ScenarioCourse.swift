@@ -6,7 +6,8 @@ import Tree
 
 /// Finds the scenarios in a repository, in the order of its `structure.json` or pathway files, or else by name.
 package struct ScenarioCourse {
-  private static let (deepest, mostFolders): (Int, Int) = (4, 5_000)
+  private static let deepest: Int = 4
+  private static let mostFolders: Int = 5_000
 
   package private(set) var items: [CourseItem] = []
   package private(set) var warnings: [LessonProblem] = []
@@ -17,7 +18,8 @@ package struct ScenarioCourse {
 
   /// - Parameter name: the top folder's, which is the ID if that folder is itself a scenario.
   package init(_ files: LessonFiles, name: String) throws(LessonProblem) {
-    (self.files, self.name) = (files, name)
+    self.files = files
+    self.name = name
     try visit(".", title: nil, group: nil, depth: 0)
   }
 

@@ -7,7 +7,8 @@ import Tree
 package struct ScenarioLesson {
   static let worldFile: String = "kubestep.yaml"
   private static let mostAssets: Int = 1_000
-  private static let (assetBytes, scriptBytes): (Int, Int) = (32 << 20, 256 << 10)
+  private static let assetBytes: Int = 32 << 20
+  private static let scriptBytes: Int = 256 << 10
 
   package private(set) var definition: String = ""
   package private(set) var text: String = ""
@@ -125,7 +126,8 @@ package struct ScenarioLesson {
     guard let available = files.subfolder("assets").allPaths(atMost: 10 * Self.mostAssets) else {
       throw tooMany
     }
-    var (placed, bytes): ([Value], Int) = ([], 0)
+    var placed: [Value] = []
+    var bytes: Int = 0
     for host in hosts.names {
       guard ["host01", "client"].contains(host) else {
         notice(

@@ -11,7 +11,8 @@ package struct HelpPolicy {
   package var lesson: String?
 
   package init(question: String? = nil, closedSteps: [StudyLink] = []) {
-    (self.question, self.closedSteps) = (question, closedSteps)
+    self.question = question
+    self.closedSteps = closedSteps
   }
 
   package func allows(_ term: Glossary.Term) -> Bool {

@@ -65,7 +65,10 @@ extension LessonStart {
       ["files", "objects", "urls"].contains { entry[$0] != nil } || !images.isEmpty
       || Self.isFileName(base?.value.string ?? "")
     var definition: Value = namesFiles ? tree : entry.value
-    if definition.object != nil { (definition["lines"], definition["commands"]) = (nil, nil) }
+    if definition.object != nil {
+      definition["lines"] = nil
+      definition["commands"] = nil
+    }
     let key = WorldCache.Key(
       definition: definition,
       release: setup.release, hostedDNS: files.hostedDNS)

@@ -34,7 +34,10 @@ extension LessonStart {
   /// The whole world in one value, for a transcript.
   package var tree: Value {
     var tree: Value = setup.tree
-    if setup.age > 3_600 { (tree["clock"], tree["age"]) = (nil, .int(setup.age)) }
+    if setup.age > 3_600 {
+      tree["clock"] = nil
+      tree["age"] = .int(setup.age)
+    }
     tree["prompt"] = promptHost.map(Value.string)
     if !lines.isEmpty { tree["commands"] = .array(lines.map(Value.string)) }
     if !files.isEmpty { tree["files"] = Self.tree(of: files) }
@@ -62,9 +65,9 @@ extension LessonStart {
       console.forgetCommands()
     }
     if !isManual { console.settings.typingTime = Console.sandboxTypingTime }
-    (console.settings.isManual, console.settings.isLookingFree, console.settings.isSandbox) = (
-      isManual, true, true
-    )
+    console.settings.isManual = isManual
+    console.settings.isLookingFree = true
+    console.settings.isSandbox = true
     console.surroundings = surroundings
     return (console, problems)
   }

@@ -131,7 +131,8 @@ struct DraftChecks {
       let rows = { (console: Console) in
         Check.Scene(console).output(of: command).out.split(separator: "\n")
       }
-      let (old, new): ([Substring], [Substring]) = (rows(before), rows(after))
+      let old: [Substring] = rows(before)
+      let new: [Substring] = rows(after)
       // A name that the command does not mention was generated.
       let isNamed = { (row: Substring) in line.contains(row.prefix { $0 != " " && $0 != ":" }) }
       let check = { (row: Substring) -> Value in

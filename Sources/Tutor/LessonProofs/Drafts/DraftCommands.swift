@@ -30,7 +30,8 @@ package struct DraftCommands {
     _ typed: String, edited: String?, from before: Console, to after: Console
   ) {
     let words: [String] = before.expandingShortcut(in: typed).split(separator: " ").map(String.init)
-    let (old, new): (Timeline, Timeline) = (before.timeline, after.timeline)
+    let old: Timeline = before.timeline
+    let new: Timeline = after.timeline
     // Moving in time adds no input.
     guard let program = words.first, after.exit == 0, new.place.injections > old.place.injections,
       new.current != old.current || !old.isInPast,
@@ -75,7 +76,9 @@ package struct DraftCommands {
 
   private static func shellState(of console: Console) -> ShellSession {
     var session: ShellSession = console.world.memory(at: console.homePlace)
-    (session.status, session.variables["_"], session.variables["PIPESTATUS"]) = (0, nil, nil)
+    session.status = 0
+    session.variables["_"] = nil
+    session.variables["PIPESTATUS"] = nil
     return session
   }
 

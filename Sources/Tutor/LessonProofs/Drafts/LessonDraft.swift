@@ -19,7 +19,8 @@ package struct LessonDraft {
     var lines: [String] { [line] + waits }
   }
 
-  private static let (mostWalks, mostPauses): (Int, Int) = (3, 4)
+  private static let mostWalks: Int = 3
+  private static let mostPauses: Int = 4
   private static let typingWait: String = "sleep 10"
   private static let fieldOrder: [String] = [
     "format", "id", "version", "title", "minutes", "hostedDNS", "guards", "change", "kind", "world",
@@ -41,7 +42,8 @@ package struct LessonDraft {
   package init?(
     id: String, start: LessonStart, _ commands: DraftCommands, end: Console, _ language: Language
   ) {
-    (self.language, omitted) = (language, commands.omitted)
+    self.language = language
+    omitted = commands.omitted
     var start: LessonStart = start
     start.files += commands.files.map { ($0.path, $0.text, false) }
     let actions: [Action] = run(
@@ -122,7 +124,8 @@ package struct LessonDraft {
       .dropped,
       .rejected,
     ]
-    var (kinds, events): (Set<String>, Set<EventID?>) = ([], [])
+    var kinds: Set<String> = []
+    var events: Set<EventID?> = []
     let changes: [VisibleChange] = action.after.changes(since: action.before).filter {
       !minor.contains($0.kind) && kinds.insert("\($0.kind) \($0.subject.objectKind ?? -1)").inserted
         && events.insert($0.event).inserted
@@ -133,7 +136,8 @@ package struct LessonDraft {
 
   /// A built-in world by its name, and any other in full.
   private static func world(_ start: LessonStart) -> Value {
-    var (world, setup): (Value, WorldSetup) = (start.tree, start.setup)
+    var world: Value = start.tree
+    var setup: WorldSetup = start.setup
     guard var base = Worlds.named(setup.name) else { return world }
     let isResized: Bool =
       setup.nodes.count != base.nodes.count
@@ -143,7 +147,8 @@ package struct LessonDraft {
     setup.seed = base.seed
     guard base.tree == setup.tree else { return world }
     for name in setup.tree.object?.names ?? [] { world[name] = nil }
-    (world["base"], world["kubernetes"]) = (.string(base.name), .string(setup.release.name))
+    world["base"] = .string(base.name)
+    world["kubernetes"] = .string(setup.release.name)
     if isResized { world["nodes"] = .int(Int64(setup.nodes.count)) }
     return world
   }

@@ -95,7 +95,8 @@ package struct CheckReport: Sendable {
 
   package var withWarningsAsErrors: CheckReport {
     var report: CheckReport = self
-    (report.findings, report.warnings) = (findings + warnings, [])
+    report.findings = findings + warnings
+    report.warnings = []
     return report
   }
 

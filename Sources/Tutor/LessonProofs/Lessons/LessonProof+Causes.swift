@@ -83,10 +83,11 @@ extension LessonProof {
     console.type(walkthrough.step.lines)
     let world: World = console.world
     var parts = [EventPattern](repeating: EventPattern(), count: 5)
-    (parts[0].change, parts[1].change, parts[2].kind) = (
-      pattern.change, pattern.change, pattern.kind
-    )
-    (parts[3].name, parts[4].actor) = (pattern.name, pattern.actor)
+    parts[0].change = pattern.change
+    parts[1].change = pattern.change
+    parts[2].kind = pattern.kind
+    parts[3].name = pattern.name
+    parts[4].actor = pattern.actor
     let changes: [VisibleChange] = console.changes(since: walkthrough.beginning)
     if pattern.change != nil, changes.contains(where: { pattern.matches($0, world) }) {
       return "; its change occurs only before the previous pause"

@@ -21,7 +21,8 @@ extension LessonProof {
 
   /// - Parameter walkthrough: the lesson at one of the step's screens.
   mutating func checkPicture(_ walkthrough: Walkthrough) {
-    let (step, pause): (Step, Walk.Pause?) = (walkthrough.step, walkthrough.currentPause)
+    let step: Step = walkthrough.step
+    let pause: Walk.Pause? = walkthrough.currentPause
     let focus: Focus = walkthrough.focus
     let illustrator = Illustrator(walkthrough.console.snapshot, focus)
     let isResult: Bool = walkthrough.showsResult && step.result != nil
@@ -71,7 +72,8 @@ extension LessonProof {
 
   /// Warns if answering a prediction leaves its picture as it was.
   private mutating func compareWithQuestion(_ walkthrough: Walkthrough) {
-    let (step, pause): (Step, Walk.Pause?) = (walkthrough.step, walkthrough.currentPause)
+    let step: Step = walkthrough.step
+    let pause: Walk.Pause? = walkthrough.currentPause
     if let asked = askedPicture, !step.hasTextResult, asked.index == walkthrough.index,
       walkthrough.phase == .over || asked.pause?.id != pause?.id,
       asked.drawing == drawing(of: walkthrough)

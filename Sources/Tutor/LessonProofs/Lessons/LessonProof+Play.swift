@@ -32,7 +32,8 @@ extension LessonProof {
         continue
       }
       if takesDetours, isSound { checkReturn(to: step, walkthrough) }
-      let (source, start): (Entry, String) = (entry(of: step), "at the start of \(step.id)")
+      let source: Entry = entry(of: step)
+      let start: String = "at the start of \(step.id)"
       var atStart: Walkthrough = walkthrough
       if walkthrough.currentWalk?.autostarts == true { atStart.console = atStart.beginning }
       checkClaims(step.needs, "needs", of: source, atStart, start)

@@ -14,7 +14,8 @@ extension LessonProof {
       for step in text.steps { checkMeasure(step, text, language) }
     }
     guard lesson.languages.count > 1 else { return }
-    let (english, chinese) = (lesson.text(in: .english), lesson.text(in: .chinese))
+    let english = lesson.text(in: .english)
+    let chinese = lesson.text(in: .chinese)
     for step in english.steps {
       guard let other = chinese.step(step.id) else { continue }
       compare(step.opening, other.opening, chinese, other.line, step.id)
@@ -29,9 +30,8 @@ extension LessonProof {
   /// Texts in further languages only get warnings, unless `--lang` selects one.
   mutating func checkTranslations(in files: LessonFiles) {
     for tag in files.otherLanguages(in: lesson.folder) {
-      let (path, own): (String, LessonFiles) = (
-        "\(lesson.folder)/\(tag).md", files.collectingProblems
-      )
+      let path: String = "\(lesson.folder)/\(tag).md"
+      let own: LessonFiles = files.collectingProblems
       guard !lesson.texts.contains(where: { $0.path == path }),
         let text = try? LessonText(path, in: own)
       else { continue }

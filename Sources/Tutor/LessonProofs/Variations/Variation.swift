@@ -46,12 +46,14 @@ struct PlayedSolution {
   init(_ lines: [String], from start: Console) {
     var console: Console = start
     console.timeline.reduceCheckpoints()
-    (self.lines, states) = (lines, [console])
+    self.lines = lines
+    states = [console]
     for line in lines {
       console.type([line])
       states.append(console)
     }
-    (initial, final) = (Inventory(start), Inventory(console))
+    initial = Inventory(start)
+    final = Inventory(console)
   }
 
   var end: Console { states[lines.count] }
@@ -68,7 +70,8 @@ struct PlayedSolution {
     let kept: Int =
       !variation.before.isEmpty
       ? 0 : variation.dropped.isEmpty ? lines.count : variation.dropped.lowerBound
-    var (typed, console): ([String], Console) = (lines, states[kept])
+    var typed: [String] = lines
+    var console: Console = states[kept]
     typed.replaceSubrange(variation.dropped, with: variation.instead)
     console.type(variation.before + typed.dropFirst(kept))
     let exit: Int32 = console.exit

@@ -41,7 +41,8 @@ struct VariationProof {
   /// All habits run together, and separately only to find the one that fails.
   private func problems(ofHabits habits: [Variation]) -> [Problem] {
     guard var combined = habits.first else { return [] }
-    (combined.before, combined.after) = (habits.flatMap(\.before), habits.flatMap(\.after))
+    combined.before = habits.flatMap(\.before)
+    combined.after = habits.flatMap(\.after)
     guard let failure = problem(of: combined) else { return [] }
     let causes: [Problem] = habits.compactMap(problem)
     return causes.isEmpty ? [failure] : causes

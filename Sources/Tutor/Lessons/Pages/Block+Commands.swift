@@ -30,7 +30,8 @@ extension CodeAction {
   package var line: String {
     guard !isForSecondHost else { return "ssh node01 " + shellQuoted(code) }
     guard kind != .copy else { return code }
-    var (lines, start): ([Substring], Int) = ([], 0)
+    var lines: [Substring] = []
+    var start: Int = 0
     for line in code.split(separator: "\n", omittingEmptySubsequences: false) {
       if line.allSatisfy(\.isWhitespace), Shell.isComplete(lines[start...].joined(separator: "\n"))
       {

@@ -22,7 +22,8 @@ struct KeyLines {
 
   /// The header of the line's table and the keys that it is nested under, nearest first.
   private func headings(of index: Int) -> [Int] {
-    var (found, depth): ([Int], Int) = ([], depth(of: index))
+    var found: [Int] = []
+    var depth: Int = depth(of: index)
     for above in (0..<index).reversed() {
       if lines[above].isEmpty { break }
       if self.depth(of: above) < depth || found.isEmpty && isHeader(above, at: depth) {

@@ -82,7 +82,9 @@ package struct Message: Sendable {
   package let role: Role
 
   package init(_ english: Words, _ chinese: Words, role: Role = .statement) {
-    (self.english, self.chinese, self.role) = (english, chinese, role)
+    self.english = english
+    self.chinese = chinese
+    self.role = role
   }
 
   package init(_ text: Text, role: Role = .statement) {

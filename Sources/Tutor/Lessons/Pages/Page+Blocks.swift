@@ -57,7 +57,10 @@ extension Page {
     let start: Int = spans.count
     blockCommands = commands
     margin = String(repeating: " ", count: min(3 * block.depth, columns / 2))
-    defer { (blockCommands, margin) = (nil, "") }
+    defer {
+      blockCommands = nil
+      margin = ""
+    }
     if let parts = block.browserText {
       let text: Passage = .paragraph(marker: "", values.filled(parts), .text, commands: commands)
       return add(parts.isEmpty ? .omitted : text) { $0.show(contentOf: block, values) }
@@ -81,9 +84,8 @@ extension Page {
     case .question(let parts):
       paragraph(values.filled(parts), first: "? ", rest: "  ", style: .question)
     case .quote(let parts) where isAccessible:
-      let (opening, closing) = (
-        Text("Quote: ", "引文：")[language], Text(" End of quote.", "引文结束。")[language]
-      )
+      let opening = Text("Quote: ", "引文：")[language]
+      let closing = Text(" End of quote.", "引文结束。")[language]
       paragraph(values.filled([.text(opening)] + parts + [.text(closing)]), style: .quote)
     case .quote(let parts):
       paragraph(values.filled(parts), first: "│ ", rest: "│ ", style: .quote)

@@ -60,7 +60,8 @@ extension [Span] {
 /// Thousandths as a number with as few digits as it needs.
 package func points(_ thousandths: Int) -> String {
   let hundredths = (thousandths + 5) / 10
-  let (whole, rest) = (hundredths / 100, hundredths % 100)
+  let whole = hundredths / 100
+  let rest = hundredths % 100
   if rest == 0 { return String(whole) }
   return rest % 10 == 0 ? "\(whole).\(rest / 10)" : "\(whole)." + (rest < 10 ? "0" : "") + "\(rest)"
 }

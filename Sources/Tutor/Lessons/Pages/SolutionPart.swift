@@ -90,7 +90,8 @@ extension Page {
 
   private mutating func show(_ edit: SolutionPart.FileEdit) {
     let path: String = edit.target.path
-    let (before, after): ([Substring], [Substring]) = (edit.before.rows, edit.after.rows)
+    let before: [Substring] = edit.before.rows
+    let after: [Substring] = edit.after.rows
     if edit.target.host == nil, after.count <= Self.longestFile, !after.contains("EOF") {
       return commandLine("cat > \(path) <<'EOF'\n" + after.joined(separator: "\n") + "\nEOF")
     }

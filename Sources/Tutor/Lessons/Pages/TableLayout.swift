@@ -38,9 +38,8 @@ struct TableLayout {
   /// Each row as `Header: cell; Header: cell`, for screen readers and narrow terminals.
   func listItems(_ language: Language) -> [[Inline]] {
     let header: [[Inline]] = table.rows[0]
-    let (colon, semicolon): (Inline, Inline) = (
-      .text(Text(": ", "：")[language]), .text(Text("; ", "；")[language])
-    )
+    let colon: Inline = .text(Text(": ", "：")[language])
+    let semicolon: Inline = .text(Text("; ", "；")[language])
     guard table.rows.count > 1 else { return header.filter { !$0.isEmpty } }
     return table.rows.dropFirst().map { row in
       let fields: [[Inline]] = zip(header, row).filter { !$1.isEmpty }.map {

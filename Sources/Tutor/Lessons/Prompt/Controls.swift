@@ -18,7 +18,9 @@ package struct Controls: Sendable {
     package var warning: Text?
 
     package init(_ english: String, _ chinese: String, _ line: String, isPrimary: Bool = false) {
-      (label, self.line, self.isPrimary) = (Text(english, chinese), line, isPrimary)
+      label = Text(english, chinese)
+      self.line = line
+      self.isPrimary = isPrimary
     }
   }
 

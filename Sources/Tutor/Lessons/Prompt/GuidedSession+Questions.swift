@@ -64,7 +64,9 @@ extension GuidedSession {
     switch result {
     case .found(let entries, let isCertain, let link, let related):
       if isCertain, let action = entries.first?.action { return running(action) }
-      (isAnswered, reply.exit, reply.titles) = (isCertain, 0, related)
+      isAnswered = isCertain
+      reply.exit = 0
+      reply.titles = related
       reply.spans = spans(in: language) { page in
         for entry in entries { page.show(entry, isCertain: isCertain) }
         if let link, openReader == nil, policy.question == nil, !policy.closedSteps.contains(link) {
@@ -92,7 +94,10 @@ extension GuidedSession {
         return running(why.command)
       }
       reply.spans += spans(in: language) { $0.show(why) }
-      if why.finding != nil { (isAnswered, reply.exit) = (true, 0) }
+      if why.finding != nil {
+        isAnswered = true
+        reply.exit = 0
+      }
     }
     if !isAnswered, isVague || line.isPlea { return QuestionReply(spans: guidance) }
     if openReader != nil { reply.spans += reminder }

@@ -111,7 +111,8 @@ extension Walkthrough {
     guard !isPracticing else { return Self.free }
     let before: Int = score.steps[index].worth
     score.steps[index].hints += 1
-    let (worth, possible) = (score.steps[index].worth, score.steps[index].possible)
+    let worth = score.steps[index].worth
+    let possible = score.steps[index].possible
     guard worth < before, !guidesStudy else { return Self.free }
     return Text(
       " (costs 1 point, leaving \(worth) of \(possible))", "（扣 1 分，本题还可得 \(worth)/\(possible) 分）")

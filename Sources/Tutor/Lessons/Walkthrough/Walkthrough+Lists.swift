@@ -148,7 +148,8 @@ extension Walkthrough {
     guard let track = course?.track(settings.track), track.goal != nil,
       track.lessons.map(\.id).allSatisfy(passed.contains)
     else { return }
-    let (name, command) = (track.title[language], track.goalCommand)
+    let name = track.title[language]
+    let command = track.goalCommand
     say(.note, Message("\(name) complete. Type `\(command)`.", "\(name)已学完。请输入 `\(command)`。"))
   }
 

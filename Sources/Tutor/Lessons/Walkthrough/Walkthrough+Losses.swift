@@ -11,7 +11,8 @@ extension Walkthrough {
     let (language, text, columns) = (language, lesson.text(in: language), console.settings.columns)
     var lines: String = ""
     for (place, result) in score.steps.enumerated() where result.points < result.possible {
-      let (lost, reason) = (result.possible - result.points, result.reasonForLoss)
+      let lost = result.possible - result.points
+      let reason = result.reasonForLoss
       let title: String = text.step(result.id)?.title ?? result.id
       let row = Text(
         "Step \(place + 1) (\(title)): \(lost) \(lost == 1 ? "point" : "points") for \(reason.english).",

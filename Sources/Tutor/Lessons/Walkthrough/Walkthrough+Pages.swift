@@ -29,7 +29,8 @@ extension Walkthrough {
     page.isLesson = true
     page.keyLines = step.marks
     page.question = step.id + "/" + ((pause ?? currentPause)?.id ?? "")
-    (page.folds, page.withholdsFolds) = (text?.folds ?? [], hidesSolution)
+    page.folds = text?.folds ?? []
+    page.withholdsFolds = hidesSolution
     write(&page)
     shownFolds.formUnion(page.shownFolds)
     pieces += page.spans

@@ -6,9 +6,8 @@ extension Walkthrough {
   /// Says how to continue after a finished step, and offers a break at the end of a part.
   mutating func sayHowToContinue(_ usual: Message) {
     if guidesStudy, !isVisiting { return offerStudyChoices() }
-    let (done, count): (Int, Int) = (
-      lesson.part(ofStep: route.step(after: index) ?? index), lesson.parts.count
-    )
+    let done: Int = lesson.part(ofStep: route.step(after: index) ?? index)
+    let count: Int = lesson.parts.count
     guard !isVisiting, done > lesson.part(ofStep: index) else { return say(.note, usual) }
     say(
       .emphasis,

@@ -17,7 +17,9 @@ extension Walkthrough {
   package var beforeAutostart: (any Session)? {
     guard currentWalk?.autostarts == true else { return nil }
     var copy: Walkthrough = self
-    (copy.console, copy.phase, copy.walkState) = (beginning, .reading, WalkState())
+    copy.console = beginning
+    copy.phase = .reading
+    copy.walkState = WalkState()
     return copy
   }
 

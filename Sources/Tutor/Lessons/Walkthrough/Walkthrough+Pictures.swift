@@ -42,7 +42,8 @@ extension Walkthrough {
   /// Adds the requests between the last screen and this one, if they answer a question or the picture names them.
   private func withTraffic(_ plain: Focus, of step: Step) -> Focus {
     var focus: Focus = plain
-    (focus.traffic, focus.commands) = ([], [])
+    focus.traffic = []
+    focus.commands = []
     guard showsResult || shownWalkPause != nil else { return focus }
     let shown: StepPhase = shownPause.map { pastPauses[$0].phase } ?? phase
     let screens: [PastPause] = pastPauses.filter { $0.index == itemIndex }
@@ -115,7 +116,8 @@ extension Walkthrough {
   /// The scene that the pause or the step names, or `focus` for its picture. Nil leaves the choice
   /// to `Lesson.scene(ofStep:)`.
   package var namedScene: SceneKind? {
-    let (step, pause): (Step, Walk.Pause?) = (lesson.steps[itemIndex], shownWalkPause)
+    let step: Step = lesson.steps[itemIndex]
+    let pause: Walk.Pause? = shownWalkPause
     let isPacket: Bool = (pause?.scene ?? lesson.scene(ofStep: itemIndex)) == .packet
     if !isPacket, lesson.declaredStage(ofStep: itemIndex) != nil { return .focus }
     if let scene = pause?.scene { return scene }

@@ -100,7 +100,9 @@ extension Walkthrough {
     var spans = pause.spans
     if spans.isEmpty || pause.console.language != language {
       var copy = self
-      (copy.index, copy.phase, copy.pieces) = (pause.index, pause.phase, [])
+      copy.index = pause.index
+      copy.phase = pause.phase
+      copy.pieces = []
       copy.showOpening()
       spans = copy.pieces
     }

@@ -23,7 +23,9 @@ extension Walkthrough {
     switch phase {
     case .complete: sayComplete()
     case .over:
-      let (lesson, index, title) = (lesson, index, text?.title ?? "")
+      let lesson = lesson
+      let index = index
+      let title = text?.title ?? ""
       page { $0.rule(lesson: lesson.id, step: index + 1, of: lesson.steps.count, title: title) }
       sayHowToContinue(
         Message(

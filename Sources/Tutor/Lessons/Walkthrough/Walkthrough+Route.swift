@@ -45,7 +45,9 @@ extension Walkthrough {
     }
     route.carryOver(leaving: remaining)
     guard let first = route.steps.first else {
-      (index, phase, pieces) = (lesson.steps.count - 1, .complete, [])
+      index = lesson.steps.count - 1
+      phase = .complete
+      pieces = []
       return sayComplete()
     }
     restart(at: first)
@@ -78,14 +80,17 @@ extension Walkthrough {
 extension StepResult {
   fileprivate mutating func carry(over item: ScoredItem) {
     take(earlier: item)
-    (attempts, hints) = (item.attempts, item.hints)
+    attempts = item.attempts
+    hints = item.hints
     guard item.outcome != .open, item.outcome != .earlier else { return }
     isEarlier = false
     if item.maximum > 0 {
       points = min(item.score, item.maximum) * possible / item.maximum
     } else if possible > 0 {
       // The step had no points when it was taken, so they are still to be earned.
-      (state, attempts, hints) = (.open, 0, 0)
+      state = .open
+      attempts = 0
+      hints = 0
     }
     sawSolution = item.maximum > 0 && item.score == 0
   }

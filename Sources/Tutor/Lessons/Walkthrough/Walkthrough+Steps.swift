@@ -195,7 +195,10 @@ extension Walkthrough {
 
   private mutating func showText() {
     if let heading = lesson.partHeading(at: index) { say(.emphasis, heading) }
-    let (lesson, index, text, values) = (lesson, index, text, values)
+    let lesson = lesson
+    let index = index
+    let text = text
+    let values = values
     let opening: [Block] = withoutTotals(text?.opening ?? [])
     page { page in
       page.rule(

@@ -93,9 +93,9 @@ extension Walkthrough {
     score.steps[index].attempts += 1
     let offer: Message? = isHeadless ? nil : offerToWait()
     say(offer == nil ? .wrong : .note, Text("Not yet.", "还没有完成。"))
-    let (language, values, showsDifferences) = (
-      language, values, !hidesExpectedValues && offer == nil
-    )
+    let language = language
+    let values = values
+    let showsDifferences = !hidesExpectedValues && offer == nil
     page { page in
       for (parts, unmet) in task.goals.checklist(judgment, language) {
         page.item(page.checkbox(unmet.isEmpty), parts, values, unmet.isEmpty ? .right : .text)

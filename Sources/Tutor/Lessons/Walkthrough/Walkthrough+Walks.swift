@@ -105,7 +105,8 @@ extension Walkthrough {
     -> WalkState.Position?
   {
     guard let pattern else { return nil }
-    let (world, start): (World, WalkState.Position) = (console.world, start ?? walkState.position)
+    let world: World = console.world
+    let start: WalkState.Position = start ?? walkState.position
     for number in stride(from: max(0, start.event), to: world.journal.count, by: 1) {
       guard let entry = world.journal[number] else { continue }
       guard pattern.change != nil else {

@@ -37,7 +37,8 @@ extension Walkthrough {
           page.say(.emphasis, "\(place + 1). \(title)")
           for line in task.solution { page.commandLine(line) }
           let opening: [Block] = lesson.text(in: language).step(step.id)?.opening ?? []
-          (page.folds, page.withholdsFolds) = ([], false)
+          page.folds = []
+          page.withholdsFolds = false
           page.show(opening.filter { $0.fold != nil }, values)
         } else if !truth.isEmpty {
           page.say(.emphasis, "\(place + 1). \(title)")

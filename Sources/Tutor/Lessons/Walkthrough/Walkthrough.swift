@@ -151,7 +151,8 @@ package struct Walkthrough: Sendable {
 
   /// Takes a line; `advance` carries it on, `takeSpans` gives what is to be printed.
   package mutating func submit(_ line: String) {
-    let (line, start) = (line.trimmed, pieces.count)
+    let line = line.trimmed
+    let start = pieces.count
     defer { keepPause(printedFrom: start) }
     missedGuess = nil
     if confirm(line) { return }

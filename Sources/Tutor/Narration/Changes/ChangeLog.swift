@@ -43,7 +43,8 @@ package struct ChangeLog: Sendable {
     var timeline: Timeline = present
     timeline.reduceCheckpoints()
     timeline.go(to: timeline.branch.tip)
-    (future, branch) = (Shared(wrappedValue: timeline), timeline.current)
+    future = Shared(wrappedValue: timeline)
+    branch = timeline.current
     inputCount = Self.inputCount(of: timeline)
     stops = [start]
     let lines = timeline.lines.filter { $0.before >= start }
@@ -87,7 +88,8 @@ package struct ChangeLog: Sendable {
   /// Runs a copy of the world to its next changes, and adds them; false if none come within `horizon`.
   package mutating func extend() -> Bool {
     var timeline: Timeline = future.wrappedValue
-    let (start, end): (TimelinePosition, Instant) = (timeline.place, world.now + Self.horizon)
+    let start: TimelinePosition = timeline.place
+    let end: Instant = world.now + Self.horizon
     var first: Instant?
     // The changes of one burst are read together, so that repetitions can be grouped.
     let isDue: (World) -> Bool = { world in

@@ -43,7 +43,10 @@ package struct ChangeReader {
     let occurrences: [Occurrence] = occurrences(after: number, duringEvent: true)
     if found.isEmpty, occurrences.isEmpty { return found }
     found += occurrences.flatMap(Self.changes)
-    for index in found.indices { (found[index].at, found[index].event) = (entry.at, entry.id) }
+    for index in found.indices {
+      found[index].at = entry.at
+      found[index].event = entry.id
+    }
     return found
   }
 
@@ -55,7 +58,8 @@ package struct ChangeReader {
   private static func occurrences(
     in all: PagedArray<JournaledOccurrence>, after count: Int, duringEvent: Bool
   ) -> [Occurrence] {
-    var (low, high): (Int, Int) = (0, all.count)
+    var low: Int = 0
+    var high: Int = all.count
     while low < high {
       let middle: Int = (low + high) / 2
       if all[middle].eventCount < count { low = middle + 1 } else { high = middle }
@@ -101,7 +105,8 @@ package struct ChangeReader {
       case .request(let request, _)? = entry.cause.flatMap({ world.journal[$0] })?.signal.body,
       request.path.isEmpty
     else { return [] }
-    let (client, message): (String, String) = (program(pid), failure.message.oneLine)
+    let client: String = program(pid)
+    let message: String = failure.message.oneLine
     return [
       VisibleChange(
         .rejected, Text(name: "kube-apiserver"),

@@ -15,7 +15,8 @@ extension ObjectChanges {
 
   var events: [VisibleChange] {
     guard let event = (write.new as? Object<ClusterEvent>)?.body else { return [] }
-    let (reason, object): (String, ObjectReference) = (event.reason, event.involvedObject)
+    let reason: String = event.reason
+    let object: ObjectReference = event.involvedObject
     let isWarning: Bool = event.type == "Warning" && !Self.redundantWarnings.contains(reason)
     let isProbeKill: Bool = reason == "Killing" && probe != .none
     guard isWarning || isProbeKill || reason == "Pulling" || Self.notableEvents.contains(reason),

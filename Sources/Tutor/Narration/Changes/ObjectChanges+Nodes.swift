@@ -27,7 +27,8 @@ extension ObjectChanges {
           ? change(.cordoned, "cordons \(node)", "将 \(node) 设为不可调度")
           : change(.uncordoned, "uncordons \(node)", "恢复 \(node) 的调度"))
     }
-    let (before, after): ([String], [String]) = (old.taintTexts, new.taintTexts)
+    let before: [String] = old.taintTexts
+    let after: [String] = new.taintTexts
     for (taint, source) in zip(after, new.spec.taints) where !before.contains(taint) {
       found.append(change(.tainted, "taints \(node) with \(taint)", "为 \(node) 添加污点 \(taint)"))
       found[found.count - 1].isDetail = source.effect == "NoSchedule"

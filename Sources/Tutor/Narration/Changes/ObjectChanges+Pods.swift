@@ -5,7 +5,8 @@ import Resources
 // The life of a pod, as its spec and status show it.
 extension ObjectChanges {
   func pod(_ old: Object<Pod>, _ new: Object<Pod>) -> [VisibleChange] {
-    let (english, chinese): (String, String) = (name.english, name.chinese)
+    let english: String = name.english
+    let chinese: String = name.chinese
     var found: [VisibleChange] = scheduling(old, new)
     let earlier: [ContainerStatus] = old.status.initContainerStatuses + old.status.containerStatuses
     let statuses: [ContainerStatus] =
@@ -134,7 +135,8 @@ extension ObjectChanges {
   private func container(
     _ old: ContainerStatus, _ new: ContainerStatus, _ title: Text, isTerminating: Bool
   ) -> [VisibleChange] {
-    let (english, chinese): (String, String) = (title.english, title.chinese)
+    let english: String = title.english
+    let chinese: String = title.chinese
     let last: String = chinese.trimmed
     var found: [VisibleChange] = []
     // One status can report both an exit and the restart after it.

@@ -119,7 +119,8 @@ extension ObjectChanges {
   private func difference(in list: ((any Record)?) -> [Endpoint])
     -> (added: [Endpoint], removed: [Endpoint])
   {
-    let (old, new): ([Endpoint], [Endpoint]) = (list(write.old), list(write.new))
+    let old: [Endpoint] = list(write.old)
+    let new: [Endpoint] = list(write.new)
     let before: Set<[String]> = Set(old.map(\.addresses))
     let after: Set<[String]> = Set(new.map(\.addresses))
     return (

@@ -4,7 +4,8 @@ import Tree
 // The status of kinds other than pods and nodes.
 extension ObjectChanges {
   func status(_ old: Value, _ new: Value) -> [VisibleChange] {
-    let (before, after): (Value, Value) = (old["status"] ?? [:], new["status"] ?? [:])
+    let before: Value = old["status"] ?? [:]
+    let after: Value = new["status"] ?? [:]
     guard before != after else { return [] }
     switch write.kind {
     case Catalog.replicaSets, Catalog.definitions: return []
@@ -87,7 +88,8 @@ extension ObjectChanges {
       ((status["loadBalancer"]?["ingress"] ?? status["addresses"])?.array ?? [])
         .compactMap { ($0["ip"] ?? $0["hostname"] ?? $0["value"])?.string }.joined(separator: ", ")
     }
-    let (before, after): (String, String) = (addresses(old), addresses(new))
+    let before: String = addresses(old)
+    let after: String = addresses(new)
     guard before != after else { return [] }
     return [
       after.isEmpty

@@ -13,7 +13,9 @@ package struct ObjectChanges {
   private static let endpoints: Int = Catalog.index(of: Endpoints.self)
 
   package init(_ write: Change, _ entry: JournalEntry, _ reader: ChangeReader) {
-    (self.write, self.entry, self.reader) = (write, entry, reader)
+    self.write = write
+    self.entry = entry
+    self.reader = reader
   }
 
   var all: [VisibleChange] {
@@ -35,7 +37,8 @@ package struct ObjectChanges {
     if let old = old as? Object<Node>, let new = new as? Object<Node> {
       return metadata(old, new) + node(old, new)
     }
-    let (oldTree, newTree): (Value, Value) = (old.tree, new.tree)
+    let oldTree: Value = old.tree
+    let newTree: Value = new.tree
     return metadata(old, new) + spec(oldTree, newTree) + status(oldTree, newTree)
   }
 
@@ -93,8 +96,10 @@ package struct ObjectChanges {
   // MARK: Metadata and spec
 
   private func metadata(_ oldRecord: any Record, _ newRecord: any Record) -> [VisibleChange] {
-    let (old, new): (Metadata, Metadata) = (oldRecord.metadata, newRecord.metadata)
-    let (english, chinese): (String, String) = (name.english, name.chinese)
+    let old: Metadata = oldRecord.metadata
+    let new: Metadata = newRecord.metadata
+    let english: String = name.english
+    let chinese: String = name.chinese
     var found: [VisibleChange] = []
     if new.isBeingDeleted, !old.isBeingDeleted {
       found.append(
@@ -141,8 +146,12 @@ package struct ObjectChanges {
   }
 
   private func spec(_ oldTree: Value, _ newTree: Value) -> [VisibleChange] {
-    var (old, new): (Value, Value) = (oldTree, newTree)
-    for key in ["metadata", "status"] { (old[key], new[key]) = (nil, nil) }
+    var old: Value = oldTree
+    var new: Value = newTree
+    for key in ["metadata", "status"] {
+      old[key] = nil
+      new[key] = nil
+    }
     var lines: [String] = TreeDifference.lines(old, new)
     var found: [VisibleChange] = []
     if let from = old["spec"]?["replicas"]?.int, let to = new["spec"]?["replicas"]?.int, from != to

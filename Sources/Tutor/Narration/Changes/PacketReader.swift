@@ -36,7 +36,8 @@ package struct PacketReader {
     for case .packetDropped(let drop) in reader.occurrences(after: number, duringEvent: true) {
       guard let summary = PacketSummary(drop.packet) else { continue }
       let place: String = Self.name(of: drop.namespace, fabric, reader.world)
-      let (flight, title): (Flight?, Text) = (flights[drop.lineage], summary.title)
+      let flight: Flight? = flights[drop.lineage]
+      let title: Text = summary.title
       let path: [String] = flight?.packet.category == summary.category ? flight?.path ?? [] : []
       new.append(
         VisibleChange(
@@ -46,7 +47,8 @@ package struct PacketReader {
           .packet(path.last == place ? path : path + [place])))
     }
     for var change in new {
-      (change.at, change.event) = (entry.at, entry.id)
+      change.at = entry.at
+      change.event = entry.id
       found.append(change)
     }
   }

@@ -34,20 +34,32 @@ package struct PacketSummary {
       layers.last.flatMap { $0.name == "Payload" ? packet.bytes[$0.range] : nil } ?? []
     let words: [Substring] = HTTPHead(Array(payload.prefix(100))).startLine.split(separator: " ")
     switch transport.name {
-    case "ICMP": (title, category) = (Text("an ICMP \(type)", " ICMP \(type) 报文"), type)
-    case "UDP" where port == "53": (title, category) = (Text("a DNS query", " DNS 查询"), "query")
+    case "ICMP":
+      title = Text("an ICMP \(type)", " ICMP \(type) 报文")
+      category = type
+    case "UDP" where port == "53":
+      title = Text("a DNS query", " DNS 查询")
+      category = "query"
     case "UDP" where transport.value("source port") == "53":
-      (title, category) = (Text("a DNS response", " DNS 响应"), "answer")
-    case "UDP": (title, category) = (Text("a UDP datagram", " UDP 数据报"), "UDP")
-    case "TCP" where flags == "SYN": (title, category) = (Text("a TCP SYN", " TCP SYN 报文"), "SYN")
+      title = Text("a DNS response", " DNS 响应")
+      category = "answer"
+    case "UDP":
+      title = Text("a UDP datagram", " UDP 数据报")
+      category = "UDP"
+    case "TCP" where flags == "SYN":
+      title = Text("a TCP SYN", " TCP SYN 报文")
+      category = "SYN"
     case "TCP" where flags.contains("RST"):
-      (title, category) = (Text("a TCP reset", " TCP RST 报文"), "RST")
+      title = Text("a TCP reset", " TCP RST 报文")
+      category = "RST"
     case "TCP" where words.count > 1 && words[0].hasPrefix("HTTP/1"):
       let status: String = words.dropFirst().joined(separator: " ")
-      (title, category) = (Text("the response \(status)", "响应 \(status)"), status)
+      title = Text("the response \(status)", "响应 \(status)")
+      category = status
     case "TCP" where words.count == 3 && words[2].hasPrefix("HTTP/1"):
       let request: String = "\(words[0]) \(words[1])"
-      (title, category) = (Text("the request \(request)", "请求 \(request)"), request)
+      title = Text("the request \(request)", "请求 \(request)")
+      category = request
     default: return nil
     }
   }

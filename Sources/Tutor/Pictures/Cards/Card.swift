@@ -80,7 +80,10 @@ package struct Card: Hashable, Sendable {
   var cause: String = ""
 
   init(_ kind: String, _ name: String, id: String? = nil, state: String = "") {
-    (self.id, self.kind, self.name, self.state) = (id ?? kind + " " + name, kind, name, state)
+    self.id = id ?? kind + " " + name
+    self.kind = kind
+    self.name = name
+    self.state = state
   }
 
   /// The card and all below it.

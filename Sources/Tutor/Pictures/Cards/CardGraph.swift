@@ -24,7 +24,8 @@ package struct CardGraph: Hashable, Sendable {
   @discardableResult
   mutating func add(_ tree: Card, under scope: String = "", isPart: Bool = false) -> String {
     var card: Card = tree
-    (card.parts, card.children) = ([], [])
+    card.parts = []
+    card.children = []
     // A note belongs to one list, and a layer is drawn in each stack that shares it.
     if card.id == "More" || card.kind == "layer" {
       card.id += " in " + scope

@@ -21,7 +21,9 @@ package struct CardText {
   private var rows: [Row] = []
 
   package init(_ cards: [Card], for snapshot: Snapshot) {
-    (language, columns, isAccessible) = (snapshot.language, snapshot.columns, snapshot.isAccessible)
+    language = snapshot.language
+    columns = snapshot.columns
+    isAccessible = snapshot.isAccessible
     for card in cards { add(card, branch: "", indent: "", parent: nil) }
     let hashes = NameHashes(snapshot)
     for index in rows.indices { rows[index].cells = rows[index].cells.map(hashes.dimmed) }

@@ -26,7 +26,8 @@ extension Framing {
 
   /// The Services that select a workload's pods. Their endpoints change throughout a rollout.
   private static func services(of workload: any Record, _ world: World) -> [String] {
-    let (tables, selector) = (world.api.store.tables, workload.selection)
+    let tables = world.api.store.tables
+    let selector = workload.selection
     let pod: (any Record)? = tables[Catalog.pods].sorted(namespace: workload.namespace)
       .first { selector?.matches($0.metadata.labels) == true }
     guard let pod else { return [] }

@@ -29,7 +29,8 @@ extension Illustrator {
 
   /// The server blocks of a Corefile, each followed by its plugins.
   private static func plugins(in text: String) -> [Card.Fact] {
-    var (facts, depth): ([Card.Fact], Int) = ([], 0)
+    var facts: [Card.Fact] = []
+    var depth: Int = 0
     for line in text.split(separator: "\n") where facts.count < 24 {
       let words: [Substring] = line.prefix { $0 != "#" }.split(whereSeparator: \.isWhitespace)
       if let first = words.first, first != "}", depth < 2 {
@@ -100,7 +101,8 @@ extension Illustrator {
     else { return }
     schedule.offset = cron.spec.timeZone.flatMap(TimeZoneOffsets.seconds) ?? 0
     let now: Int64 = (world.journal[eventCount - 1]?.at ?? world.now).unixSeconds
-    var (times, last): ([Int64], Int64) = ([], max(first - 1, now - 86_400))
+    var times: [Int64] = []
+    var last: Int64 = max(first - 1, now - 86_400)
     while let time = schedule.next(after: last), time > last, time <= now {
       times.append(time)
       last = time
@@ -144,7 +146,8 @@ extension Illustrator {
   }
 
   func addQuorum(to card: inout Card) {
-    let (up, all): (Int, Int) = (world.etcd.activeVoterCount, world.etcd.voterCount)
+    let up: Int = world.etcd.activeVoterCount
+    let all: Int = world.etcd.voterCount
     card.note(
       "",
       say(

@@ -17,10 +17,18 @@ extension Illustrator {
   func dockerCards(of subject: VisibleChange.Subject) -> [Card] {
     let (kind, host): (String, String)
     switch subject {
-    case .container(_, let name): (kind, host) = ("container", name)
-    case .image(_, let name): (kind, host) = ("image", name)
-    case .dockerNetwork(_, let name): (kind, host) = ("network", name)
-    case .volume(_, let name): (kind, host) = ("volume", name)
+    case .container(_, let name):
+      kind = "container"
+      host = name
+    case .image(_, let name):
+      kind = "image"
+      host = name
+    case .dockerNetwork(_, let name):
+      kind = "network"
+      host = name
+    case .volume(_, let name):
+      kind = "volume"
+      host = name
     case .layer(let steps):
       var card = Card("", "docker build", id: "Build")
       card.parts =
@@ -90,11 +98,13 @@ extension Illustrator {
   }
 
   private func card(of container: DockerContainer, in engine: DockerEngine) -> Card {
-    let (thing, policy) = (Panorama.Thing(container), container.limits.restart.policy)
+    let thing = Panorama.Thing(container)
+    let policy = container.limits.restart.policy
     var card = Card("container", thing.name, id: "Container \(thing.name)@\(engine.host)")
     card.home = "Host " + engine.host
     let check: String? = container.isRunning ? container.health.map { " (\($0.status))" } : nil
-    (card.state, card.health) = (thing.state + (check ?? ""), container.condition)
+    card.state = thing.state + (check ?? "")
+    card.health = container.condition
     if container.isRunning, world.networkFault(of: engine.host) != nil {
       card.health = .down
       card.state = say("unreachable, still running", "无法访问，仍在运行")
@@ -128,7 +138,8 @@ extension Illustrator {
     let all = image.layers.filter { !$0.isEmpty }
     var steps: [BuildStep] = all.allSatisfy(\.origin.isEmpty) ? [] : steps
     let base = all.prefix(all.firstIndex { !$0.origin.isEmpty } ?? 0)
-    let (from, size) = ("FROM " + FamiliarName.text(image.base), base.map(\.size).reduce(0, +))
+    let from = "FROM " + FamiliarName.text(image.base)
+    let size = base.map(\.size).reduce(0, +)
     return all.dropFirst(base.count).reversed().map {
       let name = $0.origin.isEmpty ? $0.createdBy : $0.origin.dropFirst(2).joined(separator: " ")
       return layer(name, id: $0.digest, size: $0.size, step: steps.popLast())

@@ -29,7 +29,8 @@ extension Illustrator {
     let count: Int = framing.facts.contains(.plain) ? 0 : word == nil ? 3 : .max
     store.parts = world.etcd.members.count > 1 ? componentCards("etcd", on: "") : []
     store.parts += limited(Array(all.prefix(count)), keeping: { _ in false }) {
-      var (card, key) = (Card("", $0.key, id: $0.value.id), $0.value)
+      var card = Card("", $0.key, id: $0.value.id)
+      let key = $0.value
       if key.count == 0 { return gone("", card.name, id: key.id) }
       card.form = "Key"
       card.tag(["create_revision \(key.first)", "mod_revision \(key.last)", "version \(key.count)"])

@@ -19,7 +19,8 @@ extension Illustrator {
   /// - Parameter isRolling: true during a rollout, which suggests images.
   func card(of record: any Record, isOnNode: Bool = false, isRolling: Bool = false) -> Card {
     var card = Card(record.resource.kind, record.name, id: sceneID(of: record))
-    let (tree, pod): (Value, Object<Pod>?) = (record.tree, record as? Object<Pod>)
+    let tree: Value = record.tree
+    let pod: Object<Pod>? = record as? Object<Pod>
     if let pod { describe(pod, on: &card, isOnNode: isOnNode) } else { describe(record, on: &card) }
     if record.isBeingDeleted { card.note("finalizers:", tree.words(".metadata.finalizers")) }
     if change == .rejected, isSubject(record) {
@@ -119,7 +120,8 @@ extension Illustrator {
   }
 
   private func describe(_ record: any Record, on card: inout Card) {
-    let (tree, progress): (Value, String) = (record.tree, record.progress)
+    let tree: Value = record.tree
+    let progress: String = record.progress
     card.state = [".phase", ".loadBalancer.ingress[0].ip", ".addresses[0].value"]
       .map { tree.text(".status" + $0) }.joined()
     card.health = Panorama.health(of: record, in: world.api)
@@ -173,9 +175,8 @@ extension Illustrator {
       }
       let now = tree.value(at: ".status.currentMetrics[0].\(source).current.averageUtilization")?
         .int
-      let (text, share) = (
-        "\(now?.description ?? "?")%/\(target)%", Int((now ?? 0).percent(of: target))
-      )
+      let text = "\(now?.description ?? "?")%/\(target)%"
+      let share = Int((now ?? 0).percent(of: target))
       card.facts.append(Card.Fact(label: metric.text(".name"), text: text, meter: [share]))
     case "PersistentVolume":
       card.note("reclaim", tree.text(".spec.persistentVolumeReclaimPolicy"))

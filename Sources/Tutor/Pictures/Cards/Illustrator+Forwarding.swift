@@ -6,7 +6,8 @@ import Snapshots
 extension Illustrator {
   /// The targets of each node's iptables rules for a Service, read in a copy of the world.
   func ruleCards(named subject: Framing.Subject) -> [Card] {
-    var (copy, key) = (world, "\(subject.namespace ?? "default")/\(subject.name ?? "")")
+    var copy = world
+    let key = "\(subject.namespace ?? "default")/\(subject.name ?? "")"
     let service: Object<Service>? = world.api.store.get(
       Service.self, ObjectKey(subject.namespace ?? "default", subject.name ?? ""))
     return limited(Array(world.kubelets.names), keeping: { _ in false }) { node in
@@ -50,7 +51,8 @@ extension Illustrator {
   private func cloudBalancerCards(named subject: Framing.Subject) -> [Card] {
     let all = world.cloudManager?.cloud?.loadBalancers.filter { subject.matches($0.service.name) }
     return (all ?? []).map { balancer in
-      let (kind, id) = (say("load balancer", "负载均衡器"), "Balancer " + balancer.service.text)
+      let kind = say("load balancer", "负载均衡器")
+      let id = "Balancer " + balancer.service.text
       var card = Card(kind, balancer.address ?? say("provisioning", "创建中"), id: id)
       card.note("Service", balancer.service.name)
       guard balancer.address != nil, !wants(.plain) else { return card }

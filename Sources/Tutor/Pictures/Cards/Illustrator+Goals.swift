@@ -13,7 +13,8 @@ extension Illustrator {
       guard let kind = others[goal.kind] ?? type, let name = goal.name, !finds(goal)
       else { return nil }
       var card = Card(kind, name, id: "Goal " + goal.word, state: say("to create", "待创建"))
-      (card.form, card.isGoal) = (kind, true)
+      card.form = kind
+      card.isGoal = true
       return card
     }
   }

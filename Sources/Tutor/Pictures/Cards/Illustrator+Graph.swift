@@ -82,7 +82,8 @@ extension Illustrator {
     }
     if let pod = record as? Object<Pod> { return addReferences(of: pod, to: &graph) }
     let pods: [Object<Pod>] = records.compactMap { $0 as? Object<Pod> }
-    let (tree, scope): (Value, String) = (record.tree, record.namespace + "/")
+    let tree: Value = record.tree
+    let scope: String = record.namespace + "/"
     switch record.resource.kind {
     case "Service", "NetworkPolicy", "PodDisruptionBudget":
       if record is Object<Service> { graph.connect("Balancer " + record.key.text, .uses, id) }
@@ -115,7 +116,8 @@ extension Illustrator {
   }
 
   private func addReferences(of pod: Object<Pod>, to graph: inout CardGraph) {
-    let (id, node): (String, String) = (sceneID(of: pod), "Node " + pod.spec.nodeName)
+    let id: String = sceneID(of: pod)
+    let node: String = "Node " + pod.spec.nodeName
     if pod.isBeingDeleted || !pod.isMarkedReady, Panorama.isLost(pod, in: world.api) {
       graph.cards[id]?.state += say(", node lost", "，节点失联")
     }

@@ -13,7 +13,8 @@ extension Illustrator {
       return [family(of: record)]
     }
     var card: Card = (record as? Object<Service>).map(endpoints) ?? card(of: record)
-    let (tree, namespace): (Value, String) = (record.tree, record.namespace)
+    let tree: Value = record.tree
+    let namespace: String = record.namespace
     var pods: [any Record] { world.api.store.tables[Catalog.pods].sorted(namespace: namespace) }
     switch card.kind {
     case "Service", "NetworkPolicy", "PodDisruptionBudget":
@@ -63,7 +64,8 @@ extension Illustrator {
   /// An arrow to an object that another one names, and that may not exist.
   func link(_ type: String, _ name: String, in namespace: String, label: String = "") -> [Card] {
     guard !name.isEmpty, let kind = snapshot.kind(type) else { return [] }
-    let (key, title) = (ObjectKey(namespace, name), world.api.type(kind).resource.kind)
+    let key = ObjectKey(namespace, name)
+    let title = world.api.type(kind).resource.kind
     // Only an autoscaler can name itself.
     let record: (any Record)? = kind == Catalog.autoscalers ? nil : world.api.store.get(kind, key)
     let card: Card? = record.flatMap { cards(around: $0, kind: kind).first }

@@ -12,7 +12,8 @@ extension Illustrator {
         .request,
       sent.stages.nameServer != nil
     else { return [] }
-    var (client, server): (Card, Card) = (card(at: place), nameServer(of: sent))
+    var client: Card = card(at: place)
+    var server: Card = nameServer(of: sent)
     guard let name = subject.name else { return Self.chain([client, server], .uses) }
     client.facts += outcome(of: sent)
     server.arrow = name.truncated(to: 48)

@@ -21,7 +21,8 @@ extension Illustrator {
   func nodeCards(_ records: [any Record]) -> [Card] {
     let all = world.api.store.tables[Catalog.pods].sorted().compactMap { $0 as? Object<Pod> }
     let named = Set(framing.subjects.filter { $0.name != nil }.flatMap(records(named:)).map(\.uid))
-    let (own, live) = (all.first(where: isSubject), all.filter { !$0.body.isTerminal })
+    let own = all.first(where: isSubject)
+    let live = all.filter { !$0.body.isTerminal }
     let shown = all.filter {
       !Panorama.isSystem($0.namespace) && $0.status.phase != "Succeeded" || $0 === own
         || named.contains($0.uid)
@@ -153,7 +154,8 @@ extension Illustrator {
       let title: String = part.name + (node.isEmpty ? "" : "@" + node)
       var card = Card("", title, id: "Component " + title)
       card.state = condition == .running ? say("running", "运行中") : condition.text[language]
-      (card.health, card.hasRoutineState) = (condition.health, condition == .running)
+      card.health = condition.health
+      card.hasRoutineState = condition == .running
       if wants(.versions) { card.facts = images(ofComponent: part.name, on: node) }
       if wants(.flannelRoutes), part.name == "flanneld" { card.facts += flannelRoutes(on: node) }
       return card

@@ -52,7 +52,8 @@ extension Illustrator {
   func cards(ofKind kind: Int, _ key: ObjectKey) -> [Card] {
     let name: String = world.api.type(kind).resource.kind
     let missing: Card = gone(name, key.name, id: name + " " + key.text)
-    let (record, isFramed) = (world.api.store.get(kind, key), !framing.subjects.isEmpty)
+    let record = world.api.store.get(kind, key)
+    let isFramed = !framing.subjects.isEmpty
     if kind == Catalog.nodes { return machineCards(around: "") + (record == nil ? [missing] : []) }
     let isPlaced: Bool = wants(.scores, or: change == .unschedulable) || wants(.requests)
     if record is Object<Pod>, isPlaced, !isFramed { return machineCards(around: "") }

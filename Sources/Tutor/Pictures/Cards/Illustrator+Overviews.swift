@@ -85,7 +85,8 @@ extension Illustrator {
   /// A long line without the words in its middle, because an error's cause is usually at its end.
   private static func shortened(_ text: String) -> String {
     guard text.count > 240 else { return text }
-    let (head, tail): (Substring, Substring) = (text.prefix(40), text.suffix(195))
+    let head: Substring = text.prefix(40)
+    let tail: Substring = text.suffix(195)
     let start: String.Index = tail.prefix(30).firstIndex(of: " ") ?? tail.startIndex
     return "\(head[..<(head.lastIndex(of: " ") ?? head.endIndex)]) …\(tail[start...])"
   }

@@ -74,7 +74,8 @@ extension Illustrator {
       return (pod.status.initContainerStatuses + pod.status.containerStatuses + ephemeral)
         .first { $0.name == container.name } ?? ContainerStatus()
     }
-    let (name, now): (String, ContainerStatus) = (container.name, status(pod))
+    let name: String = container.name
+    let now: ContainerStatus = status(pod)
     var kind: String = container.restartPolicy == "Always" ? "sidecar" : "init"
     if pod.spec.containers.contains(container) { kind = "container" }
     let isEphemeral: Bool = pod.spec.ephemeralContainers.contains(container)
@@ -82,7 +83,8 @@ extension Illustrator {
     var card = Card(kind, name, id: sceneID(of: pod) + "/" + name)
     if let end = now.state.terminated {
       let isFinal: Bool = kind == "init" || isEphemeral || pod.spec.restartPolicy != "Always"
-      (card.state, card.health) = (end.reason, end.exitCode != 0 ? .down : isFinal ? .ok : .pending)
+      card.state = end.reason
+      card.health = end.exitCode != 0 ? .down : isFinal ? .ok : .pending
       card.note(say("exit code", "退出码"), "\(end.exitCode)")
     } else if now.state.running != nil {
       let isReady: Bool = now.ready || kind == "init" || isEphemeral

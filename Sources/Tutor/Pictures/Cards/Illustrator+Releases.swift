@@ -8,12 +8,17 @@ extension Illustrator {
   func releaseCards(in namespace: String?, where isWanted: (String) -> Bool) -> [Card] {
     let secrets = world.api.store.tables[Catalog.secrets]
       .sorted(namespace: namespace) { $0.releaseName.map(isWanted) ?? false }
-    var (cards, earlier): ([Card], Set<String>) = ([], [])
+    var cards: [Card] = []
+    var earlier: Set<String> = []
     for secret in secrets.sorted(by: { $0.order < $1.order }) {
       guard let record = Helm.record(in: secret.tree) else { continue }
       let release = Card("release", record.text(".name"), id: "Release " + secret.order.0)
-      if cards.last?.id != release.id { (cards, earlier) = (cards + [release], []) }
-      let (name, state) = (say("revision ", "修订版本 "), record.text(".info.status"))
+      if cards.last?.id != release.id {
+        cards = cards + [release]
+        earlier = []
+      }
+      let name = say("revision ", "修订版本 ")
+      let state = record.text(".info.status")
       var card = Card("", name + record.text(".version"), id: sceneID(of: secret), state: state)
       card.form = "Revision"
       card.health = state.hasPrefix("pend") ? .pending : ["deployed": .ok, "failed": .down][state]

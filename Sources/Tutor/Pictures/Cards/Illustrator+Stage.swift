@@ -28,7 +28,9 @@ extension Illustrator {
           card.children.removeAll { $0.state == goneState || $0.id == Card.absenceID }
           // Nodes and pods keep their state, which is the symptom.
           if !["Node ", "Host ", "Pod "].contains(where: card.id.hasPrefix) {
-            (card.health, card.state, card.facts) = (nil, "", [])
+            card.health = nil
+            card.state = ""
+            card.facts = []
           }
         }
         guard hasSubject else { return }
@@ -70,7 +72,8 @@ extension Illustrator {
   /// Of many subjects, only their own cards are drawn.
   private func existingCards(of subjects: [VisibleChange.Subject]) -> [Card] {
     subjects.compactMap { (subject: VisibleChange.Subject) -> Card? in
-      let (trees, id): ([Card], String) = (cards(of: subject), id(of: subject))
+      let trees: [Card] = cards(of: subject)
+      let id: String = id(of: subject)
       guard var card = trees.flatMap(\.all).first(where: { $0.id == id }) ?? trees.first,
         card.state != goneState, !subject.name.isEmpty
       else { return nil }

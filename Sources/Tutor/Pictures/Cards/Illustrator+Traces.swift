@@ -11,9 +11,14 @@ import Wire
 extension Illustrator {
   /// The places that the packet has reached, without the machines that only forwarded it.
   func cards(of walk: TraceWalk) -> [Card] {
-    var (path, ends, target, isTransit): ([Card], [String], String, Bool) = ([], [], "", false)
-    var (host, source): (String, String) = (walk.steps[0].frame.host, "")
-    var (clients, isReply): (Set<String>, Bool) = ([], false)
+    var path: [Card] = []
+    var ends: [String] = []
+    var target: String = ""
+    var isTransit: Bool = false
+    var host: String = walk.steps[0].frame.host
+    var source: String = ""
+    var clients: Set<String> = []
+    var isReply: Bool = false
     var translations: [Translation] = []
     for step in walk.steps[...walk.position] {
       let layers = Array(step.dissection.layers.drop { $0.name != "IPv4" })
@@ -40,7 +45,8 @@ extension Illustrator {
       if !source.isEmpty, source != sender, !isReply, host == path.last?.name, path.count > 1 {
         translations.append(Translation(host: host, isOfSource: true, old: source, new: sender))
       }
-      (source, target) = (sender, ends[1])
+      source = sender
+      target = ends[1]
       var place: Card = card(ofHop: host)
       if path.isEmpty { place.role = .client } else if place.kind.isEmpty { place.role = .proxy }
       if Self.has(place.id, path) { continue }

@@ -43,7 +43,8 @@ extension Illustrator {
 
   /// - Parameter verdict: whether the check that sent the requests holds; nil if no check did.
   func cards(of tallies: [RequestTally], verdict: Bool? = nil) -> [Card] {
-    var (trees, policies): ([Card], [Card]) = ([], [])
+    var trees: [Card] = []
+    var policies: [Card] = []
     var others: Int = 0
     for (index, tally) in tallies.enumerated() {
       let count: Int = tally.events.count { $0 <= eventCount }
@@ -178,7 +179,8 @@ extension Illustrator {
   private func stations(of sent: SentRequest, to server: RequestTally.Party?, isProxied: Bool)
     -> [Card]
   {
-    let (stages, finder): (RequestStages, Investigation) = (sent.stages, Investigation(snapshot))
+    let stages: RequestStages = sent.stages
+    let finder = Investigation(snapshot)
     let policies: String = denyingPolicies(of: sent).map(\.name).joined(separator: ", ")
     // A proxy that waits for its backend has received the request.
     let problem: String? =
@@ -233,7 +235,10 @@ extension Illustrator {
   private func configuration(_ rule: ProxyRule, _ finder: Investigation) -> Card {
     var route: Card = card(of: rule.owner).reached(by: say("reads", "读取"), .uses)
     // It is in effect, even if its address is not published yet.
-    if route.health != nil { (route.state, route.health) = ("", nil) }
+    if route.health != nil {
+      route.state = ""
+      route.health = nil
+    }
     let isSplit: Bool = finder.rules(of: rule.owner).contains {
       $0.path == rule.path && $0.weight != rule.weight
     }
@@ -275,8 +280,12 @@ extension Illustrator {
     guard !snapshot.hidesCauses, let drop = sent.drop, let flow = drop.flow else { return [] }
     let (list, address): (String, IPv4Address)
     switch drop.reason {
-    case .ingressDenied(let policies, _, _): (list, address) = (policies, flow.to)
-    case .egressDenied(let policies, _, _): (list, address) = (policies, flow.from)
+    case .ingressDenied(let policies, _, _):
+      list = policies
+      address = flow.to
+    case .egressDenied(let policies, _, _):
+      list = policies
+      address = flow.from
     default: return []
     }
     let names: [String] = list.split { ", ".contains($0) }.map(String.init)

@@ -34,12 +34,17 @@ package struct Illustrator {
     _world = Shared(wrappedValue: world)
     var shown: Snapshot = snapshot
     if focus.stage.hidesCauses { shown.hidesCauses = true }
-    (self.snapshot, framing) = (shown, focus.framing ?? Framing())
-    (subject, change, goals) = (focus.subject, focus.change, focus.goals)
+    self.snapshot = shown
+    framing = focus.framing ?? Framing()
+    subject = focus.subject
+    change = focus.change
+    goals = focus.goals
     stage = focus.stage
     revision = past?.revision ?? world.api.store.revision
     eventCount = past?.place.events ?? snapshot.eventCount
-    (traffic, addsTraffic, commands) = (focus.traffic, focus.addsTraffic, focus.commands)
+    traffic = focus.traffic
+    addsTraffic = focus.addsTraffic
+    commands = focus.commands
   }
 
   /// The named subjects, and the subject of the change if they lack it.
@@ -48,7 +53,8 @@ package struct Illustrator {
     if let subject, !Self.has(id(of: subject), cards) { add(self.cards(of: subject), to: &cards) }
     if cards.isEmpty, framing.subjects.isEmpty { cards = recentCards }
     let parts = Dictionary(grouping: cards.flatMap(\.parts), by: \.id)
-    let (marked, shared): (String?, String) = (subject.map(id(of:)), say("shared", "共享"))
+    let marked: String? = subject.map(id(of:))
+    let shared: String = say("shared", "共享")
     for index in cards.indices {
       cards[index].update { $0.isMarked = $0.isMarked || $0.id == marked }
       cards[index].update {
@@ -194,7 +200,8 @@ extension Card {
   /// The card at the end of an arrow.
   func reached(by label: String, _ kind: CardGraph.Link.Kind = .sends) -> Card {
     var card: Card = self
-    (card.arrow, card.relation) = (label, kind)
+    card.arrow = label
+    card.relation = kind
     return card
   }
 }

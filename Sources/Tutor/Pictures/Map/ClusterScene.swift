@@ -161,7 +161,8 @@ package struct ClusterScene {
     let id = { (network: String) in "Network " + network + "@" + engine.host }
     for network in networks {
       var thing = Thing(id: id(network.name), kind: "Network", name: network.name)
-      (thing.state, thing.parent) = (network.subnet, host)
+      thing.state = network.subnet
+      thing.parent = host
       thing.created = network.created.unixMicroseconds / 1000
       panorama.things.append(thing)
     }
@@ -208,7 +209,9 @@ package struct ClusterScene {
         let device = space.devices.compactMap { $0 }.first { $0.kind != .loopback }
         let address = device?.addresses.first.map { "\($0.cidr)" } ?? ""
         pod.state = condition == .running ? address : condition.text[language]
-        (pod.health, pod.parent, pod.place) = (condition.health, host.id, member.name)
+        pod.health = condition.health
+        pod.parent = host.id
+        pod.place = member.name
         panorama.things.append(pod)
       }
     }

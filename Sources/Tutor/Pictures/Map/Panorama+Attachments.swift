@@ -54,7 +54,8 @@ extension Panorama {
     switch thing.kind {
     case "HorizontalPodAutoscaler":
       let tree = record.tree
-      let (least, most) = (tree["spec"]?["minReplicas"]?.int, tree["spec"]?["maxReplicas"]?.int)
+      let least = tree["spec"]?["minReplicas"]?.int
+      let most = tree["spec"]?["maxReplicas"]?.int
       thing.state = "\(least ?? 1)–\(most ?? 1)"
       let conditions = tree["status"]?["conditions"]?.array ?? []
       if conditions.contains(where: { $0["status"] == "False" && $0["type"] != "ScalingLimited" }) {

@@ -35,8 +35,10 @@ struct RequestLog {
   func requests(since start: Int) -> [Value] {
     let journal = world.journal
     let request = { (number: Int) in journal[number].flatMap { isNotable($0) ? arrow($0) : nil } }
-    var (first, last): ([Value], [Value]) = ([], [])
-    var (low, high) = (start, journal.count)
+    var first: [Value] = []
+    var last: [Value] = []
+    var low = start
+    var high = journal.count
     // While time is paused, the event that it is paused at comes last.
     if !world.isSettled {
       last = current
@@ -71,24 +73,37 @@ struct RequestLog {
     case .request(let request, _):
       (kind, from, to, label) = ("request", id(of: request.client), server, self.label(request))
     case .response(let response, let client, _):
-      (kind, from, to, label) = ("response", server, id(of: client), "\(response.code)")
+      kind = "response"
+      from = server
+      to = id(of: client)
+      label = "\(response.code)"
     case .watchEvent(let notice, let client):
-      (kind, from, to) = ("watch", server, id(of: client))
+      kind = "watch"
+      from = server
+      to = id(of: client)
       label = [notice.type.rawValue, notice.record.resource.kind, notice.record.name]
         .joined(separator: " ")
     case .dockerRequest(let request, let host, let pid):
-      (kind, from, to) = ("request", machine(of: pid), "Component dockerd@" + host)
+      kind = "request"
+      from = machine(of: pid)
+      to = "Component dockerd@" + host
       let words = request.title.prefix { $0 != "?" }.split(separator: "/")
       label = words.map { containerName(String($0), on: host) }.joined(separator: "/")
     case .wake(let component, let wake):
-      (kind, from, to) = ("work", id(of: component), id(of: component))
+      kind = "work"
+      from = id(of: component)
+      to = id(of: component)
       label = if case .work(let controller) = wake { controller.name } else { "" }
     case .resume(let pid):
-      (kind, from, to, label) = ("work", id(of: .process(pid)), id(of: .process(pid)), "")
+      kind = "work"
+      from = id(of: .process(pid))
+      to = id(of: .process(pid))
+      label = ""
     case .docker(_, let host):
-      (kind, from, to, label) = (
-        "work", "Component dockerd@" + host, "Component dockerd@" + host, ""
-      )
+      kind = "work"
+      from = "Component dockerd@" + host
+      to = "Component dockerd@" + host
+      label = ""
     case .fabric, .answer: return nil
     }
     guard let from, let to, shown.contains(from), shown.contains(to) else { return nil }

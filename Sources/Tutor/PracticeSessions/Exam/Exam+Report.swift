@@ -61,7 +61,8 @@ extension Exam {
       Text(
         "\(number). \(title.english): \(sum) of \(task.weight)\(unseen.english)",
         "\(number). \(title.chinese)：\(sum)/\(task.weight)\(unseen.chinese)"))
-    let (score, maximum): (Int, Int) = (result.share * task.weight, task.weight * 1_000)
+    let score: Int = result.share * task.weight
+    let maximum: Int = task.weight * 1_000
     let seconds = Int(clocks[number - 1].timeSpent / 1_000)
     let time: String = "\(seconds / 60):\(CivilTime.twoDigits(seconds % 60))"
     let spent = Text("Time spent: " + time, "用时：" + time)
@@ -203,7 +204,8 @@ extension Exam {
     stage.blank()
     stage.say(.emphasis, Text("By domain, weakest first:", "各领域成绩（由弱到强）："))
     for area in resultsByArea {
-      let (name, sum) = (area.name, points(area.score))
+      let name = area.name
+      let sum = points(area.score)
       stage.say(
         .text,
         Text(

@@ -103,7 +103,8 @@ package struct Exam: StagedSession {
       guard let result = results?[place] else { return item }
       item.outcome = result.share == 1_000 ? .passed : .failed
       if let limitation = result.judgment?.limitation, clocks[place].waited > 0 {
-        (item.outcome, item.reason) = (.unchecked, limitation.subject[language])
+        item.outcome = .unchecked
+        item.reason = limitation.subject[language]
       }
       item.attempts = clusters[place] == nil ? 0 : 1
       item.score = result.share * task.weight
@@ -115,7 +116,8 @@ package struct Exam: StagedSession {
   package var isOutOfTime: Bool { !isOver && secondsLeft == 0 }
 
   package var prompt: String {
-    let (hours, rest) = (secondsLeft / 3_600, secondsLeft % 3_600)
+    let hours = secondsLeft / 3_600
+    let rest = secondsLeft % 3_600
     let clock = "\(hours):\(CivilTime.twoDigits(rest / 60)):\(CivilTime.twoDigits(rest % 60))"
     let place = Text("exam", "考试")[language] + " \(current + 1)/\(tasks.count) \(clock)"
     if isConfirming { return place + Text(" yes or no? ", " 是或否？ ")[language] }
@@ -139,7 +141,8 @@ package struct Exam: StagedSession {
 
   private mutating func welcome(isOpenBook: Bool) {
     let docs: Text = isOpenBook ? Text("docs TOPIC, ", "docs 主题、") : .none
-    let (count, minutes) = (tasks.count, minutes)
+    let count = tasks.count
+    let minutes = minutes
     stage.say(
       .text,
       Text(
@@ -174,7 +177,10 @@ package struct Exam: StagedSession {
     if clusters[current] != nil { keepCluster() }
     current = place
     let cluster = clusters[place] ?? newCluster(for: tasks[place])
-    if clusters[place] == nil { (clocks[place].lastCommand, starts[place]) = (now, cluster) }
+    if clusters[place] == nil {
+      clocks[place].lastCommand = now
+      starts[place] = cluster
+    }
     clusters[place] = cluster
     stage.put(cluster)
     show()
@@ -226,7 +232,9 @@ package struct Exam: StagedSession {
   /// The task's text.
   mutating func show() {
     let task = tasks[current]
-    let (place, count, area) = (current + 1, tasks.count, areas[current][language])
+    let place = current + 1
+    let count = tasks.count
+    let area = areas[current][language]
     let label: Text = taskLabel
     stage.page {
       $0.rule(lesson: area, step: place, of: count, title: label[$0.language])

@@ -49,7 +49,10 @@ package enum Aiken {
     let incomplete = Text("the question has no ANSWER: line", "题目缺少 ANSWER: 行")
     for (number, line) in zip(1..., lines.map(\.trimmed)) where line.utf8.count > 1 {
       if let answer = answer(in: line) {
-        defer { (question, choices) = (nil, []) }
+        defer {
+          question = nil
+          choices = []
+        }
         guard let question else {
           bank.skip(
             Omission(line: number, reason: Text("ANSWER: has no question", "ANSWER: 前面没有题目")))
@@ -71,7 +74,8 @@ package enum Aiken {
         if let question {
           bank.skip(Omission(line: question.line, name: question.text, reason: incomplete))
         }
-        (question, choices) = ((number, line), [])
+        question = (number, line)
+        choices = []
       }
     }
     if let question {

@@ -10,7 +10,8 @@ package enum GIFT {
   // MARK: Writing
 
   package static func text(of cards: [QuestionCard]) -> (text: String, omissions: [Omission]) {
-    var (text, category) = ("", "")
+    var text = ""
+    var category = ""
     var omissions: [Omission] = []
     for card in cards {
       guard !hasAmbiguousArrow(card) else {

@@ -47,9 +47,11 @@ struct GIFTReader {
     let blank = after.trimmed.isEmpty ? [] : "_____".utf8.map(UInt16.init)
     let question = text(Units(before + blank + after))
     format = question.format
-    var (answers, feedback) = (braced, FormattedText.empty)
+    var answers = braced
+    var feedback = FormattedText.empty
     if let start = braced.indices.last(where: { braced[$0...].begins(with: "####") }) {
-      (answers, feedback) = (braced[..<start], text(braced[(start + 4)...]))
+      answers = braced[..<start]
+      feedback = text(braced[(start + 4)...])
     }
     var card = QuestionCard(name: name, text: question, content: try content(answers.trimmed))
     card.feedback = feedback
@@ -95,7 +97,8 @@ struct GIFTReader {
 
   /// Reads `%WEIGHT%TEXT#FEEDBACK`, in which the weight and the feedback are optional.
   private func answer(_ units: Units, defaultWeight: Int) throws(Omission) -> QuestionCard.Answer {
-    var (units, weight) = (units.trimmed, defaultWeight)
+    var units = units.trimmed
+    var weight = defaultWeight
     if units.begins(with: "%"), let (percent, remainder) = units.dropFirst().cut(at: "%"),
       case let written = percent.string.replacing(",", with: "."),
       NumericRange.number(written) != nil
@@ -104,7 +107,8 @@ struct GIFTReader {
         throw Omission(
           reason: Text("a weight must be between -100% and 100%", "权重必须在 -100% 到 100% 之间"))
       }
-      (units, weight) = (remainder, found)
+      units = remainder
+      weight = found
     }
     let (body, feedback) = units.cut(at: "#") ?? (units, [])
     return QuestionCard.Answer(text(body), weight: weight, feedback: text(feedback))

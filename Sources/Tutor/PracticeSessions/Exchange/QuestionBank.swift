@@ -40,7 +40,8 @@ package struct QuestionBank: Sendable {
 
   /// Either format can contain the other's markers as text, so the majority of the questions decides.
   private static func isAiken(_ lines: [String]) -> Bool {
-    var (aiken, gift) = (0, 0)
+    var aiken = 0
+    var gift = 0
     for block in lines.map(\.trimmed).split(whereSeparator: \.isEmpty) {
       let isBraced = { (line: String) in line.utf8.contains(UInt8(ascii: "{")) }
       let answers = block.count { Aiken.answer(in: $0) != nil && !isBraced($0) }

@@ -42,7 +42,8 @@ extension Interview {
 
   /// A question with its key points and missed follow-ups.
   private func row(at place: Int, isWeak: Bool) -> Scorecard {
-    let (question, result): (InterviewQuestion, Result) = (questions[place], results[place])
+    let question: InterviewQuestion = questions[place]
+    let result: Result = results[place]
     let marked: [ScoredItem] =
       marking == .followUps ? followUpItems(at: place) : [items[place]]
     var details: PracticeContext = stage
@@ -118,7 +119,8 @@ extension Interview {
     stage.blank()
     stage.say(.text, heading)
     for place in places {
-      let (question, result): (InterviewQuestion, Result) = (questions[place], results[place])
+      let question: InterviewQuestion = questions[place]
+      let result: Result = results[place]
       let covered: String = result.covered.map { "\($0.count)/\(result.count)" } ?? "-"
       let mark: String = marking == .followUps ? "  " : "  " + covered.padded(to: 5)
       stage.item(mark, question.ask)

@@ -58,7 +58,8 @@ extension Interview {
 
   mutating func showFollowUp() {
     guard let (followUp, index) = openFollowUp else { return }
-    let (number, count): (Int, Int) = (index + 1, followUps[results.count - 1].count)
+    let number: Int = index + 1
+    let count: Int = followUps[results.count - 1].count
     stage.blank()
     stage.say(.emphasis, Text("Follow-up \(number) of \(count):", "追问 \(number)/\(count)："))
     stage.show(followUp.ask)

@@ -114,10 +114,8 @@ extension Interview {
   }
 
   mutating func ask() {
-    let (number, count) = (
-      min(phase == .asking ? results.count + 1 : max(1, results.count), questions.count),
-      questions.count
-    )
+    let number = min(phase == .asking ? results.count + 1 : max(1, results.count), questions.count)
+    let count = questions.count
     stage.page {
       $0.rule(
         lesson: Text("interview", "面试")[$0.language], step: number, of: count,

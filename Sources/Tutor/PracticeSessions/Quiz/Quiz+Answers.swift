@@ -29,9 +29,9 @@ extension Quiz {
 
   /// The question, what there is to choose from, and how it is answered.
   mutating func ask() {
-    let (number, count, lesson) = (
-      min(results.count + 1, chosen.count), chosen.count, question.lesson
-    )
+    let number = min(results.count + 1, chosen.count)
+    let count = chosen.count
+    let lesson = question.lesson
     let title: Text = questionTitle
     stage.page { $0.rule(lesson: lesson, step: number, of: count, title: title[$0.language]) }
     let start: Int = stage.pieces.count

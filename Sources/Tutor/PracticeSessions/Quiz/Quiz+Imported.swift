@@ -35,7 +35,8 @@ extension Quiz {
 extension PracticeContext {
   /// A list item that may have several paragraphs and code blocks.
   mutating func importedItem(_ mark: String, _ prose: Prose, _ style: Span.Style) {
-    let (blocks, values) = (prose[language], values)
+    let blocks = prose[language]
+    let values = values
     let indent = String(repeating: " ", count: mark.displayWidth)
     page { page in
       if blocks.isEmpty { page.verbatim(style, mark + "\n") }

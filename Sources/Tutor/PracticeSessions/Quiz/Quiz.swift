@@ -35,7 +35,10 @@ package struct Quiz: StagedSession {
       var item = ScoredItem(
         id: id, kind: form == "task" ? "task" : "question",
         outcome: score == 1_000 ? .passed : wasSkipped ? .skipped : .failed, maximum: 1_000)
-      if reason != nil { (item.outcome, item.reason) = (.unchecked, reason) }
+      if reason != nil {
+        item.outcome = .unchecked
+        item.reason = reason
+      }
       item.attempts = wasSkipped ? 0 : 1
       item.hints = hints
       item.score = score
@@ -141,7 +144,8 @@ package struct Quiz: StagedSession {
       stage.put(DeferredConsole { [setup] in Console(setup) })
     }
     initialStage = stage
-    (hints, violations) = (0, [])
+    hints = 0
+    violations = []
     stoppedClock = StoppedClock()
     phase = .asking
     ask()

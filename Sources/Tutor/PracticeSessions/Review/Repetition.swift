@@ -14,7 +14,8 @@ package struct Repetition: Hashable, Sendable {
     let lack = 5 - min(max(quality, 0), 5)
     guard lack <= 2 else {
       // Forgotten: the intervals begin anew, and the E-factor stays.
-      (count, interval) = (1, 1)
+      count = 1
+      interval = 1
       return
     }
     count += 1

@@ -75,7 +75,8 @@ package struct Moments {
     lastTask = heading.number
     let id: String? = heading.number <= steps.count ? steps[heading.number - 1] : nil
     if let id { titles[id] = heading.title }
-    (step, choices) = (id, [:])
+    step = id
+    choices = [:]
     add(.task, at: position, "\(heading.number). \(heading.title)", id: id)
   }
 

@@ -17,7 +17,8 @@ extension Transcript {
       lessons.first?.steps.filter { [.text, .walk].contains($0.kind) }.map(\.id) ?? [])
     let diagnoses = Set<String>(lessons.first?.steps.filter(\.isDiagnosis).map(\.id) ?? [])
     return lines.enumerated().compactMap { index, line in
-      let (record, text): (LineRecord, String) = (line.record, line.record.line.trimmed)
+      let record: LineRecord = line.record
+      let text: String = line.record.line.trimmed
       defer { closed.formUnion(record.items.filter { $0.outcome != .open }.map(\.id)) }
       let verb: (name: String, argument: String)? = LessonCommand.find(text)
       // A later step can be studied in advance.

@@ -9,7 +9,8 @@ import Timeline
 extension Investigation {
   /// Why a controller leaves an object short of its desired state, or does not finish deleting it.
   func controllerReasons(of record: any Record) -> [Reason] {
-    var (holds, probe): (Holds, Investigation) = (holds(of: record), self)
+    var holds: Holds = holds(of: record)
+    var probe: Investigation = self
     addRejection(of: record, to: &holds)
     switch record {
     case let pod as Object<Pod>: addReasons(of: pod, to: &holds)

@@ -76,7 +76,8 @@ extension Investigation {
   }
 
   private func reasons(of node: Object<Node>) -> [Reason] {
-    let (name, subject): (String, Reason.Subject) = (node.name, .init(node))
+    let name: String = node.name
+    let subject: Reason.Subject = .init(node)
     let causes: [Reason] = outages(on: name) + [world.podNetworkProblem(on: name)].compactMap { $0 }
     var found: [Reason] = causes
     if node.status.conditions.first(where: { $0.type == "Ready" })?.status != "True" {

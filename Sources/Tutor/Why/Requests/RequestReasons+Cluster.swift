@@ -337,7 +337,8 @@ extension RequestReasons {
   }
 
   func listenerCauses(in pod: Object<Pod>, _ port: UInt16) -> [Reason] {
-    let (node, names): (String, [String]) = (pod.spec.nodeName, pod.spec.containers.map(\.name))
+    let node: String = pod.spec.nodeName
+    let names: [String] = pod.spec.containers.map(\.name)
     return listenerCauses(at: names.map { .container(node: node, pod: pod.uid, name: $0) }, port)
   }
 

@@ -115,7 +115,8 @@ extension RequestReasons {
       ]
       .map { $0.blocked(by: .container(place(of: target))) }
     }
-    let (own, other): ([String], [String]) = (networks(of: request.container), networks(of: target))
+    let own: [String] = networks(of: request.container)
+    let other: [String] = networks(of: target)
     let shared = own.filter { other.contains($0) && !(byName && ["bridge", "host"].contains($0)) }
     guard shared.isEmpty, byName || own != ["host"] else { return nil }
     let names = [own[0], other[0]].map { $0 == "bridge" ? "the default bridge" : "network " + $0 }

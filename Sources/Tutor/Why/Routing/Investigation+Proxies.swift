@@ -84,8 +84,10 @@ extension Investigation {
   /// Why a rule leads to no server.
   func backend(of rule: ProxyRule, hasFailed: Bool = false) -> Reason? {
     if rule.isRedirect { return nil }
-    let (title, owner): (String, Reason.Subject) = (rule.owner.title, .init(rule.owner))
-    let (table, key) = (world.api.store.tables[Catalog.services], rule.service)
+    let title: String = rule.owner.title
+    let owner: Reason.Subject = .init(rule.owner)
+    let table = world.api.store.tables[Catalog.services]
+    let key = rule.service
     guard let service = table[key] as? Object<Service> else {
       return .missing(Service.resource, key, among: table, for: title, owner, field: "backend")
     }

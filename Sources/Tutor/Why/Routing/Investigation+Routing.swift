@@ -126,7 +126,9 @@ extension Investigation {
 
   private func effect(of policy: Object<NetworkPolicy>) -> Reason {
     let pods: [Object<Pod>] = world.api.store.pods(of: policy)
-    let (title, names, types) = (policy.title, pods.map(\.name).brief, policy.spec.policyTypes)
+    let title = policy.title
+    let names = pods.map(\.name).brief
+    let types = policy.spec.policyTypes
     guard let pod = pods.first(where: { $0.isReady && !world.isPoliced($0) }) else {
       return Reason(
         .init(policy), .applies(.field("spec.policyTypes")),

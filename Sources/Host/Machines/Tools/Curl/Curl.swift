@@ -31,7 +31,8 @@ struct Curl {
   private var lastAnswer: CurlAnswer?
 
   private init(options: CurlOptions, start: Instant) {
-    (self.options, self.start) = (options, start)
+    self.options = options
+    self.start = start
   }
 
   private mutating func run(_ host: inout HostSystem) throws(Interruption) -> Int32 {
@@ -49,7 +50,8 @@ struct Curl {
     for (name, port, address) in options.addresses {
       note("Added \(name):\(port):\(address) to DNS cache", &host)
     }
-    var (url, method) = (options.url, options.method)
+    var url = options.url
+    var method = options.method
     for _ in 0...50 {
       let parts = Self.split(url, keepsDots: options.keepsDots)
       let answer = try fetch(parts, method, &host)

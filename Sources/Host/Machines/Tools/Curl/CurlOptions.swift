@@ -111,7 +111,9 @@ struct CurlOptions {
     case "f": failsOnError = true
     case "k": isInsecure = true
     case "L": follows = true
-    case "X": (method, hasMethod) = (value, true)
+    case "X":
+      method = value
+      hasMethod = true
     case "G": sendsQuery = true
     case "A": agent = value
     case "u": headers.append(Curl.authorization(value))

@@ -76,7 +76,8 @@ extension NginxExchange {
   }
 
   private mutating func condition(_ answer: inout HTTPResponse) {
-    let (tag, date) = (answer.headers["ETag"], answer.headers["Last-Modified"])
+    let tag = answer.headers["ETag"]
+    let date = answer.headers["Last-Modified"]
     if let wanted = request.headers["If-Match"], wanted != "*", wanted != tag {
       return replace(&answer, by: 412)
     }
@@ -134,7 +135,8 @@ extension NginxExchange {
     let units: [Character: Int64] = [
       "s": 1, "m": 60, "h": 3600, "d": 86_400, "w": 604_800, "M": 2_592_000, "y": 31_536_000,
     ]
-    var (sum, number): (Int64, Int64) = (0, 0)
+    var sum: Int64 = 0
+    var number: Int64 = 0
     for letter in text {
       if let digit = letter.wholeNumberValue {
         number = min(number * 10 + Int64(digit), 1 << 32)

@@ -96,7 +96,8 @@ extension NginxExchange {
     } else if !keepsQuery {
       query = ""
     }
-    (path, isInternal) = (newPath, true)
+    path = newPath
+    isInternal = true
     rewriter = step
     guard !path.isEmpty else {
       note("error", "the rewritten URI has a zero length")

@@ -118,7 +118,9 @@ package struct NginxExchange: Sendable {
           verdict = .status(500)
           continue
         }
-        (path, query, isInternal) = (newPath, newQuery, true)
+        path = newPath
+        query = newQuery
+        isInternal = true
         verdict = passServer(files)
       case .named(let name):
         isInternal = true

@@ -17,7 +17,8 @@ package struct NginxListen: Hashable, Sendable {
 
   init(_ directive: NginxDirective) throws(NginxProblem) {
     let text = directive.arguments.first ?? ""
-    (file, line) = (directive.file, directive.line)
+    file = directive.file
+    line = directive.line
     func bad(_ what: String) -> NginxProblem {
       directive.problem("\(what) in \"\(text)\" of the \"listen\" directive")
     }

@@ -100,7 +100,8 @@ package struct NginxLocation: Sendable {
       }
     }
     text = (["location"] + directive.arguments).joined(separator: " ")
-    (file, line) = (directive.file, directive.line)
+    file = directive.file
+    line = directive.line
     let own = settings.within(directive.block)
     self.settings = own
     steps = directive.block.filter { Self.stepNames.contains($0.name) }

@@ -125,7 +125,8 @@ struct NginxParser {
     _ directive: NginxDirective, _ end: NginxReader.End, _ context: NginxContext,
     _ before: [NginxDirective]
   ) throws(NginxProblem) {
-    let (name, count) = (directive.name, directive.arguments.count)
+    let name = directive.name
+    let count = directive.arguments.count
     let rules = NginxRule.rules(of: name)
     guard !rules.isEmpty else { throw directive.problem("unknown directive \"\(name)\"") }
     guard let rule = rules.first(where: { !$0.contexts.isDisjoint(with: context) }) else {

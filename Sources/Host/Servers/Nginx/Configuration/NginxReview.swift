@@ -191,7 +191,9 @@ package struct NginxURL: Hashable, Sendable {
     let url = URLParts(text)
     guard url.isHTTP else { return nil }
     isSecure = url.scheme == "https"
-    (host, port, path) = (url.host, url.port.flatMap { Int($0) }, url.target)
+    host = url.host
+    port = url.port.flatMap { Int($0) }
+    path = url.target
   }
 
   /// Host and port as `Host` and `$proxy_host` have them.

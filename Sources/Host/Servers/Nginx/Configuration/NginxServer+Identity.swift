@@ -17,9 +17,8 @@ extension NginxServer {
     let key = NginxParser.path(second, from: "/etc/nginx")
     // nginx reads paths with variables when a client connects; that is not modelled.
     if certificate.contains("$") || key.contains("$") { return }
-    let (text, secret) = (
-      files.entry(at: certificate)?.text ?? "", files.entry(at: key)?.text ?? ""
-    )
+    let text = files.entry(at: certificate)?.text ?? ""
+    let secret = files.entry(at: key)?.text ?? ""
     do throws(KeyPair.Problem) {
       let isNew = settings.isOn("http2") || listens.contains { $0.speaksHTTP2 }
       let names = settings["ssl_protocols"].last?.arguments ?? ["TLSv1.2", "TLSv1.3"]

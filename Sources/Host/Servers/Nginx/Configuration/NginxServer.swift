@@ -50,7 +50,8 @@ package struct NginxServer: Sendable {
   package var name: String { names.first { $0.expression == nil }?.text ?? names.first?.text ?? "" }
 
   init(_ directive: NginxDirective, in settings: NginxSettings) throws(NginxProblem) {
-    (file, line) = (directive.file, directive.line)
+    file = directive.file
+    line = directive.line
     self.settings = settings.within(directive.block)
     var listens: [NginxListen] = []
     for item in directive.all("listen") {
@@ -111,7 +112,9 @@ package struct NginxUpstream: Sendable {
     name = directive.arguments.first ?? ""
     var backends: [Backend] = []
     for item in directive.all("server") {
-      var (weight, isBackup, isDown) = (1, false, false)
+      var weight = 1
+      var isBackup = false
+      var isDown = false
       for option in item.arguments.dropFirst() {
         let value = option.contains("=") ? String(option.drop { $0 != "=" }.dropFirst()) : ""
         switch option.prefixed(upTo: "=") {

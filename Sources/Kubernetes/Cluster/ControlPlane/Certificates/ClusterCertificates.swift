@@ -19,7 +19,9 @@ package struct ClusterCertificates: Hashable, Sendable {
   var firstHost: String?
 
   init(host: String = "control-plane", address: String = "192.168.56.10", service: String) {
-    (self.host, self.address, self.service) = (host, address, service)
+    self.host = host
+    self.address = address
+    self.service = service
   }
 
   /// One of the certificates, as far as it is the same on every control plane.
@@ -34,7 +36,9 @@ package struct ClusterCertificates: Hashable, Sendable {
     package var isKubeconfig: Bool { name.hasSuffix(".conf") }
 
     init(_ name: String, _ subject: String, by authority: String, _ purposes: String = "") {
-      (self.name, self.subject, self.authority) = (name, subject, authority)
+      self.name = name
+      self.subject = subject
+      self.authority = authority
       self.purposes = purposes
     }
   }

@@ -15,7 +15,8 @@ struct ComponentManifest {
       let pod = kubelets[part.node]?.statics[part.pod]?.pod,
       let container = pod.spec.container(part.container)
     else { return nil }
-    (self.pod, self.container) = (pod, container)
+    self.pod = pod
+    self.container = container
     flags = LongOptions(container.command + container.args)
   }
 

@@ -26,7 +26,8 @@ enum ControlPlaneFailover {
       })
     else { return }
     let waiting = Component.standby(component.name, on: plane.parts[old].node)
-    let (isHung, delay) = (env.faults.isHung(component), env.faults.delay(of: component))
+    let isHung = env.faults.isHung(component)
+    let delay = env.faults.delay(of: component)
     env.set(component, down: true, cause: cause)
     env.faults.set(plane.parts[next].component, down: false)
     env.faults.set(waiting, down: !plane.parts[old].isUp)

@@ -103,7 +103,8 @@ extension CustomResourceDefinition {
       ("specReplicasPath", [".spec"]), ("statusReplicasPath", [".status"]),
       ("labelSelectorPath", [".spec", ".status"]),
     ] {
-      let (place, value): (String, String) = (path + "." + key, scale[key]?.string ?? "")
+      let place: String = path + "." + key
+      let value: String = scale[key]?.string ?? ""
       if value.isEmpty {
         if key != "labelSelectorPath" { errors.required(place) }
       } else if !value.hasPrefix(".") {

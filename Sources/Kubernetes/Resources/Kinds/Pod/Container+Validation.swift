@@ -133,7 +133,8 @@ extension Container {
         errors.invalid(
           place + ".subPathExpr", string: text, "subPathExpr and subPath are mutually exclusive")
       }
-      let (mode, field) = (rest["mountPropagation"]?.string, path + ".mountPropagation")
+      let mode = rest["mountPropagation"]?.string
+      let field = path + ".mountPropagation"
       errors.checkOneOf(mode, field, "Bidirectional", "HostToContainer", "None")
       if mode == "Bidirectional", self.rest["securityContext"]?["privileged"] != true {
         errors.forbidden(

@@ -77,7 +77,8 @@ extension PodSpec {
   }
 
   fileprivate static func quality(_ resources: ResourceRequirements) -> QualityOfService.Container {
-    let (requests, limits) = (resources.requests, resources.limits)
+    let requests = resources.requests
+    let limits = resources.limits
     if requests.isEmpty, limits.isEmpty { return QualityOfService.Container() }
     return QualityOfService.Container(
       cpuRequest: requests["cpu"], cpuLimit: limits["cpu"],

@@ -29,7 +29,8 @@ extension PodSpec {
       toleration.validate(at: "\(path).tolerations[\(index)]", &errors)
     }
     for (index, constraint) in topologySpreadConstraints.enumerated() {
-      let (place, pair) = ("\(path).topologySpreadConstraints[\(index)]", constraint.pair)
+      let place = "\(path).topologySpreadConstraints[\(index)]"
+      let pair = constraint.pair
       if topologySpreadConstraints[(index + 1)...].contains(where: { $0.pair == pair }) {
         errors.duplicate(place + ".{topologyKey, whenUnsatisfiable}", quoted(pair))
       }
@@ -135,7 +136,8 @@ extension Affinity {
 
   /// The required and preferred node terms, each with its field path.
   public func nodeTerms(at path: String) -> [(path: String, term: NodeSelectorTerm)] {
-    let (path, terms) = (path + ".nodeAffinity", nodeAffinity?.required?.nodeSelectorTerms ?? [])
+    let path = path + ".nodeAffinity"
+    let terms = nodeAffinity?.required?.nodeSelectorTerms ?? []
     return terms.enumerated().map { ("\(path)\(Self.required).nodeSelectorTerms[\($0)]", $1) }
       + (nodeAffinity?.preferred ?? []).enumerated().map {
         ("\(path)\(Self.preferred)[\($0)].preference", $1.preference)

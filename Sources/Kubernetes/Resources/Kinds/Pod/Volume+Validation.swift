@@ -5,7 +5,8 @@ extension PodSpec {
   func validateVolumes(at path: String, _ errors: inout FieldErrors) -> [Volume]? {
     var valid: [Volume] = []
     for (index, volume) in volumes.enumerated() {
-      let (place, count) = ("\(path)[\(index)]", errors.complaints.count)
+      let place = "\(path)[\(index)]"
+      let count = errors.complaints.count
       volume.validate(at: place, &errors)
       if valid.contains(where: { $0.name == volume.name }) {
         errors.duplicate(place + ".name", quoted(volume.name))
@@ -83,7 +84,8 @@ extension Volume {
     case "projected":
       errors.checkMode(source["defaultMode"], place + ".defaultMode")
       for (index, item) in (source["sources"]?.array ?? []).enumerated() {
-        let (at, token) = ("\(place).sources[\(index)]", item["serviceAccountToken"])
+        let at = "\(place).sources[\(index)]"
+        let token = item["serviceAccountToken"]
         if let seconds = token?["expirationSeconds"]?.int, seconds < 600 {
           errors.invalid(
             at + ".serviceAccountToken.expirationSeconds", seconds,

@@ -60,7 +60,8 @@ public enum OlderVersion {
     var tree: Value {
       let newer: Value = stored.tree
       var tree: Value = Shape.structure { autoscaler }.pruned(newer, minor: .max)
-      (tree["apiVersion"], tree["kind"]) = ("autoscaling/v1", newer["kind"])
+      tree["apiVersion"] = "autoscaling/v1"
+      tree["kind"] = newer["kind"]
       tree["metadata"] = newer["metadata"]
       let wanted = newer["spec"]?["metrics"]?.array?.compactMap { cpu($0, "target") }
       let current = newer["status"]?["currentMetrics"]?.array?.compactMap { cpu($0, "current") }

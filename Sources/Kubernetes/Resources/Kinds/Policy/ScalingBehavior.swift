@@ -13,7 +13,8 @@ public struct ScalingBehavior: Modeled {
 
   /// Fills in what was left out (`GenerateHPAScaleUpRules`, `GenerateHPAScaleDownRules`).
   mutating func setDefaults() {
-    var (up, down) = (scaleUp ?? ScalingRules(), scaleDown ?? ScalingRules())
+    var up = scaleUp ?? ScalingRules()
+    var down = scaleDown ?? ScalingRules()
     if up.stabilizationWindowSeconds == nil { up.stabilizationWindowSeconds = 0 }
     if up.policies.isEmpty {
       up.policies = [
@@ -23,7 +24,8 @@ public struct ScalingBehavior: Modeled {
     if down.policies.isEmpty { down.policies = [ScalingPolicy("Percent", 100, period: 15)] }
     if up.selectPolicy.isEmpty { up.selectPolicy = "Max" }
     if down.selectPolicy.isEmpty { down.selectPolicy = "Max" }
-    (scaleUp, scaleDown) = (up, down)
+    scaleUp = up
+    scaleDown = down
   }
 
   func validate(at path: String, _ errors: inout FieldErrors) {

@@ -57,8 +57,10 @@ public struct Endpoints: Kind {
       var empty = EndpointSlice()
       empty.ports = subset.ports.map { port in
         var copy = SlicePort()
-        (copy.name, copy.protocol) = (port.name, port.protocol)
-        (copy.port, copy.appProtocol) = (port.port, port.appProtocol)
+        copy.name = port.name
+        copy.protocol = port.protocol
+        copy.port = port.port
+        copy.appProtocol = port.appProtocol
         return copy
       }
       let all: [EndpointAddress] = subset.addresses + subset.notReadyAddresses
@@ -67,7 +69,8 @@ public struct Endpoints: Kind {
         endpoint.addresses = [address.ip]
         endpoint.conditions.ready = index < subset.addresses.count
         endpoint.hostname = address.hostname.isEmpty ? nil : address.hostname
-        (endpoint.nodeName, endpoint.targetRef) = (address.nodeName, address.targetRef)
+        endpoint.nodeName = address.nodeName
+        endpoint.targetRef = address.targetRef
         empty.addressType = address.ip.contains(":") ? "IPv6" : "IPv4"
         let place: Int? = slices.firstIndex {
           $0.ports == empty.ports && $0.addressType == empty.addressType

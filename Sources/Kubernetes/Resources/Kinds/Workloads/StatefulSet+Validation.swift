@@ -31,7 +31,8 @@ extension StatefulSet {
 
   /// The checks of newer releases. In older ones, such mistakes surface only when the controller creates pods and claims.
   public func validateTemplates(_ errors: inout FieldErrors) {
-    var (template, claims): (PodTemplate, [Volume]) = (spec.template, [])
+    var template: PodTemplate = spec.template
+    var claims: [Volume] = []
     for (index, claim) in spec.volumeClaimTemplates.enumerated() {
       claim.spec.validate(at: "spec.volumeClaimTemplates[\(index)].spec", &errors)
       let name = Value.string(claim.metadata.name)

@@ -18,7 +18,8 @@ enum ComposeConsistency {
     for section in ["secrets", "configs"] {
       let sources = ["file", "environment"] + (section == "configs" ? ["content"] : [])
       for (name, file) in tree[section]?.object ?? Fields() {
-        let (count, list) = (sources.count { file[$0] != nil }, sources.joined(separator: "|"))
+        let count = sources.count { file[$0] != nil }
+        let list = sources.joined(separator: "|")
         if count > 1 {
           throw .failure("\(section).\(name): \(list) attributes are mutually exclusive")
         }

@@ -38,7 +38,8 @@ struct ComposeInterpolation {
 
   private mutating func expand(_ text: Scalars, depth: Int) throws(Problem) -> String {
     guard depth <= Self.maximumDepth else { throw .tooLarge }
-    var (result, rest) = ("", text)
+    var result = ""
+    var rest = text
     while let scalar = rest.popFirst() {
       guard result.utf8.count <= Self.maximumBytes else { throw .tooLarge }
       if scalar == "$", rest.first == "{" {

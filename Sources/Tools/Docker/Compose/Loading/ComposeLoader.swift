@@ -154,11 +154,15 @@ struct ComposeLoader {
     }
     guard chain.count < Self.maximumDepth else { throw .spent }
     try system.spend(1_000)
-    var (baseServices, basePath, baseDiscarded, origin) = (services, path, discarded, "")
+    var baseServices = services
+    var basePath = path
+    var baseDiscarded = discarded
+    var origin = ""
     if let file = extends["file"]?.string {
       basePath = FilePath.absolute(
         file, in: chain.isEmpty ? directory : FilePath.split(path).folder)
-      (baseDiscarded, origin) = ([], " in \(file)")
+      baseDiscarded = []
+      origin = " in \(file)"
       let base = try File(reading: basePath, &system)
       record(base)
       let document = base.documents.first ?? .null

@@ -18,7 +18,8 @@ enum ComposeMerge {
       }
     }
     if new.isNull { return old }
-    var (old, new) = (old, new)
+    var old = old
+    var new = new
     if path.count > 2, path[0] == "services" {
       let key = path.dropFirst(2).joined(separator: ".")
       let changesDriver = old["driver"] != nil && new["driver"] ?? old["driver"] != old["driver"]
@@ -26,9 +27,8 @@ enum ComposeMerge {
       {
         return new
       }
-      (old, new) = (
-        ComposeCanonicalForm.collection(old, of: key), ComposeCanonicalForm.collection(new, of: key)
-      )
+      old = ComposeCanonicalForm.collection(old, of: key)
+      new = ComposeCanonicalForm.collection(new, of: key)
     }
     switch (old, new) {
     case (.object(var members), .object(let others)):
@@ -77,7 +77,8 @@ enum ComposeMerge {
     guard let items = value.array, path.count > 2, let key = path.last, uniqueLists.contains(key),
       !path.dropFirst(2).contains(where: { $0.hasPrefix("x-") })
     else { return value }
-    var (result, positions): ([Value], [String: Int]) = ([], [:])
+    var result: [Value] = []
+    var positions: [String: Int] = [:]
     for (index, item) in items.enumerated() {
       let name = try identity(of: item, in: key, at: path.joined(separator: ".") + ".[\(index)]")
       if let position = positions[name] {

@@ -45,7 +45,9 @@ enum ComposeSchema {
       }
       var fields: [ComposeShape.Field] = []
       while !take("}") {
-        let (name, isRequired, keepsZero) = (word(), take("!"), take("*"))
+        let name = word()
+        let isRequired = take("!")
+        let keepsZero = take("*")
         precondition(!name.isEmpty, "the Compose schema has a field without a name")
         fields.append(
           .init(

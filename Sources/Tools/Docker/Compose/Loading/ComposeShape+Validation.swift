@@ -24,7 +24,8 @@ extension ComposeShape {
 
   func violation(in value: Value, at path: [String] = []) -> Violation? {
     guard acceptsType(of: value) else {
-      let (field, found) = (path.joined(separator: "."), value.json().prefix(40))
+      let field = path.joined(separator: ".")
+      let found = value.json().prefix(40)
       let reason = Reason(
         .command, .invalid(.field(field), value: String(found)),
         Text(
@@ -59,7 +60,8 @@ extension ComposeShape {
       let found = members.map { member.violation(in: $0.value, at: path + [$0.key]) }
       return Self.deepest(found + [Self.unknownKeys(unknown, at: path)])
     case .record(let fields):
-      var (found, unknown): ([Violation?], [String]) = ([], [])
+      var found: [Violation?] = []
+      var unknown: [String] = []
       if let missing = fields.first(where: { $0.isRequired && value[$0.name] == nil }) {
         found.append(Violation(path, "missing property '\(missing.name)'"))
       }

@@ -37,7 +37,8 @@ enum ComposeShortSyntax {
         continue
       case _ where quote != nil: break
       case "'", "\"":
-        (quote, word) = (scalar, word ?? "")
+        quote = scalar
+        word = word ?? ""
         continue
       case " ", "\t", "\r", "\n":
         if let word { words.append(word) }
@@ -59,7 +60,8 @@ enum ComposeShortSyntax {
     var parts = text.split(separator: ":", omittingEmptySubsequences: false)
     let last = (parts.popLast() ?? "").split(
       separator: "/", maxSplits: 1, omittingEmptySubsequences: false)
-    let (target, published) = (last[0], parts.popLast() ?? "")
+    let target = last[0]
+    let published = parts.popLast() ?? ""
     let transport = last.count > 1 && !last[1].isEmpty ? last[1].lowercased() : "tcp"
     let address = parts.joined(separator: ":").filter { $0 != "[" && $0 != "]" }
     let isIPv6 = address.contains("::") || address.count { $0 == ":" } == 7

@@ -31,7 +31,8 @@ struct ComposeSources {
 
   /// `files` is empty if there is no Compose file, and `name` too unless one was given.
   init(_ flags: ParsedFlags, input: String, _ system: inout System) throws(Halt) {
-    let (shell, current) = (system.session.environment, system.absolute("."))
+    let shell = system.session.environment
+    let current = system.absolute(".")
     func list(_ flag: String, or variable: String?, separator: Character) -> [String] {
       flags.isSet(flag)
         ? flags.list(flag) : (variable ?? "").split(separator: separator).map(\.trimmed)

@@ -23,9 +23,8 @@ struct CreateConfigMap: Generator {
 extension Value {
   /// Content that is not UTF-8 goes into `binaryData`.
   mutating func setConfigMapData(_ entries: [(key: String, text: String)]) {
-    let (text, binary) = (
-      entries.filter(\.text.isValidUTF8), entries.filter { !$0.text.isValidUTF8 }
-    )
+    let text = entries.filter(\.text.isValidUTF8)
+    let binary = entries.filter { !$0.text.isValidUTF8 }
     if !text.isEmpty { self["data"] = .object(Fields(text.map { ($0.key, .string($0.text)) })) }
     if !binary.isEmpty { self["binaryData"] = .secret(binary) }
   }

@@ -1,8 +1,9 @@
 internal import Glibc
 
-/// What the C library does with bytes in memory.
+/// Wrappers for C library functions on byte buffers.
 package enum Bytes {
-  /// Converts text between encodings. Returns nil if an encoding is unknown or does not fit the text.
+  /// Converts text between encodings with iconv. Returns nil if an encoding is unknown, the input
+  /// is invalid, or the target encoding lacks a character.
   package static func convert(_ bytes: [UInt8], from encoding: String, to target: String)
     -> [UInt8]?
   {
@@ -30,14 +31,15 @@ extension String {
   package func hasBytes(_ needle: String) -> Bool {
     var haystack: String = self
     var needle: String = needle
-    return haystack.withUTF8 { all in
+    return haystack.withUTF8 { buffer in
       needle.withUTF8 { part in
-        guard let base = all.baseAddress, let wanted = part.baseAddress else { return false }
+        guard let base = buffer.baseAddress, let pattern = part.baseAddress else { return false }
         var offset: Int = 0
-        while offset + part.count <= all.count,
-          let found = memchr(base + offset, Int32(wanted[0]), all.count - part.count - offset + 1)
+        while offset + part.count <= buffer.count,
+          let found = memchr(
+            base + offset, Int32(pattern[0]), buffer.count - part.count - offset + 1)
         {
-          if memcmp(found, wanted, part.count) == 0 { return true }
+          if memcmp(found, pattern, part.count) == 0 { return true }
           offset = UnsafeRawPointer(found) - UnsafeRawPointer(base) + 1
         }
         return false

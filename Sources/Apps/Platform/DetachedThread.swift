@@ -1,15 +1,15 @@
 internal import Glibc
 
-/// A thread that nobody waits for.
+/// Runs a closure on a new POSIX thread that is never joined.
 package final class DetachedThread {
-  /// The stack size of a main thread; the limits on nesting depend on it.
+  /// The same stack size as the main thread, because the simulator's nesting limits assume it.
   private static let stackSize: Int = 8 << 20
 
   private let work: @Sendable () -> Void
 
   private init(_ work: @escaping @Sendable () -> Void) { self.work = work }
 
-  /// Lets other threads and processes go first. On Linux, this affects only the calling thread.
+  /// Sets the nice value to 15. On Linux, this affects only the calling thread.
   package static func lowerPriority() { setpriority(Int32(PRIO_PROCESS.rawValue), 0, 15) }
 
   /// - Parameter blockingSignals: true to leave all signals to the other threads.

@@ -83,8 +83,8 @@ package final class FileDescriptor: Sendable {
 
   package func write(_ text: String) throws(SystemError) { try write(Array(text.utf8)) }
 
-  /// Waits for data or the end of the input, and returns for each file whether a read would not block.
-  /// A signal ends the wait, and a negative timeout never does.
+  /// Waits for data or the end of the input, and returns for each file whether it is readable. A
+  /// signal ends the wait early. A negative timeout means no timeout.
   package static func poll(_ files: [FileDescriptor?], milliseconds: Int32) -> [Bool] {
     var ends = files.map { pollfd(fd: $0?.rawValue ?? -1, events: Int16(POLLIN), revents: 0) }
     Glibc.poll(&ends, nfds_t(ends.count), milliseconds)

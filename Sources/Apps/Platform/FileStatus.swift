@@ -2,7 +2,7 @@ internal import Glibc
 
 /// The result of stat(2).
 package struct FileStatus {
-  /// The same for all names of one file.
+  /// Identifies a file regardless of the link through which it was reached.
   package struct Identity: Hashable {
     let device: UInt
     let inode: UInt
@@ -12,7 +12,8 @@ package struct FileStatus {
   package let size: Int
   /// Seconds of Unix time.
   package let modified: Int
-  /// Differs after any write to the file. Unlike `modified`, no program can set it back.
+  /// A version string that changes with every write to the file. It uses the status change time,
+  /// which a program cannot set back as it can `modified`.
   package var stamp: String {
     "\(identity.inode)-\(size)-\(changed.seconds).\(changed.nanoseconds)"
   }

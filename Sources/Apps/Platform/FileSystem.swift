@@ -22,7 +22,8 @@ package enum FileSystem {
       errno = 0
       guard let entry = readdir(directory) else { break }
       let name = withUnsafeBytes(of: &entry.pointee.d_name) { Array($0.prefix { $0 != 0 }) }
-      if !"..".utf8.starts(with: name) { names.append(name) }
+      let isDotOrDotDot: Bool = "..".utf8.starts(with: name)
+      if !isDotOrDotDot { names.append(name) }
     }
     guard errno == 0 else { throw .last }
     return names.sorted { $0.lexicographicallyPrecedes($1) }

@@ -26,7 +26,8 @@ package enum Sockets {
     var one: Int32 = 1
     setsockopt(file, SOL_SOCKET, SO_REUSEADDR, &one, 4)
     setsockopt(file, Int32(IPPROTO_TCP), TCP_NODELAY, &one, 4)
-    // Both families start with the family and the port. An IPv4 address follows them directly.
+    // One `sockaddr_in6` holds either family, because both start with the family and the port. An
+    // IPv4 address follows them directly, at the offset of `sin6_flowinfo`.
     var storage = sockaddr_in6()
     storage.sin6_family = sa_family_t(family)
     storage.sin6_port = port.bigEndian
@@ -46,8 +47,8 @@ package enum Sockets {
     return listener
   }
 
-  /// Opens a listening Unix socket that only this user can connect to. It replaces a socket that
-  /// nothing listens on, as a killed process leaves behind, but no other file.
+  /// Opens a listening Unix socket that only this user can connect to. It replaces a stale socket,
+  /// such as one that a killed process left behind, but no other file.
   package static func listen(atPath path: String) throws(SystemError) -> FileDescriptor {
     var storage: sockaddr_un = sockaddr_un()
     storage.sun_family = sa_family_t(AF_UNIX)

@@ -32,10 +32,11 @@ package struct Subprocess {
   ) throws(SystemError) {
     var locked: Int32 = 0
     var number: UInt32 = 0
-    // TIOCSPTLCK and TIOCGPTN: what unlockpt and ptsname do.
+    // These are TIOCSPTLCK and TIOCGPTN, the ioctls behind unlockpt(3) and ptsname(3).
     try check(ioctl(terminal.rawValue, 0x4004_5431, &locked))
     try check(ioctl(terminal.rawValue, 0x8004_5430, &number))
-    // POSIX_SPAWN_SETSID: the first terminal that the leader of a new session opens is its own.
+    // 0x80 is POSIX_SPAWN_SETSID. The first terminal that a new session's leader opens becomes its
+    // controlling terminal.
     try spawn(path, arguments, environment, flags: 0x80) { actions in
       posix_spawn_file_actions_addopen(&actions, 0, "/dev/pts/\(number)", O_RDWR, 0)
       for file in Int32(1)...2 { posix_spawn_file_actions_adddup2(&actions, 0, file) }
@@ -88,9 +89,9 @@ package struct Subprocess {
     _ arguments: [String], _ environment: [String: String],
     _ body: ([UnsafeMutablePointer<CChar>?], [UnsafeMutablePointer<CChar>?]) -> Int32
   ) -> Int32 {
-    let words: [UnsafeMutablePointer<CChar>?] = arguments.map { strdup($0) }
-    let variables: [UnsafeMutablePointer<CChar>?] = environment.map { strdup("\($0)=\($1)") }
-    defer { for word in words + variables { free(word) } }
-    return body(words + [nil], variables + [nil])
+    let argv: [UnsafeMutablePointer<CChar>?] = arguments.map { strdup($0) }
+    let envp: [UnsafeMutablePointer<CChar>?] = environment.map { strdup("\($0)=\($1)") }
+    defer { for pointer in argv + envp { free(pointer) } }
+    return body(argv + [nil], envp + [nil])
   }
 }

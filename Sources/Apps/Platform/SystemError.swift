@@ -1,7 +1,8 @@
 internal import Glibc
 import Messages
 
-/// An `errno` value. Messages for the user take `text`; the model and transcripts take `text.english`.
+/// An `errno` value. Messages for the user use `text`; the simulation and transcripts use
+/// `text.english`.
 package struct SystemError: Error, Equatable {
   package static let notFound = Self(code: ENOENT)
   package static let permissionDenied = Self(code: EACCES)

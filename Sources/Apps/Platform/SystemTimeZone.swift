@@ -47,11 +47,16 @@ package struct SystemTimeZone: Sendable {
 
   /// Seconds east of UTC.
   package func utcOffset(at unixTime: Int64) -> Int {
-    // Child processes get this copy of the environment, which must be made before `TZ` changes.
+    // `CurrentProcess.environment` is a lazy copy that child processes inherit, so read it before
+    // `TZ` is changed.
     let original: String? = CurrentProcess.environment["TZ"]
     return Self.lock.withLock { _ in
       if let value { setenv("TZ", value, 1) }
-      defer { if value != nil { _ = original.map { setenv("TZ", $0, 1) } ?? unsetenv("TZ") } }
+      defer {
+        if value != nil {
+          if let original { setenv("TZ", original, 1) } else { unsetenv("TZ") }
+        }
+      }
       var instant = time_t(unixTime)
       var parts = tm()
       tzset()

@@ -1,11 +1,13 @@
 /// Decides which requests reach the handler.
 struct AccessPolicy: Sendable {
-  /// Nil on a Unix socket, where the proxy in front checks the host name.
+  /// The address that the `Host` header must name. Nil on a Unix socket, where the reverse proxy
+  /// checks the host name.
   let address: ListenAddress?
-  /// 128 random bits in hexadecimal, which every path starts with.
+  /// The secret that every request's path must contain: 128 random bits in hexadecimal. Nil if the
+  /// proxy authenticates users.
   let token: String?
   let acceptsPosts: Bool
-  /// The first segment of the paths that are refused, whatever the method.
+  /// Paths that start with this segment, after the token, get 403 Forbidden for every method.
   var forbidden: String?
 
   init(address: ListenAddress?, needsToken: Bool, acceptsPosts: Bool) {
@@ -17,32 +19,36 @@ struct AccessPolicy: Sendable {
 
   var bodyLimit: Int { acceptsPosts ? HTTPServer.bodyLimit : 1 << 10 }
 
-  /// The segments after the token; nil without it. A proxy's prefix may precede the token.
+  /// Returns the path segments after the token, or nil if the path lacks the token. A proxy's path
+  /// prefix may precede the token.
   func route(of path: String) -> ArraySlice<Substring>? {
     let segments: ArraySlice<Substring> =
       path.split(separator: "/", omittingEmptySubsequences: false).dropFirst()
     guard let token else { return segments }
     let index: Int? = segments.prefix(8).firstIndex { candidate in
-      // The time taken does not depend on where the first difference is.
+      // Compare in constant time, so that timing does not reveal the token.
       candidate.utf8.count == token.utf8.count
         && zip(candidate.utf8, token.utf8).reduce(0) { $0 | ($1.0 ^ $1.1) } == 0
     }
     return index.map { segments[($0 + 1)...] }
   }
 
+  /// Checks the headers that defend against DNS rebinding and cross-site requests.
+  ///
+  /// - Parameter header: looks up a request header by name.
   func allows(_ header: (String) -> String?, isPost: Bool) -> Bool {
     guard let host = header("Host"), address?.accepts(hostHeader: host) ?? true else {
       return false
     }
-    // Another site cannot add a header without a preflight request, which is never granted.
     let names: [String] = [host, header("X-Forwarded-Host") ?? host]
     if let origin = header("Origin"),
       !names.contains(where: { origin == "http://" + $0 || origin == "https://" + $0 })
     {
       return false
     }
-    return !isPost
-      || header("X-Requested-With") == "kubestep"
-        && header("Sec-Fetch-Site") ?? "same-origin" == "same-origin"
+    guard isPost else { return true }
+    // Another site cannot add a custom header without a CORS preflight, which is never granted.
+    return header("X-Requested-With") == "kubestep"
+      && (header("Sec-Fetch-Site") ?? "same-origin") == "same-origin"
   }
 }

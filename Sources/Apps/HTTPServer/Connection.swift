@@ -7,17 +7,20 @@ final class Connection {
   /// A stream gets no new events while this many bytes wait for its client.
   private static let outputLimit: Int = 256 << 10
 
+  /// The connection's libevent `bufferevent`.
   let buffers: OpaquePointer
   /// The most bytes that a client may send ahead of what has been parsed.
   private let inputLimit: Int
   private var inputCallback: OpaquePointer?
   /// When the connection is closed, unless an authorized request or a drained stream extends it.
   var deadline: ContinuousClock.Instant
-  /// True once the client has shown the token.
+  /// True once the client has sent an authorized request.
   var isAuthorized: Bool = false
+  /// The open stream of server-sent events, if any. See `ServerResponse.events`.
   var stream: (request: OpaquePointer, next: (inout Int?) -> String?)?
   /// A request whose response is not ready yet.
   var waiting: (request: OpaquePointer, poll: () -> ServerResponse?)?
+  /// The stream's position, which only its `next` function interprets.
   private var cursor: Int?
 
   init?(_ base: OpaquePointer, deadline: ContinuousClock.Instant, bodyLimit: Int) {
@@ -25,7 +28,7 @@ final class Connection {
     else { return nil }
     self.buffers = buffers
     self.deadline = deadline
-    inputLimit = bodyLimit + 64 << 10
+    inputLimit = bodyLimit + (64 << 10)
     bufferevent_incref(buffers)
     inputCallback = evbuffer_add_cb(
       bufferevent_get_input(buffers),
@@ -54,7 +57,11 @@ final class Connection {
     Self.withBuffer("data: \(data)\n\n") { evhttp_send_reply_chunk(stream.request, $0) }
   }
 
-  /// Queues the stream's last event. evhttp frees a streamed request only when its reply is ended.
+  /// Ends the stream, if there is one. evhttp frees a streamed request only when its reply is
+  /// ended.
+  ///
+  /// - Parameter isFinal: true to first send the `end` event, which means that the server is
+  ///   stopping.
   func endStream(isFinal: Bool) {
     guard let request = stream?.request else { return }
     stream = nil
@@ -62,7 +69,8 @@ final class Connection {
     evhttp_send_reply_end(request)
   }
 
-  /// Drops the reference. evhttp then sees the end of the input and frees its side, if it has not.
+  /// Shuts down the socket and releases the `bufferevent`. evhttp then sees the end of the input
+  /// and frees its side, unless it already has.
   func close() {
     endStream(isFinal: false)
     // evhttp frees a request only when it is answered, even if the client has gone.

@@ -6,13 +6,14 @@ import Platform
 final class EventLoop {
   private static let headerLimit: Int = 16 << 10
   private static let connectionLimit: Int = 64
-  /// The time that a client has to send its first authorized request, unless that can be an upload.
+  /// The time that a client has to send its first authorized request. A server that accepts POST
+  /// requests uses `idleTimeout` instead, because the request may be an upload.
   private static let requestTimeout: Duration = .seconds(5)
-  /// The time that it then has to read a response and send the next request.
+  /// The time that an authorized client has to read a response and send the next request.
   private static let idleTimeout: Duration = .seconds(30)
 
   private var responder: Responder
-  /// Held for libevent, which does not close it.
+  /// The listening socket. libevent uses its descriptor but does not own it, so this keeps it open.
   private let socket: FileDescriptor
   private let wakeUp: FileDescriptor
   private let base: OpaquePointer
@@ -51,7 +52,8 @@ final class EventLoop {
     evhttp_set_bevcb(http, { EventLoop.from($1)?.accept() }, context)
     evhttp_set_gencb(http, { if let request = $0 { EventLoop.from($1)?.serve(request) } }, context)
     evhttp_bind_listener(http, listener)
-    // Without this pause, running out of descriptors would make the loop spin.
+    // Stop accepting until the next `wake`. Otherwise, running out of descriptors would make the
+    // loop spin.
     evconnlistener_set_error_cb(listener) { listener, _ in evconnlistener_disable(listener) }
     let event = event_new(
       base, wakeUp.rawValue, Int16(EV_READ | EV_PERSIST), { EventLoop.from($2)?.wake() }, context)
@@ -96,8 +98,8 @@ final class EventLoop {
     }
   }
 
-  /// At the limit, a new connection replaces the oldest one without the token, so that stalled
-  /// clients cannot lock a browser out.
+  /// Creates a connection and returns its `bufferevent`. At the connection limit, it evicts the
+  /// oldest unauthorized connection, so that stalled clients cannot lock a browser out.
   private func accept() -> OpaquePointer? {
     closeConnections { $0.isFinished }
     if connections.count >= Self.connectionLimit {

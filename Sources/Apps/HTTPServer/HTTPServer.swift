@@ -63,9 +63,10 @@ package final class HTTPServer {
     wakeUp.poll(milliseconds: 30)
   }
 
-  /// Sends the events and responses that are ready. If the socket is full, a wake-up is already pending.
+  /// Wakes the event loop to send the events and responses that are ready. It never blocks: if the
+  /// socket is full, a wake-up is already pending.
   package func notify() { Sockets.wake(wakeUp) }
 
-  /// `notify`, for any thread.
+  /// A closure that calls `notify` and can be passed to another thread.
   package var notifier: @Sendable () -> Void { { [wakeUp] in Sockets.wake(wakeUp) } }
 }

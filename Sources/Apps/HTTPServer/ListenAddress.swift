@@ -15,7 +15,13 @@ package struct ListenAddress: Sendable {
   package var isLoopback: Bool { host.hasPrefix("127.") || host == "[::1]" }
 
   /// The host for a browser on this machine, which cannot connect to a wildcard address.
-  var browserHost: String { host == "0.0.0.0" ? "127.0.0.1" : host == "[::]" ? "[::1]" : host }
+  var browserHost: String {
+    switch host {
+    case "0.0.0.0": "127.0.0.1"
+    case "[::]": "[::1]"
+    default: host
+    }
+  }
 
   /// True if a `Host` header names this server. DNS rebinding needs a name that the attacker
   /// controls, so the only name that is ever accepted is `localhost`.

@@ -6,6 +6,7 @@ struct RateLimit {
   private var available: Double = burst
   private var last: ContinuousClock.Instant = .now
 
+  /// Takes a token for one request. Returns false if the bucket is empty.
   mutating func admit() -> Bool {
     let now: ContinuousClock.Instant = .now
     available = min(Self.burst, available + (now - last) / .seconds(1) * Self.perSecond)

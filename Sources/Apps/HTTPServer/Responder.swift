@@ -4,6 +4,7 @@ import CEvent
 struct Responder {
   typealias Request = OpaquePointer
 
+  /// The Content-Security-Policy of a response that specifies none. It allows nothing.
   private static let closedPolicy: String = "default-src 'none'; frame-ancestors 'none'"
   private static let commonHeaders: KeyValuePairs<String, String> = [
     "Cache-Control": "no-store", "Cross-Origin-Opener-Policy": "same-origin",

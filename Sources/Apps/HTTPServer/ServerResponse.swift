@@ -1,4 +1,4 @@
-/// What a handler answers to a request.
+/// A handler's response to a request.
 package enum ServerResponse: Sendable {
   /// - Parameter policy: the content security policy; by default it allows nothing.
   case content(String, type: String, policy: String? = nil)
@@ -10,7 +10,7 @@ package enum ServerResponse: Sendable {
   /// A response that another thread prepares. The function runs after each `HTTPServer.notify`,
   /// until it returns one.
   case later(@Sendable () -> ServerResponse?)
-  /// To a URL that is relative to the request's.
+  /// A redirect to a URL that is relative to the request's URL.
   case redirect(String)
   case notFound
 }

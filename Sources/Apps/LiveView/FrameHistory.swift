@@ -12,13 +12,14 @@ package final class FrameHistory: Sendable {
     let events: Int
 
     static let whileServing = Limit(frames: 500, events: 8_000_000)
-    /// What is kept in case the learner starts the view later.
+    /// The limit while the view is off. These frames are kept in case the learner starts it later.
     package static let whileOff = Limit(frames: 50, events: 500_000)
   }
 
   /// A frame with its number in the history, which continues across lessons.
   package final class Entry: Sendable {
     let numbered: NumberedFrame
+    /// The number of events in the frame's world.
     let events: Int
 
     init(number: Int, frame: ViewFrame, events: Int) {
@@ -60,6 +61,7 @@ package final class FrameHistory: Sendable {
       }
       return (entry, dropped)
     }
+    // Release the dropped frames only after unlocking, because freeing a world is slow.
     return withExtendedLifetime(dropped) { entry }
   }
 }

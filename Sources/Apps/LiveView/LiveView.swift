@@ -5,7 +5,8 @@ import Platform
 import Terminal
 import Web
 
-/// The process's one live view. It outlasts sessions, so that a tab follows from lesson to lesson.
+/// The live view: a web page that draws the cluster of a terminal session. There is one per
+/// process, and it outlives sessions, so that a browser tab follows from lesson to lesson.
 @MainActor
 package enum LiveView {
   static var address: ListenAddress = .loopback
@@ -65,10 +66,10 @@ package enum LiveView {
   package struct Problem: Error { package let text: Text }
 
   private static func failure(_ error: SystemError) -> Text {
-    let place = address.host + (address.port == 0 ? "" : ":\(address.port)")
+    let endpoint = address.host + (address.port == 0 ? "" : ":\(address.port)")
     let reason: Text = error.listeningText
     return Text(
-      "cannot serve the live view on \(place): \(reason.english)",
-      "无法在 \(place) 上启动实时视图：\(reason.chinese)")
+      "cannot serve the live view on \(endpoint): \(reason.english)",
+      "无法在 \(endpoint) 上启动实时视图：\(reason.chinese)")
   }
 }

@@ -2,7 +2,7 @@ import Console
 import Lessons
 import Web
 
-/// Hands the frames of one session to the live view.
+/// Publishes the frames of one session to the live view.
 @MainActor
 package struct ViewFeed {
   /// True to keep recent frames while the view is off. Keeping a frame makes the next line copy the
@@ -17,7 +17,10 @@ package struct ViewFeed {
   /// Adds the frame of a line that has finished.
   package mutating func add(_ session: any Session, input: String) {
     self.input = input
-    guard wantsFrame(of: session) else { return entry = nil }
+    guard wantsFrame(of: session) else {
+      entry = nil
+      return
+    }
     let frame = ViewFrame(session, input: input, previous: entry?.frame)
     entry = LiveView.publish(frame, events: session.eventCount)
   }
@@ -28,7 +31,8 @@ package struct ViewFeed {
     if entry == nil || entry !== LiveView.latest { add(session, input: input) }
   }
 
-  /// An exam offers only what a real cluster does, so the view does not follow it.
+  /// Whether to make a frame. An exam offers only the tools of a real cluster, so the view does not
+  /// follow it. While the view is off, only small worlds get frames.
   private func wantsFrame(of session: any Session) -> Bool {
     if LiveView.isOn { return !session.mode.isRestricted }
     return keepsPast && [.sandbox, .lesson].contains(session.mode)

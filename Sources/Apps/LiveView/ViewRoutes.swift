@@ -10,11 +10,12 @@ import Web
 /// - `/`: the page.
 /// - `/events`: a stream of `{first, summaries}`: the oldest frame's number and the new frames.
 /// - `/frames/N`: a frame.
-/// - `/frames/N/ID`: the details of one thing in it, or null.
+/// - `/frames/N/ID`: the details of one object in the frame, or null.
 /// - `/changes/N/K/ID`: the same at the frame's K-th change.
 /// - `/scenes/N/K,L,…`: the scenes at some of its changes; with `/packet`, also the Packet scene.
-/// - `/commands/N/ID`: the commands that name a thing, or null.
-/// - `/stop/N/K` and `/hop/N/K`: the line that takes the prompt to a moment of its track, or null.
+/// - `/commands/N/ID`: the commands that name an object, or null.
+/// - `/stop/N/K` and `/hop/N/K`: the line that moves the session to stop or hop K of the frame's
+///   `FrameTrack`, or null.
 struct ViewRoutes: Sendable {
   let history: FrameHistory
   let language: Language
@@ -32,6 +33,9 @@ struct ViewRoutes: Sendable {
     return .content(value.json(escapingHTML: true), type: "application/json")
   }
 
+  /// Returns the next message of `/events`, or nil if there is no new frame.
+  ///
+  /// - Parameter cursor: the number of the last frame that this stream has sent.
   private func update(after cursor: inout Int?) -> String? {
     let entries = history.entries
     guard let first = entries.first, let last = entries.last, last.number != cursor else {
@@ -41,7 +45,8 @@ struct ViewRoutes: Sendable {
     cursor = last.number
     let summaries: [Value] = added.map { entry in
       var summary: Value = entry.summary
-      // A page that opens late must not wait for the changes of a whole session.
+      // Counting ticks computes a frame's changes, so do it only for recent frames. A page that
+      // opens late must not wait for the changes of a whole session.
       if last.number - entry.number < 100, last.events - entry.events < 200_000 {
         summary["ticks"] = .int(Int64(entry.numbered.tickCount))
       }
@@ -56,10 +61,11 @@ struct ViewRoutes: Sendable {
 }
 
 extension FrameHistory {
-  /// After this many milliseconds, a request gets the scenes so far, so that a new frame can go next.
+  /// The time budget of a `/scenes` request, in milliseconds. After it, the response has the scenes
+  /// rendered so far, so that a request for a new frame is not delayed.
   private static let sequenceTime: Int64 = 25
 
-  /// What a path of `ViewRoutes` names.
+  /// Returns the JSON value for a path of `ViewRoutes`, or nil if the path or its frame is unknown.
   ///
   /// - Parameter service: see `ViewFrame.streamedService`.
   func value(at path: [String], streamingTo service: String? = nil) -> Value? {

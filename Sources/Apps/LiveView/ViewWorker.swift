@@ -11,10 +11,12 @@ package final class ViewWorker: Sendable {
   package static let shared = ViewWorker()
   private static let limit: Int = 32
 
-  /// The jobs that wait; nil while there is no thread.
+  /// The queued jobs; nil while no worker thread is running.
   private let jobs = Mutex<[Job]?>(nil)
 
-  /// - Parameter yields: true to let the inputs of other students go first.
+  /// Queues a request for a picture, or throws `busy` if the queue is full.
+  ///
+  /// - Parameter yields: true to render at low priority, so that other students' inputs go first.
   /// - Parameter notify: tells the server that the response is ready.
   package func answer(
     _ request: WebRequest, from frames: FrameHistory, yields: Bool,
@@ -32,7 +34,8 @@ package final class ViewWorker: Sendable {
     guard isAdded else { throw .busy }
   }
 
-  /// Returns false if too many jobs wait.
+  /// Queues a job and starts the thread if necessary. Returns false if the queue is full. If no
+  /// thread can be started, the job runs on the calling thread.
   private func add(_ yields: Bool, _ job: @escaping Job) -> Bool {
     let waiting: Int? = jobs.withLock { jobs in
       let count: Int? = jobs?.count

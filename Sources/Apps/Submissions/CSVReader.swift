@@ -79,7 +79,8 @@ struct CSVReader {
       && (delimiter.count == 1 || text[position...].starts(with: delimiter))
   }
 
-  /// Skips lines of delimiters, of which spreadsheets can export a million. Returns false at the end.
+  /// Skips lines that have only delimiters and spaces, of which a spreadsheet can export a million.
+  /// Returns false at the end of the text.
   private mutating func skipBlankLines() -> Bool {
     var lineStart = position
     while position < text.count {
@@ -105,6 +106,7 @@ struct CSVReader {
     return true
   }
 
+  /// Advances to the end of the current cell and returns its range, including any quotes.
   private mutating func cell() throws(RosterError) -> Range<Int> {
     let start = position
     while position < text.count, text[position] == Self.space { position += 1 }

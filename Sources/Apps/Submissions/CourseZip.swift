@@ -13,11 +13,11 @@ package struct CourseZip: Sendable {
 
   private static let ignored: Set<Substring> = ["__MACOSX", ".DS_Store", ".git"]
 
-  /// By path, without a folder that encloses everything.
+  /// File contents by path. Folders that enclose the whole archive are removed from the paths.
   package private(set) var files: [String: [UInt8]] = [:]
-  /// The names in each folder. The top one's path is empty.
+  /// The entry names of each folder, by path. The root's path is empty.
   package private(set) var folders: [String: Set<String>] = ["": []]
-  /// The name of the enclosing folder.
+  /// The name of the innermost folder that was removed from the paths, if any.
   package private(set) var name: String?
 
   package init(bytes: [UInt8]) throws(Refusal) {

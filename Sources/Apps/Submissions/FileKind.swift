@@ -26,12 +26,14 @@ enum FileKind: Equatable {
     self = match?.kind ?? (Self.isTranscript(prefix) ? .transcript : .other)
   }
 
+  /// Recognizes an asciicast header or, if that is damaged, a kubestep record in the first lines.
   private static func isTranscript(_ prefix: [UInt8]) -> Bool {
     let lines = TextDecoding.repairedUTF8(prefix).split(maxSplits: 16) { $0 == 0x0A || $0 == 0x0D }
     guard let first = lines.first else { return false }
     return isHeader(compact(first)) || lines.contains { isKubestepEvent(compact($0.prefix(64))) }
   }
 
+  /// Removes spaces and control characters.
   private static func compact(_ line: ArraySlice<UInt8>) -> String {
     String(decoding: line.filter { $0 > UInt8(ascii: " ") }, as: UTF8.self)
   }

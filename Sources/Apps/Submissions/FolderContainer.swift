@@ -7,11 +7,12 @@ final class FolderContainer: Container {
   private let location: Location
   private let identity: FileStatus.Identity
   private let parent: FolderContainer?
+  /// True if this folder or one of its ancestors below the root is a symbolic link.
   private let isBehindLink: Bool
   private var names: ArraySlice<[UInt8]> = []
   /// Kept by the root only. Entering each linked folder once keeps the traversal linear.
   private var linkedFolders: Set<FileStatus.Identity> = []
-  /// False for the path of a file whose content is not needed.
+  /// Returns false for the path of a file that should be listed as skipped instead of being read.
   var reads: (String) -> Bool = { _ in true }
 
   private init(path: [CChar], location: Location, status: FileStatus, parent: FolderContainer?) {

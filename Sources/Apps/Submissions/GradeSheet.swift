@@ -1,10 +1,11 @@
 import Messages
 
-/// A Moodle grading worksheet or a Canvas gradebook. Filling it in changes only the cells concerned.
+/// A Moodle grading worksheet or a Canvas gradebook. Filling it in changes only the grade and
+/// feedback cells, and preserves all other bytes.
 package struct GradeSheet: Sendable {
   private static let noteStart: String = "[kubestep: "
 
-  /// What the platform already holds for a student.
+  /// A student's existing grade and submission status on the platform.
   package struct Entry: Sendable {
     /// Nil if the cell is blank. It can be a word, such as Canvas's `EX` for an excused student.
     package let grade: String?
@@ -12,7 +13,7 @@ package struct GradeSheet: Sendable {
     package var isDraft: Bool = false
     /// Nil unless Moodle's status says whether the submission was late.
     package var status: Status?
-    /// What Moodle says about the row, if its meaning is unknown.
+    /// The text of a Moodle status that kubestep could not interpret.
     package var unknownStatus: String?
   }
 
@@ -30,7 +31,7 @@ package struct GradeSheet: Sendable {
   /// every cell that differs from its own, so a blank one erases a grade that was given after the export.
   package var omitsOtherAssignments: Bool = false
   private let layout: GradeSheetLayout
-  /// The maximum of each student's grade.
+  /// The maximum grade, by student ID.
   private var maximums: [String: SheetNumber] = [:]
   /// New contents, by line and column.
   private var changes: [Int: [Int: String]] = [:]
@@ -38,7 +39,7 @@ package struct GradeSheet: Sendable {
   /// - Parameters:
   ///   - column: the Canvas assignment to fill in, by header, title or number.
   ///   - names: the assignment's ID and titles, which pick the Canvas assignment without `column`.
-  ///   - phrases: what Moodle's statuses are called; see `MoodleStatuses`.
+  ///   - phrases: the translations of Moodle's statuses; see `MoodleStatuses`.
   package init(_ roster: Roster, column: String?, names: [String], phrases: String)
     throws(RosterError)
   {
@@ -61,7 +62,7 @@ package struct GradeSheet: Sendable {
   /// The header of the column that receives the grades.
   package var columnName: String { roster.table.header[layout.grade] }
 
-  /// What the platform imports for an excused student; nil for Moodle, whose worksheet has no such grade.
+  /// The grade that marks a student as excused; nil for Moodle, whose worksheet has no such grade.
   package var excusedGrade: String? { isMoodle ? nil : "EX" }
 
   package var isMoodle: Bool { layout.statuses != nil }
@@ -73,7 +74,7 @@ package struct GradeSheet: Sendable {
     return entry
   }
 
-  /// What the teacher must know before importing the file.
+  /// Warnings to show the teacher before they import the file.
   package var advice: [Text] {
     let table: RosterTable = roster.table
     var advice: [Text] = []
@@ -112,7 +113,7 @@ package struct GradeSheet: Sendable {
     return advice
   }
 
-  /// A share of the student's maximum, as the platform writes numbers.
+  /// Scales `score / total` to the student's maximum grade, in the platform's number format.
   package func scaled(_ score: Int, of total: Int, for student: Roster.Student) -> String {
     maximums[student.id]?.scaled(score, of: total).text ?? ""
   }
@@ -138,7 +139,7 @@ package struct GradeSheet: Sendable {
     setNote(nil, for: student)
   }
 
-  /// Puts a note after the teacher's feedback, in place of the note of an earlier run.
+  /// Appends a note to the teacher's feedback, replacing the note of an earlier run.
   package mutating func setNote(_ note: String?, for student: Roster.Student) {
     guard let column = layout.feedback, let row = roster.row(of: student) else { return }
     let old = row.content(of: column)
@@ -208,7 +209,8 @@ package struct GradeSheet: Sendable {
     throw RosterError(line: nil, message: message)
   }
 
-  /// Moodle shows feedback as HTML. References also stand for what the file's encoding lacks.
+  /// Escapes a note, because Moodle shows feedback as HTML. Characters that the file's encoding
+  /// lacks become character references too.
   private func html(_ note: String) -> String {
     let isEncodable: Bool = roster.table.encoding.encode(note) != nil
     return note.unicodeScalars.map { scalar -> String in
@@ -218,6 +220,7 @@ package struct GradeSheet: Sendable {
     }.joined()
   }
 
+  /// Encodes a CSV field, with quotes if the old cell had them or the content needs them.
   private func field(_ content: String, isQuoted: Bool) -> [UInt8] {
     let quote = UInt8(ascii: "\"")
     let special: [UInt8] = [quote, 10, 13, 32] + roster.table.delimiter.prefix(1)

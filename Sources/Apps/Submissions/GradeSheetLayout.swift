@@ -9,7 +9,8 @@ struct GradeSheetLayout: Sendable {
   private static let feedbackHeaders: [String] = ["feedbackcomments", "反馈意见", "评语"]
 
   let grade: Int
-  /// In the student's row for Moodle, and in the Points Possible row for Canvas.
+  /// The column of the maximum grade, which is in the student's row for Moodle, and in the Points
+  /// Possible row for Canvas.
   let maximum: Int
   private(set) var feedback: Int?
   private(set) var statuses: MoodleStatuses?
@@ -50,7 +51,8 @@ struct GradeSheetLayout: Sendable {
       find(Self.feedbackHeaders) ?? dates.last.flatMap { $0 + 1 < headers.count ? $0 + 1 : nil }
   }
 
-  /// Nil unless the table is a Moodle worksheet. It need not have a grade that can be filled in.
+  /// Returns nil unless the table is a Moodle worksheet. Unlike `init`, this also accepts a
+  /// worksheet whose grades cannot be filled in, such as one with a scale.
   static func statuses(in table: RosterTable, phrases: String) -> MoodleStatuses? {
     guard table.columns.moodleID != nil else { return nil }
     let keys: [String] = table.header.cells.map { $0.prefix(100).alphanumericKey }
@@ -64,13 +66,14 @@ struct GradeSheetLayout: Sendable {
       maximum: maximum, dates: dateColumns(table, after: maximum), phrases: phrases)
   }
 
+  /// The columns after the maximum grade in which every row has a date.
   private static func dateColumns(_ table: RosterTable, after maximum: Int) -> [Int] {
     table.header.cells.indices.prefix(100).filter { column in
       column > maximum && table.rows.allSatisfy { MoodleShape.isDate($0[column]) }
     }
   }
 
-  /// Totals and read-only columns have a word in place of their points.
+  /// The assignment columns. Totals and read-only columns have a word in place of their points.
   private static func canvasAssignments(_ table: RosterTable) -> [Int] {
     guard let points = table.pointsPossible else { return [] }
     return table.header.ranges.indices.filter { column in

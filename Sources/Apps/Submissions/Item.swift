@@ -5,11 +5,12 @@ protocol Container: AnyObject {
   func next() -> Item?
 }
 
-/// What a path or zip entry turned out to be.
+/// A path or zip entry after it has been classified.
 enum Item {
   case file(Submission)
   case container(any Container)
 
+  /// Where a file's bytes come from, which determines how a zip in it is opened.
   enum Origin {
     case regularFile([CChar])
     case pipe
@@ -56,7 +57,8 @@ enum Item {
     }
   }
 
-  /// A zip with nothing to grade is an error where a transcript was expected.
+  /// Reports a zip with nothing to grade: as unreadable if a transcript was expected, and otherwise
+  /// as skipped.
   static func rejected(_ reason: Text, at location: Location) -> Item {
     .file(location.submission(location.expectsTranscript ? .unreadable(reason) : .skipped(reason)))
   }

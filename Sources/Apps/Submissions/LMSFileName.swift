@@ -27,13 +27,15 @@ package enum LMSFileName: Equatable {
     }
   }
 
-  /// Whether Canvas marked the file at a `Submission.pathInCollection` as late; nil if Canvas did not name it.
+  /// Whether Canvas marked the file at a `Submission.pathInCollection` as late; nil if the path has
+  /// no Canvas file name.
   package static func isMarkedLate(_ path: String) -> Bool? {
     guard case .canvas(_, _, let isLate) = outermost(in: path) else { return nil }
     return isLate
   }
 
-  /// The participant number in such a path; nil if Moodle did not name it.
+  /// The participant number in a `Submission.pathInCollection`; nil if it has no Moodle folder
+  /// name.
   package static func participant(in path: String) -> String? {
     guard case .moodle(_, let participant) = outermost(in: path) else { return nil }
     return participant

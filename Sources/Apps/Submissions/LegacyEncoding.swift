@@ -33,6 +33,8 @@ enum LegacyEncoding {
 
   private static func isLetter(_ byte: UInt8) -> Bool { (0x61...0x7A).contains(byte | 0x20) }
 
+  /// Whether a word, read as GB18030, is one GB 2312 character without letters, or has a run of
+  /// two-byte characters that includes one.
   private static func isChinese(_ word: ArraySlice<UInt8>) -> Bool {
     var run = 0
     var hasCommon = false
@@ -53,13 +55,14 @@ enum LegacyEncoding {
   }
 
   private static func isWestern(_ word: ArraySlice<UInt8>) -> Bool {
-    // Letters below 0xC0, apostrophes, dashes and the no-break space.
+    // In Windows-1252: the letters below 0xC0, apostrophes, dashes and the no-break space.
     let others: [UInt8] = [0x8A, 0x8C, 0x8E, 0x9A, 0x9C, 0x9E, 0x9F, 0x92, 0xB4, 0x96, 0x97, 0xA0]
     return word.contains(where: isLetter)
       && word.allSatisfy { $0 < 0x80 || $0 >= 0xC0 || others.contains($0) }
   }
 
-  /// Lowercase Cyrillic, Greek and Hebrew take the top 32 bytes, where Chinese has rare characters.
+  /// Detects the Windows code pages for Cyrillic, Greek and Hebrew. Their lowercase letters are at
+  /// 0xE0 and above, where GB18030 has only rare characters.
   private static func isAlphabetic(_ bytes: [UInt8]) -> Bool {
     let high = bytes.prefix(1 << 20).filter { $0 >= 0x80 }
     return high.count > 6 && high.count { $0 >= 0xE0 } * 4 > high.count * 3

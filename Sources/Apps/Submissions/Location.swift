@@ -1,4 +1,4 @@
-/// The position of a file relative to the argument it was found under.
+/// The position of a file relative to the command-line argument under which it was found.
 struct Location {
   let argument: String
   var components: [String] = []
@@ -23,14 +23,16 @@ struct Location {
 
   func submission(_ content: Submission.Content) -> Submission {
     let relative = components.joined(separator: "/")
-    let path = isArgument ? argument : argument + (argument.hasSuffix("/") ? "" : "/") + relative
+    let separator: String = isArgument || argument.hasSuffix("/") ? "" : "/"
+    let path = argument + separator + relative
     let inCollection = (moodleNames + components).joined(separator: "/")
     return Submission(
       path: path, pathInCollection: inCollection.isEmpty && isArgument ? name : inCollection,
       content: content)
   }
 
-  /// The end of the argument, if that is one student's Moodle folder, as with `grade download/*`.
+  /// The argument's path components from a student's Moodle folder on, as with `grade download/*`;
+  /// empty if it has no such folder.
   private var moodleNames: [String] {
     let names = argument.split(separator: "/").map(String.init)
     let start = names.indices.first { index in

@@ -7,13 +7,14 @@ enum MoodleShape {
   /// The number in an identifier such as `Participant 501`.
   static func participant(_ cell: String) -> String? {
     let key: String = cell.prefix(100).alphanumericKey
-    // To Unicode, the 参 of 参与者 is a number too.
+    // Check for ASCII digits, because Unicode classifies the 参 of 参与者 as a number too.
     let word: Substring = key.prefix { !($0.isASCII && $0.isNumber) }
     let number: Substring = key[word.endIndex...]
     return word.count > 1 && number.isDigits && number.first != "0" ? String(number) : nil
   }
 
-  /// Whether a row has a maximum or a scale's lines, then one or two words, and then a date.
+  /// Whether a row looks like a worksheet's: it has a maximum grade or a multiline scale, then one
+  /// or two words, and then a date.
   static func matches(_ row: CSVReader.Row) -> Bool {
     row.ranges.indices.prefix(100).dropFirst(3).contains { column in
       isWord(row[column + 1])
@@ -22,7 +23,8 @@ enum MoodleShape {
     }
   }
 
-  /// The maximum is one number for all students, between the grade and a word.
+  /// Finds the column of the maximum grade, which has the same number in every row and lies between
+  /// the grade and a word.
   static func maximum(in rows: [CSVReader.Row]) -> Int? {
     guard let first = rows.first else { return nil }
     return first.ranges.indices.prefix(100).dropFirst(3).last { column in
@@ -34,7 +36,7 @@ enum MoodleShape {
     }
   }
 
-  /// The user fields that tell students apart, such as usernames, ID numbers and email addresses.
+  /// The columns that distinguish students, such as usernames, ID numbers and email addresses.
   static func identifiers(in rows: [CSVReader.Row]) -> [Int] {
     (0..<(maximum(in: rows) ?? 2) - 2).dropFirst(2).filter { column in
       let cells: [String] = rows.map { $0[column] }.filter { !$0.isEmpty }

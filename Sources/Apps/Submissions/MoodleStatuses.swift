@@ -8,13 +8,15 @@ struct MoodleStatuses: Sendable {
     (["min", "分"], 60), (["sec", "秒"], 1),
   ]
 
-  /// The keys of the known phrases, by meaning.
+  /// The `alphanumericKey`s of the known phrases, by meaning, such as `draft` or `yes`.
   private let phrases: [String: Set<String>]
+  // Column indices; nil if the worksheet lacks the column.
   private var status: Int?
   private var workflow: Int?
   private var canChange: Int?
   private var timeSubmitted: Int?
-  /// True if all rows without a submission time start alike, which then means "No submission".
+  /// True if all rows without a submission time have the same first status part. That part then
+  /// means "No submission", even in an unknown language.
   private var hasOneUnsubmittedStatus: Bool = false
   /// The word that all rows have for "Grade can be changed", if it is not a known one.
   private(set) var assumedYes: String?
@@ -53,18 +55,18 @@ struct MoodleStatuses: Sendable {
     let isUnsubmitted: Bool =
       means(first, "unsubmitted") || !isKnown && hasNoTime(row) && hasOneUnsubmittedStatus
       || first.isEmpty && timeSubmitted == nil
-    // The only other part with a number says how late the submission was.
+    // In the remaining parts, a number can only be the delay of a late submission.
     let remarks: [String] = parts.dropFirst().filter { !$0.contains(where: \.isNumber) }
-    let isRead: Bool = isUnsubmitted || isKnown && remarks.allSatisfy { means($0, "remark") }
+    let isUnderstood: Bool = isUnsubmitted || isKnown && remarks.allSatisfy { means($0, "remark") }
     entry.isLocked = means(answer, "no")
     entry.isDraft = means(first, "draft")
-    if status != nil, isRead || remarks.count < parts.count - 1 {
+    if status != nil, isUnderstood || remarks.count < parts.count - 1 {
       let delay: String? = parts.dropFirst().first { $0.contains(where: \.isNumber) }
       entry.status = GradeSheet.Status(
         text: text, isSubmitted: !isUnsubmitted, isLate: !isUnsubmitted && delay != nil,
         delay: delay.flatMap(Self.seconds), hasExtension: Self.hasYear(text.prefix(1_000)))
     }
-    if status != nil, !isRead {
+    if status != nil, !isUnderstood {
       entry.unknownStatus = text
     } else if canChange != nil, assumedYes == nil, !means(answer, "yes", "no") {
       entry.unknownStatus = answer
@@ -88,11 +90,12 @@ struct MoodleStatuses: Sendable {
     return total
   }
 
-  /// Only the date of an extension has a number of four digits.
+  /// Detects the date of an extension, which is the only part of a status with a four-digit number.
   private static func hasYear(_ text: some StringProtocol) -> Bool {
     text.split { !$0.isNumber }.contains { $0.count == 4 }
   }
 
+  /// Whether the text is a known phrase for any of the meanings.
   private func means(_ text: String, _ meanings: String...) -> Bool {
     let key: String = text.prefix(200).alphanumericKey
     return meanings.contains { phrases[$0]?.contains(key) == true }
@@ -107,6 +110,8 @@ struct MoodleStatuses: Sendable {
       .filter { !$0.alphanumericKey.isEmpty && $0 != row[optional: workflow] }
   }
 
+  /// Finds the status column by its header, then by known phrases, and last by the shape of its
+  /// cells.
   private func statusColumn(_ table: RosterTable, before grade: Int) -> Int? {
     let isStatus = { (header: String) in ["status", "状态"].contains(header.folded) }
     if let named = table.header.cells.prefix(grade).lastIndex(where: isStatus) { return named }
@@ -120,7 +125,8 @@ struct MoodleStatuses: Sendable {
       }
     }
     if let known { return known }
-    // The name comes first. The status is empty only if the assignment takes no submissions.
+    // Skip the name column, which comes first. The status is empty only if the assignment takes no
+    // submissions.
     let others: ArraySlice<Int> = columns.dropFirst(table.columns.identifiers.isEmpty ? 0 : 1)
     let likely: [Int] = others.filter { cells($0).contains("") == (timeSubmitted == nil) }
     return likely.first { cells($0).contains { $0.contains(" - ") } }

@@ -5,7 +5,7 @@ package struct MoodleWorksheet: Sendable {
 
   /// Nil for any other kind of roster.
   ///
-  /// - Parameter phrases: what Moodle's statuses are called; see `MoodleStatuses`.
+  /// - Parameter phrases: the translations of Moodle's statuses; see `MoodleStatuses`.
   package init?(_ roster: Roster, phrases: String) {
     guard let statuses = GradeSheetLayout.statuses(in: roster.table, phrases: phrases) else {
       return nil

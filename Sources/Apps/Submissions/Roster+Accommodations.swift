@@ -2,10 +2,11 @@ import Messages
 
 /// The optional columns with a student's standing accommodations.
 extension Roster {
-  /// A percentage of each exam's minutes, written as `50%` or `1.5x`.
+  /// The student's extra time as a percentage of an exam's duration. The cell is written as `50%`
+  /// or `1.5x`.
   package func extraTime(of student: Student) throws(RosterError) -> Int {
     guard let (line, cell) = cell(of: student, in: table.columns.extraTime) else { return 0 }
-    // A bare number could be minutes, a percentage or a factor.
+    // A unit is required, because a bare number could be minutes, a percentage or a factor.
     if let number = SheetNumber(cell.dropLast().trimmed)?.hundredths {
       if cell.last == "%", number <= 40_000 { return (number + 99) / 100 }
       if ["x", "×", "倍"].contains(cell.last), (100...500).contains(number) { return number - 100 }
@@ -31,7 +32,7 @@ extension Roster {
         "延期天数应为 0 到 365 的整数，实际为“\(cell.prefix(40))”"))
   }
 
-  /// The cells that `extraTime` and `extraDays` refuse.
+  /// The errors for all cells that `extraTime` or `extraDays` rejects.
   package var invalidAccommodations: [RosterError] {
     students.flatMap { student in
       [extraTime, extraDays].compactMap { read in
@@ -41,8 +42,8 @@ extension Roster {
     }
   }
 
-  /// A warning for each column that is not read. In a platform's export, which has many, only those
-  /// that resemble an accommodation's get one.
+  /// A warning for each column that is not read. A platform's export has many such columns, so
+  /// there only those whose header resembles an accommodation header get a warning.
   package var ignoredColumns: [Text] {
     let known: [String] = RosterColumns.timeHeaders + RosterColumns.dayHeaders
     let isExport: Bool = table.columns.moodleID != nil || table.columns.canvasID != nil
@@ -64,7 +65,7 @@ extension Roster {
     header.folded.prefix { $0 != "(" }.alphanumericKey
   }
 
-  /// Nil if the cell grants nothing.
+  /// Returns nil if the column is missing or the cell grants no accommodation.
   private func cell(of student: Student, in column: Int?) -> (line: Int, text: String)? {
     guard let column, let row = row(of: student), case let text = row[column].folded,
       !["", "-", "0", "n/a", "none", "无"].contains(text)

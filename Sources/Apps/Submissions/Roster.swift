@@ -13,12 +13,12 @@ package struct Roster: Sendable {
     }
   }
 
-  /// Who handed in a file, according to its path.
+  /// The student who submitted a file, according to its path.
   package enum Submitter: Equatable, Sendable {
     case student(Student)
     /// The path names someone, but no single student on the roster.
     case unknown
-    /// The path names nobody.
+    /// The path contains no name or ID.
     case unnamed
 
     package var student: Student? {
@@ -111,10 +111,11 @@ package struct Roster: Sendable {
     students(id: id).only
   }
 
-  /// The first few students whom an ID can mean.
+  /// The students that match an ID, up to a small limit.
   package func students(id: String) -> [Student] { directory.students(id: id) }
 
-  /// Every ID in a student's row, and the mailboxes. Canvas's internal ID comes last.
+  /// Every ID in a student's row except Canvas's internal one, then the local parts of the email
+  /// addresses, and last the student's primary ID.
   package func ids(of student: Student) -> [String] {
     guard let row = row(of: student) else { return [] }
     let ids: [String] = Self.identifiers(in: row, table.columns)
@@ -134,10 +135,11 @@ package struct Roster: Sendable {
     return Self.identifiers(in: row, other.table.columns).compactMap(student(id:)).only
   }
 
-  /// Who handed in the file at a `Submission.pathInCollection`.
+  /// Finds the student who submitted the file at a `Submission.pathInCollection`.
   ///
   /// - Parameter requiresNumber: true if the roster is this assignment's own worksheet. Otherwise,
-  ///   the name can stand in for a participant number, which Moodle assigns anew for each assignment.
+  ///   a name can match instead of a participant number, because Moodle assigns new numbers for
+  ///   each assignment.
   package func submitter(ofPath path: String, requiresNumber: Bool = false) -> Submitter {
     directory.submitter(ofPath: path, requiresNumber: requiresNumber)
   }
@@ -149,7 +151,7 @@ package struct Roster: Sendable {
 
   func student(participant: String) -> Student? { directory.student(participant: participant) }
 
-  /// One spelling for IDs that differ in case, width or leading zeros.
+  /// Normalizes an ID's case, full-width forms and leading zeros.
   package static func canonical(id: String) -> String {
     SpreadsheetID.unpadded(id.folded) ?? id.folded
   }

@@ -17,7 +17,8 @@ struct RosterColumns: Sendable {
   ]
   static let timeHeaders: [String] = ["extratime", "额外时间"]
   static let dayHeaders: [String] = ["extradays", "延期天数"]
-  /// What Moodle puts before a participant's number. These identify even a worksheet that lacks columns.
+  /// The words that Moodle puts before a participant number. They identify a worksheet even if it
+  /// lacks some columns.
   private static let participantWords: [String] = [
     "participant", "participante", "teilnehmer", "teilnehmerin", "deelnemer", "deltagare", "参与者",
     "参与人", "參與者", "参加者",
@@ -41,13 +42,15 @@ struct RosterColumns: Sendable {
       + [moodleID, fullName, firstName, lastName, extraTime, extraDays].compactMap(\.self)
   }
 
+  /// The number of recognized ID and name columns, which ranks the candidates for the header row.
   var count: Int {
     identifiers.count + [moodleID, fullName, firstName, lastName].count { $0 != nil }
   }
 
   /// Returns nil if no cell is the header of an ID column.
   ///
-  /// - Parameter firstRow: the row below the header, which shows a platform's export in any language.
+  /// - Parameter firstRow: the row below the header. Its shape identifies a platform's export in
+  ///   any language.
   init?(header: [String], firstRow: CSVReader.Row?) {
     let keys: [String] = header.map { title in
       guard title.utf8.count <= 200, Self.canvasAssignment(title) == nil else { return "" }

@@ -59,7 +59,7 @@ struct RosterTable: Sendable {
     columns.addMoodleColumns(in: rows)
   }
 
-  /// The test student, and the row that says how grades are posted.
+  /// Whether a row is Canvas's test student, or its row that says how grades are posted.
   private func isCanvasPlaceholder(_ row: CSVReader.Row, _ label: String) -> Bool {
     guard columns.canvasID != nil else { return false }
     return label == "student, test" || label == "student" && row[1] == "Test"
@@ -71,13 +71,13 @@ struct RosterTable: Sendable {
     if start.prefix(4).lowercased() == "sep=", let declared = start.dropFirst(4).first {
       return [declared]
     }
-    // Each candidate can cost a pass over the file.
+    // Each candidate can cost a pass over the file, so try only those that occur near its start.
     let head = text.prefix(64 << 10)
     let others: [Character] = [";", "\t", "，", "|"]
     return [","] + others.filter { $0.utf8.allSatisfy(head.contains) }
   }
 
-  /// Picks the row and delimiter that give the most known columns, which passes over title rows.
+  /// Picks the row and delimiter that give the most known columns, which skips any title rows.
   private static func findHeader(in text: [UInt8]) throws(RosterError) -> Header {
     var best: Header?
     var widest: (line: Int?, width: Int) = (nil, 0)

@@ -18,6 +18,7 @@ struct SheetNumber: Sendable {
   }
 
   var text: String {
+    // Adding 100 and dropping the first digit pads the fraction to two digits.
     "\(hundredths / 100)\(separator)\(String(hundredths % 100 + 100).dropFirst())"
   }
 

@@ -1,4 +1,4 @@
-/// Recognizes what spreadsheets do to IDs.
+/// Detects and undoes the formatting that spreadsheets apply to IDs.
 enum SpreadsheetID {
   /// Removes the formatting from `="007"`, `'007`, `7.0` and `7,000`.
   static func clean(_ cell: String) -> String {

@@ -6,7 +6,7 @@ struct StudentDirectory: Sendable {
   private static let maximumWordsInMention: Int = 4
 
   private var byID = StudentIndex()
-  /// By every ID and mailbox, without leading zeros.
+  /// Indexed by every ID and email local part, ignoring leading zeros.
   private var byAnySpelling = StudentIndex()
   private var byCanvasID = StudentIndex()
   private var byParticipant = StudentIndex()
@@ -43,7 +43,8 @@ struct StudentDirectory: Sendable {
 
   func students(id: String) -> [Roster.Student] { byAnySpelling[Self.key(id)] ?? [] }
 
-  /// The outermost component that names anyone decides, because students choose the inner ones.
+  /// The outermost path component that names a student decides, because students control the inner
+  /// ones.
   func submitter(ofPath path: String, requiresNumber: Bool) -> Roster.Submitter {
     func named(_ match: [Roster.Student]?) -> Roster.Submitter {
       match?.only.map(Roster.Submitter.student) ?? .unknown
@@ -108,7 +109,7 @@ struct StudentDirectory: Sendable {
       // A padded counter such as 00001 must not match the ID 1.
       if number.count < Self.minimumDigitsInPath, byID[key] == nil { return nil }
     }
-    // A mailbox such as `work` or `data` is too weak to name the submitter by itself.
+    // An email local part such as `work` or `data` is too common a word to identify the submitter.
     let isID: Bool = key.isDigits || byID[key] != nil
     let matches: [Roster.Student] =
       (isID ? students(id: key) : []) + (byName[key.alphanumericKey] ?? [])

@@ -6,7 +6,8 @@ package final class SubmissionReader {
   private var containers: [any Container] = []
   private let reads: (String) -> Bool
 
-  /// - Parameter reads: false for a file in a folder that is only to be listed, as skipped.
+  /// - Parameter reads: returns false for a file in a folder that should be listed as skipped
+  ///   instead of being read.
   package init(paths: [String], reads: @escaping (String) -> Bool = { _ in true }) {
     self.reads = reads
     arguments = paths[...]

@@ -1,7 +1,8 @@
 import Platform
 import Tree
 
-/// Extends the model's decoding (`String+Encoding.swift`) with what needs the system or a guess: GBK, and UTF-16 without a mark.
+/// Text decoding that needs iconv or a heuristic: GBK, and UTF-16 without a byte order mark. The
+/// simulation's own decoding is in `String+Encoding.swift`.
 package enum TextDecoding {
   enum ByteOrder { case little, big }
 
@@ -46,7 +47,7 @@ package enum TextDecoding {
     return (2...4).contains(length) && lead + length > bytes.endIndex ? bytes[..<lead] : bytes
   }
 
-  /// Without a byte order mark, UTF-16 shows in the zero bytes of its ASCII characters.
+  /// Detects UTF-16 by its byte order mark or, without one, by the zero bytes of ASCII characters.
   static func utf16Order(_ bytes: [UInt8]) -> ByteOrder? {
     if bytes.starts(with: [0xFF, 0xFE]) { return .little }
     if bytes.starts(with: [0xFE, 0xFF]) { return .big }

@@ -16,14 +16,16 @@ package struct TextEncoding: Equatable, Sendable {
 
   /// The name that iconv knows.
   let name: String
+  /// The file's byte order mark; empty if it has none.
   private var mark: [UInt8] = []
-  /// True if the encoding was inferred from the look of the names.
+  /// True if `LegacyEncoding` guessed the encoding, so it may be wrong.
   private(set) var isGuess: Bool = false
 
   /// Returns nil if the system does not know the name.
   package init?(named name: String) {
     self.name = Self.aliases[name.alphanumericKey] ?? name.uppercased()
-    // To iconv, an empty name is the locale's encoding, and a slash starts options that lose text.
+    // Reject names that iconv treats specially: an empty name is the locale's encoding, and a slash
+    // starts lossy options such as //IGNORE.
     guard !name.alphanumericKey.isEmpty, !name.contains("/"), encode("a") != nil else { return nil }
   }
 

@@ -57,22 +57,26 @@ final class ZipArchive {
     guard position < directory.upperBound else { return nil }
     guard let header = try record(.entry, at: position) else { throw .corruptZip }
     let nameLength: Int = header[28, bytes: 2]
-    let length: Int = nameLength + header[30, bytes: 2]
+    let extraLength: Int = header[30, bytes: 2]
+    let commentLength: Int = header[32, bytes: 2]
+    let length: Int = nameLength + extraLength
     let rest: [UInt8] = try bytes(at: position + header.count, count: length)
-    position += header.count + length + header[32, bytes: 2]
+    position += header.count + length + commentLength
     guard position <= directory.upperBound, rest.count == length else { throw .corruptZip }
     return ZipEntry(header, rawName: Array(rest[..<nameLength]), extraFields: rest[nameLength...])
   }
 
-  /// Where an entry's compressed bytes are.
+  /// The offsets of an entry's compressed bytes in the zip.
   func range(of entry: ZipEntry) throws(ReadError) -> Range<Int> {
     guard let header = try record(.localHeader, at: entry.offset) else { throw .corruptEntry }
-    let start: Int = entry.offset + header.count + header[26, bytes: 2] + header[28, bytes: 2]
+    let nameLength: Int = header[26, bytes: 2]
+    let extraLength: Int = header[28, bytes: 2]
+    let start: Int = entry.offset + header.count + nameLength + extraLength
     guard entry.compressedSize <= directory.lowerBound - start else { throw .corruptEntry }
     return start..<start + entry.compressedSize
   }
 
-  /// The result is shorter at the end of the zip.
+  /// Reads up to `count` bytes; fewer at the end of the zip.
   func bytes(at offset: Int, count: Int) throws(ReadError) -> [UInt8] {
     guard (0..<size).contains(offset) else { return [] }
     switch source {
@@ -112,6 +116,7 @@ final class ZipArchive {
   }
 }
 
+/// A type of record in the zip format.
 private struct ZipRecord {
   static let entry = ZipRecord(signature: [0x50, 0x4B, 1, 2], length: 46)
   static let localHeader = ZipRecord(signature: [0x50, 0x4B, 3, 4], length: 30)
@@ -120,7 +125,7 @@ private struct ZipRecord {
   static let locator64 = ZipRecord(signature: [0x50, 0x4B, 6, 7], length: 20)
 
   let signature: [UInt8]
-  /// Of the part that has a fixed size.
+  /// The length in bytes of the record's fixed-size part.
   let length: Int
 }
 

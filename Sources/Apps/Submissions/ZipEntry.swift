@@ -18,12 +18,13 @@ struct ZipEntry {
   let checksum: Int
   let size: Int
   let compressedSize: Int
-  /// Of its local header.
+  /// The offset of the entry's local header in the zip.
   let offset: Int
 
   init(_ header: ArraySlice<UInt8>, rawName: [UInt8], extraFields: ArraySlice<UInt8>) {
     let flags: Int = header[8, bytes: 2]
-    // The ZIP64 field has the numbers that the header has no room for, in this order.
+    // A header field of 0xFFFFFFFF has its real value in the ZIP64 extra field, in the order read
+    // below.
     var large: ArraySlice<UInt8> = Self.field(Self.zip64Tag, in: extraFields) ?? []
     func number(at offset: Int) -> Int {
       guard header[offset, bytes: 4] == 0xFFFF_FFFF, large.count >= 8 else {

@@ -7,7 +7,7 @@ final class ZipEntryStream: ByteSource {
   private let budget: ArchiveBudget
   /// The compressed bytes that have not been read from the zip.
   private var remaining: Range<Int>
-  /// Those that zlib has not consumed.
+  /// The bytes that have been read but that zlib has not consumed yet.
   private var input: ArraySlice<UInt8> = []
   /// zlib requires a fixed address.
   private let inflater: UnsafeMutablePointer<z_stream> = .allocate(capacity: 1)
@@ -22,6 +22,7 @@ final class ZipEntryStream: ByteSource {
     self.budget = budget
     remaining = 0..<0
     if entry.isEncrypted { throw .encrypted }
+    // Method 0 is "stored", without compression.
     guard entry.method == 0 || entry.method == Z_DEFLATED else {
       throw .unsupportedCompression(method: entry.method)
     }
@@ -48,7 +49,7 @@ final class ZipEntryStream: ByteSource {
       count =
         entry.method == 0 || entry.compressedSize == 0
         ? copy(into: &buffer) : try decompress(into: &buffer)
-      // Compressed data that yields nothing takes time too.
+      // Charge for the consumed input too, because input that inflates to nothing still takes time.
       try budget.charge(bytes: max(count, available - input.count))
     }
     size += count

@@ -4,7 +4,7 @@ import Scoring
 import Tree
 
 extension Controls {
-  /// `TutorControls` in `Data/js/types/tutor.d.ts`.
+  /// The controls as JSON for the page: `TutorControls` in `Data/js/types/tutor.d.ts`.
   package func tree(_ language: Language) -> Value {
     var tree: Value = [
       "actions": .array(

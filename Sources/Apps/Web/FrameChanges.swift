@@ -10,26 +10,31 @@ import Tree
 
 /// The visible changes of one input, which the web view steps through.
 struct FrameChanges: Sendable {
-  /// Of a longer list, the first and the last half of this many are kept.
+  /// The most changes to list. A longer list keeps its first and last `limit / 2` changes.
   static let limit: Int = 100
 
-  /// The changes before `shown`, each with its number among all of them, from 1.
+  /// The changes before `shown`, each with its 1-based position in the unabridged list.
   private(set) var steps: [(number: Int, change: VisibleChange)] = []
   /// The change that the terminal stopped at, after `forward` or `rewind` or at a walk's pause.
   let shown: VisibleChange?
   /// The state before the changes; nil if the learner did not see it.
   let origin: Snapshot?
+  /// False if the previous frame already stopped at `shown`.
   private let isShownNew: Bool
+  /// The number of changes, including `shown` and those beyond `limit`.
   private let count: Int
   private let snapshot: Snapshot
+  /// The simulated time from which the changes' elapsed times are measured.
   private let start: Instant
 
-  /// - Parameter earlier: nil at the start, or when what led here is hidden from the learner.
+  /// - Parameter earlier: the state before the input. Nil for a session's first frame, or when the
+  ///   setup that led to this state is hidden from the learner.
   init(_ session: any Session, _ snapshot: Snapshot, since earlier: (any Session, Snapshot)?) {
-    let typed = earlier.map {
-      $1.world.now + ($1.timeline.isInPast ? .zero : $0.console.settings.typingTime)
+    let typedAt: Instant? = earlier.map { earlierSession, earlierSnapshot in
+      let typingTime = earlierSession.console.settings.typingTime
+      return earlierSnapshot.world.now + (earlierSnapshot.timeline.isInPast ? .zero : typingTime)
     }
-    start = session.walkStart ?? earlier?.0.walkStart ?? typed ?? snapshot.world.now
+    start = session.walkStart ?? earlier?.0.walkStart ?? typedAt ?? snapshot.world.now
     let pause = session.pausedChange
     let earlierPause = earlier?.0.pausedChange
     let shown: VisibleChange? = snapshot.steppedChange ?? pause?.change
@@ -41,7 +46,8 @@ struct FrameChanges: Sendable {
 
     var changes: [VisibleChange] = earlier.map { snapshot.visibleChanges(since: $0.1) } ?? []
     if snapshot.steppedChange == nil {
-      // Pauses can divide the changes of one event.
+      // A walk can pause between the changes of one event. List those that the previous pause held
+      // back, and hide those that the current pause holds back.
       if let earlierPause, let start = earlier?.1, start.steppedChange == nil,
         isShownNew || snapshot.hasMoved(since: start), snapshot.eventCount >= start.eventCount
       {
@@ -59,7 +65,11 @@ struct FrameChanges: Sendable {
   }
 
   /// The changes that the previous frame did not have yet.
-  var new: [VisibleChange] { steps.map(\.change) + (isShownNew ? shown.map { [$0] } ?? [] : []) }
+  var new: [VisibleChange] {
+    let listed: [VisibleChange] = steps.map(\.change)
+    guard isShownNew, let shown else { return listed }
+    return listed + [shown]
+  }
 
   /// Adds the fields that `Data/js/types/frame.d.ts` describes.
   func add(to frame: inout Value, _ language: Language) {
@@ -76,7 +86,7 @@ struct FrameChanges: Sendable {
   }
 
   private func tree(of change: VisibleChange, number: Int, _ language: Language) -> Value {
-    // These count from a command.
+    // After `forward` or `rewind`, a change's time is measured from the command that preceded it.
     let stepped = snapshot.steppedChange.map { _ in snapshot.changes }
     let command = stepped.flatMap { $0.log.command(ofChange: $0.count - 1 - count + number) }
     return [
@@ -89,6 +99,8 @@ struct FrameChanges: Sendable {
 }
 
 extension VisibleChange {
+  /// Whether two values describe the same change, although they may have been derived separately
+  /// and be worded differently.
   func isSame(as other: VisibleChange) -> Bool {
     event == other.event && at == other.at
       && (sentence.english == other.sentence.english || coincides(with: other)

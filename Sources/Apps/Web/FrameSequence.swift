@@ -9,8 +9,9 @@ extension NumberedFrame {
   /// `Data/js/types/viewer.d.ts`. Nil unless the indices exist and ascend.
   ///
   /// - Parameters:
-  ///   - indices: -1 stands for the state before the first change.
-  ///   - proceeds: false leaves the remaining changes to another request.
+  ///   - indices: indices into the frame's changes; -1 means the state before the first change.
+  ///   - proceeds: called after each scene. Return false to leave the remaining changes to another
+  ///     request.
   package func sequence(_ indices: [Int], withPacket: Bool, while proceeds: () -> Bool) -> Value? {
     let changes: FrameChanges = changes
     guard let origin = changes.origin, let first = indices.first, let last = indices.last,
@@ -41,7 +42,7 @@ extension NumberedFrame {
     return ["pool": .array(pool.entries), "scenes": Value(numbers: entries)]
   }
 
-  /// A thing's details at one of the frame's changes, or for -1 before them.
+  /// An object's details at one of the frame's changes. Index -1 means before the first change.
   package func details(of id: String, atChange index: Int) -> Value? {
     guard index == -1 else { return frame.details(of: id, atChange: index) }
     var cache = DetailsCache()

@@ -7,15 +7,19 @@ import Snapshots
 import Timeline
 import Tree
 
-/// The moments on a session's timeline: the recent changes that led to its present.
+/// The track of the page's time slider: a list of stops, one for each recent visible change that
+/// led to the session's present state. It also computes the line that moves the session to a stop,
+/// or to a hop of a packet trace.
 ///
-/// They come only from frames that the learner has reached, so none lies beyond a walk's pause.
+/// Stops come only from frames that the learner has reached, so none lies beyond a walk's pause.
 package struct FrameTrack {
   private struct Stop {
+    /// The number of the frame that the stop belongs to.
     let number: Int
-    /// One of the frame's changes, -1 before them, or nil for the frame itself.
+    /// An index into the frame's changes, -1 for the state before them, or nil for the frame
+    /// itself.
     let index: Int?
-    let place: TimelinePosition
+    let position: TimelinePosition
     let change: VisibleChange?
   }
 
@@ -32,11 +36,13 @@ package struct FrameTrack {
   package init(of latest: NumberedFrame, in history: [NumberedFrame]) {
     let session: any Session = latest.frame.session
     let snapshot: Snapshot = latest.frame.snapshot
+    // At most 50 frames of the current step, newest first.
     let recent = history.suffix(min(latest.frame.number + 1, 50)).reversed()
       .prefix { $0.frame.session.itemIndex == session.itemIndex }
     var frames: [NumberedFrame] = Array(recent.reversed())
     let hops: [Int] = recent.prefix { $0.isAtPause(of: latest) }.compactMap(\.lessonHop)
     lastHop = session.shownWalkPause == nil || latest.lessonHop == nil ? nil : hops.max()
+    // While the learner is in the past, the track still ends at the present.
     if session.isLookingBack,
       let present = frames.lastIndex(where: { !$0.frame.session.isLookingBack }),
       frames[present].frame.snapshot.continues(snapshot)
@@ -48,58 +54,62 @@ package struct FrameTrack {
     self.snapshot = snapshot
   }
 
+  /// Collects the stops by walking the frames backward, skipping those of abandoned branches.
   private static func stops(leadingTo present: NumberedFrame, in frames: [NumberedFrame]) -> [Stop]
   {
     let snapshots: [Snapshot] = frames.map(\.frame.snapshot)
     let end: TimelinePosition = present.frame.snapshot.timeline.place
-    // What came after this state was undone, or has its stops already.
+    // Changes after `bound` were undone, or already have their stops.
     var bound: Snapshot = present.frame.snapshot
     var stops: [Stop] = []
     var start: [Stop] = []
     var next: Int = frames.count - 1
     while next >= 0, stops.count < limit.stops, end.events - bound.eventCount < limit.events {
-      // A trip to the past and back adds nothing.
-      let first: Int? = (0..<next).first {
+      // If the learner went to the past and came back, skip to the first frame with this state.
+      let duplicate: Int? = (0..<next).first {
         frames[$0].isAtPause(of: frames[next]) && snapshots[next].isUnchanged(since: snapshots[$0])
       }
-      let frame = frames[first ?? next]
-      let snapshot = snapshots[first ?? next]
-      next = (first ?? next) - 1
+      let index: Int = duplicate ?? next
+      let frame = frames[index]
+      let snapshot = snapshots[index]
+      next = index - 1
       let changes: FrameChanges = frame.changes
       guard let origin = changes.origin, snapshot.continues(origin), bound.continues(origin),
         bound.continues(snapshot) || snapshot.continues(bound)
       else { continue }
-      var own: [Stop] = changes.steps.map(\.change).enumerated().map {
-        Stop(number: frame.number, index: $0, place: $1.place, change: $1)
+      var frameStops: [Stop] = changes.steps.map(\.change).enumerated().map {
+        Stop(number: frame.number, index: $0, position: $1.place, change: $1)
       }
       if !changes.new.isEmpty {
-        let place: TimelinePosition = snapshot.timeline.place
-        own.append(Stop(number: frame.number, index: nil, place: place, change: changes.shown))
+        let position: TimelinePosition = snapshot.timeline.place
+        frameStops.append(
+          Stop(number: frame.number, index: nil, position: position, change: changes.shown))
       }
-      own.removeAll { $0.place > bound.timeline.place }
+      frameStops.removeAll { $0.position > bound.timeline.place }
       bound = origin
-      guard !own.isEmpty else { continue }
-      stops = own + stops
-      start = [Stop(number: frame.number, index: -1, place: origin.timeline.place, change: nil)]
+      guard !frameStops.isEmpty else { continue }
+      stops = frameStops + stops
+      start = [Stop(number: frame.number, index: -1, position: origin.timeline.place, change: nil)]
     }
+    // The stop for the present replaces a final stop for a whole frame.
     let last: Stop? = stops.last?.index == nil ? stops.popLast() : nil
-    let change: VisibleChange? = last?.place.events == end.events ? last?.change : nil
-    return start + stops + [Stop(number: present.number, index: nil, place: end, change: change)]
+    let change: VisibleChange? = last?.position.events == end.events ? last?.change : nil
+    return start + stops + [Stop(number: present.number, index: nil, position: end, change: change)]
   }
 
-  /// The stop that the prompt is at; -1 if it has gone back beyond the first.
+  /// The index of the stop that the session is at; -1 if it has rewound beyond the first.
   private var promptStop: Int {
-    let place: TimelinePosition = snapshot.timeline.place
+    let position: TimelinePosition = snapshot.timeline.place
     let stepped: Int? = snapshot.steppedChange.flatMap { change in
       stops.firstIndex { $0.change?.isSame(as: change) == true }
     }
     // Between the changes of the latest event, `rewind` does not leave the present.
     let hasLater: Bool = stops.dropFirst((stepped ?? stops.count) + 1).contains { $0.change != nil }
     guard session.isLookingBack || hasLater else { return stops.count - 1 }
-    return stepped ?? stops.dropLast().lastIndex { $0.place <= place } ?? -1
+    return stepped ?? stops.dropLast().lastIndex { $0.position <= position } ?? -1
   }
 
-  /// Elsewhere, a line may count as an answer.
+  /// Whether the page may type a line to move in time. In other modes, it could count as an answer.
   private var canMove: Bool { [.sandbox, .lesson].contains(session.mode) }
   private var isInTask: Bool {
     session.lessonPosition?.step.kind == .task
@@ -147,28 +157,32 @@ package struct FrameTrack {
     let index: Int? = stop.change.flatMap { change in
       log.changes.firstIndex { $0.isSame(as: change) }
     }
-    let target: Int = index.map { $0 + 1 } ?? log.count(at: stop.place)
+    let target: Int = index.map { $0 + 1 } ?? log.count(at: stop.position)
     // `rewind` has no stop inside a group of changes, and its stop for a command's last change is
     // the command's end. `goto` cannot name a fault, and in a task it would count as an attempt.
-    let isExact: Bool = log.stops[target].events == stop.place.events
+    let isExact: Bool = log.stops[target].events == stop.position.events
     if isInTask || target != count && (isExact || stop.change?.event == nil) {
       return Self.line(moving: target - count)
     }
     let isFault: Bool = stop.change.map { $0.event == nil } ?? false
-    return isFault || stop.place.events == snapshot.eventCount ? nil : "goto \(stop.place.events)"
+    if isFault || stop.position.events == snapshot.eventCount { return nil }
+    return "goto \(stop.position.events)"
   }
 
-  /// A walk may give a bare `rewind` another count.
+  /// The count is always explicit, because a walk may give a bare `rewind` a count other than 1.
   private static func line(moving distance: Int) -> String? {
-    distance == 0 ? nil : distance < 0 ? "rewind \(-distance)" : "forward \(distance)"
+    if distance == 0 { return nil }
+    return distance < 0 ? "rewind \(-distance)" : "forward \(distance)"
   }
 }
 
 extension NumberedFrame {
+  /// Whether both frames show the same pause of a walk, or neither shows one.
   fileprivate func isAtPause(of other: NumberedFrame) -> Bool {
     frame.session.shownWalkPause?.id == other.frame.session.shownWalkPause?.id
   }
 
+  /// The current hop of a packet trace that the lesson started; nil for the learner's own trace.
   fileprivate var lessonHop: Int? {
     frame.session.console.debugger.traceWalk.flatMap { $0.isOfLesson ? $0.position : nil }
   }

@@ -2,7 +2,7 @@ import Pictures
 import Simulation
 import Tree
 
-/// A frame in a server's history. Its changes are read once, on first use.
+/// A frame in a server's history. Its visible changes are computed once, on first use.
 package struct NumberedFrame: Sendable {
   /// Unlike the frame's own number, it continues across sessions.
   package let number: Int

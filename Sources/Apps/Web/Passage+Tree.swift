@@ -52,7 +52,13 @@ extension Passage {
       [
         "kind": "table", "rows": .array(table.rows.map { Self.tree(ofRow: $0, commands) }),
         "alignments": .array(
-          table.alignments.map { $0 == .left ? "left" : $0 == .right ? "right" : "center" }),
+          table.alignments.map { alignment -> Value in
+            switch alignment {
+            case .left: "left"
+            case .right: "right"
+            case .center: "center"
+            }
+          }),
       ]
     case .scorecard(let kind, let card):
       ["kind": "scorecard", "of": .string(kind.rawValue), "card": card.tree]
@@ -74,7 +80,7 @@ extension CodeAction {
 
 extension Reasoning.Row {
   fileprivate var tree: Value {
-    // Reasons quote code in backticks. A command or a file's text may have its own.
+    // Reasons quote code in backticks, but a command or a file's text may contain literal ones.
     let pieces: [Substring] = text.split(separator: "`", omittingEmptySubsequences: false)
     let isLiteral: Bool =
       role == .preformatted || pieces.count.isMultiple(of: 2)
@@ -112,7 +118,7 @@ extension Value {
   /// A string with its control characters made visible.
   static func harmless(_ text: String) -> Value { .string(TerminalSanitizer.text(text)) }
 
-  /// The distinct characters of a text that take two columns.
+  /// The distinct double-width characters among the scalars, as one sorted string.
   static func wideCharacters(among scalars: some Sequence<Unicode.Scalar>) -> Value {
     let wide: [Unicode.Scalar] = Set(scalars.lazy.filter { !$0.isASCII }).sorted()
       .filter { DisplayWidth.of(Character($0)) == 2 }

@@ -13,20 +13,22 @@ package struct SessionLog {
     var blocks: [Value] = []
     /// Preformatted text after the last block.
     var runs: [(style: Span.Style, text: String)] = []
+    /// The size of the turn's text, which counts against the limits below.
     var bytes: Int = 0
     var isTruncated: Bool = false
     var clearsScreen: Bool = false
     var hasFailed: Bool = false
-    var picture: String = ""  // The part of the output that the page draws itself.
+    /// The part of the output that the page draws itself.
+    var picture: String = ""
   }
 
   private static let turnLimit: Int = 100
-  /// The most preformatted text in one turn, and in all turns.
+  /// The most bytes of preformatted text in one turn, and in all turns.
   private static let bytesPerTurn: Int = 256 << 10
   private static let byteLimit: Int = 2 << 20
 
   private var turns: [Turn] = [Turn(number: 0, revision: 1)]
-  /// Grows with every change, so that a page can ask for what it lacks.
+  /// Increases with every change, so that a page can request only the turns that have changed.
   package private(set) var revision: Int = 1
 
   package init() {}

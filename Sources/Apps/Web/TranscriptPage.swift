@@ -13,10 +13,11 @@ import Typography
 ///
 /// `js/types/player.d.ts` describes the data that the page embeds.
 package struct TranscriptPage {
-  /// The size that a page stays under, unless its terminal alone takes more than half of it.
+  /// The page's size limit. It can be exceeded only if the terminal text is too large to leave a
+  /// quarter of it to the pictures.
   package static let byteLimit: Int = 1_950_000
 
-  /// The lesson's revisions, which tell expected failures from mistakes.
+  /// The lesson's revisions, which are used to distinguish expected failures from mistakes.
   package var lessons: [Lesson] = []
 
   private let transcript: Transcript
@@ -29,17 +30,19 @@ package struct TranscriptPage {
   private var replayedItems: [[ScoredItem]] = []
   private var replayedSteps: [String] = []
   private var isSameContent: Bool = true
+  /// The number of the first input whose replay gave a different result than the recording.
   private var resultDivergence: Int?
+  /// The number of the first input whose replay printed different output than the recording.
   private var screenDivergence: Int?
   private var stopReason: String?
 
-  /// - Parameter budget: the bytes that the pictures may take; by default, what `byteLimit` leaves.
+  /// - Parameter budget: the most bytes of pictures; by default, the remainder of `byteLimit`.
   package init(_ transcript: Transcript, language: Language, budget: Int? = nil) {
     self.transcript = transcript
     self.language = language
     turns = transcript.turns
     terminal = Self.terminal(turns, columns: transcript.header.columns)
-    // The code, the marks and the notices take the rest.
+    // The estimate allows 200 bytes for each turn's marks, and 20,000 for the notices and markup.
     let code: Int = WebAssets.Bundle.player.byteCount
     let screenBytes: Int = terminal.json().utf8.count
     let proseBytes: Int = min(screenBytes * 2 + 30_000, 150_000)
@@ -51,12 +54,12 @@ package struct TranscriptPage {
   /// False once the page has no room for more frames.
   package var acceptsFrames: Bool { !pictures.isFull }
 
-  /// Saves time after a replay that exceeded a limit.
+  /// Leaves out object details and visible changes, to save time after a replay exceeded a limit.
   package mutating func omitDetails() { pictures.omitDetails() }
 
   /// Starts a part of the transcript, before its first input.
   ///
-  /// - Parameter isSameContent: false if the replay runs on other text than the recording did.
+  /// - Parameter isSameContent: false if the course's text differs from the one that was recorded.
   package mutating func begin(_ replay: Replay, isSameContent: Bool) {
     self.isSameContent = isSameContent
     guard lastFrame == nil else { return }
@@ -97,7 +100,8 @@ package struct TranscriptPage {
     let moments = Moments(
       transcript, turns: turns, replayedItems: replayedItems, replayedSteps: replayedSteps,
       lessons: lessons)
-    let notices = (warnings.map { ($0, true) } + (notes + pictures.notices).map { ($0, false) })
+    let notices: [(text: Text, isWarning: Bool)] =
+      warnings.map { ($0, true) } + (notes + pictures.notices).map { ($0, false) }
     let data: Value = [
       "title": .string(title), "learner": .string(TerminalSanitizer.line(learner)),
       "terminal": terminal, "prose": .array(prose.turns),
@@ -188,7 +192,8 @@ package struct TranscriptPage {
       var tree: Value = ["output": text(turn.output, true)]
       if !turn.before.isEmpty { tree["before"] = text(turn.before, true) }
       if let input = turn.input {
-        (tree["prompt"], tree["input"]) = (text(turn.prompt, true), text(input, false))
+        tree["prompt"] = text(turn.prompt, true)
+        tree["input"] = text(input, false)
       }
       return tree
     }

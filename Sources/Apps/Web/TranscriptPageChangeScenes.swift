@@ -3,21 +3,23 @@ import Pictures
 import Snapshots
 import Tree
 
-/// The scenes at a transcript's visible changes. A change without one still has its sentence.
+/// The scenes that a transcript page shows at each visible change. A change beyond the limits has
+/// no scene, but the page still shows its sentence.
 struct PageChangeScenes {
   /// The most scenes for one input.
   static let inputLimit: Int = 30
-  /// The most scenes for a page, which bounds the time that they take. In a large world a scene
-  /// counts once for every 50 things in it.
+  /// The most scenes for a page, which bounds the rendering time. In a large world, a scene counts
+  /// once for every 50 objects in it.
   static let pageLimit: Int = 300
 
   private var pool = ValuePool()
   /// Triples of a frame's number, a change's index in the frame, and its scenes' index in the pool.
   private var entries: [Int] = []
+  /// The scenes so far, counted as for `pageLimit`.
   private var cost: Int = 0
-  /// The previous frame's.
+  /// The scenes of the previous frame.
   private var lastScenes: Scenes?
-  /// The number of scenes for which the snapshot was moved, which is the slow way to get one.
+  /// The number of scenes that required replaying the world to a change, which is the slow path.
   private(set) var replayCount: Int = 0
 
   var isEmpty: Bool { entries.isEmpty }

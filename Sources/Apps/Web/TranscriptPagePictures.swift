@@ -11,14 +11,15 @@ import Tree
 /// When the budget is exceeded, the scenes at visible changes go first, then the details (`why`, then
 /// changes, then YAML), and then the frames of later inputs.
 struct PagePictures {
-  /// One field of the details, as the history of each thing's text.
+  /// One field of the object details, stored as a log of updates to each object's text.
   private struct Layer {
     let field: String
     let title: Text
     var pool = ValuePool()
-    /// Groups of four: a frame's number, the pool indices of a thing's ID and of its new text, and 1
-    /// if the text is dated, which means that it may have changed by the next frame that moves.
+    /// Groups of four: a frame's number, the pool indices of an object's ID and of its new text,
+    /// and 1 if the text is dated, which means that it may be stale by the next frame in `moves`.
     var updates: [Int] = []
+    /// The pool index of the latest text, by object ID.
     var latest: [String: Int] = [:]
     var updateBytes: Int = 0
 
@@ -31,12 +32,13 @@ struct PagePictures {
     }
   }
 
-  /// The most details to compute, summed over all frames. It bounds the time that they take.
-  /// Each takes longer in a large world, so it counts once for every 50 things in its frame.
+  /// The most details to compute, summed over all frames, which bounds the rendering time. Each
+  /// takes longer in a large world, so it counts once for every 50 objects in its frame.
   static let detailLimit: Int = 10_000
 
   private let budget: Int
   private var pool = ValuePool()
+  /// The pool index of each frame.
   private var frames: [Int] = []
   /// The layer to drop first comes last.
   private var layers: [Layer] = [
@@ -44,8 +46,9 @@ struct PagePictures {
     Layer(field: "changes", title: Text("changes", "变更")),
     Layer(field: "why", title: Text("why", "why")),
   ]
+  /// The titles of the layers that were dropped to meet the budget.
   private var dropped: [Text] = []
-  /// Nil once they are left out.
+  /// Nil once the scenes have been dropped to meet the budget.
   private(set) var changeScenes: PageChangeScenes? = PageChangeScenes()
   private var hasDroppedChangeScenes: Bool = false
   private var listsChanges: Bool = true
@@ -53,13 +56,13 @@ struct PagePictures {
   private(set) var detailCount: Int = 0
   private var tracker = DetailsTracker()
   private var sceneCache = SceneCache()
-  /// The things that have a text in `changes`, which holds for one frame.
+  /// The IDs of the objects with a `changes` text, which must be cleared in the next frame.
   private var changed: [String] = []
   /// The frames in which time passed or the world changed.
   private var moves: [Int] = []
   /// The number of leading frames that have details.
   private var detailedFrames: Int = 0
-  /// The number of pool entries that the frames use, if the last frame was taken back.
+  /// The number of pool entries to keep. It is set when a frame does not fit and is removed again.
   private var keptEntries: Int?
 
   /// - Parameter budget: bytes of JSON.

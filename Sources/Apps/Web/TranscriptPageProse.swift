@@ -14,9 +14,10 @@ struct PageProse {
   mutating func add(_ printed: [Span], recorded: String, hasFailed: Bool = false) {
     let spans: [Span] = hasFailed ? Self.markingErrors(printed) : printed
     let lines: [Substring] = Self.lines(of: recorded)
-    var places: [Substring: ArraySlice<Int>] = [:]
+    // The indices at which each distinct line occurs in the recording.
+    var occurrences: [Substring: ArraySlice<Int>] = [:]
     if spans.contains(where: { $0.source != .verbatim }) {
-      for (index, line) in lines.enumerated() { places[line, default: []].append(index) }
+      for (index, line) in lines.enumerated() { occurrences[line, default: []].append(index) }
     }
     var found: [Value] = []
     var text: String = ""
@@ -24,18 +25,21 @@ struct PageProse {
     for span in spans where span.source != .verbatim {
       text += span.text
       guard case .endOfPassage(let passage) = span.source else { continue }
-      let wanted: ArraySlice<Substring> = Self.lines(of: text).dropLast()
+      let passageLines: ArraySlice<Substring> = Self.lines(of: text).dropLast()
       text = ""
-      guard let first = wanted.first else { continue }
-      places[first] = places[first]?.drop { $0 < next }
-      guard let start = places[first]?.first, lines[start...].starts(with: wanted) else { continue }
-      found.append([.int(Int64(start)), .int(Int64(wanted.count)), passage.tree])
-      next = start + wanted.count
+      guard let first = passageLines.first else { continue }
+      occurrences[first] = occurrences[first]?.drop { $0 < next }
+      guard let start = occurrences[first]?.first, lines[start...].starts(with: passageLines) else {
+        continue
+      }
+      found.append([.int(Int64(start)), .int(Int64(passageLines.count)), passage.tree])
+      next = start + passageLines.count
     }
     budget -= Value.array(found).json(escapingHTML: true).utf8.count
     if budget >= 0 { turns.append(.array(found)) }
   }
 
+  /// Merges each run of error spans, and marks it as a failure passage if it ends a line.
   private static func markingErrors(_ spans: [Span]) -> [Span] {
     let isError = { (span: Span) in span.style == .error && span.source == .verbatim }
     var rest: ArraySlice<Span> = spans[...]

@@ -6,15 +6,19 @@ import Narration
 import Pictures
 import Snapshots
 
-/// Which scene a frame shows, and what the lines typed so far have added to its picture.
+/// The choice of a frame's scene, and what the lines typed so far have added to its picture.
 ///
-/// A step or a pause picks the scene when it begins. After that, only `map`, `trace`, `picture` and a
-/// `why` that finds a cause change it, and a request that the scene cannot draw.
+/// A frame shows either the Focus scene, which draws cards of a few subjects, or an overview such
+/// as `map` shows. A step or a pause picks the scene when it begins. After that, the scene changes
+/// only for `map`, `trace`, `picture`, a `why` that finds a cause, or a request that the scene
+/// cannot draw.
 struct ViewChoice: Sendable {
-  /// The scene besides Focus. Nil leaves it to the world, which a quiz or an exam may not have built yet.
+  /// The scene to show when `isFocused` is false. Nil means the scene that best suits the world,
+  /// which a quiz or an exam may not have built yet.
   private(set) var overview: SceneKind?
+  /// True to show the Focus scene.
   private(set) var isFocused: Bool
-  /// True if this frame's line asked for its scene.
+  /// True if this frame's line explicitly requested its scene.
   private(set) var isAsked: Bool = false
   private(set) var hasRunCommand: Bool = false
   /// True from `map` until the learner asks for another scene.
@@ -68,12 +72,13 @@ struct ViewChoice: Sendable {
     }
   }
 
-  /// What was highlighted before stays on the stage.
+  /// Highlights new subjects. The previously highlighted ones stay in the picture as context.
   private mutating func highlight(_ subjects: [VisibleChange.Subject]) {
     stage.earlier = (stage.earlier + stage.latest).suffix(Stage.subjectLimit)
     stage.latest = subjects.suffix(Stage.subjectLimit)
   }
 
+  /// Updates the scene and the requested picture for a command that has just run.
   private mutating func follow(_ command: Command, in session: any Session) {
     let line: String = command.line
     let now: Snapshot = command.after
@@ -99,7 +104,7 @@ struct ViewChoice: Sendable {
     let traffic: [RequestTally] =
       session.hidesTraffic || now.steppedChange != nil || !now.continues(before)
       ? [] : now.traffic(since: before.trafficMark)
-    let usual = ViewChoice(opening: session)
+    let initial = ViewChoice(opening: session)
     var needsFocus: Bool = true
     if let framing, session.focus.framing == nil {
       requested = Focus(framing)
@@ -112,13 +117,13 @@ struct ViewChoice: Sendable {
       requested = nil
       needsFocus = false
     }
-    if !isPinned { isFocused = usual.isFocused || needsFocus }
+    if !isPinned { isFocused = initial.isFocused || needsFocus }
   }
 
   func focus(in session: any Session) -> Focus {
-    let own: Focus = session.focus
-    var focus: Focus = requested ?? own
-    focus.stage = own.stage
+    let sessionFocus: Focus = session.focus
+    var focus: Focus = requested ?? sessionFocus
+    focus.stage = sessionFocus.stage
     focus.stage.latest = stage.latest
     focus.stage.earlier = stage.earlier
     focus.stage.streams = !session.hidesStream
@@ -132,13 +137,14 @@ struct ViewChoice: Sendable {
 
 /// A command that ran between two states of a session. It may have several lines.
 private struct Command {
-  /// The changes of a longer wait are not examined.
+  /// A command that took at least this many events is assumed to have visible changes.
   private static let eventLimit: Int = 500
 
   let line: String
   let before: Snapshot
   let after: Snapshot
-  /// In the sandbox, a second passes even for a command that only reads.
+  /// False if nothing visible changed. The event count alone cannot show that, because in the
+  /// sandbox a second passes even for a read-only command.
   let hasChanges: Bool
 
   /// Nil if the input was an answer or a lesson's verb, which the console never sees.

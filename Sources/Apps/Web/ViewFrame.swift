@@ -15,21 +15,27 @@ import Tree
 
 /// The state of a session after one input line, or at its opening, as the web view shows it.
 ///
-/// A frame keeps copies of the session and does its work on demand, so making one is cheap.
+/// A frame keeps copies of the session and does its work on demand, so making one is cheap. Servers
+/// render frames on a separate thread, so input never waits for a picture.
+///
+/// A transcript page computes an object's details, the text that `inspect` shows, again only when
+/// `DetailsTracker` reports a change. If you make `inspect` depend on more state, add that state to
+/// `DetailsTracker`.
 package struct ViewFrame: Sendable {
-  /// More than any scene draws one by one.
+  /// The most newly created objects to list, which is more than any scene draws individually.
   private static let createdLimit: Int = 2_000
 
-  /// 0 for the opening.
+  /// The number of inputs so far, so 0 for the session's opening.
   package let number: Int
   package let input: String
   let session: any Session
   /// The session of the previous frame.
   private let earlier: (any Session)?
   private let choice: ViewChoice
-  /// Finding the requests of a task's goals runs their commands, so that is done once.
+  /// Cached, because finding the requests of a task's goals runs the goals' commands.
   private let deferredFocus: Deferred<Focus>
-  /// The card ID of the Service to which a page wants a stream of requests. Only a sandbox sends one.
+  /// The card ID of the Service for which the page wants a stream of sample requests. It is honored
+  /// only in the sandbox.
   package var streamedService: String?
 
   package init(_ session: any Session, input: String, previous: ViewFrame?) {
@@ -110,7 +116,7 @@ package struct ViewFrame: Sendable {
     return tree
   }
 
-  /// The picture that a step through time or along a trace prints.
+  /// The terminal picture that stepping through time or along a packet trace prints, if any.
   package var printedPicture: String? {
     guard session.pendingWorld == nil else { return nil }
     return session.console.debugger.traceWalk.map { session.console.page(of: $0).plain }
@@ -123,14 +129,15 @@ package struct ViewFrame: Sendable {
     return focus
   }
 
-  /// True if its picture sends a request in a copy of the world.
+  /// True if drawing the frame's picture requires sending a request in a copy of the world.
   var sendsRequest: Bool {
     ((focus.framing?.subjects ?? []) + (focus.stage.subjects ?? [])).contains(where: \.sendsRequest)
   }
 
-  /// Sets `picture` and `links`.
+  /// Sets the fields `picture` and `links` of `tree`.
   ///
-  /// - Parameter isReverted: takes the objects at the change from the history of the snapshot's store.
+  /// - Parameter isReverted: true if `snapshot` is later than `change`, so that the objects must be
+  ///   read from its store's history.
   func addPicture(
     to tree: inout Value, in snapshot: Snapshot, at change: VisibleChange?, isReverted: Bool = false
   ) {
@@ -142,7 +149,7 @@ package struct ViewFrame: Sendable {
     FrameChanges(session, snapshot, since: visibleStart.map { ($0, $0.console.snapshot) })
   }
 
-  /// The session before what the learner saw happen in this frame.
+  /// The state from which this frame's visible changes start; nil if a hidden setup came between.
   private var visibleStart: (any Session)? {
     guard earlier?.itemIndex != session.itemIndex else { return earlier }
     return session.beforeAutostart ?? (hasHiddenSetup ? nil : earlier)
@@ -156,7 +163,8 @@ package struct ViewFrame: Sendable {
     ]
   }
 
-  /// Like `details(of:)`, just after one of the frame's `changes` and since the one before it.
+  /// Like `details(of:)`, but just after the change at `index`, and compared with the change before
+  /// it.
   package func details(of id: String, atChange index: Int) -> Value? {
     let steps = changes.steps
     guard steps.indices.contains(index) else { return nil }
@@ -170,7 +178,8 @@ package struct ViewFrame: Sendable {
 
   var isAboutDocker: Bool { (choice.overview ?? snapshot.suitableScene) == .docker }
 
-  /// The YAML, the changes since the previous frame and the `why` of a thing; nil for an unknown id.
+  /// An object's YAML, its changes since the previous frame and its `why` text; nil for an unknown
+  /// ID.
   package func details(of id: String) -> Value? {
     var cache = DetailsCache()
     return snapshot.details(of: id, since: previousSnapshot, &cache)?.tree
@@ -193,14 +202,15 @@ package struct ViewFrame: Sendable {
     return snapshot.lastCommand(since: previousSnapshot, mayBeOlder: isWalk) ?? ""
   }
 
-  /// The snapshot of the previous frame, unless the input began a step or a question with its own world.
+  /// The snapshot of the previous frame; nil if the input began a step or a question that has its
+  /// own world.
   var previousSnapshotOfWorld: Snapshot? {
     guard let earlier, earlier.itemIndex != session.itemIndex else { return previousSnapshot }
     let step = session.lessonPosition?.lesson.steps[session.itemIndex]
     return step == nil || step?.world != nil ? nil : previousSnapshot
   }
 
-  /// True when the input began a step or a question that prepares its world out of sight.
+  /// True when the input began a step or a question whose setup the learner does not see.
   private var hasHiddenSetup: Bool {
     guard let earlier, earlier.itemIndex != session.itemIndex else { return false }
     guard let step = session.lessonPosition?.lesson.steps[session.itemIndex] else { return true }

@@ -11,7 +11,7 @@ package struct WebPage: Sendable {
   /// - Parameters:
   ///   - body: trusted markup, such as an HTML file of `WebAssets`. Pass all text in it through
   ///     `escaped`.
-  ///   - data: what `pageData()` returns in JavaScript.
+  ///   - data: the value that `pageData()` returns in JavaScript.
   ///   - connects: whether the script may send requests to the page's own origin.
   package init(
     title: String, language: Language, body: String = "", bundle: WebAssets.Bundle,

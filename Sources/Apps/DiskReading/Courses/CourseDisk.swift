@@ -5,7 +5,7 @@ import Submissions
 import Synchronization
 import Tree
 
-/// The disk as courses see it, where a zip is a folder: `course.zip/week-1/lesson.yaml`.
+/// Reads course files from disk, treating a zip as a folder: `course.zip/week-1/lesson.yaml`.
 package enum CourseDisk {
   private typealias Cached = (path: String, stamp: String, zip: Result<CourseZip, any Error>)
 
@@ -14,21 +14,22 @@ package enum CourseDisk {
 
   private static let credentialStores = StoreIndex(in: [Disk.homeFolder])
 
-  /// The zip file that a path names or leads into.
+  /// The zip file that a path names or passes through; nil if there is none.
   package static func zipPath(of path: String) -> String? {
     let names: [Substring] = path.split(separator: "/", omittingEmptySubsequences: false)
     return names.indices.lazy.filter { names[$0].suffix(4).lowercased() == ".zip" }
       .map { names[...$0].joined(separator: "/") }.first(where: Disk.isRegularFile)
   }
 
-  /// Throws the reason why a path's zip is refused.
+  /// Throws if the path leads into a zip that cannot be used.
   package static func validate(_ path: String) throws { _ = try zipPath(of: path).map(open) }
 
   package static func isFolder(_ path: String) -> Bool {
     zipPath(of: path) == nil ? Disk.isFolder(path) : list(".", in: path) != nil
   }
 
-  /// The folder's own files only: neither a path nor a symbolic link leads out of it.
+  /// Reads a file in a folder. Returns nil if the path, or a symbolic link on it, leaves the
+  /// folder.
   static func read(_ path: String, in folder: String) -> String? {
     guard zipPath(of: folder) == nil else {
       return entry(path, in: folder).flatMap { $0.zip.files[$0.path] }.map { String(fileBytes: $0) }
@@ -48,7 +49,7 @@ package enum CourseDisk {
     return Disk.isInside(folder, path) ? Disk.list(folder + "/" + path) : nil
   }
 
-  /// A folder's name, which zipping it does not change.
+  /// A folder's name. It is the same whether or not the folder has been zipped.
   package static func name(of folder: String) -> String {
     let last = String(
       (Disk.realPath(folder) ?? folder).split(separator: "/").last { $0 != "." } ?? "")
@@ -56,12 +57,15 @@ package enum CourseDisk {
     return zip.name ?? String(last.dropLast(4))
   }
 
+  /// Resolves a path to a zip and a path inside it; nil if it leaves `folder` or the zip.
   private static func entry(_ path: String, in folder: String) -> (zip: CourseZip, path: String)? {
     guard let file = zipPath(of: folder), let zip = try? open(file) else { return nil }
-    // Below a made-up root, `..` cannot stop at the top.
+    // Resolve below the dummy root `/zip`, so that an escaping `..` is detected instead of being
+    // absorbed by `/`.
     let inner: String = FilePath.absolute("./" + folder.dropFirst(file.count), in: "/zip")
     let whole: String = FilePath.absolute("./" + path, in: inner)
-    return whole.isWithin(inner) && inner.isWithin("/zip") ? (zip, String(whole.dropFirst(5))) : nil
+    guard whole.isWithin(inner), inner.isWithin("/zip") else { return nil }
+    return (zip, String(whole.dropFirst("/zip/".count)))
   }
 
   private static func open(_ path: String) throws -> CourseZip {

@@ -5,9 +5,10 @@ import Messages
 import Platform
 import Terminal
 
-/// Where the course is found: `--lessons`, then `$KUBESTEP_LESSONS`, then beside the binary or above it.
+/// Locates and loads the course. It looks at `--lessons`, then `$KUBESTEP_LESSONS`, then beside or
+/// above the binary.
 package enum CourseFiles {
-  /// What the name of an unknown lesson may have been meant as.
+  /// The subcommands to suggest for an unknown lesson name.
   static let subcommandNames: [String] = [
     "learn", "web", "lessons", "progress", "sandbox", "worlds", "quiz", "review", "interview",
     "exam", "start",
@@ -27,14 +28,14 @@ package enum CourseFiles {
       }
       return flag
     }
-    if let given = CurrentProcess.environment["KUBESTEP_LESSONS"], !given.isEmpty {
-      try CourseDisk.validate(given)
-      guard CourseDisk.isFolder(given) else {
+    if let path = CurrentProcess.environment["KUBESTEP_LESSONS"], !path.isEmpty {
+      try CourseDisk.validate(path)
+      guard CourseDisk.isFolder(path) else {
         throw ExitError(
-          path: given,
+          path: path,
           Text("no such folder (set by KUBESTEP_LESSONS)", "没有这个目录（由 KUBESTEP_LESSONS 指定）"))
       }
-      return given
+      return path
     }
     if let path = CourseFolder.builtInPath { return path }
     throw ExitError(
@@ -65,7 +66,8 @@ package enum CourseFiles {
     }
   }
 
-  /// The error for an unknown lesson name; it may be a misspelt command, since `learn` can be left out.
+  /// The error for an unknown lesson name. It may be a misspelled subcommand, because `learn` is
+  /// the default subcommand.
   static func unknown(lesson name: String, _ course: Course) -> ExitError {
     let lessons = course.present.map(\.id)
     let near = Spelling.nearest(to: name, among: lessons + subcommandNames)

@@ -3,7 +3,8 @@ import CourseFormat
 import LessonContent
 import Messages
 
-/// A course in a folder or a zip: one with `course.yaml`, a lesson or a scenario, or a parent of those.
+/// A course in a folder or a zip. The folder can hold a `course.yaml`, a single lesson or scenario,
+/// or several of those in subfolders.
 package struct CourseFolder {
   package let files: LessonFiles
   /// The lesson's folder within the course, if the path named one lesson.
@@ -52,14 +53,14 @@ package struct CourseFolder {
     self.files = files
   }
 
-  /// A course whose files come from somewhere else than the disk.
+  /// A course whose files do not come directly from the disk, such as a snapshot.
   package init(_ files: LessonFiles, lesson: String?) {
     self.files = files
     self.lesson = lesson
   }
 
-  /// The folder that a command-line argument names, directly or by a file in it; nil for an ID.
-  /// Never pass it anything from a transcript.
+  /// The folder that a command-line argument names, directly or through a file in it; nil if the
+  /// argument is a lesson ID. Never pass it anything from a transcript, which is untrusted.
   ///
   /// - Parameter lessons: the value of `--lessons`, with which a single word is an ID.
   package static func path(named argument: String, lessons: String?) throws -> String? {

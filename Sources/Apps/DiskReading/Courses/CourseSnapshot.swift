@@ -3,10 +3,11 @@ import Synchronization
 import Tree
 
 /// The files of a teacher's course as a server first read them. A saved snapshot lets an attempt
-/// continue, and be graded, on the content that it began with.
+/// continue, and be graded, on the content that it began with, even if the teacher edits the
+/// course.
 package final class CourseSnapshot: Sendable {
   private let source: CourseFolder
-  /// Nil for a file that did not exist.
+  /// File contents by path. The value is nil for a file that did not exist.
   private let texts = Mutex<[String: String?]>([:])
 
   package init(of source: CourseFolder) { self.source = source }
@@ -14,7 +15,8 @@ package final class CourseSnapshot: Sendable {
   /// The course, with each file read only once.
   package var folder: CourseFolder {
     var files: LessonFiles = source.files
-    // A saved snapshot has a scenario's generated files, and lists it from those.
+    // A saved snapshot stores a scenario's generated files, so here too it is read as an ordinary
+    // lesson.
     files.scenarios = [:]
     files.read = { path in
       self.texts.withLock {

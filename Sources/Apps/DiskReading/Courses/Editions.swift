@@ -21,7 +21,7 @@ package struct Edition {
   package var digest: String = ""
   /// The archived revision's name; nil for installed content.
   package var revision: String?
-  /// True if the transcript names this content, rather than content unknown to the course.
+  /// True if this is the content that the transcript identifies; false if it is only a guess.
   package var isExact: Bool = true
 
   package init(
@@ -46,24 +46,27 @@ package final class Editions {
   /// A revision and the folder whose archive holds it.
   private typealias Archived = (item: RevisionIndex.Item, files: LessonFiles)
 
-  private let classroom: LoadedCourse
+  private let loadedCourse: LoadedCourse
+  /// By the root of the folder that holds the archive.
   private var indexes: [String: RevisionIndex] = [:]
+  /// By subject, snapshot path or revision location.
   private var loaded: [String: Edition] = [:]
 
-  package init(_ classroom: LoadedCourse) { self.classroom = classroom }
+  package init(_ loadedCourse: LoadedCourse) { self.loadedCourse = loadedCourse }
 
+  /// The currently installed content for a session.
   package func installed(for start: SessionStart) throws -> Edition {
     if let known = loaded[start.subject] { return known }
     let edition: Edition
     if start.kind == "lesson" {
-      guard classroom.course.present.contains(where: { $0.id == start.lesson }) else {
+      guard loadedCourse.course.present.contains(where: { $0.id == start.lesson }) else {
         throw missingCourse(for: start)
       }
-      let lesson = try classroom.lesson(start.lesson)
-      let content = Content(lesson, in: classroom.files)
+      let lesson = try loadedCourse.lesson(start.lesson)
+      let content = Content(lesson, in: loadedCourse.files)
       edition = Edition(material: .lesson(lesson), content: content, digest: content.digest)
     } else {
-      let practice = try classroom.practice(for: start.kind)
+      let practice = try loadedCourse.practice(for: start.kind)
       let content = try PracticeFiles.reading { () throws(LessonProblem) in
         try Content(practice, mode: start.kind)
       }
@@ -73,10 +76,11 @@ package final class Editions {
     return edition
   }
 
-  /// The snapshot that a server saved of a transcript's content; nil if that is still installed.
+  /// The snapshot that a server saved of a transcript's content; nil if there is none, or if that
+  /// content is still installed.
   package func saved(for start: SessionStart, _ stateFolder: String) -> Edition? {
     let digest: String = start.provenance.content
-    let root: String = classroom.files.root
+    let root: String = loadedCourse.files.root
     guard digest.allSatisfy(\.isHexDigit), digest != (try? installed(for: start))?.digest else {
       return nil
     }
@@ -85,8 +89,8 @@ package final class Editions {
       if loaded[path] == nil,
         let course = Disk.read(path).text.flatMap({ CourseSnapshot.course(json: $0, root: root) })
       {
-        loaded[path] = try? Editions(course.translated(to: classroom.files.languageTag)).installed(
-          for: start)
+        let languageTag: String? = loadedCourse.files.languageTag
+        loaded[path] = try? Editions(course.translated(to: languageTag)).installed(for: start)
       }
       if let edition = loaded[path] { return edition }
     }
@@ -99,10 +103,11 @@ package final class Editions {
     let installed = Result { try self.installed(for: start) }
     let current = try? installed.get()
     if let current, current.digest == content { return [current] }
-    if let whole = unfiltered(for: start, installed: current), whole.digest == content {
-      return [whole]
+    if let unfiltered = unfiltered(for: start, installed: current), unfiltered.digest == content {
+      return [unfiltered]
     }
     let archived = try revisions(for: start).reversed()
+    // A transcript identifies its content by a digest or, if it is old, only by a release.
     let named = archived.first {
       content.isEmpty
         ? $0.item.releases.contains(start.provenance.engine) : $0.item.contents.contains(content)
@@ -112,11 +117,11 @@ package final class Editions {
     if let named {
       if let current, named.item.contents.contains(current.digest) { return [current] }
       editions = [try load(named)]
-      // Only a digest rules out that the release was used with an edited course.
+      // A digest is conclusive. A release is not, because it may have run an edited course.
       if !content.isEmpty { return editions }
     }
     // The built-in course may have unrelated content under the same ID.
-    if classroom.isBuiltIn, start.setup["standalone"] == true { throw missingCourse(for: start) }
+    if loadedCourse.isBuiltIn, start.setup["standalone"] == true { throw missingCourse(for: start) }
     let others = try archived.filter {
       $0.item != named?.item && !$0.item.contents.contains(current?.digest ?? "")
     }
@@ -128,23 +133,25 @@ package final class Editions {
     return editions.isEmpty ? [try installed.get()] : editions
   }
 
-  /// The installed content with the files that its worlds leave out; nil if they leave out none.
+  /// The installed content, including the files that `WorldFolderRules` omits from its worlds; nil
+  /// if none are omitted.
   private func unfiltered(for start: SessionStart, installed: Edition?) -> Edition? {
     let key: String = "unfiltered " + start.subject
     let mayOmitFiles: Bool = installed?.content?.attachments.omissions.isEmpty != true
-    if loaded[key] == nil, mayOmitFiles, !classroom.isBuiltIn {
-      loaded[key] = try? Editions(classroom.unfiltered()).installed(for: start)
+    if loaded[key] == nil, mayOmitFiles, !loadedCourse.isBuiltIn {
+      loaded[key] = try? Editions(loadedCourse.unfiltered()).installed(for: start)
     }
     return loaded[key]
   }
 
-  /// A transcript never says where its course is, so the user has to.
+  /// A transcript does not record where its course is, so this error asks the user for the folder.
   private func missingCourse(for start: SessionStart) -> ExitError {
     let content =
       start.kind == "lesson"
       ? Text("lesson \(start.lesson)", "课程（\(start.lesson)）") : Text("question bank", "题库")
-    let root = classroom.files.root
-    let place = classroom.isBuiltIn ? Text("the built-in course", "内置课程") : Text(root, " \(root) ")
+    let root = loadedCourse.files.root
+    let place =
+      loadedCourse.isBuiltIn ? Text("the built-in course", "内置课程") : Text(root, " \(root) ")
     return ExitError(
       Text(
         "this transcript's \(content.english) is not from \(place.english); pass --lessons FOLDER with the folder that contains its lesson.yaml or course.yaml",
@@ -154,9 +161,10 @@ package final class Editions {
 
   /// The revisions in the lesson's own folder and in the course's archive, oldest first.
   private func revisions(for start: SessionStart) throws -> [Archived] {
-    let own = classroom.course.items.filter { $0.id == start.lesson && $0.folder != "." }
+    let lessonItems = loadedCourse.course.items.filter { $0.id == start.lesson && $0.folder != "." }
     var revisions: [Archived] = []
-    for files in own.map({ classroom.files.subfolder($0.folder) }) + [classroom.files] {
+    let lessonFolders = lessonItems.map { loadedCourse.files.subfolder($0.folder) }
+    for files in lessonFolders + [loadedCourse.files] {
       let index =
         try indexes[files.root]
         ?? PracticeFiles.reading { () throws(LessonProblem) in try RevisionIndex(files) }
@@ -172,7 +180,7 @@ package final class Editions {
     let material = try PracticeFiles.reading { () throws(LessonProblem) -> Edition.Material in
       let revision = try Revision(path: archived.item.path, in: archived.files)
       var files = revision.files(at: location)
-      files.languageTag = classroom.files.languageTag
+      files.languageTag = loadedCourse.files.languageTag
       if revision.folder.isEmpty {
         return .practice(try Practice(files, for: archived.item.subject))
       }

@@ -7,11 +7,12 @@ import Submissions
 import Terminal
 import Tree
 
-/// Questions out of and into the files of other programs.
+/// Imports and exports quiz questions in the formats of other programs, such as GIFT and Anki.
 package enum Exchange {
   package static let formats = ["gift", "aiken", "anki", "json", "yaml"]
 
-  /// The questions of a GIFT, Aiken or YAML file; what cannot be read is named on standard error.
+  /// Reads the questions of a GIFT, Aiken or YAML file. Skipped questions are reported on standard
+  /// error.
   package static func read(_ path: String, _ language: Language) throws -> [QuestionCard] {
     guard
       let text = TextDecoding.decode(try Disk.bytes(path, limit: 256 << 20))
@@ -39,7 +40,8 @@ package enum Exchange {
     return bank.cards
   }
 
-  /// Writes cards as text; what a format cannot say is named on standard error.
+  /// Writes cards to standard output. Anything that the format cannot express is reported on
+  /// standard error.
   package static func write(_ cards: [QuestionCard], as format: String) throws {
     let result: (text: String, omissions: [Omission])
     switch format {
@@ -52,7 +54,7 @@ package enum Exchange {
     Output.write(result.text)
   }
 
-  /// Writes questions as a seed has them.
+  /// Writes the variants of the questions that a seed selects.
   package static func write(
     _ questions: [QuizQuestion], as format: String, seed: UInt64, _ language: Language
   ) throws {

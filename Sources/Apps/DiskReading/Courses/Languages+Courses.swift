@@ -4,7 +4,8 @@ import LessonContent
 import Messages
 
 extension Languages {
-  /// Also accepts a language that one of the course's lessons has, around which the tutor speaks English.
+  /// Like `chosen(_:)`, but also accepts any language that one of the course's lessons is written
+  /// in. The tutor's own messages are then in English.
   package static func chosen(_ flag: String?, lessons: String?) throws -> Language {
     guard let contentTag else { return try chosen(flag) }
     let files: LessonFiles = try CourseFiles.find(lessons)

@@ -5,8 +5,8 @@ import Platform
 
 /// The last valid version of each file in a folder of assignments, and the snapshots of their courses.
 ///
-/// Every server shares the copies in the folder's `.last-good`. It also keeps its own in the state
-/// folder, because a student's server may be unable to write the shared ones.
+/// All servers share the copies in the folder's `.last-good`. Each server also keeps copies in its
+/// state folder, because a student's server may be unable to write the shared ones.
 package struct LastGoodCopies {
   private let folders: [String]
 
@@ -15,13 +15,14 @@ package struct LastGoodCopies {
     folders = [folder + "/.last-good", Disk.stateFolder + "/last-good/" + key]
   }
 
-  /// Where the snapshots of a course may be: with the assignments above it, or in a state folder.
+  /// The folders that may hold a course's snapshots: beside the assignments, which are at most two
+  /// levels above the course, or in a state folder.
   static func folders(near course: String, _ stateFolder: String) -> [String] {
-    let own: String = stateFolder + "/last-good/"
+    let privateCopies: String = stateFolder + "/last-good/"
     let course: String =
       CourseDisk.zipPath(of: course).flatMap(Disk.realPath).map(Disk.folder) ?? course
     return ["", "/..", "/../.."].map { course + $0 + "/.last-good" }
-      + (Disk.list(own) ?? []).map { own + $0 }
+      + (Disk.list(privateCopies) ?? []).map { privateCopies + $0 }
   }
 
   /// The copies of a file, newest first.

@@ -25,7 +25,8 @@ extension LessonFiles {
     }
   }
 
-  /// A folder of lessons stays the course that it was in 0.7.0, whatever else it holds.
+  /// Warns about scenarios beside lessons. They are left out, so that such a folder remains the
+  /// same course as in 0.7.0.
   mutating func warnAboutScenarios() {
     for name in list(".") ?? [] where ScenarioCourse.isScenario(subfolder(name)) {
       discoveryWarnings.append(
@@ -34,17 +35,18 @@ extension LessonFiles {
     }
   }
 
+  /// Reads a file, generating `lesson.yaml` and `en.md` for a path in a scenario's folder.
   private func readWithScenarios(_ path: String) throws(LessonProblem) -> String? {
     let item: CourseItem? = path.indices.lazy.filter { path[$0] == "/" }.compactMap {
       scenarios[String(path[..<$0])]
     }.first
     guard let item else { return read(path) }
-    let own = LessonFiles(folder: location(of: item.folder))
+    let scenarioFiles = LessonFiles(folder: location(of: item.folder))
     switch String(path.dropFirst(item.folder.count + 1)) {
-    case "lesson.yaml": return try ScenarioLesson(id: item.id, own).definition
-    case "en.md": return try ScenarioLesson(id: item.id, own).text
+    case "lesson.yaml": return try ScenarioLesson(id: item.id, scenarioFiles).definition
+    case "en.md": return try ScenarioLesson(id: item.id, scenarioFiles).text
     case "zh-Hans.md": return nil
-    case let name: return own.read(name)
+    case let name: return scenarioFiles.read(name)
     }
   }
 }

@@ -10,7 +10,7 @@ package final class LoadedCourse {
   package let files: LessonFiles
   package let glossary: Glossary
   package let isBuiltIn: Bool
-  /// The ID of the lesson whose folder was named instead of a course's.
+  /// The ID of the lesson, if the user named a lesson's folder instead of a course's.
   package let namedLesson: String?
   private var lessons: [String: Lesson] = [:]
   private var outlines: [String: Course.Outline] = [:]
@@ -38,14 +38,15 @@ package final class LoadedCourse {
     return try LoadedCourse(CourseFolder(other, lesson: namedLesson.flatMap(course.find)?.folder))
   }
 
-  /// The same course with every file of its worlds' folders, as releases before 0.10.0 read it.
+  /// The same course without `WorldFolderRules`, as releases before 0.10.0 read it.
   func unfiltered() throws -> LoadedCourse {
     var other: LessonFiles = files
     other.folderFilter = nil
     return try LoadedCourse(CourseFolder(other, lesson: namedLesson.flatMap(course.find)?.folder))
   }
 
-  /// The files of some content, relative to the course. A scenario's folder stands for the files generated from it.
+  /// The paths on disk of some content, relative to the course. A scenario's generated files are
+  /// listed as its folder.
   package func storedPaths(of content: Content) -> [String] {
     let paths: [String] = content.paths.map { path in
       let folder: String = FolderWalks.parent(of: path)
@@ -89,7 +90,10 @@ package final class LoadedCourse {
     return lesson
   }
 
-  /// A lesson from its beginning, or from the first step that was not done in another version of it.
+  /// Starts a lesson.
+  ///
+  /// - Parameter earlier: results from another version of the lesson. The lesson starts at the
+  ///   first step that they do not cover.
   package func begin(
     _ lesson: Lesson, seed: UInt64, _ surroundings: SessionSettings,
     after earlier: [ScoredItem] = []
@@ -109,6 +113,7 @@ package final class LoadedCourse {
     ["lesson": .string(lesson.id), "version": .string(String(lesson.version))]
   }
 
+  /// The results that a recording's setup carries over from another version of the lesson.
   package static func earlier(in setup: Value) -> [ScoredItem] {
     (setup["earlier"]?.array ?? []).compactMap(ScoredItem.init)
   }

@@ -15,6 +15,6 @@ package enum PracticeFiles {
     }
   }
 
-  /// A random seed for when none is given: short, so that it can be typed again.
+  /// A random seed for when the user gives none. It is short, so that it is easy to type again.
   package static var chance: UInt64 { UInt64.random(in: 1...999_999) }
 }

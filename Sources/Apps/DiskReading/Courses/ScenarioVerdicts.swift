@@ -10,8 +10,9 @@ import Replay
 import TranscriptFormat
 import Tree
 
-/// The verdicts of a course's scenarios. A dry run can take seconds, so each is kept in the state
-/// folder, under the digests of the scenario and the program.
+/// Caches the verdicts of a course's scenarios, which say how well each works in the simulator. A
+/// dry run can take seconds, so each verdict is stored in the state folder, keyed by the digests of
+/// the scenario and the program.
 package struct ScenarioVerdicts {
   package struct Verdict {
     package let kind: String
@@ -35,7 +36,7 @@ package struct ScenarioVerdicts {
     classroom.course.present.filter { classroom.files.scenarios[$0.folder] != nil }
   }
 
-  /// Nil for a scenario that cannot be read, or that has had no dry run and may not have one now.
+  /// Returns nil if the scenario cannot be read, or if no verdict is cached and `mayRun` is false.
   package func verdict(of id: String, mayRun: Bool) -> Verdict? {
     (try? classroom.lesson(id)).flatMap { verdict(of: $0, mayRun: mayRun) }
   }

@@ -33,11 +33,11 @@ struct WorldSource {
     files = LessonFiles(folder: folder)
     self.name = name
     self.path = path
-    // The user named this one, so it can be a link.
+    // The user named this file explicitly, so it is read even if it is a link out of its folder.
     files.read = { [read = files.read] in $0 == name ? text : read($0) }
   }
 
-  /// Where the user finds the world's definition. A scenario's is generated from its folder.
+  /// The path of the world's definition, for messages. For a scenario, this is its folder.
   var location: String {
     let isWorldFile: Bool = !name.contains("/")
     return isWorldFile || !files.scenarios.isEmpty ? path : files.location(of: name)

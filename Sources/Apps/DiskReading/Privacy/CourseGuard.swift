@@ -2,7 +2,7 @@ import AppSupport
 import CourseFormat
 import LessonContent
 
-/// The files of an assignment's course, which hold its solutions.
+/// The paths of an assignment's course. They hold its solutions, so commands may not read them.
 package struct CourseGuard {
   private var paths: [String] = []
 
@@ -11,11 +11,13 @@ package struct CourseGuard {
   package init(_ course: LoadedCourse) {
     guard let root = Disk.realPath(CourseDisk.zipPath(of: course.files.root) ?? course.files.root)
     else { return }
-    // A student who works inside the course's folder keeps their own files there.
+    // If the student works inside the course's folder, their own files are there too, so protect
+    // only the course's definitions.
     let isInside: Bool = Disk.realPath(".")?.isWithin(root) == true
-    let own: [String] =
+    let coursePaths: [String] =
       isInside ? course.course.definitionPaths.map { root + "/" + $0 } : [root, root + ".zip"]
-    paths = (own + LastGoodCopies.folders(near: root, Disk.stateFolder)).compactMap(Disk.realPath)
+    paths = (coursePaths + LastGoodCopies.folders(near: root, Disk.stateFolder)).compactMap(
+      Disk.realPath)
   }
 
   func covers(_ realPath: String) -> Bool { paths.contains(where: realPath.isWithin) }

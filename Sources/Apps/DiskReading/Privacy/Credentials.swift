@@ -37,7 +37,8 @@ package enum Credentials {
     "AppData/Roaming", ".bash_history", ".zsh_history", ".history", ".histfile", ".zhistory",
     ".viminfo", ".lesshst", ".Xauthority",
   ]
-  /// Stores in the home folder. A project's own copy is ordinary unless it holds a login.
+  /// Settings files that count as credential stores in the home folder. Elsewhere, they count only
+  /// if they contain a password or token.
   private static let settingsFiles: [String] = [
     ".npmrc", ".yarnrc", ".yarnrc.yml", ".pypirc", ".my.cnf", ".m2/settings.xml",
     ".gradle/gradle.properties",
@@ -51,7 +52,7 @@ package enum Credentials {
   ]
   private static let storePatterns: [String] = stores.map { "/" + $0.lowercased() + "/" }
 
-  /// Variables that move a store elsewhere.
+  /// Environment variables that override the location of a store.
   private static let storeVariables: [String] = [
     "KUBECONFIG", "AWS_SHARED_CREDENTIALS_FILE", "AWS_CONFIG_FILE", "AWS_WEB_IDENTITY_TOKEN_FILE",
     "AZURE_CONFIG_DIR", "CLOUDSDK_CONFIG", "GOOGLE_APPLICATION_CREDENTIALS", "GNUPGHOME", "NETRC",
@@ -59,7 +60,8 @@ package enum Credentials {
     "PASSWORD_STORE_DIR",
   ]
 
-  /// Where the stores of this user would be; `folders` are searched like a home folder.
+  /// The possible paths of this user's credential stores. Each of `folders` is treated as a home
+  /// folder.
   static func storePaths(in folders: [String]) -> [String] {
     let environment: [String: String] = CurrentProcess.environment
     var paths: [String] = [Disk.stateFolder] + settingsFiles.map { Disk.homeFolder + "/" + $0 }
@@ -76,7 +78,7 @@ package enum Credentials {
     return paths + folders.flatMap { folder in stores.map { folder + "/" + $0 } }
   }
 
-  /// The part of a path that ends in a version control folder or a gitfile.
+  /// The prefix of a path that ends in a version control name such as `.git`; nil if there is none.
   package static func versionControlPart(of path: String) -> String? {
     let parts: [Substring] = path.split(separator: "/", omittingEmptySubsequences: false)
     return parts.firstIndex { versionControlNames.contains(String($0)) }
@@ -91,14 +93,19 @@ package enum Credentials {
     let isKey: Bool =
       ["id_rsa", "id_dsa", "id_ecdsa", "id_ed25519"].contains(where: name.hasPrefix)
       || name.hasPrefix("ssh_host_")
-    return isKey && !name.hasSuffix(".pub") || name.hasPrefix(".") && name.hasSuffix("history")
-      || [".netrc.", ".npmrc.", ".git-credentials.", ".bash_history."].contains(
-        where: name.hasPrefix)
-      || [".ppk", ".kdbx", ".keyring", ".keytab", ".kubeconfig", ".tfstate", ".tfstate.backup"]
-        .contains(where: name.hasSuffix)
+    let isPrivateKey: Bool = isKey && !name.hasSuffix(".pub")
+    let isHistory: Bool = name.hasPrefix(".") && name.hasSuffix("history")
+    let backupPrefixes: [String] = [".netrc.", ".npmrc.", ".git-credentials.", ".bash_history."]
+    let secretSuffixes: [String] = [
+      ".ppk", ".kdbx", ".keyring", ".keytab", ".kubeconfig", ".tfstate", ".tfstate.backup",
+    ]
+    return isPrivateKey || isHistory || backupPrefixes.contains(where: name.hasPrefix)
+      || secretSuffixes.contains(where: name.hasSuffix)
   }
 
-  /// What a file holds; nil for an ordinary one. `paths` are its names, with and without links.
+  /// Classifies a file's secrets; nil for an ordinary file.
+  ///
+  /// - Parameter paths: the file's paths, before and after resolving symbolic links.
   package static func kind(of text: String, at paths: [String]) -> Kind? {
     // Dropping the zero bytes makes UTF-16 searchable.
     let isWide: Bool = text.utf8.prefix(16).contains(0) && text.utf8.count < 1 << 20
@@ -142,13 +149,14 @@ package enum Credentials {
     return hasToken(text) ? .suspect : nil
   }
 
-  /// A password or token that is written out, rather than taken from a variable.
+  /// True if a line has a literal password or token, rather than a reference to a variable.
   private static func hasPassword(_ text: String) -> Bool {
     text.lowercased().split(whereSeparator: \.isNewline).map(String.init).contains { line in
-      !line.hasBytes("${")
-        && (["_auth", "password", "token", "secret"].contains(where: line.hasBytes)
-          || line.firstRange(of: "://").map { line[$0.upperBound...].prefix { $0 != "/" } }?
-            .contains("@") == true)
+      if line.hasBytes("${") { return false }
+      if ["_auth", "password", "token", "secret"].contains(where: line.hasBytes) { return true }
+      // A URL with user information, such as https://user:password@host.
+      guard let scheme = line.firstRange(of: "://") else { return false }
+      return line[scheme.upperBound...].prefix { $0 != "/" }.contains("@")
     }
   }
 
@@ -164,7 +172,8 @@ package enum Credentials {
       }
   }
 
-  /// The first has a PEM header, which may lack a key.
+  /// Markers of personal private keys. The first is also a PEM header, which may be a mere
+  /// placeholder, so it counts only if `hasPEMKey` finds a key.
   private static let personalKeys: [String] = [
     "OPENSSH PRIVATE KEY-----", "PGP PRIVATE KEY BLOCK-----", "SSH2 ENCRYPTED PRIVATE KEY",
     "PuTTY-User-Key-File-", "AGE-SECRET-KEY-1",
@@ -177,8 +186,9 @@ package enum Credentials {
     Base64.encoded(pemHeader.utf8.dropFirst($0).prefix(12))
   }
 
-  /// A header with only a comment or a placeholder, as in charts' values, is not a key. A key has a
-  /// long run of Base64 within a few lines, or a next line that is nothing else.
+  /// True if the text has a PEM private key, plain or in Base64. A header followed by a comment or
+  /// a placeholder, as in a chart's values, is not a key. A key has a long run of Base64 within a
+  /// few lines, or a next line that is only Base64.
   private static func hasPEMKey(_ text: String) -> Bool {
     if encodedPEMHeaders.contains(where: text.hasBytes) { return true }
     guard text.hasBytes(pemHeader) else { return false }
@@ -228,7 +238,8 @@ package enum Credentials {
       || text.hasBytes("client-key-data:") && !text.hasBytes("client-key-data: {{")
   }
 
-  /// Copies of the files that AWS, Docker and Google Cloud write at login.
+  /// Recognizes the contents of the files that the AWS, Docker and Google Cloud clients write at
+  /// login.
   private static func isLogin(_ text: String) -> Bool {
     text.hasBytes("\naws_secret_access_key")
       || text.utf8.first == UInt8(ascii: "{")

@@ -14,18 +14,18 @@ package struct FileSource {
 
   /// An upload hides a disk file with the same path, and a folder lists both.
   func read(_ request: String, in walk: DiskWalk?, _ rules: inout ReadRules) -> ReadRules.Result {
-    let own: ReadRules.Result? = uploads.flatMap { rules.read(request, in: walk, from: $0) }
+    let uploaded: ReadRules.Result? = uploads.flatMap { rules.read(request, in: walk, from: $0) }
     let query = DiskQuery(request: request)
-    if let own, query.map(\.glob.isEmpty) ?? !request.hasSuffix("/") { return own }
+    if let uploaded, query.map(\.glob.isEmpty) ?? !request.hasSuffix("/") { return uploaded }
     let disk: ReadRules.Result = readsDisk ? rules.read(request, in: walk) : Self.emptyDisk(request)
-    guard let entries = own?.text else { return disk }
-    // Of two rows for one name, the later one counts.
+    guard let entries = uploaded?.text else { return disk }
+    // If two rows have the same name, the later one wins.
     if query != nil { return ((disk.text ?? "") + entries, "") }
     let lines: [Substring] = (entries + (disk.text ?? "")).split(separator: "\n")
     return (Set(lines).sorted().map { $0 + "\n" }.joined(), "")
   }
 
-  /// A disk that has only the folders that every machine has.
+  /// Answers a request when the disk may not be read, as if it had only the standard empty folders.
   private static func emptyDisk(_ path: String) -> ReadRules.Result {
     let name: String = path.split(separator: "/").joined(separator: "/")
     let folders: [String] = path.hasPrefix("/") ? ["", "home", "mnt", "opt", "srv", "tmp"] : ["."]

@@ -3,7 +3,9 @@ import Files
 import Patterns
 import Platform
 
-/// Tells a file that a command names from one that it only came across in a folder listing.
+/// Tracks whether a command *names* a file, or only *finds* it by walking a folder. A file is named
+/// if the typed line, a Dockerfile, a Compose file or a kustomization spells out its path.
+/// `ReadRules` is stricter with files that are only found.
 struct FolderWalks {
   private enum Name: Hashable {
     /// A source of COPY or ADD, relative to the build context.
@@ -15,13 +17,15 @@ struct FolderWalks {
   }
 
   private var line: String = ""
+  /// The folders that this line listed, and, with a trailing slash, the paths that it found.
   private var listed: Set<String> = []
   /// The simulated folders that this line listed.
   private var simulated: Set<String> = []
   /// The listings of commands that outlive their line, by process ID.
   private var unfinished: [Int: Set<String>] = [:]
-  /// What the typed and edited texts name, and what the files that this line read name.
+  /// The paths that are named in typed and edited text.
   private var written: Set<Name> = []
+  /// The paths that are named in the files that this line read.
   private var read: Set<Name> = []
 
   /// - Parameter running: the processes of earlier lines that are still running.
@@ -35,37 +39,39 @@ struct FolderWalks {
     noteWritten(line)
   }
 
-  /// Called before each read with the processes that wait for it.
+  /// Restores the listings of commands from earlier lines. Call it before each read, with the
+  /// processes that wait for that read.
   mutating func resume(_ processes: [Int]) {
     for process in processes { listed.formUnion(unfinished[process] ?? []) }
   }
 
   mutating func noteListing(of folder: String) { listed.insert(folder) }
   mutating func noteSimulatedListing(of folder: String) { simulated.insert(folder) }
-  /// A path that `ls`, `find` or a bare `*` came across.
+  /// Records a path that `ls`, `find` or a bare `*` found.
   mutating func noteFound(_ path: String) { listed.insert(path + "/") }
   func hasFound(_ path: String) -> Bool { listed.contains(path + "/") }
   mutating func noteWritten(_ text: String) { written.formUnion(Self.names(in: text, from: ".")) }
 
   mutating func noteRead(_ text: String, at path: String) {
-    // A file that a walk came across has no say in what else is read.
+    // A file that was only found in a walk must not authorize reading other files.
     let name: String = FilePath.split("/" + path).name
     let isComposeFile: Bool = name.hasBytes("compose") && line.hasBytes("compose")
     let isBuilt: Bool = name == "Dockerfile" && ["compose", "build"].contains(where: line.hasBytes)
     guard root(of: path) == nil || mentions(path) || isComposeFile || isBuilt else { return }
-    // Compose reads the project's .env without being told to.
+    // Compose reads the project's .env implicitly.
     let text: String = isComposeFile ? text + " .env" : text
     read.formUnion(Self.names(in: text, from: Self.parent(of: path)))
   }
 
   func hasListed(_ folder: String) -> Bool { listed.contains(folder) }
 
-  /// True for a path such as `/var/tmp` that the line only came across in a simulated folder.
+  /// True for a path such as `/var/tmp` that the line did not name, but found in a simulated
+  /// folder.
   func isFoundInSimulatedFolder(_ path: String) -> Bool {
     simulated.contains(Self.parent(of: path)) && !line.hasBytes(path)
   }
 
-  /// True if the line has the last name of the path.
+  /// True if the line contains the path's last component.
   func mentions(_ path: String) -> Bool {
     path.split(separator: "/").last.map { line.hasBytes(String($0)) } ?? false
   }
@@ -101,7 +107,8 @@ struct FolderWalks {
     }
   }
 
-  /// True for the `.env` that Compose reads before its own file can name it.
+  /// True for the `.env` that Compose reads before its Compose file, so before that file can name
+  /// it.
   func isReadByCompose(_ path: String) -> Bool {
     path == ".env" && ["docker compose ", "docker-compose "].contains(where: line.hasBytes)
   }
@@ -119,6 +126,7 @@ struct FolderWalks {
     return folder.isEmpty ? "." : folder
   }
 
+  /// The paths that a Compose file, a kustomization or a Dockerfile in `folder` may name.
   private static func names(in text: String, from folder: String) -> [Name] {
     guard text.utf8.count < 64 << 10 else { return [] }
     if text.hasBytes("services:") || text.hasBytes("Generator:") {

@@ -14,7 +14,7 @@ struct GitIgnore {
     }
   }
 
-  /// Nil if no pattern matches the path itself, which is relative to the folder.
+  /// Whether the path, which is relative to the folder, is ignored; nil if no pattern matches it.
   func ignores(_ path: String, isFolder: Bool) -> Bool? {
     rules.last { (isFolder || !$0.needsFolder) && $0.pattern.matches(path) }.map { !$0.isException }
   }

@@ -5,7 +5,8 @@ import Replay
 import TranscriptFormat
 import Typography
 
-/// What the learner is told about the files that a line read or was refused. It is not recorded.
+/// Collects the notices that tell the learner which files a line read or was refused. They are not
+/// recorded in the transcript.
 package struct ReadNotices {
   enum Reason: CaseIterable {
     /// Read from outside the start folder.
@@ -18,15 +19,19 @@ package struct ReadNotices {
     case lost
     /// A project's secret that was read.
     case secret
+    /// Refused as a personal credential.
     case credential
+    /// Refused as version control data.
     case versionControl
-    /// Listed in an ignore file, and only a folder walk found it.
+    /// Refused because an ignore file lists it and only a folder walk found it.
     case ignored
-    /// A project's secret that only a folder walk found.
+    /// Refused because it may hold secrets and only a folder walk found it.
     case unnamed
+    /// Refused because assignments and exams read only the start folder.
     case confined
-    /// Belongs to the course of an assignment.
+    /// Refused because it belongs to the course of an assignment.
     case course
+    /// Refused because the simulated workstation has its own file at this path.
     case simulated
   }
 
@@ -37,20 +42,21 @@ package struct ReadNotices {
     let grant: String
   }
 
-  private static let mostNames: Int = 20
+  private static let nameLimit: Int = 20
 
   private var pending: [Entry] = []
-  private var told: Set<Entry> = []
+  /// Every entry of the session so far, so that a notice is normally shown only once.
+  private var reported: Set<Entry> = []
   private var omissions: [(location: String, reason: WorldFolder.Omission.Reason)] = []
 
   package init() {}
 
-  /// - Parameter isRepeated: true to tell it even if an earlier line did.
+  /// - Parameter isRepeated: true to show the notice even if an earlier line did.
   mutating func add(
     _ reason: Reason, _ path: String, allowing grant: String = "", isRepeated: Bool = false
   ) {
     let entry = Entry(reason: reason, path: path, grant: grant)
-    if told.insert(entry).inserted || isRepeated && !pending.contains(entry) {
+    if reported.insert(entry).inserted || isRepeated && !pending.contains(entry) {
       pending.append(entry)
     }
   }
@@ -96,7 +102,7 @@ package struct ReadNotices {
   }
 
   private static func list(_ paths: [String]) -> Text {
-    let shown: ArraySlice<String> = paths.prefix(mostNames)
+    let shown: ArraySlice<String> = paths.prefix(nameLimit)
     let more: Int = paths.count - shown.count
     return Text(
       shown.joined(separator: ", ") + (more > 0 ? " and \(more) more" : ""),
@@ -109,9 +115,13 @@ package struct ReadNotices {
     let whole = Set<String>(paths(.recorded))
     let names: [Text] = paths(.recorded, .excerpt, .secret).map { path in
       let remark: Text =
-        secrets.contains(path)
-        ? Text(" (may hold secrets)", "（可能含有机密信息）")
-        : whole.contains(path) ? Text("", "") : .usedVariables
+        if secrets.contains(path) {
+          Text(" (may hold secrets)", "（可能含有机密信息）")
+        } else if whole.contains(path) {
+          Text("", "")
+        } else {
+          .usedVariables
+        }
       return Text(path + remark.english, path + remark.chinese)
     }
     guard !names.isEmpty else { return nil }
@@ -164,7 +174,7 @@ package struct ReadNotices {
     return Text("\(names.english) (\(label.english))", "\(names.chinese)（\(label.chinese)）")
   }
 
-  /// One refusal gets its explanation, and several get a few words each.
+  /// A single refusal is explained in full. Several are grouped under short labels.
   private var refusalMessage: Text? {
     let refused: [Entry] = pending.filter { $0.reason.refusal != nil }
     guard let first = refused.first, let why = first.reason.refusal?.explanation else { return nil }

@@ -12,7 +12,8 @@ import Tree
 
 /// Content that may enter a transcript, with the paths that `transcript` lists for it.
 ///
-/// A recording accepts files only in this form, and only this source file can create one.
+/// A recording accepts files only in this form, and only this source file can create one, so no
+/// file can bypass `ReadPolicy`.
 package struct Admitted<Content> {
   package fileprivate(set) var content: Content
   /// Empty if nothing in it comes from the user's computer. A folder's listing ends in `/`.
@@ -24,7 +25,8 @@ package struct Admitted<Content> {
   }
 }
 
-/// The only way from the user's computer into a transcript: for commands, worlds and imported questions.
+/// The only path by which files on the user's computer enter a transcript, whether for commands,
+/// worlds or imported questions.
 package struct ReadPolicy {
   /// The response to a program's request for a file, a listing or metadata.
   package struct Response {
@@ -68,7 +70,7 @@ package struct ReadPolicy {
     }
   }
 
-  /// Notes text from the editor, which can name files.
+  /// Records text from the editor, because it can name files, as a Dockerfile does.
   package mutating func noteEdited(_ text: String) { rules.walks.noteWritten(text) }
 
   package mutating func noteSaved(_ path: String, _ bytes: [UInt8]) { rules.noteSaved(path, bytes) }
@@ -133,7 +135,8 @@ extension SessionStart {
     embed(.string(questions.content), as: "questions", from: questions.paths)
   }
 
-  /// The files whose content is in the start record. Records before 0.10.0 name none, so those show their world's paths.
+  /// The files whose content is in the start record. Records before 0.10.0 do not list them, so for
+  /// those this returns the paths in the world.
   var embeddedPaths: [String] {
     if let paths = setup["files"]?.array { return paths.compactMap(\.string) }
     guard let world = setup["world"] else { return [] }

@@ -8,9 +8,11 @@ import Tree
 ///
 /// A replay takes its files from the transcript, so these rules never change a grade.
 package struct ReadRules {
+  /// A file's text or a folder's listing, or else nil and the error message.
   package typealias Result = (text: String?, problem: String)
 
-  /// The workstation has its own. Other folders of `/usr` and `/var`, such as `/var/www`, hold projects.
+  /// Folders that the simulated workstation provides, so the real ones are hidden. Other folders of
+  /// `/usr` and `/var`, such as `/var/www`, can hold projects.
   private static let systemFolders: [String] =
     ["/bin", "/boot", "/dev", "/etc", "/lib", "/lib64", "/proc", "/run", "/sbin", "/snap", "/sys"]
     + ["bin", "etc", "include", "lib", "lib64", "libexec", "sbin", "share"].flatMap {
@@ -31,23 +33,28 @@ package struct ReadRules {
   var walks = FolderWalks()
   var notices = ReadNotices()
 
+  /// The resolved paths of `--allow-read`.
   private let allowed: [String]
+  /// The start folder: the working directory in which kubestep was started.
   private let start: String = Disk.realPath(".") ?? "/"
   private let home: String = Disk.realPath(Disk.homeFolder) ?? Disk.homeFolder
-  private var rules = WalkRules { Disk.read($0).text }
+  private var walkRules = WalkRules { Disk.read($0).text }
   /// The bytes that `grep -r` may still search in this line.
   private var searchBudget: Int = searchLimit
-  /// Built on first use in each line, since the learner can log in somewhere meanwhile.
+  /// Rebuilt on first use in each line, because the learner may have logged in to a service since.
   private var stores: StoreIndex?
   /// The resolved paths of the files that were read.
-  private var known: Set<String> = []
-  /// What `save` wrote, by resolved path. It came from the model, so it is no secret.
+  private var readPaths: Set<String> = []
+  /// The files that `save` wrote, by resolved path. They came from the simulation, so they hold no
+  /// real secrets.
   private var saved: [String: String] = [:]
 
   init(allowing allowed: [String]) { self.allowed = allowed }
 
   mutating func begin(_ line: String, running: [Int]) {
-    (stores, rules, searchBudget) = (nil, WalkRules(read: rules.read), Self.searchLimit)
+    stores = nil
+    walkRules = WalkRules(read: walkRules.read)
+    searchBudget = Self.searchLimit
     walks.begin(line, running: running)
   }
 
@@ -55,7 +62,10 @@ package struct ReadRules {
     if let real = Disk.realPath(path) { saved[real] = String(fileBytes: bytes) }
   }
 
-  /// Like `Disk.read`, for a path that is absolute or relative to the start folder.
+  /// Like `Disk.read`, but subject to the rules.
+  ///
+  /// - Parameter request: a `DiskQuery`, or a path that is absolute or relative to the start
+  ///   folder. A trailing `/` requests a listing, and `//` the modes of a folder's entries.
   mutating func read(_ request: String, in walk: DiskWalk?) -> Result {
     if let query = DiskQuery(request: request) { return respond(to: query) }
     if request.hasSuffix("//") { return modes(in: String(request.dropLast(2))) }
@@ -77,7 +87,7 @@ package struct ReadRules {
     guard Disk.isFolder(real) || Disk.isRegularFile(real) else {
       return (nil, SystemError.notSupported.text.english)
     }
-    // A link to a folder above it would make a walk endless.
+    // List a link to an ancestor folder as empty, because it would make a walk endless.
     let parents: ArraySlice<String> =
       isListing ? WalkRules.chain(from: ".", to: path).dropLast() : []
     if parents.contains(where: { Disk.realPath($0)?.isWithin(real) == true }) { return ("", "") }
@@ -91,8 +101,9 @@ package struct ReadRules {
       if let kind, !isGranted, isPersonal(kind, real, walk) {
         return refuse(path, real, .credential, in: walk)
       }
-      var rules: WalkRules = self.rules
-      defer { self.rules = rules }
+      // `admit` mutates `self`, so it gets a copy of the walk rules, whose caches are stored back.
+      var rules: WalkRules = walkRules
+      defer { walkRules = rules }
       if let refusal = admit(text, of: kind, at: path, real, isGranted, walk, &rules) {
         return refusal
       }
@@ -101,7 +112,8 @@ package struct ReadRules {
     return result
   }
 
-  /// Like `read`, for the browser's uploads. Only a walk leaves any of them out.
+  /// Like `read`, for the browser's uploads; nil if the path is not among them. Only the rules for
+  /// walks apply.
   mutating func read(
     _ request: String, in walk: DiskWalk?, from uploads: @escaping (String) -> Result?
   )
@@ -129,7 +141,12 @@ package struct ReadRules {
     return admit(text, of: kind, at: request, request, false, walk, &rules) ?? (text, "")
   }
 
-  /// Applies the rules for walks to a file, and returns its refusal or notes that it was read.
+  /// Applies the rules for walks to a file. Returns the refusal, or nil after recording that the
+  /// file was read.
+  ///
+  /// - Parameters:
+  ///   - real: the path with symbolic links resolved.
+  ///   - isGranted: true if `--allow-read` covers the file.
   private mutating func admit(
     _ text: String, of kind: Credentials.Kind?, at path: String, _ real: String, _ isGranted: Bool,
     _ request: DiskWalk?, _ rules: inout WalkRules
@@ -138,16 +155,18 @@ package struct ReadRules {
     let walk: DiskWalk? = request?.purpose.isNamedSecret == true ? nil : request
     let purpose: DiskWalk.Purpose? = walk?.purpose
     let isForChart: Bool = purpose?.isForChart == true
-    // `tar cf a.tar *` starts a walk at each name that the glob came across.
-    let given: String? = (walk?.root).flatMap {
+    // `tar cf a.tar *` starts a walk at each name that the glob found, so use the glob's folder.
+    let walkRoot: String? = (walk?.root).flatMap {
       walks.hasFound($0) && !walks.mentions($0) ? walks.root(of: $0) : $0
     }
-    if let root = given ?? walks.root(of: path), root != path, !known.contains(real),
+    // These rules apply only to a file that was found in a folder, and not named or read before.
+    if let root = walkRoot ?? walks.root(of: path), root != path, !readPaths.contains(real),
       !walks.isNamed(path, below: root), walk != nil || !walks.isReadByCompose(path)
     {
-      // A link does not get around an ignore file.
+      // Check a link's target too, so that a link cannot bypass an ignore file.
       let target: String = real.isWithin(start) ? String(real.dropFirst(start.count + 1)) : real
       let isLinked: Bool = target != path && (root == "." ? target != real : target.isWithin(root))
+      // Refuse what .dockerignore or .helmignore lists.
       if !isGranted, !isForChart, walk != nil || walks.hasFound(path),
         let part = rules.ignoredPart(of: path, below: root, isBuild: purpose == .building)
           ?? (isLinked ? rules.ignoredPart(of: target, below: root, isBuild: false) : nil)
@@ -157,6 +176,7 @@ package struct ReadRules {
       let isNamed = { [walks] (folder: String) in
         purpose == .building ? walks.isCopied(folder, below: root) : folder == root
       }
+      // Refuse to copy what Git ignores, unless the command refers to it.
       if !isGranted, purpose == .copying || purpose == .building || walks.hasFound(path),
         !isForChart, purpose != .reading,
         let part = rules.gitIgnoredPart(of: path, below: root)
@@ -166,6 +186,7 @@ package struct ReadRules {
       {
         return refuse(part, part, .ignored, in: walk)
       }
+      // Refuse a secret, unless the command is evidently meant to include it.
       if let kind, !isGranted,
         !rules.admits(kind, at: path, below: root, for: purpose, isNamed: isNamed)
       {
@@ -175,17 +196,19 @@ package struct ReadRules {
     if purpose == .reading || purpose == .chartData { notices.add(.recorded, path) }
     if kind != nil, !isDeferred { notices.add(.secret, path) }
     if walk == nil { walks.noteRead(text, at: path) }
-    known.insert(real)
+    readPaths.insert(real)
     return nil
   }
 
+  /// Answers a metadata query: the status of one path, or the entries that match a glob.
   private mutating func respond(to query: DiskQuery) -> Result {
     let path: String = query.path
     guard !path.utf8.contains(0), let real = Disk.realPath(path) else { return Self.missing }
     let reason: ReadNotices.Reason? = refusal(of: path, real)
     var budget: Int = searchBudget
     defer { searchBudget = budget }
-    // The model follows a status that fails with a read, which gives the reason.
+    // A failed status needs no notice: the simulated program follows it with a read, which gives
+    // one.
     if query.glob.isEmpty {
       guard reason == nil || Credentials.versionControlPart(of: path) == path && !isConfined else {
         return Self.missing
@@ -209,7 +232,8 @@ package struct ReadRules {
     return (rows, "")
   }
 
-  /// A glob such as `*.env` names its files, but `*` only comes across them.
+  /// Records a query's results as found. A glob with letters, such as `*.env`, names its files
+  /// instead.
   private mutating func noteFound(_ rows: String, by query: DiskQuery) {
     guard !query.glob.isEmpty, !query.glob.contains(where: \.isLetter) else { return }
     for (name, _) in DiskQuery.entries(in: rows) {
@@ -217,7 +241,8 @@ package struct ReadRules {
     }
   }
 
-  /// Outside the start folder, only the entries that the command already knows are revealed.
+  /// Lists the modes of a folder's entries. For an unlisted folder outside the start folder, it
+  /// reveals only the entries that the command has read or mentions.
   private mutating func modes(in folder: String) -> Result {
     guard let real = Disk.realPath(folder.isEmpty ? "/" : folder) else { return Self.missing }
     if walks.hasListed(folder) || real.isWithin(start) && refusal(of: folder, real) == nil {
@@ -225,11 +250,12 @@ package struct ReadRules {
     }
     let rows: [Substring] = (Disk.read(real + "//").text ?? "").split(separator: "\n").filter {
       let path: String = real + "/" + $0.drop { $0 != " " }.dropFirst()
-      return known.contains(path) || walks.mentions(path) && refusal(of: path, path) == nil
+      return readPaths.contains(path) || walks.mentions(path) && refusal(of: path, path) == nil
     }
     return (rows.map { $0 + "\n" }.joined(), "")
   }
 
+  /// Adds the notice for a refusal, and returns the error that the simulated program sees.
   private mutating func refuse(
     _ path: String, _ real: String, _ reason: ReadNotices.Reason, in walk: DiskWalk?
   ) -> Result {
@@ -245,17 +271,18 @@ package struct ReadRules {
 
   // MARK: Rules
 
+  /// Why a path may not be read, judged without its content; nil if it may.
   private mutating func refusal(of path: String, _ real: String) -> ReadNotices.Reason? {
     if course.covers(real) { return .course }
     let grants: [String] = allowed.filter(real.isWithin)
     if isSimulated(path) || isSystem(real) {
-      // Allowing `/` or the start folder does not put the real files in place of the simulated ones.
+      // Allowing `/` or the start folder must not replace the simulated files with the real ones.
       let isGranted: Bool = grants.contains { grant in
         isSystem(grant) || !isSystem(real) && !start.isWithin(grant)
       }
       return isGranted ? nil : .simulated
     }
-    // Allowing a project does not allow its history.
+    // Allowing a project does not allow its version control history.
     if let repository = repository(holding: real) ?? Credentials.versionControlPart(of: path),
       !grants.contains(where: { $0 == real || $0.isWithin(repository) })
     {
@@ -287,10 +314,10 @@ package struct ReadRules {
     if kind == .manifest || kind == .suspect { return false }
     if kind == .personal { return true }
     if walk?.purpose.isForChart == true { return false }
-    return !isInProject(real) || rules.isSSHKey(kind, at: real)
+    return !isInProject(real) || walkRules.isSSHKey(kind, at: real)
   }
 
-  /// True for a path that the workstation owns, whatever the disk has.
+  /// True for a path that the simulated workstation provides, regardless of the real disk.
   private func isSimulated(_ path: String) -> Bool {
     if path.hasPrefix("/") { return isSystem(path) }
     // Projects keep Dockerfiles in a `.docker` of their own.
@@ -298,6 +325,8 @@ package struct ReadRules {
       || path.isWithin(".docker") && (start == home || Credentials.isPersonal(path: path))
   }
 
+  /// True for a path in `systemFolders`, except YAML examples in `/usr`, and folders such as the
+  /// start folder that happen to lie there.
   private func isSystem(_ path: String) -> Bool {
     if ["/usr", "/usr/local", "/var"].contains(path) { return true }
     guard let folder = Self.systemFolders.first(where: path.isWithin) else { return false }

@@ -6,9 +6,12 @@ import Typography
 /// The files and folder listings from the real disk that a transcript contains.
 package struct RecordedFiles {
   private var paths: Set<String> = []
+  /// The env files of which only some variables were recorded.
   private var excerpts: Set<String> = []
+  /// The files that were copied, of which only the name, size and digest were recorded.
   private var copies: Set<String> = []
-  /// The files of a course on this computer. The transcript has what the session showed of them.
+  /// The files of a course on this computer. The transcript contains only the parts that the
+  /// session showed.
   package var coursePaths: [String] = []
 
   package init(_ start: SessionStart?) { paths = Set(start?.embeddedPaths ?? []) }
@@ -75,8 +78,10 @@ package struct RecordedFiles {
       "The transcript contains these files from your computer:\n", "会话记录中含有以下来自你电脑的文件：\n")
     let listing: String = Text(" (file names only)", "（仅文件名）")[language]
     let excerpt: String = Text.usedVariables[language]
-    let rows: [String] = paths.union(excerpts).sorted().map {
-      TerminalSanitizer.line($0) + ($0.hasSuffix("/") ? listing : paths.contains($0) ? "" : excerpt)
+    let rows: [String] = paths.union(excerpts).sorted().map { path in
+      let name: String = TerminalSanitizer.line(path)
+      if path.hasSuffix("/") { return name + listing }
+      return paths.contains(path) ? name : name + excerpt
     }
     let count: Int = copies.subtracting(paths).subtracting(excerpts).count
     let unread = Text(

@@ -1,7 +1,8 @@
 import AppSupport
 import Platform
 
-/// The credential stores that exist on this computer, to recognize them under other names.
+/// An index of the credential stores on this computer, such as `~/.ssh`, which also recognizes
+/// their files through symbolic and hard links.
 struct StoreIndex {
   private static let entriesPerStore: Int = 1_000
 

@@ -12,7 +12,8 @@ struct WalkRules {
     "package.json", "requirements.txt", "pyproject.toml", "go.mod", "pom.xml",
     "Chart.yaml", ".git/",
   ]
-  /// Ignore files often list themselves and the files that define the build.
+  /// Files that are read even if they are ignored, because ignore files often list themselves and
+  /// the files that define the build.
   static let buildFiles: [String] = [
     ".dockerignore", ".gitignore", ".helmignore", "Dockerfile", "compose.yaml", "compose.yml",
     "docker-compose.yaml", "docker-compose.yml",
@@ -20,14 +21,18 @@ struct WalkRules {
 
   /// Reads like `Disk.read`, from the disk or from the uploads.
   let read: (String) -> String?
-  /// By folder, until the next line.
+  /// Parsed ignore files by folder. These caches last for one line.
   private var ignoreFiles: [String: (helm: HelmIgnore?, docker: IgnoreRules)] = [:]
   private var gitIgnores: [String: GitIgnore] = [:]
+  /// Whether Git ignores a folder, by path.
   private var gitFolders: [String: Bool] = [:]
 
   init(read: @escaping (String) -> String?) { self.read = read }
 
-  /// The file, or the folder above it, that an ignore file in the walked tree lists.
+  /// The file, or its ancestor folder, that a `.helmignore` or `.dockerignore` in the walked tree
+  /// lists; nil if none does.
+  ///
+  /// - Parameter isBuild: true if Docker has already applied `.dockerignore`.
   mutating func ignoredPart(of path: String, below root: String, isBuild: Bool) -> String? {
     guard !Self.buildFiles.contains(FilePath.split("/" + path).name) else { return nil }
     let chain: [String] = Self.chain(from: root, to: path)
@@ -95,7 +100,8 @@ struct WalkRules {
       || kind != .tlsKey && purpose == .reading && !name.hasPrefix(".")
   }
 
-  /// Cloud providers hand out SSH keys as `.pem` files too. A TLS key has a certificate beside it.
+  /// Guesses whether a `.pem` key is an SSH key, as cloud providers issue them. A TLS key has a
+  /// certificate beside it.
   func isSSHKey(_ kind: Credentials.Kind, at path: String) -> Bool {
     kind == .tlsKey && path.hasSuffix(".pem") && !hasCertificate(in: FolderWalks.parent(of: path))
   }

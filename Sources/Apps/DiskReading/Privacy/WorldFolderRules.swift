@@ -1,8 +1,10 @@
 import AppSupport
 import CourseFormat
+
 import struct Docker.IgnoreRules
 
-/// Decides which files stay out when a world takes a whole folder: its `.dockerignore` entries and personal credentials.
+/// Decides which files to omit when a world includes a whole folder: its `.dockerignore` entries
+/// and personal credentials.
 struct WorldFolderRules {
   private let files: LessonFiles
   /// Nil for a folder in a zip.
@@ -22,7 +24,7 @@ struct WorldFolderRules {
 
   /// Why a file or a whole folder is left out; nil if it is kept.
   func reason(toOmit path: String) -> WorldFolder.Omission.Reason? {
-    // A link does not get around the rules.
+    // Check a link's target too, so that a link cannot bypass the rules.
     let names: [String] = [path] + [linkTarget(of: path)].compactMap(\.self)
     if files.list(path) != nil {
       let isIgnored: Bool = ignored.excludes("/" + path) && !ignored.mayInclude(below: "/" + path)

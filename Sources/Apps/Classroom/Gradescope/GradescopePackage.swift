@@ -60,7 +60,8 @@ package struct GradescopePackage {
     try Disk.at(path) { try FileSystem.rename(temporary, to: path) }
   }
 
-  /// A scenario has its ID from the name of its folder or zip.
+  /// The course's path in the package. It keeps the name of a scenario's folder or zip, because
+  /// that is the scenario's ID.
   private var courseName: String {
     let root: String = classroom.files.root
     if let zip = CourseDisk.zipPath(of: root) {
@@ -90,7 +91,7 @@ package struct GradescopePackage {
     }
   }
 
-  /// Gradescope's image may have no tz database.
+  /// The class's time zone file, because Gradescope's image may have no tz database.
   private var zoneFiles: [Entry] {
     guard let zone, let path = SystemTimeZone.file(of: zone) else { return [] }
     return [("share/zoneinfo/" + zone, path)]
@@ -119,20 +120,21 @@ package struct GradescopePackage {
     return [("bin/kubestep", CurrentProcess.executable)] + libraries
   }
 
-  /// The built-in course and its samples where an installation has them, and the teacher's course.
+  /// The built-in course and its sample transcripts, laid out as in an installation, and the
+  /// teacher's course.
   private func courseFiles() -> [Entry] {
     let builtIn: String? = classroom.isBuiltIn ? classroom.files.root : CourseFolder.builtInPath
     let samples: [Entry] = Self.files(
       in: PublishedSamples.folder, as: "share/kubestep/transcripts")
-    // Work that was handed in may lie beside a lesson.
-    let own: [Entry] = Self.files(
+    // Leave out any submissions and rosters that are stored beside a lesson.
+    let teacherFiles: [Entry] = Self.files(
       in: classroom.isBuiltIn ? nil : classroom.files.root, as: courseName
     )
     .filter { entry in ![".cast", ".zip", ".csv"].contains(where: entry.name.hasSuffix) }
     let zip: [Entry] =
       CourseDisk.zipPath(of: classroom.files.root).map { [(Self.name(ofZip: $0), $0)] } ?? []
     return Self.files(in: builtIn, as: "share/kubestep/lessons") + zip
-      + samples.filter { $0.name.hasSuffix(PublishedSamples.name(ofLesson: "")) } + own
+      + samples.filter { $0.name.hasSuffix(PublishedSamples.name(ofLesson: "")) } + teacherFiles
   }
 
   /// The regular files below a folder, without hidden folders and links to folders.

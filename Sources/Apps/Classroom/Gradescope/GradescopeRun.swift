@@ -26,9 +26,9 @@ package struct GradescopeRun {
     _ = try Languages.chosen(settings.language.rawValue)
     metadata = json("submission_metadata.json")
     let path: String = root + "/source/roster.csv"
-    let given: Roster? = Disk.isRegularFile(path) ? try Roster(file: path) : nil
+    let roster: Roster? = Disk.isRegularFile(path) ? try Roster(file: path) : nil
     rosters = Enrollment(
-      [try ClassRoster(besideAssignment: path)?.roster, given].compactMap(\.self))
+      [try ClassRoster(besideAssignment: path)?.roster, roster].compactMap(\.self))
     // Only `email` is documented, so everything works without `sid`.
     uploaders = (metadata["users"]?.array ?? []).map { user in
       let email: String = user["email"]?.string ?? ""
@@ -101,12 +101,13 @@ package struct GradescopeRun {
 
   private var dueDate: Deadline? { Self.time(metadata["assignment"]?["due_date"]) }
 
-  /// Gradescope does not document this field. Without it, an extension needs an accommodation.
+  /// The latest due date of an uploader, if it is after the assignment's. Gradescope does not
+  /// document this field. Without it, an extension needs an accommodation in the assignment file.
   private var extendedDueDate: Deadline? {
-    let own: [Deadline] = (metadata["users"]?.array ?? []).compactMap {
+    let dueDates: [Deadline] = (metadata["users"]?.array ?? []).compactMap {
       Self.time($0["assignment"]?["due_date"])
     }
-    return own.filter { $0.unixSeconds > dueDate?.unixSeconds ?? .min }.max()
+    return dueDates.filter { $0.unixSeconds > dueDate?.unixSeconds ?? .min }.max()
   }
 
   private var upload: Upload? {

@@ -2,7 +2,7 @@ import Grades
 import Messages
 import Tree
 
-/// The options of `kubestep autograder`, which travel in the package.
+/// The options of `kubestep autograder`, which are stored in the package.
 package struct GradescopeSettings {
   static let fileName: String = "settings.json"
 

@@ -9,9 +9,12 @@ import Tree
 
 /// Compares a transcript with what was assigned.
 extension AssignmentFile {
-  /// Seconds that a clock may go back, as when it synchronizes, without a remark.
+  /// The seconds by which the system clock may go back, as when it synchronizes, without a flag.
   private static let clockTolerance: Int64 = 120
 
+  /// Flags a transcript whose assignment, seed, lesson or questions are not the assigned ones.
+  ///
+  /// - Parameter attempts: the number of attempts that the student is allowed.
   func check(_ start: SessionStart, attempts: Int?, _ factory: SessionFactory, _ grade: inout Grade)
   {
     if start.assignment.isEmpty {
@@ -21,7 +24,7 @@ extension AssignmentFile {
         .wrongSetup, "recorded for assignment \(start.assignment), not \(id)",
         "这是作业 \(start.assignment) 的记录，而不是 \(id)")
     }
-    // A class server counted the attempts itself.
+    // On a class server, the attempt limit has already been enforced.
     let isAllowed: Bool =
       start.attempt <= attempts ?? 1
       || StudentFolder.path(containing: grade.file) != nil
@@ -58,6 +61,7 @@ extension AssignmentFile {
       "第 \(input) 条输入之前，系统时钟被调回了 \(minutes) 分钟")
   }
 
+  /// Flags a transcript whose questions differ from those that its seed draws in every edition.
   private func checkDraw(
     _ start: SessionStart, seed: UInt64, _ factory: SessionFactory, _ grade: inout Grade
   ) {
@@ -77,7 +81,8 @@ extension AssignmentFile {
       let list = { (ids: [String]) in
         "\(ids.count) (" + ids.prefix(5).joined(separator: ", ") + (ids.count > 5 ? ", …)" : ")")
       }
-      // A question bank that the course does not know may have drawn other questions.
+      // If the transcript's question bank is unknown, it may legitimately have drawn other
+      // questions.
       grade.add(
         editions[0].isExact ? .wrongSetup : .unverified,
         "other questions than assigned: \(list(start.chosen)) instead of \(list(ids))",

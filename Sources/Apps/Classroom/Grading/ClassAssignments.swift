@@ -18,12 +18,12 @@ final class ClassAssignments {
     find(id, near: stateFolder)?.file
   }
 
-  /// False also if the class's assignments are not there.
+  /// True if the class has assignments, but none with this ID.
   func lacks(_ id: String, near stateFolder: String) -> Bool {
     find(id, near: stateFolder) == nil && folders[Self.folder(near: stateFolder)]?.isEmpty == false
   }
 
-  /// The course that a transcript's assignment names, or else the usual one.
+  /// The course that a transcript's assignment names, or else the default course.
   func factory(of assignment: @autoclosure () -> String, at path: String) -> SessionFactory {
     guard let state = StudentFolder.path(containing: path),
       let factory = find(assignment(), near: state)?.factory, factory.folder != course.folder
@@ -60,7 +60,7 @@ final class ClassAssignments {
 }
 
 extension Transcript {
-  /// Reads only the first two lines of a transcript; nil unless they have its start.
+  /// Parses only the first two lines of a transcript; nil unless they include its start record.
   init?(heading text: String) {
     let head: ArraySlice<Substring.UTF8View> = text[...].utf8.split(separator: 10, maxSplits: 2)
       .prefix(2)

@@ -5,9 +5,9 @@ import Tree
 
 /// Decides whose work a transcript is, from the rosters and from where the file was found.
 struct ClassList {
-  /// The list that reports and missing work go by.
+  /// The primary list of students, which reports use and which determines whose work is missing.
   let roster: Roster?
-  /// With a gradebook as the list, a roster that can have the IDs that students typed.
+  /// A second roster, used with a gradebook, that maps the IDs that students typed to its rows.
   let aliases: Roster?
   /// True if the list is this assignment's own gradebook.
   let isGradebook: Bool
@@ -23,13 +23,13 @@ struct ClassList {
     }
   }
 
-  /// By student: the learner IDs in their files.
+  /// By student ID: the learner IDs recorded in their files.
   private(set) var recordedIDs: [String: Set<String>] = [:]
   /// By student: an ambiguous ID that may be theirs.
   private(set) var contested: [String: String] = [:]
-  /// By learner ID: the students who handed it in.
-  private var users: [String: Set<String>] = [:]
-  /// Which of a row's IDs students sign in with.
+  /// By learner ID: the students who submitted a file that records it.
+  private var submittersByLearner: [String: Set<String>] = [:]
+  /// The index, among a row's IDs, of the one that students sign in with.
   private var signInColumn: Int?
 
   init(roster: Roster?, gradebook: Roster?, enrollment: Enrollment) {
@@ -56,7 +56,7 @@ struct ClassList {
       grade.name = student.name
       recordedIDs[student.id, default: []].insert(grade.learner)
     }
-    users[Roster.canonical(id: grade.learner), default: []].insert(grade.student)
+    submittersByLearner[Roster.canonical(id: grade.learner), default: []].insert(grade.student)
     guard grade.status != .unreadable else { return }
     checkUploader(of: &grade)
     guard let roster else { return }
@@ -125,21 +125,23 @@ struct ClassList {
         "learner ID \"\(learner)\" is ambiguous: it matches several students (\(rows)), so it counts for none of them",
         "学号“\(learner)”有歧义：它对应多名学生（\(rows)），因此不计入任何人")
     }
-    // An anonymous worksheet has no IDs to compare with, so only a second roster can object.
+    // An anonymous worksheet has no IDs to compare with, so only a second roster can show that the
+    // learner is unlisted.
     let isUnknownAlias: Bool = aliases != nil && aliases?.student(id: learner) == nil
     guard roster.hasLearnerIDs || isUnknownAlias else { return }
     grade.add(
       .notOnRoster, "learner \"\(learner)\" is not on the roster", "学习者“\(learner)”不在名单中")
   }
 
-  /// The students whom a transcript's ID can mean. A second roster can settle which one it is.
+  /// The students that a transcript's learner ID can refer to. A second roster can resolve an
+  /// ambiguity.
   func authors(id: String) -> [Roster.Student] {
     let direct: [Roster.Student] = roster?.students(id: id) ?? []
     guard let linked = aliases.flatMap({ roster?.student(id: id, via: $0) }) else { return direct }
     return direct.contains(linked) ? [linked] : direct + [linked]
   }
 
-  /// The same for every spelling of the ID in the transcript.
+  /// A canonical ID for the transcript's author, which is the same for every spelling of their ID.
   func authorID(of grade: Grade) -> String {
     let authors: [Roster.Student] = authors(id: grade.learner)
     if authors.count > 1, !grade.student.isEmpty { return grade.student }
@@ -149,16 +151,16 @@ struct ClassList {
       ?? Roster.canonical(id: grade.learner)
   }
 
-  /// The IDs that can mean no other student, starting with those in the student's transcripts.
+  /// The IDs that refer only to this student, starting with those in the student's transcripts.
   func exclusiveIDs(of student: Roster.Student) -> [String] {
     let recorded: [String] = recordedIDs[student.id]?.sorted() ?? []
-    let own: [String] = roster?.ids(of: student) ?? []
-    let others: [String] = own.compactMap { aliases?.student(id: $0) }
+    let rosterIDs: [String] = roster?.ids(of: student) ?? []
+    let aliasIDs: [String] = rosterIDs.compactMap { aliases?.student(id: $0) }
       .flatMap { aliases?.ids(of: $0) ?? [] }
-    return (recorded + own + others).filter { id in
+    return (recorded + rosterIDs + aliasIDs).filter { id in
       let authors: [Roster.Student] = authors(id: id)
       guard authors.isEmpty else { return authors == [student] }
-      return !id.isEmpty && users[Roster.canonical(id: id)] == [student.id]
+      return !id.isEmpty && submittersByLearner[Roster.canonical(id: id)] == [student.id]
     }
   }
 
@@ -171,9 +173,9 @@ struct ClassList {
     return ids.first(where: signedIn.contains) ?? ids.first { $0 == expected } ?? ids.first
   }
 
-  /// Returns a function that counts the students whom an ID can mean.
+  /// Returns a function that counts the students that an ID can refer to.
   func studentCounter() -> (String) -> Int {
-    let known = Set((Array(signedIn) + users.keys).map(enrollment.key))
+    let known = Set((Array(signedIn) + submittersByLearner.keys).map(enrollment.key))
     return { id in
       let isKnown: Bool = enrollment.student(id) != nil || known.contains(enrollment.key(id))
       return max(authors(id: id).count, isKnown ? 1 : 0)

@@ -1,9 +1,9 @@
 import Grades
 import Messages
 
-/// Compares the submissions of a class with each other.
+/// Compares the submissions of a class with each other, and flags possible copies.
 struct CopyCheck {
-  /// Something that duplicates share.
+  /// A fingerprint. Submissions with an equal key are duplicates.
   private enum Key: Hashable {
     case recording(String)
     case mistakes(String)
@@ -13,7 +13,7 @@ struct CopyCheck {
   /// The submissions that share a key.
   private struct Group {
     let first: Int
-    /// The first one from another owner than `first`.
+    /// The first entry that is unrelated to `first`; see `areUnrelated`.
     var firstOther: Int?
     var count: Int = 1
   }
@@ -25,7 +25,7 @@ struct CopyCheck {
     let owner: Int
     let isSubmitterKnown: Bool
     let work: String
-    /// The position among the runs of the same work.
+    /// The entry's index in the `SimilarRuns` of its work.
     let run: Int
   }
 
@@ -33,12 +33,13 @@ struct CopyCheck {
   private var groups: [Key: Group] = [:]
   private var nearCopies = NearCopyIndex()
   private var runs: [String: SimilarRuns] = [:]
+  /// By work: the index in `entries` of each run.
   private var positions: [String: [Int]] = [:]
 
   /// - Parameters:
-  ///   - author: the same for every spelling of the ID in the transcript.
-  ///   - owner: the same for all files that count for one student.
-  ///   - isSubmitterKnown: false if anyone may have handed in the file.
+  ///   - author: the canonical form of the learner ID in the transcript.
+  ///   - owner: a number shared by all files that count for one student.
+  ///   - isSubmitterKnown: false if anyone may have submitted the file.
   mutating func add(_ grade: Grade, author: String, owner: Int, isSubmitterKnown: Bool) {
     let work: String = grade.kind + " " + grade.lesson
     let keys: [Key] = Self.keys(of: grade, author: author)
@@ -63,8 +64,9 @@ struct CopyCheck {
     }
   }
 
-  /// A student's own attempts are not copies of each other. But the same recording can also be a
-  /// classmate's submission, unless the platform says who handed in both files.
+  /// Whether two entries that share a key may be different students' work. A student's own attempts
+  /// are not copies of each other. But an identical recording may be a classmate's submission,
+  /// unless the platform says who submitted both files.
   private func areUnrelated(_ left: Int, _ right: Int, sharing key: Key) -> Bool {
     guard left != right else { return false }
     guard entries[left].owner == entries[right].owner else { return true }
@@ -72,7 +74,8 @@ struct CopyCheck {
     return !entries[left].isSubmitterKnown || !entries[right].isSubmitterKnown
   }
 
-  /// The flags of the submission that was added at a position, and the run that it is most like.
+  /// The flags of the submission that was added at a position, and the submission that it most
+  /// resembles.
   func findings(at position: Int) -> (flags: [GradeFlag], resemblance: Grade.Resemblance?) {
     let entry: Entry = entries[position]
     var flags: [GradeFlag] = []

@@ -7,12 +7,13 @@ import Scoring
 import Submissions
 import Tree
 
-/// `grade --gradebook`: one grade for each student, and a list of the work that got none.
+/// The result of `grade --gradebook`: a learning platform's gradebook with one grade filled in for
+/// each student, and a summary that explains the cells left blank.
 package struct FilledSheet {
-  /// Which of the sheet's own grades a final grade replaces.
+  /// Which of the sheet's existing grades a final grade replaces.
   package enum Replacement: String, CaseIterable, ExpressibleByArgument { case zeros, all }
 
-  /// What is kept of each row and its record.
+  /// The parts of a report row and its `GradeRecord` that are needed to fill in a cell.
   private struct Work {
     let file: String
     let learner: String
@@ -53,7 +54,14 @@ package struct FilledSheet {
       if row.status == .unreadable {
         reasons.append([row.file, row.problem ?? ""].joined(separator: localized(": ", "：")))
       }
-      self.reasons = state == .final ? [] : reasons.isEmpty ? [record.reason[language]] : reasons
+      self.reasons =
+        if state == .final {
+          []
+        } else if reasons.isEmpty {
+          [record.reason[language]]
+        } else {
+          reasons
+        }
       let notes: [String] = [
         record.isAdjusted || record.state == .excused || row.has(.fullCredit)
           ? record.studentReason[language] : "",
@@ -69,13 +77,16 @@ package struct FilledSheet {
   package private(set) var blanks: [Value] = []
   private let assignment: AssignmentFile?
   private let replacement: Replacement?
-  /// The cells that kept a number other than the final grade.
+  /// The numbers of cells that kept an existing grade that differs from the final one.
   package private(set) var replaceable: (zeros: Int, others: Int) = (0, 0)
+  /// The most common `Work.subject` in the class.
   private var usualSubject: String = ""
+  /// The assignment ID of that work; empty if it has none.
   package private(set) var usualAssignment: String = ""
   private var lines: [String] = []
   /// The lines that are not about blank cells, which the teacher's page lists itself.
   private var pageLines: [String] = []
+  // The number of students with each outcome.
   private var filled: Int = 0
   private var held: Int = 0
   private var missing: Int = 0
@@ -101,7 +112,8 @@ package struct FilledSheet {
       guard !work.subject.isEmpty, grade.status != .missing else { return }
       subjects[work.subject, default: 0] += 1
       if subjects[work.subject, default: 0] > subjects[usualSubject, default: 0] {
-        (usualSubject, usualAssignment) = (work.subject, grade.assignment)
+        usualSubject = work.subject
+        usualAssignment = grade.assignment
       }
     }
     for student in sheet.roster.students {
@@ -140,14 +152,15 @@ package struct FilledSheet {
     )
   }
 
-  /// For the teacher's page, which lists the blank rows itself and has no options to suggest.
+  /// The summary for the teacher's page. It omits the blank rows, which the page lists itself, and
+  /// advice about command-line options.
   package var pageSummary: String {
     ([counts] + pageLines + sheet.advice.map { $0[CLIMessages.language] }).map {
       $0.inOneLine + "\n"
     }.joined()
   }
 
-  /// For standard error.
+  /// The summary for standard error.
   package var summary: String {
     var notes: [String] = [counts]
     if assignment == nil {
@@ -177,6 +190,8 @@ package struct FilledSheet {
     return (lines + notes).map { $0.inOneLine + "\n" }.joined()
   }
 
+  /// Fills in one student's cell, or explains in the summary why it stays as it is.
+  ///
   /// - Parameter id: the ID under which a decision applies to this student.
   private mutating func fill(_ student: Roster.Student, _ works: [Work], id: String?) {
     let entry: GradeSheet.Entry = sheet.entry(for: student)
@@ -189,7 +204,13 @@ package struct FilledSheet {
     }
     let isExcused: Bool = works.first?.state == .excused
     let earned: String? =
-      isExcused ? sheet.excusedGrade : reasons.isEmpty ? works.first?.grade.map(scaled) : nil
+      if isExcused {
+        sheet.excusedGrade
+      } else if reasons.isEmpty {
+        works.first?.grade.map(scaled)
+      } else {
+        nil
+      }
     let work: Work? = works.count == 1 && works[0].points.maximum > 0 ? works[0] : nil
     let exceptions: [String] = works.prefix(1).compactMap(\.exception)
     let excused: String = GradeRecord.State.excused.label[CLIMessages.language]
@@ -256,7 +277,8 @@ package struct FilledSheet {
       reasons: reasons, flags: works.flatMap(\.flags), work)
   }
 
-  /// True if the platform's own entry stays. A word such as `EX` and a locked grade always do.
+  /// True if the platform's existing grade stays. A word such as `EX` and a locked grade always do.
+  /// It also counts the grades that `--replace` would replace.
   private mutating func keeps(_ entry: GradeSheet.Entry, despite earned: String?) -> Bool {
     guard let old = entry.grade, !entry.isLocked else { return entry.isLocked }
     guard let earned, GradeSheet.isNumber(old), !GradeSheet.isSame(old, earned) else { return true }
@@ -287,6 +309,7 @@ package struct FilledSheet {
     return reasons
   }
 
+  /// Adds an entry to the summary.
   private mutating func list(_ label: String, _ state: String, details: [String]) {
     lines.append(label + localized(": ", "：") + state)
     lines += details.map { "  " + $0 }

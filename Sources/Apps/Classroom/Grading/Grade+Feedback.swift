@@ -6,7 +6,8 @@ extension Grade {
   private static let listedItems: Int = 10
   private static let titleLength: Int = 80
 
-  /// For the student: the titles of the items that lost points. It quotes no answer and no flag.
+  /// Feedback for the student: the titles of the items that lost points. It reveals no answer or
+  /// flag.
   var lostPoints: String? {
     let lost: [ScoredItem] = items.filter { $0.score < $0.maximum }
     guard credit != nil, !lost.isEmpty else { return nil }

@@ -6,7 +6,8 @@ import Submissions
 import Terminal
 import TranscriptFormat
 
-/// Finds the transcripts in the paths of `grade`, and has them replayed.
+/// Finds the transcripts in the paths passed to `grade`, replays them in a worker pool, and adds
+/// the results to a `Gradebook`.
 package final class GradeCollector {
   private let gradebook: Gradebook
   private let pool: WorkerPool
@@ -15,12 +16,15 @@ package final class GradeCollector {
   private var progress = Progress(profile: .current())
   package var assignment: AssignmentFile?
   package var passMark: PassMark?
-  /// Where replay pages go.
+  /// The folder for replay pages; nil if none are needed.
   package var folder: ReportFolder?
+  /// The class's replay cache, with the assignment's `ReplayCache.context`.
   package var cache: (entries: ReplayCache, context: String)?
-  /// False if the report has no use for the titles that cached results have.
+  /// False to drop each grade's `StepOutline`, if the report does not need the titles in cached
+  /// results.
   package var keepsOutlines: Bool = true
 
+  /// - Parameter destination: the report's output, which is checked not to overwrite any input.
   package init(
     into gradebook: Gradebook, _ pool: WorkerPool, _ hosted: HostedWork,
     sparing destination: ReportDestination
@@ -34,11 +38,12 @@ package final class GradeCollector {
   package func collect(_ paths: [String]) throws {
     defer { progress.finish() }
     let arguments = Set(paths)
-    // Most of a class server's files belong to other assignments, or have a cached result.
+    // Only list a class server's files, because most belong to other assignments or have a cached
+    // result.
     let reader = SubmissionReader(paths: paths) {
       arguments.contains($0) || StudentFolder.path(containing: $0) == nil
     }
-    // A student who has two sign-ins has two folders.
+    // A student with two sign-ins has two folders, whose attempts are merged into one group.
     var groups: [(files: [AttemptFile], assignment: AssignmentFile?, path: String)] = []
     var positions: [[String]: Int] = [:]
     while let submission = reader.next() {
@@ -95,7 +100,9 @@ package final class GradeCollector {
     }
   }
 
-  /// - Parameter path: one of the files, as the user would name it.
+  /// Replays one student's attempts on a class server, and adds them to the gradebook together.
+  ///
+  /// - Parameter path: one of the files as the user would write it, before links are resolved.
   private func add(_ files: [AttemptFile], _ assignment: AssignmentFile?, foundAt path: String)
     throws
   {

@@ -7,10 +7,11 @@ import Terminal
 import TranscriptFormat
 import Tree
 
-/// `grade --stream`: answers each `{"id", "transcript"}` line as soon as its turn comes.
+/// Implements `grade --stream`, which answers each `{"id", "transcript"}` line with a row, in input
+/// order and as soon as the row is ready.
 ///
-/// A line with `"replayOnly": true` is answered with its `replay` instead of a row. Lines that bring
-/// such a `replay` back are graded together at the end, as the files of one folder.
+/// A line with `"replayOnly": true` is answered with its `replay` instead of a row. Lines that send
+/// such a `replay` back are graded together at the end, like the files of one folder.
 package struct GradeStream {
   private static let maximumLineBytes: Int = 128 << 20
 

@@ -8,8 +8,9 @@ import Tree
 
 /// The child process of `grade` that replays transcripts. Both directions are JSON lines.
 ///
-/// It reads `{"assignment"}` once and then `{"file", "transcript", "due", "attempts"}` for each job. Before the
-/// `{"grade"}` it writes `{"draft"}` and `{"at", "line"}`, so that a crash can be attributed.
+/// It reads `{"assignment"}` once and then `{"file", "transcript", "due", "attempts"}` for each
+/// job. Before the `{"grade"}` it writes `{"draft"}` and `{"at", "line"}`, so that a crash can be
+/// attributed to an input.
 ///
 /// A job with a `"page"` also writes the replay page to that path. The worker first reports
 /// `{"graded"}`, so that the grade survives if the page exceeds a limit. The parent then

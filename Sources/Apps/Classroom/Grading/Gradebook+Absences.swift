@@ -6,7 +6,7 @@ import Scoring
 import Submissions
 import TranscriptFormat
 
-/// Students who have no work, and what they did instead.
+/// Reports the students who have no graded work, and any practice or skipped files that they have.
 extension Gradebook {
   func skip(_ submission: Submission) {
     guard let student = list.submitter(ofPath: submission.pathInCollection).student else { return }
@@ -28,7 +28,7 @@ extension Gradebook {
 
   /// The practice work that no `missing` row mentions.
   package var unlistedPractice: [(learner: String, message: String)] {
-    // A gradebook alone is not filled in if there is no transcript at all.
+    // Without any transcript or second roster, a gradebook is not filled in, so it has no rows.
     let hasRows: Bool = count > 0 || !list.isGradebook || list.aliases != nil
     let listed: Set<String> = Set(list.recordedIDs.keys).union(
       hasRows ? (list.roster?.students ?? []).map(\.id) : [])

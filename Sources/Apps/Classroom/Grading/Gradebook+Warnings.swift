@@ -3,15 +3,16 @@ import Assignments
 import Grades
 import Messages
 
-/// What the teacher wrote that has no effect on this class's grades.
+/// Warnings about the teacher's decisions, accommodations and credit that have no effect.
 extension Gradebook {
-  /// The assignment's decisions whose ID means nobody in the class.
+  /// The assignment's decisions whose ID matches no student in the class.
   package var unmatchedDecisions: [Decision] {
     let matches: (String) -> Int = list.studentCounter()
     return assignment?.decisions.filter { matches($0.learner) == 0 } ?? []
   }
 
-  /// The entries of the assignment that apply to nobody, each under the ID that it names.
+  /// The entries of the assignment file that match no student or item, or several students, each
+  /// with the ID that it names.
   package var unmatchedEntries: [(id: String, problem: Text)] {
     guard let assignment else { return [] }
     let matches: (String) -> Int = list.studentCounter()
@@ -36,7 +37,7 @@ extension Gradebook {
     return unmatched + (count == 0 ? [] : unusedCredit.sorted().map { ($0, unused) })
   }
 
-  /// The students who did not get what a roster, a worksheet or an accommodation says.
+  /// The students for whom a Moodle status or an accommodation's extra time was not applied.
   package func unappliedExceptions() throws -> [(id: String, problem: Text)] {
     let ignored = Text(
       "their Moodle status was not applied, because the worksheet may be another assignment's; pass this assignment's worksheet with --roster",
@@ -50,7 +51,7 @@ extension Gradebook {
     return problems
   }
 
-  /// Prints both lists.
+  /// Prints `unmatchedEntries` and `unappliedExceptions` as warnings.
   ///
   /// - Parameter isWholeClass: false if the students who have no file here may have one elsewhere.
   package func warn(path: String, isWholeClass: Bool) throws {

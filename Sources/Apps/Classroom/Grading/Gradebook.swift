@@ -7,13 +7,18 @@ import Scoring
 import Submissions
 import TranscriptFormat
 
-/// Groups a class's replayed transcripts by student, whatever their source, and makes each
-/// student's one record.
+/// The second stage of grading: groups a class's replayed transcripts by student, whether they come
+/// from files, a class server or the autograder, and makes one `GradeRecord` for each student.
+///
+/// `ClassList` decides whose work each transcript is, and `CopyCheck` flags possible copies. Call
+/// `read` only after all work has been added, because a row's flags depend on the whole class.
 package final class Gradebook {
   /// One student's attempts at one piece of work, by their positions in the spool.
   private struct Portfolio {
     let assignment: AssignmentFile?
+    /// The attempts that were submitted as files.
     var files: [Int] = []
+    /// The attempts that a class server recorded.
     var hosted: [Int] = []
     /// What the learning platform says about the submission.
     var upload: Upload?
@@ -25,13 +30,14 @@ package final class Gradebook {
   package var statuses = PlatformStatuses()
   /// By `Enrollment.key`: see `GradeRecord.Work.formerAssignment`.
   var formerAssignments: [String: String] = [:]
-  /// For transcripts whose platform is not known from a worksheet or a file name.
+  /// The upload time and status to use when no worksheet gives one, as with Gradescope.
   var upload: Upload?
   var list: ClassList
   let assignment: AssignmentFile?
   /// The IDs in `fullCredit` that no attempt has had so far.
   private(set) var unusedCredit: Set<String>
-  /// The students for whom a worksheet that may be another assignment's has an exception.
+  /// The students whose Moodle status was ignored because the worksheet may be another
+  /// assignment's.
   private(set) var ignoredStatuses: Set<String> = []
   /// By student: one of their files that was skipped.
   var skipped: [String: String] = [:]
@@ -45,7 +51,7 @@ package final class Gradebook {
   private var portfolioIndices: [[String]: Int] = [:]
   /// The portfolio of each row. A row is a file, or all of a student's work on a class server.
   private var rows: [Int] = []
-  /// By the position in the spool of the row's attempt that is compared with classmates' work.
+  /// Row indices, by the spool position of the row's `comparedAttempt`.
   private var rowIndices: [Int: Int] = [:]
 
   package init(roster: Roster?, sheet: GradeSheet? = nil, assignment: AssignmentFile?) {
@@ -110,6 +116,7 @@ package final class Gradebook {
   /// The attempt that is compared with classmates' work. No deadline or decision affects the choice,
   /// so one student's exception changes no other student's flags.
   package static func comparedAttempt(_ attempts: [Grade]) -> Int? {
+    // Prefer a readable attempt, then one that is not superseded, then the highest score.
     let ranks: [(Int, Int, Int)] = attempts.map {
       ($0.status == .unreadable ? 0 : 1, $0.isSuperseded ? 0 : 1, $0.points.percent ?? 0)
     }
@@ -143,7 +150,8 @@ package final class Gradebook {
   /// each student without work. Exactly one row of a record `isCounted`.
   package func read(_ body: (Grade, GradeRecord) throws -> Void) throws {
     let unmatched: [Decision] = signedIn.isEmpty ? [] : unmatchedDecisions
-    // A student's files can be far apart, so their rows wait here, by row index.
+    // A student's files can be far apart, so the other rows of a record are held here, by row
+    // index, until their turn.
     var waiting: [Int: (row: Grade, record: GradeRecord)] = [:]
     for (index, portfolio) in rows.enumerated() {
       if waiting[index] == nil {
@@ -188,7 +196,8 @@ package final class Gradebook {
     work.upload = portfolio.upload
     let record = GradeRecord(portfolio.assignment, work, now: now)
     guard let flag = record.doubt(from: unmatched) else { return (record, indices) }
-    // A student's own server sees only the flags that the attempts carry.
+    // Put the flag on the attempts, because a student's own server sees only the flags that they
+    // carry.
     for index in work.attempts.indices { work.attempts[index].add(flag) }
     return (GradeRecord(portfolio.assignment, work, now: now), indices)
   }
@@ -208,8 +217,8 @@ package final class Gradebook {
     _ attempts: [Grade], of student: Roster.Student?, isHosted: Bool, _ assignment: AssignmentFile?
   ) -> GradeRecord.Work {
     let named: [Grade] = attempts.filter { !$0.learner.isEmpty }
-    let own: Grade? = named.first { !$0.has(.wrongLearner) && !$0.has(.notOnRoster) }
-    let recordedID: String? = (own ?? named.first)?.learner
+    let unflagged: Grade? = named.first { !$0.has(.wrongLearner) && !$0.has(.notOnRoster) }
+    let recordedID: String? = (unflagged ?? named.first)?.learner
     let decisionID: String? = student.map { list.decisionID(of: $0, in: assignment) } ?? recordedID
     let isAmbiguous: Bool = list.authors(id: recordedID ?? "").count > 1
     let ids: [String?] = [isAmbiguous ? nil : recordedID, decisionID, recordedID, student?.id]

@@ -6,6 +6,8 @@ import TranscriptFormat
 
 /// Flags inputs that the student may not have worked out. No flag changes a verdict.
 extension Grader {
+  /// - Parameter invitations: the lines that the course leads every student to type, which are no
+  ///   evidence of copying.
   func reviewInputs(
     _ transcript: Transcript, _ session: any Session, _ invitations: Invitations,
     _ grade: inout Grade

@@ -11,16 +11,17 @@ import Scoring
 import TranscriptFormat
 import Tree
 
-/// Grades one transcript: checks that it is intact, replays it, and compares its setup with an
-/// assignment. `GradeRecord` applies everything that the teacher can change afterward.
+/// The first stage of grading: checks that one transcript is intact, replays it, and compares its
+/// setup with an assignment. The result depends on no decision by the teacher, so `ReplayCache` can
+/// store it. `GradeRecord` applies everything that the teacher can change afterward.
 package struct Grader {
   var factory: SessionFactory
   let published = PublishedSamples()
   var assignment: AssignmentFile?
   var passMark: PassMark?
-  /// The time at which an exam is also judged.
+  /// The student's deadline in Unix seconds. An exam is also scored as it stood at that time.
   var due: Int64?
-  /// How many attempts the student has, under any of their IDs.
+  /// How many attempts the student is allowed, under any of their IDs.
   var attempts: Int?
   var comparesScreens: Bool = false
   /// True if grades need a `StepOutline`.
@@ -67,7 +68,7 @@ package struct Grader {
     return grade
   }
 
-  /// What the transcript says of itself.
+  /// Builds a grade from the transcript's own records, before any replay.
   private func describe(_ transcript: Transcript, _ start: SessionStart, file: String) -> Grade {
     var grade = Grade(file)
     let provenance = transcript.parts.last?.start.provenance ?? start.provenance
@@ -123,7 +124,7 @@ package struct Grader {
     var changedItems: [[ScoredItem]] = []
     var outline = outlinesSteps ? StepOutline() : nil
     for var part in transcript.parts {
-      // Only replayed results carry over.
+      // Carry over the replayed results of the previous part, not the recorded ones.
       if part.start.carried != nil { part.start.carried = last?.items ?? [] }
       let result = try Reproduction.best(
         transcript, part, factory, comparesScreens: comparesScreens,
@@ -217,7 +218,7 @@ package struct Grader {
     }
   }
 
-  /// Adds the remarks that leave the status alone.
+  /// Adds the informational remarks, which do not change the grade's status.
   private func review(_ transcript: Transcript, _ result: Reproduction, _ grade: inout Grade) {
     let earlier = grade.items.filter { $0.outcome == .earlier && $0.maximum > 0 }.map(\.id)
     if !earlier.isEmpty {
@@ -245,7 +246,7 @@ package struct Grader {
 }
 
 extension Grade {
-  /// Records that the replay page could not be written, which leaves the verdict alone.
+  /// Records that the replay page could not be written. The verdict is unaffected.
   mutating func failPage(_ reason: String) {
     pageProblem = localized("no replay page: \(reason)", "没有回放页面：\(reason)")
   }

@@ -6,11 +6,13 @@ import TranscriptFormat
 
 /// Groups the transcripts in students' state folders into attempts at the same work.
 package struct HostedWork {
+  /// How grading treats one file.
   enum Verdict {
     /// The file is not in such a folder.
     case unrelated
+    /// The file is in a student's folder, but is irrelevant or belongs to another file's group.
     case ignored
-    /// The first file of a group stands for all of them.
+    /// A group of attempts at the same work. Only the group's first file gets this verdict.
     case attempts([AttemptFile], AssignmentFile?)
     /// The practice copy of an assignment that the learner has not started.
     case practice(Transcript)
@@ -18,12 +20,12 @@ package struct HostedWork {
     case unassigned(SessionStart, isSameWork: Bool)
   }
 
-  /// The owners of the folders so far.
+  /// The learner IDs of the folders seen so far.
   private(set) var learners: Set<String> = []
   private let assignment: AssignmentFile?
   private let includesPractice: Bool
   private let classAssignments: ClassAssignments
-  /// For one state folder at a time, because a folder's files are read in a row.
+  /// The verdicts of one state folder at a time, because a folder's files are read consecutively.
   private var verdicts: (state: String, byPath: [String: Verdict]) = ("", [:])
 
   package init(assignment: AssignmentFile?, includesPractice: Bool, course: SessionFactory) {

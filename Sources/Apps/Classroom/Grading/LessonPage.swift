@@ -10,7 +10,7 @@ import TranscriptFormat
 
 /// The replay page of a lesson with the right answers, for a teacher to show in class.
 package enum LessonPage {
-  /// The worker's side.
+  /// Records the lesson and renders its page. It runs in the worker process.
   package static func html(of id: String, lessons: String?, _ limits: Limits) throws -> String {
     Limits.holdMemory()
     limits.holdProcessor()

@@ -27,7 +27,7 @@ package struct Limits {
   /// Sets the memory limit; a worker calls this once.
   package static func holdMemory() { CurrentProcess.limitMemory(bytes: memory) }
 
-  /// The processor time from now on; a worker grades one transcript after the other.
+  /// Allows `seconds` more CPU time. A worker calls this for each transcript.
   package func holdProcessor() { CurrentProcess.limitCPUTime(seconds: seconds) }
 
   /// Tells the teacher how to grade a transcript whose worker ended.
@@ -41,13 +41,14 @@ package struct Limits {
         "未评分：重放没有完成；请运行 kubestep grade 并加上 \(option) 重试"))
   }
 
-  /// Why a worker has ended that did not say so itself.
+  /// Explains why a worker was terminated.
   func reason(_ termination: Subprocess.Termination) -> String {
     let signal = termination.signal
     if termination.exceededCPULimit {
       return localized("it took more than \(seconds) seconds of CPU time", "CPU 时间超过 \(seconds) 秒")
     }
-    // A request for memory that is refused ends the program at once, long before all of it has been touched.
+    // A refused allocation ends the program at once, long before its resident memory reaches the
+    // limit.
     if termination.peakMemory > Limits.memory / 4 {
       return localized(
         "it needed more than \(Limits.memory >> 20) MiB of memory",

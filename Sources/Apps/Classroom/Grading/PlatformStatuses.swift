@@ -8,7 +8,7 @@ package struct PlatformStatuses {
   package static let moodlePhrases: String = EmbeddedFiles["moodle-phrases.txt"]
 
   private let sheet: GradeSheet?
-  /// The worksheet that was given as the roster.
+  /// The worksheet that was passed as `--roster`.
   private let roster: MoodleWorksheet?
   /// The worksheet that is the roster of every assignment in the folder.
   private let classRoster: MoodleWorksheet?
@@ -26,8 +26,8 @@ package struct PlatformStatuses {
   func entry(for grade: Grade, path: String?) -> GradeSheet.Entry? {
     let student = Roster.Student(id: grade.student, name: grade.name)
     if let sheet, sheet.isMoodle { return sheet.entry(for: student) }
-    // Moodle numbers the participants anew for each assignment. The number in a download's path
-    // therefore tells whether a worksheet is this assignment's.
+    // Moodle assigns new participant numbers for each assignment, so a match for the number in a
+    // download's path shows that a worksheet is this assignment's.
     if let participant = path.flatMap(LMSFileName.participant) {
       return roster?.entry(participant: participant) ?? classRoster?.entry(participant: participant)
     }

@@ -16,7 +16,7 @@ final class PublishedSamples {
 
   private var profiles: [Set<String>: InputProfile?] = [:]
 
-  /// True for the shipped file itself. A copy of it anywhere else is somebody's submission.
+  /// True only for the installed file itself. A copy anywhere else is treated as a submission.
   static func contains(_ path: String) -> Bool {
     guard let real = Disk.realPath(path) else { return false }
     return [folder, manualFolder].contains { $0.flatMap(Disk.realPath) == Disk.folder(of: real) }
@@ -31,7 +31,8 @@ final class PublishedSamples {
     invitations.add(contentOf: session)
     let key: Set<String> = invitations.lines.union([id])
     if let known = profiles[key] { return known }
-    // The ID comes from a transcript, so it only selects among the folder's names.
+    // The ID comes from an untrusted transcript, so match it against the listing instead of using
+    // it as a path.
     let name: String? = Self.folder.flatMap(Disk.list)?.first { $0 == Self.name(ofLesson: id) }
     let text: String? = name.flatMap { Disk.read((Self.folder ?? "") + "/" + $0).text }
     let profile: InputProfile? = text.flatMap { try? Transcript(parsing: $0) }

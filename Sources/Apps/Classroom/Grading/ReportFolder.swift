@@ -6,8 +6,8 @@ import Submissions
 
 /// The folder of `grade --format html`.
 ///
-/// Each page ends with a comment that states its name and size. Only a file whose comment is still
-/// true is replaced or deleted, so other files, and pages that were edited or renamed, are safe.
+/// Each page ends with a comment that states its name and size. Only a file whose comment still
+/// matches is replaced or deleted, so other files, and pages that were edited or renamed, are safe.
 package final class ReportFolder {
   private static let index: String = "index.html"
   private static let replayPrefix: String = "replay-"
@@ -15,7 +15,7 @@ package final class ReportFolder {
 
   private let path: String
   private var isCreated: Bool = false
-  /// The names that workers were given in this run.
+  /// The page names that have been assigned in this run.
   private var issued: Set<String> = []
   /// The replay pages that the new index links to.
   private var linked: Set<String> = []
@@ -77,6 +77,7 @@ package final class ReportFolder {
     return location(of: name)
   }
 
+  /// Marks a page as linked from the new index, so that `finish` does not delete it.
   func keep(_ replay: String) { linked.insert(replay) }
 
   /// True for the report's own files, which are found when the folder is inside an input folder.
@@ -124,6 +125,7 @@ package final class ReportFolder {
     (try? FileStatus(of: location(of: name), followingLinks: false)) == nil || isOurs(name)
   }
 
+  /// True for an unmodified page that `write` created under this name.
   private func isOurs(_ name: String) -> Bool {
     guard let status = try? FileStatus(of: location(of: name), followingLinks: false),
       status.isRegular,

@@ -6,7 +6,10 @@ import Scoring
 import TranscriptFormat
 
 extension Reproduction {
-  /// - Parameter items: without the attempts that were not mistakes.
+  /// How the student did on the first try of each step or question, for the table of topics to
+  /// reteach.
+  ///
+  /// - Parameter items: the results, with attempts that were not mistakes left uncounted.
   func firstTries(_ items: [ScoredItem], in transcript: Transcript, lessons: [Lesson]) -> [FirstTry]
   {
     guard let lesson = replay.session.lessonPosition?.lesson else {

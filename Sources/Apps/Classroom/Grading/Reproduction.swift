@@ -14,15 +14,17 @@ import TranscriptFormat
 package struct Reproduction {
   package let edition: Edition
   let replay: Replay
-  /// What the inputs earn, by the rules of the release that recorded them.
+  /// The replayed results, scored by the rules of the release that recorded the inputs.
   let items: [ScoredItem]
   /// Scored steps that the edition has and the recorded lesson did not.
   let addedSteps: [String]
   /// True if the replay confirms the recorded score.
   let isConfirmed: Bool
+  /// The lines that the course leads every student to type, which are no evidence of copying.
   private(set) var invitations = Invitations()
   /// The items that each input changed.
   private(set) var changedItems: [[ScoredItem]] = []
+  /// The score after each input that changed it, so that a deadline can be applied later.
   private(set) var milestones: [AttemptHistory.Milestone] = []
   /// By task of a lesson: the goal that failed when the learner first had trouble with it.
   private(set) var failedGoals: [String: Text] = [:]
@@ -32,8 +34,9 @@ package struct Reproduction {
   /// True if the exam was never submitted, so that `items` are those at its time limit.
   var isUnsubmitted: Bool { replay.session.mode == .exam && !replay.session.isOver }
 
-  /// Tries each candidate edition: first headless, which is enough unless generated names or the
-  /// wording of choices have changed, and then with screens.
+  /// Returns the first replay that confirms the recorded score, or else that of the likeliest
+  /// edition. Each edition is first replayed headless, without rendering output, which is enough
+  /// unless generated names or the wording of choices have changed. It is then replayed in full.
   ///
   /// - Parameter willPlay: called with each input and its number.
   package static func best(
@@ -41,7 +44,8 @@ package struct Reproduction {
     comparesScreens: Bool = false, due: Int64? = nil,
     willPlay: (Int, String) -> Void = { _, _ in }
   ) throws -> Reproduction {
-    // Without a recorded score, nothing would show that another engine's names need translating.
+    // An unsubmitted exam has no recorded score, so a headless replay could not detect that the
+    // names that another release generated need translating.
     let needsScreens: Bool =
       part.start.kind == "exam" && !transcript.isFromThisEngine
       && transcript.lines.last?.record.isComplete != true
@@ -52,7 +56,7 @@ package struct Reproduction {
         do {
           let attempt = try Reproduction(
             transcript, part, edition, factory, isHeadless, due, willPlay)
-          // Only a full replay may accuse a transcript of being modified.
+          // Only a full replay is reliable enough to flag a transcript as modified.
           let isSuspect =
             isHeadless && transcript.isFromThisEngine && attempt.replay.resultDivergence != nil
           if attempt.isConfirmed, !isSuspect { return attempt }
@@ -135,7 +139,8 @@ package struct Reproduction {
 }
 
 extension ScoredSession {
-  /// The results at the time limit, if only an extension let this input follow it.
+  /// The results at the time limit, if this input came after the limit and was accepted only
+  /// because of an extension; otherwise nil.
   fileprivate func expiredItems(before input: LineRecord) -> [ScoredItem]? {
     var exam: Self = self
     exam.pass(to: input.time)
@@ -144,7 +149,8 @@ extension ScoredSession {
 }
 
 extension Edition {
-  /// The recorded order of steps, when the transcript's own lesson is unknown.
+  /// The step IDs in their recorded order, if this edition is only a guess at the transcript's
+  /// lesson; otherwise nil.
   fileprivate func route(_ transcript: Transcript, _ part: Transcript.Part) -> [String]? {
     guard !isExact, let lesson, transcript.format > 1, part.start.setup["earlier"] == nil,
       part.start.carried == nil

@@ -53,14 +53,14 @@ enum TranscriptPages {
   ) throws {
     for part in transcript.parts {
       let candidates = try factory.candidates(for: part.start)
-      // Choosing among editions plays every input, including the one that failed.
+      // Choosing among editions plays every input, so skip it if one of them is known to fail.
       let edition =
         candidates[0].isExact || candidates.count == 1 || end <= part.range.upperBound
         ? candidates[0]
         : try Reproduction.best(transcript, part, factory, willPlay: willPlay).edition
       willPlay(0, "")
       var replay = try factory.replay(transcript, part, on: edition, isHeadless: false)
-      // The page shows the recorded terminal.
+      // The page shows the recorded terminal, so the replay need not repeat generated load.
       replay.omitLoads()
       page.begin(replay, isSameContent: edition.isExact && edition.revision == nil)
       for index in part.range {

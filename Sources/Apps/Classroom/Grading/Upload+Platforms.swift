@@ -4,9 +4,16 @@ import Submissions
 
 extension Upload {
   init(moodle status: GradeSheet.Status) {
+    let timing: Timing =
+      if status.isLate {
+        .late(seconds: status.delay)
+      } else if status.isSubmitted {
+        .onTime
+      } else {
+        .absent
+      }
     self.init(
-      status.isLate ? .late(seconds: status.delay) : status.isSubmitted ? .onTime : .absent,
-      hasExtension: status.hasExtension,
+      timing, hasExtension: status.hasExtension,
       evidence: Text("Moodle's status is \"\(status.text)\"", "Moodle 中的状态为“\(status.text)”"))
   }
 

@@ -8,13 +8,14 @@ import Platform
 package final class WorkerPool {
   typealias Completion = (Grade) throws -> Void
 
-  /// How many results may wait for a slower job before them.
+  /// The most undelivered jobs, which bounds the results that wait behind a slow job.
   private static let window: Int = 512
 
   private let size: Int
   private let limits: Limits
   private let makeWorker: () throws -> WorkerProcess
   private var workers: [WorkerProcess] = []
+  /// The undelivered jobs by number. The grade is nil while a job is running.
   private var pending: [Int: (grade: Grade?, completion: Completion)] = [:]
   private var submitted: Int = 0
 
@@ -79,6 +80,7 @@ package final class WorkerPool {
     return nil
   }
 
+  /// Delivers the finished jobs that have no unfinished job before them.
   private func deliver() throws {
     while let next = pending[submitted - pending.count], let grade = next.grade {
       pending[submitted - pending.count] = nil

@@ -10,12 +10,14 @@ final class WorkerProcess {
   /// The position of the current job among all jobs; nil while idle.
   private(set) var job: Int?
   private var file: String = ""
+  /// The grade as known before the replay, which is used if the worker dies.
   private var draft: Value?
   /// The finished grade, while the worker writes its replay page.
   private var graded: Value?
-  /// The current job, if it may be repeated for a page without a replay.
+  /// The current request, if it asks for a page. It is retried without a replay if the worker dies.
   private var pageRequest: Value?
-  private var last: (number: Int64, line: String) = (0, "")
+  /// The input that the worker last reported it was about to play.
+  private var lastInput: (number: Int64, line: String) = (0, "")
 
   var output: FileDescriptor { process.output }
 
@@ -37,7 +39,7 @@ final class WorkerProcess {
     self.job = job
     file = request["file"]?.string ?? ""
     draft = nil
-    last = (0, "")
+    lastInput = (0, "")
     graded = request["graded"]
     pageRequest = nil
     process.send(request.json(escapingHTML: false))
@@ -48,7 +50,7 @@ final class WorkerProcess {
     guard process.receive() else { return (nil, true) }
     while let line = process.nextLine() {
       guard let message = try? Value(json: line) else { continue }
-      if let number = message["at"]?.int { last = (number, message["line"]?.string ?? "") }
+      if let number = message["at"]?.int { lastInput = (number, message["line"]?.string ?? "") }
       draft = message["draft"] ?? draft
       graded = message["graded"] ?? graded
       if let grade = message["grade"].flatMap(Grade.init) {
@@ -61,8 +63,8 @@ final class WorkerProcess {
 
   func kill() { process.end(isKilled: true) }
 
-  /// Ends the process, and returns a grade that says why its job failed, along with the job that
-  /// another worker needs to write a replay page with only the terminal.
+  /// Reaps a worker that died. Returns a grade that says why its job failed and, if the job needs a
+  /// page, the request with which another worker can write one that shows only the terminal.
   func fail(_ limits: Limits) -> (grade: Grade, retry: Value?) {
     let termination: Subprocess.Termination = process.end(isKilled: false)
     let reason: String = limits.reason(termination)
@@ -80,11 +82,11 @@ final class WorkerProcess {
     }
     var grade = draft.flatMap(Grade.init) ?? Grade(file)
     grade.leaveUngraded(
-      last.number == 0
+      lastInput.number == 0
         ? localized("stopped before its first line: \(reason)", "在第一条输入之前中止：\(reason)")
         : localized(
-          "stopped at line \(last.number) (\(last.line)): \(reason)",
-          "在第 \(last.number) 条输入（\(last.line)）中止：\(reason)"), retry: advice)
+          "stopped at line \(lastInput.number) (\(lastInput.line)): \(reason)",
+          "在第 \(lastInput.number) 条输入（\(lastInput.line)）中止：\(reason)"), retry: advice)
     return grade
   }
 }

@@ -18,9 +18,11 @@ extension AssignmentFolder {
     /// Changes with the text, the roster and the time zone.
     package let version: String
 
+    /// The key under which this assignment's replays are cached.
     package private(set) lazy var context: String = ReplayCache.context(of: file, factory)
 
-    /// The IDs of the lesson, or of every question or task that can be drawn or would give one away.
+    /// The IDs of the lesson, or of every question or task that can be drawn or that shares a
+    /// solution with one.
     package private(set) lazy var items: Set<String> = {
       if case .lesson(let id) = file.work { return [id] }
       guard let practice = try? factory.classroom().practice(for: file.mode) else { return [] }
@@ -41,7 +43,7 @@ extension AssignmentFolder {
       return root(factory) == root(course)
     }
 
-    /// True if the solutions of one can give away those of the other.
+    /// True if the solutions of either assignment can give away those of the other.
     package func overlaps(_ other: Assignment) -> Bool {
       file.mode == other.file.mode && isFrom(other.factory) && !items.isDisjoint(with: other.items)
     }

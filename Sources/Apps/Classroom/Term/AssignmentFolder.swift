@@ -9,16 +9,16 @@ import Submissions
 import TranscriptFormat
 import Tree
 
-/// The folder that `--assignments` names. It is listed for each use, so a teacher can add files at
-/// any time. While a file has an error, its last good version stays in effect.
+/// The folder that `--assignments` names. It is listed again on each use, so a teacher can add
+/// files at any time. While a file has an error, its last good version stays in effect.
 @MainActor
 package final class AssignmentFolder {
   /// One file in the folder.
   package struct Entry {
     package let name: String
-    /// What is in effect: the file, or else its last good version.
+    /// The version in effect: the file's, or else its last good version.
     package var assignment: Assignment?
-    /// What is wrong with the file as it is now.
+    /// The error in the file's current text, if any.
     package var problem: ExitError?
   }
 
@@ -26,8 +26,13 @@ package final class AssignmentFolder {
     assignment: Assignment?, problem: ExitError?, snapshot: CourseSnapshot?
   )
 
+  /// The order in which files claim their IDs. If two files have the same ID, the one that had it
+  /// first keeps it, rather than a copy or an edited file.
+  private enum Precedence: Comparable { case unchanged, edited, new }
+
   private let path: String?
   private let course: SessionFactory
+  /// The result of the last `entries` call, by file name.
   private var previous: [String: Entry] = [:]
   /// By file name and text.
   private var loaded: [String: [String: Loaded]] = [:]
@@ -35,10 +40,11 @@ package final class AssignmentFolder {
   private let isTrial: Bool
   /// Changes with the roster and the time zone.
   private var settingsStamp: String = ""
-  /// From their files as `entries` last read them, or else from their last good versions.
+  /// The roster and the time zone, from their files as `entries` last read them, or else from their
+  /// last good versions.
   package private(set) var enrollment = Enrollment()
   package private(set) var zone: ClassTimeZone = .machine
-  /// What is wrong with those files.
+  /// The errors in the roster and time zone files.
   package private(set) var settingsProblems: [(file: String, error: ExitError)] = []
 
   /// - Parameter isTrial: true for a teacher's own attempts.
@@ -118,11 +124,13 @@ package final class AssignmentFolder {
     let copies = LastGoodCopies(of: path)
     readSettings(in: path, copies)
     if Set(names) != Set(previous.keys) { copies.keep(only: names) }
-    // An ID stays with the file that had it, when another file is copied from it or edited.
-    let texts: [(name: String, text: Result<String, any Error>, rank: Int)] = names.map { name in
+    let texts: [(name: String, text: Result<String, any Error>, rank: Precedence)] = names.map {
+      name in
       let text = Result<String, any Error> { try AssignmentFile.text(at: path + "/" + name) }
-      let good: String? = previous[name]?.assignment?.text ?? copies.texts(of: name).first
-      return (name, text, good == nil ? 2 : good == (try? text.get()) ? 0 : 1)
+      guard let lastGood = previous[name]?.assignment?.text ?? copies.texts(of: name).first else {
+        return (name, text, .new)
+      }
+      return (name, text, lastGood == (try? text.get()) ? .unchanged : .edited)
     }
     var entries: [String: Entry] = [:]
     var owners: [String: String] = [:]
@@ -160,8 +168,8 @@ package final class AssignmentFolder {
     return names.compactMap { entries[$0] }
   }
 
-  /// The factory with which to validate a file. Most edits change only dates or decisions, so a quiz or an exam keeps
-  /// the course that is loaded for it while that is unchanged on disk.
+  /// The factory with which to validate a file. Most edits change only dates or decisions, so a
+  /// quiz or an exam reuses its loaded course as long as that is unchanged on disk.
   package func factory(for file: AssignmentFile?) -> SessionFactory {
     if let file, file.mode != "lesson",
       let known = previous.values.compactMap(\.assignment).first(where: { $0.file.id == file.id }),
@@ -178,16 +186,18 @@ package final class AssignmentFolder {
   private func load(_ text: String, at path: String, cached: Loaded?, _ copies: LastGoodCopies)
     -> Loaded
   {
-    // A failure without a snapshot may be a folder that has not arrived yet.
+    // Retry a failure that has no snapshot, because the course's folder may have been added since.
     if let cached, cached.snapshot?.isCurrent ?? (cached.problem == nil) { return cached }
     let written: AssignmentFile? = try? AssignmentFile(text, path: path, zone: zone)
     var factory: SessionFactory = factory(for: written)
     let folder: String =
       if case .lesson(let name)? = written?.work { name } else { written?.folder ?? "" }
+    // The name of a small file that holds the name of this course's latest snapshot.
     let pointer: String = "\(written?.mode ?? "")-" + SHA256.hex(of: folder).prefix(12)
     do {
       let file = try AssignmentFile(text, path: path, factory, isGrading: false, zone: zone)
-      // Parsing the built-in questions is slow, and one server of a class is enough to do it.
+      // Parsing the built-in questions is slow, so skip it if any server of the class has validated
+      // this text.
       let name = String(path.split(separator: "/").last ?? "")
       if try !factory.classroom().isBuiltIn || !copies.texts(of: name).contains(text) {
         try file.validate(path: path, factory)

@@ -25,7 +25,7 @@ package final class ClassGrades {
   package let root: String
   package let assignments: AssignmentFolder
   package let cache: ReplayCache
-  /// Everyone who has signed in.
+  /// Every student who has signed in, with their sign-ins merged.
   package private(set) var students: [StudentFolder] = []
   private var signIns: [StudentFolder] = []
   private var folders: [(name: String, student: StudentFolder)] = []
@@ -38,7 +38,7 @@ package final class ClassGrades {
     cache = ReplayCache(class: root)
   }
 
-  /// Those who have signed in, and then the rest of the roster.
+  /// The IDs of the students who have signed in, followed by the rest of the roster.
   package var learners: [String] { learners(students, in: assignments.enrollment) }
 
   /// The assignment IDs that have work but no assignment, with the students who did it.
@@ -94,7 +94,7 @@ package final class ClassGrades {
     try graded(assignment, now: now).entries
   }
 
-  /// The same, and the assignment's entries that have no effect.
+  /// Returns `entries`, and the assignment's decisions and accommodations that have no effect.
   func graded(_ assignment: Assignment, now: Int64 = SystemClock.unixTime) throws -> (
     entries: [Entry], unmatched: [(id: String, problem: Text)]
   ) {
@@ -130,7 +130,7 @@ package final class ClassGrades {
     return (entries, gradebook.unmatchedEntries + shortened)
   }
 
-  /// The transcripts that should have a result by now.
+  /// The transcripts that are ready to be replayed, each with its current result.
   ///
   /// - Parameter includesActive: false to leave out those that students are still typing in,
   ///   unless a grade is waiting for them.
@@ -152,6 +152,7 @@ package final class ClassGrades {
     }
   }
 
+  /// Replays an attempt, unless its result is cached, and remembers the result.
   package func replay(
     _ file: AttemptFile, _ assignment: Assignment, on pool: WorkerPool,
     completion: @escaping () -> Void
@@ -163,18 +164,21 @@ package final class ClassGrades {
     }
   }
 
+  /// A student's attempts, oldest first, each with the best result available without a replay.
   package func attempts(of student: StudentFolder, _ assignment: Assignment) -> [(
     file: AttemptFile, grade: Grade
   )] {
     student.attempts(at: assignment.file).map { file in
       var grade: Grade = file.place(result(of: file, assignment), mark: assignment.file.passMark)
-      // Evidence names a classmate, not a path on the server.
+      // Use the student's ID as the file name, so that a copy flag names a classmate instead of a
+      // path on the server.
       grade.file = student.learner
       if grade.learner.isEmpty { grade.learner = student.learner }
       return (file, grade)
     }
   }
 
+  /// The cached result, or else the recorded one. It is marked as pending if a replay is needed.
   private func result(of file: AttemptFile, _ assignment: Assignment) -> Grade {
     let version: String = file.stamp + assignment.context
     let due: Deadline? = assignment.file.window(of: file.start).schedule.deadline

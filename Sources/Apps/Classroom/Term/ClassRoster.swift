@@ -54,7 +54,7 @@ extension Enrollment {
 }
 
 extension Roster {
-  /// The IDs in a student's row that can mean nobody else.
+  /// The IDs in a student's row that match no other student.
   fileprivate func exclusiveIDs(of student: Student) -> [String] {
     ids(of: student).filter { self.student(id: $0) == student }
   }

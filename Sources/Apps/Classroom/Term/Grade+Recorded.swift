@@ -6,7 +6,7 @@ import Scoring
 import TranscriptFormat
 
 extension Grade {
-  /// What a transcript says of itself, until it has been replayed.
+  /// A provisional grade from the transcript's own records, for use until it has been replayed.
   package init(recorded file: AttemptFile, _ factory: SessionFactory) {
     guard let transcript = try? Transcript(parsing: file.text, isBrief: true),
       let start = transcript.start
@@ -28,7 +28,8 @@ extension Grade {
     guard isCompleted || !history.isExam else { return }
     items = transcript.items
     guard !isCompleted else { return }
-    // A transcript lists only the items that the learner has reached.
+    // A transcript lists only the items that the learner has reached, so add a placeholder for the
+    // remaining points. Scores are in thousandths of a point.
     let possible: Int? =
       kind == "lesson" ? try? factory.classroom().lesson(lesson).possible : start.chosen.count
     items.append(

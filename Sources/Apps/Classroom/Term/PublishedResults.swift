@@ -5,8 +5,10 @@ import Hashing
 import Scoring
 import Tree
 
-/// The replayed scores and the flags of one assignment, for students' servers, which cannot read
-/// the cache. They hold no name, input or evidence, and grading never reads them.
+/// The replayed scores and the flags of one assignment, published for students' servers, which
+/// cannot read the cache. A student's server computes its `GradeRecord` from them instead of
+/// replaying anything. They hold no name, input or evidence, and the teacher's grading never reads
+/// them.
 package struct PublishedResults {
   private let path: String
   private let fullCredit: [String]
@@ -58,7 +60,8 @@ package struct PublishedResults {
     return result
   }
 
-  /// Opening finished work changes its file, but not this.
+  /// A digest that identifies an attempt's state. It is not the file's digest, because reopening
+  /// finished work changes the file.
   private func key(of attempt: Grade) -> String {
     let history: AttemptHistory = attempt.history
     let isFinished: Bool = history.isExam || history.clock.isFinished

@@ -11,8 +11,8 @@ import Replay
 import TranscriptFormat
 import Tree
 
-/// A class's `cache/`: the result of each replay, named by the digests of the transcript, the
-/// content and the program. A missing or damaged entry only costs another replay.
+/// A class's `cache/` folder. It stores the result of each replay, named by the digests of the
+/// transcript, the content and the program. A missing or damaged entry only costs another replay.
 package final class ReplayCache {
   package let folder: String
   /// Transcripts' digests by `FileStatus.stamp`, so that an unchanged file is not read again.
@@ -20,6 +20,7 @@ package final class ReplayCache {
   private var usedStamps: Set<String> = []
   private var usedEntries: Set<String> = []
   private var hasNewDigests: Bool = false
+  /// True once `acquire` has been called.
   private var hasWaited: Bool = false
   private var lock: FileDescriptor?
   /// Why an entry could not be written.
@@ -35,8 +36,8 @@ package final class ReplayCache {
     }
   }
 
-  /// The existing cache of the class that an assignment file belongs to. No transcript's path leads
-  /// to a cache, so a student cannot supply one.
+  /// Opens the existing cache of the class that an assignment file belongs to. A cache is never
+  /// located through a transcript's path, so a student cannot supply a forged one.
   package convenience init?(besideAssignment path: String) {
     guard let folder = Disk.realPath(path).map(Disk.folder), folder.hasSuffix("/assignments"),
       Disk.isRegularFile(Disk.folder(of: folder) + "/cache/digests")
@@ -74,7 +75,7 @@ package final class ReplayCache {
     _ = try? FileDescriptor.open(indexPath, [.writeOnly, .create], mode: 0o644)
   }
 
-  /// Waits for any other process that is grading this class.
+  /// Locks the cache, waiting for any other process that is grading this class.
   package func acquire() {
     hasWaited = true
     create()
@@ -82,6 +83,7 @@ package final class ReplayCache {
     _ = lock?.lock(waiting: true)
   }
 
+  /// Reads a cached result. An entry has two JSON lines: the grade, and its outline.
   package func result(of file: AttemptFile, context: String, withOutline: Bool) -> Grade? {
     usedStamps.insert(file.stamp)
     if digests[file.stamp] == nil {
@@ -109,7 +111,7 @@ package final class ReplayCache {
       return try pool.submit(known, completion: completion)
     }
     guard hasWaited else {
-      // Another process may be replaying this very transcript.
+      // Another process may be replaying this transcript, so take the lock and look again.
       acquire()
       return try grade(file, context: context, window: window, on: pool, completion: completion)
     }
@@ -125,7 +127,8 @@ package final class ReplayCache {
     }
   }
 
-  /// After the whole class was read: stores the digests, and removes the entries that nothing used.
+  /// Stores the digests, and removes the unused entries. Call it only after reading the whole
+  /// class.
   package func compact() {
     if hasNewDigests {
       write(usedStamps.sorted().map { "\($0) \(digests[$0] ?? "")\n" }.joined(), to: indexPath)

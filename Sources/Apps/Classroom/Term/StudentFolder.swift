@@ -12,14 +12,17 @@ package struct AttemptFile {
   package let path: String
   package let stamp: String
   let size: Int
+  /// The attempt's number, from its file name.
   package let number: Int
   /// Nil if the file is damaged.
   let start: SessionStart?
   /// When the attempt began, in Unix seconds.
   let date: Int64
+  /// True if the attempt is for work that the teacher has replaced, and a current attempt exists.
   package var isSuperseded: Bool = false
 
-  /// A student's next input replaces the end of the file, so it is read until it stays the same.
+  /// The file's text. A student's next input rewrites the end of the file, so it is read until two
+  /// reads agree.
   package var text: String {
     var text: String? = try? Disk.transcript(at: path)
     for _ in 0..<5 {
@@ -43,7 +46,7 @@ package struct AttemptFile {
     return start?.kind == assignment.mode && isCurrent(for: former)
   }
 
-  /// Adds to a result what only the folder and the assignment know.
+  /// Adds the attempt's number, whether it is superseded, and the pass mark to a replay's result.
   package func place(_ result: Grade, mark: PassMark?) -> Grade {
     var grade: Grade = result
     grade.attemptNumber = number
@@ -85,17 +88,17 @@ package struct StudentFolder {
       ?? Self.decoded(Disk.folder(of: state).split(separator: "/").last ?? "")
   }
 
-  /// One for each student, in case several servers were given the same state folder.
+  /// Splits the folder by learner ID, in case several servers were given the same state folder.
   var byStudent: [StudentFolder] {
-    let own: String = AssignmentFile.normalized(learner: learner)
+    let owner: String = AssignmentFile.normalized(learner: learner)
     var groups = Dictionary(grouping: files) {
-      AssignmentFile.normalized(learner: $0.start?.learner ?? own)
+      AssignmentFile.normalized(learner: $0.start?.learner ?? owner)
     }
-    groups[own] = groups[own] ?? []
+    groups[owner] = groups[owner] ?? []
     return groups.sorted { $0.key < $1.key }.map { key, files in
       var part: StudentFolder = self
       part.files = files
-      if key != own { part.learner = files.first?.start?.learner ?? key }
+      if key != owner { part.learner = files.first?.start?.learner ?? key }
       return part
     }
   }
@@ -115,6 +118,7 @@ package struct StudentFolder {
     unassignedWork(ids).last { $0.isSameWork(as: assignment) }?.start?.assignment
   }
 
+  /// Marks this process's state folder as a hosted student's.
   package static func mark(for learner: String) throws {
     let folder: String = Disk.stateFolder
     if let problem = Disk.makeFolder(folder) { throw ExitError(path: folder, problem) }
@@ -133,13 +137,14 @@ package struct StudentFolder {
   /// The attempts at an assignment, oldest first, including damaged ones.
   package func attempts(at assignment: AssignmentFile) -> [AttemptFile] {
     let isCurrent = { (file: AttemptFile) in file.isCurrent(for: assignment) }
-    var own: [AttemptFile] = files.filter { file in
+    var attempts: [AttemptFile] = files.filter { file in
       file.start.map { $0.assignment == assignment.id } ?? isCurrent(file)
     }
-    if Set(own.map { Disk.folder(of: $0.path) }).count > 1, own.contains(where: isCurrent) {
-      for index in own.indices { own[index].isSuperseded = !isCurrent(own[index]) }
+    let hasSeveralFolders: Bool = Set(attempts.map { Disk.folder(of: $0.path) }).count > 1
+    if hasSeveralFolders, attempts.contains(where: isCurrent) {
+      for index in attempts.indices { attempts[index].isSuperseded = !isCurrent(attempts[index]) }
     }
-    return own.oldestFirst
+    return attempts.oldestFirst
   }
 
   private static func heading(at path: String) -> Transcript? {
@@ -161,11 +166,12 @@ package struct StudentFolder {
     }
   }
 
-  /// Up to 0.7.0, only the folder's percent-encoded name said whose it is.
+  /// Percent-decodes a folder's name, which up to 0.7.0 was the only record of its owner.
   private static func decoded(_ name: Substring) -> String {
     let parts: [Substring] = name.split(separator: "%", omittingEmptySubsequences: false)
-    let rest: [UInt8] = parts.dropFirst().flatMap { part in
-      UInt8(part.prefix(2), radix: 16).map { [$0] + part.dropFirst(2).utf8 } ?? [37] + part.utf8
+    let rest: [UInt8] = parts.dropFirst().flatMap { part -> [UInt8] in
+      guard let byte = UInt8(part.prefix(2), radix: 16) else { return Array("%".utf8) + part.utf8 }
+      return [byte] + part.dropFirst(2).utf8
     }
     return String(decoding: Array(parts[0].utf8) + rest, as: UTF8.self)
   }
@@ -173,7 +179,7 @@ package struct StudentFolder {
 
 extension [AttemptFile] {
   var oldestFirst: [AttemptFile] {
-    // Each sign-in numbers its own attempts.
+    // Each sign-in numbers its attempts separately, so with several, the start date decides.
     let hasOneSignIn: Bool = Set(map { Disk.folder(of: Disk.folder(of: $0.path)) }).count == 1
     let rank = { (file: AttemptFile) -> (Int, Int64, Int, Int) in
       (file.isSuperseded ? 0 : 1, hasOneSignIn ? 0 : file.date, file.number, file.size)

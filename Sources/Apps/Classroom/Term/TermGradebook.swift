@@ -5,7 +5,8 @@ import Scoring
 import Tree
 import Typography
 
-/// Students by assignments, with totals. Each assignment is worth 100.
+/// The gradebook of a whole term: a table of students by assignments, with totals. Each assignment
+/// is worth 100.
 @MainActor
 package struct TermGradebook {
   private struct Row {
@@ -15,7 +16,7 @@ package struct TermGradebook {
 
     var total: Int { records.compactMap(\.points?.percent).reduce(0, +) }
     var maximum: Int { records.count { $0.state != .excused } * 100 }
-    /// The columns that the total lacks, because they have no grade.
+    /// The columns that are not in the total, because their grades are not final.
     var pending: [Int] {
       records.indices.filter { ![.final, .excused].contains(records[$0].state) }
     }
@@ -100,8 +101,8 @@ package struct TermGradebook {
       where record.state == .held
         || record.state == .final && (record.isAdjusted || record.points?.score == 0)
       {
-        let place = Text("\(row.id), \(column.file.id): ", "\(row.id)，\(column.file.id)：")
-        lines.append((place[language] + record.reason[language]).inOneLine)
+        let prefix = Text("\(row.id), \(column.file.id): ", "\(row.id)，\(column.file.id)：")
+        lines.append((prefix[language] + record.reason[language]).inOneLine)
       }
     }
     return lines.map { $0 + "\n" }.joined()
@@ -131,7 +132,9 @@ package struct TermGradebook {
     ]
   }
 
-  /// - Parameter headers: of the two columns before the grades, and of the one after them.
+  /// - Parameter headers: the titles of the two columns before the grades, and of the one after
+  ///   them.
+  /// - Parameter blank: the text of a cell that has no grade.
   private func table(headers: [String], blank: (GradeRecord.State) -> String) -> [[String]] {
     var table: [[String]] = [Array(headers.prefix(2)) + columns.map(\.file.id) + headers.suffix(1)]
     for row in rows {

@@ -20,7 +20,7 @@ struct AssignmentCard {
   private let window: AssignmentWindow
   private let last: ProgressFiles.Attempt?
   private let record: GradeRecord
-  /// True if the latest attempt takes input.
+  /// True if the latest attempt still accepts input.
   private let isRunning: Bool
 
   private var file: AssignmentFile { assignment.file }
@@ -40,12 +40,12 @@ struct AssignmentCard {
     isRunning =
       window.acceptsInput && last.flatMap { window.own.expiry(of: $0.transcript.clock) } ?? 0 > now
     let published = PublishedResults(of: file, in: settings.assignments ?? "")
-    let own: String = Disk.folder(of: progress.folder) + "/"
-    let attempts: [Grade] = folder.attempts(at: file).filter { $0.path.hasPrefix(own) }.map {
-      attempt in
+    let learnerFolder: String = Disk.folder(of: progress.folder) + "/"
+    let files: [AttemptFile] = folder.attempts(at: file).filter { $0.path.hasPrefix(learnerFolder) }
+    let attempts: [Grade] = files.map { attempt in
       let recorded: Grade = attempt.place(
         Grade(recorded: attempt, assignment.factory), mark: file.passMark)
-      // A running exam's score would tell which tasks are solved.
+      // A running exam's score would reveal which tasks are solved.
       let isSecret: Bool =
         recorded.history.isExam && window.own.end(of: recorded.history.clock) ?? 0 > now
       guard !isSecret, let result = published.result(for: recorded),
@@ -87,10 +87,12 @@ struct AssignmentCard {
     return row
   }
 
+  /// The score to show; empty while the counted attempt is still running, or if there is none.
   private var score: String {
     if let percent = record.points?.percent, record.isAdjusted { return percent.points + "%" }
     let isOver: Bool = !isRunning || record.counted != record.attempts.count - 1
-    return last != nil && record.earned != nil && isOver ? record.attempt?.points.text ?? "" : ""
+    guard last != nil, record.earned != nil, isOver else { return "" }
+    return record.attempt?.points.text ?? ""
   }
 
   private var state: String {

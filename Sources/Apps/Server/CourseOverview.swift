@@ -21,7 +21,7 @@ struct CourseOverview {
 
   /// - Parameter choice: the track that the learner has just chosen.
   func tree(choice: String?) throws -> Value {
-    // While this is set, the page lists nothing else.
+    // While an exam is in progress, the page lists nothing else.
     let examInProgress: SessionKey? = sessions.examInProgress
     let classroom: LoadedCourse = try workspace.factory.classroom()
     let (valid, broken): ([AssignmentFolder.Assignment], [String]) = workspace.assignments.current()
@@ -104,11 +104,21 @@ struct CourseOverview {
         }
       }
     let closed: Set<String> =
-      kind == .quiz ? report.closed.questions : kind == .exam ? report.closed.tasks : []
+      switch kind {
+      case .quiz: report.closed.questions
+      case .exam: report.closed.tasks
+      case .interview, .sandbox: []
+      }
     let isOpen: Bool = closed.isDisjoint(with: last?.transcript.start?.chosen ?? [])
     let tasks = Int64(PracticeDefaults.taskCount)
     let questions = Int64(PracticeDefaults.questionCount)
-    let counts: [Int64] = kind == .exam ? [tasks, 8, 4] : kind == .quiz ? [questions, 5, 20] : []
+    // The session lengths to offer, starting with the default.
+    let counts: [Int64] =
+      switch kind {
+      case .exam: [tasks, 8, 4]
+      case .quiz: [questions, 5, 20]
+      case .interview, .sandbox: []
+      }
     let isGoal: Bool = kind == .exam && report.track.goal == .exam
     let preset: String = isGoal ? report.track.id : topics.first?.id ?? ""
     return [

@@ -8,8 +8,8 @@ import Tree
 /// The learner's uploads, and the files of `save` and `capture`. Commands see them in the
 /// workstation's home folder.
 ///
-/// Each is stored as JSON under a hash of its name, so that no name reaches the file system and no
-/// upload can pass for a transcript.
+/// Each is stored as JSON under a hash of its name, so that no untrusted name reaches the file
+/// system and no upload can be mistaken for a transcript.
 @MainActor
 final class FileStore {
   nonisolated static let uploadLimit: Int = 1 << 20
@@ -58,7 +58,7 @@ final class FileStore {
 
   func has(_ path: String) -> Bool { files[Self.name(for: path)] != nil }
 
-  /// Like `Disk.read`; nil if the path is neither one of the files nor a folder with one.
+  /// Like `Disk.read`; nil if the path is neither a stored file nor a folder that contains one.
   func read(_ path: String) -> FrontEnd.File? {
     let name: String = Self.name(for: path)
     if let bytes = files[name] { return (String(fileBytes: bytes), "") }

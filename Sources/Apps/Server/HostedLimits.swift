@@ -6,8 +6,8 @@ import Messages
 import Platform
 import Store
 
-/// What one student may use of a class server. An input that exceeds a limit is rolled back, and a
-/// replay skips it, so a grade does not depend on the server's speed.
+/// The resource limits for one student on a class server. An input that exceeds a limit is rolled
+/// back, and a replay skips it, so a grade does not depend on the server's speed.
 package struct HostedLimits {
   private static let cpuSeconds: Int64 = 10
   private static let objects: Int = 5_000
@@ -25,7 +25,8 @@ package struct HostedLimits {
   /// Starts measuring one input.
   init(_ session: any Session) { startObjects = Self.objectCount(of: session) }
 
-  /// Ends the process if a single event needs far more than the limit. JupyterHub's proxy restarts it.
+  /// Sets a hard memory limit, which ends the process if a single event needs far more than
+  /// `memory`. JupyterHub's proxy then restarts the server.
   package static func holdMemory() { CurrentProcess.limitMemory(bytes: 2 * memory) }
 
   /// The limit that the input has exceeded. An input that ends the session is always accepted.
@@ -45,7 +46,7 @@ package struct HostedLimits {
       return Text("\(Self.objects) objects in a cluster", "每个集群 \(Self.objects) 个对象")
     }
     // Freed memory stays resident, so only growth counts.
-    guard CurrentProcess.residentMemory > max(Self.memory, startMemory + 8 << 20) else {
+    guard CurrentProcess.residentMemory > max(Self.memory, startMemory + (8 << 20)) else {
       return nil
     }
     return Text("\(Self.memory >> 20) MiB of memory", "\(Self.memory >> 20) MiB 内存")

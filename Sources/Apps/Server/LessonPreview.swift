@@ -8,14 +8,16 @@ import Messages
 import Platform
 import Tree
 
-/// Reloads a course when its files change, and checks the open lesson in another process.
+/// Implements `kubestep preview`: reloads a course when its files change, and runs `kubestep check`
+/// on the open lesson in a child process.
 @MainActor
 final class LessonPreview {
-  private static let mostFiles: Int = 10_000
+  private static let fileLimit: Int = 10_000
 
   private let folder: String
   private let sessions: WebSessions
   private let worlds = WorldCache()
+  /// The path and `FileStatus.stamp` of each file at the last reload.
   private var stamps: [String] = []
   /// The number of reloads.
   private var version: Int = 0
@@ -43,7 +45,10 @@ final class LessonPreview {
         version == 0 ? nil : sessions.find(.lesson(name))?.driver.session
       let step: String = session?.stepID ?? String(name.dropFirst(id.count + 1))
       check.take()?.process.end(isKilled: true)
-      (stamps, version, problem, latest) = (current, version + 1, nil, nil)
+      stamps = current
+      version += 1
+      problem = nil
+      latest = nil
       do {
         try reload(id, at: step, for: request)
         try walk(to: session?.lessonPosition, for: request)
@@ -78,7 +83,8 @@ final class LessonPreview {
     latest = key
   }
 
-  /// Steps the reloaded walk to the place that the earlier version had reached. A renamed pause keeps its position.
+  /// Advances the reloaded walk step to the pause that the earlier version had reached. A renamed
+  /// pause keeps its position.
   private func walk(to earlier: LessonPosition?, for request: WebRequest) throws {
     guard let earlier, earlier.step.kind == .walk, earlier.phase != .reading, let latest else {
       return
@@ -91,7 +97,7 @@ final class LessonPreview {
       let id: String = earlier.step.walkPauses[index].id
       target = pauses.firstIndex { $0.id == id } ?? min(index, target - 1)
     }
-    // A pause takes `skip` and then Enter at most.
+    // Each pause needs at most two inputs: `skip` and Enter.
     for number in 0...2 * pauses.count {
       guard let current = session.driver.session.lessonPosition,
         current.step.id == earlier.step.id,
@@ -104,6 +110,7 @@ final class LessonPreview {
     }
   }
 
+  /// Starts the check if this version has had none, and collects its output without blocking.
   private func followCheck(of id: String, _ language: Language) throws {
     if checked != (version, id) {
       check.take()?.process.end(isKilled: true)
@@ -125,11 +132,12 @@ final class LessonPreview {
     }
   }
 
-  /// Leaves out hidden files, such as an editor's swap file, and transcripts.
+  /// The stamps of the course's files, except transcripts and hidden files such as an editor's swap
+  /// file.
   private var currentStamps: [String] {
     var stamps: [String] = []
     var pending: [String] = [CourseDisk.zipPath(of: folder) ?? folder]
-    for _ in 0..<Self.mostFiles {
+    for _ in 0..<Self.fileLimit {
       guard let path = pending.popLast() else { break }
       if let names = Disk.list(path) {
         pending += names.filter { !$0.hasPrefix(".") && !$0.hasSuffix(".cast") }.map {

@@ -1,7 +1,7 @@
 import AppSupport
 import Messages
 
-/// Names a session in the page's address. Each key stands for its latest attempt.
+/// Identifies a session in the page's URL. A key always refers to the latest attempt.
 enum SessionKey: Hashable {
   enum Practice: String, CaseIterable { case quiz, interview, exam, sandbox }
 

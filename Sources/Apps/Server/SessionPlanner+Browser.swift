@@ -12,7 +12,9 @@ import TranscriptFormat
 import Tree
 
 extension SessionPlanner {
-  /// A practice session in which other questions or tasks take the place of the closed ones.
+  /// Plans a practice session, replacing the questions or tasks that an assignment keeps closed.
+  ///
+  /// - Parameter closed: the assignment that closes each item, by item ID.
   func practice(
     _ kind: SessionKey.Practice, _ choice: PracticeChoice,
     without closed: [String: AssignmentWindow]
@@ -41,7 +43,7 @@ extension SessionPlanner {
     WebError(409, QuestionSource.nothingReached.english, QuestionSource.nothingReached.chinese)
   }
 
-  /// A practice session with the defaults that its command has on a terminal.
+  /// Plans a practice session with the same defaults as its command in a terminal.
   private func practice(_ kind: SessionKey.Practice, _ choice: PracticeChoice) throws
     -> SessionStart
   {

@@ -5,9 +5,11 @@ import Lessons
 import Messages
 import Platform
 import Web
+
 import struct Cluster.Edit
 
-/// The tutor's page: output goes to a log that the page fetches, and files are the learner's uploads.
+/// The driver's front end for the tutor's page. Output goes to a log that the page fetches, and
+/// files are the learner's uploads.
 @MainActor
 final class WebFrontEnd: FrontEnd {
   let isInteractive: Bool = true
@@ -21,7 +23,7 @@ final class WebFrontEnd: FrontEnd {
   var destination: (subcommand: String, arguments: [String])?
   private(set) var progress: String = ""
 
-  /// Nil in an assigned exam on a class server, where notes from practice must stay out.
+  /// Nil in an assigned exam on a class server, where the learner's own notes must be unavailable.
   private let files: FileStore?
   private let isHosted: Bool
   private let readsDisk: Bool
@@ -35,7 +37,8 @@ final class WebFrontEnd: FrontEnd {
 
   var isLowPriority: Bool { isHosted && CPUShare.isExceeded }
 
-  /// On a class server, Ctrl-C waits for the current event, because an abandoned one keeps its thread.
+  /// On a class server, Ctrl-C takes effect only after the current event, because an abandoned
+  /// event would keep its thread running.
   var isInterrupted: Bool {
     whileRunning()
     return hasInterrupt && !isHosted
@@ -44,7 +47,7 @@ final class WebFrontEnd: FrontEnd {
   func takeInterrupt() -> Bool {
     whileRunning()
     defer { hasInterrupt = false }
-    // A terminal echoes the key by itself.
+    // Echo the key, as a terminal would.
     if hasInterrupt { log.add(Span(.note, "^C\n")) }
     return hasInterrupt
   }

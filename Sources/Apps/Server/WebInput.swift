@@ -1,7 +1,7 @@
 import AppSupport
 import Tree
 
-/// What the learner entered at the page's prompt. The page sends it until it is acknowledged.
+/// An input from the page's prompt. The page resends it until the server acknowledges it.
 struct WebInput {
   enum Kind: String {
     case text
@@ -12,16 +12,17 @@ struct WebInput {
   private static let byteLimit: Int = 256 << 10
   private static let lineLimit: Int = 2_000
 
-  /// Chosen by the page, and the same in every retry.
+  /// The idempotency key. The page chooses it, and repeats it in every retry.
   let id: String
   let kind: Kind
   let lines: [String]
-  /// The `WebSession.position` that the learner saw.
+  /// The `WebSession.position` at which the learner typed it.
   let position: String
-  /// The text of an editor that this input opened, or the reply to its question.
+  /// The text saved in an editor that this input opened, or the reply to its question. `editor`
+  /// identifies that editor or question.
   let edit: (editor: String, text: String)?
 
-  /// An input of the server's own.
+  /// An input that the server generates itself.
   init(id: String, line: String, position: String) {
     self.id = id
     kind = .text

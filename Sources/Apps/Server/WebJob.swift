@@ -9,7 +9,8 @@ enum WebJob {
 
   static var count: Int { running.load(ordering: .relaxed) }
 
-  /// Answers a request from a new thread, which gets a private folder for as long as it runs.
+  /// Answers a request on a new thread. The job is passed a temporary folder, which is removed
+  /// afterward.
   static func start(
     _ request: WebRequest, _ job: @escaping @Sendable (String) throws -> ServerResponse
   ) throws {

@@ -14,14 +14,16 @@ import Web
 /// An open session of `kubestep web`. It runs each input exactly once, and reports success only
 /// when the input is on disk.
 ///
-/// Between inputs, its transcript is complete and unlocked, so that it can be graded or continued
-/// in a terminal.
+/// Between inputs, its transcript is unlocked and has an end record, so `kubestep grade` and the
+/// terminal can use the file. On the next input, `receive` locks the file, checks that no other
+/// process has written to it, and removes the end record.
 @MainActor
 final class WebSession {
-  /// What became of an input.
+  /// The result of an input.
   enum Outcome {
-    /// - Parameter draft: its last lines, if they are not yet a whole command.
+    /// - Parameter draft: the input's last lines, if they do not yet form a complete command.
     case done(draft: String = "")
+    /// The input has opened an editor, and waits for its text.
     case editing
     /// The page asks whether to keep waiting for a loop.
     case asking
@@ -31,7 +33,8 @@ final class WebSession {
 
   let key: SessionKey
   let driver: SessionDriver<WebFrontEnd>
-  /// Numbered from a random start, so that a page does not mistake them for an earlier opening's.
+  /// Frames are numbered from a random start, so that a page does not confuse them with those from
+  /// an earlier opening of the session.
   let frames = FrameHistory(firstNumber: Int.random(in: 1..<1 << 30))
   /// The transcript.
   let path: String
@@ -39,13 +42,13 @@ final class WebSession {
   var siblings: [String] = []
   /// The course as it was when the session was opened.
   var factory: SessionFactory?
-  /// The last input that led to another page, with that page's session.
+  /// The ID of the last input that navigated to another page, and that page's session key.
   var destination: (input: String, key: String)?
   var lastUsed: Int64 = SystemClock.monotonic.milliseconds
   /// When an exam's time runs out, on the boot clock.
   private(set) var deadline: Int64?
 
-  /// The IDs of the scored items, which can be read while a line runs.
+  /// The IDs of the scored items, copied so that they can be read while a line runs.
   let itemIDs: [String]
   /// True if the attempt has withheld solutions that the log does not show yet.
   var owesSolutions: Bool = false
@@ -57,13 +60,15 @@ final class WebSession {
   private var isCutShort: Bool = false
 
   private let title: Text
-  /// Tells this opening's log from an earlier one's.
+  /// Identifies the log, so that a page can detect that it has been replaced and fetch all of it.
   private var epoch = String(UInt64.random(in: 0...UInt64.max), radix: 16)
-  /// The input that is running or suspended, with its next line.
+  /// The input that is running or suspended, the index of its next line, and the number of editors
+  /// and questions that the current line has finished.
   private var current: (input: WebInput, line: Int, edits: Int)?
   /// The latest finished inputs. The transcript has the IDs of all recorded ones.
   private var finished: [(id: String, draft: String)] = []
-  /// What the page shows around the log. It is kept because the session cannot be read while it runs.
+  /// The state that the page shows around the log. It is cached because the session cannot be read
+  /// while a line runs.
   private var panel: Value = .emptyObject
   private var prompt: String = ""
   private var shortPrompt: String = ""
@@ -87,7 +92,8 @@ final class WebSession {
 
   /// Why the current input waits for the learner; nil if none does.
   var suspension: Outcome? {
-    driver.openEdit != nil ? .editing : driver.isAtLongWait ? .asking : nil
+    if driver.openEdit != nil { return .editing }
+    return driver.isAtLongWait ? .asking : nil
   }
   var isSuspended: Bool { suspension != nil }
   var isOutOfTime: Bool { deadline.map { $0 <= SystemClock.boot.milliseconds } ?? false }
@@ -100,7 +106,8 @@ final class WebSession {
     let exam: ExamStatus? = driver.session.isOver ? nil : driver.session.examStatus
     let startDate: Int64 = driver.recording.startDate
     let closingTime: Int? = window.schedule.closes.map { Int(max(0, $0.unixSeconds - startDate)) }
-    // A line is recorded with the settings that it began with, so only the clock can follow.
+    // A line is recorded with the settings that it began with, so while one runs, update only the
+    // deadline.
     guard current == nil else {
       let limit: Int64? = exam.map { Int64(min($0.minutes * 60, closingTime ?? .max)) }
       deadline = limit.map {
@@ -114,7 +121,7 @@ final class WebSession {
     settings.withholdsSolutions = window.release != nil
     if exam != nil { settings.closingTime = closingTime }
     if settings != old { driver.use(settings) }
-    // An exam submits itself instead.
+    // An exam is submitted at its deadline instead of being closed.
     isClosed = !window.acceptsInput && exam == nil
     if isClosed, !wasClosed, !driver.session.isOver, let notice = window.notice { announce(notice) }
     let wasCutShort: Bool = isCutShort && settings.closingTime == old.closingTime
@@ -154,6 +161,7 @@ final class WebSession {
   /// True for a retry of an input that has run.
   func has(_ input: WebInput) -> Bool { driver.recording.requests.find(input.id) != nil }
 
+  /// Runs an input, continues a suspended one, or repeats the outcome of one that has already run.
   func receive(_ input: WebInput) throws(WebError) -> Outcome {
     if let current {
       guard current.input.id == input.id else { return .stale }
@@ -174,12 +182,12 @@ final class WebSession {
     return try run(edit: input.edit)
   }
 
-  /// Extends or reopens an exam.
+  /// Applies any extra time that the teacher has granted, which can reopen a finished exam.
   func followExtension() {
     let wasOver: Bool = driver.session.isOver
     guard let added = driver.followExtension() else { return }
     if wasOver {
-      // The log has the exam's results, and possibly its solutions.
+      // Start a new log, because the old one has the exam's results, and possibly its solutions.
       frontEnd.log = SessionLog()
       epoch += "r"
       announce(.examReopened)
@@ -240,6 +248,7 @@ final class WebSession {
     }
   }
 
+  /// Whether the input's line at this index should run.
   private func hasMore(_ input: WebInput, at line: Int) -> Bool {
     guard line > 0 else { return true }
     // Ctrl-C drops the rest of a paste, and a paste's final newline is not another Enter.
@@ -264,7 +273,8 @@ final class WebSession {
     }
   }
 
-  /// The same after a restart, so that the page can save a text that it was editing before.
+  /// Identifies the open editor or question. It is the same after a server restart, so that the
+  /// page can still save the text that it was editing.
   private var suspensionID: String? {
     guard isSuspended, let current else { return nil }
     return "\(current.line)-\(current.edits)-"
@@ -294,10 +304,11 @@ final class WebSession {
   private func readPrompt() {
     prompt = driver.nextPrompt()?.text ?? ""
     shortPrompt = driver.session.shortPrompt
-    // This question is asked nowhere else.
+    // Only the full prompt contains this question.
     if case .leaveExam? = driver.question { shortPrompt = prompt }
   }
 
+  /// Rebuilds the cached state after a change, and unlocks the transcript.
   private func refresh() {
     readPrompt()
     let session: any Session = driver.session

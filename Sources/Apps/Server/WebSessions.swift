@@ -6,8 +6,8 @@ import Lessons
 import Platform
 import TranscriptFormat
 
-/// The open sessions of `kubestep web`. The transcripts are the truth: a session can be dropped at
-/// any time between inputs, and is then replayed when a request needs it.
+/// The open sessions of `kubestep web`. The transcripts are the source of truth: a session can be
+/// dropped at any time between inputs, and is then replayed when a request needs it.
 @MainActor
 final class WebSessions {
   private static let limit: Int = 3
@@ -43,12 +43,14 @@ final class WebSessions {
     }
   }
 
-  /// The exam that keeps everything else closed.
+  /// The assigned exam in progress, during which the student can open nothing else.
   var examInProgress: SessionKey? {
     restoreExam()
     return exam.flatMap { $0.end > SystemClock.unixTime ? $0.key : nil }
   }
 
+  /// Throws during an exam, unless the key is that exam's. Pass nil for a request without a
+  /// session.
   func checkAccess(to key: SessionKey?) throws(WebError) {
     if let examInProgress, examInProgress != key { throw .examInProgress }
   }
@@ -73,6 +75,7 @@ final class WebSessions {
     return session
   }
 
+  /// Applies extensions, the assignment's schedule and an exam's time limit to a session.
   private func followClock(_ session: WebSession) throws(WebError) {
     let window: AssignmentWindow? =
       workspace.settings.isHosted ? try? workspace.window(of: session.key) : nil
@@ -93,8 +96,8 @@ final class WebSessions {
     _ = try add(session)
   }
 
-  /// Runs something that writes to a session's transcript. If that fails, the session is dropped,
-  /// which takes it back to what the disk has.
+  /// Runs work that writes to a session's transcript. If that fails, the session is dropped, so the
+  /// next request restores it from the disk.
   func update<Result>(_ session: WebSession, _ work: () throws(WebError) -> Result)
     throws(WebError) -> Result
   {

@@ -4,7 +4,8 @@ import Tree
 
 /// Uploads and downloads. File contents travel as Base64 in JSON.
 extension WebTutor {
-  /// Builds the learner's own replay page, from a copy of the transcript because the session can go on.
+  /// Builds the learner's own replay page. It uses a copy of the transcript, because the session
+  /// can continue meanwhile.
   func startPage(_ request: WebRequest) throws {
     let (text, lessons): (String, String?) = try sessions.workspace.pageSource(of: request.key())
     guard WebJob.count == 0 else {

@@ -12,10 +12,13 @@ import Platform
 import Tree
 
 /// Answers the requests of the tutor's page, one at a time on the main thread.
+///
+/// While a line runs, it responds with the output so far instead of streaming it, because
+/// JupyterHub's proxies buffer streams.
 @MainActor
 package final class WebTutor {
-  /// How long a request waits for a running line before it gets the output so far.
-  private static let patience: Int64 = 400
+  /// The milliseconds that a request waits for a running line before it gets the output so far.
+  private static let responseTimeout: Int64 = 400
 
   package let queue: RequestQueue
   let sessions: WebSessions
@@ -106,10 +109,10 @@ package final class WebTutor {
         request, from: frames, yields: sessions.workspace.settings.isHosted, notify: notify)
       return nil
     case .close:
-      // Only a practice exam gains from closing: its clock stops.
+      // Only a practice exam needs to be closed, which stops its clock.
       if sessions.find(.practice(.exam))?.isSuspended == false { sessions.close(.practice(.exam)) }
       return .emptyObject
-    // The line that it was meant for has ended.
+    // The line that the interrupt was meant for has already ended.
     case .interrupt: return .emptyObject
     case .page:
       try sessions.checkAccess(to: nil)
@@ -145,10 +148,11 @@ package final class WebTutor {
     return state
   }
 
-  /// Keeps the pages responsive while a line runs.
+  /// Handles requests while a line runs, so that the pages stay responsive. It must not read the
+  /// running session, only its cached state.
   private func serve(during running: WebRequest, in session: WebSession) {
     let now: Int64 = SystemClock.monotonic.milliseconds
-    let isOverdue = { (request: WebRequest) in now - request.received > Self.patience }
+    let isOverdue = { (request: WebRequest) in now - request.received > Self.responseTimeout }
     if running.response == nil, isOverdue(running) {
       respond(to: running) { session.state(for: running, nil) }
     }
@@ -169,17 +173,18 @@ package final class WebTutor {
     }
   }
 
-  /// The session that the last input asked for, or "" for the course page.
+  /// The key of the session that the last input asked to open: "" for the course page, or nil if it
+  /// asked for none.
   private func destination(of session: WebSession, for request: WebRequest) throws -> String? {
     let driver: SessionDriver<WebFrontEnd> = session.driver
-    var wanted: (subcommand: String, arguments: [String])? = driver.frontEnd.destination.take()
+    var target: (subcommand: String, arguments: [String])? = driver.frontEnd.destination.take()
     switch driver.session.handover {
-    case .open(let id)?: wanted = ("learn", [id])
-    case .practise(let kind, let words)?: wanted = (kind, words)
-    case .quit?: wanted = ("lessons", [])
-    case nil: if driver.ending.take() != nil { wanted = ("lessons", []) }
+    case .open(let id)?: target = ("learn", [id])
+    case .practise(let kind, let words)?: target = (kind, words)
+    case .quit?: target = ("lessons", [])
+    case nil: if driver.ending.take() != nil { target = ("lessons", []) }
     }
-    guard let (subcommand, arguments) = wanted else { return nil }
+    guard let (subcommand, arguments) = target else { return nil }
     session.stay()
     do {
       let topics: [String] = arguments.filter { $0 != "--topic" }
@@ -190,7 +195,8 @@ package final class WebTutor {
     }
   }
 
-  /// Arguments are only topics or one lesson, because an option such as `--lessons` could name a file.
+  /// Opens the session for a subcommand; nil for the course page. Only topics or one lesson are
+  /// accepted as arguments, because an option such as `--lessons` could name a file on the server.
   private func open(
     _ subcommand: String, _ arguments: [String], from session: WebSession, for request: WebRequest
   ) throws -> SessionKey? {
@@ -200,7 +206,14 @@ package final class WebTutor {
     let arguments: [String] = arguments.filter {
       (!onlyReached || $0 != "--reached") && (!isShort || $0 != Handover.shortQuiz)
     }
-    let limit: Int = kind != nil ? .max : subcommand == "learn" ? 1 : 0
+    let limit: Int =
+      if kind != nil {
+        .max
+      } else if subcommand == "learn" {
+        1
+      } else {
+        0
+      }
     if let extra = arguments.first(where: { $0.hasPrefix("-") }) ?? arguments.dropFirst(limit).first
     {
       throw WebError(
@@ -236,7 +249,7 @@ package final class WebTutor {
     return session.key
   }
 
-  /// The mistakes in an editor's text. An exam gets only those of syntax.
+  /// The mistakes in an editor's text. In an exam, only syntax errors are reported.
   private func problems(_ request: WebRequest) throws -> Value {
     try sessions.checkAccess(to: request.key())
     guard let session = sessions.find(try request.key())?.driver.session else { return [] }

@@ -4,10 +4,11 @@ import Classroom
 import Driver
 import TranscriptFormat
 
-/// What the assignments' schedules close, and where links to assigned lessons lead.
+/// Access rules: which sessions the assignments' schedules close, and where links to assigned
+/// lessons lead.
 extension WebWorkspace {
-  /// An assignment without a release time of its own withholds solutions for as long as any that
-  /// shares its work does.
+  /// The learner's window for an assignment. An assignment without its own release time withholds
+  /// solutions for as long as any overlapping assignment does.
   func window(of assignment: AssignmentFolder.Assignment) -> AssignmentWindow {
     var window: AssignmentWindow = statedWindow(of: assignment)
     let schedule: Schedule = assignment.file.schedule
@@ -38,8 +39,8 @@ extension WebWorkspace {
     assignments.current().valid.filter { $0.isFrom(factory) }
   }
 
-  /// The assignment that stands in for a lesson: one that the learner can work on, or else one that
-  /// keeps the practice copy closed.
+  /// The assignment that replaces a lesson: preferably one that the learner can work on, or else
+  /// one that keeps the lesson closed for practice.
   func assignment(ofLesson name: String, among all: [AssignmentFolder.Assignment]? = nil)
     -> AssignmentWindow?
   {
@@ -99,7 +100,8 @@ extension WebWorkspace {
     }
   }
 
-  /// Refuses a transcript or a retry. A transcript holds the right answers.
+  /// Refuses to provide a transcript or a retry while solutions are withheld, because a transcript
+  /// contains the right answers.
   func checkSolutions(of key: SessionKey) throws {
     try checkReading(key, items: nil)
     if let window = try window(of: key), window.closesPractice { throw window.closure }

@@ -14,7 +14,7 @@ import TranscriptFormat
 import Tree
 import Web
 
-/// What a new quiz, interview, exam or sandbox is about. A page can choose nothing else.
+/// The options of a new quiz, interview, exam or sandbox. These are all that a page can choose.
 struct PracticeChoice {
   /// For a sandbox, the name of a built-in world.
   var topics: [String] = []
@@ -26,8 +26,8 @@ struct PracticeChoice {
   var earlier: SessionStart?
 }
 
-/// A learner's lessons, assignments and practice in `kubestep web`, by session key. They are kept in
-/// the files that the terminal uses too.
+/// A learner's lessons, assignments and practice in `kubestep web`, by session key. They are stored
+/// in the same files that the terminal uses.
 @MainActor
 struct WebWorkspace {
   private typealias Opener = SessionOpener<WebFrontEnd>
@@ -121,7 +121,8 @@ struct WebWorkspace {
     return (attempt.text, try work(key).factory.folder)
   }
 
-  /// How a key's latest attempt began. It must be over, so that an exam cannot be rehearsed.
+  /// The start record of a key's latest attempt. The attempt must be complete, so that an exam in
+  /// progress cannot be rehearsed.
   func finishedStart(of key: SessionKey) throws -> SessionStart {
     let attempt: ProgressFiles.Attempt = try releasedAttempt(of: key)
     guard attempt.isComplete, let start = attempt.transcript.start else { throw WebError.notFound }
@@ -141,7 +142,7 @@ struct WebWorkspace {
     return session(key, work, try opener.open())
   }
 
-  /// A new attempt; nil if an assignment's present attempt has to do.
+  /// Starts a new attempt; nil if the learner must continue an assignment's current attempt.
   func start(_ key: SessionKey, _ choice: PracticeChoice, for request: WebRequest) throws
     -> WebSession?
   {
@@ -188,7 +189,8 @@ struct WebWorkspace {
       if case .practice(let kind) = key {
         return try planner.practice(kind, choice, without: closedItems(kind))
       }
-      // An earlier attempt's solutions must not answer the next one.
+      // Each attempt number has its own seed, so that an earlier attempt's solutions do not answer
+      // the next one.
       let earlier: Int? = settings.isHosted ? work.progress.latestAttempt(work.name)?.number : nil
       var planned: SessionStart =
         try work.assignment.map {

@@ -26,20 +26,21 @@ extension AssignmentDraft {
     return fields
   }
 
-  /// Applies the fields that differ from the file's, and describes them.
+  /// Applies the form's fields that differ from the file's, and returns a `name: value` line for
+  /// each.
   mutating func apply(_ form: Value, in language: Language, zone: ClassTimeZone) -> [String] {
     let old: Value = fields(in: language)
     var new: Value = old
     var changes: [String: String] = [:]
     for (name, before) in (old.object ?? Fields()).map({ ($0.key, $0.value) }) {
-      guard let given = form[name], given != before else { continue }
-      var text: String = Self.word(given).string?.inOneLine.trimmed ?? ""
+      guard let submitted = form[name], submitted != before else { continue }
+      var text: String = Self.word(submitted).string?.inOneLine.trimmed ?? ""
       if Self.times.contains(name) {
         text =
           Deadline(text, isStart: name == "opens" || name == "solutions", zone: zone)?.text ?? text
       }
       let after: Value =
-        name == "topics" ? .array((given.array ?? []).map(Self.word)) : .string(text)
+        name == "topics" ? .array((submitted.array ?? []).map(Self.word)) : .string(text)
       if after != before {
         new[name] = after
         changes[name] = after.json(escapingHTML: false)
@@ -66,9 +67,8 @@ extension AssignmentDraft {
       work["topics"] = new["topics"] == [] ? nil : new["topics"]
       work[mode == "quiz" ? "count" : "tasks"] = number("count")
       work["minutes"] = mode == "exam" ? number("minutes") : nil
-      for name in Self.modes {
-        set(name, name != mode ? nil : mode == "lesson" ? text("lesson") : work)
-      }
+      let definition: Value? = mode == "lesson" ? text("lesson") : work
+      for name in Self.modes { set(name, name == mode ? definition : nil) }
     }
     for name in ["pass", "attempts", "latePenalty"] + Self.times where changes[name] != nil {
       set(name, Self.times.contains(name) ? text(name) : number(name))
@@ -76,6 +76,7 @@ extension AssignmentDraft {
     return changes.map { "\($0): \($1)" }.sorted()
   }
 
+  /// A scalar as the string that a form field shows; "" for any other value.
   static func word(_ value: Value?) -> Value {
     switch value {
     case .string(let text)?, .decimal(let text)?: .string(text)

@@ -19,13 +19,16 @@ struct AssignmentDraft {
     var lines: [String] = text.split(separator: "\n", omittingEmptySubsequences: false)
       .map(String.init)
     if lines.last != "" { lines.append("") }
+    // The field occupies the lines `first..<end`, not counting trailing comments and blank lines.
     let start = { (name: String) in (document?.place(of: name)?.line ?? 1) - 1 }
     let first: Int = old == nil ? lines.count - 1 : start(name)
     var end: Int = value.object?.names.map(start).filter { $0 > first }.min() ?? lines.count - 1
     while end > first + 1, lines[end - 1].trimmed.first ?? "#" == "#" { end -= 1 }
     var expected: Value = value
     expected[name] = new
-    // Each form is less faithful than the one before. The last also handles anchors and JSON.
+    // Try rewrites from the most to the least faithful, and take the first that parses to the
+    // expected value: append a list item, replace the field, or regenerate the whole file. The last
+    // also handles anchors and JSON.
     var forms: [[String]] = []
     if let items = new?.array, let last = items.last, Array(items.dropLast()) == old?.array {
       let indent: Substring =
@@ -50,11 +53,12 @@ struct AssignmentDraft {
     set(name, .array((value[name]?.array ?? []) + [item]))
   }
 
-  /// A `#` starts a comment if the document is the same without the rest of its line.
+  /// The comments in a range of lines. A `#` starts a comment if the document parses to the same
+  /// value without the rest of its line.
   private func comments(in range: Range<Int>, of lines: [String]) -> [String] {
     range.compactMap { number in
       let line: String = lines[number]
-      // An entry on one line is parsed alone, because a file can have hundreds.
+      // Parse a one-line entry on its own, because a file can have hundreds of them.
       let entry: Value? =
         line.contains("#") && line.trimmed.hasPrefix("- {") ? Self.document(line)?.value : nil
       return line.indices.filter { line[$0] == "#" }.prefix(20).first { index in
@@ -76,7 +80,8 @@ struct AssignmentDraft {
     return [name + ":"] + items.map { "  - " + flow($0) }
   }
 
-  /// Flow style. Every string is quoted, so none can be read as syntax or as another type.
+  /// A value in YAML flow style. Every string is quoted, so none can be read as syntax or as
+  /// another type.
   private static func flow(_ value: Value) -> String {
     if let items = value.array { return "[" + items.map(flow).joined(separator: ", ") + "]" }
     guard let fields = value.object else { return value.json(escapingHTML: false) }

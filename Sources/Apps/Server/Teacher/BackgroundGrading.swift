@@ -19,9 +19,10 @@ final class BackgroundGrading {
   /// The command that grades the class. It leaves half of the cores to the students.
   let command: [String]
   private var lastCheck: Int64 = 0
-  /// The assignments and the roster at the last run, which published the results for them.
+  /// The versions of the assignments at the last run, which published their results.
   private var published: [String] = []
-  /// The transcripts' stamps at those runs, by path. An export grades work without publishing it.
+  /// The transcripts' stamps when they were last published, by path. The cache cannot show that,
+  /// because an export grades work without publishing it.
   private var publishedStamps: [String: String] = [:]
   /// True if the next run repeats the replays that failed.
   var retries: Bool = false
@@ -43,9 +44,10 @@ final class BackgroundGrading {
     lastCheck = SystemClock.monotonic.milliseconds
   }
 
-  /// Starts grading if these assignments need it, and returns `TeacherGrading`.
+  /// Starts grading if these assignments need it, and returns the progress: `TeacherGrading` in
+  /// `types/teacher.d.ts`.
   func check(_ assignments: [AssignmentFolder.Assignment]) -> Value {
-    // Read first, so that a run that ends meanwhile is not repeated.
+    // Read the state before the results, so that a run that ends in between is not repeated.
     let run: Run = Self.run.withLock { $0 }
     let results: [(file: AttemptFile, grade: Grade)] =
       assignments.flatMap { grades.gradable($0, includesActive: false) }
@@ -75,7 +77,7 @@ final class BackgroundGrading {
     ]
   }
 
-  /// The same, with the reason if grading cannot continue.
+  /// Like `check`, but adds the reason if grading has failed.
   func progress(of assignments: [AssignmentFolder.Assignment], in language: Language) -> Value {
     var progress: Value = check(assignments)
     guard case .failed = Self.run.withLock({ $0 }) else { return progress }

@@ -7,7 +7,8 @@ import Platform
 import Scoring
 import TranscriptFormat
 
-/// What a change to an assignment would do, for the teacher to read before saving.
+/// Describes the effects and risks of a change to an assignment, for the teacher to read before
+/// saving.
 @MainActor
 struct ChangePreview {
   let old: AssignmentFile?
@@ -172,11 +173,13 @@ struct ChangePreview {
     ]
   }
 
-  /// Nil if solutions are not withheld now.
+  /// The time at which solutions are released, in Unix seconds; nil if they are not withheld now.
   private func release(under file: AssignmentFile) -> Int64? {
     file.solutionsRelease(for: learners.first ?? "").flatMap { $0 > now ? $0 : nil }
   }
 
+  /// The exams that would be in progress under a version of the file. `isCut` is true if the
+  /// assignment closes before the exam's time limit.
   private func running(under file: AssignmentFile) -> [(end: Int64, isCut: Bool)] {
     affected.compactMap { student in
       let window: StudentWindow = file.window(for: student.id)

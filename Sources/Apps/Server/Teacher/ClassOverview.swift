@@ -7,7 +7,7 @@ import Scoring
 import TranscriptFormat
 import Tree
 
-/// `TeacherOverview` in `types/teacher.d.ts`.
+/// The teacher's overview of one assignment: `TeacherOverview` in `types/teacher.d.ts`.
 @MainActor
 struct ClassOverview {
   let file: AssignmentFile
@@ -47,7 +47,7 @@ struct ClassOverview {
     ]
   }
 
-  /// Each pair once, the closest first.
+  /// The pairs of students with similar work, each pair once and the most similar first.
   private var similarRuns: [Value] {
     var seen: Set<[String]> = []
     let pairs: [(learners: [String], match: Grade.Resemblance)] = entries.compactMap { entry in
@@ -101,7 +101,15 @@ struct ClassOverview {
     let isExam: Bool = file.mode == "exam"
     let isRunning: Bool = end ?? 0 > now
     let state: String =
-      attempt == nil ? "new" : end == nil ? "finished" : isRunning ? "in-progress" : "expired"
+      if attempt == nil {
+        "new"
+      } else if end == nil {
+        "finished"
+      } else if isRunning {
+        "in-progress"
+      } else {
+        "expired"
+      }
     let number: Int = items.isEmpty ? 0 : (attempt?.position ?? 0) + 1
     let difficulty: Text? = isRunning ? attempt?.difficulty(at: now) : nil
     // An exam is scored only when it is submitted.

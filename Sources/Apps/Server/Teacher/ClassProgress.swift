@@ -10,8 +10,8 @@ import PracticeSessions
 import Scoring
 import TranscriptFormat
 
-/// Each student's first and latest attempt at one assignment. It only reads `data/`, and parses a transcript
-/// again only when it changes.
+/// Each student's first and latest attempt at one assignment. It only reads the class's `data/`,
+/// and parses a transcript again only when it changes.
 @MainActor
 final class ClassProgress {
   struct Student {
@@ -19,7 +19,7 @@ final class ClassProgress {
     /// The number of the latest attempt; 0 before the first.
     var number: Int = 0
     var path: String?
-    /// Nil also if the transcript is damaged.
+    /// Nil before the first attempt, or if the transcript is damaged.
     var attempt: RecordedAttempt?
     /// The first attempt with input, which shows the mistakes that a retry no longer has.
     var first: RecordedAttempt?
@@ -36,7 +36,7 @@ final class ClassProgress {
     work = assignment.file.work
   }
 
-  /// One for each of the class's `learners`.
+  /// Returns one entry for each of `ClassGrades.learners`, in that order.
   func students(of file: AssignmentFile, in grades: ClassGrades) -> [Student] {
     let present: [Student] = grades.students.map { student in
       let files: [AttemptFile] = student.attempts(at: file)

@@ -5,7 +5,7 @@ import Scoring
 import TranscriptFormat
 import Tree
 
-/// What a transcript says about a student's attempt, without a replay.
+/// A student's progress in an attempt, read from the transcript's records without a replay.
 struct RecordedAttempt {
   let transcript: Transcript
   /// Every step, question or task, including those that the student has not reached.
@@ -15,12 +15,13 @@ struct RecordedAttempt {
   /// Wrong answers and failed commands, by item ID.
   private(set) var mistakes: [String: Set<Text>] = [:]
   private(set) var wrongPredictions: [String] = []
-  /// When the student came to the present item, in Unix seconds.
+  /// When the student reached the current item, in Unix seconds.
   private var arrival: Int64
-  /// The latest inputs that all failed.
+  /// The number of consecutive failed inputs at the current item.
   private var failures: Int = 0
 
-  /// - Parameter wording: an answer as other students would see it, given the item's ID.
+  /// - Parameter wording: maps an item's ID and an answer to text that is comparable between
+  ///   students, whose choices may be in a different order.
   init(
     _ transcript: Transcript, items untouched: [ScoredItem], lessons: [Lesson],
     wording: (String, String) -> Text
@@ -66,20 +67,22 @@ struct RecordedAttempt {
     items = found.recounting(items)
   }
 
-  /// An exam records no result before it is submitted, so only its commands show the task.
+  /// The index of an exam's current task after a command. An exam records no result before it is
+  /// submitted, so only its navigation commands show the task.
   private func task(after command: String) -> Int {
     let words: [Substring] = command.narrowed.lowercased().split(separator: " ", maxSplits: 2)
-    let wanted: Int? =
+    let target: Int? =
       switch (words.first, words.count) {
       case ("task"?, 2): UInt8(words[1]).map { Int($0) - 1 }
       case ("next"?, 1), ("skip"?, 1): position + 1
       case ("previous"?, 1): position - 1
       default: nil
       }
-    return wanted.flatMap { items.indices.contains($0) ? $0 : nil } ?? position
+    return target.flatMap { items.indices.contains($0) ? $0 : nil } ?? position
   }
 
-  /// Why a student who is at work seems to need help. After half an hour without input, they have left.
+  /// Why a student seems to be stuck; nil if they do not. After half an hour without input, they
+  /// are assumed to have left.
   func difficulty(at now: Int64) -> Text? {
     guard now - transcript.lastDate < 1_800, items.indices.contains(position) else { return nil }
     let item: ScoredItem = items[position]

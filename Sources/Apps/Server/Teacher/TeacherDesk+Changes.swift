@@ -9,7 +9,9 @@ import Tree
 
 /// Validates, previews, stores and logs changes to the class.
 extension TeacherDesk {
+  /// An edit to one assignment file.
   struct Change {
+    /// The file's name.
     let name: String
     var draft: AssignmentDraft
     var summary: Text = .none
@@ -25,6 +27,7 @@ extension TeacherDesk {
       nil, "Someone has changed this assignment since you opened it. Reload the page.",
       "你打开之后，这份作业已被修改。请刷新页面。")
 
+    /// The form field to mark, if the problem is in one.
     let field: String?
     let text: Text
 
@@ -43,7 +46,8 @@ extension TeacherDesk {
     locked(request) { try store(edit(request), $0, request) }
   }
 
-  /// Runs an action with the change log, whose lock keeps other teachers' servers waiting.
+  /// Runs an action while holding the lock on the change log, which excludes other teachers'
+  /// servers. An error is returned as the response's `problem`.
   func locked(_ request: WebRequest, _ action: (FileDescriptor) throws -> Value) -> Value {
     var refusal: Refusal
     do {
@@ -63,7 +67,7 @@ extension TeacherDesk {
     return ["problem": ["field": field, "message": .string(refusal.text[request.language])]]
   }
 
-  /// - Parameter grades: nil for a change that cannot affect any.
+  /// - Parameter grades: nil for a change that cannot affect any grade.
   static func preview(
     _ effects: [Text], warnings: [Text], grades: GradeChanges?, _ request: WebRequest
   ) -> Value {
@@ -98,7 +102,7 @@ extension TeacherDesk {
     }
     let old: String? = try? AssignmentFile.text(at: path)
     guard text != old else { return ["problem": .null] }
-    // The edit was made to the last good version, so the broken one would be lost.
+    // The edit was made to the last good version, so save the broken file before replacing it.
     if let old, entry?.problem != nil {
       try AtomicFile.write(old, to: path + ".aside-\(SystemClock.unixTime)")
     }
@@ -106,7 +110,7 @@ extension TeacherDesk {
     return ["problem": .null]
   }
 
-  /// Replaces a file, or with nil removes it, and logs that.
+  /// Replaces a file, or removes it if `text` is nil, and logs the change.
   func write(
     _ text: String?, to path: String, assignment: String, _ summary: Text, _ log: FileDescriptor,
     _ request: WebRequest
@@ -132,7 +136,7 @@ extension TeacherDesk {
       "summary": ["en": .string(summary.english), "zh-Hans": .string(summary.chinese)],
     ]
     do { try log.write(record.json(escapingHTML: false) + "\n") } catch {
-      // No change stays without its record.
+      // Roll back, so that every change has a log record.
       try? put(old)
       throw error
     }
@@ -160,7 +164,8 @@ extension TeacherDesk {
     return (Change(name: entry.name, draft: AssignmentDraft(assignment.text)), assignment)
   }
 
-  /// Turns a request's `learner` into the ID under which that student signs in, if one student matches.
+  /// Returns a function that resolves a request's `learner` to the ID under which that student
+  /// signs in. An ID that does not match exactly one student is returned unchanged.
   func learnerResolver() -> (Value) throws -> String {
     let enrollment: Enrollment = assignments.enrollment
     let byID = Dictionary(grouping: grades.learners, by: enrollment.key)

@@ -43,6 +43,7 @@ extension TeacherDesk {
     ]
   }
 
+  /// Aligns two lists of inputs side by side, as a diff does. A row has null where a side lacks it.
   private static func aligned(
     _ first: ArraySlice<(key: String, cell: Value)>,
     _ second: ArraySlice<(key: String, cell: Value)>

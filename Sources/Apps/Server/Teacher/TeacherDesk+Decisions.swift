@@ -6,7 +6,7 @@ import Messages
 import Tree
 
 extension TeacherDesk {
-  /// Replaces or removes decisions, all or none.
+  /// Replaces or removes the decisions in a request, atomically.
   func decide(_ request: WebRequest) throws -> Change {
     var (change, assignment): (Change, AssignmentFolder.Assignment) = try open(request)
     let file: AssignmentFile = assignment.file
@@ -58,7 +58,9 @@ extension TeacherDesk {
     return change
   }
 
-  /// The file's entry; nil if the request decides nothing.
+  /// The entry for the file's `decisions`; nil if the request decides nothing. It throws if the
+  /// record's `basis`, which identifies the work and its deadline, has changed since the page
+  /// loaded.
   private static func decision(_ fields: Value, for id: String, _ record: GradeRecord) throws
     -> Value?
   {

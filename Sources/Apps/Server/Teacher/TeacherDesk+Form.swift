@@ -53,7 +53,7 @@ extension TeacherDesk {
       "有学生正在考试，更改主题、题数或缩短时限会使他们的作答作废。")
   }
 
-  /// A free file name. Of the ID, it keeps only ASCII letters and digits.
+  /// An unused file name, made from the ID's ASCII letters and digits.
   private func newName(for id: String) throws -> String {
     guard !id.isEmpty else { throw Refusal("id", "Enter an ID.", "请填写 ID。") }
     guard (try? assignments.find(id)) == nil else {

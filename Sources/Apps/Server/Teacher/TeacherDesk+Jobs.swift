@@ -9,7 +9,8 @@ import Tree
 
 /// Replays and exports. Each runs a `kubestep` command at low priority, within the grader's limits.
 extension TeacherDesk {
-  /// A URL holds digests, because proxies change some characters that an ID may have.
+  /// The URL of a replay page. It contains digests of the IDs, because proxies change some
+  /// characters that an ID may have.
   func replayLink(_ request: WebRequest) throws -> Value {
     var keys: [String] = try ["id", "learner"].map { Self.digest(try request.string($0)) }
     if let attempt = request.integer("attempt") { keys.append(String(attempt)) }
@@ -40,6 +41,7 @@ extension TeacherDesk {
     }
   }
 
+  /// Serves a generated page, repeating the content security policy from its head as a header.
   nonisolated static func response(page html: String) throws -> ServerResponse {
     guard
       let policy = html.utf8Lines.prefix(8).map({ String(decoding: $0, as: UTF8.self) })

@@ -9,9 +9,9 @@ import Platform
 import Tree
 
 extension TeacherDesk {
-  /// The course's lessons and the teacher's own.
+  /// The course's lessons, and those that the teacher has put in the assignments folder.
   func lessons() throws -> [(id: String, name: Text)] {
-    let own: [String] = (Disk.list(path(of: "")) ?? []).filter { !$0.hasPrefix(".") }.flatMap {
+    let uploaded: [String] = (Disk.list(path(of: "")) ?? []).filter { !$0.hasPrefix(".") }.flatMap {
       name -> [String] in
       if CourseFolder.isLesson(path(of: name)) { return [name] }
       guard CourseDisk.isFolder(path(of: name)) else { return [] }
@@ -20,7 +20,7 @@ extension TeacherDesk {
       }
     }
     return try course.classroom().course.present.map { ($0.id, $0.title) }
-      + own.map { name in
+      + uploaded.map { name in
         let label: String = Disk.isFolder(path(of: name)) ? name + "/" : name
         return ("./" + name, Text(label, label))
       }
@@ -31,9 +31,9 @@ extension TeacherDesk {
     guard let bytes = Base64.decoded(try request.string("base64")) else {
       throw WebError.invalid("base64 must be Base64")
     }
-    let given: String = try request.string("name")
+    let fileName: String = try request.string("name")
     let name: String =
-      Lesson.id(forName: String(given.dropLast(given.lowercased().hasSuffix(".zip") ? 4 : 0)))
+      Lesson.id(forName: String(fileName.dropLast(fileName.lowercased().hasSuffix(".zip") ? 4 : 0)))
       + ".zip"
     let digest: String = Self.digest(name + (try request.string("base64")))
     let check: UploadCheck =

@@ -8,7 +8,7 @@ import Submissions
 import Tree
 
 extension TeacherDesk {
-  /// Replaces or removes the roster, and keeps the one before it.
+  /// Replaces or removes the roster, and keeps the old one as a `.previous` file.
   func storeRoster(_ request: WebRequest, log: FileDescriptor) throws -> Value {
     let path: String = path(of: ClassRoster.fileName)
     let upload: ClassRoster? = try request.fields["base64"]?.string.map(Self.roster)
@@ -22,7 +22,7 @@ extension TeacherDesk {
         "The roster lists \(Text(counting: count, "student").english), \(standing) with a standing accommodation.",
         "名单中有 \(count) 名学生，其中 \(standing) 人有长期的特殊安排。")
     guard !request.isPreview else {
-      let own: [Text] =
+      let fileWarnings: [Text] =
         upload.map { $0.roster.warnings.prefix(20) + $0.roster.ignoredColumns } ?? []
       var changes = GradeChanges()
       for old in assignments.current().valid {
@@ -32,7 +32,8 @@ extension TeacherDesk {
           file: file, factory: old.factory, text: old.text, settings: "")
         try changes.compare(old, new, in: grades)
       }
-      return Self.preview([summary], warnings: own + warnings(enrollment), grades: changes, request)
+      return Self.preview(
+        [summary], warnings: fileWarnings + warnings(enrollment), grades: changes, request)
     }
     if let old = Disk.read(path).text { try AtomicFile.write(old, to: path + ".previous") }
     try write(upload?.roster.text, to: path, assignment: "", summary, log, request)

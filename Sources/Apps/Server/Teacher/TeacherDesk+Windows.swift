@@ -11,6 +11,8 @@ import Tree
 
 /// The actions that change when students can work.
 extension TeacherDesk {
+  /// Closes or archives an assignment now.
+  ///
   /// - Parameter field: `closed` or `archived`.
   func end(_ field: String, _ request: WebRequest) throws -> Change {
     var change: Change = try open(request).change
@@ -19,7 +21,7 @@ extension TeacherDesk {
     return change
   }
 
-  /// Undoes `end`. Exams that it submitted continue for the rest of their time.
+  /// Undoes `end`. Exams that were submitted by it continue for the rest of their time.
   func reopen(_ field: String, _ request: WebRequest) throws -> Change {
     var (change, assignment): (Change, AssignmentFolder.Assignment) = try open(request)
     change.draft.set(field, nil)
@@ -51,6 +53,7 @@ extension TeacherDesk {
     return change
   }
 
+  /// Gives a student extra minutes or a later deadline.
   func extend(_ request: WebRequest) throws -> Change {
     try accommodate(request) { student, window in
       guard request.fields["minutes"]?.isNull == false else { return .emptyObject }
@@ -66,6 +69,7 @@ extension TeacherDesk {
     }
   }
 
+  /// Gives a student another attempt.
   func grant(_ request: WebRequest) throws -> Change {
     try accommodate(request) { student, window in
       guard let limit = window.attempts else {
@@ -75,6 +79,7 @@ extension TeacherDesk {
     }
   }
 
+  /// Reopens a student's finished exam for some minutes.
   func resume(_ request: WebRequest) throws -> Change {
     try accommodate(request) { student, window in
       let minutes: Value = try Self.minutes(in: request, window)
@@ -106,7 +111,7 @@ extension TeacherDesk {
           Int64(text.narrowed).map(Value.int) ?? .string(Deadline(text, zone: zone)?.text ?? text)
         entries[index][name] = text.isEmpty ? Value?.none : value
       }
-      date(&entries[index], assignment.file)
+      markGranted(&entries[index], assignment.file)
       after = Self.describe(entries[index])
     } else {
       entries.remove(at: index)
@@ -139,7 +144,7 @@ extension TeacherDesk {
     }
   }
 
-  /// Adds an entry for one student, who need not have signed in yet.
+  /// Adds an accommodation for one student, who need not have signed in yet.
   private func accommodate(
     _ request: WebRequest, with fields: (ClassProgress.Student, StudentWindow) throws -> Value
   ) throws -> Change {
@@ -157,7 +162,7 @@ extension TeacherDesk {
       }
       entry["due"] = .string(until.text)
     }
-    date(&entry, assignment.file)
+    markGranted(&entry, assignment.file)
     change.draft.append(entry, to: "accommodations")
     change.learners = [id]
     let text: Text = Self.describe(entry)
@@ -165,13 +170,14 @@ extension TeacherDesk {
     return change
   }
 
-  /// Lets an extension outlast the closing before it.
-  private func date(_ entry: inout Value, _ file: AssignmentFile) {
+  /// Records when an accommodation was granted, so that it overrides an earlier manual closing.
+  private func markGranted(_ entry: inout Value, _ file: AssignmentFile) {
     guard file.closed != nil, entry["resume"] == nil else { return }
     entry["granted"] = .string(zone.text(SystemClock.unixTime))
   }
 
-  /// A time after every input so far, and before every input that follows the change.
+  /// A time after every input so far, and before every input that follows the change. To ensure
+  /// that, it waits for the current second to end.
   private func lastSecond(_ request: WebRequest) -> Deadline {
     let time: Int64 = SystemClock.unixTime
     while !request.isPreview, SystemClock.unixTime == time { SystemClock.sleep(seconds: 0.02) }

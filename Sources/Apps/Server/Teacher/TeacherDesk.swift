@@ -12,8 +12,12 @@ import Platform
 import PracticeSessions
 import Tree
 
-/// Answers the requests of the teacher's page, which `types/teacher.d.ts` describes. The files in
-/// the class folder are the only store.
+/// Answers the requests of the teacher's page, which `types/teacher.d.ts` describes.
+///
+/// The files in the class folder are the only persistent state. Every change is validated, made
+/// under a lock and logged, or else only previewed; `+Changes` has that pipeline. `+Form`,
+/// `+Windows`, `+Decisions`, `+Roster` and `+Lessons` build the changes. `+Jobs`, `+Comparison` and
+/// `+Reteaching` produce pages and reports.
 @MainActor
 final class TeacherDesk {
   enum Action: String {
@@ -31,6 +35,7 @@ final class TeacherDesk {
   let course: SessionFactory
   /// The latest lesson zip that was checked, because a preview and then the change need the result.
   var checkedUpload: (digest: String, check: UploadCheck)?
+  /// The progress of recently viewed assignments, by assignment ID.
   private var watched: [String: ClassProgress] = [:]
 
   var assignments: AssignmentFolder { grades.assignments }
@@ -111,7 +116,7 @@ final class TeacherDesk {
   private func overview(of assignment: AssignmentFolder.Assignment, _ language: Language) throws
     -> Value
   {
-    // The progress comes first, so that it never claims more than the grades show.
+    // Read the grading progress first, so that it never claims more than the grades show.
     let status: Value = grading.progress(of: [assignment], in: language)
     let students: [ClassProgress.Student] = progress(of: assignment)
     var tree: Value = try ClassOverview(
@@ -134,7 +139,7 @@ final class TeacherDesk {
     return tree
   }
 
-  /// Stands for a text in a URL or a comparison.
+  /// A short digest that represents a string in a URL or a version check.
   static func digest(_ text: String) -> String { String(SHA256.hex(of: text).prefix(24)) }
 
   private func list(_ language: Language) throws -> Value {
@@ -214,7 +219,7 @@ final class TeacherDesk {
     ]
   }
 
-  /// An error in a file, with its place inside the class folder.
+  /// An error in a file, with its path relative to the assignments folder.
   func describe(_ error: ExitError) -> Text {
     let reason: String = error.reason.replacing(path(of: ""), with: "")
     guard let text = error.text else { return Text(reason, reason) }

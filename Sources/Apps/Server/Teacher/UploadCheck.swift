@@ -13,7 +13,7 @@ import Tree
 /// The worker writes `{"problem"}` if a lesson cannot be read, and otherwise `{"lessons"}` and then
 /// a `{"failure"}` for each finding.
 package struct UploadCheck {
-  /// Half of what a server may use, so that a zip that passes cannot end one.
+  /// Half of a server's hard memory limit, so that a zip that passes cannot crash a server.
   private static let memory: Int = 512 << 20
   private static let limits = Limits(seconds: nil)
   private static let listedFailures: Int = 5

@@ -3,7 +3,7 @@ import ArgumentParser
 import Oracle
 import Terminal
 
-/// `kubestep oracle DIR`: what `make oracle` runs.
+/// `kubestep oracle DIR`, which `make oracle` runs.
 struct OracleCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "oracle",

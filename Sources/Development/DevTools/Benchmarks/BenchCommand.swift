@@ -8,7 +8,7 @@ import Platform
 import Terminal
 import Timeline
 
-/// `kubestep bench`: what `make bench` prints, a figure a line.
+/// `kubestep bench`, which `make bench` runs. It prints one measurement per line.
 struct BenchCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "bench", abstract: localized("Run the engine benchmarks.", "运行引擎的基准测试。"),
@@ -37,7 +37,7 @@ struct BenchCommand: ParsableCommand {
     for line in lines { Output.write(line + "\n") }
   }
 
-  /// Pings and datagrams from pod to pod across two nodes of the vxlan laboratory, on one core.
+  /// Times pings and datagrams between pods on two nodes of the VXLAN lab, on one core.
   private func network() {
     let clock = ContinuousClock()
     var hops = 0
@@ -54,7 +54,7 @@ struct BenchCommand: ParsableCommand {
     time.components.seconds * 1_000_000 + time.components.attoseconds / 1_000_000_000_000
   }
 
-  /// One step and one back in a world of the size of a lesson's.
+  /// Times stepping forward and back by one event in a world the size of a lesson's.
   private func lesson() {
     let clock = ContinuousClock()
     var console = Console(.standard)
@@ -81,10 +81,8 @@ struct BenchCommand: ParsableCommand {
   private func report(_ name: String, _ times: [Duration]) {
     guard !times.isEmpty else { return }
     let sorted = times.sorted()
-    func microseconds(_ share: Int) -> Int64 {
-      let duration = sorted[min(sorted.count - 1, sorted.count * share / 100)]
-      return duration.components.attoseconds / 1_000_000_000_000 + duration.components.seconds
-        * 1_000_000
+    func microseconds(_ percentile: Int) -> Int64 {
+      Self.microseconds(sorted[min(sorted.count - 1, sorted.count * percentile / 100)])
     }
     Output.write(
       "\(name): median \(microseconds(50)) us, 99th percentile \(microseconds(99)) us (\(times.count))\n"

@@ -2,9 +2,10 @@ import Machines
 import Simulation
 import Wire
 
-/// Benchmarks for the caller to time: each runs and returns how much work it did.
+/// Network workloads for the caller to time. Each returns the number of frames that crossed an
+/// interface.
 package enum MachinesBenchmarks {
-  /// Pings across two nodes, every frame recorded; the number of frames that crossed an interface.
+  /// Sends pings between pods on two nodes, recording every frame.
   package static func pings(_ count: Int, _ backend: FlannelBackend = .vxlan) -> Int {
     var lab = Lab(Netlab.fabric(backend))
     _ = lab.run(on: "pod1", ["ping", "-c", "1", "10.244.2.3"])
@@ -18,7 +19,9 @@ package enum MachinesBenchmarks {
     return hops
   }
 
-  /// Datagrams across two nodes without a program at the sending end; frames that crossed an interface.
+  /// Sends UDP datagrams between pods on two nodes, directly from the network stack.
+  ///
+  /// - Parameter observed: true to record every frame.
   package static func datagrams(_ count: Int, _ backend: FlannelBackend = .vxlan, observed: Bool)
     -> Int
   {

@@ -4,7 +4,8 @@ import Scheduling
 import Simulation
 import Tree
 
-/// The scheduler without the rest of the cluster: watches tell it of nodes and pods, and its bindings are taken as done.
+/// Runs the scheduler without the rest of the cluster. It gets nodes and pods as watch events, and
+/// its binding requests are counted instead of being sent.
 package struct SchedulerBenchmark: Sendable {
   private let nodes: [Object<Node>]
   private let pods: [Object<Pod>]
@@ -34,7 +35,7 @@ package struct SchedulerBenchmark: Sendable {
     }
   }
 
-  /// Gives back how many pods got a node.
+  /// Returns the number of pods that were bound to a node.
   package func run() -> Int {
     var scheduler = Scheduler(seed: 1)
     var number: UInt64 = 0
@@ -43,9 +44,8 @@ package struct SchedulerBenchmark: Sendable {
       return Effects(now: Instant(microseconds: Int64(number) * 100), event: EventID(number))
     }
     var ignored = effects()
-    let kinds = (Catalog.nodes, Catalog.pods)
-    for node in nodes { scheduler.receive(Self.notice(node, kinds.0), &ignored) }
-    for pod in pods { scheduler.receive(Self.notice(pod, kinds.1), &ignored) }
+    for node in nodes { scheduler.receive(Self.addedEvent(node, Catalog.nodes), &ignored) }
+    for pod in pods { scheduler.receive(Self.addedEvent(pod, Catalog.pods), &ignored) }
     var placed = 0
     for _ in pods.indices {
       var effects = effects()
@@ -55,7 +55,7 @@ package struct SchedulerBenchmark: Sendable {
     return placed
   }
 
-  private static func notice(_ record: any Record, _ kind: Int) -> WatchEvent {
+  private static func addedEvent(_ record: any Record, _ kind: Int) -> WatchEvent {
     WatchEvent(watch: WatchID(0), kind: kind, type: .added, record: record, revision: 1)
   }
 }

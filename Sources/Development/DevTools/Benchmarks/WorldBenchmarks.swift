@@ -4,9 +4,9 @@ import Shell
 import Simulation
 import Tree
 
-/// Figures of the engine on worlds of several sizes, a line each: what `make bench` prints.
+/// Benchmarks of whole worlds of several sizes. Each returns lines for `make bench` to print.
 package enum WorldBenchmarks {
-  /// Names a measurement: how many nodes, and how many pods of one Deployment.
+  /// The size of a world: its nodes, and the pods of its one Deployment.
   package struct Size: Sendable {
     package let nodes: Int
     package let pods: Int
@@ -19,7 +19,7 @@ package enum WorldBenchmarks {
     var name: String { "\(nodes) nodes x \(pods) pods" }
   }
 
-  /// Starts a world, has a Deployment made and runs until the cluster has settled.
+  /// Creates a world and a Deployment in it, and runs until the cluster has settled.
   package static func settle(_ size: Size) -> (world: World, lines: [String]) {
     let clock = ContinuousClock()
     let begin = clock.now
@@ -52,9 +52,10 @@ package enum WorldBenchmarks {
     world.settle(within: .seconds(100_000))
   }
 
-  // MARK: Single acts
+  // MARK: Single operations
 
-  /// The latency of one step, one step back and one `get`: median, 99th percentile and worst of `count` runs.
+  /// The latency of one step, one step back and one `get`: the median, 99th percentile and maximum
+  /// of `count` runs.
   package static func latencies(_ world: World, _ name: String, count: Int = 200) -> [String] {
     var world = world
     let clock = ContinuousClock()
@@ -75,6 +76,7 @@ package enum WorldBenchmarks {
           let pid = world.start(Process(line: "bench get \(pod)", context: ProcessContext()))
           while world.process(pid)?.isRunning == true, world.step() != nil {}
         })
+      // Keep the copy alive, so that the measurement includes the cost of copy-on-write.
       _ = snapshot.now
     }
     return [
@@ -98,7 +100,7 @@ package enum WorldBenchmarks {
 
   // MARK: The scheduler alone
 
-  /// How many pods a second the scheduler places, nothing else running.
+  /// Measures how many pods per second the scheduler places when nothing else is running.
   package static func scheduling(_ size: Size) -> [String] {
     let clock = ContinuousClock()
     let bench = SchedulerBenchmark(nodes: size.nodes, pods: size.pods)
@@ -125,7 +127,8 @@ package enum WorldBenchmarks {
   }
 }
 
-/// The programs that a benchmark types: makes a Deployment, reads one pod.
+/// A simulated program for the benchmarks. `bench create N` creates a Deployment with N replicas,
+/// and `bench get POD` reads one pod.
 struct BenchmarkProgram: Command {
   let name = "bench"
 

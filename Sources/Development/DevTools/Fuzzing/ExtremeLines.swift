@@ -1,9 +1,10 @@
-/// Lines with extreme numbers, texts or nesting.
+/// Command lines with extreme numbers, lengths or nesting. The character U+0001 separates the lines
+/// of an input that has several.
 enum ExtremeLines {
-  /// Each stands for as many lines as there are extreme numbers.
+  /// Templates, in which `{}` is replaced by each of `Extremes.numbers`.
   private static let numbered: [String] = EmbeddedFiles.lines("numbered.txt")
 
-  /// Loops, doublings and depth.
+  /// Lines that try to exhaust time, memory or the stack with loops, repeated doubling or nesting.
   private static let explosive: [String] = EmbeddedFiles.lines("explosive.txt") + generated
   private static let generated: [String] = [
     "alias k=kubectl\u{1}X=$(k get no -o name)",
@@ -47,12 +48,13 @@ enum ExtremeLines {
 
   static let count = explosive.count + numbered.count * Extremes.numbers.count
 
-  /// The explosive ones, then the largest number in every place, then the next.
+  /// The input with this number. The explosive lines come first, then every template with the first
+  /// extreme number, then with the second, and so on.
   static func line(_ number: Int) -> String {
     if number < explosive.count { return explosive[number] }
-    let place = number - explosive.count
-    return numbered[place % numbered.count].replacing(
-      "{}", with: Extremes.numbers[place / numbered.count % Extremes.numbers.count])
+    let index = number - explosive.count
+    return numbered[index % numbered.count].replacing(
+      "{}", with: Extremes.numbers[index / numbered.count % Extremes.numbers.count])
   }
 }
 

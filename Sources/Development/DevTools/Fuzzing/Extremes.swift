@@ -1,6 +1,6 @@
 import Tree
 
-/// Boundary values: they find more bugs than any number of random ones.
+/// Boundary values, which find more bugs than random ones.
 enum Extremes {
   static let numbers = [
     "2147483647", "9223372036854775807", "-1", "0", "-9223372036854775808", "-2147483648",
@@ -18,38 +18,40 @@ enum Extremes {
     numbers.map { text in Int64(text).map { .int($0) } ?? .decimal(text) }
     + texts.map { .string($0) } + [.null, .bool(true), [], [:], [.null], nested(200)]
 
-  /// A list in a list in a list.
+  /// Arrays nested to a depth.
   private static func nested(_ depth: Int) -> Value {
     (0..<depth).reduce(Value.int(1)) { inner, _ in [inner] }
   }
 
-  /// The tree with the value at each of its places, innermost ones too, replaced by each of the values in turn; nil
-  /// beyond the last. The values come first, so that a short run tries the worst of them everywhere.
+  /// The numbered variant of a tree, in which the node at one path is replaced by one of `values`;
+  /// nil beyond the last variant. The first value is tried at every path before the second, so that
+  /// a short run tries the most extreme values everywhere.
   static func variant(_ number: Int, of tree: Value, _ values: [Value] = Extremes.values) -> Value?
   {
-    let places = places(in: tree)
-    guard number < places.count * values.count else { return nil }
+    let paths = paths(in: tree)
+    guard number < paths.count * values.count else { return nil }
     return replacing(
-      places[number % places.count][...], in: tree, with: values[number / places.count])
+      paths[number % paths.count][...], in: tree, with: values[number / paths.count])
   }
 
+  /// One component of a path in a tree.
   enum Step: Equatable { case key(String), index(Int) }
 
-  private static func places(in tree: Value) -> [[Step]] {
+  private static func paths(in tree: Value) -> [[Step]] {
     switch tree {
     case .object(let members):
       members.names.flatMap { name in
-        [[Step.key(name)]] + places(in: members[name] ?? .null).map { [.key(name)] + $0 }
+        [[Step.key(name)]] + paths(in: members[name] ?? .null).map { [.key(name)] + $0 }
       }
     case .array(let items):
       items.prefix(3).enumerated().flatMap { index, item in
-        [[Step.index(index)]] + places(in: item).map { [.index(index)] + $0 }
+        [[Step.index(index)]] + paths(in: item).map { [.index(index)] + $0 }
       }
     default: []
     }
   }
 
-  /// Sets a value below objects and lists, and creates those that are missing.
+  /// Sets the value at a path, creating any missing objects and arrays on the way.
   static func replacing(_ path: ArraySlice<Step>, in tree: Value, with value: Value) -> Value {
     switch path.first {
     case nil: return value

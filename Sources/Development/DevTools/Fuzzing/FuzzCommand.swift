@@ -6,7 +6,8 @@ import Messages
 import Terminal
 import Tree
 
-/// `kubestep fuzz`: what `make fuzz` runs. Each kind of input is tried by a process of its own, extreme values first.
+/// `kubestep fuzz`, which `make fuzz` runs. Each target runs in a worker process, so that this
+/// process can report a crash or a hang and continue with the next input.
 struct FuzzCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "fuzz", abstract: localized("Fuzz the parsers and commands.", "对解析器和命令进行模糊测试。"),
@@ -69,7 +70,7 @@ struct FuzzCommand: ParsableCommand {
 
   private func work(_ name: String) throws {
     guard let kind = try kind(name) else { throw ExitError(status: 2) }
-    // Memory beyond this is a finding too.
+    // Exceeding the memory limit crashes the worker, which counts as a finding.
     Limits.holdMemory()
     for number in first..<max(first, runs) {
       Output.write("+\(number)\n")
@@ -78,11 +79,14 @@ struct FuzzCommand: ParsableCommand {
     Output.write("=\n")
   }
 
-  // MARK: Around it
+  // MARK: In the supervisor
 
+  /// Runs one target, restarting its worker after each crash or hang. Returns the number of
+  /// findings.
   private func supervise(_ name: String) throws -> Int {
     guard let kind = try kind(name) else { return 0 }
-    // An input of `numbers` is a whole session, so it gets fewer runs when it shares them with other targets.
+    // Each input of `numbers` is a whole session, so it gets fewer runs unless it is the only
+    // target.
     let count: Int = name == "numbers" && only == nil ? max(1, runs / 100) : runs
     let options = [
       "--runs", String(count), "--seed", String(seed), "--seeds", seeds,

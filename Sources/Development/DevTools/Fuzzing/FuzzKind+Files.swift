@@ -12,7 +12,8 @@ import TranscriptFormat
 import Tree
 
 extension FuzzKind {
-  /// World files: each is refused with a reason, or makes a world that works and can be written down again.
+  /// Fuzzes world files. Each must be rejected, or else produce a world that runs commands and can
+  /// be serialized and read back.
   static func worlds(seed: UInt64) -> FuzzKind {
     var full = WorldSetup.numbered(2)
     full.nodes[0].taints = [Taint(key: "a", effect: "NoSchedule")]
@@ -44,7 +45,8 @@ extension FuzzKind {
       })
   }
 
-  /// Files of lessons: each is refused with a reason, or can be begun.
+  /// Fuzzes `lesson.yaml` files. Each must be rejected with a message, or else start. The first
+  /// line of an input is the index of the lesson whose file it replaces.
   static func lessons(_ files: LessonFiles, seed: UInt64) throws -> FuzzKind {
     let course = try Course(files)
     let entries = course.present
@@ -53,19 +55,19 @@ extension FuzzKind {
     return FuzzKind(
       "lessons", extremes: 50_000, seed: seed,
       extreme: { number in
-        let place = number % trees.count
-        return String(place) + "\n"
-          + (Extremes.variant(number / trees.count, of: trees[place]) ?? trees[place]).yaml()
+        let index = number % trees.count
+        return String(index) + "\n"
+          + (Extremes.variant(number / trees.count, of: trees[index]) ?? trees[index]).yaml()
       },
       random: { mutator in
-        let place = mutator.below(texts.count)
-        var own = Mutator(seeds: [texts[place]], seed: UInt64(mutator.below(1 << 30)))
-        return String(place) + "\n" + own.next()
+        let index = mutator.below(texts.count)
+        var lessonMutator = Mutator(seeds: [texts[index]], seed: UInt64(mutator.below(1 << 30)))
+        return String(index) + "\n" + lessonMutator.next()
       }, seeds: texts,
       attempt: { input in
         let parts = input.split(separator: "\n", maxSplits: 1, omittingEmptySubsequences: false)
-        guard parts.count == 2, let place = Int(parts[0]) else { return nil }
-        let folder = entries[place].folder
+        guard parts.count == 2, let index = Int(parts[0]) else { return nil }
+        let folder = entries[index].folder
         let mixed = LessonFiles {
           $0 == folder + "/lesson.yaml" ? String(parts[1]) : try? files.text($0)
         }
@@ -83,7 +85,7 @@ extension FuzzKind {
       })
   }
 
-  /// Transcripts: each is refused, or replayed to its end.
+  /// Fuzzes transcripts. Each must be rejected, or else replay to its end.
   static func transcripts(seed: UInt64) -> FuzzKind {
     let sample = sampleCast()
     let rows = sample.split(separator: "\n").map(String.init)
@@ -92,9 +94,10 @@ extension FuzzKind {
       "transcripts", extremes: 20_000, seed: seed,
       extreme: { number in
         var rows = rows
-        let place = number % rows.count
-        var tree = trees[place]
-        // The record of an event is JSON within JSON.
+        let index = number % rows.count
+        var tree = trees[index]
+        // An event's record is a JSON string inside the row's JSON, so alternate between the two
+        // levels.
         if number / rows.count % 2 == 0, let text = tree[2]?.string,
           let inner = try? Value(json: text),
           let changed = Extremes.variant(number / rows.count / 2, of: inner)
@@ -103,7 +106,7 @@ extension FuzzKind {
         } else {
           tree = Extremes.variant(number / rows.count / 2, of: tree) ?? tree
         }
-        rows[place] = tree.json()
+        rows[index] = tree.json()
         return rows.joined(separator: "\n") + "\n"
       },
       random: { $0.next() }, seeds: [sample],
@@ -131,7 +134,8 @@ extension FuzzKind {
     return lines.joined(separator: "\n") + "\n"
   }
 
-  /// Parsers of small texts: any result will do, and a parsed value can be written and read again.
+  /// Fuzzes the small parsers. Any error is acceptable, but parsed JSON and YAML must survive a
+  /// round trip.
   static func readers(seed: UInt64) -> FuzzKind {
     FuzzKind(
       "readers", extremes: Extremes.texts.count + Extremes.numbers.count, seed: seed,

@@ -2,10 +2,12 @@ import AppSupport
 import Platform
 
 extension FuzzKind {
-  /// Keys at the real prompt, on a terminal of its own: whatever is pressed, the program can be left.
+  /// Fuzzes keystrokes at the real prompt, on a pseudo-terminal. After any keys, it must still be
+  /// possible to quit.
   static func keys(seed: UInt64) -> FuzzKind {
     let letters = (0x20...0x7E).compactMap { Unicode.Scalar($0) }.map { String($0) }
-    // Not the keys that end or stop a program on purpose, nor those that hold its output.
+    // Exclude the keys that end or stop a program (Ctrl-C, Ctrl-D, Ctrl-Z and Ctrl-\), and those
+    // for flow control (Ctrl-Q and Ctrl-S).
     let controls = (1...31).filter { ![3, 4, 17, 19, 26, 28].contains($0) }
       .compactMap { Unicode.Scalar($0) }.map { String($0) }
     let extremes =
@@ -36,7 +38,7 @@ extension FuzzKind {
   }
 }
 
-/// A program on a pseudo-terminal of its own.
+/// A child process on a new pseudo-terminal.
 private struct TerminalRun {
   private let leader: FileDescriptor
   private let child: Subprocess
@@ -52,7 +54,7 @@ private struct TerminalRun {
       arguments[0], arguments: arguments, environment: environment, terminal: leader)
   }
 
-  /// Presses keys, leaves the program, and gives back what went wrong.
+  /// Types the keys and then quits the program. Returns the problem, or nil if it exited normally.
   func type(_ keys: String) -> String? {
     let steps = [keys, "\u{3}", "\r", "quit\r"]
     var next = 0
@@ -65,8 +67,9 @@ private struct TerminalRun {
         return signal == 0 ? nil : "ended by signal \(signal)"
       }
       if isReady { round += 1 }
-      // The last step is repeated, in case a key took it for its own. The repeats are far apart, because
-      // the program discards typed-ahead input until the terminal is quiet, and only then exits.
+      // Repeat the last step, in case an unfinished key sequence consumed it. The repeats are far
+      // apart, because the program discards typed-ahead input until the terminal is quiet, and only
+      // then exits.
       if round > 0, round % (next < steps.count ? 5 : 50) == 0 {
         try? leader.write(steps[min(next, steps.count - 1)])
         next += 1
@@ -78,7 +81,7 @@ private struct TerminalRun {
     return "it could not be left"
   }
 
-  /// Reads what was printed; gives back whether a prompt was.
+  /// Reads the pending output, and returns true if it contains a prompt.
   private func drain() -> Bool {
     var hasPrompt = false
     while leader.poll(milliseconds: 0), let bytes = try? leader.read(), !bytes.isEmpty {

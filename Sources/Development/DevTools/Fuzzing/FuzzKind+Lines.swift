@@ -4,10 +4,10 @@ import Snapshots
 import Timeline
 
 extension FuzzKind {
-  /// Lines at the prompt of a small cluster that has something in it: each comes out the same twice, and one that is
-  /// refused changes nothing.
+  /// Fuzzes command lines in a small cluster with a workload. Each line must be deterministic, and
+  /// a rejected line must change nothing. The character U+0001 separates the lines of one input.
   static func lines(seeds: [String], seed: UInt64) -> FuzzKind {
-    let base = inhabited()
+    let base = consoleWithWorkload()
     return FuzzKind(
       "lines", extremes: ExtremeLines.count, seed: seed, extreme: ExtremeLines.line,
       random: { mutator in
@@ -29,7 +29,7 @@ extension FuzzKind {
       })
   }
 
-  private static func inhabited() -> Console {
+  private static func consoleWithWorkload() -> Console {
     var console = Console(.standard)
     for line in [
       "kubectl create deployment web --image=nginx:1.25 --replicas=2",
@@ -38,12 +38,12 @@ extension FuzzKind {
     return console
   }
 
-  /// Runs a line and returns its outcome. Presses Ctrl-C when it takes long, as a person would;
-  /// that must always stop it.
+  /// Runs a line and returns its outcome. A line that takes too long is interrupted, as by Ctrl-C,
+  /// which must always stop it.
   private static func type(_ line: String, _ console: inout Console) -> Outcome {
     console.submit(line)
     var isOver = false
-    loop: for _ in 0..<patience {
+    loop: for _ in 0..<pollLimit {
       switch console.advance(events: 500) {
       case .running, .longWait, .cutOff: continue
       case .finished:
@@ -62,8 +62,9 @@ extension FuzzKind {
   }
 
   /// The number of keyboard polls before Ctrl-C is pressed.
-  private static let patience = 60
+  private static let pollLimit = 60
 
+  /// Runs a line on two identical consoles. Returns the problem, or nil if there is none.
   private static func attempt(
     _ line: String, _ first: inout Console, _ second: inout Console
   ) -> String? {
@@ -73,6 +74,7 @@ extension FuzzKind {
     if type("true", &first).exit != 0, first.world.reader == nil {
       return "the prompt does not go on"
     }
+    // Skip the second run of an expensive line.
     if line.utf8.count > 1_000 || first.world.totalEffort - before.world.totalEffort > 1_000_000 {
       return nil
     }
@@ -90,7 +92,8 @@ extension FuzzKind {
     return nil
   }
 
-  /// The state after a line that does nothing: typing it takes as long, and what is due then happens all the same.
+  /// The world's digest after two no-op lines. They take as much simulated time as a rejected line
+  /// and its `true`, so the same background events happen.
   private static func digest(idle console: Console) -> String {
     var console = console
     for _ in 0..<2 { _ = type("true", &console) }

@@ -4,7 +4,8 @@ import Resources
 import Tree
 
 extension FuzzKind {
-  /// Objects with an extreme value in one field: applied, shown, changed and deleted.
+  /// Fuzzes objects with an extreme value in one field, by applying, showing, changing and deleting
+  /// them.
   static func manifests(seed: UInt64) -> FuzzKind {
     let base = Console(.standard)
     let cases = FieldCase.all()
@@ -36,7 +37,8 @@ private struct FieldCase {
 
   var text: String { Extremes.replacing(path[...], in: sample, with: value).yaml() }
 
-  /// Numbers in every numeric field of every sample first, the largest before the others.
+  /// All cases, with every field's first value before any field's second, so that a short run tries
+  /// the most extreme values everywhere.
   static func all() -> [FieldCase] {
     var found: [(rank: Int, item: FieldCase)] = []
     for sample in ManifestSample.all {
@@ -46,7 +48,7 @@ private struct FieldCase {
         }
       }
     }
-    // By rank, and otherwise as they come.
+    // A stable sort by rank.
     return (0..<(found.map(\.rank).max() ?? 0) + 1).flatMap { rank in
       found.filter { $0.rank == rank }.map(\.item)
     }

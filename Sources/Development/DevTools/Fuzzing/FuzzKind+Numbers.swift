@@ -5,8 +5,9 @@ import Snapshots
 import Tree
 
 extension FuzzKind {
-  /// Valid objects with extreme numbers, all in one namespace, so that admission, controllers and printers combine
-  /// them. An input is a list of lines for `kubestep sandbox` with the newest release.
+  /// Fuzzes valid objects with extreme numbers, all in one namespace, so that admission,
+  /// controllers and printers combine them. An input is a list of lines for `kubestep sandbox` with
+  /// the newest release.
   static func numbers(seed: UInt64) -> FuzzKind {
     let mutators: [NumberMutator] = ManifestSample.all.map { NumberMutator($0) }
     var setup: WorldSetup = .standard
@@ -36,7 +37,8 @@ extension FuzzKind {
 
   private static let create: String = "| kubectl create -f -"
 
-  /// The lines of `Data/numbers.txt`, with generated ones in place of each word in capitals.
+  /// The lines of `Data/numbers.txt`. Each uppercase line names a phase, and is replaced by that
+  /// phase's lines for every sample.
   private static func session(_ mutators: [NumberMutator], _ random: inout Mutator) -> [String] {
     var trees: [Value] = mutators.map(\.sample.tree)
     return EmbeddedFiles.lines("numbers.txt").flatMap { (line: String) -> [String] in

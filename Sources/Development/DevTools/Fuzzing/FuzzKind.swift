@@ -1,14 +1,17 @@
-/// A fuzz target with its inputs: first the extreme ones, in order, then mutations.
+/// A fuzz target with its numbered inputs: first the extreme ones, in order, then random ones.
 struct FuzzKind {
   let name: String
   /// How many extreme inputs there are.
   let extremes: Int
-  /// The input of a number, the same in every process.
+  /// Generates the input with a number. It is deterministic, so every process gets the same input.
   let input: (Int) -> String
-  /// Tries it; gives back what is wrong with what came of it. A crash and a hang are seen from outside.
+  /// Runs an input and returns the problem, if any. The supervisor detects crashes and hangs.
   let attempt: (String) -> String?
 
-  /// Extreme inputs, and beyond them random ones by a mutator of their own.
+  /// - Parameters:
+  ///   - extreme: generates the inputs numbered below `extremes`.
+  ///   - random: generates each later input, from a mutator that is seeded with its number.
+  ///   - seeds: the valid inputs that the mutator starts from.
   init(
     _ name: String, extremes: Int, seed: UInt64, extreme: @escaping (Int) -> String,
     random: @escaping (inout Mutator) -> String, seeds: [String],

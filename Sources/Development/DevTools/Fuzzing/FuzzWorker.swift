@@ -1,16 +1,18 @@
 import AppSupport
 import Platform
 
-/// A process that tries inputs one after the other: a crash or a hang costs it and nothing else.
+/// The supervisor's handle on a child process that runs inputs in order. A crash or a hang ends
+/// only that process.
 ///
-/// It writes `+` and a number before each input and `!` with what is wrong; whoever started it watches the clock.
+/// The child writes `+NUMBER` before each input, `!PROBLEM` for each finding, and `=` at the end.
 struct FuzzWorker {
   enum News {
     case begins(Int)
     case finding(String)
     case done
-    /// The signal or status that it ended with.
+    /// The signal or exit code with which the process ended.
     case crashed(Int32)
+    /// The process wrote nothing within the timeout.
     case silent
   }
 
@@ -20,7 +22,7 @@ struct FuzzWorker {
     process = try ChildProcess(["fuzz", "--worker", kind, "--first", String(first)] + options)
   }
 
-  /// The next news; waits so many milliseconds for it at most.
+  /// Waits for the next message, with a timeout in milliseconds.
   func next(within limit: Int32) -> News {
     while true {
       while let line = process.nextLine() {

@@ -1,4 +1,4 @@
-/// Lines that could well be typed: kubectl and the prompt's verbs by a small grammar.
+/// Generates plausible kubectl and tutor command lines from a small grammar.
 struct LineGrammar {
   static let verbs: [String] = EmbeddedFiles.lines("verbs.txt")
   static let kinds = [

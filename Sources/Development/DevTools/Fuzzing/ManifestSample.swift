@@ -24,7 +24,7 @@ struct ManifestSample: Sendable {
   let type: any KindType
   private(set) var fields: [Field] = []
 
-  /// As kubectl takes it: `deployments/web`.
+  /// The object's name as a kubectl argument, such as `deployments/web`.
   var name: String { type.resource.plural + "/" + (tree["metadata"]?["name"]?.string ?? "") }
 
   private init(_ tree: Value) {
@@ -57,15 +57,15 @@ struct ManifestSample: Sendable {
   private mutating func collect(
     _ shape: Shape, at path: [Extremes.Step], _ value: Value?, hasParent: Bool
   ) {
-    // Schemas can be recursive.
+    // Limit the depth of absent fields, because schemas can be recursive.
     guard value != nil || path.count < 11 else { return }
-    let own = Field(path: path, shape: shape, value: value, hasParent: hasParent)
+    let leaf = Field(path: path, shape: shape, value: value, hasParent: hasParent)
     let present: [String] = value?.object?.names ?? []
     switch shape {
     case .structure(let make):
       let structure: Structure = make()
       let listed: [String] = structure.fields.map(\.name)
-      // A structure finds the fields of newer releases only by name.
+      // `structure.fields` omits the fields of newer releases, which can only be looked up by name.
       for name in listed + present.filter({ !listed.contains($0) }) {
         guard let field = structure[name] else { continue }
         collect(field.shape, at: path + [.key(name)], value?[name], hasParent: value != nil)
@@ -75,11 +75,11 @@ struct ManifestSample: Sendable {
         collect(inner, at: path + [.key(name)], value?[name], hasParent: hasParent)
       }
     case .list(let inner):
-      fields.append(own)
+      fields.append(leaf)
       for index in 0..<max(1, value?.array?.count ?? 0) {
         collect(inner, at: path + [.index(index)], value?[index], hasParent: hasParent)
       }
-    default: fields.append(own)
+    default: fields.append(leaf)
     }
   }
 }

@@ -47,7 +47,8 @@ struct NumberMutator: Sendable {
       let pool: [ManifestSample.Field] = random.pick(pools)
       let field: ManifestSample.Field = random.pick(pool)
       let value: Value = random.pick(Self.values(for: field))
-      // A request can only grow with its limit, and a sum overflows only with several large terms.
+      // Sometimes set all fields of the same name, because a request can only grow with its limit,
+      // and a sum overflows only with several large terms.
       let namesakes: [ManifestSample.Field] =
         random.below(3) > 0 ? [] : all.filter { $0.value != nil && $0.path.last == field.path.last }
       let variant: Value = ([field] + namesakes).reduce(tree) {

@@ -11,8 +11,8 @@ import Scoring
 import Terminal
 import TranscriptFormat
 
-/// `kubestep integrity`: what `make integrity` runs. Changes recordings in one place each, and counts the changes that
-/// give another grade without a word in its report.
+/// `kubestep integrity`, which `make integrity` runs. It makes one change at a time to a
+/// transcript, and counts the changes that alter the grade without being reported.
 struct IntegrityCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "integrity",
@@ -34,7 +34,7 @@ struct IntegrityCommand: ParsableCommand {
     var lesson: String
     var items: [ScoredItem]
     var passed: Bool?
-    /// What an assignment is checked by.
+    /// The fields that are checked against an assignment.
     var setup: [String]
 
     init(_ grade: Grade) {
@@ -67,12 +67,12 @@ struct IntegrityCommand: ParsableCommand {
     }
     var editor = TranscriptEditor(seed: seed)
     var refused = 0
-    var told = 0
+    var reported = 0
     var harmless = 0
     var silent = 0
     for _ in 0..<max(0, runs) {
-      let place = editor.below(texts.count)
-      let (changed, how) = editor.change(texts[place])
+      let index = editor.below(texts.count)
+      let (changed, how) = editor.change(texts[index])
       guard let transcript = try? Transcript(parsing: changed),
         (try? transcript.replayable()) != nil
       else {
@@ -81,13 +81,13 @@ struct IntegrityCommand: ParsableCommand {
       }
       // A change that the file itself reveals needs no replay.
       if transcript.changedAt != nil || !transcript.isComplete {
-        told += 1
+        reported += 1
         continue
       }
       let grade = Grader(factory: factory).grade(changed, file: "")
       if grade.status != .verified {
-        told += 1
-      } else if Entry(grade) == entries[place] {
+        reported += 1
+      } else if Entry(grade) == entries[index] {
         harmless += 1
       } else {
         silent += 1
@@ -95,7 +95,7 @@ struct IntegrityCommand: ParsableCommand {
       }
     }
     Output.write(
-      "\(runs) changes of \(texts.count) recordings: \(refused) refused, \(told) reported, \(harmless) without effect on the grade\n\(silent) changed a grade unreported\n"
+      "\(runs) changes of \(texts.count) recordings: \(refused) refused, \(reported) reported, \(harmless) without effect on the grade\n\(silent) changed a grade unreported\n"
     )
     if silent > 0 { throw ExitError(status: 1) }
   }

@@ -1,7 +1,7 @@
 import Simulation
 import Tree
 
-/// Changes a transcript in one place, as somebody with an editor would, or a bad disk.
+/// Makes one random change to a transcript, as a person with an editor or a faulty disk would.
 struct TranscriptEditor {
   private var random: Random
 
@@ -20,31 +20,31 @@ struct TranscriptEditor {
   private mutating func attempt(_ text: String) -> (String, String) {
     if below(3) == 0 { return byte(text) }
     var rows = text.split(separator: "\n").map(String.init)
-    let place = below(rows.count)
-    let old = rows[place]
+    let index = below(rows.count)
+    let old = rows[index]
     switch below(4) {
-    case 0: rows.remove(at: place)
-    case 1: rows.insert(old, at: place)
-    case 2: rows.swapAt(place, below(rows.count))
-    default: rows[place] = field(old)
+    case 0: rows.remove(at: index)
+    case 1: rows.insert(old, at: index)
+    case 2: rows.swapAt(index, below(rows.count))
+    default: rows[index] = field(old)
     }
     return (
-      rows.map { $0 + "\n" }.joined(), "line \(place + 1), now \(rows[min(place, rows.count - 1)])"
+      rows.map { $0 + "\n" }.joined(), "line \(index + 1), now \(rows[min(index, rows.count - 1)])"
     )
   }
 
   private mutating func byte(_ text: String) -> (String, String) {
     var bytes = Array(text.utf8)
-    let place = below(bytes.count)
+    let index = below(bytes.count)
     switch below(3) {
-    case 0: bytes.remove(at: place)
-    case 1: bytes.insert(UInt8(32 + below(95)), at: place)
-    default: bytes[place] = UInt8(32 + below(95))
+    case 0: bytes.remove(at: index)
+    case 1: bytes.insert(UInt8(32 + below(95)), at: index)
+    default: bytes[index] = UInt8(32 + below(95))
     }
-    return (String(decoding: bytes, as: UTF8.self), "byte \(place)")
+    return (String(decoding: bytes, as: UTF8.self), "byte \(index)")
   }
 
-  /// One value in a record, another one of its kind.
+  /// Replaces one value in a row with a similar value, keeping the row valid JSON.
   private mutating func field(_ row: String) -> String {
     guard let event = try? Value(json: row), var parts = event.array, parts.count == 3,
       let data = parts[2].string
@@ -70,8 +70,8 @@ struct TranscriptEditor {
       return .string(words[below(words.count)])
     case .array(var items):
       guard !items.isEmpty else { return [1] }
-      let place = below(items.count)
-      if below(3) == 0 { items.remove(at: place) } else { items[place] = changed(items[place]) }
+      let index = below(items.count)
+      if below(3) == 0 { items.remove(at: index) } else { items[index] = changed(items[index]) }
       return .array(items)
     case .object(let fields):
       guard !fields.isEmpty else { return ["a": 1] }

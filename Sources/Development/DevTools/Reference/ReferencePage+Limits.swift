@@ -119,7 +119,7 @@ extension ReferencePage {
     name.split(separator: " ").last?.first == "-"
   }
 
-  /// The cells for each run of rows with the same advice.
+  /// One table row for each run of consecutive limitations with the same advice.
   private static func summary(of rows: [LimitationTable.Row]) -> [[String]] {
     var runs: [(names: [String], real: String, instead: Text)] = []
     for row in rows {

@@ -13,5 +13,5 @@ package struct KnownException: Sendable {
     self.reason = reason
   }
 
-  package func matches(_ oneCase: Value) -> Bool { oneCase[field] == value }
+  package func matches(_ testCase: Value) -> Bool { testCase[field] == value }
 }

@@ -2,12 +2,12 @@ import Tree
 
 extension OracleRunner {
   static let durationTables = [
-    OracleTable("human_duration") { oneCase, _ in
-      let seconds = Int(oneCase["seconds"]?.int ?? 0)
+    OracleTable("human_duration") { testCase, _ in
+      let seconds = Int(testCase["seconds"]?.int ?? 0)
       var differences = Differences()
       differences.expect(
-        "human", .string(HumanDuration.text(seconds: seconds)), is: oneCase["human"])
-      return differences.summary(of: oneCase)
+        "human", .string(HumanDuration.text(seconds: seconds)), is: testCase["human"])
+      return differences.summary(of: testCase)
     }
   ]
 }

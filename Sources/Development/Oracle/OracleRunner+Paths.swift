@@ -8,27 +8,27 @@ extension OracleRunner {
   ]
 
   static let pathTables = [
-    OracleTable("jsonpath", exceptions: pathExceptions) { oneCase, table in
+    OracleTable("jsonpath", exceptions: pathExceptions) { testCase, table in
       var differences = Differences()
       let path: JSONPath
       do throws(JSONPathError) {
-        path = try JSONPath(parsing: oneCase["template"]?.string ?? "")
-        differences.expect("parse error", nil, is: oneCase["parseError"])
+        path = try JSONPath(parsing: testCase["template"]?.string ?? "")
+        differences.expect("parse error", nil, is: testCase["parseError"])
       } catch {
         differences.expect(
-          "parse error", .string(error.description), is: oneCase["parseError"])
-        return differences.summary(of: oneCase)
+          "parse error", .string(error.description), is: testCase["parseError"])
+        return differences.summary(of: testCase)
       }
       do throws(JSONPathError) {
         let text = try path.text(
           in: table["document"]?.withFloats ?? .null,
-          allowingMissingKeys: oneCase["allowMissingKeys"]?.bool ?? false)
-        differences.expect("error", nil, is: oneCase["execError"])
-        differences.expect("output", .string(text), is: oneCase["output"])
+          allowingMissingKeys: testCase["allowMissingKeys"]?.bool ?? false)
+        differences.expect("error", nil, is: testCase["execError"])
+        differences.expect("output", .string(text), is: testCase["output"])
       } catch {
-        differences.expect("error", .string(error.description), is: oneCase["execError"])
+        differences.expect("error", .string(error.description), is: testCase["execError"])
       }
-      return differences.summary(of: oneCase)
+      return differences.summary(of: testCase)
     }
   ]
 }

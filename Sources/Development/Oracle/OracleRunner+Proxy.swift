@@ -6,29 +6,29 @@ import Wire
 
 extension OracleRunner {
   static let proxyTables = [
-    OracleTable("iptables") { oneCase, _ in
+    OracleTable("iptables") { testCase, _ in
       var node = ProxyNode(
         name: "test-hostname", address: IPv4Address(192, 168, 0, 2),
         clusterRange: CIDR(IPv4Address(10, 0, 0, 0), 8))
-      node.masqueradesAll = oneCase["MasqueradeAll"]?.bool ?? false
+      node.masqueradesAll = testCase["MasqueradeAll"]?.bool ?? false
       node.isFullyRandom = false
       var rules = ProxyRules(node)
-      let slices = objects(oneCase["EndpointSlices"], EndpointSlice.self)
-      for service in objects(oneCase["Services"], Service.self) {
-        let own = slices.filter {
+      let slices = objects(testCase["EndpointSlices"], EndpointSlice.self)
+      for service in objects(testCase["Services"], Service.self) {
+        let serviceSlices = slices.filter {
           $0.namespace == service.namespace
             && $0.metadata.labels[EndpointSlice.serviceLabel] == service.name
         }
         rules.set(
-          "\(service.namespace)/\(service.name)", ProxyPort.ports(of: service, own))
+          "\(service.namespace)/\(service.name)", ProxyPort.ports(of: service, serviceSlices))
       }
       let ours = rules.netfilter(on: node)
-      guard let theirs = Netfilter(parsing: oneCase["Restore"]?.string ?? "") else {
+      guard let theirs = Netfilter(parsing: testCase["Restore"]?.string ?? "") else {
         return "the expected rules cannot be read"
       }
       var differences = Differences()
       for table in theirs.tables { compare(ours.table(table.name), table, &differences) }
-      for packet in oneCase["Packets"]?.array ?? [] {
+      for packet in testCase["Packets"]?.array ?? [] {
         let trace = RuleTrace(packet, ours)
         let name = ["Source", "Dest", "Port"].map { packet[$0]?.json() ?? "" }
           .joined(separator: " ")
@@ -36,11 +36,12 @@ extension OracleRunner {
         differences.expect(
           "masquerade of \(name)", trace.isMarked, is: packet["Masq"]?.bool ?? false)
       }
-      return differences.summary(of: ["Seed": oneCase["Seed"] ?? .null])
+      return differences.summary(of: ["Seed": testCase["Seed"] ?? .null])
     }
   ]
 
-  /// Chain by chain; the order of Services is that of a map.
+  /// Compares two tables chain by chain. Order is ignored, because kube-proxy visits Services in
+  /// the random order of a Go map.
   private static func compare(
     _ ours: Netfilter.Table?, _ theirs: Netfilter.Table, _ differences: inout Differences
   ) {
@@ -49,19 +50,23 @@ extension OracleRunner {
     }
     differences.expect("chains", chains(ours).map(\.name), is: chains(theirs).map(\.name))
     for chain in chains(theirs) {
-      let own = ours?.position(chain.name).flatMap { ours?.chains[$0].rules } ?? []
+      let rules = ours?.position(chain.name).flatMap { ours?.chains[$0].rules } ?? []
       differences.expect(
-        chain.name, own.map(\.text).sortedByBytes(), is: chain.rules.map(\.text).sortedByBytes())
+        chain.name, rules.map(\.text).sortedByBytes(), is: chain.rules.map(\.text).sortedByBytes())
     }
   }
 }
 
-/// Every possible outcome of the rules for a new packet: at a probabilistic rule, both branches are followed.
+/// Every possible outcome of the iptables rules for a new packet. At a probabilistic rule, both
+/// branches are followed.
 struct RuleTrace {
+  /// The outcomes: a DNAT destination, `DROP` or `REJECT`.
   private(set) var ends: [String] = []
+  /// True if the packet is marked for masquerading.
   private(set) var isMarked = false
   var output: String { ends.joined(separator: ", ") }
 
+  /// The IP protocol number.
   private let kind: UInt8
   private let source: IPv4Address
   private var destination: IPv4Address
@@ -81,10 +86,10 @@ struct RuleTrace {
     for chain in filters where run("filter", chain) { return }
   }
 
-  /// True when the packet's way ends here for certain.
+  /// Runs a chain. Returns true if it always reaches a final verdict for the packet.
   private mutating func run(_ table: String, _ name: String) -> Bool {
-    guard let found = netfilter.table(table), let place = found.position(name) else { return false }
-    for rule in found.chains[place].rules where holds(rule) {
+    guard let found = netfilter.table(table), let index = found.position(name) else { return false }
+    for rule in found.chains[index].rules where matches(rule) {
       let isByChance = rule.matches.contains { if case .random = $0 { true } else { false } }
       switch rule.target {
       case .chain("KUBE-MARK-MASQ"): isMarked = true
@@ -110,15 +115,19 @@ struct RuleTrace {
     address.isLoopback || ["192.168.0.2", "192.168.1.2"].contains("\(address)")
   }
 
-  private func holds(_ rule: Rule) -> Bool {
-    if let want = rule.source, want.value.contains(source) == want.isInverted { return false }
-    if let want = rule.destination, want.value.contains(destination) == want.isInverted {
+  private func matches(_ rule: Rule) -> Bool {
+    if let condition = rule.source, condition.value.contains(source) == condition.isInverted {
       return false
     }
-    if let want = rule.kind, (want.value == kind) == want.isInverted { return false }
+    if let condition = rule.destination,
+      condition.value.contains(destination) == condition.isInverted
+    {
+      return false
+    }
+    if let condition = rule.kind, (condition.value == kind) == condition.isInverted { return false }
     return rule.matches.allSatisfy { match in
       switch match {
-      case .ports(_, _, let wanted?): wanted.value.contains(port) != wanted.isInverted
+      case .ports(_, _, let ports?): ports.value.contains(port) != ports.isInverted
       case .addressType(let isSource, _, let isInverted):
         isLocal(isSource ? source : destination) != isInverted
       case .recent(.check): false

@@ -4,22 +4,22 @@ import Tree
 
 extension OracleRunner {
   static let schedulingTables = [
-    OracleTable("scheduler") { oneCase, _ in
-      guard let pod = object(oneCase["pod"], Pod.self) else { return "the pod cannot be read" }
-      let nodes = objects(oneCase["nodes"], Node.self)
+    OracleTable("scheduler") { testCase, _ in
+      guard let pod = object(testCase["pod"], Pod.self) else { return "the pod cannot be read" }
+      let nodes = objects(testCase["nodes"], Node.self)
       let verdict = Scheduler.verdict(
-        of: pod, nodes: nodes, pods: objects(oneCase["pods"], Pod.self))
+        of: pod, nodes: nodes, pods: objects(testCase["pods"], Pod.self))
       var differences = Differences()
       differences.expect(
         "feasible", Value.array(verdict.feasible.sortedByBytes().map { .string($0) }),
-        is: oneCase["feasible"] ?? .null)
+        is: testCase["feasible"] ?? .null)
       differences.expect(
-        "rejected", rejections(verdict, nodes), is: oneCase["rejected"] ?? .emptyObject)
-      differences.expect("scores", scores(verdict), is: oneCase["scores"] ?? .emptyObject)
-      if let message = oneCase["message"]?.string {
+        "rejected", rejections(verdict, nodes), is: testCase["rejected"] ?? .emptyObject)
+      differences.expect("scores", scores(verdict), is: testCase["scores"] ?? .emptyObject)
+      if let message = testCase["message"]?.string {
         differences.expect("message", verdict.message, is: message)
       }
-      return differences.summary(of: ["seed": oneCase["seed"] ?? .null])
+      return differences.summary(of: ["seed": testCase["seed"] ?? .null])
     }
   ]
 

@@ -3,42 +3,42 @@ import Tree
 
 extension OracleRunner {
   static let selectorTables = [
-    OracleTable("labels_parse_match") { oneCase, _ in
+    OracleTable("labels_parse_match") { testCase, _ in
       var differences = Differences()
-      let text = oneCase["selector"]?.string ?? ""
+      let text = testCase["selector"]?.string ?? ""
       do throws(SelectorError) {
         let selector = try Selector(parsing: text)
-        differences.expect("error", .null, is: oneCase["error"])
-        differences.expect("text", .string(selector.text), is: oneCase["canonical"])
-        for match in oneCase["matches"]?.array ?? [] {
+        differences.expect("error", .null, is: testCase["error"])
+        differences.expect("text", .string(selector.text), is: testCase["canonical"])
+        for match in testCase["matches"]?.array ?? [] {
           let labels = match["labels"].flatMap { try? StringMap(tree: $0) } ?? [:]
           differences.expect(
             "match of \(labels.tree.json())", .bool(selector.matches(labels)),
             is: match["matches"])
         }
       } catch {
-        differences.expect("error", .string(error.description), is: oneCase["error"])
-        return differences.summary(of: oneCase)
+        differences.expect("error", .string(error.description), is: testCase["error"])
+        return differences.summary(of: testCase)
       }
       do throws(SelectorError) {
         let selector = try LabelSelector(parsing: text)
-        differences.expect("label selector", selector.tree, is: oneCase["labelSelector"])
+        differences.expect("label selector", selector.tree, is: testCase["labelSelector"])
       } catch {
         differences.expect(
           "label selector's error", .string(error.description),
-          is: oneCase["labelSelectorError"])
+          is: testCase["labelSelectorError"])
       }
-      return differences.summary(of: oneCase)
+      return differences.summary(of: testCase)
     },
-    OracleTable("labelselector_as_selector") { oneCase, _ in
+    OracleTable("labelselector_as_selector") { testCase, _ in
       var differences = Differences()
       do throws(SelectorError) {
-        let object = labelSelector(of: oneCase["selector"] ?? .emptyObject)
+        let object = labelSelector(of: testCase["selector"] ?? .emptyObject)
         let selector = try object.selector()
-        differences.expect("error", .null, is: oneCase["error"])
-        differences.expect("text", .string(selector.text), is: oneCase["string"])
-        differences.expect("formatted", .string(object.formatted), is: oneCase["formatted"])
-        for match in oneCase["matches"]?.array ?? [] {
+        differences.expect("error", .null, is: testCase["error"])
+        differences.expect("text", .string(selector.text), is: testCase["string"])
+        differences.expect("formatted", .string(object.formatted), is: testCase["formatted"])
+        for match in testCase["matches"]?.array ?? [] {
           let labels = match["labels"].flatMap { try? StringMap(tree: $0) } ?? [:]
           differences.expect(
             "scheduler's match of \(labels.tree.json())", .bool(Selector(object).matches(labels)),
@@ -48,28 +48,28 @@ extension OracleRunner {
             is: match["matches"])
         }
       } catch {
-        differences.expect("error", .string(error.description), is: oneCase["error"])
+        differences.expect("error", .string(error.description), is: testCase["error"])
       }
-      return differences.summary(of: oneCase)
+      return differences.summary(of: testCase)
     },
-    OracleTable("fields_parse") { oneCase, _ in
+    OracleTable("fields_parse") { testCase, _ in
       var differences = Differences()
       do throws(SelectorError) {
-        let selector = try FieldSelector(parsing: oneCase["selector"]?.string ?? "")
-        differences.expect("error", .null, is: oneCase["error"])
-        differences.expect("text", .string(selector.text), is: oneCase["string"])
-        for match in oneCase["matches"]?.array ?? [] {
+        let selector = try FieldSelector(parsing: testCase["selector"]?.string ?? "")
+        differences.expect("error", .null, is: testCase["error"])
+        differences.expect("text", .string(selector.text), is: testCase["string"])
+        for match in testCase["matches"]?.array ?? [] {
           let fields = match["fields"].flatMap { try? StringMap(tree: $0) } ?? [:]
           differences.expect(
             "match of \(fields.tree.json())", .bool(selector.matches(fields)),
             is: match["matches"])
         }
       } catch {
-        differences.expect("error", .string(error.description), is: oneCase["error"])
+        differences.expect("error", .string(error.description), is: testCase["error"])
       }
-      return differences.summary(of: oneCase)
+      return differences.summary(of: testCase)
     },
-    OracleTable("name_validation") { oneCase, _ in
+    OracleTable("name_validation") { testCase, _ in
       let rules: [(String, (String) -> [String])] = [
         ("configMapKey", NameRules.configMapKey), ("dns1035Label", NameRules.dns1035Label),
         ("dns1123Label", NameRules.dns1123Label),
@@ -80,11 +80,11 @@ extension OracleRunner {
       ]
       var differences = Differences()
       for (name, rule) in rules {
-        let theirs = oneCase[name]?.array ?? []
-        let ours = rule(oneCase["in"]?.string ?? "")
+        let theirs = testCase[name]?.array ?? []
+        let ours = rule(testCase["in"]?.string ?? "")
         differences.expect(name, ours.map { .string($0) }, is: theirs)
       }
-      return differences.summary(of: oneCase)
+      return differences.summary(of: testCase)
     },
   ]
 

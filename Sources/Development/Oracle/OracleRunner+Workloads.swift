@@ -5,37 +5,37 @@ import Tree
 
 extension OracleRunner {
   static let workloadTables = [
-    OracleTable("intstr_scaled") { oneCase, _ in
-      guard let value = oneCase["value"].flatMap({ try? IntOrString(tree: $0) }) else {
-        return "no value in \(oneCase.json())"
+    OracleTable("intstr_scaled") { testCase, _ in
+      guard let value = testCase["value"].flatMap({ try? IntOrString(tree: $0) }) else {
+        return "no value in \(testCase.json())"
       }
-      let total = Int(oneCase["total"]?.int ?? 0)
+      let total = Int(testCase["total"]?.int ?? 0)
       var differences = Differences()
       for (name, error, roundingUp) in [("roundUp", "error", true), ("roundDown", "error2", false)]
       {
         do throws(IntOrStringError) {
           let scaled = try value.scaled(to: total, roundingUp: roundingUp)
-          differences.expect(name, .int(Int64(scaled)), is: oneCase[name])
-          differences.expect(error, .null, is: oneCase[error])
+          differences.expect(name, .int(Int64(scaled)), is: testCase[name])
+          differences.expect(error, .null, is: testCase[error])
         } catch {
-          differences.expect(name, .string(error.description), is: oneCase["error"])
+          differences.expect(name, .string(error.description), is: testCase["error"])
         }
       }
-      return differences.summary(of: oneCase)
+      return differences.summary(of: testCase)
     },
-    OracleTable("deployment_rolling") { oneCase, _ in
+    OracleTable("deployment_rolling") { testCase, _ in
       let limits: Value = [
-        "maxSurge": oneCase["maxSurge"] ?? .null,
-        "maxUnavailable": oneCase["maxUnavailable"] ?? .null,
+        "maxSurge": testCase["maxSurge"] ?? .null,
+        "maxUnavailable": testCase["maxUnavailable"] ?? .null,
       ]
       let tree: Value = [
-        "replicas": oneCase["replicas"] ?? 0,
+        "replicas": testCase["replicas"] ?? 0,
         "strategy": ["type": "RollingUpdate", "rollingUpdate": limits],
       ]
       guard var spec = try? DeploymentSpec(tree: tree) else { return "unreadable: \(tree.json())" }
       var differences = Differences()
       func expect(_ name: String, _ number: Int32) {
-        differences.expect(name, .int(Int64(number)), is: oneCase[name])
+        differences.expect(name, .int(Int64(number)), is: testCase[name])
       }
       let update = RollingArithmetic(spec)
       expect("effectiveMaxSurge", update.surge)
@@ -43,52 +43,53 @@ extension OracleRunner {
       expect("minAvailable", update.minAvailable)
       expect("resolvedSurge", update.surge)
       expect("resolvedUnavailable", update.unavailable)
-      let new = Int32(clamping: oneCase["newReplicas"]?.int ?? 0)
-      let all: Int32 = new +| Int32(clamping: oneCase["oldReplicas"]?.int ?? 0)
+      let new = Int32(clamping: testCase["newReplicas"]?.int ?? 0)
+      let all: Int32 = new +| Int32(clamping: testCase["oldReplicas"]?.int ?? 0)
       expect("newRSNewReplicas", update.newReplicaSetSize(newReplicas: new, allReplicas: all))
       spec.strategy.type = "Recreate"
       expect(
         "recreateNewReplicas",
         RollingArithmetic(spec).newReplicaSetSize(newReplicas: new, allReplicas: all))
-      return differences.summary(of: oneCase)
+      return differences.summary(of: testCase)
     },
-    OracleTable("deployment_proportion") { oneCase, _ in
-      func number(_ name: String) -> Int { Int(oneCase[name]?.int ?? 0) }
+    OracleTable("deployment_proportion") { testCase, _ in
+      func number(_ name: String) -> Int { Int(testCase[name]?.int ?? 0) }
       let scaling = ProportionalScaling(
         deploymentReplicas: number("deploymentReplicas"), maxSurge: number("maxSurge"),
         statusReplicas: number("statusReplicas"))
       let share = scaling.share(
         ofSize: number("rsReplicas"),
-        maxReplicasAnnotation: oneCase["maxReplicasAnnotation"]?.string,
+        maxReplicasAnnotation: testCase["maxReplicasAnnotation"]?.string,
         toAdd: number("toAdd"), added: number("added"))
       var differences = Differences()
       differences.expect("proportion", share, is: number("proportion"))
-      return differences.summary(of: oneCase)
+      return differences.summary(of: testCase)
     },
-    OracleTable("replicaset_deletion_order") { oneCase, _ in
-      guard let now = seconds(oneCase["now"]) else { return "no time in \(oneCase.json())" }
-      let pods: [(name: String, rank: PodRank)] = (oneCase["pods"]?.array ?? []).compactMap { row in
+    OracleTable("replicaset_deletion_order") { testCase, _ in
+      guard let now = seconds(testCase["now"]) else { return "no time in \(testCase.json())" }
+      let pods: [(name: String, rank: PodRank)] = (testCase["pods"]?.array ?? []).compactMap {
+        row in
         rankedPod(row).map { ($0.name, PodRank($0, related: Int(row["rank"]?.int ?? 0))) }
       }
       let order = pods.sorted { $0.rank.isDeleted(before: $1.rank, now: now) }
       var differences = Differences()
       differences.expect(
-        "order", .array(order.map { .string($0.name) }), is: oneCase["order"])
-      return differences.summary(of: oneCase)
+        "order", .array(order.map { .string($0.name) }), is: testCase["order"])
+      return differences.summary(of: testCase)
     },
-    OracleTable("qos") { oneCase, _ in
+    OracleTable("qos") { testCase, _ in
       let tree: Value = [
-        "containers": oneCase["containers"] ?? [],
-        "initContainers": oneCase["initContainers"] ?? [],
+        "containers": testCase["containers"] ?? [],
+        "initContainers": testCase["initContainers"] ?? [],
       ]
       guard let spec = try? PodSpec(tree: tree) else { return "unreadable: \(tree.json())" }
       var differences = Differences()
-      differences.expect("qos", .string(spec.qualityOfService), is: oneCase["qos"])
-      return differences.summary(of: oneCase)
+      differences.expect("qos", .string(spec.qualityOfService), is: testCase["qos"])
+      return differences.summary(of: testCase)
     },
-    OracleTable("toleration_tolerates") { oneCase, _ in
+    OracleTable("toleration_tolerates") { testCase, _ in
       func text(_ part: String, _ name: String) -> String {
-        oneCase[[part, name]]?.string ?? ""
+        testCase[[part, name]]?.string ?? ""
       }
       let toleration = Toleration(
         key: text("toleration", "key"), operator: text("toleration", "operator"),
@@ -98,16 +99,16 @@ extension OracleRunner {
         effect: text("taint", "effect"))
       var differences = Differences()
       differences.expect(
-        "tolerates", .bool(toleration.tolerates(taint)), is: oneCase["tolerates"])
-      return differences.summary(of: oneCase)
+        "tolerates", .bool(toleration.tolerates(taint)), is: testCase["tolerates"])
+      return differences.summary(of: testCase)
     },
-    OracleTable("cron_next") { oneCase, _ in
+    OracleTable("cron_next") { testCase, _ in
       var differences = Differences()
       do throws(CronError) {
-        let schedule = try CronSchedule(parsing: oneCase["spec"]?.string ?? "")
-        differences.expect("error", .null, is: oneCase["error"])
-        guard var time = seconds(oneCase["from"]) else { return "no time in \(oneCase.json())" }
-        for expected in oneCase["next"]?.array ?? [] {
+        let schedule = try CronSchedule(parsing: testCase["spec"]?.string ?? "")
+        differences.expect("error", .null, is: testCase["error"])
+        guard var time = seconds(testCase["from"]) else { return "no time in \(testCase.json())" }
+        for expected in testCase["next"]?.array ?? [] {
           let next = schedule.next(after: time)
           let text = next.map { Value.string(Timestamp(seconds: $0).text) } ?? .null
           differences.expect("next", text, is: expected)
@@ -115,9 +116,9 @@ extension OracleRunner {
           time = next
         }
       } catch {
-        differences.expect("error", .string(error.description), is: oneCase["error"])
+        differences.expect("error", .string(error.description), is: testCase["error"])
       }
-      return differences.summary(of: oneCase)
+      return differences.summary(of: testCase)
     },
   ]
 

@@ -1,9 +1,9 @@
 import Platform
 import Tree
 
-/// Compares the model's functions with tables of what the real ones answered.
+/// Compares the simulation's functions with tables of results recorded from the real ones.
 package struct OracleRunner {
-  /// The tables that code exists for. Other areas of the model append theirs.
+  /// The tables that can be checked. A file without a table is reported as not covered.
   package var tables: [OracleTable]
   /// How many disagreements of each table are printed.
   package var shownDisagreements: Int
@@ -19,13 +19,14 @@ package struct OracleRunner {
 
   /// The results of a run.
   package struct Report: Sendable {
-    /// `FILE N of M`, a table a line, in the order of their names.
+    /// One line `FILE N of M` for each table, in order of name, followed by any disagreements
+    /// shown.
     package var lines: [String] = []
     /// True when any table is unreadable or empty, or differs from its known exceptions.
     package var failed = false
   }
 
-  /// Goes through every `.json` file of a folder.
+  /// Checks every `.json` file in a folder.
   package func run(folder: String) -> Report {
     let files = (try? FileSystem.names(in: folder)) ?? []
     var report = Report()
@@ -56,9 +57,9 @@ package struct OracleRunner {
     var unexpected: [String] = []
     var expected: [String] = []
     var obsolete: [String] = []
-    for oneCase in cases {
-      let exception: KnownException? = table.exceptions.first { $0.matches(oneCase) }
-      switch (table.disagreement(oneCase, document), exception) {
+    for testCase in cases {
+      let exception: KnownException? = table.exceptions.first { $0.matches(testCase) }
+      switch (table.disagreement(testCase, document), exception) {
       case (nil, nil): break
       case (let difference?, nil): unexpected.append(difference)
       case (let difference?, let known?):

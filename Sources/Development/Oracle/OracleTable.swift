@@ -1,17 +1,19 @@
 import Tree
 
-/// A table of inputs and answers of a real function, and how to give ours.
+/// A table of a real function's inputs and results, with the code that checks the simulation
+/// against it.
 package struct OracleTable: Sendable {
   /// The file's name without `.json`.
   package var name: String
   /// The cases that must disagree. Every other case must agree.
   package var exceptions: [KnownException]
-  /// Describes how our answer to one case differs; nil when it agrees.
-  package var disagreement: @Sendable (_ oneCase: Value, _ table: Value) -> String?
+  /// Describes how the simulation's result for one case differs; nil if it agrees. `table` is the
+  /// whole file, for data that the cases share.
+  package var disagreement: @Sendable (_ testCase: Value, _ table: Value) -> String?
 
   package init(
     _ name: String, exceptions: [KnownException] = [],
-    disagreement: @escaping @Sendable (_ oneCase: Value, _ table: Value) -> String?
+    disagreement: @escaping @Sendable (_ testCase: Value, _ table: Value) -> String?
   ) {
     self.name = name
     self.exceptions = exceptions
@@ -19,7 +21,7 @@ package struct OracleTable: Sendable {
   }
 }
 
-/// Collects what differs between our answer and the one expected.
+/// Collects the differences between the simulation's results and the expected ones.
 struct Differences {
   private(set) var text = ""
 
@@ -27,8 +29,8 @@ struct Differences {
     if ours != theirs { text += "\(what): got \(ours), expected \(theirs); " }
   }
 
-  /// nil when nothing differs.
-  func summary(of oneCase: Value) -> String? {
-    text.isEmpty ? nil : "\(text)in \(oneCase.json(escapingHTML: false))"
+  /// The differences and the case that caused them; nil if there are none.
+  func summary(of testCase: Value) -> String? {
+    text.isEmpty ? nil : "\(text)in \(testCase.json(escapingHTML: false))"
   }
 }

@@ -6,7 +6,8 @@ package struct Completion: Equatable, Sendable {
   package var text: String
   /// A description, shown beside the text in the listing.
   package var summary: String?
-  /// How many UTF-8 bytes before the cursor it stands for; nil: back to the last blank.
+  /// The number of UTF-8 bytes before the cursor to replace. Nil replaces the text after the last
+  /// whitespace.
   package var replacedBytes: Int?
 
   package init(_ text: String, summary: String? = nil, replacedBytes: Int? = nil) {
@@ -21,10 +22,11 @@ struct CompletionStep {
   struct Insertion: Equatable {
     var replaced: String
     var text: String
-    /// The blank after a completed word is already there; the cursor only passes it.
+    /// True if a space already follows the completed word, so the cursor only moves past it.
     var skipsBlank = false
   }
 
+  /// The line's text before and after the cursor.
   let before: String
   let after: String
   let candidates: [Completion]
@@ -46,9 +48,12 @@ struct CompletionStep {
     let word = Self.word(before, replacedBytes: first.replacedBytes)
     let isUnique = candidates.allSatisfy { $0.text == first.text }
     if isUnique {
-      let isOpen: Bool =
+      // No space follows a path, flag or field that can continue, or a word inside quotes.
+      let canContinue: Bool =
         ["/", "=", "."].contains(first.text.last) || ["'", "\""].contains(after.first)
-      if isOpen { return first.text == word ? nil : Insertion(replaced: word, text: first.text) }
+      if canContinue {
+        return first.text == word ? nil : Insertion(replaced: word, text: first.text)
+      }
       let hasBlank = after.first == " "
       return Insertion(
         replaced: word, text: first.text + (hasBlank ? "" : " "), skipsBlank: hasBlank)
@@ -66,7 +71,8 @@ struct CompletionStep {
     return String(before[before.index(after: blank)...])
   }
 
-  /// The candidates in columns, down and then right; one a line if they have summaries and fit the screen.
+  /// Lists at most 200 candidates in columns that read downward. If they have summaries and fit the
+  /// screen, each gets its own line.
   func listing(columns: Int, rows: Int) -> String {
     let shown: ArraySlice<Completion> = abbreviated.prefix(200)
     var lines =
@@ -76,7 +82,7 @@ struct CompletionStep {
     return lines.map { $0 + "\n" }.joined()
   }
 
-  /// The candidates without a long start that they share, such as `pod.spec.containers.`.
+  /// The candidates with a long common prefix, such as `pod.spec.containers.`, shortened to `…`.
   private var abbreviated: [Completion] {
     let common: String = candidates.reduce(candidates.first?.text ?? "") {
       $0.commonPrefix(with: $1.text)
@@ -96,10 +102,10 @@ struct CompletionStep {
 
   private func grid(_ texts: [String], columns: Int) -> [String] {
     let width = (texts.map(\.displayWidth).max() ?? 0) + 2
-    let across = max(1, (columns + 1) / width)
-    let down = (texts.count + across - 1) / across
-    return (0..<down).map { row in
-      let cells = stride(from: row, to: texts.count, by: down).map { texts[$0] }
+    let columnCount = max(1, (columns + 1) / width)
+    let rowCount = (texts.count + columnCount - 1) / columnCount
+    return (0..<rowCount).map { row in
+      let cells = stride(from: row, to: texts.count, by: rowCount).map { texts[$0] }
       return cells.dropLast().map { $0.padded(to: width) }.joined() + (cells.last ?? "")
     }
   }
@@ -108,10 +114,10 @@ struct CompletionStep {
 extension String {
   func commonPrefix(with other: String) -> String {
     var end = startIndex
-    var there = other.startIndex
-    while end < endIndex, there < other.endIndex, self[end] == other[there] {
+    var otherIndex = other.startIndex
+    while end < endIndex, otherIndex < other.endIndex, self[end] == other[otherIndex] {
       formIndex(after: &end)
-      other.formIndex(after: &there)
+      other.formIndex(after: &otherIndex)
     }
     return String(self[..<end])
   }

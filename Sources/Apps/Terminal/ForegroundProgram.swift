@@ -1,16 +1,17 @@
 import CEditShim
 import Platform
 
-/// Another program that has the terminal for as long as it runs, as an editor does.
+/// Runs another program, such as an editor, that controls the terminal until it exits.
 @MainActor package enum ForegroundProgram {
   package enum End: Equatable, Sendable {
     case done
-    /// It ended with a status other than 0, or by a signal.
+    /// The program exited with a nonzero status or was killed by a signal.
     case failed
     case notFound
   }
 
-  /// Gives the terminal over as it was found, waits, and takes it back; Ctrl-C is the program's meanwhile.
+  /// Restores the terminal's original modes, runs the program, and then takes the terminal back.
+  /// While the program runs, Ctrl-C goes to it.
   package static func run(_ arguments: [String], environment: [String: String]) -> End {
     guard !arguments.isEmpty else { return .notFound }
     switch Subprocess.withCArrays(arguments, environment, { ce_run_foreground($0, $1) }) {

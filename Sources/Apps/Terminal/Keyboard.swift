@@ -1,7 +1,8 @@
 import CEditShim
 import Typography
 
-/// Single keys and a status line. It shares the line editor's terminal mode and input, so a prompt can take over.
+/// Reads single keys and draws a status line. It shares the line editor's terminal mode and input
+/// buffer, so a prompt can take over without losing input.
 @MainActor package final class Keyboard {
   package enum Key: Sendable {
     case character(Character)
@@ -21,9 +22,10 @@ import Typography
     self.editor = editor
   }
 
-  /// Nil after a signal or the timeout, which is in milliseconds.
+  /// Waits for a key. Returns nil after a signal or the timeout, which is in milliseconds.
   package func read(timeout: Int?) -> Key? {
     let code: Int32 = ce_read_key(timeout.map { Int32(clamping: $0) } ?? -1)
+    // Arrow keys arrive as their Emacs equivalents, Ctrl-B (2) and Ctrl-F (6). Ctrl-D is 4.
     return switch code {
     case ..<0: nil
     case 2: .left

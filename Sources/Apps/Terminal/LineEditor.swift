@@ -1,17 +1,17 @@
 import CEditShim
 import Typography
 
-/// Editing lines on the process's terminal, with history and completion, by libedit.
+/// A line editor for the process's terminal, with history and completion, built on libedit.
 ///
-/// There is one terminal, so one editor is in use at a time: the last that was made, and when that is closed, the one
-/// before it. The terminal stays in one mode from the first one's creation to its `close()` (or the process's end, however
-/// it ends): Ctrl-C is always SIGINT, and nothing is echoed while a command runs.
+/// Editors form a stack: the newest one is active, and closing it reactivates the previous one.
+/// From the creation of the first editor until its `close()`, or until the process exits for any
+/// reason, the terminal stays in one mode: Ctrl-C always sends SIGINT, and nothing is echoed while
+/// a command runs.
 @MainActor package final class LineEditor: LineSource {
-  /// Gives what could stand for the word before the cursor, from a line and a UTF-8 offset in it.
+  /// Returns the completions of the word before the cursor, given a line and a UTF-8 offset in it.
   package typealias Completer = (_ line: String, _ cursorByteOffset: Int) -> [Completion]
 
   package let isInteractive = true
-  /// The lines typed before, and why they are not kept, if so.
   package private(set) var history: LineHistory
   package private(set) var lastLineWasPasted = false
   package private(set) var lastLineWasEmpty = false
@@ -21,17 +21,18 @@ import Typography
   package var continuesCommand: Bool = false
   /// Tells whether a command is complete. Only then is it saved before it runs.
   package var isWhole: (_ command: String, _ lastLine: String) -> Bool = { _, _ in true }
-  /// What precedes the text of a Ctrl-R search.
+  /// The label that precedes the text of a Ctrl-R search.
   package var searchLabel: String = "search: "
   package var noMatchLabel: String = "no match: "
 
   private let profile: TerminalProfile
   private let complete: Completer
+  /// The line and cursor after the previous TAB. A second TAB there lists the candidates.
   private var lastTab: (line: String, cursor: Int)?
   /// The lines of the last command so far.
   private var command: String = ""
 
-  /// Nil where standard input and output are no terminal.
+  /// Returns nil if standard input and output are not a terminal.
   package init?(
     profile: TerminalProfile, historyFile: String? = nil,
     complete: @escaping Completer = { _, _ in [] }
@@ -39,9 +40,10 @@ import Typography
     self.profile = profile
     self.complete = complete
     history = LineHistory(path: historyFile)
-    let me = Unmanaged.passUnretained(self).toOpaque()
+    let context = Unmanaged.passUnretained(self).toOpaque()
     guard
-      ce_open("kubestep", profile.isDumb, profile.hasColor, completeForEditor, suggestForEditor, me)
+      ce_open(
+        "kubestep", profile.isDumb, profile.hasColor, completeForEditor, suggestForEditor, context)
         == 0
     else { return nil }
     for line in history.lines { ce_history_add(line) }
@@ -49,7 +51,8 @@ import Typography
 
   isolated deinit { close() }
 
-  /// Gives the terminal back as it was found, or to the editor that had it before. This one is of no use afterwards.
+  /// Restores the terminal's original modes, or reactivates the previous editor. This editor must
+  /// not be used afterward.
   package func close() {
     _ = history.append(command)
     ce_close(Unmanaged.passUnretained(self).toOpaque())
@@ -64,8 +67,9 @@ import Typography
     return result
   }
 
-  /// Reads the reply to a question that interrupts a command. Input that was typed ahead is no reply, and is dropped
-  /// unless `restoreTypeAhead` follows. Returns nil if there is too much of it to set aside.
+  /// Reads the reply to a question that interrupts a command. Type-ahead is set aside so that it is
+  /// not taken as the reply, and is discarded unless the caller then calls `restoreTypeAhead`.
+  /// Returns nil if there is too much type-ahead to set aside.
   package func readReply(prompt: StyledText) -> LineRead? {
     guard ce_input_set_aside() else { return nil }
     suggestions = []
@@ -109,9 +113,9 @@ import Typography
     ce_suggest(String(decoding: match.utf8.dropFirst(typed.utf8.count), as: UTF8.self))
   }
 
-  /// TAB. True when the bell should ring: nothing was added.
+  /// Handles TAB. Returns true if the bell should ring because nothing was inserted or listed.
   fileprivate func tab(line: String, cursor: Int) -> Bool {
-    let isSecond = lastTab.map { $0.line == line && $0.cursor == cursor } ?? false
+    let isSecondTab = lastTab.map { $0.line == line && $0.cursor == cursor } ?? false
     lastTab = (line, cursor)
     let offset = line.utf8.index(line.startIndex, offsetBy: cursor)
     let step = CompletionStep(
@@ -121,12 +125,12 @@ import Typography
       ce_replace(Int32(insertion.replaced.unicodeScalars.count), insertion.text)
       if insertion.skipsBlank { ce_move(1) }
       if !step.isUnique {
-        let grown = step.before.dropLast(insertion.replaced.count) + insertion.text
-        lastTab = (grown + step.after, grown.utf8.count)
+        let completed = step.before.dropLast(insertion.replaced.count) + insertion.text
+        lastTab = (completed + step.after, completed.utf8.count)
       }
       return false
     }
-    guard isSecond && step.candidates.count > 1 else { return true }
+    guard isSecondTab && step.candidates.count > 1 else { return true }
     var listing = TerminalSanitizer.text(step.listing(columns: profile.columns, rows: profile.rows))
     listing.withUTF8 { bytes in
       bytes.withMemoryRebound(to: CChar.self) { ce_write_below($0.baseAddress, $0.count) }
@@ -135,7 +139,7 @@ import Typography
   }
 }
 
-/// libedit's callback: it captures nothing, the editor comes as the context.
+/// The C callback for TAB. It cannot capture values, so `context` points to the `LineEditor`.
 private func completeForEditor(
   context: UnsafeMutableRawPointer?, line: UnsafePointer<CChar>?, length: Int, cursor: Int
 ) -> Bool {

@@ -1,24 +1,25 @@
 import Platform
 
-/// The commands typed before, in a plain text file, a line each, oldest first.
+/// The command history, stored in a plain text file with one command per line, oldest first.
 ///
-/// Each line is appended at once and in one write, so that nothing is lost with the process and
-/// several may write at the same time. What cannot be read as lines of text is left as it is.
+/// Each command is appended immediately in a single write, so a crash loses nothing and several
+/// processes can share the file. A file that contains anything but lines of text is never trimmed.
 package struct LineHistory {
   /// How many lines are kept.
   package static let limit = 10_000
   /// At most this much of the file's end is read.
   static let readLimit = 8 << 20
-  /// Stands for a line break within a command. No release has written it with another meaning.
+  /// Encodes a line break within a command. No release has written it with another meaning.
   private static let lineSeparator: String = "\u{2028}"
 
-  /// Oldest first, without repetitions in a row.
+  /// The commands, oldest first, without consecutive duplicates.
   package private(set) var lines: [String] = []
-  /// Why lines are not being kept on disk, if they are not.
+  /// The error that prevents the history from being read or saved, if any.
   package private(set) var problem: String?
   private let path: String?
 
-  /// Loads the file; a missing one is created by the first line. With nil nothing is kept.
+  /// Loads the file. A missing file is created by the first `append`. If `path` is nil, the history
+  /// stays in memory.
   package init(path: String?) {
     self.path = path
     guard let path else { return }
@@ -32,7 +33,7 @@ package struct LineHistory {
     }
   }
 
-  /// Adds a line, unless it is blank or repeats the last one; whether it was added.
+  /// Adds a line unless it is blank or repeats the last one. Returns true if it was added.
   package mutating func append(_ line: String) -> Bool {
     guard line.contains(where: { !$0.isWhitespace }), line != lines.last else { return false }
     lines.append(line)
@@ -41,7 +42,7 @@ package struct LineHistory {
     return true
   }
 
-  /// One line at the end of the file; what went wrong, if anything did.
+  /// Appends a line to the file. Returns an error message if that fails.
   private static func write(_ line: String, to path: String) -> String? {
     if let slash = path.lastIndex(of: "/") {
       _ = try? FileSystem.makeDirectory(String(path[..<slash]), mode: 0o700, withParents: true)
@@ -50,6 +51,7 @@ package struct LineHistory {
       let file = try FileDescriptor.open(path, [.readWrite, .create, .append], mode: 0o600)
       _ = file.lock(waiting: true)
       let text: String = encode(line)
+      // An interrupted write may have left the file without a final newline.
       let last: UInt8 = (try? tail(of: file, limit: 1))?.bytes.last ?? 10
       try file.write(last == 10 ? text : "\n" + text)
       return nil
@@ -58,7 +60,7 @@ package struct LineHistory {
     }
   }
 
-  /// The file's end, and whether that is all of it.
+  /// Reads the last `limit` bytes of the file. `isWhole` is true if that is the entire file.
   private static func tail(of file: FileDescriptor, limit: Int = readLimit) throws(SystemError)
     -> (bytes: [UInt8], isWhole: Bool)
   {
@@ -73,7 +75,10 @@ package struct LineHistory {
       .joined(separator: lineSeparator) + "\n"
   }
 
-  /// The lines that are text, and whether all are.
+  /// Splits bytes into commands, skipping lines with control characters or invalid UTF-8. `isClean`
+  /// is true if no line was skipped for those reasons.
+  ///
+  /// - Parameter isWhole: false if the bytes are only the file's tail, whose first line may be cut.
   static func decode(_ bytes: [UInt8], isWhole: Bool) -> (lines: [String], isClean: Bool) {
     var isClean = true
     var lines: [String] = []
@@ -85,13 +90,14 @@ package struct LineHistory {
         isClean = false
         continue
       }
+      // 0xE2 is the first byte of `lineSeparator` in UTF-8.
       if bytes.contains(0xE2) { line.replace(lineSeparator, with: "\n") }
       if line != lines.last && !line.isEmpty { lines.append(line) }
     }
     return (lines, isClean)
   }
 
-  /// Puts the newest lines into a new file in place of the old one, while no other writes.
+  /// Atomically replaces the file with its newest lines, unless another process holds its lock.
   private func trim(_ path: String) throws(SystemError) {
     let real = try FileSystem.realPath(path)
     let old = try FileDescriptor.open(real)
@@ -99,14 +105,14 @@ package struct LineHistory {
     guard old.lock(), case let (bytes, true) = try Self.tail(of: old),
       case let (newest, true) = Self.decode(bytes, isWhole: true)
     else { return }
-    let other = "\(real).\(CurrentProcess.id).new"
-    let new = try FileDescriptor.open(other, [.writeOnly, .create, .exclusive], mode: 0o600)
+    let temporary = "\(real).\(CurrentProcess.id).new"
+    let new = try FileDescriptor.open(temporary, [.writeOnly, .create, .exclusive], mode: 0o600)
     do {
       try new.write(newest.suffix(Self.limit).map(Self.encode).joined())
       try new.sync()
-      try FileSystem.rename(other, to: real)
+      try FileSystem.rename(temporary, to: real)
     } catch {
-      FileSystem.removeFile(other)
+      FileSystem.removeFile(temporary)
     }
   }
 }

@@ -2,27 +2,28 @@ import Platform
 import Synchronization
 import Typography
 
-/// Writing all of it, to standard output and standard error: the one way out of the program for text, which makes it
-/// harmless to terminals.
+/// Writes to standard output and standard error. All of the program's text goes through this type,
+/// which makes control characters harmless to terminals.
 package enum Output {
   /// True if the last text did not end its line.
   private static let isMidLine = Atomic<Bool>(false)
 
-  /// Writes to standard output. When nobody reads it any more, the process ends quietly, with the
-  /// status that a shell shows for SIGPIPE.
+  /// Writes to standard output. On a broken pipe, the process exits silently with status 141, which
+  /// a shell reports for SIGPIPE.
   package static func write(_ text: String) { write(StyledText(text)) }
   package static func write(_ text: StyledText) { send(text.sequence, to: .standardOutput) }
 
-  /// Writes what a recording shows: of all sequences only its colours pass.
+  /// Writes recorded output. Color sequences are kept, and all other escape sequences are
+  /// sanitized.
   package static func replay(_ text: String) {
     send(TerminalSanitizer.text(text, keepingColors: true), to: .standardOutput)
   }
 
-  /// Writes a message to standard error. When nobody reads it, it is lost.
+  /// Writes a message to standard error, ignoring write errors.
   package static func message(_ text: String) { message(StyledText(text)) }
   package static func message(_ text: StyledText) { send(text.sequence, to: .standardError) }
 
-  /// Empties the screen, as `clear` does.
+  /// Clears the screen, as `clear` does.
   package static func clearScreen() {
     send("\u{1B}[H\u{1B}[2J", to: .standardOutput)
     isMidLine.store(false, ordering: .relaxed)
@@ -31,7 +32,7 @@ package enum Output {
   /// Waits long enough for the screen to be seen before it is redrawn.
   package static func holdFrame() { SystemClock.sleep(seconds: 0.3) }
 
-  /// Draws over the last line of standard error; an empty text takes it away.
+  /// Replaces the current line of standard error. An empty string erases the line.
   static func overdraw(_ text: String) {
     send("\r\u{1B}[K" + TerminalSanitizer.line(text), to: .standardError)
   }

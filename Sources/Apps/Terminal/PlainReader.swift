@@ -1,15 +1,16 @@
 import CEditShim
 import Platform
 
-/// Lines out of a file, a pipe, or anything else that is no terminal.
+/// Reads lines from a file, a pipe or any other input, without line editing.
 ///
-/// Lines may be of any length and end in LF or CR LF; the last may lack it. What is not UTF-8 is
-/// replaced by U+FFFD, with one warning on standard error.
+/// Lines may have any length and end in LF or CR LF, which is optional on the last line. Invalid
+/// UTF-8 is replaced by U+FFFD, with one warning on standard error.
 @MainActor package final class PlainReader: LineSource {
   package let isInteractive = false
   package let lastLineWasPasted = false
 
-  /// Standard input: one for the whole program, since what it has read ahead is for whoever asks next.
+  /// The reader for standard input. The whole program shares it, because it buffers input that the
+  /// next caller needs.
   package static let standard = PlainReader()
 
   private var input: LineBuffer
@@ -26,7 +27,7 @@ import Platform
     if file === FileDescriptor.standardInput { TypeAhead.discardAtExit() }
   }
 
-  /// The next line. With `Interrupts` installed, Ctrl-C ends the waiting.
+  /// Returns the next line. If `Interrupts` is installed, Ctrl-C interrupts the wait.
   package func readLine(prompt: StyledText = StyledText("")) -> LineRead {
     while true {
       if let line = input.next() { return .line(decode(line[...])) }

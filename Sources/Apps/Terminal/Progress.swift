@@ -1,14 +1,15 @@
 import Platform
 import Typography
 
-/// One line on standard error about work that takes longer than half a second; gone afterwards.
+/// A temporary progress line on standard error, for work that takes longer than half a second.
 ///
-/// Silent unless standard error is a terminal that can take a line back, and for screen readers.
+/// It is shown only if standard error is a terminal that can redraw a line, and never to a screen
+/// reader.
 package struct Progress {
   private let isShown: Bool
   private let columns: Int
-  private let began = SystemClock.monotonic.milliseconds
-  private var last: Int64 = 0
+  private let startTime = SystemClock.monotonic.milliseconds
+  private var lastDrawTime: Int64 = 0
   private var isDrawn = false
 
   package init(profile: TerminalProfile) {
@@ -16,17 +17,17 @@ package struct Progress {
     columns = profile.columns
   }
 
-  /// Says how far the work is. Cheap: call it as often as convenient.
+  /// Updates the line, at most ten times a second. It is cheap to call often.
   package mutating func report(_ text: @autoclosure () -> String) {
     guard isShown else { return }
-    let now = SystemClock.monotonic.milliseconds - began
-    guard now >= 500 && (!isDrawn || now - last >= 100) else { return }
-    last = now
+    let now = SystemClock.monotonic.milliseconds - startTime
+    guard now >= 500 && (!isDrawn || now - lastDrawTime >= 100) else { return }
+    lastDrawTime = now
     isDrawn = true
     Output.overdraw(text().truncated(to: columns - 1))
   }
 
-  /// Removes the line. To be called before anything else is written.
+  /// Erases the line. Call this before writing anything else.
   package mutating func finish() {
     if isDrawn { Output.overdraw("") }
     isDrawn = false

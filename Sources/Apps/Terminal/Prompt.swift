@@ -1,4 +1,5 @@
-/// A prompt for the editor: SGR sequences between \u{1} marks, so that they count no columns.
+/// Converts a prompt for libedit, which needs SGR sequences between \u{1} marks so that it does not
+/// count them as columns.
 enum Prompt {
   /// A styled prompt ends with an unstyled blank. Other control characters are dropped.
   static func forEditor(_ prompt: String) -> String {

@@ -10,7 +10,7 @@ package enum Style: Int, Sendable {
   case cyan = 36
 }
 
-/// The shades in which a terminal gets the colors.
+/// The set of shades that is used for the colors of `Style`.
 package enum Palette: Sendable {
   /// The colors of the terminal's theme, whose yellow, cyan and green are often too pale for white.
   case theme
@@ -21,13 +21,17 @@ package enum Palette: Sendable {
 
   init(environment: (String) -> String?) {
     let term: String = environment("TERM") ?? ""
-    let hasTable: Bool =
+    let has256Colors: Bool =
       term.contains("256") || !["linux", "vt", "ansi", "cons"].contains { term.hasPrefix($0) }
     // Some terminals export their foreground and background as color numbers, where 0 is black.
     let isDark: Bool = environment("COLORFGBG")?.hasSuffix(";0") ?? false
     let hasRGB: Bool =
       ["truecolor", "24bit"].contains(environment("COLORTERM")) && !term.hasPrefix("screen")
-    self = !hasTable || isDark ? .theme : hasRGB ? .trueColor : .midtones
+    if !has256Colors || isDark {
+      self = .theme
+    } else {
+      self = hasRGB ? .trueColor : .midtones
+    }
   }
 
   func parameters(of style: Style) -> String {
@@ -43,7 +47,7 @@ package enum Palette: Sendable {
 }
 
 extension TerminalProfile {
-  /// The text in styles, or as it is where there is no color.
+  /// Applies the styles to the text, or leaves it plain if color is disabled.
   package func styled(_ text: String, _ styles: Style...) -> StyledText {
     guard hasColor && !styles.isEmpty && !text.isEmpty else { return StyledText(text) }
     let parameters: String = styles.map(palette.parameters).joined(separator: ";")

@@ -1,8 +1,8 @@
 import Typography
 
-/// Text with our own styles: whatever else would steer a terminal has been made harmless before they came to it.
+/// Sanitized text. Its only escape sequences are the styles that kubestep added after sanitizing.
 package struct StyledText: Equatable, Sendable {
-  /// As the terminal gets it.
+  /// The text with its escape sequences, as written to the terminal.
   package let sequence: String
 
   package init(_ text: String) { sequence = TerminalSanitizer.text(text) }

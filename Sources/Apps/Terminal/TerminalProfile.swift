@@ -8,27 +8,27 @@ package struct TerminalProfile: Sendable {
   package var isErrorTerminal: Bool
   /// TERM is unset, empty or "dumb": no escape sequences at all.
   package var isDumb: Bool
-  /// Colours and emphasis on standard output.
+  /// True if standard output gets colors and emphasis.
   package var hasColor: Bool
   let palette: Palette
-  /// ACCESSIBLE=1: for a screen reader, so no boxes, no colour, nothing redrawn.
+  /// True with ACCESSIBLE=1, for screen readers: no boxes, no color and no redrawing.
   package var isAccessible: Bool
   /// True when lines are drawn with box-drawing characters; false for ASCII.
   package var drawsBoxes: Bool
-  /// A width that holds whatever the terminal says.
+  /// A width that overrides the window's.
   package var fixedColumns: Int?
 
-  /// The width now, as the window is: 80 where there is no terminal.
+  /// The window's current width, or 80 if standard output is not a terminal.
   package var columns: Int {
     if let fixedColumns { return fixedColumns }
-    let now = isOutputTerminal ? Int(ce_columns(FileDescriptor.standardOutput.rawValue)) : 0
-    return now > 0 ? now : 80
+    let size = isOutputTerminal ? Int(ce_columns(FileDescriptor.standardOutput.rawValue)) : 0
+    return size > 0 ? size : 80
   }
 
-  /// The height now: 24 where there is no terminal.
+  /// The window's current height, or 24 if standard output is not a terminal.
   package var rows: Int {
-    let now = isOutputTerminal ? Int(ce_rows(FileDescriptor.standardOutput.rawValue)) : 0
-    return now > 0 ? now : 24
+    let size = isOutputTerminal ? Int(ce_rows(FileDescriptor.standardOutput.rawValue)) : 0
+    return size > 0 ? size : 24
   }
 
   /// The profile of this process.
@@ -40,7 +40,7 @@ package struct TerminalProfile: Sendable {
     ) { CurrentProcess.environment[$0] }
   }
 
-  /// A profile from what is known; `environment` looks a variable up.
+  /// - Parameter environment: returns the value of an environment variable.
   package init(
     isInputTerminal: Bool, isOutputTerminal: Bool, isErrorTerminal: Bool, fixedColumns: Int? = nil,
     environment: (String) -> String?

@@ -4,12 +4,13 @@ import Platform
 package final class AtomicFile {
   private let path: String
   private let file: FileDescriptor
+  /// The file that `commit` renames to `path`. Nil after that, or if `path` is written directly.
   private var temporary: String?
 
   package init(_ path: String, mode: UInt32 = 0o600) throws(SystemError) {
     // A device, a pipe or a link is written through, since replacing it would break it.
     let isSpecial = (try? FileStatus(of: path, followingLinks: false))?.isRegular == false
-    // /dev/stdout leads to what has been written already.
+    // /dev/stdout may refer to a file that already has output, which must not be truncated.
     let isStream = isSpecial && (path.hasPrefix("/dev/") || path.hasPrefix("/proc/"))
     let temporary = isSpecial ? nil : path + ".\(CurrentProcess.id).new"
     let options: [FileDescriptor.Option] = [.writeOnly, .create, isStream ? .append : .truncate]
@@ -20,7 +21,7 @@ package final class AtomicFile {
 
   deinit { if let temporary { FileSystem.removeFile(temporary) } }
 
-  /// Replaces a file with a text.
+  /// Atomically replaces a file's contents.
   package static func write(_ text: String, to path: String, mode: UInt32 = 0o600)
     throws(SystemError)
   {

@@ -2,28 +2,28 @@ import Messages
 import Platform
 import Tree
 
-/// Another process of this program, with a pipe each way; it speaks in lines.
+/// A child kubestep process that exchanges lines of text with its parent through two pipes.
 package final class ChildProcess {
   private let process: Subprocess
   private var input: FileDescriptor?
   private var lines: LineBuffer
   private var termination: Subprocess.Termination?
 
-  /// The pipe that its lines come from, for `poll`.
+  /// The read end of the child's standard output, for `poll`.
   package var output: FileDescriptor { lines.file }
 
   package init(_ arguments: [String]) throws {
     var environment: [String: String] = CurrentProcess.environment
-    // A trace of a crash takes seconds and is of no use here.
+    // A crash backtrace takes seconds to produce and would not be used.
     environment["SWIFT_BACKTRACE"] = "enable=no"
     do {
-      let mine = try FileDescriptor.pipe()
-      let theirs = try FileDescriptor.pipe()
+      let fromChild = try FileDescriptor.pipe()
+      let toChild = try FileDescriptor.pipe()
       process = try Subprocess(
         CurrentProcess.executable, arguments: ["kubestep"] + arguments, environment: environment,
-        input: theirs.read, output: mine.write)
-      input = theirs.write
-      lines = LineBuffer(mine.read)
+        input: toChild.read, output: fromChild.write)
+      input = toChild.write
+      lines = LineBuffer(fromChild.read)
     } catch {
       let reason: Text = error.text
       throw ExitError(
@@ -47,13 +47,14 @@ package final class ChildProcess {
 
   package func send(_ line: String) { try? input?.write(line + "\n") }
 
-  /// Takes what has come, and waits where nothing has; false when nothing more will come.
+  /// Buffers the child's available output, blocking until there is some. Returns false at the end
+  /// of the output.
   package func receive() -> Bool { lines.fill() }
 
-  /// The next whole line of what was received.
+  /// Removes and returns the next complete line from the buffer.
   package func nextLine() -> String? { lines.next().map { String(decoding: $0, as: UTF8.self) } }
 
-  /// Closes the process's input, and kills it or waits until it ends.
+  /// Closes the child's input and waits for it to exit. If `isKilled` is true, kills it first.
   @discardableResult
   package func end(isKilled: Bool) -> Subprocess.Termination {
     input = nil

@@ -3,9 +3,10 @@ import Messages
 import Platform
 import Tree
 
-/// The files of the machine that kubestep runs on: the only place that reads or writes them.
+/// Reads and writes files on the real machine that kubestep runs on.
 package enum Disk {
-  /// A file's text, or a folder's names where the path ends in `/` and its modes after `//`; or the system's reason against it.
+  /// Reads a file's text. A path that ends in `/` lists the folder's names instead, and one that
+  /// ends in `//` lists their modes. On failure, `text` is nil and `problem` is the system's error.
   package static func read(_ path: String) -> (text: String?, problem: String) {
     do { return (try text(at: path), "") } catch { return (nil, error.text.english) }
   }
@@ -36,7 +37,8 @@ package enum Disk {
       .map { $0 + (isFolder(path + $0) ? "/\n" : "\n") }.joined()
   }
 
-  /// `MODE NAME` for each file whose permission bits are not 644, and each folder whose bits are not 755.
+  /// Returns a line `MODE NAME` for each file whose permissions are not 644, and each folder whose
+  /// permissions are not 755.
   private static func modes(_ path: String) throws(SystemError) -> String {
     try FileSystem.names(in: path).compactMap { name in
       guard !name.contains("\n"), let status = try? FileStatus(of: path + name),
@@ -55,11 +57,12 @@ package enum Disk {
       status.isDirectory ? .folder : .text(""), mode: UInt16(status.permissions),
       changed: Int64(Int32(clamping: status.modified)))
     let isLink: Bool = (try? FileStatus(of: path, followingLinks: false))?.isSymbolicLink == true
-    node.diskSize = status.isRegular ? status.size : isLink ? 0 : 4096
+    let folderSize: Int = isLink ? 0 : 4096
+    node.diskSize = status.isRegular ? status.size : folderSize
     return node
   }
 
-  /// The names in a folder in byte order; nil where there is none.
+  /// Returns the names in a folder in byte order, or nil if it cannot be read.
   package static func list(_ path: String) -> [String]? { try? FileSystem.names(in: path) }
 
   /// True when a path is the folder itself or still inside it after symbolic links are resolved.
@@ -78,6 +81,7 @@ package enum Disk {
     (try? FileStatus(of: path).isDirectory) == true
   }
 
+  /// Creates a folder and its parents. Returns the system's error on failure.
   @discardableResult
   package static func makeFolder(_ path: String, mode: UInt32 = 0o700) -> Text? {
     do { try FileSystem.makeDirectory(path, mode: mode, withParents: true) } catch {
@@ -97,9 +101,9 @@ package enum Disk {
 
   /// Renames a file that cannot be used, and returns its new path.
   package static func setAside(_ path: String) -> String {
-    let aside: String = path + ".aside-\(SystemClock.unixTime)"
-    try? FileSystem.rename(path, to: aside)
-    return aside
+    let newPath: String = path + ".aside-\(SystemClock.unixTime)"
+    try? FileSystem.rename(path, to: newPath)
+    return newPath
   }
 
   /// Runs system calls on a path. A failure ends the program with the path and the reason.
@@ -116,7 +120,7 @@ package enum Disk {
     throw ExitError(path: path, Text("larger than \(limit >> 10) KiB", "超过 \(limit >> 10) KiB"))
   }
 
-  /// Syncs a folder to disk: a file whose directory entry is lost is lost too.
+  /// Syncs the folder that contains `path`, so that the file's directory entry survives a crash.
   package static func syncFolder(of path: String) {
     let parent = folder(of: path)
     try? FileDescriptor.open(parent.isEmpty ? "." : parent, [.directory]).sync()
@@ -124,7 +128,7 @@ package enum Disk {
 
   package static var homeFolder: String { CurrentProcess.environment["HOME"] ?? "/tmp" }
 
-  /// `$XDG_STATE_HOME/kubestep`, where progress and history live.
+  /// `$XDG_STATE_HOME/kubestep`, which holds progress and command history.
   package static var stateFolder: String {
     let state =
       CurrentProcess.environment["XDG_STATE_HOME"].flatMap { $0.hasPrefix("/") ? $0 : nil }
@@ -137,7 +141,7 @@ package enum Disk {
     realPath(CurrentProcess.executable) ?? CommandLine.arguments[0]
   }
 
-  /// The path without its last name; empty where there is but one.
+  /// Returns the parent folder of a path, or an empty string if the path has no slash.
   package static func folder(of path: String) -> String {
     guard let slash = path.lastIndex(of: "/") else { return "" }
     return slash == path.startIndex ? "/" : String(path[..<slash])

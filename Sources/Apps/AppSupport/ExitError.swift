@@ -4,7 +4,7 @@ import Messages
 package struct ExitError: Error {
   package let status: Int32
   package let message: String
-  /// The message in both languages, without the program's name and the place.
+  /// The message in both languages, without the program's name and the location.
   package var text: Text?
   /// The file and the line that the message names.
   package var place: (path: String?, line: Int?)

@@ -1,4 +1,5 @@
-/// Values that live until the process exits: freeing a world of 150,000 pods takes seconds and is needless.
+/// Keeps values alive until the process exits, because freeing a world of 150,000 pods would waste
+/// seconds.
 @MainActor package enum KeptUntilExit {
   private static var values: [Any] = []
 

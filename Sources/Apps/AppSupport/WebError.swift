@@ -12,14 +12,15 @@ package struct WebError: Error {
     text = Text(english, chinese)
   }
 
+  /// Converts a usage error to a 400 response. Any other error is logged and becomes a 500.
   package init(_ error: any Error) {
     if let error = error as? WebError {
       self = error
       return
     }
-    let leave: ExitError? = error as? ExitError
-    guard let text = leave?.text, leave?.status == 2 else {
-      CLIMessages.message((leave?.message ?? "kubestep: \(error)") + "\n")
+    let exitError: ExitError? = error as? ExitError
+    guard let text = exitError?.text, exitError?.status == 2 else {
+      CLIMessages.message((exitError?.message ?? "kubestep: \(error)") + "\n")
       self.init(
         500, "The course has an error. The server's log has the details.", "课程文件有误，详情见服务器日志。")
       return

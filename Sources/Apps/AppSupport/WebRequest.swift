@@ -15,26 +15,29 @@ package final class WebRequest: Sendable {
 
   package let action: Action
   package let fields: Value
+  /// The arrival time, in milliseconds of the monotonic clock.
   package let received: Int64 = SystemClock.monotonic.milliseconds
-  private let answer = Mutex<ServerResponse?>(nil)
+  private let storedResponse = Mutex<ServerResponse?>(nil)
 
   package init(_ action: Action, _ fields: Value) {
     self.action = action
     self.fields = fields
   }
 
-  package var response: ServerResponse? { answer.withLock { $0 } }
+  package var response: ServerResponse? { storedResponse.withLock { $0 } }
   package var language: Language {
     fields["language"]?.string.flatMap(Language.init(rawValue:)) ?? .english
   }
   /// The width of the page's output, in characters.
   package var columns: Int { integer("columns").map { min(max($0, 40), 200) } ?? 80 }
 
-  /// True if a change is only to be described.
+  /// True for a dry run, which describes a change without making it.
   package var isPreview: Bool { fields["preview"] == true }
 
   /// Only the first response counts.
-  package func respond(_ response: ServerResponse) { answer.withLock { $0 = $0 ?? response } }
+  package func respond(_ response: ServerResponse) {
+    storedResponse.withLock { $0 = $0 ?? response }
+  }
 
   package func integer(_ name: String) -> Int? { fields[name]?.int.map { Int(clamping: $0) } }
   package func strings(_ name: String) -> [String] {
@@ -53,13 +56,14 @@ package final class RequestQueue: Sendable {
   private static let limit: Int = 32
 
   private let requests = Mutex<[WebRequest]>([])
-  private let ends: (FileDescriptor, FileDescriptor)
+  /// A socket pair: `add` writes to the second socket to wake `wait`, which polls the first.
+  private let wakeSockets: (FileDescriptor, FileDescriptor)
 
-  package init() throws(SystemError) { ends = try Sockets.pair() }
+  package init() throws(SystemError) { wakeSockets = try Sockets.pair() }
 
   /// Returns false if the queue is full.
   package func add(_ request: WebRequest) -> Bool {
-    defer { Sockets.wake(ends.1) }
+    defer { Sockets.wake(wakeSockets.1) }
     return requests.withLock { requests in
       guard requests.count < Self.limit else { return false }
       requests.append(request)
@@ -76,6 +80,6 @@ package final class RequestQueue: Sendable {
 
   /// Waits until a request may have arrived.
   package func wait(milliseconds: Int32) {
-    if ends.0.poll(milliseconds: milliseconds) { _ = try? ends.0.read(upTo: 4_096) }
+    if wakeSockets.0.poll(milliseconds: milliseconds) { _ = try? wakeSockets.0.read(upTo: 4_096) }
   }
 }

@@ -2,7 +2,7 @@ import CourseFormat
 import Messages
 import Platform
 
-/// Which language a session is in: the flag, else the environment's locale, else English.
+/// Chooses a session's language from `--lang`, or else the locale, or else English.
 package enum Languages {
   package static func chosen(_ flag: String?) throws -> Language {
     guard let flag else { return ofLocale }
@@ -13,7 +13,8 @@ package enum Languages {
     return language
   }
 
-  /// The tag of `--lang`, if the tutor does not speak that language.
+  /// The value of `--lang` if it names a language other than English or Chinese. Such a tag selects
+  /// only the translation of a course's content.
   package static let contentTag: String? = CLIMessages.flag.flatMap {
     $0.isLanguageTag && Language(typed: $0) == nil ? $0 : nil
   }

@@ -2,18 +2,19 @@ import AppSupport
 import Messages
 import Platform
 
-/// The environment of the user's editor. The editor runs outside the simulation, so a command that it
-/// starts (`:!kubectl apply -f %`) would otherwise reach a real cluster or Docker engine.
+/// The environment of the user's editor. The editor runs outside the simulation, so a command that
+/// it starts (`:!kubectl apply -f %`) would otherwise reach a real cluster or Docker engine.
 ///
-/// There are three layers, because an editor's configuration can override any one of them: `SHELL` and
-/// the clients on `PATH` only print a message, and the clients' own variables point nowhere.
+/// There are three safeguards, because an editor's configuration can override any one of them:
+/// `SHELL` only prints a message, so do the clients on `PATH`, and the clients' environment
+/// variables point to nonexistent endpoints.
 enum EditorEnvironment {
   private static let clients: [String] = [
     "crictl", "ctr", "docker", "docker-compose", "etcdctl", "gcloud", "helm", "k", "k9s", "kind",
     "kubeadm", "kubectl", "minikube", "nerdctl", "oc", "podman", "scp", "ssh", "systemctl",
   ]
   /// Prefixes of the variables that select a server, a context, credentials or a shell.
-  private static let removed: [String] = [
+  private static let removedPrefixes: [String] = [
     "BUILDX_", "CONTAINER_", "DOCKER_", "ESHELL", "ETCDCTL_", "HELM_KUBE", "KUBERNETES_",
   ]
   /// Without a current context, kubectl would fall back to localhost:8080.
@@ -30,7 +31,8 @@ enum EditorEnvironment {
     "kubestep: 编辑器中不能执行命令，因为命令会在你的真实计算机上运行。请保存文件并退出编辑器，再到 kubestep 提示符下执行。")
   private static let pause = Text("Press Enter to return to the editor.", "按回车键返回编辑器。")
 
-  /// Writes the stand-ins into an empty folder and returns the variables.
+  /// Writes the stub shell, clients and kubeconfig into an empty folder, and returns the editor's
+  /// environment variables.
   static func make(
     in folder: String, from inherited: [String: String], _ language: Language
   ) throws(SystemError) -> [String: String] {
@@ -51,7 +53,7 @@ enum EditorEnvironment {
     try FileSystem.setPermissions(shell, 0o700)
     for client in clients { try FileSystem.makeSymbolicLink(folder + "/" + client, to: "shell") }
     var variables: [String: String] = inherited.filter { variable in
-      !removed.contains { variable.key.hasPrefix($0) }
+      !removedPrefixes.contains { variable.key.hasPrefix($0) }
     }
     variables["SHELL"] = shell
     variables["PATH"] = folder + ":" + (inherited["PATH"] ?? "/usr/bin:/bin")

@@ -5,33 +5,36 @@ import Scoring
 import TranscriptFormat
 import Typography
 
-/// One run on one screen: the verdict, the lost points, the missed predictions, and the other steps.
+/// The grade of one transcript, fitted to one screen: the verdict, then the steps with lost points,
+/// those with missed predictions, and the rest.
 package struct GradeScreen {
   private struct Step {
+    /// The moment at which the learner first reached the step.
     let start: Moment
     let item: ScoredItem?
     var milliseconds: Int64 = 0
+    /// The mistakes and hints in the step.
     var moments: [Moment] = []
 
     var points: Points { Points([item].compactMap(\.self)) }
     var hasLostPoints: Bool { item?.outcome != .open && points.score < points.maximum }
     var missedAnswers: [Moment] { moments.filter { $0.truth != nil } }
 
-    /// The order of the table.
+    /// The sort key of the table. Lower ranks come first.
     var rank: Int {
       if hasLostPoints { return 0 }
       return missedAnswers.isEmpty ? 2 : 1
     }
   }
 
-  /// The most mistakes and hints that one step lists.
-  private static let mostMoments: Int = 4
+  /// The maximum number of mistakes and hints listed for one step.
+  private static let maximumMoments: Int = 4
 
   private let grade: Grade
   private let moments: [Moment]
   private var steps: [Step] = []
   /// The command that plays the run.
-  private let play: String
+  private let playCommand: String
 
   /// Nil for a run without a verified score or without steps, which needs the full report.
   package init?(_ grade: Grade, _ transcript: Transcript, _ moments: [Moment], play: String) {
@@ -39,21 +42,26 @@ package struct GradeScreen {
     guard grade.status == .verified, !starts.isEmpty, transcript.format > 1 else { return nil }
     self.grade = grade
     self.moments = moments
-    self.play = play
+    playCommand = play
+    // Indexed by position, which is the number of inputs so far.
     let times: [Int64] = [0] + transcript.lines.map(\.record.time)
-    // The heading counts the free help.
+    // Help that costs no points is only counted in the heading.
     let listed: [Moment] = moments.filter { $0.kind != .task && $0.kind != .help }
-    let events = [String?: [Moment]](grouping: listed, by: \.id)
-    var indices: [String?: Int] = [:]
-    for (start, end) in zip(starts, starts.dropFirst().map(\.position) + [times.count - 1]) {
-      if indices[start.id] == nil {
-        indices[start.id] = steps.count
+    let momentsByStep = [String?: [Moment]](grouping: listed, by: \.id)
+    let ends: [Int] = starts.dropFirst().map(\.position) + [times.count - 1]
+    var indexByID: [String?: Int] = [:]
+    for (start, end) in zip(starts, ends) {
+      // A step that is visited again keeps its row, and the visits' durations add up.
+      let index: Int = indexByID[start.id] ?? steps.count
+      if index == steps.count {
+        indexByID[start.id] = index
         steps.append(
           Step(
             start: start, item: grade.items.first { $0.id == start.id },
-            moments: events[start.id] ?? []))
+            moments: momentsByStep[start.id] ?? []))
       }
-      steps[indices[start.id] ?? 0].milliseconds += max(0, times[end] - times[start.position])
+      let duration: Int64 = max(0, times[end] - times[start.position])
+      steps[index].milliseconds += duration
     }
     steps.removeAll { $0.moments.isEmpty && $0.item?.maximum ?? 0 == 0 }
     steps.sort { $0.rank < $1.rank }
@@ -66,7 +74,7 @@ package struct GradeScreen {
       screen.wrapped(
         .note,
         screen.tr("To open a moment, add the end of its row to:", "要打开某个时刻，请把该行末尾的参数加在这条命令后："))
-      + screen.command(play)
+      + screen.command(playCommand)
     screen.blank()
     screen.add(table(limit: max(3, screen.room - screen.size(of: footer)), screen))
     screen.blank()
@@ -79,16 +87,15 @@ package struct GradeScreen {
     let mark: Int = grade.mark.percent
     let percent: String = points.percent?.points ?? "0"
     let style: Span.Style = grade.hasPassed.map { $0 ? .right : .wrong } ?? .emphasis
-    let word: String? = grade.hasPassed.map {
-      $0
-        ? screen.tr("Passed", "通过")
-        : grade.isCompleted ? screen.tr("Not passed", "未通过") : screen.tr("Not finished", "未完成")
+    let result: String? = grade.hasPassed.map { hasPassed in
+      if hasPassed { return screen.tr("Passed", "通过") }
+      return grade.isCompleted ? screen.tr("Not passed", "未通过") : screen.tr("Not finished", "未完成")
     }
     let score: String = screen.tr(
       ": \(points.text) points (\(percent)%, pass mark \(mark)%)",
       "：\(points.text) 分（\(percent)%，及格线 \(mark)%）")
     screen.line(
-      [Span(style, word.map { $0 + score } ?? grade.verdict[screen.language])]
+      [Span(style, result.map { $0 + score } ?? grade.verdict[screen.language])]
         + screen.bar(points.score, of: points.maximum, style))
     let mistakes: Int = moments.count(where: \.isMistake)
     let help: Int = moments.count(where: \.isHelp)
@@ -103,7 +110,7 @@ package struct GradeScreen {
     if let credit = grade.creditLine {
       screen.add(screen.wrapped(.emphasis, credit[screen.language].inOneLine))
     }
-    // The rows have the viewed solutions.
+    // Viewed solutions already appear in the table.
     for remark in grade.remarks where remark.code != .viewedSolution {
       screen.add(screen.wrapped(.hint, remark.message.inOneLine))
     }
@@ -112,22 +119,23 @@ package struct GradeScreen {
   /// False for a run that was piped in.
   private var hasTimes: Bool { steps.contains { $0.milliseconds >= 1_000 } }
 
-  /// The steps in order, each whole, until the screen is full.
+  /// Returns the rows of as many whole steps as fit in `limit` rows, with a note if any are
+  /// omitted.
   private func table(limit: Int, _ screen: Screen) -> [Screen.Row] {
     let blocks: [[Screen.Row]] = steps.map { rows(of: $0, screen) }
-    let isCut: Bool = steps.contains { $0.moments.count > Self.mostMoments }
+    let isCut: Bool = steps.contains { $0.moments.count > Self.maximumMoments }
     guard isCut || blocks.joined().count > limit else { return Array(blocks.joined()) }
     var shown: [Screen.Row] = []
-    var left: Int = steps.reduce(0) { $0 + 1 + $1.moments.count }
+    var omittedCount: Int = steps.reduce(0) { $0 + 1 + $1.moments.count }
     for (step, block) in zip(steps, blocks) {
       guard shown.isEmpty || shown.count + block.count < limit else { break }
       shown += block.prefix(limit - 1)
-      left -= 1 + min(step.moments.count, Self.mostMoments)
+      omittedCount -= 1 + min(step.moments.count, Self.maximumMoments)
     }
-    let rest: String = screen.tr(
-      "  Rows left out: \(left). Type list in the player for all of them.",
-      "  省略了 \(left) 行。在播放器中输入 list 可查看全部。")
-    return shown + [[Span(.note, rest)]]
+    let note: String = screen.tr(
+      "  Rows left out: \(omittedCount). Type list in the player for all of them.",
+      "  省略了 \(omittedCount) 行。在播放器中输入 list 可查看全部。")
+    return shown + [[Span(.note, note)]]
   }
 
   private func mark(of step: Step) -> Screen.Mark {
@@ -147,8 +155,8 @@ package struct GradeScreen {
     var rows: [Screen.Row] = [
       [screen.mark(mark(of: step)), Span(.emphasis, title), Span(.text, figures), link(step.start)]
     ]
-    for var moment in step.moments.prefix(Self.mostMoments) {
-      // The text of these is the step's title.
+    for var moment in step.moments.prefix(Self.maximumMoments) {
+      // The text of such a moment would only repeat the step's title.
       if [.skipped, .lost].contains(moment.kind) {
         moment = Moment(moment.kind, at: moment.position, "", id: moment.id)
       }
@@ -163,6 +171,7 @@ package struct GradeScreen {
     return rows
   }
 
+  /// Formats a duration as `M:SS`.
   private static func duration(_ milliseconds: Int64) -> String {
     let seconds: Int64 = milliseconds / 1_000
     return "\(seconds / 60):" + String(100 + seconds % 60).dropFirst()

@@ -4,7 +4,7 @@ import Platform
 
 /// An editor on the user's computer.
 struct InstalledEditor {
-  /// The name of the program after links, such as Debian's `editor`, are followed.
+  /// The program's name after resolving symbolic links, such as Debian's `editor`.
   let name: String
 
   /// Nil if the program is not installed.
@@ -19,7 +19,7 @@ struct InstalledEditor {
     name = file == "busybox" ? program : String(file.prefix { $0 != "." })
   }
 
-  /// How to leave an editor; nil for an unknown one.
+  /// Returns instructions for saving and exiting, or nil for an unknown editor.
   static func keys(of name: String) -> Text? {
     switch name {
     case "vi", "vim", "nvi", "nvim":

@@ -5,11 +5,12 @@ import Snapshots
 import Terminal
 import Tree
 
-/// `sandbox --json`: a line in, an object out, flushed.
+/// Implements `sandbox --json`, which prints one JSON object for each command as soon as it ends.
 @MainActor
 package enum JSONLines {
+  /// Runs the lines, or standard input if there are none. Returns the last exit code.
   package static func run(_ lines: [String], _ driver: TerminalDriver) -> Int32 {
-    for line in lines { answer(line, driver) }
+    for line in lines { runAndPrint(line, driver) }
     if lines.isEmpty {
       let reader = PlainReader()
       while case .line(let first) = reader.readLine(prompt: "") {
@@ -17,13 +18,13 @@ package enum JSONLines {
           from: first,
           isWhole: { driver.session.isWhole($0) || driver.session.question(in: $0) != nil },
           nextLine: { if case .line(let next) = reader.readLine(prompt: "") { next } else { nil } })
-        answer(command.text, driver)
+        runAndPrint(command.text, driver)
       }
     }
     return driver.end()
   }
 
-  private static func answer(_ line: String, _ driver: TerminalDriver) {
+  private static func runAndPrint(_ line: String, _ driver: TerminalDriver) {
     var outcome = Outcome()
     driver.frontEnd.sink = { span in
       switch span.style {

@@ -5,11 +5,12 @@ import Terminal
 
 import struct Cluster.Edit
 
-/// The editor of whoever sits at the terminal, opened on a file of its own that is removed afterwards.
+/// Opens the learner's real text editor on a temporary copy of a simulated file.
 @MainActor
 enum LearnersEditor {
-  /// The text as it was left; nil with what went wrong, in kubectl's words.
+  /// Returns the edited text. On failure, `text` is nil and `problem` is kubectl's error message.
   static func edit(_ edit: Edit, _ language: Language) -> (text: String?, problem: String) {
+    // The first folder holds the file, and the second holds the stubs of `EditorEnvironment`.
     var folders: [String] = []
     defer { for folder in folders { FileSystem.removeTree(folder) } }
     let environment: [String: String]
@@ -22,35 +23,35 @@ enum LearnersEditor {
     do { try AtomicFile.write(edit.text, to: path) } catch {
       return (nil, "open \(path): \(error.text.english)")
     }
-    var (words, editor) = words(path, edit.program)
+    var (arguments, editor) = command(path, edit.program)
     if !edit.program.isEmpty {
       // If the requested editor, such as `nano`, is missing, try the others.
-      let wanted: String = words.first ?? ""
-      if InstalledEditor(wanted) == nil,
-        let other = ["editor", "vi", "nano", "vim"].first(where: { InstalledEditor($0) != nil })
+      let preferred: String = arguments.first ?? ""
+      if InstalledEditor(preferred) == nil,
+        let fallback = ["editor", "vi", "nano", "vim"].first(where: { InstalledEditor($0) != nil })
       {
-        words = [other, path]
-        editor = other
+        arguments = [fallback, path]
+        editor = fallback
       }
       let isThroughShell: Bool = editor.contains(" -c ")
-      if let missing = [edit.program, wanted].first(where: { InstalledEditor($0) == nil }),
-        !isThroughShell, let opened = InstalledEditor(words.first ?? "")
+      if let missing = [edit.program, preferred].first(where: { InstalledEditor($0) == nil }),
+        !isThroughShell, let opened = InstalledEditor(arguments.first ?? "")
       {
         announce(opened, replacing: missing, language)
       }
     }
-    switch InstalledEditor(words.first ?? "")?.name {
+    switch InstalledEditor(arguments.first ?? "")?.name {
     case "vim" where !edit.options.vim.isEmpty, "nvim" where !edit.options.vim.isEmpty:
-      words.insert(contentsOf: ["-c", "set " + edit.options.vim.joined(separator: " ")], at: 1)
-    case "nano": words.insert(contentsOf: edit.options.nano, at: 1)
+      arguments.insert(contentsOf: ["-c", "set " + edit.options.vim.joined(separator: " ")], at: 1)
+    case "nano": arguments.insert(contentsOf: edit.options.nano, at: 1)
     default: break
     }
-    let result = ForegroundProgram.run(words, environment: environment)
+    let result = ForegroundProgram.run(arguments, environment: environment)
     // The editor as it is named in the environment, without the file.
-    let shown = "\"" + editor + "\""
+    let quotedEditor = "\"" + editor + "\""
     switch result {
-    case .notFound: return (nil, "unable to launch the editor \(shown)")
-    case .failed: return (nil, "there was a problem with the editor \(shown)")
+    case .notFound: return (nil, "unable to launch the editor \(quotedEditor)")
+    case .failed: return (nil, "there was a problem with the editor \(quotedEditor)")
     case .done: break
     }
     let found = Disk.read(path)
@@ -62,29 +63,32 @@ enum LearnersEditor {
     _ editor: InstalledEditor, replacing missing: String, _ language: Language
   ) {
     CLIMessages.message(editor.notice(replacing: missing)[language] + "\n")
-    // A full-screen editor hides the notice, so leave time to read keys that the user does not expect.
+    // A full-screen editor hides the notice. If its keys differ from those of the requested editor,
+    // pause so that the user can read them.
     let keys: Text? = InstalledEditor.keys(of: editor.name)
     if keys != nil, keys != InstalledEditor.keys(of: missing) { SystemClock.sleep(seconds: 4) }
   }
 
-  /// The editor that the environment names.
-  private static func named(_ program: String) -> String? {
+  /// Returns the editor that the environment names. `KUBE_EDITOR` applies only if `program` is
+  /// empty, as it is for `kubectl edit`.
+  private static func configuredEditor(_ program: String) -> String? {
     (program.isEmpty ? ["KUBE_EDITOR", "EDITOR", "VISUAL"] : ["EDITOR", "VISUAL"])
       .compactMap { CurrentProcess.environment[$0] }.first { !$0.isEmpty }
   }
 
-  /// The editor with its arguments, as kubectl's `editor.NewDefaultEditor` takes them apart. `vi`, `nano` and `code` stand for
-  /// the learner's own one too, where the environment names it.
-  private static func words(
+  /// Builds the editor's command line, splitting it as kubectl's `editor.NewDefaultEditor` does. An
+  /// editor in the environment overrides a requested `vi`, `nano` or `code`. The result's `editor`
+  /// is the command without the file, for error messages.
+  private static func command(
     _ path: String, _ program: String
-  ) -> (words: [String], editor: String) {
+  ) -> (arguments: [String], editor: String) {
     let environment = CurrentProcess.environment
-    let named = named(program)
-    if named == nil, !program.isEmpty {
-      // Visual Studio Code would leave at once, with the file still open.
+    let configured = configuredEditor(program)
+    if configured == nil, !program.isEmpty {
+      // Without `--wait`, Visual Studio Code would exit immediately with the file still open.
       return (program == "code" ? [program, "--wait", path] : [program, path], program)
     }
-    let editor = named ?? "vi"
+    let editor = configured ?? "vi"
     guard editor.contains(where: { "\"'\\".contains($0) }) else {
       return (editor.split(separator: " ").map(String.init) + [path], editor)
     }

@@ -6,7 +6,7 @@ import Messages
 /// Runs a subcommand of kubestep in the middle of another one.
 @MainActor
 package enum NestedCommand {
-  /// The command that has the subcommands. The program sets it when it starts.
+  /// The root command. `Main` sets it at startup, because this target cannot import `CLI`.
   package static var root: (any ParsableCommand.Type)?
 
   package static func run(_ arguments: [String], _ language: Language) {
@@ -16,8 +16,8 @@ package enum NestedCommand {
     do {
       var command = try root.parseAsRoot(arguments + ["--lang", language.rawValue])
       try command.run()
-    } catch let leave as ExitError {
-      if !leave.message.isEmpty { CLIMessages.message(leave.message + "\n") }
+    } catch let exitError as ExitError {
+      if !exitError.message.isEmpty { CLIMessages.message(exitError.message + "\n") }
     } catch {
       CLIMessages.message(ParserMessages.text(for: error, in: root) + "\n")
     }

@@ -12,11 +12,12 @@ import TranscriptFormat
 
 import struct Cluster.Edit
 
-/// The process's terminal or standard streams, with the local disk and the learner's editor.
+/// The front end for a terminal or the standard streams, with the local disk and the learner's
+/// editor.
 @MainActor
 package final class TerminalFrontEnd: FrontEnd {
   var printer: SpanPrinter
-  /// Takes what is printed, where it does not go to the terminal.
+  /// If set, receives the output instead of the terminal.
   package var sink: ((Span) -> Void)?
   package var viewFeed = ViewFeed()
   package var isInteractive: Bool = false
@@ -155,11 +156,14 @@ extension TerminalOpener {
 }
 
 extension TerminalDriver {
-  /// Reads and runs lines until the input ends or the session is over; gives back the last line's status.
+  /// Reads and runs lines until the input ends or the session is over. Returns the last line's exit
+  /// code.
   ///
   /// - Parameters:
-  ///   - suggestsHistory: true if the saved history holds no work on tasks.
-  ///   - last: a line that is typed where the input ends before the session is over.
+  ///   - historyName: the name of the command history file in the state folder.
+  ///   - suggestsHistory: true to suggest commands from earlier runs. That is safe only if the
+  ///     history cannot contain solutions to tasks.
+  ///   - last: a line to submit if the input ends before the session is over.
   @discardableResult
   package func run(historyName: String, suggestsHistory: Bool = false, endsWith last: String? = nil)
     -> Int32
@@ -208,6 +212,8 @@ extension TerminalDriver {
       }
     }
     if ending == .endOfInput, let last { take(last) }
+    // The closing report suggests commands for the missed items. Its text is recorded, so it cannot
+    // include the options that select this learner and course.
     if session.isComplete, !courseOptions.isEmpty, frontEnd.sink == nil,
       source.isInteractive || isAssignment,
       session.items.contains(where: { $0.score < $0.maximum }),

@@ -8,7 +8,8 @@ import Scoring
 import Terminal
 import TranscriptFormat
 
-/// Shows a transcript's recorded screen, while a replay keeps the learner's cluster live.
+/// Shows a transcript's recorded output, while a replay reconstructs the learner's cluster so that
+/// the viewer can inspect it.
 @MainActor
 package final class Player {
   private enum Mode { case playing, paused, prompt }
@@ -17,15 +18,19 @@ package final class Player {
   private let screen: PlayerScreen
   private let keyboard: Keyboard?
   private let profile: TerminalProfile = .current()
-  /// Timed playback works without a replay, as for a course that is not installed.
+  /// Nil if the transcript cannot be replayed, as for a course that is not installed. Timed
+  /// playback still works then.
   private var cursor: ReplayCursor?
-  private var problem: (any Error)?
+  /// Why `cursor` is nil.
+  private var replayError: (any Error)?
+  /// The number of inputs that have been shown.
   private var position: Int = 0
   private var mode: Mode = .prompt
   private var speed: Double = 1
   /// False while the viewer has only watched or pressed Enter. The player then exits at the end.
   private var isBrowsing: Bool = false
-  /// The prompt at this position, with what the viewer has done to the copy of the cluster.
+  /// The driver of the prompt at this position. It holds the viewer's changes to a copy of the
+  /// cluster, and is discarded when the position changes.
   private var driver: TerminalDriver?
 
   package init(_ transcript: Transcript, _ factory: SessionFactory, _ keyboard: Keyboard?) {
@@ -34,14 +39,14 @@ package final class Player {
     var replayed: [[ScoredItem]] = []
     do {
       var cursor = try ReplayCursor(transcript, factory)
-      // Release 0.2.0 recorded no results.
+      // Format 1 (release 0.2.0) has no recorded results, so a replay must compute them.
       for index in transcript.lines.indices where transcript.format == 1 && keyboard != nil {
         try cursor.go(to: index + 1)
         replayed.append(cursor.replay.changedItems)
       }
       try cursor.go(to: 0)
       self.cursor = cursor
-    } catch { problem = error }
+    } catch { replayError = error }
     screen = PlayerScreen(
       transcript, lessons: factory.lessons(of: transcript), replayedItems: replayed)
   }
@@ -54,7 +59,7 @@ package final class Player {
   }
 
   package func step(from first: Int) throws {
-    if let problem { throw problem }
+    if let replayError { throw replayError }
     if keyboard != nil, first > 1 { try jump(to: first) } else { try show(through: first) }
     guard position > 0 else { return }
     if profile.isInputTerminal { screen.showPromptAdvice() }
@@ -63,7 +68,7 @@ package final class Player {
 
   /// Lets the viewer continue the learner's session.
   package func handOver(at first: Int) throws {
-    if let problem { throw problem }
+    if let replayError { throw replayError }
     try show(through: first)
     guard position > 0, let cursor else { return }
     let session: any Session =
@@ -86,8 +91,8 @@ package final class Player {
       case .faster: speed = min(speed * 2, max(speed, 64))
       case .slower: speed = max(speed / 2, min(speed, 0.125))
       case .inspect:
-        if let problem {
-          CLIMessages.message(ExitError(problem).message + "\n")
+        if let replayError {
+          CLIMessages.message(ExitError(replayError).message + "\n")
         } else {
           mode = .prompt
           screen.showPromptAdvice()
@@ -151,7 +156,7 @@ package final class Player {
     }
   }
 
-  /// Runs the viewer's commands on a copy of the cluster, until one is for the player.
+  /// Runs the viewer's commands on a copy of the cluster, until a line is a player command.
   private func readLine() -> PlayerCommand {
     guard let cursor else { return .quit }
     var console: Console = cursor.replay.session.console

@@ -10,7 +10,8 @@ import Terminal
 import TranscriptFormat
 import Typography
 
-/// What the player prints: the recorded turns, the moments and the status.
+/// Prints the player's output: the recorded turns, the moments and the status. A position is a
+/// number of inputs, so position 0 is the session's opening screen.
 @MainActor
 struct PlayerScreen {
   private let transcript: Transcript
@@ -26,22 +27,32 @@ struct PlayerScreen {
     self.transcript = transcript
     turns = transcript.turns
     moments = Moments(transcript, turns: turns, replayedItems: replayedItems, lessons: lessons).all
-    (mistakes, steps) = (moments.filter(\.isMistake), moments.filter { $0.kind == .task })
-    var known: [String: Int] = [:]
-    for items in replayedItems.count == transcript.lines.count
+    mistakes = moments.filter(\.isMistake)
+    steps = moments.filter { $0.kind == .task }
+    let changedItemsByInput: [[ScoredItem]] =
+      replayedItems.count == transcript.lines.count
       ? replayedItems : transcript.lines.map(\.record.items)
-    {
-      scores.append(
-        items.reduce(scores[scores.count - 1]) {
-          $0 + $1.score - (known.updateValue($1.score, forKey: $1.id) ?? 0)
-        })
+    var scoreByID: [String: Int] = [:]
+    var total: Int = 0
+    for items in changedItemsByInput {
+      for item in items {
+        let previous: Int = scoreByID.updateValue(item.score, forKey: item.id) ?? 0
+        total = total + item.score - previous
+      }
+      scores.append(total)
     }
   }
 
+  /// The positions that `next` and `previous` can jump to.
   func stops(_ unit: PlayerCommand.Unit) -> [Int] {
-    unit == .input ? Array(turns.indices) : (unit == .step ? steps : mistakes).map(\.position)
+    switch unit {
+    case .input: Array(turns.indices)
+    case .step: steps.map(\.position)
+    case .mistake: mistakes.map(\.position)
+    }
   }
 
+  /// The position of the input, step or mistake with this number, or nil if there is none.
   func stop(_ unit: PlayerCommand.Unit, number: Int) -> Int? {
     switch unit {
     case .input: turns.indices.contains(number) ? number : nil
@@ -50,7 +61,8 @@ struct PlayerScreen {
     }
   }
 
-  /// The learner's pause in milliseconds, long enough to see a scripted run and without their thinking.
+  /// The delay before the next input, in milliseconds. The learner's recorded pause is clamped to
+  /// between one and two seconds, which slows down a scripted run and skips long thinking.
   func delay(after position: Int) -> Int64 {
     transcript.lines.dropFirst(position).first.map {
       min(max($0.record.time - $0.record.asked, 1_000), 2_000)
@@ -76,7 +88,8 @@ struct PlayerScreen {
         "kubestep：第 \(position) 条输入现在的输出有所不同；播放的是记录中的画面\n"))
   }
 
-  /// A recording has no colors. Each row that the replay also printed gets the replay's.
+  /// Prints recorded output, which has no colors. A row that the replay also printed takes its
+  /// colors from the replay's spans.
   private func show(_ recorded: String, coloredLike spans: [Span]) {
     guard profile.hasColor else { return Output.replay(recorded) }
     var colored: [Substring: StyledText] = [:]
@@ -130,9 +143,11 @@ struct PlayerScreen {
       if moment.isMistake { number += 1 }
       let command: String = moment.isMistake ? "mistake \(number)" : "input \(moment.position)"
       let label: String = moment.label(CLIMessages.language, width: max(30, profile.columns - 17))
+      let style: Span.Style =
+        if moment.isMistake { .wrong } else if moment.isHelp { .hint } else { .text }
       profile.show([
         Span(.command, command.padded(to: moment.kind == .task ? 13 : 16)),
-        Span(moment.isMistake ? .wrong : moment.isHelp ? .hint : .text, label + "\n"),
+        Span(style, label + "\n"),
       ])
     }
     if moments.isEmpty { say(.note, localized("There are no steps or mistakes.", "没有步骤，也没有错误。")) }
@@ -140,7 +155,12 @@ struct PlayerScreen {
 
   func sayThereIsNo(_ unit: PlayerCommand.Unit) {
     let count: Int = unit == .input ? transcript.lines.count : stops(unit).count
-    let name: String = unit == .input ? "条输入" : unit == .step ? "个步骤" : "个错误"
+    let name: String =
+      switch unit {
+      case .input: "条输入"
+      case .step: "个步骤"
+      case .mistake: "个错误"
+      }
     say(
       .note,
       localized(

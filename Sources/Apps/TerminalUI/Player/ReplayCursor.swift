@@ -7,20 +7,23 @@ import Replay
 import Terminal
 import TranscriptFormat
 
-/// A replay that moves to any input. A replay is a value, so going back only restores a copy.
+/// A replay that can move to any input. A `Replay` is a value, so the cursor keeps copies as it
+/// advances, and moving backward restores a copy and repeats few inputs or none.
 @MainActor
 package struct ReplayCursor {
   private struct State {
     var replay: Replay
+    /// An index into `transcript.parts`.
     let part: Int
     let isArchived: Bool
   }
 
   /// A longer transcript keeps evenly spaced copies, and replays from the nearest.
-  private static let mostCopies: Int = 250
+  private static let maximumCopies: Int = 250
 
   private let transcript: Transcript
   private let factory: SessionFactory
+  /// The number of inputs between copies.
   private let spacing: Int
   private var state: State
   private var copies: [State]
@@ -34,14 +37,14 @@ package struct ReplayCursor {
     self.transcript = transcript
     self.factory = factory
     _ = try transcript.replayable()
-    spacing = canGoBack ? transcript.lines.count / Self.mostCopies + 1 : .max
+    spacing = canGoBack ? transcript.lines.count / Self.maximumCopies + 1 : .max
     state = try Self.start(ofPart: 0, transcript, factory)
     copies = [state]
     feed.keepsPast = canGoBack
     feed.show(state.replay.session)
   }
 
-  /// Ctrl-C ends the program.
+  /// Moves to the state after `position` inputs. Throws an `ExitError` on Ctrl-C.
   package mutating func go(to position: Int) throws {
     guard position != replay.played, position <= transcript.lines.count else { return }
     let nearest: State = copies[min(position / spacing, copies.count - 1)]
@@ -59,7 +62,7 @@ package struct ReplayCursor {
     feed.add(replay.session, input: position > 0 ? transcript.lines[position - 1].record.line : "")
   }
 
-  /// Uses the edition that reproduces the part best.
+  /// Starts a part's replay on the edition of the course that reproduces it best.
   private static func start(ofPart index: Int, _ transcript: Transcript, _ factory: SessionFactory)
     throws -> State
   {

@@ -50,6 +50,7 @@ extension AssignmentFile {
     work = .lesson(try lessonID(name, path: path, factory))
   }
 
+  /// A warning if a deadline depends on this machine's time zone; otherwise nil.
   package var timeZoneWarning: Text? {
     localDeadline.map { time in
       let field: String = time == schedule.closes && time != schedule.due ? "closes" : "due"
@@ -60,6 +61,7 @@ extension AssignmentFile {
     }
   }
 
+  /// Resolves a path relative to the folder that contains the file at `path`.
   package static func resolve(_ name: String, relativeTo path: String) -> String {
     let base: String = Disk.folder(of: path)
     return name.hasPrefix("/") || base.isEmpty ? name : base + "/" + name
@@ -76,6 +78,8 @@ extension AssignmentFile {
         "找不到目录 \(name)（相对于此文件）；请把课程目录放到该位置，或用 --lessons 指定"))
   }
 
+  /// Resolves the assignment's `lesson` field, which names a lesson of the course or a lesson
+  /// folder, to an ID. For a folder, the factory switches to it.
   private func lessonID(_ name: String, path: String, _ factory: SessionFactory) throws -> String {
     let isPath = name.contains("/") || name.hasPrefix(".")
     let folder = Self.resolve(name, relativeTo: path)

@@ -50,7 +50,7 @@ extension AssignmentFile {
 }
 
 extension ExitError {
-  /// - Parameter other: the file that has the ID already.
+  /// - Parameter other: the path of the file that already uses the ID.
   package init(path: String, sameIDAs other: String) {
     self.init(path: path, Text("\(other) has the same id", "\(other) 使用了相同的 id"), status: 1)
   }

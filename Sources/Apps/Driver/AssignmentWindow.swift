@@ -6,6 +6,7 @@ import Platform
 /// What an assignment's schedule allows one learner at this moment.
 package struct AssignmentWindow {
   package let file: AssignmentFile
+  /// The learner's schedule and limits, with their accommodations applied.
   package let own: StudentWindow
   package let phase: Schedule.Phase
   /// True on a class server. Elsewhere, a schedule only keeps new attempts from starting.
@@ -27,6 +28,7 @@ package struct AssignmentWindow {
   package var schedule: Schedule { own.schedule }
   package var title: Text { file.title ?? Text(file.id, file.id) }
   package var acceptsInput: Bool { !isEnforced || phase == .open }
+  /// True while the assignment's lesson or questions must not be available for practice.
   package var closesPractice: Bool { release != nil || isEnforced && phase == .upcoming }
 
   /// Why no attempt can start now, as a clause; nil if one can.
@@ -39,7 +41,7 @@ package struct AssignmentWindow {
     }
   }
 
-  /// The same as a sentence.
+  /// `refusal` as a capitalized sentence.
   package var notice: Text? {
     refusal.map { Text("T\($0.english.dropFirst()).", $0.chinese + "。") }
   }
@@ -48,7 +50,7 @@ package struct AssignmentWindow {
     if !acceptsInput, let notice { throw WebError(403, notice.english, notice.chinese) }
   }
 
-  /// Refuses something that would give away the assignment's work or its solutions.
+  /// The error for a request that would reveal the assignment's work or its solutions.
   package var closure: WebError {
     let times: [Deadline] = [schedule.solutions, schedule.closes, schedule.opens].compactMap(\.self)
     let end: Int64 = release ?? schedule.opens?.unixSeconds ?? 0

@@ -16,7 +16,8 @@ extension ClassTimeZone {
     self.init(name: name) { zone.utcOffset(at: $0) }
   }
 
-  /// The machine's zone if the folder of an assignment file names none.
+  /// Reads the zone from the folder of an assignment file, or uses the machine's zone if the folder
+  /// does not name one.
   package init(besideAssignment file: String) throws {
     let path: String = AssignmentFile.resolve(Self.fileName, relativeTo: file)
     guard !file.isEmpty, Disk.isRegularFile(path) else {
@@ -35,7 +36,7 @@ extension ClassTimeZone {
     self = zone
   }
 
-  /// Gives a class that has no zone yet that of this machine.
+  /// Writes this machine's time zone to the folder's zone file, unless that file exists.
   package static func pin(in folder: String) {
     let path: String = folder + "/" + fileName
     guard (try? FileStatus(of: path)) == nil, let name = SystemTimeZone.localName else { return }

@@ -4,9 +4,10 @@ import Messages
 
 import struct Cluster.Edit
 
-/// What a `SessionDriver` needs from the place where the learner sits.
+/// The I/O that a `SessionDriver` needs. The terminal and the browser each implement it.
 @MainActor
 package protocol FrontEnd {
+  /// A file's text, or nil with an error message.
   typealias File = (text: String?, problem: String)
 
   /// True when a person is typing, who can answer a question, edit a file and interrupt a line.
@@ -20,7 +21,7 @@ package protocol FrontEnd {
   var isInterrupted: Bool { get }
   func takeInterrupt() -> Bool
   func show(_ span: Span)
-  /// An empty screen for a summary; nil where reports are shown in full.
+  /// Returns an empty screen for a summary, or nil if this front end shows reports in full.
   func screen(_ language: Language) -> Screen?
   func error(for refusal: OpeningRefusal) -> any Error
 
@@ -33,11 +34,13 @@ package protocol FrontEnd {
   var fileSource: FileSource { get }
   /// Shows a notice about files that were read or left out. It is not recorded.
   func announce(_ notice: String)
-  /// Nil leaves the editor open, and the line waits for `SessionDriver.finishEdit`.
+  /// Opens an editor and returns its result. If this returns nil, the editor is still open, and the
+  /// line waits for `SessionDriver.finishEdit`.
   func edit(_ edit: Edit, _ language: Language) -> File?
-  /// Nil leaves the question open, and the line waits for `SessionDriver.finishWait`.
+  /// Asks whether to keep waiting for a loop. If this returns nil, the reply comes later, and the
+  /// line waits for `SessionDriver.finishWait`.
   func askToKeepWaiting(_ language: Language) -> Bool?
-  /// Returns the files that could not be written.
+  /// Writes files to the learner's disk, and returns those that could not be written.
   func write(_ files: [(path: String, bytes: [UInt8])], _ language: Language)
     -> [(path: String, problem: String)]
 

@@ -15,10 +15,11 @@ package enum Greeting {
     guard let position = session.lessonPosition else { return [] }
     let lesson: Lesson = position.lesson
     let step: Int = position.stepIndex
+    let stepNumber: Int? = session.hasPassed ? nil : step + 1
     let paragraphs =
       isFirstTime
       ? welcome(lesson, course.track(session.surroundings.track), course)
-      : [Message(welcomeBack(lesson, session.hasPassed ? nil : step + 1))]
+      : [Message(welcomeBack(lesson, stepNumber))]
     return paragraphs.map { $0[session.language] }.map { paragraph in
       var span = Span(
         .text, paragraph.plain.wrapped(width: min(columns, 80)).joined(separator: "\n") + "\n\n")
@@ -27,7 +28,7 @@ package enum Greeting {
     }
   }
 
-  /// The greeting when something other than the next lesson comes first.
+  /// The greeting when the most urgent advice from `ProgressReport.next` is not to take a lesson.
   package static func text(for advice: Value) -> Text {
     let title = advice.briefText("title")
     let reason = advice.briefText("reason")
@@ -37,18 +38,18 @@ package enum Greeting {
 
   private static func welcome(_ lesson: Lesson, _ track: Track, _ course: Course) -> [Message] {
     let path: [CourseItem] = track.has(lesson.id) ? track.lessons : course.present
-    let place = (path.firstIndex { $0.id == lesson.id } ?? 0) + 1
+    let lessonNumber = (path.firstIndex { $0.id == lesson.id } ?? 0) + 1
     let count = path.count
-    let number: Int = lesson.parts.count
-    let parts: Text = number > 1 ? Text(" in \(number) parts", "，分 \(number) 个部分") : .none
+    let partCount: Int = lesson.parts.count
+    let parts: Text = partCount > 1 ? Text(" in \(partCount) parts", "，分 \(partCount) 个部分") : .none
     return [
       Message(
         "Learn Docker and Kubernetes on a simulated cluster: predict what will happen, then watch. Type commands as you would on a real system.",
         "在模拟集群上学习 Docker 与 Kubernetes：先猜结果，再看实际情况。命令的用法和真实环境一样。"
       ),
       Message(
-        "Lesson \(place) of \(count) takes \(lesson.minutes) minutes\(parts.english).",
-        "第 \(place) 课（共 \(count) 课）约 \(lesson.minutes) 分钟\(parts.chinese)。"
+        "Lesson \(lessonNumber) of \(count) takes \(lesson.minutes) minutes\(parts.english).",
+        "第 \(lessonNumber) 课（共 \(count) 课）约 \(lesson.minutes) 分钟\(parts.chinese)。"
       ),
     ]
   }
@@ -79,7 +80,8 @@ package enum Greeting {
     return text + handIn(path, session.language)
   }
 
-  /// Names the recording. The path stays whole, so that it can be copied.
+  /// The message that gives the transcript's path. The path is not wrapped, so that it can be
+  /// copied.
   package static func handIn(_ path: String, _ language: Language) -> String {
     Text("Transcript:", "记录文件：")[language] + "\n  \(path)\n"
   }

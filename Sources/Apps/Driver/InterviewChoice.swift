@@ -8,7 +8,7 @@ import PracticeSessions
 /// Selects the questions of an interview.
 @MainActor
 package struct InterviewChoice {
-  /// The number of questions in a round for a person.
+  /// The default number of questions in an interactive round.
   private static let roundSize: Int = 5
 
   package let subjects: [String]
@@ -34,17 +34,17 @@ package struct InterviewChoice {
   ///
   /// - Parameters:
   ///   - seed: the seed that the learner asked for.
-  ///   - sessionSeed: nil unless a person answers.
+  ///   - sessionSeed: the session's seed, or nil if the session is not interactive.
   package func questions(
     in classroom: LoadedCourse, _ memory: ReviewSchedule, seed: UInt64?,
     pacedBy sessionSeed: UInt64?,
     _ language: Language
   ) throws -> (questions: [InterviewQuestion], note: Text?) {
-    let isOpenChoice: Bool = sessionSeed != nil && subjects.isEmpty && ids.isEmpty && !all
+    let hasNoSelection: Bool = sessionSeed != nil && subjects.isEmpty && ids.isEmpty && !all
     var questions: [InterviewQuestion] = try selection(
-      in: classroom, memory, shuffledBy: isOpenChoice ? sessionSeed : seed)
+      in: classroom, memory, shuffledBy: hasNoSelection ? sessionSeed : seed)
     var note: Text?
-    if isOpenChoice || onlyReached, !questions.isEmpty {
+    if hasNoSelection || onlyReached, !questions.isEmpty {
       let reached = ReachedSteps(of: learner, in: classroom, language)
       let lessons: [String] = classroom.course.present.map(\.id).filter { id in
         questions.contains { $0.lesson == id }

@@ -1,12 +1,12 @@
 import CHeap
 
-/// Memory for large worlds, made ready while they grow.
+/// Prepares heap memory ahead of its use while a large world grows.
 package enum LargeHeap {
-  /// From this size on, page faults take a tenth of the time.
-  private static let leastNodes = 100
+  /// In a cluster with at least this many nodes, page faults take a tenth of the run time.
+  private static let minimumNodes = 100
 
   package static func prepare(forNodes nodes: Int) {
-    // Without it the world is slower and otherwise the same.
-    if nodes >= leastNodes { ch_grow_ahead() }
+    // This affects only speed.
+    if nodes >= minimumNodes { ch_grow_ahead() }
   }
 }

@@ -5,17 +5,19 @@ import LessonContent
 import Messages
 import Platform
 
-/// Finds the transcript that `play` and `grade` take for a lesson's name, or for `quiz` or `exam`.
+/// Finds the transcript that `play` and `grade` use when their argument is a lesson's name, `quiz`
+/// or `exam`.
 package enum LatestRun {
-  private static let practice: [String] = ["quiz", "exam"]
+  private static let practiceKinds: [String] = ["quiz", "exam"]
 
   /// True unless the word is, or looks like, the path of a file.
   package static func isName(_ word: String) -> Bool {
     (try? FileStatus(of: word).isDirectory) != false && !word.contains("/") && !word.contains(".")
   }
 
+  /// True if the name is a lesson of the course, `quiz` or `exam`.
   package static func knows(_ name: String, _ factory: SessionFactory) -> Bool {
-    practice.contains(name) || (try? factory.classroom().course.find(name)) != nil
+    practiceKinds.contains(name) || (try? factory.classroom().course.find(name)) != nil
   }
 
   package static func path(of name: String, learner: String?, _ factory: SessionFactory) throws
@@ -23,8 +25,9 @@ package enum LatestRun {
   {
     let course: Course = try factory.classroom().course
     guard knows(name, factory) else {
-      let near: String? = Spelling.nearest(to: name, among: course.present.map(\.id))
-      let advice: Text = near.map { Text("; did you mean \($0)?", "；你是想输入 \($0) 吗？") } ?? .none
+      let suggestion: String? = Spelling.nearest(to: name, among: course.present.map(\.id))
+      let advice: Text =
+        suggestion.map { Text("; did you mean \($0)?", "；你是想输入 \($0) 吗？") } ?? .none
       throw ExitError(
         path: name, Text("no such file or lesson" + advice.english, "没有这个文件或课程" + advice.chinese))
     }

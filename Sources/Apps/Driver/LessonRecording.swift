@@ -8,38 +8,39 @@ import Replay
 import Scoring
 import TranscriptFormat
 
-/// A transcript of a lesson that nobody typed.
+/// A generated transcript, in which a simulated learner completes a lesson.
 package struct LessonRecording {
   /// The text of the transcript.
   package let text: String
 
-  /// - Parameter makesMistakes: true for a learner who answers every fifth question wrongly, and takes a hint in each task.
+  /// - Parameter makesMistakes: true to answer the question of every fifth step incorrectly, and to
+  ///   take a hint in each task.
   package init(_ lesson: Lesson, _ factory: SessionFactory, makesMistakes: Bool) throws {
     let classroom = try factory.classroom()
-    var around = SessionSettings()
-    around.language = CLIMessages.language
+    var settings = SessionSettings()
+    settings.language = CLIMessages.language
     var start = SessionStart(
-      kind: "lesson", setup: LoadedCourse.setup(lesson), surroundings: around)
+      kind: "lesson", setup: LoadedCourse.setup(lesson), surroundings: settings)
     if makesMistakes { start.learner = "s01" }
-    var session: any Session = classroom.begin(lesson, seed: 1, around)
+    var session: any Session = classroom.begin(lesson, seed: 1, settings)
     start.heading = session.heading
     var header = CastHeader()
-    header.title = lesson.title[around.language]
+    header.title = lesson.title[settings.language]
     var (recorder, rows) = Recorder.begin(header, try factory.identified(start), at: 0)
     var now: Int64 = 0
     func play(_ line: String) {
       now += 1_000
       rows += recorder.play(line, &session, at: now)
     }
-    for (place, step) in lesson.steps.enumerated() {
-      for line in Self.lines(step, place, Self.answer(at: place, in: session), makesMistakes) {
+    for (index, step) in lesson.steps.enumerated() {
+      for line in Self.lines(step, index, Self.answer(at: index, in: session), makesMistakes) {
         play(line)
       }
       // Each pause of a walk takes up to two lines: one to skip its question, and one to continue.
-      for _ in 0..<2 * step.walkPauses.count + 4 where session.isAt(place) {
+      for _ in 0..<2 * step.walkPauses.count + 4 where session.isAt(index) {
         play(session.lessonPosition?.lineToMoveOn ?? "")
       }
-      guard !session.isAt(place) else {
+      guard !session.isAt(index) else {
         throw ExitError(
           Text(
             "\(lesson.id): cannot get past step \(step.id)", "\(lesson.id)：无法通过步骤 \(step.id)"),
@@ -50,25 +51,26 @@ package struct LessonRecording {
     text = rows.map { $0 + "\n" }.joined()
   }
 
-  /// The right answer to the current step, as the lesson gives it away to those who skip.
-  private static func answer(at place: Int, in session: any Session) -> String {
+  /// Returns the correct answer to the current step, which skipping it in a copy of the session
+  /// reveals. Returns an empty string if the step has no answer.
+  private static func answer(at index: Int, in session: any Session) -> String {
     guard let position = session.lessonPosition, position.lineToMoveOn == "skip",
-      position.lesson.steps[place].kind != .task
+      position.lesson.steps[index].kind != .task
     else { return "" }
     var copy: any Session = session
     copy.submit("skip")
     while case .running = copy.advance(events: 2_000) {}
-    return copy.items[place].truth ?? ""
+    return copy.items[index].truth ?? ""
   }
 
-  private static func lines(_ step: Step, _ place: Int, _ answer: String, _ makesMistakes: Bool)
+  private static func lines(_ step: Step, _ index: Int, _ answer: String, _ makesMistakes: Bool)
     -> [String]
   {
     switch step.content {
     case .text, .walk: []
     case .predict where !makesMistakes, .question where !makesMistakes: ["answer " + answer]
     case .predict(let question), .question(let question):
-      ["kubectl get pods", "answer " + (place % 5 == 4 ? question.wrong.first ?? answer : answer)]
+      ["kubectl get pods", "answer " + (index % 5 == 4 ? question.wrong.first ?? answer : answer)]
     case .task(let task): (makesMistakes ? ["hint"] : []) + task.solution
     }
   }
@@ -76,7 +78,7 @@ package struct LessonRecording {
 
 extension Session {
   /// True when the lesson is open at the step with this index, counted from 0.
-  fileprivate func isAt(_ place: Int) -> Bool {
-    !isComplete && itemIndex == place
+  fileprivate func isAt(_ index: Int) -> Bool {
+    !isComplete && itemIndex == index
   }
 }

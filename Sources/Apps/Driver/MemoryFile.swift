@@ -3,13 +3,15 @@ import Messages
 import Platform
 import PracticeSessions
 
-/// The file of what a learner has answered, for reviews: written whole after every answer.
+/// A learner's review history, `review.json`, which schedules spaced repetition. The whole file is
+/// rewritten after every answer.
 package final class MemoryFile {
   package private(set) var memory = ReviewSchedule()
   private let path: String?
-  private var taken = 0
+  /// The number of the session's scores that are already in the schedule.
+  private var recordedCount = 0
 
-  /// - Parameter isKept: whether anything is read or written.
+  /// - Parameter isKept: false to start with an empty history and never save it.
   package init(_ learner: String?, isKept: Bool) {
     guard isKept else {
       path = nil
@@ -20,12 +22,13 @@ package final class MemoryFile {
     let path = folder + "/review.json"
     self.path = path
     guard let text = Disk.read(path).text else { return }
-    if let known = ReviewSchedule(text) {
-      memory = known
+    if let saved = ReviewSchedule(text) {
+      memory = saved
     } else {
-      let aside = Disk.setAside(path)
+      let backupPath = Disk.setAside(path)
       CLIMessages.warn(
-        path: path, Text("invalid review history; moved to \(aside)", "复习记录无效，已移至 \(aside)"))
+        path: path,
+        Text("invalid review history; moved to \(backupPath)", "复习记录无效，已移至 \(backupPath)"))
     }
   }
 
@@ -35,11 +38,13 @@ package final class MemoryFile {
     return (Int(now) + SystemTimeZone.local.utcOffset(at: now)) / 86_400
   }
 
-  /// Takes in the answers that are new.
+  /// Adds the scores that are new since the last call, and saves the file.
+  ///
+  /// - Parameter scores: all of the session's scores so far, in order.
   @MainActor package func take(_ scores: [(id: String, score: Int)]) {
-    guard scores.count > taken else { return }
-    for (id, score) in scores[taken...] { memory.take(id, score: score, on: Self.today) }
-    taken = scores.count
+    guard scores.count > recordedCount else { return }
+    for (id, score) in scores[recordedCount...] { memory.take(id, score: score, on: Self.today) }
+    recordedCount = scores.count
     guard let path else { return }
     do { try AtomicFile.write(memory.text, to: path) } catch {
       UnsavedWork.addReviewHistory(path, error.text)

@@ -1,13 +1,13 @@
 import Messages
 import Terminal
 
-/// What the viewer asks the player to do, with a line at its prompt or with a key.
+/// A command for the transcript player, typed at its prompt or pressed as a key.
 package enum PlayerCommand: Hashable {
   package enum Unit: String { case input, step, mistake }
 
   case next(Unit)
   case previous(Unit)
-  /// Counted from 1.
+  /// Jumps to the input, step or mistake with this number, counted from 1.
   case go(Unit, Int)
   case list, help, quit
   /// Starts or pauses timed playback.
@@ -16,7 +16,7 @@ package enum PlayerCommand: Hashable {
   /// Opens the prompt.
   case inspect
 
-  private static let chinese: [String: String] = [
+  private static let chineseAliases: [String: String] = [
     "下一步": "next step", "上一步": "previous step", "下一个错误": "next mistake",
     "上一个错误": "previous mistake",
     "列表": "list", "播放": "play", "帮助": "help",
@@ -24,11 +24,10 @@ package enum PlayerCommand: Hashable {
 
   /// Nil for a line that is meant for the cluster.
   ///
-  /// - Parameter isScript: true for piped input, where `goto N` and `step N` remain the debugger's.
+  /// - Parameter isScript: true for piped input, where `goto N` and `step N` are debugger commands.
   init?(_ line: String, isScript: Bool) {
-    let words: [String] = ((isScript ? nil : Self.chinese[line.trimmed]) ?? line).split(
-      separator: " "
-    ).map(String.init)
+    let alias: String? = isScript ? nil : Self.chineseAliases[line.trimmed]
+    let words: [String] = (alias ?? line).split(separator: " ").map(String.init)
     guard words.count <= 2 else { return nil }
     let name: String = words.first ?? "next"
     let argument: String? = words.dropFirst().first

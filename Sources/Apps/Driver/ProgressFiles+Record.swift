@@ -3,8 +3,8 @@ import Platform
 import TranscriptFormat
 
 extension ProgressFiles {
-  /// The attempts to resume, best first. The `--record` file leads if it is ahead of the saved
-  /// progress, as after work on another machine or with an unusable state folder.
+  /// Returns the attempts to resume, best first. The `--record` file comes first if it is ahead of
+  /// the saved progress, as after work on another machine or with an unusable state folder.
   static func attempts(_ saved: [Attempt], with record: String?, like start: SessionStart)
     -> [Attempt]
   {
@@ -12,14 +12,14 @@ extension ProgressFiles {
       var recorded = try? Attempt(path: record, number: 0, text: text),
       recorded.transcript.start?.isSameWork(as: start) == true
     else { return saved }
-    if let own = saved.first {
-      let isLonger: Bool = recorded.contains(own) && !own.contains(recorded)
+    if let best = saved.first {
+      let isLonger: Bool = recorded.contains(best) && !best.contains(recorded)
       let isRestart: Bool =
-        start.kind == "lesson" && recorded.transcript.startDate > own.transcript.startDate
+        start.kind == "lesson" && recorded.transcript.startDate > best.transcript.startDate
       guard isLonger || isRestart else { return saved }
       if isLonger {
-        recorded.number = own.number
-        recorded.savedPart = (own.path, own.transcript.wholeBytes)
+        recorded.number = best.number
+        recorded.savedPart = (best.path, best.transcript.wholeBytes)
       }
     }
     recorded.isSaved = false

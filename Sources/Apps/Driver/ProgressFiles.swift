@@ -12,7 +12,9 @@ import Tree
 
 /// A learner's progress: a recording for each attempt at a lesson, in the state folder.
 ///
-/// `selectors.2.cast` is the second attempt at a lesson; `selectors.2.1.cast` is the same one in another window.
+/// `selectors.2.cast` is the second attempt at the lesson `selectors`, and `selectors.2.1.cast` is
+/// the same attempt continued in another window. Other kinds of session use their kind, such as
+/// `exam`, in place of the lesson's ID.
 package struct ProgressFiles {
   /// One recording.
   package struct Attempt {
@@ -20,11 +22,12 @@ package struct ProgressFiles {
     package var number: Int
     package let text: String
     package let transcript: Transcript
-    /// Seconds of Unix time.
+    /// The file's modification time, in Unix seconds.
     let changed: Int
     /// False for a `--record` file that the state folder has no copy of.
     var isSaved: Bool = true
-    /// For a `--record` file that continues a saved attempt: that file, and the length that they share.
+    /// For a `--record` file that continues a saved attempt: the saved file, and the length in
+    /// bytes of their common prefix.
     var savedPart: (path: String, length: Int)?
 
     package var isUntouched: Bool { transcript.lines.isEmpty }
@@ -35,7 +38,7 @@ package struct ProgressFiles {
 
     /// The state and the score. A pass stays when the lesson gains steps later.
     package var progress: CourseList.Progress {
-      let around =
+      let settings =
         transcript.lines.compactMap(\.record.surroundings).last ?? transcript.start?.surroundings
       let parts: [CourseList.Progress] = transcript.parts.map { part in
         // Steps done in another version of the lesson are left out.
@@ -45,14 +48,15 @@ package struct ProgressFiles {
         let lines: ArraySlice<Transcript.Line> = transcript.lines[part.range]
         let hasPassed: Bool =
           lines.contains(where: \.record.isFinished)
-          && (around?.mark ?? .lesson).isReached(by: points, of: possible)
-        return CourseList.Progress(
-          hasPassed ? .passed : isComplete ? .notPassed : .started,
-          score: (points / 1_000, possible / 1_000))
+          && (settings?.mark ?? .lesson).isReached(by: points, of: possible)
+        let state: CourseList.Progress.State =
+          if hasPassed { .passed } else if isComplete { .notPassed } else { .started }
+        // Items are scored in thousandths of a point.
+        return CourseList.Progress(state, score: (points / 1_000, possible / 1_000))
       }
       return parts.last { $0.state == .passed } ?? parts.last ?? CourseList.Progress(.started)
     }
-    /// How much has been done in it.
+    /// The sort key for choosing an attempt to resume: its number, finished items and inputs.
     fileprivate var extent: (Int, Int, Int) {
       (number, transcript.items.count { $0.outcome != .open }, transcript.lines.count)
     }
@@ -63,7 +67,7 @@ package struct ProgressFiles {
     package var completed: [String] = []
     /// The lessons that are over and not passed.
     var notPassed: [String] = []
-    /// The lesson that was touched last and is not done.
+    /// The unfinished lesson that was worked on most recently.
     var last: String?
     /// By lesson ID: the best finished attempt, or else the one in progress.
     package var progress: [String: CourseList.Progress] = [:]
@@ -75,9 +79,9 @@ package struct ProgressFiles {
 
   init(folder: String) { self.folder = folder }
 
-  /// - Parameter learner: the name that was given; whoever gives none is the one learner of this machine.
+  /// - Parameter learner: the learner's ID, or nil for this machine's default learner.
   package init(learner: String? = nil) {
-    // A learner's name may be anything; a file's may not.
+    // Percent-encode everything but ASCII letters, digits, `-` and `_`, to get a safe file name.
     let safe = (learner ?? "learner").utf8.map { byte -> String in
       let isPlain =
         (48...57).contains(byte) || (65...90).contains(byte) || (97...122).contains(byte)
@@ -93,29 +97,33 @@ package struct ProgressFiles {
     self.init(in: parent, assignment: assignment)
   }
 
-  /// - Parameter parent: a learner's folder. An exam stays in its folder when its time limit is raised.
+  /// An assignment's folder is named by a hash of its ID and its work. An exam keeps its folder
+  /// when its time limit is raised, so the folders for all lower limits are candidates too.
+  ///
+  /// - Parameter parent: a learner's progress folder.
   package init(in parent: String, assignment: AssignmentFile) {
-    let works: [[String]]
+    let candidates: [[String]]
     switch assignment.work {
-    case .lesson(let id): works = [[id]]
-    case .quiz(let topics, let count): works = [topics + ["\(count)"]]
+    case .lesson(let id): candidates = [[id]]
+    case .quiz(let topics, let count): candidates = [topics + ["\(count)"]]
     case .exam(let topics, let tasks, let minutes):
       // 0 stands for the default limit.
-      let standard: Int = tasks * PracticeDefaults.minutesPerTask
-      let lower: [Int] = (1...(minutes ?? standard)).reversed().flatMap {
-        $0 == standard ? [0, $0] : [$0]
+      let defaultLimit: Int = tasks * PracticeDefaults.minutesPerTask
+      let lowerLimits: [Int] = (1...(minutes ?? defaultLimit)).reversed().flatMap {
+        $0 == defaultLimit ? [0, $0] : [$0]
       }
-      works = ([minutes ?? 0] + lower).map { topics + ["\(tasks)", "\($0)"] }
+      candidates = ([minutes ?? 0] + lowerLimits).map { topics + ["\(tasks)", "\($0)"] }
     }
     let name = { (work: [String]) -> String in
       "assignment-" + SHA256.hex(of: ([assignment.id] + work).joined(separator: "\n")).prefix(12)
     }
     let present: [String] = Disk.list(parent) ?? []
-    folder = parent + "/" + name(works.first { present.contains(name($0)) } ?? works[0])
+    folder = parent + "/" + name(candidates.first { present.contains(name($0)) } ?? candidates[0])
   }
 
   // MARK: Names
 
+  /// Returns the file names of a lesson's transcripts, with their attempt numbers.
   func names(_ lesson: String) -> [(name: String, number: Int)] {
     (Disk.list(folder) ?? []).compactMap { name in
       let parts = name.split(separator: ".")
@@ -126,12 +134,13 @@ package struct ProgressFiles {
     }
   }
 
-  /// A file for a new attempt, or for another recording of one. If none can be made, it warns and returns a stand-in.
+  /// Creates the file for a new attempt, or for another recording of `attempt`. On failure, warns
+  /// and returns an in-memory placeholder.
   func newFile(_ lesson: String, attempt: Int? = nil, _ language: Language) -> TranscriptFile {
     if let problem = Disk.makeFolder(folder) { return lose(problem, language) }
     let number = attempt ?? (names(lesson).map(\.number).max() ?? 0) + 1
     do {
-      // Another window may have the name, or take it in this very moment.
+      // Another process may have this name already, or create it concurrently.
       var copy: Int = 0
       while true {
         let name = "\(lesson).\(number)" + (copy > 0 ? ".\(copy)" : "") + ".cast"
@@ -143,7 +152,7 @@ package struct ProgressFiles {
     }
   }
 
-  /// Warns that progress cannot be saved, and returns a stand-in for its file.
+  /// Warns that progress cannot be saved, and returns an in-memory placeholder for the file.
   func lose(_ reason: Text, _ language: Language) -> TranscriptFile {
     Output.message(
       Text(
@@ -154,7 +163,9 @@ package struct ProgressFiles {
 
   // MARK: Reading
 
-  /// The recordings of a lesson in which something was done, the one to go on with first.
+  /// Returns the lesson's attempts that have input, starting with the one to resume.
+  ///
+  /// - Parameter isBrief: true to skip the recorded output and digests, which is much faster.
   package func attempts(_ lesson: String, _ language: Language, isBrief: Bool = false) -> [Attempt]
   {
     names(lesson).compactMap { read(folder + "/" + $0, $1, language, isBrief: isBrief) }
@@ -172,7 +183,7 @@ package struct ProgressFiles {
     }.first { _ in true }
   }
 
-  /// A recording; one that cannot be used is set aside under another name and said so.
+  /// Reads an attempt. An unusable file is renamed, with a warning.
   private func read(_ path: String, _ number: Int, _ language: Language, isBrief: Bool) -> Attempt?
   {
     // A full disk leaves an empty file.
@@ -180,16 +191,16 @@ package struct ProgressFiles {
     do throws(TranscriptError) {
       return try Attempt(path: path, number: number, text: text, isBrief: isBrief)
     } catch {
-      let aside = Disk.setAside(path)
+      let backupPath = Disk.setAside(path)
       Output.message(
         Text(
-          "kubestep: progress cannot be used: \(error.message.english). It is kept as \(aside).\n",
-          "kubestep：进度无法使用：\(error.message.chinese)。已保留为 \(aside)。\n")[language])
+          "kubestep: progress cannot be used: \(error.message.english). It is kept as \(backupPath).\n",
+          "kubestep：进度无法使用：\(error.message.chinese)。已保留为 \(backupPath)。\n")[language])
       return nil
     }
   }
 
-  /// Assignments are saved under the learner's ID in lowercase.
+  /// The folders of the learner's assignments, which are saved under the learner's ID in lowercase.
   var assignments: [ProgressFiles] {
     let name: String = (folder.split(separator: "/").last ?? "").lowercased()
     var seen: Set<String> = []
@@ -246,7 +257,7 @@ package struct ProgressFiles {
     return overview
   }
 
-  /// A lesson's progress as version 0.2 saved it: results without the lines that earned them.
+  /// Reads a lesson's progress in the format of release 0.2, which has results but no inputs.
   func before(_ lesson: String) -> (isComplete: Bool, items: [ScoredItem])? {
     Disk.read(folder + "/" + lesson + ".json").text.flatMap(Format1.progress)
   }

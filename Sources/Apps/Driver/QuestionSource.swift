@@ -2,7 +2,7 @@ import LessonContent
 import Messages
 import PracticeSessions
 
-/// What a quiz or an interview draws from when a person names no topic.
+/// The pool of questions for a quiz or an interview when the learner names no topic.
 package enum QuestionSource {
   case everything
   case firstLesson(String)
@@ -12,7 +12,8 @@ package enum QuestionSource {
     "There are no questions yet about the steps that you have done. Work through more of a lesson first, or choose a lesson to be asked about.",
     "你学过的步骤还没有对应的题目。请先学习课程，或者指定一课来练习。")
 
-  /// Without progress, a bank for a single lesson is asked whole, and a course starts with its first lesson.
+  /// A learner with progress gets questions on the steps that they have done. Otherwise, the pool
+  /// is the first lesson, or everything if at most one lesson has questions.
   ///
   /// - Parameter subjects: the lessons that have questions.
   init(_ reached: ReachedSteps, subjects: [String]) {

@@ -30,16 +30,16 @@ package enum RecordFile {
           "the file already holds an earlier attempt; add --fresh to rename it and start over, or choose another name for --record",
           "文件中已有之前的作答记录；加上 --fresh 可将其改名保留并从头开始，也可以为 --record 换一个文件名"))
     case .requested:
-      let kept: String = try rename(path)
+      let backupPath: String = try rename(path)
       CLIMessages.warn(
         Text(
-          "your earlier attempt is kept as \(kept); if you hand in this work, hand in both files",
-          "之前的作答已保留为 \(kept)；如需提交，请把两个文件一并提交"))
+          "your earlier attempt is kept as \(backupPath); if you hand in this work, hand in both files",
+          "之前的作答已保留为 \(backupPath)；如需提交，请把两个文件一并提交"))
       return try TranscriptFile.named(path)
     }
   }
 
-  /// Opens the file for a resumed session, and adds what it lacks of the attempt.
+  /// Opens the file for a resumed session, and appends the part of the attempt that it lacks.
   static func resume(_ path: String, _ attempt: ProgressFiles.Attempt, restart: Restart) throws
     -> TranscriptFile
   {
@@ -63,12 +63,13 @@ package enum RecordFile {
     return file
   }
 
-  /// A device or a pipe holds nothing that could be lost.
+  /// True for a nonempty regular file. A device or a pipe holds nothing that could be overwritten.
   private static func hasContents(_ path: String) -> Bool {
     (try? FileStatus(of: path)).map { $0.isRegular && $0.size > 0 } ?? false
   }
 
-  /// The file as an attempt at the same work by the same learner; the error says how it differs.
+  /// Reads the file as an earlier attempt at the same work by the same learner. Otherwise, throws
+  /// an error that explains the difference.
   private static func earlierAttempt(at path: String, _ start: SessionStart) throws
     -> ProgressFiles.Attempt
   {

@@ -7,7 +7,9 @@ import Replay
 import Simulation
 import TranscriptFormat
 
-/// A session being recorded, to any number of files: the learner's own progress, the one that `--record` names, or none.
+/// Writes a session's transcript to zero or more files: the one in the learner's progress folder,
+/// and the one that `--record` names. `Recorder` formats the records, and this class adds the clock
+/// and the I/O.
 package final class Recording {
   private var recorder: Recorder
   private var files: [TranscriptFile]
@@ -15,9 +17,10 @@ package final class Recording {
   private let clock: SystemClock
   /// True when no line has been recorded since the session first began.
   package private(set) var isEmpty = true
-  /// The file that holds the session as far as `stop`.
+  /// After `stop`, the file that holds the session up to that point.
   private(set) var stoppedPath: String?
 
+  /// The disk files that the transcript includes, for the `transcript` command to list.
   package private(set) var diskFiles: RecordedFiles
   private(set) var deferredFiles = DeferredFiles()
   package var requests = RequestLog()
@@ -26,7 +29,7 @@ package final class Recording {
   package let startDate: Int64
   private(set) var lastDate: Int64
 
-  /// The files that hold all of it.
+  /// The paths of the files that have the complete recording.
   package var paths: [String] { files.filter { $0.problem == nil }.map(\.path) }
   var failedFiles: [TranscriptFile] {
     (files + stoppedFiles).filter { $0.problem != nil }
@@ -41,7 +44,7 @@ package final class Recording {
     return (all.first(where: \.isNamed) ?? all.first)?.problem == nil
   }
 
-  /// A session that begins.
+  /// Starts recording a new session.
   package init(_ header: CastHeader, _ start: SessionStart, _ files: [TranscriptFile] = []) {
     clock = start.isTimed ? .boot : .monotonic
     let (recorder, lines) = Recorder.begin(header, start, at: clock.milliseconds)
@@ -54,7 +57,7 @@ package final class Recording {
     sync()
   }
 
-  /// A session that goes on, in files that hold it so far.
+  /// Continues recording a resumed session. The files must already contain `transcript`.
   init(continuing transcript: Transcript, _ session: any Session, _ files: [TranscriptFile]) {
     let isTimed = transcript.start?.isTimed ?? false
     clock = isTimed ? .boot : .monotonic
@@ -83,13 +86,15 @@ package final class Recording {
 
   func output(_ text: String) { write(recorder.output(text, at: now)) }
 
-  /// The session asks for a line; gives back its prompt.
+  /// Notes that the session is waiting for a line, and returns its prompt.
   func asks(_ session: inout any Session) -> String { recorder.asks(&session, at: now) }
 
   func extend(_ session: inout any Session, toMinutes limit: Int) {
     recorder.extend(&session, toMinutes: limit)
   }
 
+  /// Starts the record of a typed line. `reading` is the interpreted answer, if the line is an
+  /// answer in the learner's own words.
   func typed(_ line: String, as reading: String?, _ session: inout any Session) {
     lastDate = SystemClock.unixTime
     write(
@@ -98,6 +103,7 @@ package final class Recording {
         reading: reading))
   }
 
+  /// Saves an unclear answer that was not submitted. It is added to the record of the next line.
   func keep(words: String) { recorder.keep(words: words) }
 
   func question(_ text: String, typed line: String, reply: String, _ session: any Session) {
@@ -148,7 +154,7 @@ package final class Recording {
     write(recorder.upgraded(to: provenance, isRestart: isRestart, at: now))
   }
 
-  /// The line is done; before the next is asked for, it is on the disk.
+  /// Completes the line's record, and syncs it to disk before the next prompt.
   func finished(_ session: any Session) {
     if stoppedPath == nil { isEmpty = false }
     inputCount += 1
@@ -156,7 +162,7 @@ package final class Recording {
     sync()
   }
 
-  /// Ends it before the session does: what comes is written nowhere.
+  /// Ends the recording early, for `transcript off`. The rest of the session is not written.
   func stop() {
     end(status: 0)
     stoppedPath = paths.last ?? stoppedPath

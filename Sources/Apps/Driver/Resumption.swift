@@ -23,11 +23,11 @@ package struct Resumption {
   private(set) var isRestart: Bool = false
   /// True if Ctrl-C stopped the replay.
   let wasInterrupted: Bool
-  /// The last inputs with their output, for a front end that shows what came before.
+  /// The last 50 inputs with their output, for a front end that shows the session's history.
   private(set) var recentTurns: [Turn] = []
   let start: SessionStart
   let deferredFiles: DeferredFiles
-  /// The opening page, if no input has sealed it into the transcript yet.
+  /// The session's opening output, if the transcript does not contain it yet.
   private let unrecordedScreen: String
 
   /// Returns nil if the session cannot be continued.
@@ -38,7 +38,8 @@ package struct Resumption {
       var start = try? factory.identified(part.start, on: current),
       var fresh = try? factory.session(start, attempt.path, on: current)
     else { return nil }
-    // With other follow-ups, an interview's inputs would answer the wrong questions.
+    // An interview continues on its original content if that is available. If the follow-ups had
+    // changed, the recorded inputs would answer the wrong questions.
     if start.kind == "interview", !part.start.provenance.content.isEmpty,
       let edition = try? factory.candidates(for: part.start).first, edition.isExact,
       let original = try? factory.session(start, attempt.path, on: edition)
@@ -81,8 +82,11 @@ package struct Resumption {
     }
     self.attempt = attempt
     self.start = start
-    unrecordedScreen =
-      isRestart ? session.takeText() : count == 0 ? replay.screen : ""
+    if isRestart {
+      unrecordedScreen = session.takeText()
+    } else {
+      unrecordedScreen = count == 0 ? replay.screen : ""
+    }
   }
 
   /// Opens the attempt's file in the state folder for appending; nil if another window has it.
@@ -122,7 +126,7 @@ package struct Resumption {
     var files = [file]
     if let record, Disk.realPath(record) ?? record != Disk.realPath(file.path) {
       do { files.append(try RecordFile.resume(record, attempt, restart: restart)) } catch {
-        // Reopening removed the end record.
+        // Restore the end record, which `reopen` removed.
         file.write(
           String(
             decoding: attempt.text.utf8.dropFirst(attempt.transcript.wholeBytes), as: UTF8.self))
@@ -143,7 +147,7 @@ package struct Resumption {
     return (session, recording)
   }
 
-  /// What to tell the learner after a restart.
+  /// The notice for the learner after a restart; nil if there was none.
   var note: Text? {
     guard isRestart else { return nil }
     let reason =

@@ -6,7 +6,7 @@ import Lessons
 import Messages
 import Scoring
 
-/// The commands that a mode's table leaves to the driver.
+/// Runs each `DriverCommand`: a command that needs I/O, so the session cannot run it itself.
 extension SessionDriver {
   /// Runs the driver's command in a line and returns its exit code; nil if the line is for the session.
   ///
@@ -37,7 +37,7 @@ extension SessionDriver {
     return words.count != 1 || (try? LoadedCourse(nil).course.find(words[0])) == nil
   }
 
-  /// `view FILE` is not this command.
+  /// Turns the live view on or off. Returns nil for any other argument, as in `view FILE`.
   private func view(_ argument: String) -> Int32? {
     let isOn: Bool = ["", "on", "打开", "开启"].contains(argument)
     guard isOn || ["off", "stop", "关闭"].contains(argument) else { return nil }
@@ -48,6 +48,7 @@ extension SessionDriver {
     return 1
   }
 
+  /// Runs the `transcript` command, which shows where the session is recorded or stops recording.
   private func transcript(_ argument: String?) {
     if let transcriptNotice {
       say(transcriptNotice)
@@ -76,6 +77,7 @@ extension SessionDriver {
     frontEnd.show(Span(.text, report))
   }
 
+  /// Shows a term's glossary entry. For an empty or unknown word, lists the terms.
   private func define(_ word: String, typed line: String) {
     guard let glossary = try? LoadedCourse(nil).glossary else { return }
     let language: Language = session.language

@@ -6,7 +6,8 @@ import Lessons
 import Messages
 import Narration
 
-/// What a person or a pipe types at the prompt.
+/// Classifies input from the prompt as a driver command, a reply to the driver's question, a
+/// question for the tutor, or a line for the session.
 extension SessionDriver {
   package enum Input {
     case line(String)
@@ -16,7 +17,7 @@ extension SessionDriver {
     case end
   }
 
-  /// Acts on the input that answers `nextPrompt`.
+  /// Handles the input that follows `nextPrompt`.
   package func enter(_ input: Input, isPasted: Bool = false) {
     wasCutShort = false
     let wasInManifest: Bool = isInManifest
@@ -28,16 +29,16 @@ extension SessionDriver {
     case (.offer(let input, let reminder)?, .line(let line)) where line.trimmed.isEmpty:
       question = .offer(input: input, reminder: reminder)
       if !isPasted { say(Self.offerReminder) }
-    case (let asked?, .line(let line)): answer(asked, with: line)
+    case (let pending?, .line(let line)): answer(pending, with: line)
     case (nil, .line(let line)):
-      // An empty line that is typed means Enter.
+      // Skip the rest of a pasted manifest. An empty line ends it if it was typed, not pasted.
       isInManifest = wasInManifest && (line.isEmpty ? isPasted : Self.looksLikeYAML(line))
       if !isInManifest { dispatch(line) }
     case (nil, .interrupt(isLineEmpty: true)): if let line = session.lineForInterrupt { take(line) }
     case (_, .interrupt): break
-    case (_?, .end) where !hasInnerPlace: ending = .endOfInput
+    case (_?, .end) where !isNested: ending = .endOfInput
     case (_, .end):
-      guard hasInnerPlace, isLive else { return leave(.endOfInput) }
+      guard isNested, isLiveInput else { return leave(.endOfInput) }
       // Ctrl-D leaves the current shell, or returns from the past.
       frontEnd.show(Span(.text, "exit\n"))
       take("exit")
@@ -66,11 +67,11 @@ extension SessionDriver {
     if case .continuation? = question { true } else { false }
   }
 
-  /// True when `exit` leaves something other than the session.
-  private var hasInnerPlace: Bool { session.isElsewhere || session.isLookingBack }
+  /// True if `exit` would leave a nested shell or the past, and not the session.
+  private var isNested: Bool { session.isElsewhere || session.isLookingBack }
 
   /// True when a person is typing, and not at a playback pause.
-  private var isLive: Bool { frontEnd.isInteractive && playbackPosition == nil }
+  private var isLiveInput: Bool { frontEnd.isInteractive && playbackPosition == nil }
 
   /// True for piped input to the sandbox, which keeps the shell's behavior.
   private var isScript: Bool { session.mode == .sandbox && !frontEnd.isInteractive }
@@ -86,7 +87,8 @@ extension SessionDriver {
       // Documentation shows commands after the shell's prompt.
       if typed.trimmed.hasPrefix("$ ") { line = String(typed.trimmed.dropFirst(2)).trimmed }
       if line.hasPrefix("kubestep ") {
-        // A command that the tutor has suggested. The session passes its options on.
+        // Accept a shell command that the tutor suggested. Its course options are removed,
+        // because they are added again when the subcommand starts.
         let options: String = courseOptions.map { " " + shellWord($0) }.joined()
         let command: String = String(line.dropFirst(9)).replacing(options, with: "")
         line = command.replacing(" --step ", with: "@")
@@ -103,9 +105,10 @@ extension SessionDriver {
     }
     if let (command, arguments) = session.driverCommand(in: line), arguments.isEmpty {
       if command == .quit { return ending = .quit }
-      if command == .exit, !hasInnerPlace { return leave(.quit) }
+      if command == .exit, !isNested { return leave(.quit) }
     }
-    // Enter belongs to a trace that was started at this pause.
+    // At a playback pause, player commands take precedence, except that Enter advances a packet
+    // trace that the viewer started here.
     if playbackPosition != nil,
       let command = PlayerCommand(line, isScript: !frontEnd.isInteractive),
       recording.isEmpty || command != .next(.input)
@@ -159,7 +162,7 @@ extension SessionDriver {
 
   /// Asks before leaving an exam, because a candidate types `exit` and Ctrl-D to leave a node.
   private func leave(_ reason: Ending) {
-    guard session.mode == .exam, isLive else { return ending = reason }
+    guard session.mode == .exam, isLiveInput else { return ending = reason }
     say(
       Text(
         "No SSH session or shell is open here. You can quit kubestep without submitting the exam.",
@@ -167,7 +170,7 @@ extension SessionDriver {
     question = .leaveExam
   }
 
-  /// A reply that is neither yes nor no is the next line.
+  /// Handles the reply to a yes-or-no question. Any other reply is treated as a new input line.
   private func answer(_ question: Question, with line: String) {
     switch (line.trimmed.isEmpty ? false : AnswerReader.confirmation(line), question) {
     case (nil, _): dispatch(line)
@@ -189,10 +192,10 @@ extension SessionDriver {
   /// Whether an incomplete line continues on the next one. If so, tells a person how to cancel it.
   private func continues(_ line: String) -> Bool {
     guard !isScript, !line.hasSuffix("\\") else { return true }
-    let plain = SentenceDetector(line, at: session.promptConsole)
-    if plain.hasStrayQuote { return false }
+    let detector = SentenceDetector(line, at: session.promptConsole)
+    if detector.hasStrayQuote { return false }
     guard frontEnd.isInteractive, !hasMoreLines else { return true }
-    if plain.hasOpenQuote {
+    if detector.hasOpenQuote {
       say(
         Text(
           "(A quote is still open. Close it, or press Ctrl-C to cancel.)",

@@ -3,7 +3,8 @@ import Lessons
 import Messages
 
 extension SessionDriver {
-  /// Asks a person whether to keep waiting for a loop; nil if the reply comes later. A script gets one notice for its line.
+  /// Asks the learner whether to keep waiting for a loop. Returns nil if the reply comes later.
+  /// Noninteractive input always keeps waiting, with one notice per line.
   func keepsWaiting(after wait: LongWait, isFirst: Bool) -> Bool? {
     let time: Text = wait.duration
     guard frontEnd.isInteractive else {

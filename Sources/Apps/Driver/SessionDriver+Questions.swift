@@ -8,18 +8,28 @@ import Simulation
 
 import struct Cluster.DocsRequest
 
+/// Answers the learner's questions and `docs` requests from the course.
+///
+/// The driver searches the course and shows the reply without submitting the line to the session,
+/// so a replay never depends on how search results are ranked. A question about why something
+/// happened runs `why` on a copy of the session.
+///
+/// In a terminal, a background thread starts to build the search index at the first prompt. In the
+/// browser, with piped input, or for a question in the other language, the first question builds
+/// it.
 extension SessionDriver {
   /// Answers and records a question, and returns the exit code.
   @discardableResult
   func ask(_ question: String, typed line: String) -> Int32 {
     flush()
+    // A number selects one of the titles that the previous reply offered.
     let question: String =
       zip(1..., offeredTitles).first { "\($0.0)" == question.narrowed }?.1 ?? question
-    var asked: any Session = session
+    var copy: any Session = session
     if frontEnd.isInteractive {
-      asked.surroundings.columns = SessionSettings.columns(frontEnd.columns, in: session.mode)
+      copy.surroundings.columns = SessionSettings.columns(frontEnd.columns, in: session.mode)
     }
-    let reply: QuestionReply = asked.reply(
+    let reply: QuestionReply = copy.reply(
       toQuestion: question, isInteractive: frontEnd.isInteractive
     ) { search(in: $0).value }
     if !offeredTitles.contains(question) || !reply.titles.isEmpty { offeredTitles = reply.titles }
@@ -30,6 +40,9 @@ extension SessionDriver {
     return reply.command.map { runCommand(in: $0) ?? take($0) } ?? reply.exit
   }
 
+  /// Returns a page for the `docs` command. That command is a simulated program, because its output
+  /// can be redirected to a file. It requests a page like a disk file, so the transcript records
+  /// the page and a replay does not depend on the installed course.
   func docs(_ page: DocsRequest, requestedAs request: String) -> Admitted<ReadPolicy.Response> {
     guard allowsDocs() else {
       let refusal = Text(
@@ -41,13 +54,14 @@ extension SessionDriver {
     return Admitted(request, page: page, in: library)
   }
 
-  /// The index for the session's language; nil if it was requested before or cannot be used.
+  /// Returns the unbuilt search index for the session's language, to build in the background.
+  /// Returns nil if it was already requested, or in an exam.
   package func newSearch() -> Deferred<CourseSearch>? {
     session.mode == .exam || searches[session.language] != nil ? nil : search(in: session.language)
   }
 
   private func search(in language: Language) -> Deferred<CourseSearch> {
-    if let known = searches[language] { return known }
+    if let cached = searches[language] { return cached }
     let course: Course? = session.course
     let search = Deferred<CourseSearch> {
       CourseSearch(Course.searched(from: course), language: language)

@@ -3,7 +3,8 @@ import Console
 import LessonContent
 import Lessons
 
-/// The lessons, the learner's progress and an exam's result, which a terminal gets as summaries.
+/// Shows the lesson list, the learner's progress and an exam's result. A terminal gets one-screen
+/// summaries, and other front ends get the full text.
 extension SessionDriver {
   private var screen: Screen? { frontEnd.screen(session.language) }
 
@@ -40,7 +41,7 @@ extension SessionDriver {
       (isFull || ControlWord.find(line) != nil) && [.lesson, .quiz].contains(session.mode)
     let lesson: Lesson? =
       hasScore && summary != nil && !session.isStudying ? session.lessonPosition?.lesson : nil
-    // The session's own score is recorded.
+    // Without a lesson summary to show the score, the session prints it, which is recorded.
     if hasScore, lesson == nil { take(isFull ? "progress" : line) }
     do {
       var report: ProgressReport = try progressReport(session.language, names.first)
@@ -69,17 +70,19 @@ extension SessionDriver {
       return spans
     }
     examResult = result
-    // The blank line before the report goes with it.
+    // Also remove the blank line before the report.
     return spans.indices.filter { !result.range.contains($0) && $0 != result.range.lowerBound - 1 }
       .map { spans[$0] }
   }
 
-  /// Call this after the input is recorded. An exam that was not saved shows its details now.
+  /// Shows the summary of the report that `holdingExamResult` held back. Call this after the input
+  /// is recorded, so that the exam is found in the saved progress. An unsaved exam cannot be
+  /// reopened with `--result`, so its details are shown now.
   func showExamResult() {
     guard let result = examResult.take(), var screen else { return }
     let exams: [ExamResult] = (try? progressReport?(session.language, nil))?.exams ?? []
     let index: Int? = exams.firstIndex { recording.paths.contains($0.path) }
-    // `start` adds the assignment's result and the path of its transcript.
+    // Leave room for `kubestep start` to print the assignment's result and the transcript's path.
     if isAssignment { screen.height -= 5 }
     result.summary(number: index.map { $0 + 1 }, on: screen).forEach(frontEnd.show)
   }

@@ -13,7 +13,16 @@ import struct Cluster.DiskQuery
 import struct Cluster.DocsRequest
 import struct Cluster.Edit
 
-/// Runs a session one input at a time and records it. All input and output go through the front end.
+/// Runs a session one input at a time and records it.
+///
+/// The driver never blocks to wait for a line, and does its I/O through a `FrontEnd`, so the
+/// terminal and the browser use the same driver. The caller alternates between `nextPrompt` and
+/// `enter`, and finally calls `end`.
+///
+/// This file runs a line: `take` submits it, advances the session in batches of events, and
+/// supplies the files and edits that it waits for. The extensions classify input (`+Input`), run
+/// the driver's own commands (`+Commands`, `+Reports`), answer questions (`+Questions`) and ask
+/// about long loops (`+LongWaits`).
 @MainActor
 package final class SessionDriver<Front: FrontEnd> {
   package enum Ending: Hashable {
@@ -21,9 +30,10 @@ package final class SessionDriver<Front: FrontEnd> {
     case player(PlayerCommand)
   }
 
-  /// A question of the driver's own, which the next input answers. It is not recorded.
+  /// A question from the driver, which the next input answers. It is not recorded.
   package enum Question {
     case leaveExam
+    /// Asks to confirm that an unclear answer means `input`. `reminder` is shown if it does not.
     case offer(input: String, reminder: [Span])
     /// The next line of `pendingCommand`.
     case continuation
@@ -42,18 +52,20 @@ package final class SessionDriver<Front: FrontEnd> {
   package var playbackPosition: String?
   /// True in an assignment, where recording cannot be turned off.
   package var isAssignment: Bool = false
-  /// What the assignment's file allows now.
+  /// Rereads the learner's schedule and limits from the assignment file.
   var window: (@MainActor () -> StudentWindow?)?
   var allowsDocs: @MainActor () -> Bool = { true }
   /// Called after each line with the session as it is then.
   package var afterLine: (@MainActor (any Session) -> Void)?
-  /// Reads the learner's saved progress. What it shows is not recorded.
+  /// Reads the learner's saved progress, optionally choosing a track. The report is not recorded.
   package var progressReport: ((Language, _ choice: String?) throws -> ProgressReport)?
-  /// A file that was begun for the learner; of no use when nothing is typed.
+  /// The new file in the progress folder. It is deleted at the end if no line was recorded.
   var ownFile: TranscriptFile?
-  /// The options that the commands in a closing report need. A recorded screen cannot contain them.
+  /// The options, such as `--learner`, that suggested kubestep commands need. They must stay out of
+  /// the recorded output.
   package var courseOptions: [String] = []
-  /// The reply to `transcript` where recording is always on and paths are of no use.
+  /// Replaces the reply to `transcript` on a server, where recording is always on and the learner
+  /// cannot use a path.
   package var transcriptNotice: Text?
   /// The editor that the current line waits for.
   package private(set) var openEdit: Edit?
@@ -67,15 +79,16 @@ package final class SessionDriver<Front: FrontEnd> {
   /// True while more lines of a recalled command follow the current one.
   var hasMoreLines: Bool = false
   var hasExplainedPast: Bool = false
-  /// Each is built by `WarmUp`, or by the first question in its language.
+  /// The search indexes. Each is built by `WarmUp`, or by the first question in its language.
   var searches: [Language: Deferred<CourseSearch>] = [:]
-  /// What `ask NUMBER` chooses from.
+  /// The titles that the last reply offered, which `ask NUMBER` chooses from.
   var offeredTitles: [String] = []
   /// The result of an exam that the current line has ended.
   var examResult: ExamScreen?
   /// The current line, and the session before it if the line can be rolled back.
   private var running: (line: String, before: (any Session)?)?
-  /// A recent state of the current line, with all of its output so far. Ctrl-C returns there from a long event.
+  /// A recent copy of the session during the current line, taken after its output was shown, and
+  /// the time of the copy in milliseconds. Ctrl-C during a long event restores it.
   private var savePoint: (session: (any Session)?, time: Int64) = (nil, 0)
   /// True when a file produced by the last line could not be written.
   private var hasFileProblem: Bool = false
@@ -127,7 +140,7 @@ package final class SessionDriver<Front: FrontEnd> {
     return Span(.text, prompt[session.language])
   }
 
-  /// Ends the recording; gives back the last line's status.
+  /// Ends the recording, and returns the last line's exit code.
   package func end() -> Int32 {
     recording.end(status: session.exit)
     if recording.isEmpty { ownFile?.remove() }
@@ -135,10 +148,11 @@ package final class SessionDriver<Front: FrontEnd> {
     return session.exit
   }
 
-  /// Shows what is waiting and is no part of the session: where the learner is who has come back.
+  /// Shows the session's pending output without recording it, such as the reminder of the current
+  /// step after resuming.
   package func greet() { flush(isRecorded: false) }
 
-  /// Takes the place of `greet` below a screen that should stay in view.
+  /// Replaces `greet` with one line, so that the previous output stays on the screen.
   package func greetBriefly() {
     _ = session.takeSpans()
     say(
@@ -147,6 +161,7 @@ package final class SessionDriver<Front: FrontEnd> {
     )
   }
 
+  /// Switches the session to the report's track.
   package func follow(_ report: ProgressReport) { session.surroundings.track = report.track.id }
 
   /// Changes the settings between inputs. The next input records them.
@@ -159,16 +174,18 @@ package final class SessionDriver<Front: FrontEnd> {
     greet()
   }
 
-  /// Shows a message that is no part of the session, below what the session has printed.
+  /// Shows an unrecorded message after the session's pending output.
   package func say(_ message: Message, _ style: Span.Style = .note) {
     flush()
     let words: Message.Words = message[session.language]
     let line: String = words.plain + "\n"
     let isWrapped: Bool = session.surroundings.isTerminal
-    let held: String = words.unbroken.reduce(line) {
+    // No-break spaces prevent line breaks inside these phrases.
+    let protected: String = words.unbroken.reduce(line) {
       $0.replacing($1, with: $1.replacing(" ", with: "\u{A0}"))
     }
-    var span = Span(style, isWrapped ? CLIMessages.laidOut(held, columns: frontEnd.columns) : line)
+    var span = Span(
+      style, isWrapped ? CLIMessages.laidOut(protected, columns: frontEnd.columns) : line)
     span.tinted = words.tinted
     span.source = .endOfPassage(words.passage(style, message.role))
     frontEnd.show(span)
@@ -178,13 +195,14 @@ package final class SessionDriver<Front: FrontEnd> {
 
   /// Submits a line to the session, runs it to its end and returns its exit code.
   ///
-  /// - Parameter reading: the input that an answer in other words stands for. The session gets it instead of the line.
+  /// - Parameter reading: the interpreted answer, if the line is an answer in the learner's own
+  ///   words. The session receives it instead of the line.
   @discardableResult
   package func take(_ line: String, as reading: String? = nil) -> Int32 {
     // The session's opening output is shown before the line.
     flush()
     if frontEnd.isInteractive {
-      // Lines are broken at the width that the window has now; the recording keeps it.
+      // Wrap output at the window's current width, which the line's record stores.
       let columns: Int = SessionSettings.columns(frontEnd.columns, in: session.mode)
       if columns != session.surroundings.columns { session.surroundings.columns = columns }
     }
@@ -193,7 +211,8 @@ package final class SessionDriver<Front: FrontEnd> {
     recording.typed(line, as: reading, &session)
     frontEnd.willRun(line, in: session)
     policy.begin(line, in: session, isConfined: isAssignment || session.mode.isRestricted)
-    // Keeping a copy duplicates the history on each line, so it is done only where Ctrl-C needs it.
+    // Keeping a copy makes each line duplicate the session's history, so keep one only if Ctrl-C
+    // can roll the line back.
     running = (reading ?? line, frontEnd.isInteractive ? session : nil)
     hasFileProblem = false
     hasHadLongWait = false
@@ -222,12 +241,14 @@ package final class SessionDriver<Front: FrontEnd> {
     session.supply(edited: edited.text, problem: edited.problem)
   }
 
-  /// Runs the current line to its end or to an editor or a question that stays open.
+  /// Runs the current line until it ends, or until it waits for an editor or a reply.
+  ///
+  /// - Parameter isNew: true if the line has not been submitted to the session yet.
   private func run(isNew: Bool) -> Int32 {
     guard let (line, before) = running else { return session.exit }
     var unsubmitted: String? = isNew ? line : nil
-    var stride = Stride()
-    while proceed(from: stride.measure { advance(unsubmitted.take(), events: $0, before) }) {
+    var batch = AdaptiveBatch()
+    while proceed(from: batch.measure { advance(unsubmitted.take(), events: $0, before) }) {
       let count: Int = session.eventCount
       frontEnd.report(progress: Text("\(count) events", "\(count) 个事件")[session.language])
     }
@@ -247,7 +268,8 @@ package final class SessionDriver<Front: FrontEnd> {
     return hasFileProblem ? 1 : session.exit
   }
 
-  /// Carries a line on; nil where Ctrl-C has put the session back to `before`.
+  /// Submits `line`, if any, and runs a batch of events. Returns nil if Ctrl-C abandoned the batch,
+  /// in which case the session is reset to `before`.
   private func advance(_ line: String?, events: Int, _ before: (any Session)?) -> Advance? {
     let work: SessionThread.Work = { session in
       if let line { session.submit(line) }
@@ -259,7 +281,8 @@ package final class SessionDriver<Front: FrontEnd> {
       until: { frontEnd.isInterrupted }, work)
   }
 
-  /// Shows the output so far and supplies what the line waits for; false when the line has ended.
+  /// Shows the output so far, and supplies what the line waits for. Returns false if the line has
+  /// ended or is paused. A nil state means that Ctrl-C abandoned the last batch.
   private func proceed(from state: Advance?) -> Bool {
     guard let state else {
       _ = frontEnd.takeInterrupt()
@@ -335,11 +358,14 @@ package final class SessionDriver<Front: FrontEnd> {
 
   private func read(_ path: String) -> Admitted<ReadPolicy.Response> {
     if let page = DocsRequest(request: path) { return docs(page, requestedAs: path) }
-    if let problem = writeFiles(wanted: path) { return Admitted(failing: path, problem: problem) }
+    if let problem = writeFiles(requested: path) {
+      return Admitted(failing: path, problem: problem)
+    }
     return policy.read(path, from: frontEnd.fileSource, for: session)
   }
 
-  /// Takes the current line back, and returns false because it has ended.
+  /// Rolls back the current line. Always returns false, as `proceed` does for a line that has
+  /// ended.
   private func rollBack(_ reason: Text) -> Bool {
     if let before = running?.before { session = before }
     wasCutShort = true
@@ -353,23 +379,26 @@ package final class SessionDriver<Front: FrontEnd> {
     return false
   }
 
-  /// Writes the files that the session has handed out; the problem with the one that it reads back is for it to tell.
+  /// Writes the files that the session has exported, and shows any errors.
+  ///
+  /// - Parameter requested: a path that the session is about to read back. Its error is returned
+  ///   instead of shown, so that the session can report it.
   @discardableResult
-  private func writeFiles(wanted: String? = nil) -> String? {
+  private func writeFiles(requested: String? = nil) -> String? {
     let files: [(path: String, bytes: [UInt8])] = session.drainFiles()
     let failures: [(path: String, problem: String)] = frontEnd.write(files, session.language)
-    for file in files where file.path == wanted && !failures.contains(where: { $0.path == wanted })
-    {
+    for file in files
+    where file.path == requested && !failures.contains(where: { $0.path == requested }) {
       policy.noteSaved(file.path, file.bytes)
     }
-    for (path, problem) in failures where path != wanted {
+    for (path, problem) in failures where path != requested {
       hasFileProblem = true
       frontEnd.show(Span(.error, "kubestep: \(path): \(problem)\n"))
     }
-    return failures.first { $0.path == wanted }?.problem
+    return failures.first { $0.path == requested }?.problem
   }
 
-  /// Returns true if there was output.
+  /// Shows and records the session's pending output. Returns true if there was any.
   @discardableResult
   func flush(isRecorded: Bool = true) -> Bool {
     let spans: [Span] = session.takeSpans()
@@ -379,9 +408,9 @@ package final class SessionDriver<Front: FrontEnd> {
   }
 }
 
-/// The number of events between keyboard polls, chosen so that Ctrl-C is noticed within a few hundredths of a second,
-/// however long an event takes here.
-private struct Stride {
+/// Chooses the number of events between keyboard polls from the duration of the last batch, so that
+/// Ctrl-C is noticed within a few hundredths of a second on any machine.
+private struct AdaptiveBatch {
   private var events = 50
 
   mutating func measure<T>(_ work: (Int) -> T) -> T {

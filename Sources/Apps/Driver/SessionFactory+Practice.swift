@@ -8,9 +8,10 @@ import Scoring
 import TranscriptFormat
 import Tree
 
-/// Quizzes, interviews and exams, from what a recording says of their beginning.
+/// Builds quizzes, interviews and exams from their start records.
 extension SessionFactory {
-  /// The setup that a recording stores: the chosen questions or tasks, so that equal setups start equal sessions.
+  /// Builds the `setup` of a start record. It lists the chosen questions or tasks, so that equal
+  /// setups start equal sessions.
   package static func setup(
     chosen: [String], isPaced: Bool, minutes: Int? = nil, curriculum: Curriculum? = nil
   ) -> Value {
@@ -23,12 +24,13 @@ extension SessionFactory {
 
   func practice(_ start: SessionStart, on edition: Edition) throws -> any Session {
     let chosen = start.chosen
-    var stage = PracticeContext(start.surroundings, isPaced: start.setup["paced"]?.bool ?? true)
-    stage.rules = start.rules
+    var context = PracticeContext(start.surroundings, isPaced: start.setup["paced"]?.bool ?? true)
+    context.rules = start.rules
     guard let practice = edition.practice else {
+      // A quiz on imported questions has no course. Its start record contains the questions.
       let text = start.setup["questions"]?.string ?? ""
       return try PracticeFiles.reading { () throws(LessonProblem) in
-        try Quiz(Practice(imported: text), asking: chosen, seed: start.seed, on: stage)
+        try Quiz(Practice(imported: text), asking: chosen, seed: start.seed, on: context)
       }
     }
     let classroom = try classroom()
@@ -36,7 +38,7 @@ extension SessionFactory {
     return try PracticeFiles.reading { () throws(LessonProblem) -> any Session in
       switch start.kind {
       case "quiz":
-        var quiz = try Quiz(practice, asking: chosen, seed: start.seed, on: stage)
+        var quiz = try Quiz(practice, asking: chosen, seed: start.seed, on: context)
         quiz.course = classroom.course
         quiz.passMark = passMark
         return quiz
@@ -46,14 +48,14 @@ extension SessionFactory {
           minutes: start.minutes ?? 120, course: classroom.course,
           curriculum: practice.curriculum(among: [start.setup["curriculum"]?.string ?? ""]),
           isOpenBook: start.setup["docs"] == true,
-          repeated: start.setup["repeated"]?.array?.compactMap(\.string), on: stage)
+          repeated: start.setup["repeated"]?.array?.compactMap(\.string), on: context)
         if let passMark { exam.passMark = passMark }
         return exam
       default:
         let omitted: [String] = (start.setup["omitted"]?.array ?? []).compactMap(\.string)
         let questions = try practice.interviewQuestions().filter { chosen.contains($0.id) }
           .map { $0.omitting(omitted) }
-        // In the order in which they were chosen.
+        // Ask the questions in the order in which they were chosen.
         let ordered = chosen.compactMap { id in questions.first { $0.id == id } }
         guard !ordered.isEmpty else {
           throw LessonProblem(
@@ -62,7 +64,7 @@ extension SessionFactory {
         let claims = edition.revision == nil ? try Claims(classroom.files) : nil
         return Interview(
           ordered, claims, course: classroom.course, marking: Interview.Marking(setup: start.setup),
-          seed: start.seed, on: stage)
+          seed: start.seed, on: context)
       }
     }
   }

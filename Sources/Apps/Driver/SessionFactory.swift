@@ -10,53 +10,55 @@ import Scoring
 import TranscriptFormat
 import Tree
 
-/// Begins sessions, for learners and from what a transcript says of its beginning.
+/// Builds a session from its `SessionStart`, for a new run or for the replay of a transcript. It
+/// also loads and caches the course.
 ///
-/// A further kind of session has its case in `session` and nothing else here: from then on it is recorded, resumed, played and
-/// graded as the others are.
+/// To add a kind of session, add its case to `session`. It is then recorded, resumed, played and
+/// graded like the others.
 package final class SessionFactory {
-  /// The folder of the lessons, where it was named.
+  /// The course folder, or nil for the default course. Setting it clears the cached course.
   package var folder: String? {
     didSet {
-      opened = nil
-      openedEditions = [:]
+      cachedCourse = nil
+      cachedEditions = [:]
     }
   }
-  private var opened: LoadedCourse?
-  /// By the tag of the content's language.
-  private var openedEditions: [String?: Editions] = [:]
+  private var cachedCourse: LoadedCourse?
+  /// Keyed by the language tag of the content's translation.
+  private var cachedEditions: [String?: Editions] = [:]
   /// The state folder of the server that may have saved the content of a transcript.
   package var stateFolder: String = Disk.stateFolder
-  /// What has been read of the folder that an assignment names.
+  /// The files that have been read so far from the course folder that an assignment names.
   package private(set) var snapshot: CourseSnapshot?
   private var takesSnapshot: Bool = false
 
   package init(lessons folder: String? = nil) { self.folder = folder }
 
-  /// An assignment's factory. It uses a course that is loaded already, until its folder is changed.
+  /// Creates the factory for an assignment. It shares an already loaded course until `folder`
+  /// changes.
   package init(sharing course: LoadedCourse?, folder: String?) {
     self.folder = folder
-    opened = course
+    cachedCourse = course
     takesSnapshot = true
   }
 
-  /// The course with what has been read of it.
+  /// Returns the course, loading it on first use.
   package func classroom() throws -> LoadedCourse {
-    if let opened { return opened }
+    if let cachedCourse { return cachedCourse }
     let location = try CourseFolder(CourseFiles.folder(folder))
     snapshot = takesSnapshot && !location.isBuiltIn ? CourseSnapshot(of: location) : nil
     let classroom = try LoadedCourse(snapshot?.folder ?? location)
-    opened = classroom
+    cachedCourse = classroom
     return classroom
   }
 
-  /// Switches to a newer reading of the same folder.
+  /// Replaces the cached course with one that was reloaded from the same folder.
   package func use(_ course: LoadedCourse) {
-    opened = course
-    openedEditions = [:]
+    cachedCourse = course
+    cachedEditions = [:]
   }
 
-  /// The options that a command needs to reach this course and a learner's progress.
+  /// Returns the command-line options that select this course and a learner.
   package func options(for learner: String) -> [String] {
     (learner.isEmpty ? [] : ["--learner", learner]) + (folder.map { ["--lessons", $0] } ?? [])
   }
@@ -67,10 +69,10 @@ package final class SessionFactory {
       start.kind != "quiz" || start.setup["questions"] == nil
     else { return nil }
     let tag: String? = start.setup["language"]?.string
-    if openedEditions[tag] == nil {
-      openedEditions[tag] = Editions(try classroom().translated(to: tag))
+    if cachedEditions[tag] == nil {
+      cachedEditions[tag] = Editions(try classroom().translated(to: tag))
     }
-    return openedEditions[tag]
+    return cachedEditions[tag]
   }
 
   package func installed(for start: SessionStart) throws -> Edition {
@@ -84,7 +86,8 @@ package final class SessionFactory {
     ]
   }
 
-  /// The content on which an attempt continues: what a server saved for it, or else the installed one.
+  /// Returns the edition on which an attempt continues: the one that a server saved for its
+  /// assignment, or else the installed one.
   func edition(continuing start: SessionStart, isUntouched: Bool) throws -> Edition {
     if start.assignment.isEmpty || start.kind == "lesson" && isUntouched {
       return try installed(for: start)
@@ -92,7 +95,7 @@ package final class SessionFactory {
     return try editions(for: start)?.saved(for: start, stateFolder) ?? installed(for: start)
   }
 
-  /// A start record that names this engine and the installed content.
+  /// Returns the start record with its provenance set to this build and the installed content.
   package func identified(_ start: SessionStart) throws -> SessionStart {
     var start: SessionStart = start
     if let tag = Languages.contentTag { start.setup["language"] = .string(tag) }
@@ -111,7 +114,7 @@ package final class SessionFactory {
     return start
   }
 
-  /// The session that a transcript begins with; `path` names it in messages.
+  /// Builds the initial session for a start record. `path` names the transcript in error messages.
   package func session(_ start: SessionStart, _ path: String) throws -> any Session {
     try session(start, path, on: installed(for: start))
   }
@@ -157,13 +160,15 @@ package final class SessionFactory {
 }
 
 extension SessionStart {
-  /// The step at which a review of a lesson begins. It is saved apart from the lesson's progress.
+  /// In study mode, the step at which the lesson begins. Such a session is saved separately from
+  /// the lesson's progress.
   package var firstStep: String? { setup["from"]?.string }
 
   fileprivate func steps(of lesson: Lesson) -> [String] {
     lesson.steps.dropFirst(firstStep.flatMap(lesson.index) ?? 0).map(\.id)
   }
 
+  /// Sets the step at which the lesson begins, given its ID or its number from 1.
   package mutating func begin(at step: String, of lesson: Lesson) throws {
     guard
       let id = Int(step).flatMap({ $0 > 0 ? lesson.steps.dropFirst($0 - 1).first?.id : nil })

@@ -23,7 +23,7 @@ package struct SessionOpener<Front: FrontEnd> {
   package struct Opened {
     package let driver: SessionDriver<Front>
     package var isResumed: Bool = false
-    /// What the learner should know about how the session was resumed.
+    /// A notice for the learner about how the session was resumed.
     package var note: Text?
     package var recentTurns: [Resumption.Turn] = []
   }
@@ -31,7 +31,7 @@ package struct SessionOpener<Front: FrontEnd> {
   let frontEnd: Front
   package let factory: SessionFactory
   let header: CastHeader
-  /// The work and the learner. A resumed session takes only the settings from it.
+  /// Describes the work and the learner. A resumed session takes only its settings from this.
   package let start: SessionStart
   /// Nil if attempts are not saved.
   var progress: ProgressFiles?
@@ -73,7 +73,7 @@ package struct SessionOpener<Front: FrontEnd> {
       isStrict
       ? lastSaved.map { [$0] } ?? []
       : progress.attempts(start.progressName, start.surroundings.language)
-    // With two windows, the practice that began first can be the one that was used last.
+    // Resume the most recently used practice, which with two windows need not be the newest.
     if !isLesson { saved.sort { ($0.date, $0.number) > ($1.date, $1.number) } }
     // A course may have a lesson with the name of a kind of practice.
     return ProgressFiles.attempts(saved, with: record, like: start)
@@ -86,10 +86,11 @@ package struct SessionOpener<Front: FrontEnd> {
   package func open() throws -> Opened {
     if let resumed = try resume() { return resumed }
     guard isLesson else { return try begin() }
-    // Another window may have just begun this attempt. With one number, the one further along wins.
+    // Another window may have just begun this attempt. Both then share its number, and the one that
+    // gets further is resumed later.
     let number: Int? = lastSaved.map { $0.isUntouched ? $0.number : nil } ?? 1
-    let old: (isComplete: Bool, items: [ScoredItem])? = progress?.before(start.progressName)
-    return try begin(number: number, after: old?.isComplete == false ? old?.items ?? [] : [])
+    let legacy: (isComplete: Bool, items: [ScoredItem])? = progress?.before(start.progressName)
+    return try begin(number: number, after: legacy?.isComplete == false ? legacy?.items ?? [] : [])
   }
 
   /// Starts over, as with `--fresh`.
@@ -97,8 +98,8 @@ package struct SessionOpener<Front: FrontEnd> {
     try beginAnother() ?? resume(restart: .requested) ?? open()
   }
 
-  /// Begins another attempt. Returns nil if an assignment stays with its current one, because
-  /// that must be continued or is the only one of a quiz or an exam.
+  /// Begins another attempt. Returns nil if the assignment's current attempt must be continued, or
+  /// if a quiz or an exam allows only one.
   package func beginAnother() throws -> Opened? {
     let last: ProgressFiles.Attempt? = isStrict ? lastSaved : nil
     if let assignment, let current = attempts.first {
@@ -138,21 +139,21 @@ package struct SessionOpener<Front: FrontEnd> {
     let session: any Session = try factory.session(start, "")
     start.heading = session.heading
     let hasFreshFlag: Bool = assignment == nil && (isLesson || start.kind == "exam")
-    let named: TranscriptFile? = try record.map {
+    let recordFile: TranscriptFile? = try record.map {
       try RecordFile.create(
         $0, for: start, restart: restart ?? (hasFreshFlag ? .available : .unavailable))
     }
-    let own: TranscriptFile? = progress?.newFile(
+    let progressFile: TranscriptFile? = progress?.newFile(
       start.progressName, attempt: number, start.surroundings.language)
     var header: CastHeader = header
     // An exam's clock starts here, after its first cluster is built.
     header.timestamp = SystemClock.unixTime
     header.title = session.lessonPosition?.lesson.title.english ?? ""
-    let recording = Recording(header, start, [own, named].compactMap { $0 })
-    if isStrict, recording.paths.isEmpty { own?.remove() }
+    let recording = Recording(header, start, [progressFile, recordFile].compactMap { $0 })
+    if isStrict, recording.paths.isEmpty { progressFile?.remove() }
     let driver: SessionDriver<Front> = try driver(session, recording)
     listCourseFiles(of: start, in: driver)
-    if !isStrict { driver.ownFile = own }
+    if !isStrict { driver.ownFile = progressFile }
     return Opened(driver: driver)
   }
 
@@ -174,36 +175,36 @@ package struct SessionOpener<Front: FrontEnd> {
     let (session, recording): (any Session, Recording) = try resumption.open(
       reopened ?? resumption.copy(to: progress, number: resumption.attempt.number),
       record: record, restart: restart, settings)
-    let copied = Text(
+    let copyNotice = Text(
       "This lesson is also open in another window. Both sessions are saved, and next time you resume the one that is further along.",
       "这一课也在另一个窗口中打开。两边都会保存；下次从进度更远的那个继续。")
     let driver: SessionDriver<Front> = try driver(session, recording)
     listCourseFiles(of: resumption.start, in: driver)
     return Opened(
       driver: driver, isResumed: true,
-      note: reopened == nil ? copied : resumption.note, recentTurns: resumption.recentTurns)
+      note: reopened == nil ? copyNotice : resumption.note, recentTurns: resumption.recentTurns)
   }
 
   private func resumption(_ accepts: (SessionStart) -> Bool) throws -> Resumption? {
-    let takesAny: Bool = isStrict || isLesson
-    // Practice that was only looked at gives way to an earlier attempt.
-    var lookedAt: Resumption?
-    // Finished practice replaces the attempts that were left before it began.
-    var replacedUntil: Int64 = .min
+    let resumesAny: Bool = isStrict || isLesson
+    // A session in which the learner changed nothing is resumed only if there is no other.
+    var readOnlySession: Resumption?
+    // A finished attempt supersedes the attempts whose last input came before it began.
+    var supersededUntil: Int64 = .min
     for attempt in attempts where attempt.transcript.start.map(accepts) == true {
-      if !takesAny, attempt.isComplete {
-        replacedUntil = max(replacedUntil, attempt.transcript.startDate)
+      if !resumesAny, attempt.isComplete {
+        supersededUntil = max(supersededUntil, attempt.transcript.startDate)
         continue
       }
-      if attempt.date <= replacedUntil { continue }
+      if attempt.date <= supersededUntil { continue }
       guard let resumption = Resumption(attempt, factory, start.surroundings.language) else {
         guard assignment != nil else { break }
         throw frontEnd.error(for: .missingQuestions(path: attempt.path))
       }
-      if takesAny || resumption.session.hasActed { return resumption }
-      lookedAt = lookedAt ?? resumption
+      if resumesAny || resumption.session.hasActed { return resumption }
+      readOnlySession = readOnlySession ?? resumption
     }
-    return lookedAt
+    return readOnlySession
   }
 
   private func driver(_ session: any Session, _ recording: Recording) throws -> SessionDriver<Front>
@@ -226,7 +227,8 @@ package struct SessionOpener<Front: FrontEnd> {
     return driver
   }
 
-  /// Tells the recording which files of a course on this computer the session can show, and announces those left out.
+  /// For a course other than the built-in one, tells the recording which course files the session
+  /// can show, and announces the files that were left out.
   private func listCourseFiles(of start: SessionStart, in driver: SessionDriver<Front>) {
     guard let content = try? factory.installed(for: start).content,
       let course = try? factory.classroom(), !course.isBuiltIn

@@ -54,7 +54,7 @@ package struct SessionPlanner {
     return chosen
   }
 
-  /// What a quiz without topics draws from.
+  /// Returns the pool of questions for a quiz without topics.
   package func source(for practice: Practice) throws -> QuestionSource {
     QuestionSource(
       ReachedSteps(of: learner, in: try factory.classroom(), language),
@@ -94,7 +94,7 @@ package struct SessionPlanner {
       curriculum: practice.curriculum(among: topics))
     setup["docs"] = true
     guard let history else { return start("exam", setup, seed: seed) }
-    // The seed alone no longer tells which request this exam answers.
+    // The tasks now depend on the history as well as the seed, so record the requested topics.
     setup["topics"] = .array(topics.map(Value.string))
     setup["repeated"] = .array(chosen.filter(history.contains).map(Value.string))
     // A script that names its tasks relies on the values of the default seed.

@@ -5,7 +5,7 @@ import Terminal
 
 extension SessionSettings {
   /// Lines longer than this are hard to read.
-  private static let widestLesson = 100
+  private static let maximumLessonWidth = 100
 
   package init(_ profile: TerminalProfile, _ language: Language) {
     self.init(language: language, columns: profile.columns)
@@ -13,18 +13,18 @@ extension SessionSettings {
     isAccessible = profile.isAccessible
   }
 
-  /// The width in which a session prints.
+  /// Returns the width at which a session wraps its output in a window of this width.
   static func columns(_ window: Int, in mode: SessionMode) -> Int {
-    mode == .sandbox ? window : min(widestLesson, window)
+    mode == .sandbox ? window : min(maximumLessonWidth, window)
   }
 
-  /// The same for a lesson.
+  /// Returns the settings for a lesson, a quiz, an interview or an exam on this terminal.
   package static func ofLesson(_ profile: TerminalProfile, _ language: Language) -> SessionSettings
   {
-    var around = SessionSettings(profile, language)
-    around.columns = min(widestLesson, profile.columns)
-    around.isStyled = profile.hasColor
-    around.isInteractive = profile.isInputTerminal
-    return around
+    var settings = SessionSettings(profile, language)
+    settings.columns = min(maximumLessonWidth, profile.columns)
+    settings.isStyled = profile.hasColor
+    settings.isInteractive = profile.isInputTerminal
+    return settings
   }
 }

@@ -3,18 +3,19 @@ import Lessons
 import Platform
 import Synchronization
 
-/// Work on a session in a thread of its own, so that Ctrl-C does not have to wait for it.
+/// Advances a session on a separate thread, so that Ctrl-C does not have to wait for a long event.
 ///
-/// Most events are over in microseconds, but one that lists 150,000 pods takes a second. A session is a value and its work has
-/// no effects, so the thread can be left to come to its end unseen.
+/// Most events take microseconds, but listing 150,000 pods takes a second. A session is a value and
+/// its work has no side effects, so an interrupted thread can be abandoned to finish by itself.
 final class SessionThread: Sendable {
   typealias Work = @Sendable (inout any Session) -> Advance
   typealias Result = (session: any Session, state: Advance)
 
-  /// The milliseconds that work is given after Ctrl-C.
-  private static let patience = 40
+  /// How long the work may continue after Ctrl-C before it is abandoned.
+  private static let graceMilliseconds = 40
 
   private let work: Work
+  /// Passes the session to the thread, and then the result back.
   private let slot: Mutex<Result?>
   /// A pipe that gets a byte when the work is done.
   private let done: FileDescriptor
@@ -25,13 +26,14 @@ final class SessionThread: Sendable {
     self.done = done
   }
 
-  /// Does the work. Where Ctrl-C leaves it, the session is `fallback` afterwards and the result nil.
+  /// Runs `work` on the session. If Ctrl-C abandons the work, sets the session to `fallback` and
+  /// returns nil.
   static func run(
     _ session: inout any Session, fallback: any Session, isLowPriority: Bool,
     until isInterrupted: () -> Bool, _ work: @escaping Work
   ) -> Advance? {
-    guard let ends = try? FileDescriptor.pipe() else { return work(&session) }
-    let thread = SessionThread(session, work, done: ends.write)
+    guard let donePipe = try? FileDescriptor.pipe() else { return work(&session) }
+    let thread = SessionThread(session, work, done: donePipe.write)
     session = fallback
     do {
       try DetachedThread.start {
@@ -39,10 +41,10 @@ final class SessionThread: Sendable {
         thread.finish()
       }
     } catch { thread.finish() }
-    var left = patience
-    while !ends.read.poll(milliseconds: 5) {
-      if isInterrupted() { left -= 5 }
-      if left <= 0 { return nil }
+    var remaining = graceMilliseconds
+    while !donePipe.read.poll(milliseconds: 5) {
+      if isInterrupted() { remaining -= 5 }
+      if remaining <= 0 { return nil }
     }
     guard let result = thread.slot.withLock({ $0.take() }) else { return nil }
     session = result.session

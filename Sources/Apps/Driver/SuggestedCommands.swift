@@ -1,6 +1,6 @@
 import Lessons
 
-/// The typed commands that each `SuggestionScope` allows, oldest first.
+/// Tracks which previously typed commands the line editor may suggest in each `SuggestionScope`.
 package struct SuggestedCommands {
   private var typed: [String]
   private var scope: SuggestionScope = .closed

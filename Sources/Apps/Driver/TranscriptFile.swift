@@ -2,17 +2,18 @@ import AppSupport
 import Messages
 import Platform
 
-/// A file that a recording is written to: what was answered is on the disk, even when the plug is pulled.
+/// A locked, append-only file that a recording is written to. After `sync`, its contents survive a
+/// power failure.
 package final class TranscriptFile {
   let path: String
-  /// False for the learner's progress in the state folder.
+  /// True for the file that `--record` names, and false for one in the state folder.
   let isNamed: Bool
   /// Why the file lacks part of the recording; nil while it is complete.
   var problem: Text? { writeProblem ?? syncProblem }
   /// Nil if the file could not be opened.
   private let file: FileDescriptor?
   /// Text not yet written because the disk was full.
-  private var waiting = ""
+  private var unwritten = ""
   private var writeProblem: Text?
   private var syncProblem: Text?
   /// While suspended, the file's size without and with its provisional ending.
@@ -24,14 +25,14 @@ package final class TranscriptFile {
     self.isNamed = isNamed
   }
 
-  /// A stand-in for a progress file that cannot be opened. It keeps the recording in memory.
+  /// A placeholder for a progress file that cannot be opened. It keeps the recording in memory.
   static func unavailable(_ path: String, _ reason: Text) -> TranscriptFile {
     let file = TranscriptFile(path, nil, isNamed: false)
     file.writeProblem = reason
     return file
   }
 
-  /// The file that somebody has named for a session that begins; one that holds something already is never written over.
+  /// Opens the `--record` file for a new session. Throws if the file has contents or is locked.
   static func named(_ path: String) throws -> TranscriptFile {
     let file = try Disk.at(path) {
       try FileDescriptor.open(path, [.writeOnly, .create, .append], mode: 0o644)
@@ -51,7 +52,7 @@ package final class TranscriptFile {
         "另一个窗口正在记录到此文件；请在该窗口继续，或先退出该窗口"))
   }
 
-  /// A new file of the learner's progress; nil where the name is taken.
+  /// Creates a progress file. Returns nil if the file already exists.
   static func new(_ path: String) throws(SystemError) -> TranscriptFile? {
     do {
       let file = try FileDescriptor.open(
@@ -65,8 +66,8 @@ package final class TranscriptFile {
     }
   }
 
-  /// Goes on with a file whose first `length` bytes are a session's whole lines; what was cut off behind them goes.
-  /// Nil where another session writes it.
+  /// Reopens a transcript for appending. Its first `length` bytes hold the complete inputs, and
+  /// anything after them is truncated. Returns nil if another session has locked the file.
   static func goOn(_ path: String, after length: Int, isNamed: Bool = true) throws(SystemError)
     -> TranscriptFile?
   {
@@ -74,32 +75,33 @@ package final class TranscriptFile {
     guard file.lock() else { return nil }
     let size: Int = try file.status().size
     if size > length { try file.truncate(to: length) }
-    let found = TranscriptFile(path, file, isNamed: isNamed)
+    let reopened = TranscriptFile(path, file, isNamed: isNamed)
     // Only its last newline can have been lost.
-    if size < length { found.write("\n") }
-    return found
+    if size < length { reopened.write("\n") }
+    return reopened
   }
 
-  /// Adds lines. Where the disk is full they wait for the next ones, so that a recording has no gap when there is room again.
+  /// Appends lines. If the write fails, as on a full disk, they are retried with the next write, so
+  /// that the recording has no gap.
   func write(_ text: String) {
     guard !text.isEmpty else { return }
-    waiting += text
+    unwritten += text
     guard let file else { return }
-    let before = try? file.status().size
-    let isFirst = writeProblem == nil
+    let sizeBefore = try? file.status().size
+    let wasUpToDate = writeProblem == nil
     do {
-      try file.write(waiting)
-      waiting = ""
+      try file.write(unwritten)
+      unwritten = ""
       writeProblem = nil
-      if !isFirst {
+      if !wasUpToDate {
         CLIMessages.warn(path: path, Text("the transcript is up to date again", "记录已补写完整"))
       }
     } catch {
-      // Half a line would end the recording for whoever reads it.
-      if let before { try? file.truncate(to: before) }
+      // Remove any partial line, at which a reader would stop.
+      if let sizeBefore { try? file.truncate(to: sizeBefore) }
       let reason: Text = error.text
       writeProblem = reason
-      guard isFirst else { return }
+      guard wasUpToDate else { return }
       CLIMessages.warn(
         path: path,
         Text(
@@ -114,7 +116,7 @@ package final class TranscriptFile {
       let folder = try? FileSystem.makeTemporaryDirectory()
     else { return nil }
     let copy: String = folder + "/transcript.cast"
-    if Disk.put(copy, Array((written + waiting).utf8)) == nil { return copy }
+    if Disk.put(copy, Array((written + unwritten).utf8)) == nil { return copy }
     FileSystem.removeTree(folder)
     return nil
   }
@@ -132,12 +134,14 @@ package final class TranscriptFile {
     file.unlock()
   }
 
+  /// False if another process has changed or replaced the file since `suspend`.
   var isUnchanged: Bool {
     guard let suspended else { return true }
     guard let status = try? FileStatus(of: path) else { return false }
     return status.size == suspended.total && status.identity == (try? file?.status())?.identity
   }
 
+  /// Undoes `suspend`. Returns false if another process has locked or changed the file.
   func reclaim() -> Bool {
     guard let file, let size = suspended?.size else { return true }
     guard file.lock() else { return false }

@@ -2,7 +2,7 @@ import AppSupport
 import Submissions
 import TranscriptFormat
 
-/// Transcripts that somebody names.
+/// Reads transcripts that the user names, and reports failures as `ExitError`.
 package enum TranscriptFiles {
   package static func read(_ path: String) throws -> Transcript {
     try parse(text(path), path: path)
@@ -21,7 +21,7 @@ package enum TranscriptFiles {
     }
   }
 
-  /// The beginning of its session; refused where not all of it can be played again.
+  /// Returns the transcript's start record, or throws if the transcript cannot be replayed in full.
   package static func replayable(_ transcript: Transcript, _ path: String) throws -> SessionStart {
     do throws(TranscriptError) { return try transcript.replayable() } catch {
       throw ExitError(path: path, error.message)

@@ -4,7 +4,7 @@ import Tree
 /// The learner's reply to the question whether to keep waiting for a loop.
 package enum WaitReply: Equatable {
   case keepWaiting
-  /// A reply that is neither yes nor no is the next line.
+  /// Stops the loop. A reply that is neither yes nor no also runs as the next line, `then`.
   case stop(then: String? = nil)
 
   package init(_ line: String) {
@@ -14,6 +14,11 @@ package enum WaitReply: Equatable {
       case "", "stop", "停止": false
       default: AnswerReader.confirmation(line)
       }
-    self = isYes == true ? .keepWaiting : .stop(then: isYes == nil ? line : nil)
+    self =
+      switch isYes {
+      case true?: .keepWaiting
+      case false?: .stop(then: nil)
+      case nil: .stop(then: line)
+      }
   }
 }

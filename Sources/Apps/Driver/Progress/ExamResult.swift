@@ -10,7 +10,8 @@ package struct ExamResult {
   package let start: SessionStart
   let date: Int64
   package let items: [ScoredItem]
-  /// For each chosen task. Empty before 0.8.0, and if the solutions were withheld.
+  /// For each task, the indexes of the marks (scoring criteria) that were missed. Empty for a
+  /// transcript from before 0.8.0, and if the solutions were withheld.
   package let missedMarks: [[Int]]
 
   var curriculum: String? { start.setup["curriculum"]?.string }
@@ -18,12 +19,13 @@ package struct ExamResult {
     items.percent >= start.setup["pass"]?.int ?? Int64(PracticeDefaults.examPassMark)
   }
 
-  /// The steps that teach what a task missed, as far as the transcript tells.
+  /// Returns the lesson steps that teach a task's missed marks. If the transcript does not list
+  /// those marks, returns all of the task's steps for a score of 0, and otherwise its main step.
   func links(missedIn task: ExamTask, score: Int) -> [StudyLink] {
-    guard let place = start.chosen.firstIndex(of: task.id), place < missedMarks.count else {
+    guard let index = start.chosen.firstIndex(of: task.id), index < missedMarks.count else {
       return (score == 0 ? task.links.all : [task.links.main]).taught
     }
-    return task.links.missing(missedMarks[place]).taught
+    return task.links.missing(missedMarks[index]).taught
   }
 }
 

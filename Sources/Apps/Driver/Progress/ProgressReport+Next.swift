@@ -8,6 +8,8 @@ import TranscriptFormat
 import Tree
 
 extension ProgressReport {
+  /// An exam task that lost points. `loss` is in thousandths of a point, and `links` are the lesson
+  /// steps that teach what was missed.
   package typealias Miss = (task: ExamTask, exam: ExamResult, loss: Int, links: [StudyLink])
 
   /// The tasks without full marks in their latest attempt, those of the latest exam first.
@@ -26,31 +28,42 @@ extension ProgressReport {
     }
   }
 
-  /// The most urgent first. What a failed exam missed leads until the learner turns to other lessons.
+  /// Returns advice on what to do next, most urgent first. After a failed exam, the missed tasks
+  /// come first until the learner works on unrelated lessons.
   package func next(_ missed: [Miss]) -> [Value] {
-    let since: [String] = overview.latest.filter { $1.date > exams.last?.date ?? -1 }.map(\.key)
+    let lessonsSinceExam: [String] = overview.latest.filter { $1.date > exams.last?.date ?? -1 }
+      .map(\.key)
     let hasFailed: Bool = missed.contains { !$0.exam.hasPassed }
-    let isBehind: Bool = hasFailed && Set(since).isSubset(of: missed.flatMap(\.links).map(\.lesson))
-    let isDone: Bool = track.lessons.allSatisfy { overview.completed.contains($0.id) }
+    let isCatchingUp: Bool =
+      hasFailed && Set(lessonsSinceExam).isSubset(of: missed.flatMap(\.links).map(\.lesson))
+    let isTrackDone: Bool = track.lessons.allSatisfy { overview.completed.contains($0.id) }
     let unfinished: [Value] = course.present.filter { $0.id == overview.last }.map(advice)
     let remedies: [Value] = remedies(for: missed)
-    var all: [Value] = since.contains(overview.last ?? "") ? unfinished : []
-    all += (isBehind || isDone ? remedies : []) + unfinished + (isDone ? goal : [])
+    var all: [Value] = []
+    if lessonsSinceExam.contains(overview.last ?? "") { all += unfinished }
+    if isCatchingUp || isTrackDone { all += remedies }
+    all += unfinished
+    if isTrackDone { all += goal }
     if let item = course.next(on: track, passed: overview.completed) { all.append(advice(item)) }
-    all += review + remedies + (track.goal == .exam && !exams.isEmpty ? goal : [])
+    all += review + remedies
+    if track.goal == .exam && !exams.isEmpty { all += goal }
+    // Keep only the first advice for each command.
     var commands: Set<String?> = []
     return all.filter { commands.insert($0["command"]?.string).inserted }
   }
 
-  /// The `target` is an exam's topic, or a lesson as `ID` or `ID@STEP`.
-  private func advice(_ kind: String, _ words: String, _ title: String, _ reason: String) -> Value {
-    let target = String(words.replacing(" --step ", with: "@").split(separator: " ").last ?? "")
+  /// Builds one item of advice. Its `target` is an exam's topic, or a lesson as `ID` or `ID@STEP`.
+  private func advice(_ kind: String, _ arguments: String, _ title: String, _ reason: String)
+    -> Value
+  {
+    let target = String(arguments.replacing(" --step ", with: "@").split(separator: " ").last ?? "")
     return [
       "kind": .string(kind), "title": .string(title), "reason": .string(reason),
-      "command": .string(line(words)), "target": .string(target),
+      "command": .string(line(arguments)), "target": .string(target),
     ]
   }
 
+  /// Returns the full command line for a subcommand, with the options for this learner and course.
   func line(_ command: String) -> String {
     (["kubestep", command] + options.map(shellWord)).joined(separator: " ")
   }
@@ -99,9 +112,9 @@ extension ProgressReport {
     guard let lesson = try? classroom.lesson(link.lesson) else { return nil }
     let step: String? = lesson.text(in: language).step(link.step).map { " · " + $0.title }
     let title: String = tr("Study: ", "学习：") + lesson.title[language] + (step ?? "")
-    let words: String = "learn " + lesson.id + (step == nil ? "" : " --step " + link.step)
+    let arguments: String = "learn " + lesson.id + (step == nil ? "" : " --step " + link.step)
     return advice(
-      "study", words, title,
+      "study", arguments, title,
       tr("It teaches a task that you missed: \(task).", "这里讲解了你丢分的题：\(task)。"))
   }
 

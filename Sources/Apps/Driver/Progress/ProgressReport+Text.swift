@@ -14,6 +14,8 @@ extension ProgressReport {
       + tr(": \(doneCount) of \(path.count) lessons done", "：已完成 \(doneCount)/\(path.count) 课")
   }
 
+  /// Returns the IDs of the lesson rows in this state, each with its current part if it has
+  /// several.
   func names(of lessons: [Value], in state: CourseList.Progress.State) -> [String] {
     lessons.filter { $0.briefText("state") == state.rawValue }.map {
       let part: String = $0.briefText("part") + "/" + $0.briefText("parts")
@@ -27,6 +29,7 @@ extension ProgressReport {
     return list.text(language, columns: columns)
   }
 
+  /// The full progress report as plain text.
   package func text(columns: Int) -> String {
     let tree = tree
     let width = min(columns, 80)
@@ -77,7 +80,9 @@ extension ProgressReport {
 }
 
 extension Value {
+  /// The value at a key as display text, or an empty string if the key is missing.
   package func briefText(_ key: String) -> String { self[key]?.brief ?? "" }
+  /// The row's `percent` as a right-aligned column.
   var score: String {
     (self["percent"]?.int.map { "\($0)%" } ?? "-").padded(to: 6, alignment: .right)
   }

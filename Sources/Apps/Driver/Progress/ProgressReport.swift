@@ -18,9 +18,10 @@ package struct ProgressReport {
   package let exams: [ExamResult]
   /// The chosen track, or else that of the last exam that has one, or else the default.
   package let track: Track
-  /// What each suggested command needs to reach this learner and course.
+  /// The options, such as `--learner`, that each suggested command needs for this learner and
+  /// course.
   package var options: [String]
-  /// What an assignment keeps out of practice, and so out of the advice.
+  /// The questions and tasks that an assignment excludes from practice, and so from the advice.
   package var closed: (questions: Set<String>, tasks: Set<String>) = ([], [])
   package var course: Course { classroom.course }
 
@@ -49,7 +50,8 @@ package struct ProgressReport {
     track = course.track(ids.compactMap(\.?.trimmed).last(where: tracks.contains))
   }
 
-  /// Gives a lesson what its ending needs.
+  /// Copies the completed lessons and the track into a session's settings, so that the lesson's
+  /// ending can suggest the next one.
   package func inform(_ settings: inout SessionSettings) {
     settings.completed = overview.completed
     settings.track = track.id == course.track(nil).id ? nil : track.id
@@ -72,8 +74,11 @@ package struct ProgressReport {
     return row
   }
 
-  private func row(_ one: Track) -> Value {
-    ["id": .string(one.id), "title": .string(one.title[language]), "on": .bool(one.id == track.id)]
+  private func row(_ candidate: Track) -> Value {
+    [
+      "id": .string(candidate.id), "title": .string(candidate.title[language]),
+      "on": .bool(candidate.id == track.id),
+    ]
   }
 
   private func row(_ item: CourseItem) -> Value? {
@@ -108,12 +113,14 @@ package struct ProgressReport {
     ]
   }
 
-  /// Nil if nothing needs the tasks, whose files are slow to read.
+  /// The course's exam tasks. Their files are slow to read, so this is nil unless the learner has
+  /// taken an exam or the track ends in one.
   var practice: Practice? {
     exams.isEmpty && track.goal != .exam ? nil : try? classroom.practice(for: "exam")
   }
 
-  /// Those that the track or an exam names, or else the one with most of the tasks that were tried.
+  /// The curricula to report on: those that the track or an exam names, or else the one that
+  /// contains the most attempted tasks.
   private var curricula: [Curriculum] {
     let all = practice?.exams ?? []
     let names = exams.map(\.curriculum) + [track.id]
@@ -145,5 +152,6 @@ package struct ProgressReport {
       [date.year, date.month, date.day].map(CivilTime.twoDigits).joined(separator: "-"))
   }
 
+  /// Selects the text in the report's language.
   func tr(_ english: String, _ chinese: String) -> String { Text(english, chinese)[language] }
 }

@@ -13,12 +13,13 @@ package struct ExamScreen {
   private let verdict: Text
   private let card: Scorecard
   private let options: [String]
-  /// Where the full report is in the spans.
+  /// The indexes of the spans that make up the full report.
   let range: ClosedRange<Int>
 
   /// Nil unless the spans contain the session's exam report.
   ///
-  /// - Parameter options: what each suggested command needs to reach this learner and course.
+  /// - Parameter options: the options that each suggested command needs for this learner and
+  ///   course.
   package init?(_ session: any Session, _ spans: [Span], options: [String]) {
     guard let exam = session.examStatus, let verdict = exam.verdict else { return nil }
     for (index, span) in spans.enumerated() {
@@ -57,19 +58,20 @@ package struct ExamScreen {
       + screen.spans
   }
 
+  /// Returns a row for each task, or a grid if the tasks do not fit in `limit` rows.
   private func tasks(limit: Int, _ screen: Screen) -> [Screen.Row] {
     let isGrid: Bool = card.rows.count > limit
     let digits: Int = "\(card.rows.count)".count
-    let scores: Int = 1 + (card.rows.map(\.fraction.count).max() ?? 0)
+    let scoreWidth: Int = 1 + (card.rows.map(\.fraction.count).max() ?? 0)
     let longest: Int = card.rows.map(\.name.displayWidth).max() ?? 0
-    let titles: Int = min(
-      longest + 1, (isGrid ? screen.cellWidth : screen.width) - digits - scores - 4)
+    let titleWidth: Int = min(
+      longest + 1, (isGrid ? screen.cellWidth : screen.width) - digits - scoreWidth - 4)
     let rows: [Screen.Row] = card.rows.enumerated().map { index, task -> Screen.Row in
       let number: String = "\(index + 1). ".padded(to: digits + 2, alignment: .right)
-      let score: String = task.fraction.padded(to: scores, alignment: .right)
+      let score: String = task.fraction.padded(to: scoreWidth, alignment: .right)
       let row: Screen.Row = [
         screen.mark(Screen.Mark(score: task.score, of: task.maximum)),
-        Span(.text, number + screen.column(task.name, titles) + score),
+        Span(.text, number + screen.column(task.name, titleWidth) + score),
       ]
       guard !isGrid, session.items[index].attempts == 0 else { return row }
       return screen.truncated(
@@ -104,6 +106,7 @@ package struct ExamScreen {
       + screen.command(line("kubestep exam --result \(number) --task \(worst + 1)"))
   }
 
+  /// Returns one task's score, checks, solution and study advice.
   package func details(of index: Int, on empty: Screen) -> [Span] {
     let task: Scorecard = card.rows[index]
     var head: Screen = empty

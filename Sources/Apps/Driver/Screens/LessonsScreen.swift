@@ -11,7 +11,7 @@ package struct LessonsScreen {
   package let report: ProgressReport
   /// The session at whose prompt the list is shown.
   var session: (any Session)?
-  /// By ID, for scenarios.
+  /// For each imported scenario, by ID: whether it runs in the simulator.
   package var verdicts: [String: ScenarioVerdicts.Verdict] = [:]
 
   package init(
@@ -37,8 +37,8 @@ package struct LessonsScreen {
     screen.line(report.trackHeading(screen))
     let room: Int = screen.room - footer.count
     let reserved: Int = others.isEmpty ? 0 : 1 + screen.gridHeight(others.count)
-    let least: Int = min(screen.gridHeight(report.path.count), room - min(2, reserved))
-    screen.add(rows(report.path, limit: max(least, room - reserved), screen))
+    let minimumRows: Int = min(screen.gridHeight(report.path.count), room - min(2, reserved))
+    screen.add(rows(report.path, limit: max(minimumRows, room - reserved), screen))
     if !others.isEmpty {
       screen.blank()
       screen.line([Span(.emphasis, report.track.titleOfOthers[screen.language])])
@@ -82,8 +82,8 @@ package struct LessonsScreen {
 
   private func rows(_ items: [CourseItem], limit: Int, _ screen: Screen) -> [Screen.Row] {
     let isGrid: Bool = items.count > limit
-    let names: Int = report.course.present.map(\.id.displayWidth).max() ?? 0
-    let titles: Int = items.map { $0.title[screen.language].displayWidth }.max() ?? 0
+    let idWidth: Int = report.course.present.map(\.id.displayWidth).max() ?? 0
+    let titleWidth: Int = items.map { $0.title[screen.language].displayWidth }.max() ?? 0
     let rows: [Screen.Row] = items.map { item -> Screen.Row in
       let title: String = item.title[screen.language]
       var row: Screen.Row = [
@@ -93,7 +93,7 @@ package struct LessonsScreen {
         let word: String =
           ["works": screen.tr("works", "可用"), "stops": screen.tr("stops", "中断")][verdict.kind]
           ?? "?"
-        let gap = String(repeating: " ", count: isGrid ? 1 : names - item.id.displayWidth + 2)
+        let gap = String(repeating: " ", count: isGrid ? 1 : idWidth - item.id.displayWidth + 2)
         return row + [Span(.note, gap + (isGrid ? word : verdict.text[screen.language]))]
       }
       // An ID describes its lesson only in English.
@@ -103,7 +103,7 @@ package struct LessonsScreen {
       let minutes: Int? = report.classroom.outline(of: item).minutes
       let length: String = minutes.map { Text(minutes: $0)[screen.language] } ?? ""
       row.append(
-        Span(.note, length.padded(to: names - item.id.displayWidth + 9, alignment: .right)))
+        Span(.note, length.padded(to: idWidth - item.id.displayWidth + 9, alignment: .right)))
       if isGrid { return row }
       // An unfinished attempt knows only the points of the steps that it has reached.
       guard let progress = report.overview.progress[item.id], progress.state != .started,
@@ -111,7 +111,8 @@ package struct LessonsScreen {
       else {
         return row + [Span(.text, "  " + title)]
       }
-      row.append(Span(.text, "  " + screen.column(title, min(titles, screen.width - names - 20))))
+      row.append(
+        Span(.text, "  " + screen.column(title, min(titleWidth, screen.width - idWidth - 20))))
       return row + [
         Span(.note, "\(score.points)/\(score.possible)".padded(to: 7, alignment: .right))
       ]

@@ -24,11 +24,14 @@ package struct ProgressScreen {
     screen.blank()
     if report.course.tracks.count > 1 {
       let names: String = report.course.tracks.map(\.id).joined(separator: tr(", ", "、"))
-      let way: String = isAtPrompt ? tr("Type track", "输入 track") : tr("Add --track", "加上 --track")
-      note("\(way) NAME to choose a track (\(names)).", "\(way) NAME 选择学习路线（\(names)）。")
+      let instruction: String =
+        isAtPrompt ? tr("Type track", "输入 track") : tr("Add --track", "加上 --track")
+      note(
+        "\(instruction) NAME to choose a track (\(names)).", "\(instruction) NAME 选择学习路线（\(names)）。"
+      )
     }
-    let way: String = isAtPrompt ? tr("Type progress", "输入 progress") : tr("Add", "加上")
-    note("\(way) --all for the full report.", "\(way) --all 查看完整报告。")
+    let instruction: String = isAtPrompt ? tr("Type progress", "输入 progress") : tr("Add", "加上")
+    note("\(instruction) --all for the full report.", "\(instruction) --all 查看完整报告。")
   }
 
   init(_ report: ProgressReport, on empty: Screen, lesson: Lesson, steps: [StepRow]) {
@@ -89,8 +92,9 @@ package struct ProgressScreen {
   /// Shows one curriculum: the track's, or else that of the latest exam.
   private mutating func addDomains() {
     let known: [String] = rows("domains").map { $0.briefText("exam") }
-    let wanted: [String] = known + report.exams.compactMap(\.curriculum) + [report.track.id]
-    guard let id = wanted.last(where: { known.contains($0) }) else { return }
+    // Later entries take precedence.
+    let candidates: [String] = known + report.exams.compactMap(\.curriculum) + [report.track.id]
+    guard let id = candidates.last(where: { known.contains($0) }) else { return }
     var table: [Screen.Row] = [[Span(.emphasis, id.uppercased() + tr(" domains", " 考试领域"))]]
     for domain in rows("domains") where domain.briefText("exam") == id {
       let tried: String = (domain.briefText("tried") + "/" + domain.briefText("tasks"))
@@ -113,10 +117,16 @@ package struct ProgressScreen {
       var title: Screen.Row = [Span(.text, "  \(number). " + item.briefText("title"))]
       let reason: String = " · " + item.briefText("reason")
       if (title[0].text + reason).displayWidth <= screen.width { title.append(Span(.note, reason)) }
+      let priority: Screen.Priority =
+        switch number {
+        case 1: .required
+        case 2: .high
+        default: .low
+        }
       screen.add(
         [screen.truncated(title, to: screen.width)]
           + screen.command(item.briefText("command"), indent: 5),
-        number == 1 ? .required : number == 2 ? .high : .low)
+        priority)
     }
   }
 
@@ -159,15 +169,23 @@ package struct ProgressScreen {
   {
     let total: (score: Int, maximum: Int) = Self.points(items)
     let isOpen: Bool = items.contains { $0.outcome == .open }
-    let result = Screen.Mark(score: total.score, of: total.maximum)
+    let mark: Screen.Mark =
+      if isCurrent {
+        .current
+      } else if isOpen {
+        .untouched
+      } else {
+        Screen.Mark(score: total.score, of: total.maximum)
+      }
     return [
       Span(.text, "".padded(to: indent)),
-      screen.mark(isCurrent ? .current : isOpen ? .untouched : result),
+      screen.mark(mark),
       Span(isCurrent ? .emphasis : .text, screen.column(name, min(56, screen.width - 9) - indent)),
       Span(.note, total.maximum > 0 ? "  \(total.score)/\(total.maximum)" : ""),
     ]
   }
 
+  /// Sums the items' scores, and converts thousandths to whole points.
   private static func points(_ items: [ScoredItem]) -> (score: Int, maximum: Int) {
     (items.map(\.score).reduce(0, +) / 1_000, items.map(\.maximum).reduce(0, +) / 1_000)
   }

@@ -24,7 +24,7 @@ package struct Screen {
     isUnicode = profile.drawsBoxes
   }
 
-  /// The rows that the required ones so far leave free.
+  /// The number of rows that remain free after the required rows added so far.
   package var room: Int {
     height - size(of: blocks.filter { $0.priority == .required }.flatMap(\.rows))
   }
@@ -53,6 +53,7 @@ package struct Screen {
 
   // MARK: Rows
 
+  /// Selects the text in the screen's language.
   package func tr(_ english: String, _ chinese: String) -> String {
     Text(english, chinese)[language]
   }
@@ -66,7 +67,7 @@ package struct Screen {
     [[Span(.command, "".padded(to: indent) + line)]]
   }
 
-  /// The number of terminal rows that these take.
+  /// The number of terminal rows that the rows occupy after wrapping.
   package func size(of rows: [Row]) -> Int {
     rows.map { 1 + ($0.map(\.text).joined().displayWidth - 1) / width }.reduce(0, +)
   }
@@ -88,7 +89,8 @@ package struct Screen {
   var cellWidth: Int { (width + 2) / gridColumns - 2 }
   func gridHeight(_ count: Int) -> Int { (count + gridColumns - 1) / gridColumns }
 
-  /// Cells in columns that read downward. The last one counts those that do not fit.
+  /// Arranges cells in columns that read downward, in at most `limit` rows. If they do not fit, the
+  /// last cell says how many are left out.
   func grid(_ cells: [Row], limit: Int) -> [Row] {
     let count: Int = min(gridHeight(cells.count), max(1, limit))
     var shown: [Row] = Array(cells.prefix(count * gridColumns))
@@ -104,15 +106,15 @@ package struct Screen {
   }
 
   func truncated(_ row: Row, to columns: Int) -> Row {
-    var left: Int = columns
+    var remaining: Int = columns
     return row.compactMap { span -> Span? in
-      guard left > 0 else { return nil }
-      defer { left -= span.text.displayWidth }
-      return Span(span.style, span.text.truncated(to: left))
+      guard remaining > 0 else { return nil }
+      defer { remaining -= span.text.displayWidth }
+      return Span(span.style, span.text.truncated(to: remaining))
     }
   }
 
-  /// Text of exactly this width.
+  /// Truncates or pads text to exactly this width.
   package func column(_ text: String, _ columns: Int) -> String {
     text.truncated(to: max(1, columns)).padded(to: columns)
   }
@@ -162,6 +164,6 @@ extension TerminalProfile {
 
 extension Screen.Mark {
   package init(score: Int, of maximum: Int) {
-    self = score >= maximum ? .passed : score > 0 ? .partial : .failed
+    self = if score >= maximum { .passed } else if score > 0 { .partial } else { .failed }
   }
 }

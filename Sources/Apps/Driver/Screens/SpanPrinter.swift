@@ -4,14 +4,14 @@ import Shell
 import Terminal
 import Typography
 
-/// Prints the output of one line on the terminal.
+/// Prints the output of one input line on the terminal, mapping span styles to colors.
 package struct SpanPrinter {
   package let profile: TerminalProfile
   /// True to show each frame of `watch` long enough to be seen.
   package var holdsFrames: Bool = false
-  /// True while `why` prints: the command that began it all is coloured.
+  /// True for the output of `why`, in which the command that caused the problem is colored.
   package var isTellingCauses: Bool = false
-  /// Programs know nothing of the window; their tables are fitted where they are shown.
+  /// Wraps wide table rows, because simulated programs do not know the window's width.
   var folding = RowFolding()
 
   package init(
@@ -38,7 +38,7 @@ package struct SpanPrinter {
     }
   }
 
-  /// How the styles of a lesson look; what they mean is in the words too.
+  /// Maps a span's style to terminal attributes. The text must be clear without them too.
   package func styled(_ span: Span) -> StyledText {
     switch span.style {
     case .text, .output, .error, .limitation: StyledText(span.text)
@@ -83,16 +83,16 @@ package struct SpanPrinter {
     }
   }
 
-  /// Lines that are marked as changed are coloured as well.
+  /// Prints one frame of output, and colors the lines that `◂` marks as changed.
   private mutating func print(frame: String, to stream: (StyledText) -> Void) {
     let shown: String = folded(frame)
     guard profile.hasColor, isTellingCauses || shown.contains(" ◂") else {
       return stream(StyledText(shown))
     }
     let lines: [Substring] = shown.split(separator: "\n", omittingEmptySubsequences: false)
-    for (place, line) in lines.enumerated() {
+    for (index, line) in lines.enumerated() {
       let isOrigin: Bool = isTellingCauses && line.hasPrefix("  $ ")
-      let text: String = String(line) + (place < lines.count - 1 ? "\n" : "")
+      let text: String = String(line) + (index < lines.count - 1 ? "\n" : "")
       for run in TintedText(text, line.contains(" ◂") ? .changed : nil).runs {
         stream(styled(run, in: isOrigin ? .command : .output))
       }

@@ -7,7 +7,7 @@ import Platform
 import Terminal
 import TerminalUI
 
-/// kubestep: a tutor that stops the machine so that you can look inside.
+/// The root command. Without a subcommand, it runs `learn`.
 package struct Kubestep: ParsableCommand {
   package static let configuration = CommandConfiguration(
     commandName: "kubestep",
@@ -51,23 +51,25 @@ package struct Kubestep: ParsableCommand {
   package init() {}
 }
 
+/// The program's entry point, which runs a command and converts its errors to exit codes.
 package enum Main {
   @MainActor package static func run(_ root: any ParsableCommand.Type) {
     ch_grow_in_strides()
     NestedCommand.root = Kubestep.self
-    let words: [String] = reordered(Array(CommandLine.arguments.dropFirst()), root)
-    // A sandbox can be large, and a terminal runs its lines on other threads.
-    if words.first == "sandbox" { ch_use_one_arena() }
-    WarmUp.start(for: words.first ?? "learn")
+    let arguments: [String] = reordered(Array(CommandLine.arguments.dropFirst()), root)
+    // A sandbox can be large and runs its lines on other threads. They must allocate from the main
+    // malloc arena, the only one that `LargeHeap` prepares.
+    if arguments.first == "sandbox" { ch_use_one_arena() }
+    WarmUp.start(for: arguments.first ?? "learn")
     CurrentProcess.ignoreBrokenPipes()
     CurrentProcess.reserveStandardStreams()
     do {
-      try run(words, root)
+      try run(arguments, root)
       let status: Int32 = UnsavedWork.report(status: 0)
       if status != 0 { CurrentProcess.exit(status) }
-    } catch let leave as ExitError {
-      if !leave.message.isEmpty { CLIMessages.message(leave.message + "\n") }
-      CurrentProcess.exit(UnsavedWork.report(status: leave.status))
+    } catch let exitError as ExitError {
+      if !exitError.message.isEmpty { CLIMessages.message(exitError.message + "\n") }
+      CurrentProcess.exit(UnsavedWork.report(status: exitError.status))
     } catch {
       let code = root.exitCode(for: error)
       let text = CLIMessages.laidOut(
@@ -83,39 +85,44 @@ package enum Main {
     }
   }
 
-  @MainActor private static func run(_ words: [String], _ root: any ParsableCommand.Type) throws {
+  @MainActor private static func run(_ arguments: [String], _ root: any ParsableCommand.Type) throws
+  {
     do {
-      var command = try root.parseAsRoot(words)
+      var command = try root.parseAsRoot(arguments)
       defer { LiveView.finish() }
       try command.run()
     } catch {
-      // Lines that follow a session which fails to start were meant for its prompt.
+      // If a session fails to start, its type-ahead must not reach the user's shell.
       let status: Int32 = (error as? ExitError)?.status ?? root.exitCode(for: error).rawValue
-      if status != 0, opensPrompt(words) { TypeAhead.discardAtExit() }
+      if status != 0, opensPrompt(arguments) { TypeAhead.discardAtExit() }
       throw error
     }
   }
 
   /// Moves the options that precede a subcommand after it, where the parser expects them.
-  private static func reordered(_ words: [String], _ root: any ParsableCommand.Type) -> [String] {
+  private static func reordered(_ arguments: [String], _ root: any ParsableCommand.Type) -> [String]
+  {
+    // These options take no value. Any other option without `=` consumes the next argument.
     let flags: [String] = ["-h", "--help", "--version", "--fresh", "--view", "--json"]
-    var rest: ArraySlice<String> = words[...]
-    while let word = rest.first, word.hasPrefix("-"), word != "--", !word.hasPrefix("---") {
-      rest = rest.dropFirst(word.contains("=") || flags.contains(word) ? 1 : 2)
+    var rest: ArraySlice<String> = arguments[...]
+    while let argument = rest.first, argument.hasPrefix("-"), argument != "--",
+      !argument.hasPrefix("---")
+    {
+      rest = rest.dropFirst(argument.contains("=") || flags.contains(argument) ? 1 : 2)
     }
     // `help` takes no options. Its language is read from the process's arguments.
     if rest.first == "help", root == Kubestep.self { return Array(rest) }
     let next = root.configuration.subcommands.first { $0._commandName == rest.first }
-    guard let next else { return words }
-    return [next._commandName] + reordered(words.dropLast(rest.count) + rest.dropFirst(), next)
+    guard let next else { return arguments }
+    return [next._commandName] + reordered(arguments.dropLast(rest.count) + rest.dropFirst(), next)
   }
 
   /// True unless the arguments name a subcommand that never prompts, or give the sandbox its lines.
   private static func opensPrompt(_ arguments: [String]) -> Bool {
-    let others: [String] = [
+    let nonprompting: [String] = [
       "lessons", "worlds", "grade", "check", "transcript", "archive", "new", "autograder", "web",
       "progress", "gradebook",
     ]
-    return !others.contains(arguments.first ?? "") && !arguments.contains("-c")
+    return !nonprompting.contains(arguments.first ?? "") && !arguments.contains("-c")
   }
 }

@@ -5,7 +5,7 @@ import LessonProofs
 import Platform
 import Terminal
 
-/// Proves several parts of the course at once, each in a process of its own: no part depends on another.
+/// Checks independent parts of a course in parallel, each in a `kubestep check` worker process.
 struct Proving {
   /// A lesson's ID, a question's ID or `practice`, and the folder of its course.
   struct Target {
@@ -14,7 +14,8 @@ struct Proving {
     /// The number of processes that share the work.
     var shardCount: Int = 1
 
-    /// Divides a large set of questions and tasks among processes; twice as many as run at a time even out their ends.
+    /// This target with a large question bank divided into shards. Up to twice as many shards as
+    /// workers are used, so that the workers finish at about the same time.
     var sharded: Target {
       guard name == "practice", Proving.width > 1,
         let files = try? CourseFiles.find(folder), let practice = try? Practice(files),
@@ -33,60 +34,63 @@ struct Proving {
   /// The number of processes that run at a time.
   static var width: Int { CurrentProcess.processorCount }
 
-  private struct Part {
-    let place: Int
+  private struct Worker {
+    let targetIndex: Int
     let shard: Int
     let process: ChildProcess
     var text = ""
   }
 
-  /// Writes each proof when it is ready, in the order of the targets; gives back the worst exit status.
+  /// Writes each target's report when it is ready, in the order of the targets. Returns the highest
+  /// exit code.
   func run(writing write: (String) -> Void = { Output.write($0) }) throws -> Int32 {
-    var running: [Part] = []
-    defer { for part in running { part.process.end(isKilled: true) } }
-    var waiting = targets.indices.flatMap { place in
-      (0..<targets[place].shardCount).map { (place: place, shard: $0) }
+    var running: [Worker] = []
+    defer { for worker in running { worker.process.end(isKilled: true) } }
+    var waiting = targets.indices.flatMap { targetIndex in
+      (0..<targets[targetIndex].shardCount).map { (targetIndex: targetIndex, shard: $0) }
     }[...]
     var outputs = targets.map { [String?](repeating: nil, count: $0.shardCount) }
     var written = 0
-    var worst = Int32(0)
+    var worstStatus = Int32(0)
     while written < targets.count {
-      while running.count < Self.width, let (place, shard) = waiting.popFirst() {
-        let target = targets[place]
-        let share = target.shardCount > 1 ? ["--shard=\(shard)/\(target.shardCount)"] : []
+      while running.count < Self.width, let (targetIndex, shard) = waiting.popFirst() {
+        let target = targets[targetIndex]
+        let shardOption = target.shardCount > 1 ? ["--shard=\(shard)/\(target.shardCount)"] : []
         let arguments =
-          ["check", "--worker", "--lessons=" + target.folder] + options + share + [
+          ["check", "--worker", "--lessons=" + target.folder] + options + shardOption + [
             "--", target.name,
           ]
-        running.append(Part(place: place, shard: shard, process: try ChildProcess(arguments)))
+        running.append(
+          Worker(targetIndex: targetIndex, shard: shard, process: try ChildProcess(arguments)))
       }
       let isReady: [Bool] = FileDescriptor.poll(running.map(\.process.output), milliseconds: -1)
-      for place in running.indices.reversed() where isReady[place] {
-        let isOpen = running[place].process.receive()
-        while let line = running[place].process.nextLine() { running[place].text += line + "\n" }
+      for index in running.indices.reversed() where isReady[index] {
+        let isOpen = running[index].process.receive()
+        while let line = running[index].process.nextLine() { running[index].text += line + "\n" }
         if isOpen { continue }
-        let part = running.remove(at: place)
-        let status = part.process.end(isKilled: false)
+        let worker = running.remove(at: index)
+        let status = worker.process.end(isKilled: false)
         let hasExited = status.signal == 0
-        worst = max(worst, hasExited ? status.exitCode : 1)
+        worstStatus = max(worstStatus, hasExited ? status.exitCode : 1)
         let reason =
           hasExited
           ? localized("the check exited with code ", "检查异常结束，退出码 ") + String(status.exitCode)
           : localized("the check was killed by signal ", "检查被终止，信号 ") + String(status.signal)
-        outputs[part.place][part.shard] =
-          part.text.isEmpty
-          ? "FAIL  \(targets[part.place].name): \(reason)\n"
-          : part.text
+        outputs[worker.targetIndex][worker.shard] =
+          worker.text.isEmpty
+          ? "FAIL  \(targets[worker.targetIndex].name): \(reason)\n"
+          : worker.text
       }
       while written < targets.count, !outputs[written].contains(nil) {
         write(Self.report(from: outputs[written].compactMap { $0 }))
         written += 1
       }
     }
-    return worst
+    return worstStatus
   }
 
-  /// One report from the outputs of a target's processes. A shard that failed to finish has a message instead of JSON.
+  /// Merges the outputs of a target's workers into one report. A shard that failed to finish has an
+  /// error message instead of JSON.
   private static func report(from outputs: [String]) -> String {
     CheckReport(merging: outputs)?.text ?? outputs.filter { !$0.hasPrefix("{") }.joined()
   }

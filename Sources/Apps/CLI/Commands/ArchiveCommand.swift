@@ -8,7 +8,8 @@ import Messages
 import Platform
 import Terminal
 
-/// `kubestep archive`: keeps the course's grading rules, so that later edits do not affect grades.
+/// `kubestep archive`: saves a revision of the course's grading rules, so that later edits do not
+/// affect grades.
 struct ArchiveCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "archive",
@@ -53,6 +54,7 @@ struct ArchiveCommand: ParsableCommand {
           "--replace is only for the current built-in course, because transcripts may need any revision of another",
           "--replace 仅适用于当前的内置课程，因为其他课程的任何存档都可能用于评分"), status: 2)
     }
+    // With `--replace`: the paths of the superseded revisions to delete.
     var drafts: [String] = []
     var indexes: [String: RevisionIndex] = [:]
     var writes: [(path: String, text: String)] = []
@@ -116,7 +118,7 @@ struct ArchiveCommand: ParsableCommand {
     var report: String = course.text
     let targets = names.map { Proving.Target(name: $0, folder: classroom.files.root).sharded }
     let status: Int32 = max(
-      course.isBroken ? 3 : course.holds ? 0 : 1,
+      course.exitCode,
       try Proving(targets: targets, options: ["--lang=" + CLIMessages.language.rawValue]).run {
         report += $0
       })

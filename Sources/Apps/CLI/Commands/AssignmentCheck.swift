@@ -19,7 +19,7 @@ struct AssignmentCheck {
       return !CourseFolder.hasIndex(folder) && paths.contains(where: isAssignment) ? paths : []
     }
     guard AssignmentFile.hasExtension(argument) else { return [] }
-    // Any other file in a course's folder stands for its lesson.
+    // Inside a course, a YAML file that is not an assignment selects its lesson for checking.
     let isInCourse: Bool = (try? CourseFolder.path(named: argument, lessons: nil)) != nil
     return !isInCourse || isAssignment(argument) ? [argument] : []
   }
@@ -33,18 +33,19 @@ struct AssignmentCheck {
   /// Prints a line for each file and returns the exit code.
   func run(_ paths: [String]) -> Int32 {
     let course = SessionFactory(lessons: lessons)
-    var owners: [String: String] = [:]
+    var pathByID: [String: String] = [:]
     var status: Int32 = 0
     for path in paths {
-      var failure: Int32 = 2
+      // A file that cannot be parsed exits with 2, and one that fails validation with 1.
+      var failureStatus: Int32 = 2
       do {
         let text: String = try AssignmentFile.text(at: path)
         let id: String = try AssignmentFile(text, path: path).id
-        failure = 1
-        let owner: String = owners[id] ?? path
-        owners[id] = owner
-        guard Disk.realPath(owner) == Disk.realPath(path) else {
-          throw ExitError(path: path, sameIDAs: owner)
+        failureStatus = 1
+        let firstPath: String = pathByID[id] ?? path
+        pathByID[id] = firstPath
+        guard Disk.realPath(firstPath) == Disk.realPath(path) else {
+          throw ExitError(path: path, sameIDAs: firstPath)
         }
         report(
           try .validated(
@@ -52,9 +53,9 @@ struct AssignmentCheck {
           path: path)
       } catch {
         let error = ExitError(error)
-        let place: String = error.place.path == path ? "" : path + ": "
-        Output.write("FAIL  \(place)\(error.reason)\n")
-        status = max(status, error.status == 3 ? 3 : failure)
+        let location: String = error.place.path == path ? "" : path + ": "
+        Output.write("FAIL  \(location)\(error.reason)\n")
+        status = max(status, error.status == 3 ? 3 : failureStatus)
       }
     }
     return status

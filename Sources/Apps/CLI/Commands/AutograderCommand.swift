@@ -47,11 +47,11 @@ struct AutograderCommand: ParsableCommand {
     let text: String = try AssignmentFile.text(at: assignment)
     let file = try AssignmentFile(text, path: assignment, factory)
     _ = try ReportDestination(path: output, inputs: [assignment, roster].compactMap { $0 })
-    let given: Roster? = try roster.map { try Roster(file: $0) }
-    given?.warnAboutUnusedCells(path: roster ?? "")
+    let explicitRoster: Roster? = try roster.map { try Roster(file: $0) }
+    explicitRoster?.warnAboutUnusedCells(path: roster ?? "")
     file.warnAboutEntries(path: assignment)
     let package = GradescopePackage(
-      assignment: text, roster: given?.text,
+      assignment: text, roster: explicitRoster?.text,
       classRoster: try ClassRoster(besideAssignment: assignment)?.roster.text,
       zone: file.zone.name ?? file.localDeadline.flatMap { _ in SystemTimeZone.localName },
       classroom: try factory.classroom(),

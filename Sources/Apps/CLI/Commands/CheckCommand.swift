@@ -8,7 +8,7 @@ import Server
 import Terminal
 import Tree
 
-/// `kubestep check [LESSON…]`: proves the course.
+/// `kubestep check [LESSON…]`: tests a course by running its lessons, questions and tasks.
 struct CheckCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "check",
@@ -45,9 +45,9 @@ struct CheckCommand: ParsableCommand {
   var answers: Bool = false
   @Option(help: .language) var lang: String?
   @Option(help: .lessons) var lessons: String?
-  /// For the processes that `Proving` starts: proves a part of `practice` and prints it as JSON.
+  /// For a worker process: checks the shard `INDEX/COUNT` of `practice`, and prints JSON.
   @Option(help: .private) var shard: String?
-  /// For the processes that `Proving` starts: leaves the problems of `course.yaml` to their parent.
+  /// For a worker process: leaves the problems of `course.yaml` for its parent to report.
   @Flag(help: .private) var worker: Bool = false
   /// For `UploadCheck`: checks a zip in this one process, so that its limits cover all the work.
   @Flag(help: .private) var upload: Bool = false
@@ -90,7 +90,8 @@ struct CheckCommand: ParsableCommand {
     if status > 0 { throw ExitError(status: status) }
   }
 
-  /// What a folder holds. For a whole course, this first checks the files that its lessons share.
+  /// Returns the lessons and practice to check in a folder. For a whole course, this first checks
+  /// the files that its lessons share, and raises `status` if they fail.
   private func targets(in path: String, _ status: inout Int32) throws -> [Proving.Target] {
     let folder = try CourseFolder(path)
     let proof = try courseProof(folder.files)
@@ -106,7 +107,8 @@ struct CheckCommand: ParsableCommand {
     return ids.map { Proving.Target(name: $0, folder: folder.files.root) }
   }
 
-  /// The ID that a name stands for: a lesson, a question, an exam task, or `practice`.
+  /// Resolves an argument to the ID of a lesson, a question or an exam task, or to `practice` or
+  /// `docs`.
   private func id(of name: String, _ proof: CourseChecker) throws -> String {
     let course = proof.course
     let files = proof.files
@@ -114,7 +116,7 @@ struct CheckCommand: ParsableCommand {
     if let known = try? Practice(files), known.question(name) ?? known.task(name) != nil {
       return name
     }
-    // A broken file of questions hides all of them.
+    // The name may be a question in a file that cannot be parsed. If so, report that error.
     if course.find(name) == nil, Practice.exists(in: files) {
       _ = try PracticeFiles.practice(files)
     }
@@ -163,6 +165,14 @@ struct CheckCommand: ParsableCommand {
     } else {
       Output.write(shard == nil ? proof.text : proof.json)
     }
-    return proof.isBroken ? 3 : proof.holds ? 0 : 1
+    return proof.exitCode
+  }
+}
+
+extension CheckReport {
+  /// 0 if every check passed, 1 if one failed, and 3 if a course file is invalid.
+  var exitCode: Int32 {
+    if isBroken { return 3 }
+    return holds ? 0 : 1
   }
 }

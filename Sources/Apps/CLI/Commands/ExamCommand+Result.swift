@@ -42,12 +42,11 @@ extension ExamCommand {
     var screen = Screen(profile, language)
     if let chosen { return profile.show(report.details(of: chosen - 1, on: screen)) }
     if task != nil { screen.height = .max }
-    profile.show(
-      profile.showsSummaries
-        ? report.summary(number: task == nil ? number : nil, on: screen) : spans)
+    guard profile.showsSummaries else { return profile.show(spans) }
+    profile.show(report.summary(number: task == nil ? number : nil, on: screen))
   }
 
-  /// Nil unless the replay earns the recorded points.
+  /// Replays the whole exam. Returns nil unless the replay earns the recorded points.
   @MainActor private func replay(
     _ attempt: ProgressFiles.Attempt, _ factory: SessionFactory, _ language: Language
   ) -> (any Session)? {
@@ -55,7 +54,8 @@ extension ExamCommand {
     return session.items.hasSamePoints(as: attempt.transcript.items) ? session : nil
   }
 
-  /// Runs only one task's commands; nil unless they miss the recorded marks.
+  /// Replays only one task's commands, which is faster. Returns nil unless the replay misses
+  /// exactly the marks that the transcript records as missed.
   private func replay(
     task: Int, of saved: ExamResult, _ transcript: Transcript, _ factory: SessionFactory
   ) -> (any Session)? {

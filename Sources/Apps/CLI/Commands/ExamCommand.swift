@@ -63,8 +63,8 @@ struct ExamCommand: ParsableCommand {
   @Option(help: .lessons) var lessons: String?
 
   mutating func run() throws {
-    let asked = self
-    try MainActor.assumeIsolated { try asked.start() }
+    let command = self
+    try MainActor.assumeIsolated { try command.start() }
   }
 
   @MainActor private func start() throws {
@@ -93,16 +93,16 @@ struct ExamCommand: ParsableCommand {
     let seed = seed ?? (profile.isInputTerminal ? PracticeFiles.chance : 1)
     if list { return try show(practice, seed, language) }
     let isPaced = profile.isInputTerminal && !solve
-    let isKept: Bool = isPaced || learner != nil && !solve
+    let savesProgress: Bool = isPaced || learner != nil && !solve
     var start: SessionStart = try SessionPlanner(
       factory: factory, profile: profile, language: language, learner: learner
     ).exam(
       topics: topic, tasks: tasks ?? PracticeDefaults.taskCount, minutes: minutes, seed: seed,
       isPaced: isPaced,
-      adapts: isKept && self.seed == nil)
+      adapts: savesProgress && self.seed == nil)
     if solve { start.setup["solve"] = true }
     let opener = TerminalOpener(
-      start, factory, profile, progress: isKept ? ProgressFiles(learner: learner) : nil,
+      start, factory, profile, progress: savesProgress ? ProgressFiles(learner: learner) : nil,
       record: record)
     let driver = try fresh ? opener.restart().driver : open(opener, profile, language)
     if json { driver.frontEnd.sink = { _ in } }
@@ -112,28 +112,28 @@ struct ExamCommand: ParsableCommand {
     } else {
       driver.run(historyName: "exam.history", endsWith: profile.isInputTerminal ? nil : "submit")
     }
-    let last = driver.session
-    guard last.isOver else {
+    let session = driver.session
+    guard session.isOver else {
       guard isPaced else {
         throw ExitError(Text("the exam ended without being submitted", "考试未交卷就结束了"), status: 1)
       }
       guard driver.recording.isSaved else { return }
-      var words: [String] = ["kubestep", "exam"] + driver.courseOptions
-      words += reading.paths.flatMap { ["--allow-read", $0] }
-      if let path = driver.recording.namedPath { words += ["--record", path] }
+      var arguments: [String] = ["kubestep", "exam"] + driver.courseOptions
+      arguments += reading.paths.flatMap { ["--allow-read", $0] }
+      if let path = driver.recording.namedPath { arguments += ["--record", path] }
       say(Text("The exam is paused. To continue, run:", "考试尚未结束，计时已暂停。继续考试请运行："), profile, language)
-      return Output.write("  " + words.map(shellWord).joined(separator: " ") + "\n")
+      return Output.write("  " + arguments.map(shellWord).joined(separator: " ") + "\n")
     }
-    if json { Output.write(last.tree.json(escapingHTML: false) + "\n") }
-    throw ExitError(status: last.hasPassed ? 0 : 1)
+    if json { Output.write(session.tree.json(escapingHTML: false) + "\n") }
+    throw ExitError(status: session.hasPassed ? 0 : 1)
   }
 
-  /// The exam that was broken off, with its clock where it stood, or a new one.
+  /// Resumes the paused exam with its remaining time, or begins a new one.
   @MainActor private func open(
     _ opener: TerminalOpener, _ profile: TerminalProfile, _ language: Language
   ) throws -> TerminalDriver {
     let practice = try opener.factory.classroom().practice(for: "exam")
-    // Options that describe another exam start that exam.
+    // Resume only an exam that matches the options. Otherwise, start the requested one.
     let isRequested = { (saved: SessionStart) -> Bool in
       guard saved.seed == seed ?? saved.seed, saved.minutes == minutes ?? saved.minutes,
         saved.setup["paced"] != false, opener.start.setup["paced"] == true
@@ -159,6 +159,7 @@ struct ExamCommand: ParsableCommand {
     for line in text[language].wrapped(width: profile.columns) { Output.write(line + "\n") }
   }
 
+  /// Prints the task list for `--list`, grouped by domain or topic.
   private func show(_ practice: Practice, _ seed: UInt64, _ language: Language) throws {
     let found = try PracticeFiles.reading { () throws(LessonProblem) in
       try practice.list(topics: topic, seed: seed)

@@ -35,7 +35,7 @@ struct ExchangeOptions: ParsableArguments {
     )
   }
 
-  /// Carries out `--export`; returns false without the option.
+  /// Exports the questions and returns true, or returns false if `--export` was not given.
   @MainActor func export(
     topics: [String], seed: UInt64?, from factory: SessionFactory, _ language: Language
   ) throws -> Bool {

@@ -94,7 +94,8 @@ struct GradeCommand: ParsableCommand {
   @Flag(help: .private) var worker: Bool = false
   /// Adds the titles of the steps to each grade.
   @Flag(help: .private) var titles: Bool = false
-  /// The file in which the teacher's page gets the result of `--gradebook`.
+  /// For the teacher's page: the JSON file that receives the result of `--gradebook`, including the
+  /// grades that were held back.
   @Option(help: .private) var heldJson: String?
 
   /// The Canvas assignments to choose from, if none or several matched.
@@ -125,7 +126,7 @@ struct GradeCommand: ParsableCommand {
     var file = try text.map { try AssignmentFile($0, path: assignment ?? "", factory) }
     let classRoster: ClassRoster? = try assignment.flatMap(ClassRoster.init(besideAssignment:))
     file?.enrollment = classRoster?.enrollment ?? Enrollment()
-    // The cache has no pages and no comparison of screens.
+    // The cache stores neither HTML pages nor comparisons of screen output.
     let cache: ReplayCache? =
       detail || stream || format == .html
       ? nil : assignment.flatMap(ReplayCache.init(besideAssignment:))
@@ -145,14 +146,15 @@ struct GradeCommand: ParsableCommand {
     var sheet: GradeSheet? = try readSheet(for: names, in: nil)
     sheet?.omitsOtherAssignments = onlyColumn
     let aliases: Roster? = sheet == nil ? nil : classRoster?.roster
-    let given: Roster? = try roster.map(readRoster)
-    if given != nil || sheet != nil {
-      file?.enrollment = Enrollment([classRoster?.roster, given, sheet?.roster].compactMap(\.self))
+    let explicitRoster: Roster? = try roster.map(readRoster)
+    if explicitRoster != nil || sheet != nil {
+      file?.enrollment = Enrollment(
+        [classRoster?.roster, explicitRoster, sheet?.roster].compactMap(\.self))
     }
-    let grades = Gradebook(roster: given ?? aliases, sheet: sheet, assignment: file)
+    let grades = Gradebook(roster: explicitRoster ?? aliases, sheet: sheet, assignment: file)
     grades.accepted = accept
     grades.statuses = PlatformStatuses(
-      sheet: sheet, roster: given, classRoster: classRoster?.roster)
+      sheet: sheet, roster: explicitRoster, classRoster: classRoster?.roster)
     let folder = format == .html ? try output.map(ReportFolder.init) : nil
     let hosted = HostedWork(
       assignment: file, includesPractice: file == nil && sheet == nil, course: factory)
@@ -167,10 +169,12 @@ struct GradeCommand: ParsableCommand {
     try collector.collect(paths)
     for note in grades.unlistedPractice { GradeCollector.warn(note.learner, note.message) }
     if let assignment {
-      given?.warnAboutUnusedCells(path: roster ?? "")
+      explicitRoster?.warnAboutUnusedCells(path: roster ?? "")
       warnAboutEntries(in: file, at: assignment, classRoster)
-      // A sheet has its own list, and a single transcript is not the class.
-      let isClass: Bool = given != nil || grades.count > 1 || paths.contains(where: Disk.isFolder)
+      // With `--gradebook`, the sheet's summary has its own list of problems. A single transcript
+      // is not the whole class, so other students' entries are not reported as unmatched.
+      let isClass: Bool =
+        explicitRoster != nil || grades.count > 1 || paths.contains(where: Disk.isFolder)
       if sheet == nil { try grades.warn(path: assignment, isWholeClass: isClass) }
     }
     let hasDecisions: Bool =
@@ -184,7 +188,8 @@ struct GradeCommand: ParsableCommand {
     }
     if let sheet, let gradebook {
       let filled = try FilledSheet(sheet, with: grades, replacing: replace, assignment: file)
-      // Without an assignment file, only the transcripts tell whether the column is theirs.
+      // Without an assignment file, check the column against the assignment that the transcripts
+      // name.
       if file == nil, !filled.usualAssignment.isEmpty {
         _ = try readSheet(for: [filled.usualAssignment], in: sheet.roster)
       }
@@ -197,7 +202,7 @@ struct GradeCommand: ParsableCommand {
     }
     if let folder { try folder.writeIndex(of: grades, file, course: factory) }
     throw ExitError(
-      status: try showStory(grades, factory, play: play) ?? report(grades, to: destination))
+      status: try showSummary(grades, factory, play: play) ?? report(grades, to: destination))
   }
 
   private func warnAboutEntries(in file: AssignmentFile?, at path: String, _ roster: ClassRoster?) {
@@ -207,7 +212,7 @@ struct GradeCommand: ParsableCommand {
   }
 
   /// Shows a single run on a terminal, and returns its exit code; nil if the full report is needed.
-  private func showStory(_ grades: Gradebook, _ factory: SessionFactory, play: [String]) throws
+  private func showSummary(_ grades: Gradebook, _ factory: SessionFactory, play: [String]) throws
     -> Int32?
   {
     let profile: TerminalProfile = .current()
@@ -221,12 +226,15 @@ struct GradeCommand: ParsableCommand {
     let moments = Moments(
       transcript, turns: transcript.turns, lessons: factory.lessons(of: transcript))
     let command: String = play.map(shellWord).joined(separator: " ")
-    guard rows.count == 1, let story = GradeScreen(rows[0], transcript, moments.all, play: command)
+    guard rows.count == 1,
+      let summary = GradeScreen(rows[0], transcript, moments.all, play: command)
     else { return nil }
-    profile.show(story.spans(on: Screen(profile, CLIMessages.language)))
+    profile.show(summary.spans(on: Screen(profile, CLIMessages.language)))
     return rows[0].exitStatus
   }
 
+  /// Reads the `--gradebook` file, or reuses its `rows`, and finds the column for the assignment
+  /// with one of these names. Returns nil without the option.
   private mutating func readSheet(for names: [String?], in rows: Roster?) throws -> GradeSheet? {
     guard let gradebook else { return nil }
     return try Roster.reading(gradebook) {
@@ -241,6 +249,7 @@ struct GradeCommand: ParsableCommand {
     }
   }
 
+  /// Writes the result or the error to `heldJson`, if that option was given.
   private func writeHeld(_ filled: FilledSheet? = nil, problem: String? = nil) throws {
     guard let heldJson else { return }
     let result: Value = [
@@ -320,7 +329,8 @@ struct GradeCommand: ParsableCommand {
     }
     var exitCode: Int32 = 0
     var learners: Set<String> = []
-    // A text report has these under each grade, and the other formats are read by programs.
+    // Held grades are listed on standard error, except for a text report, which shows them under
+    // each grade, and the formats that programs read.
     let listsHeldGrades: Bool = [.csv, .csvExcel, .markdown, .html].contains(format)
     var held: [String] = []
     try write(report.opening)

@@ -46,8 +46,10 @@ struct GradebookCommand: ParsableCommand {
   @MainActor private func start() throws {
     let language: Language = try Languages.chosen(lang)
     try replays.check()
-    let own: String = folder + "/assignments"
-    let inputs: [String] = try Disk.at(own) { try FileSystem.names(in: own) }.map { own + "/" + $0 }
+    let assignmentsFolder: String = folder + "/assignments"
+    let inputs: [String] = try Disk.at(assignmentsFolder) {
+      try FileSystem.names(in: assignmentsFolder)
+    }.map { assignmentsFolder + "/" + $0 }
     let destination = try ReportDestination(path: output, inputs: inputs)
     let course = SessionFactory(lessons: lessons)
     _ = try course.classroom()
@@ -61,14 +63,15 @@ struct GradebookCommand: ParsableCommand {
     for assignment in valid { try replay(assignment, grades) }
     let gradebook = try TermGradebook(grades, valid)
     for (file, entries) in gradebook.columns {
-      PublishedResults(of: file, in: own).write(entries.flatMap(\.record.work.attempts))
+      PublishedResults(of: file, in: assignmentsFolder).write(
+        entries.flatMap(\.record.work.attempts))
     }
     grades.cache.compact()
     if let problem = grades.cache.problem {
       CLIMessages.warn(path: grades.cache.folder, problem.text)
     }
     guard !background else { throw ExitError(status: grades.cache.problem == nil ? 0 : 2) }
-    warn(grades, gradebook, folder: own)
+    warn(grades, gradebook, folder: assignmentsFolder)
     switch format {
     case .text: try destination.write(gradebook.text(in: language))
     case .csv: try destination.write(gradebook.csv)
@@ -82,11 +85,12 @@ struct GradebookCommand: ParsableCommand {
     }
   }
 
-  /// Prints what has no effect on the grades, and what makes them depend on this machine.
+  /// Warns about entries that have no effect on the grades, and about deadlines that depend on this
+  /// machine's time zone.
   @MainActor private func warn(
-    _ grades: ClassGrades, _ gradebook: TermGradebook, folder own: String
+    _ grades: ClassGrades, _ gradebook: TermGradebook, folder assignmentsFolder: String
   ) {
-    let roster: String = own + "/" + ClassRoster.fileName
+    let roster: String = assignmentsFolder + "/" + ClassRoster.fileName
     (try? ClassRoster(besideAssignment: roster))?.roster.warnAboutUnusedCells(path: roster)
     for entry in grades.assignments.entries() {
       guard let file = entry.assignment?.file else { continue }
@@ -94,9 +98,9 @@ struct GradebookCommand: ParsableCommand {
         Text("\(id): \(problem.english)".inOneLine, "\(id)：\(problem.chinese)".inOneLine)
       }
       for warning in [file.timeZoneWarning].compactMap(\.self) + unmatched {
-        CLIMessages.warn(path: own + "/" + entry.name, warning)
+        CLIMessages.warn(path: assignmentsFolder + "/" + entry.name, warning)
       }
-      file.warnAboutEntries(path: own + "/" + entry.name)
+      file.warnAboutEntries(path: assignmentsFolder + "/" + entry.name)
     }
     for (id, learners) in grades.unassignedWork {
       GradeCollector.warn(
@@ -119,7 +123,7 @@ struct GradebookCommand: ParsableCommand {
     for file in files where !background || grades.cache.problem == nil {
       try grades.replay(file, assignment, on: pool) {
         done += 1
-        // This ends the process once the teacher's server is gone.
+        // Reporting to the parent also exits this process if the teacher's server has stopped.
         if background { ChildProcess.reply(.int(Int64(done))) }
         progress.report(
           localized(

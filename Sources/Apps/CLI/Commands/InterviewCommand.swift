@@ -10,7 +10,7 @@ import TerminalUI
 import TranscriptFormat
 import Tree
 
-/// `kubestep interview`: questions as an interviewer asks them.
+/// `kubestep interview`: a mock interview, or a list or revision sheet of its questions.
 struct InterviewCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "interview", abstract: localized("Practice interview questions.", "练习面试题。"),
@@ -68,8 +68,8 @@ struct InterviewCommand: ParsableCommand {
   @Option(help: .lessons) var lessons: String?
 
   mutating func run() throws {
-    let asked = self
-    try MainActor.assumeIsolated { try asked.start() }
+    let command = self
+    try MainActor.assumeIsolated { try command.start() }
   }
 
   @MainActor private func start() throws {
@@ -90,16 +90,16 @@ struct InterviewCommand: ParsableCommand {
     let factory = SessionFactory(lessons: lessons)
     let classroom = try factory.classroom()
     let profile = TerminalProfile.current()
-    let isReading = list || export != nil
+    let printsSheet = list || export != nil
     let memory = MemoryFile(
-      learner, isKept: !isReading && (profile.isInputTerminal || learner != nil))
-    let isPaced: Bool = profile.isInputTerminal && !json && !isReading
+      learner, isKept: !printsSheet && (profile.isInputTerminal || learner != nil))
+    let isPaced: Bool = profile.isInputTerminal && !json && !printsSheet
     let sessionSeed: UInt64 = seed ?? (isPaced ? PracticeFiles.chance : 1)
     let choice = InterviewChoice(
       subjects: subjects, ids: ids, all: all, count: count, learner: learner, onlyReached: reached)
     let (questions, note) = try choice.questions(
       in: classroom, memory.memory, seed: seed, pacedBy: isPaced ? sessionSeed : nil, language)
-    if isReading {
+    if printsSheet {
       let sheet = InterviewSheet(questions, course: classroom.course, language: language)
       if json { return Output.write(sheet.tree.json(escapingHTML: false) + "\n") }
       return Output.write(list ? sheet.list : sheet.markdown)

@@ -13,7 +13,8 @@ import TerminalUI
 import TranscriptFormat
 import Tree
 
-/// `kubestep learn [LESSON]`: a lesson.
+/// `kubestep learn [LESSON]`: runs a lesson, and then each lesson or practice session that the
+/// learner opens from it.
 struct LearnCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "learn",
@@ -48,8 +49,8 @@ struct LearnCommand: ParsableCommand {
       lesson = nil
       lessons = folder
     }
-    let asked = self
-    try MainActor.assumeIsolated { try asked.start() }
+    let command = self
+    try MainActor.assumeIsolated { try command.start() }
   }
 
   @MainActor private func start() throws {
@@ -62,14 +63,15 @@ struct LearnCommand: ParsableCommand {
     let isInteractive = profile.isInputTerminal
     let progress =
       isInteractive || learner != nil ? ProgressFiles(learner: learner, course: course) : nil
-    let read = { try progress.map { _ in try ProgressReport(factory, learner, language) } }
-    var report: ProgressReport? = try read()
+    let readReport = { try progress.map { _ in try ProgressReport(factory, learner, language) } }
+    var report: ProgressReport? = try readReport()
     let next: [Value] = lesson == nil ? report.map { $0.next($0.missed) } ?? [] : []
+    let lessonAdvice: Value? = next.first { $0.briefText("command").hasPrefix("kubestep learn ") }
+    // The next lesson to run, as `ID` or `ID@STEP`. The loop below ends when it is nil.
     var name: String? =
-      lesson ?? next.first { $0.briefText("command").hasPrefix("kubestep learn ") }?.briefText(
-        "target")
+      lesson ?? lessonAdvice?.briefText("target")
       ?? (course.core.lessons + course.present).first?.id
-    // The course is introduced to whoever opens it without asking for a lesson.
+    // Show a greeting only if the learner did not name a lesson.
     var greets = lesson == nil && isInteractive
     if greets, let advice = next.first, !["lesson", "resume"].contains(advice.briefText("kind")) {
       Output.write(CLIMessages.fitted(Greeting.text(for: advice)[language]))
@@ -78,7 +80,7 @@ struct LearnCommand: ParsableCommand {
     var status: Int32 = 1
     var record: String? = record
     var step: String? = step
-    // After an interview or a quiz the learner is where they were, also at a lesson's end.
+    // True when returning from practice or study mode, which resumes even a finished lesson.
     var isReturning = false
     var isAfterExam: Bool = false
     var isRetrying: Bool = false
@@ -100,11 +102,12 @@ struct LearnCommand: ParsableCommand {
       let isFresh: Bool = isRetrying || (fresh || start.firstStep != nil) && !isReturning
       let opened: Opened
       do { opened = try open(found, opener, isFresh: isFresh, isReturning: isReturning) } catch let
-        leave as ExitError
-        where record != self.record && !leave.message.isEmpty
+        exitError as ExitError
+        where record != self.record && !exitError.message.isEmpty
       {
-        // Only the first lesson's recording was requested; a later lesson opens even if it cannot be recorded.
-        CLIMessages.message(leave.message + "\n")
+        // Only the first lesson's recording was requested, so a later lesson opens even if it
+        // cannot be recorded.
+        CLIMessages.message(exitError.message + "\n")
         opener.record = nil
         opened = try open(found, opener, isFresh: isFresh, isReturning: isReturning)
       }
@@ -117,33 +120,34 @@ struct LearnCommand: ParsableCommand {
         )
         greets = false
       }
-      let last = run(opened, profile, isAfterExam: isAfterExam)
+      let session = run(opened, profile, isAfterExam: isAfterExam)
       isAfterExam = false
       isReturning = false
-      status = last.hasPassed ? 0 : 1
+      status = session.hasPassed ? 0 : 1
       name = nil
       // The ending of a failed lesson offers `open` as the way to start over.
-      isRetrying = last.handover == .open(found.id) && last.isComplete && status != 0 && step == nil
-      if last.handover == .results, let origin {
+      isRetrying =
+        session.handover == .open(found.id) && session.isComplete && status != 0 && step == nil
+      if session.handover == .results, let origin {
         name = origin.lesson
         record = origin.record
         step = nil
         isReturning = true
-      } else if last.handover == .results {
-        practise("progress", [], last.language)
-      } else if case .practise(let kind, let words)? = last.handover, isInteractive {
-        practise(kind, words, last.language)
+      } else if session.handover == .results {
+        runSubcommand("progress", [], session.language)
+      } else if case .practise(let kind, let arguments)? = session.handover, isInteractive {
+        runSubcommand(kind, arguments, session.language)
         isAfterExam = kind == "exam"
         name = found.id
         isReturning = true
       }
-      if case .open(let next)? = last.handover, isInteractive {
-        if !last.isStudying { origin = (found.id, record) }
+      if case .open(let next)? = session.handover, isInteractive {
+        if !session.isStudying { origin = (found.id, record) }
         name = next
         step = nil
         record = record.map { nextRecord($0, found.id, next) }
       }
-      if name != nil { report = try read() }
+      if name != nil { report = try readReport() }
     }
     throw ExitError(status: isInteractive ? 0 : status)
   }
@@ -151,7 +155,8 @@ struct LearnCommand: ParsableCommand {
   /// `isReview` is true if the learner chose to review a finished lesson.
   private typealias Opened = (lesson: TerminalOpener.Opened, isReview: Bool)
 
-  /// Only a person at a terminal resumes a lesson, and is asked first if it is finished.
+  /// Opens the lesson. Only an interactive session resumes an attempt, and the learner is asked
+  /// first if that attempt is finished.
   @MainActor private func open(
     _ lesson: Lesson, _ opener: TerminalOpener, isFresh: Bool, isReturning: Bool
   ) throws -> Opened {
@@ -194,7 +199,7 @@ struct LearnCommand: ParsableCommand {
     } else if driver.session.isStudying {
       CLIMessages.message(Text.studyNotice[driver.session.language] + "\n")
     } else if profile.isInputTerminal, !driver.recording.paths.isEmpty, !isAfterExam {
-      // Below the first page, which may be longer than the window.
+      // Show this after the first page, which could otherwise scroll it out of view.
       driver.say(Greeting.recorded)
     }
     var wasComplete = driver.session.isComplete
@@ -206,36 +211,38 @@ struct LearnCommand: ParsableCommand {
       if let path = recording.paths.last { Output.write(Greeting.handIn(path, session.language)) }
     }
     _ = driver.run(historyName: "learn.history")
-    let last = driver.session
-    if let lesson = last.lessonPosition?.lesson, profile.isInputTerminal, !last.isStudying,
-      last.handover == nil || last.handover == .quit
+    let session = driver.session
+    if let lesson = session.lessonPosition?.lesson, profile.isInputTerminal, !session.isStudying,
+      session.handover == nil || session.handover == .quit
     {
       Output.write(
         Greeting.farewell(
-          to: last, driver.recording, command: resumeCommand(lesson, driver.recording)))
+          to: session, driver.recording, command: resumeCommand(lesson, driver.recording)))
     }
-    return last
+    return session
   }
 
   /// The command line that continues a lesson.
   private func resumeCommand(_ lesson: Lesson, _ recording: Recording) -> String {
-    var words = ["kubestep", "learn", lesson.id]
-    if let learner { words += ["--learner", learner] }
-    if let lessons { words += ["--lessons", lessons] }
-    words += reading.paths.flatMap { ["--allow-read", $0] }
-    if let pass { words += ["--pass", String(pass.percent)] }
-    if let path = recording.namedPath { words += ["--record", path] }
-    return words.map(shellWord).joined(separator: " ")
+    var arguments = ["kubestep", "learn", lesson.id]
+    if let learner { arguments += ["--learner", learner] }
+    if let lessons { arguments += ["--lessons", lessons] }
+    arguments += reading.paths.flatMap { ["--allow-read", $0] }
+    if let pass { arguments += ["--pass", String(pass.percent)] }
+    if let path = recording.namedPath { arguments += ["--record", path] }
+    return arguments.map(shellWord).joined(separator: " ")
   }
 
-  /// A quiz, an interview or an exam in the middle of a lesson, as its own command begins it.
-  @MainActor private func practise(_ kind: String, _ words: [String], _ language: Language) {
+  /// Runs a subcommand, such as `quiz` or `exam`, in the middle of a lesson.
+  @MainActor private func runSubcommand(_ kind: String, _ arguments: [String], _ language: Language)
+  {
     let options: [String] = SessionFactory(lessons: lessons).options(for: learner ?? "")
-    NestedCommand.run([kind] + words + options, language)
+    NestedCommand.run([kind] + arguments + options, language)
     if kind != "exam" { Output.write("\n") }
   }
 
-  /// Each lesson has a recording of its own: `anna.cast`, then `anna-flannel.cast`.
+  /// Returns and announces the `--record` path for the next lesson. Each lesson has its own file:
+  /// `anna.cast`, then `anna-flannel.cast`.
   private func nextRecord(_ path: String, _ lesson: String, _ next: String) -> String {
     var stem = path.hasSuffix(".cast") ? String(path.dropLast(5)) : path
     if stem.hasSuffix("-" + lesson) { stem.removeLast(lesson.count + 1) }

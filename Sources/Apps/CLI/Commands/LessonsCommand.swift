@@ -7,7 +7,7 @@ import LessonContent
 import Terminal
 import Tree
 
-/// `kubestep lessons [--json]`: the course.
+/// `kubestep lessons [--json]`: lists the lessons with the learner's progress.
 struct LessonsCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "lessons", abstract: localized("List the lessons.", "列出所有课程。"))
@@ -46,6 +46,7 @@ struct LessonsCommand: ParsableCommand {
     Output.write(tree.json(escapingHTML: false) + "\n")
   }
 
+  /// Determines, for each imported scenario, whether it runs in the simulator.
   private static func verdicts(in classroom: LoadedCourse) -> [String: ScenarioVerdicts.Verdict] {
     let source = ScenarioVerdicts(classroom: classroom)
     let ids: [String] = source.scenarios.map(\.id)

@@ -11,7 +11,7 @@ import TranscriptFormat
 import Typography
 
 extension NewLessonCommand {
-  /// Replays a sandbox transcript, and drafts a lesson from the commands that it kept.
+  /// Replays a sandbox transcript, and drafts a lesson from the commands that changed the world.
   static func draft(from path: String, id: String, _ language: Language) throws -> LessonDraft {
     let transcript: Transcript = try TranscriptFiles.read(path)
     let start: SessionStart = try TranscriptFiles.replayable(transcript, path)

@@ -63,11 +63,13 @@ struct NewLessonCommand: ParsableCommand {
         throw ExitError(path: base + name, reason)
       }
     }
-    let word = shellWord(folder.hasPrefix("-") ? "./" + folder : folder)
+    let quotedFolder = shellWord(folder.hasPrefix("-") ? "./" + folder : folder)
     Output.write(localized("Created lesson \(id):\n", "已创建课程 \(id)：\n"))
     for name in names { Output.write("  \(base)\(name)\n") }
     Output.write(localized("Edit these files, then run:\n", "编辑这些文件，然后运行：\n"))
-    Output.write("  kubestep preview \(word)\n  kubestep check \(word)\n  kubestep learn \(word)\n")
+    Output.write(
+      "  kubestep preview \(quotedFolder)\n  kubestep check \(quotedFolder)\n  kubestep learn \(quotedFolder)\n"
+    )
   }
 
 }

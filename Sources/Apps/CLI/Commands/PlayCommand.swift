@@ -11,7 +11,8 @@ import TerminalUI
 import TranscriptFormat
 import Tree
 
-/// `kubestep play FILE|LESSON`: a transcript as it looked, or live again.
+/// `kubestep play FILE|LESSON`: shows a transcript's recorded output, or replays it so that the
+/// viewer can inspect the cluster or take over.
 struct PlayCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "play",
@@ -50,8 +51,8 @@ struct PlayCommand: ParsableCommand {
     } else if LatestRun.isName(file) {
       file = try LatestRun.path(of: file, learner: learner, SessionFactory(lessons: lessons))
     }
-    let asked = self
-    try MainActor.assumeIsolated { try asked.start() }
+    let command = self
+    try MainActor.assumeIsolated { try command.start() }
   }
 
   @MainActor private func start() throws {
@@ -79,7 +80,8 @@ struct PlayCommand: ParsableCommand {
     LiveView.waitBeforeExit()
   }
 
-  /// Prints the recorded output where nobody can press a key.
+  /// Prints the recorded output without keyboard controls. `factor` is the speed, and 0 means no
+  /// pauses.
   @MainActor private func stream(_ transcript: Transcript, _ factor: Double) throws {
     var cursor: ReplayCursor? =
       view.isEnabled
@@ -87,10 +89,11 @@ struct PlayCommand: ParsableCommand {
     let isFast = factor == 0 || !view.isEnabled && !TerminalProfile.current().isOutputTerminal
     for event in transcript.events {
       if !isFast {
-        // Pauses are capped at two seconds, so that the viewer need not sit through the learner's thinking.
+        // Pauses are capped at two seconds, to skip the learner's thinking time.
         wait(Double(min(event.milliseconds, 2_000)) / 1_000 / factor)
       }
       if Interrupts.take() { throw ExitError(status: 130) }
+      // An "o" event is asciicast output. A "k" event is a kubestep record, such as an input.
       if event.code == "o" { Output.replay(event.data) }
       if let played = cursor?.replay.played, event.code == "k",
         (try? Value(json: event.data)).map(transcript.isInput) == true
@@ -100,12 +103,12 @@ struct PlayCommand: ParsableCommand {
     }
   }
 
-  /// Waits so many seconds, or until Ctrl-C.
+  /// Sleeps for the duration, or until Ctrl-C.
   private func wait(_ seconds: Double) {
-    var left = seconds
-    while left > 0, !Interrupts.isPending {
-      SystemClock.sleep(seconds: min(left, 0.05))
-      left -= 0.05
+    var remaining = seconds
+    while remaining > 0, !Interrupts.isPending {
+      SystemClock.sleep(seconds: min(remaining, 0.05))
+      remaining -= 0.05
     }
   }
 

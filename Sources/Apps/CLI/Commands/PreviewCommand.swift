@@ -7,7 +7,8 @@ import LessonContent
 import Scoring
 import TranscriptFormat
 
-/// `kubestep preview FOLDER`: `kubestep web` on one lesson, which follows its files.
+/// `kubestep preview FOLDER`: runs `kubestep web` on one lesson, and reloads it when its files
+/// change.
 struct PreviewCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "preview",

@@ -4,7 +4,7 @@ import DiskReading
 import Driver
 import Messages
 
-/// `kubestep quiz [TOPIC…]`: questions whose answers the model gives.
+/// `kubestep quiz [TOPIC…]`: runs a quiz, or imports and exports its questions.
 struct QuizCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "quiz", abstract: localized("Take a quiz, or export its questions.", "做测验，或导出题目。"),
@@ -40,8 +40,9 @@ struct QuizCommand: ParsableCommand {
           "--export ignores --count, and wrote every question of the topics",
           "--export 会忽略 --count，已导出这些主题的全部题目"))
     }
+    let scope: QuizOptions.Scope = if review { .due } else if all { .all } else { .reached }
     try options.start(
-      topics: topics, scope: review ? .due : all ? .all : .reached,
+      topics: topics, scope: scope,
       imported: try exchange.importedQuestions(language))
   }
 }

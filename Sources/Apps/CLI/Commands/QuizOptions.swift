@@ -72,7 +72,7 @@ struct QuizOptions: ParsableArguments {
     var start: SessionStart = planner.start(
       "quiz", SessionFactory.setup(chosen: chosen, isPaced: isPaced), seed: seed)
     if let imported { start.embed(questions: imported.text) }
-    // A transcript would contain the whole file of imported questions.
+    // An imported quiz is not saved, because its transcript would contain the whole imported file.
     let progress: ProgressFiles? =
       isPaced && imported == nil ? ProgressFiles(learner: learner) : nil
     let driver = try TerminalOpener(start, factory, profile, progress: progress, record: record)
@@ -109,27 +109,27 @@ struct QuizOptions: ParsableArguments {
   }
 }
 
-/// A quiz as JSON, an object a line: each question when it is asked, and what came of its answer.
+/// Prints a quiz as JSON, one object per line: each question, each result and the final score.
 @MainActor
 private final class QuizReport {
   private let seed: UInt64
-  private var answered = 0
-  private var asked: String?
+  private var printedResultCount = 0
+  private var printedQuestionID: String?
 
   init(seed: UInt64) { self.seed = seed }
 
   func take(_ session: any Session) {
     let results = session.items.filter { $0.outcome != .open }
-    for result in results[answered...] {
+    for result in results[printedResultCount...] {
       write(["result": result.tree])
-      asked = nil
+      printedQuestionID = nil
     }
-    answered = results.count
+    printedResultCount = results.count
     if session.isComplete {
       let points = Points(session.items)
       write(["score": .decimal(points.score.points), "maximum": .decimal(points.maximum.points)])
-    } else if let question = session.quizQuestion, asked != question.id {
-      asked = question.id
+    } else if let question = session.quizQuestion, printedQuestionID != question.id {
+      printedQuestionID = question.id
       write(["question": question.tree(seed: seed, session.language, isOpen: true)])
     }
   }

@@ -61,16 +61,16 @@ struct SandboxCommand: ParsableCommand {
   var lines: [String] = []
 
   mutating func run() throws {
-    let asked = self
-    try MainActor.assumeIsolated { try asked.start() }
+    let command = self
+    try MainActor.assumeIsolated { try command.start() }
   }
 
   @MainActor private func start() throws {
     try reading.apply()
     let profile = TerminalProfile.current()
-    let isKept = lines.isEmpty && profile.isInputTerminal && !json
+    let isSaved = lines.isEmpty && profile.isInputTerminal && !json
     let language = try Languages.chosen(lang)
-    let world: Admitted<LessonStart> = try chosenWorld(isInteractive: isKept)
+    let world: Admitted<LessonStart> = try chosenWorld(isInteractive: isSaved)
     let setup: WorldSetup = world.content.setup
     try view.start(language)
     LargeHeap.prepare(forNodes: setup.nodes.count)
@@ -82,15 +82,15 @@ struct SandboxCommand: ParsableCommand {
       seed: setup.seed)
     start.embed(world)
     let opener = TerminalOpener(
-      start, SessionFactory(lessons: nil), profile, progress: isKept || resume ? progress : nil,
+      start, SessionFactory(lessons: nil), profile, progress: isSaved || resume ? progress : nil,
       record: record)
-    let driver = try resume ? goOn(opener, language) : opener.begin().driver
+    let driver = try resume ? resumeSandbox(opener, language) : opener.begin().driver
     driver.frontEnd.viewFeed.show(driver.session)
     if json { throw ExitError(status: JSONLines.run(lines, driver)) }
     if lines.isEmpty {
       if profile.isInputTerminal, !resume {
-        let hasPast = isKept && !progress.attempts("sandbox", language).isEmpty
-        let text = greeting(setup, language, hasPast: hasPast)
+        let hasSavedSandbox = isSaved && !progress.attempts("sandbox", language).isEmpty
+        let text = greeting(setup, language, hasSavedSandbox: hasSavedSandbox)
         Output.write(CLIMessages.laidOut(text, columns: profile.columns))
       }
       throw ExitError(status: driver.run(historyName: "sandbox.history", suggestsHistory: true))
@@ -101,7 +101,7 @@ struct SandboxCommand: ParsableCommand {
     throw ExitError(status: status)
   }
 
-  @MainActor private func goOn(_ opener: TerminalOpener, _ language: Language) throws
+  @MainActor private func resumeSandbox(_ opener: TerminalOpener, _ language: Language) throws
     -> TerminalDriver
   {
     if world != nil || nodes != nil || seed != nil || manual {
@@ -131,9 +131,10 @@ struct SandboxCommand: ParsableCommand {
     return driver
   }
 
-  private func greeting(_ setup: WorldSetup, _ language: Language, hasPast: Bool) -> String {
+  private func greeting(_ setup: WorldSetup, _ language: Language, hasSavedSandbox: Bool) -> String
+  {
     greeting(setup, language)
-      + (hasPast
+      + (hasSavedSandbox
         ? Text(
           "The last one can be opened again: kubestep sandbox --resume\n",
           "要继续上次的沙箱：kubestep sandbox --resume\n")[language] : "")
@@ -151,6 +152,7 @@ struct SandboxCommand: ParsableCommand {
       "一个有 \(count) 个节点的集群。输入 kubectl 或 help；Ctrl-D 离开。\n")[language]
   }
 
+  /// Returns the world that `--world`, `--nodes`, `--kubernetes` and `--seed` describe.
   private func chosenWorld(isInteractive: Bool) throws -> Admitted<LessonStart> {
     var start = Admitted<LessonStart>(builtIn: .standard)
     var release: Release = isInteractive ? .newest : .usual

@@ -15,7 +15,8 @@ struct SchemaCommand: ParsableCommand {
   private static let source: Value =
     (try? StrictYAML.document(EmbeddedFiles.text("schemas.yaml") ?? "").value) ?? .null
 
-  /// By path, such as `pause.inspect.command`. `make reference` takes them from the reference.
+  /// Field descriptions by path, such as `pause.inspect.command`. `make reference` extracts them
+  /// from the reference manual.
   private static let descriptions: Value =
     (try? Value(json: EmbeddedFiles.text("field-descriptions.json") ?? "")) ?? .null
 
@@ -33,7 +34,7 @@ struct SchemaCommand: ParsableCommand {
     Output.write(Self.schema(name))
   }
 
-  /// The schema with the definitions that it uses, one on each line.
+  /// Returns a JSON Schema with every definition that it refers to, one per line.
   static func schema(_ name: String) -> String {
     var names: [String] = [name]
     var rows: [String] = []

@@ -110,7 +110,8 @@ struct StartCommand: ParsableCommand {
     return driver
   }
 
-  /// The quiz's ending recommends `kubestep review`, which needs its answers.
+  /// Adds the quiz's new answers to the review history, because its ending recommends `kubestep
+  /// review`.
   @MainActor private func keepForReview(_ driver: TerminalDriver) {
     let memory = MemoryFile(learner, isKept: true)
     let earlier: Int = driver.session.reviewScores.count

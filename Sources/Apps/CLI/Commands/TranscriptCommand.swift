@@ -33,6 +33,7 @@ struct TranscriptCommand: ParsableCommand {
     var limit: Int?
     @Option(help: .language) var lang: String?
     @Option(help: .lessons) var lessons: String?
+    /// For `PageWorker`: renders the web page in this process, under the resource limits.
     @Flag(help: .private) var worker: Bool = false
     /// For `LessonPage`: the argument is a lesson's ID.
     @Flag(help: .private) var lessonPage: Bool = false

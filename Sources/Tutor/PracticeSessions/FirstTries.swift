@@ -4,6 +4,7 @@ import LessonContent
 import Messages
 import Scoring
 
+/// Reports the first attempt at each question, so that a teacher can see common mistakes.
 extension Quiz {
   package func firstTries(scoredAs items: [ScoredItem]) -> [FirstTry] {
     results.compactMap { result in
@@ -27,10 +28,10 @@ extension Quiz {
 extension Exam {
   /// A task that was never opened says nothing about its topic.
   package func firstTries(scoredAs items: [ScoredItem]) -> [FirstTry] {
-    zip(tasks.indices, items).compactMap { place, item in
+    zip(tasks.indices, items).compactMap { index, item in
       guard item.attempts > 0, item.outcome != .unchecked else { return nil }
-      let task: ExamTask = tasks[place]
-      let result: Exam.Result? = results?[place]
+      let task: ExamTask = tasks[index]
+      let result: Exam.Result? = results?[index]
       let missed: [Int] =
         result.map { result in result.earned.indices.filter { !result.earned[$0] } } ?? []
       let violation: GuardViolation? = result?.judgment?.violations.first
@@ -43,7 +44,8 @@ extension Exam {
 }
 
 extension TaskSpec {
-  /// The first of the marks. Its wording can have each student's own names, so its index is the key.
+  /// Describes the first missed mark. Its wording can contain names that differ between students,
+  /// so its index is the key.
   fileprivate func mistake(missing indexes: [Int]) -> FirstTry.Mistake? {
     guard let index = indexes.first(where: marks.indices.contains),
       let text = marks[index].words.firstParagraph

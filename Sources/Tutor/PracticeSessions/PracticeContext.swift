@@ -8,9 +8,13 @@ import Messages
 import Scoring
 import Snapshots
 
-/// The shared part of a quiz, an interview and an exam: a world to type into, and pages to print.
+/// The state that a quiz, an interview and an exam have in common: the console that commands run
+/// in, and the output that is waiting to be shown.
+///
+/// Building a world is slow, so a question's world stays `pending` until it is needed. Use
+/// `foreground` to read settings without building it.
 package struct PracticeContext: Sendable {
-  /// The console, or a stand-in with the learner's display settings while `pending` is not built.
+  /// The console, or while a world is `pending`, a placeholder with the learner's display settings.
   package private(set) var foreground: Console
   /// The world of the current question or task, until it is first changed.
   package private(set) var pending: DeferredConsole?
@@ -20,11 +24,14 @@ package struct PracticeContext: Sendable {
   package var isHeadless: Bool = false
   var isInteractive: Bool = false
   var withholdsSolutions: Bool = false
+  /// The seconds from an exam's start until its assignment closes on a class server.
   var closingTime: Int?
-  /// True when a person presses Enter to read on; with input from a file the session goes on by itself.
+  /// True if the session waits for Enter before it continues. With input from a file, it continues
+  /// by itself.
   package var isPaced = true
-  /// The console's line that is under way.
+  /// The line that the console is running.
   var running: String?
+  /// The output that the driver has not taken yet.
   var pieces: [Span] = []
 
   package init(_ surroundings: SessionSettings, isPaced: Bool = true) {
@@ -52,20 +59,21 @@ package struct PracticeContext: Sendable {
   /// The learner's display settings.
   package var surroundings: SessionSettings {
     get {
-      var around = foreground.surroundings
-      around.isStyled = isStyled
-      around.isHeadless = isHeadless
-      around.isInteractive = isInteractive
-      around.withholdsSolutions = withholdsSolutions
-      around.closingTime = closingTime
-      return around
+      var settings = foreground.surroundings
+      settings.isStyled = isStyled
+      settings.isHeadless = isHeadless
+      settings.isInteractive = isInteractive
+      settings.withholdsSolutions = withholdsSolutions
+      settings.closingTime = closingTime
+      return settings
     }
     set {
       foreground.surroundings = newValue
       isStyled = newValue.isStyled
       isHeadless = newValue.isHeadless
       isInteractive = newValue.isInteractive
-      (withholdsSolutions, closingTime) = (newValue.withholdsSolutions, newValue.closingTime)
+      withholdsSolutions = newValue.withholdsSolutions
+      closingTime = newValue.closingTime
     }
   }
 
@@ -87,6 +95,7 @@ package struct PracticeContext: Sendable {
 
   mutating func buildWorld() { if let pending { put(pending.value) } }
 
+  /// Returns another console with this one's display settings.
   private func adopting(_ other: Console) -> Console {
     var other = other
     other.surroundings = foreground.surroundings
@@ -95,7 +104,7 @@ package struct PracticeContext: Sendable {
     return other
   }
 
-  /// The files that commands have finished since the last call.
+  /// Removes and returns the files that commands have exported since the last call.
   mutating func drainFiles() -> [(path: String, bytes: [UInt8])] { foreground.drainFiles() }
 
   // MARK: Printing
@@ -118,14 +127,14 @@ package struct PracticeContext: Sendable {
 
   mutating func blank() { page { $0.verbatim(.text, "\n") } }
 
-  /// Shows a text; what it quotes and runs is the model's as it is now.
+  /// Shows text, with its live values and command output taken from the current world.
   mutating func show(_ prose: Prose) {
     let blocks = prose[language]
     let values = values(for: prose)
     page { $0.show(blocks, values) }
   }
 
-  /// A line of a list behind its mark; wrapped lines stand under its text.
+  /// Shows a list item after its marker, with a hanging indent.
   mutating func item(_ mark: String, _ prose: Prose, _ style: Span.Style = .text) {
     if prose.imported != nil { return importedItem(mark, prose, style) }
     let parts = prose.inlines(in: language)
@@ -133,7 +142,7 @@ package struct PracticeContext: Sendable {
     page { $0.item(mark, parts, values, style) }
   }
 
-  /// A text's first paragraph, with its live values filled in.
+  /// Returns the first paragraph of the text, with its live values filled in.
   func parts(of prose: Prose) -> [Inline] { values(for: prose).filled(prose.inlines(in: language)) }
 
   /// Names the steps to study and the commands that open them.
@@ -152,7 +161,7 @@ package struct PracticeContext: Sendable {
     page { $0.item(margin, [.text(Self.notTaught[$0.language])], values, .note) }
   }
 
-  /// A row of a scorecard with the steps to study.
+  /// Returns the scorecard row with links to the steps to study.
   func linking(_ row: Scorecard, to links: [StudyLink], in course: Course?) -> Scorecard {
     var row: Scorecard = row
     let taught: [StudyLink] = links.taught
@@ -175,7 +184,7 @@ package struct PracticeContext: Sendable {
 
   var values: LiveValues { LiveValues(scene: Check.Scene(console), score: Score(), step: "") }
 
-  /// `values`, without building a pending world for a text that does not quote it.
+  /// Like `values`, but builds a pending world only if the text has live values or commands.
   func values(for prose: Prose) -> LiveValues {
     let quotesWorld = prose[language].contains { block in
       if case .commands = block.content { return true }
@@ -187,7 +196,7 @@ package struct PracticeContext: Sendable {
 
   // MARK: Lines
 
-  /// Gives a learner's line to the console; `advance` carries it on.
+  /// Submits a learner's line to the console. `advance` then runs it.
   mutating func begin(_ line: String) {
     running = line
     console.submit(line)
@@ -195,10 +204,10 @@ package struct PracticeContext: Sendable {
 
   mutating func advance(events limit: Int) -> Advance {
     guard running != nil else { return .finished }
-    let reached: Advance = console.advance(events: limit)
+    let state: Advance = console.advance(events: limit)
     collect()
-    if case .finished = reached { running = nil }
-    return reached
+    if case .finished = state { running = nil }
+    return state
   }
 
   /// True when the line moves along the current packet trace, as Enter does until the packet arrives.
@@ -206,23 +215,25 @@ package struct PracticeContext: Sendable {
     foreground.debugger.traceWalk != nil && ["", "next", "n", "back", "b"].contains(line)
   }
 
-  /// Runs a line of the program's own on the learner's world, and shows it.
+  /// Runs one of the tutor's lines, such as a solution, in the learner's world, and shows it with
+  /// its output.
   mutating func run(_ line: String) {
     page { $0.commandLine(line) }
     console.perform(line)
     console.finish { Console.noDisk($0) }
-    var whole = (out: "", err: "")
+    var output = (out: "", err: "")
     let printed: [PrintedText] = console.drainPieces()
     let form: PrintedText.Form? = printed.count == 1 ? printed[0].form : nil
     for piece in printed {
-      if piece.isError { whole.err += piece.text } else { whole.out += piece.text }
+      if piece.isError { output.err += piece.text } else { output.out += piece.text }
     }
     page { page in
-      page.show(printed: PrintedText(whole.out, form: form))
-      page.output(whole.err, isError: true)
+      page.show(printed: PrintedText(output.out, form: form))
+      page.output(output.err, isError: true)
     }
   }
 
+  /// Moves the console's new output to `pieces`.
   mutating func collect() {
     for piece in console.drainPieces() {
       pieces.append(Span(piece))

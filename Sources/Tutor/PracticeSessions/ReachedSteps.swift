@@ -11,7 +11,7 @@ package struct ReachedSteps: Sendable {
 
   package init() {}
 
-  /// A link without a step needs its whole lesson.
+  /// True if the learner has done the linked step. A link without a step requires the whole lesson.
   package func contains(_ link: StudyLink) -> Bool {
     finished.contains(link.lesson) || steps.contains(link)
   }

@@ -7,10 +7,11 @@ import Scoring
 import Simulation
 import TranscriptFormat
 
-/// A session on a stage: lines that are no words of its own go to the world that is shown.
+/// A session that keeps its console and output in a `PracticeContext`, its stage. A line that is
+/// neither an answer nor one of the session's commands runs in the stage's world.
 package protocol StagedSession: Session {
   var stage: PracticeContext { get set }
-  /// A line of the console's is done.
+  /// Called after a line has finished in the console, so that the session can check its task.
   mutating func judge(after line: String)
 }
 
@@ -37,12 +38,12 @@ extension StagedSession {
 
   package mutating func judge(after line: String) {}
 
-  /// Carries on with the console's line, for so many events at most.
+  /// Continues the console's line for at most `limit` events.
   package mutating func advance(events limit: Int) -> Advance {
     let line: String? = stage.running
-    let reached: Advance = stage.advance(events: limit)
+    let state: Advance = stage.advance(events: limit)
     if let line, stage.running == nil { judge(after: line) }
-    return reached
+    return state
   }
 
   package mutating func supply(file path: String, _ text: String?, problem: String) {
@@ -57,7 +58,7 @@ extension StagedSession {
 
   package mutating func endLine(at cutoff: Cutoff?) { stage.console.endLine(at: cutoff) }
 
-  /// Ctrl-C.
+  /// Stops the running line, as Ctrl-C does.
   package mutating func interrupt() {
     guard stage.running != nil else { return }
     stage.console.interrupt()
@@ -65,7 +66,7 @@ extension StagedSession {
     stage.running = nil
   }
 
-  /// Types a line to its end; gives back what it prints. Files of the disk are out of reach.
+  /// Runs a line to completion without access to the disk, and returns its output.
   @discardableResult
   package mutating func type(_ line: String) -> String {
     run(line, readFile: Console.noDisk).map(\.text).joined()

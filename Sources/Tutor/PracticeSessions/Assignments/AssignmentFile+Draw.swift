@@ -3,8 +3,8 @@ import CourseFormat
 import Hashing
 import LessonContent
 
-/// Each learner's questions. The grader draws them again, possibly in a later release,
-/// so these functions are part of the file format.
+/// Draws each learner's questions for an assignment. The grader repeats the draw, possibly in a
+/// later release, so these functions are part of the file format.
 extension AssignmentFile {
   /// The IDs of a learner's questions or tasks, taken from each topic in turn.
   package func draw(from practice: Practice, seed: UInt64) throws(LessonProblem) -> [String] {
@@ -25,6 +25,8 @@ extension AssignmentFile {
     }
   }
 
+  /// Returns the question or task IDs of each topic, and the total number to draw.
+  ///
   /// - Parameter seed: nil for everything that any seed can draw.
   private func pools(
     in practice: Practice, seed: UInt64?

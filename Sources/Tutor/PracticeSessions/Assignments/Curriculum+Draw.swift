@@ -7,8 +7,9 @@ extension Curriculum {
   /// Task IDs in a random order. Each domain gets its share of `count`, rounded up or down at
   /// random so that the average over all seeds is exact. Other domains fill in if one runs out.
   ///
-  /// - Parameter history: decides among the tasks of one domain and size. With it, the shares are
-  ///   rounded alike at every sitting, so that a learner's scores can be compared.
+  /// - Parameter history: the learner's earlier results, which rank the tasks of one domain and
+  ///   size. With a history, the shares are rounded the same way in every exam, so that the
+  ///   learner's scores are comparable.
   func draw(count: Int, seed: UInt64, history: ExamHistory? = nil) -> [String] {
     let quotas: [Int]? = history == nil ? nil : nearestQuotas(count: count)
     let history: ExamHistory = history ?? ExamHistory()
@@ -20,6 +21,8 @@ extension Curriculum {
     }
     var chosen: [String] = []
     var spare: [[String]] = []
+    // Systematic sampling: from a random offset, each domain advances by its share in hundredths of
+    // a task, and gets one task for each multiple of 100 that it reaches.
     var position = rank("offset") % 100
     for (index, domain) in domains.enumerated() {
       let quota: Int = quotas?[index] ?? (position + domain.weight * count) / 100 - position / 100
@@ -29,8 +32,8 @@ extension Curriculum {
         .map { (rank: rank("competency " + $0.name), tasks: shuffled($0.tasks, "task ")) }
         .sorted { $0.rank < $1.rank }.map(\.tasks)
       let all: [String] = queues.interleaved()
-      // Two thirds, rounded up, are exam-sized. The short tasks keep draws varied.
-      // A required task takes the place of one of them.
+      // Two thirds of the quota, rounded up, are exam-sized tasks, and short tasks fill the rest
+      // for variety. A task from `oneOf` replaces one of the exam-sized tasks.
       let required: [String] = Array(
         history.ordered(shuffled(domain.oneOf, "required ")).prefix(quota > 2 ? 1 : 0))
       let large: [String] = history.ordered(
@@ -42,6 +45,7 @@ extension Curriculum {
         all.filter { !fullTasks.contains($0) },
         startsWithUnseen: full.last.map(history.contains) ?? false)
       let mixed: [String] = full + short + history.ordered(all)
+      // Interleaving a single list only removes its duplicates.
       let tasks: [String] = [mixed].interleaved()
       chosen += tasks.prefix(quota)
       spare.append(Array(tasks.dropFirst(quota)))

@@ -3,7 +3,7 @@ import Judging
 import LessonContent
 import Tree
 
-/// Why the state that a candidate left misses one of a task's marks.
+/// Why the cluster that a candidate left fails one of a task's marks.
 struct Diagnosis: Sendable {
   /// The mark's index in the task.
   let mark: Int
@@ -13,20 +13,24 @@ struct Diagnosis: Sendable {
 }
 
 extension ExamTask {
-  /// The distinct known causes of the missed marks. `why` is asked only about what a failed check examined.
+  /// Returns the distinct known causes of the missed marks. It runs `why` only on what a failed
+  /// check examined.
+  ///
+  /// - Parameter earned: whether each mark was earned.
   func diagnoses(of earned: [Bool], in console: Console) -> [Diagnosis] {
     let scene = Check.Scene(console.atRestWithHistory)
     var found: [Diagnosis] = []
-    for (place, mark) in assignment.marks.enumerated() where !earned[place] && !mark.isGuard {
+    for (index, mark) in assignment.marks.enumerated() where !earned[index] && !mark.isGuard {
       guard let cause = scene.cause(ofFailing: mark.checks) ?? causeOfSymptom(in: scene),
         !found.contains(where: { $0.cause.text == cause.text })
       else { continue }
-      found.append(Diagnosis(mark: place, cause: cause))
+      found.append(Diagnosis(mark: index, cause: cause))
     }
     return found
   }
 
-  /// The symptom of a task's faults stands for its marks, unless the task has more to do than their repair.
+  /// Falls back to the cause of a fault's symptom. Returns nil if the task requires more than
+  /// repairing its faults, because the symptom then may not explain a missed mark.
   private func causeOfSymptom(in scene: Check.Scene) -> CheckCause? {
     guard assignment.solution == faults.flatMap(\.solution) else { return nil }
     for fault in faults {

@@ -18,7 +18,7 @@ extension Exam {
     var waited: Int = 0
     /// The milliseconds for which the task has been the open one.
     var timeSpent: Int64 = 0
-    /// True in a replay that is only about another task.
+    /// True if the task's commands are ignored, to replay another task quickly.
     var isSkipped: Bool = false
   }
 
@@ -26,19 +26,20 @@ extension Exam {
   struct Wait: Sendable {
     let line: String
     let end: Instant
-    /// The program whose prompt the command was typed at.
+    /// The process that was reading input when the command was typed, such as a container's shell.
     let reader: Int?
   }
 
   /// The longest gap in seconds. It outlasts the kubelet's five-minute back-off and a node's
   /// default eviction delay.
   private static let longestGap: Int = 360
-  /// After this many seconds in all, gaps count for at most `lateGap`, which bounds a replay's cost.
+  /// After the clusters have caught up by this many seconds in total, each gap is limited to
+  /// `lateGap` seconds, which bounds the cost of a replay.
   private static let allowance: Int = 7_200
   private static let lateGap: Int = 20
-  /// The most events in one gap, for a cluster under load.
-  private static let mostEvents: Int = 50_000
-  /// The most model time for one command, such as `sleep`.
+  /// The maximum number of events in one gap, for a cluster under load.
+  private static let maximumEvents: Int = 50_000
+  /// The maximum simulated time for one command, such as `sleep`.
   static let longestCommand: Milliseconds = .seconds(900)
 
   private func seconds(since clock: ClusterClock) -> Int {
@@ -53,7 +54,7 @@ extension Exam {
       verdict: isOver ? verdict : nil)
   }
 
-  /// The results of the clusters as they are, as when the exam is resumed after its time limit.
+  /// The results that the current clusters would earn if the time ran out now.
   package var itemsAtTimeLimit: [ScoredItem] {
     guard !isOver else { return items }
     var exam: Exam = self
@@ -63,7 +64,8 @@ extension Exam {
     return exam.items
   }
 
-  /// Runs a command once the cluster has caught up. Typing takes at least a second, even from a file.
+  /// Schedules a command to run after the cluster has caught up. The gap is at least one second,
+  /// even for input from a file.
   mutating func schedule(_ line: String) {
     guard let total = examStatus?.clusterSeconds else { return stage.begin(line) }
     let limit = total < Self.allowance ? Self.longestGap : Self.lateGap
@@ -79,7 +81,7 @@ extension Exam {
 
   package mutating func advance(events limit: Int) -> Advance {
     guard let wait else { return stage.advance(events: limit) }
-    let allowed: Int = min(limit, Self.mostEvents - 1 - waitRounds)
+    let allowed: Int = min(limit, Self.maximumEvents - 1 - waitRounds)
     let count: Int = stage.console.run(toward: wait.end, atMost: allowed)
     waitRounds += count
     if count < limit {
@@ -111,21 +113,22 @@ extension Exam {
     stage.collect()
   }
 
-  /// The marks that a task's cluster earns.
-  func marks(ofTask place: Int, in console: Console) -> Judgment {
-    let assignment = tasks[place].assignment
+  /// Judges a task's marks on its cluster, allowing time for back-offs as the session's rules
+  /// require.
+  func marks(ofTask index: Int, in console: Console) -> Judgment {
+    let assignment = tasks[index].assignment
     var console = console
     if stage.rules.closesShellsBeforeGrading { console.closeShells() }
-    if stage.rules.allowsForBackOffs, clocks[place].waited > 0 {
+    if stage.rules.allowsForBackOffs, clocks[index].waited > 0 {
       return assignment.lastingMarks(in: console)
     }
     let earned = assignment.judged(in: console, atRest: true)
     // Earlier rules allowed for back-offs only after a minute on the exam's clock.
-    let clock = clocks[place]
+    let clock = clocks[index]
     guard earned.hasFailedGoal, clock.waited > 0, clock.waited + seconds(since: clock) >= 60
     else { return earned }
     let end = console.world.now + .seconds(300)
-    console.run(toward: end, atMost: Self.mostEvents)
+    console.run(toward: end, atMost: Self.maximumEvents)
     let later = assignment.judged(in: console, atRest: true)
     return assignment.share(of: later) > assignment.share(of: earned) ? later : earned
   }

@@ -52,8 +52,8 @@ extension Exam {
     Row(.ask, driver: .ask, isListed: false),
   ]
 
-  private mutating func open(_ place: Int, _ style: Span.Style = .note, else message: Message) {
-    if tasks.indices.contains(place) { open(place) } else { stage.say(style, message) }
+  private mutating func open(_ index: Int, _ style: Span.Style = .note, else message: Message) {
+    if tasks.indices.contains(index) { open(index) } else { stage.say(style, message) }
   }
 
   private mutating func toggleFlag() {
@@ -62,7 +62,8 @@ extension Exam {
       .note, flagged[current] ? Text("Flagged.", "已标记。") : Text("No longer flagged.", "已取消标记。"))
   }
 
-  /// Explains a control word that an exam has no use for; false for any other line.
+  /// If the line is a tutor command that exams do not offer, such as `hint`, says so and returns
+  /// true.
   mutating func refuse(controlWord line: String) -> Bool {
     guard stage.console.shellPrompt == nil,
       let word = line == "answer" ? .solution : ControlWord.find(line)?.word,
@@ -84,7 +85,7 @@ extension Exam {
         "现在交卷吗？未打开 \(unseen) 题，已标记 \(flagged.count { $0 }) 题。（yes 或 no）"))
   }
 
-  /// Takes the answer to that; false when the line is something else.
+  /// Handles the reply to the question of `askToEnd`. Returns false if it is neither yes nor no.
   mutating func confirm(_ line: String) -> Bool {
     isConfirming = false
     switch line.isEmpty ? false : AnswerReader.confirmation(line) {
@@ -96,16 +97,21 @@ extension Exam {
   }
 
   private mutating func list() {
-    for (place, task) in tasks.enumerated() {
-      let mark = place == current ? ">" : " "
-      let state =
-        flagged[place]
-        ? Text("flagged", "已标记") : clusters[place] == nil ? Text("", "") : Text("opened", "已打开")
+    for (index, task) in tasks.enumerated() {
+      let mark = index == current ? ">" : " "
+      let state: Text =
+        if flagged[index] {
+          Text("flagged", "已标记")
+        } else if clusters[index] == nil {
+          Text("", "")
+        } else {
+          Text("opened", "已打开")
+        }
       let line =
-        "\(mark) " + "\(place + 1)".padded(to: 2, alignment: .right) + "  "
+        "\(mark) " + "\(index + 1)".padded(to: 2, alignment: .right) + "  "
         + "\(task.weight)".padded(to: 2, alignment: .right) + "  "
         + state[language].padded(to: 8) + "  "
-        + (task.label == .none ? areas[place] : task.label)[language]
+        + (task.label == .none ? areas[index] : task.label)[language]
       stage.page { $0.verbatim(.text, line + "\n") }
     }
   }

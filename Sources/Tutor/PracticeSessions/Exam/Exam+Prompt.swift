@@ -25,11 +25,11 @@ extension Exam {
     guard !isOver else { return Controls() }
     var controls: Controls = isConfirming ? .confirmation : Controls(actions)
     controls.secondsLeft = secondsLeft
-    controls.tasks = tasks.enumerated().map { place, task in
+    controls.tasks = tasks.enumerated().map { index, task in
       Controls.TaskRow(
-        label: task.label == .none ? areas[place] : task.label, line: "task \(place + 1)",
-        weight: task.weight, isCurrent: place == current, isOpened: clusters[place] != nil,
-        isFlagged: flagged[place])
+        label: task.label == .none ? areas[index] : task.label, line: "task \(index + 1)",
+        weight: task.weight, isCurrent: index == current, isOpened: clusters[index] != nil,
+        isFlagged: flagged[index])
     }
     return controls
   }

@@ -15,6 +15,7 @@ extension Exam {
       "\(word.chinese)：\(share / 10)%（需要 \(passMark.percent)%）。")
   }
 
+  /// The sentence that says how many of the tasks are new to the learner.
   var novelty: Text? {
     newTaskCount.map {
       Text("New tasks: \($0) of \(tasks.count).", "共 \(tasks.count) 题，其中新题 \($0) 道。")
@@ -32,7 +33,7 @@ extension Exam {
     } else {
       recommend(results)
     }
-    // The verdict comes last: a long report scrolls away.
+    // The verdict comes last, because the start of a long report scrolls out of view.
     stage.blank()
     if let novelty { stage.say(.note, novelty) }
     stage.say(hasPassed ? .right : .wrong, verdict)
@@ -53,7 +54,7 @@ extension Exam {
     if number > 1 { stage.blank() }
     let sum = points(result.share * task.weight)
     let unseen = clusters[number - 1] == nil ? Text(", not opened", "，未打开") : Text("", "")
-    // A task's title and its study link can name the fault.
+    // A task's title and its study link can reveal its fault, so they count as solutions.
     let label: Text = task.label == .none ? areas[number - 1] : task.label
     let title: Text = stage.withholdsSolutions ? label : task.title
     stage.say(
@@ -83,16 +84,17 @@ extension Exam {
   }
 
   /// The indexes of the marks that a task missed. A task that was not opened broke no guard.
-  private func missedMarks(at place: Int) -> [Int] {
-    guard let result = results?[place] else { return [] }
+  private func missedMarks(at taskIndex: Int) -> [Int] {
+    guard let result = results?[taskIndex] else { return [] }
     return result.earned.indices.filter {
-      !result.earned[$0] && (clusters[place] != nil || !result.task.assignment.marks[$0].isGuard)
+      !result.earned[$0]
+        && (clusters[taskIndex] != nil || !result.task.assignment.marks[$0].isGuard)
     }
   }
 
-  private func missedLinks(at place: Int) -> [StudyLink] {
-    let missed: [Int] = missedMarks(at: place)
-    return missed.isEmpty ? [] : tasks[place].links.missing(missed)
+  private func missedLinks(at taskIndex: Int) -> [StudyLink] {
+    let missed: [Int] = missedMarks(at: taskIndex)
+    return missed.isEmpty ? [] : tasks[taskIndex].links.missing(missed)
   }
 
   /// The missed marks of each task, for the transcript; empty unless the report shows them.
@@ -100,14 +102,16 @@ extension Exam {
     isOver && !stage.withholdsSolutions ? tasks.indices.map(missedMarks) : []
   }
 
-  /// In a task without a command, everything differs.
-  private func showsDifferences(at place: Int) -> Bool {
-    clocks[place].waited > 0 && !stage.withholdsSolutions
+  /// Differences are omitted for a task in which no command ran, because everything would differ.
+  private func showsDifferences(at taskIndex: Int) -> Bool {
+    clocks[taskIndex].waited > 0 && !stage.withholdsSolutions
   }
 
-  /// What differs in each missed mark and for each failed shared guard.
-  private func differences(at place: Int) -> [Value] {
-    guard showsDifferences(at: place), let judgment = results?[place].judgment else { return [] }
+  /// Returns the expected and actual values of each missed mark and each failed shared guard.
+  private func differences(at taskIndex: Int) -> [Value] {
+    guard showsDifferences(at: taskIndex), let judgment = results?[taskIndex].judgment else {
+      return []
+    }
     func tree(_ difference: Difference, mark: Int?, _ shared: SharedGuard?) -> Value {
       var tree: Value = difference.tree(language)
       tree["mark"] = mark.map { .int(Int64($0)) }
@@ -124,7 +128,7 @@ extension Exam {
     let task: ExamTask = result.task
     stage.list(task.assignment, result.judgment, showsDifferences: showsDifferences, isOver: true)
     report(result.diagnoses)
-    for (place, fault) in task.faults.enumerated() { report(fault, isFirst: place == 0) }
+    for (index, fault) in task.faults.enumerated() { report(fault, isFirst: index == 0) }
     guard result.share < 1_000 else { return }
     stage.say(.note, Text("Sample solution:", "一种做法："))
     for line in task.assignment.solution { stage.page { $0.commandLine(line) } }
@@ -134,13 +138,13 @@ extension Exam {
   }
 
   /// Computed only for a report that is shown, so grading does not pay for it.
-  func diagnoses(ofTask place: Int, _ earned: [Bool]) -> [Diagnosis] {
-    guard !stage.isHeadless, !stage.withholdsSolutions, clocks[place].waited > 0,
-      earned.contains(false), var console = clusters[place]?.value
+  func diagnoses(ofTask taskIndex: Int, _ earned: [Bool]) -> [Diagnosis] {
+    guard !stage.isHeadless, !stage.withholdsSolutions, clocks[taskIndex].waited > 0,
+      earned.contains(false), var console = clusters[taskIndex]?.value
     else { return [] }
     console.closeShells()
     console.language = language
-    return tasks[place].diagnoses(of: earned, in: console)
+    return tasks[taskIndex].diagnoses(of: earned, in: console)
   }
 
   private mutating func report(_ diagnoses: [Diagnosis]) {
@@ -186,12 +190,12 @@ extension Exam {
   /// The domains or topics of the tasks, weakest first.
   private var resultsByArea: [Area] {
     var found: [Area] = []
-    for (place, result) in (results ?? []).enumerated() {
-      let name: Text = areas[place]
+    for (taskIndex, result) in (results ?? []).enumerated() {
+      let name: Text = areas[taskIndex]
       let index = found.firstIndex { $0.name == name } ?? found.count
       if index == found.count { found.append(Area(name: name)) }
       found[index].results.append(result)
-      if let link = missedLinks(at: place).taught.first {
+      if let link = missedLinks(at: taskIndex).taught.first {
         found[index].links.append((link, result.loss))
       }
     }
@@ -214,9 +218,9 @@ extension Exam {
       if let link = area.link { stage.recommend([link], in: course, indent: 2) }
     }
     stage.blank()
-    let again = "kubestep exam --topic \(worst.task.id) --seed \(seed)"
+    let retryCommand = "kubestep exam --topic \(worst.task.id) --seed \(seed)"
     stage.say(.note, Text("To retry a task with the same names and numbers:", "单独重做某一题（名称和数字不变）："))
-    stage.page { $0.verbatim(.note, "  \(again)\n") }
+    stage.page { $0.verbatim(.note, "  \(retryCommand)\n") }
   }
 
   /// The output of `exam --json`.
@@ -234,16 +238,16 @@ extension Exam {
           ]
         }),
       "tasks": .array(
-        (results ?? []).enumerated().map { place, result -> Value in
+        (results ?? []).enumerated().map { taskIndex, result -> Value in
           [
             "id": .string(result.task.id), "topic": .string(result.task.topic),
             "weight": .int(Int64(result.task.weight)),
             "score": .decimal(points(result.share * result.task.weight)),
             "lesson": .string(result.task.lesson), "step": .string(result.task.step),
             "marks": .array(result.earned.map { .bool($0) }),
-            "study": missedLinks(at: place).tree,
-            "differences": .array(differences(at: place)),
-            "seconds": .int(clocks[place].timeSpent / 1_000),
+            "study": missedLinks(at: taskIndex).tree,
+            "differences": .array(differences(at: taskIndex)),
+            "seconds": .int(clocks[taskIndex].timeSpent / 1_000),
             "why": .array(result.diagnoses.map(\.tree)),
           ]
         }),

@@ -9,7 +9,13 @@ import Scoring
 import Timeline
 import Tree
 
-/// A mock of the hands-on exams: tasks in clusters of their own, in any order, against the clock.
+/// A timed, hands-on practice exam. Each task has its own cluster, the learner may work on the
+/// tasks in any order, and each is graded on the cluster's final state.
+///
+/// `areas`, `clocks`, `clusters`, `flagged` and `results` are parallel to `tasks`. The current
+/// task's live cluster is in `stage`, and is copied to `clusters` when the learner leaves the task.
+/// The extensions advance cluster time (`+Clock`), run the exam's commands (`+Commands`), describe
+/// the prompt (`+Prompt`) and write the report (`+Report`).
 package struct Exam: StagedSession {
   /// The result of a task.
   package struct Result: Sendable {
@@ -19,6 +25,7 @@ package struct Exam: StagedSession {
     /// Why the final state misses marks; empty unless the report shows it.
     let diagnoses: [Diagnosis]
 
+    /// Whether each of the task's marks was earned.
     package var earned: [Bool] { judgment?.met ?? task.assignment.marks.map { _ in false } }
     /// In thousandths of the task's weight.
     package var share: Int { judgment.map(task.assignment.share) ?? 0 }
@@ -28,28 +35,30 @@ package struct Exam: StagedSession {
   package let seed: UInt64
   package private(set) var minutes: Int
   package var passMark = PassMark(percent: PracticeDefaults.examPassMark)
-  /// The lessons' titles, and which of them are there: where to go on from the report.
+  /// The course whose lessons the report recommends.
   package let course: Course?
   package var stage: PracticeContext
   /// The results, once the exam is over.
   package internal(set) var results: [Result]?
-  /// The tasks that the learner had in no earlier exam; nil if the draw did not consider those.
+  /// The number of tasks that the learner had in no earlier exam; nil if the draw did not use the
+  /// learner's history.
   let newTaskCount: Int?
   /// Each task's domain or topic.
   let areas: [Text]
-  /// Milliseconds that have been used.
+  /// The milliseconds since the exam began.
   private(set) var now: Int64 = 0
   var clocks: [ClusterClock]
   var wait: Wait?
-  /// The rounds that the current command has spent in `wait`.
+  /// The `advance` rounds that the current command has spent in `wait`.
   var waitRounds: Int = 0
+  /// The index of the open task.
   var current = 0
   /// Each task's cluster as the candidate left it; nil where the task was never opened.
   var clusters: [DeferredConsole?]
   /// The clusters of the opened tasks as they began, by index.
   private var starts: [Int: DeferredConsole] = [:]
   var flagged: [Bool]
-  /// True when a bare yes now ends the exam.
+  /// True while the exam waits for the learner to confirm `submit`.
   var isConfirming = false
 
   package init(
@@ -82,31 +91,32 @@ package struct Exam: StagedSession {
   package var isOver: Bool { results != nil }
   package var isComplete: Bool { isOver }
 
+  /// Advances the exam's clock to this many milliseconds after its start.
   package mutating func pass(to time: Int64) {
     let limit: Int64 = Int64(minutes) * 60_000
     if !isOver { clocks[current].timeSpent += max(0, min(time, limit) - now) }
     now = max(now, time)
   }
 
-  /// An exam that is over continues with its clusters as they were left.
+  /// Raises the time limit. An exam that is over reopens, with its clusters as they were left.
   package mutating func extend(toMinutes limit: Int) {
     minutes = max(minutes, limit)
     if results.take() != nil { isConfirming = false }
   }
 
-  /// Seconds that have been used, up to the time limit.
+  /// The seconds since the exam began, capped at the time limit.
   package var elapsed: Int { min(Int(clamping: now / 1_000), minutes * 60) }
 
   package var items: [ScoredItem] {
-    tasks.enumerated().map { place, task in
+    tasks.enumerated().map { taskIndex, task in
       var item = ScoredItem(id: task.id, kind: "task", maximum: task.weight * 1_000)
-      guard let result = results?[place] else { return item }
+      guard let result = results?[taskIndex] else { return item }
       item.outcome = result.share == 1_000 ? .passed : .failed
-      if let limitation = result.judgment?.limitation, clocks[place].waited > 0 {
+      if let limitation = result.judgment?.limitation, clocks[taskIndex].waited > 0 {
         item.outcome = .unchecked
         item.reason = limitation.subject[language]
       }
-      item.attempts = clusters[place] == nil ? 0 : 1
+      item.attempts = clusters[taskIndex] == nil ? 0 : 1
       item.score = result.share * task.weight
       return item
     }
@@ -119,10 +129,10 @@ package struct Exam: StagedSession {
     let hours = secondsLeft / 3_600
     let rest = secondsLeft % 3_600
     let clock = "\(hours):\(CivilTime.twoDigits(rest / 60)):\(CivilTime.twoDigits(rest % 60))"
-    let place = Text("exam", "考试")[language] + " \(current + 1)/\(tasks.count) \(clock)"
-    if isConfirming { return place + Text(" yes or no? ", " 是或否？ ")[language] }
-    if let shell = promptConsole.promptElsewhere { return place + " " + shell }
-    return place + (flagged[current] ? " ? " : " ") + "> "
+    let prefix = Text("exam", "考试")[language] + " \(current + 1)/\(tasks.count) \(clock)"
+    if isConfirming { return prefix + Text(" yes or no? ", " 是或否？ ")[language] }
+    if let shell = promptConsole.promptElsewhere { return prefix + " " + shell }
+    return prefix + (flagged[current] ? " ? " : " ") + "> "
   }
 
   package var isElsewhere: Bool { promptConsole.isElsewhere }
@@ -172,21 +182,21 @@ package struct Exam: StagedSession {
     stage.blank()
   }
 
-  /// Goes to a task; its cluster is as it was left.
-  mutating func open(_ place: Int) {
-    if clusters[current] != nil { keepCluster() }
-    current = place
-    let cluster = clusters[place] ?? newCluster(for: tasks[place])
-    if clusters[place] == nil {
-      clocks[place].lastCommand = now
-      starts[place] = cluster
+  /// Switches to a task, and restores its cluster as the learner left it.
+  mutating func open(_ taskIndex: Int) {
+    if clusters[current] != nil { saveCurrentCluster() }
+    current = taskIndex
+    let cluster = clusters[taskIndex] ?? newCluster(for: tasks[taskIndex])
+    if clusters[taskIndex] == nil {
+      clocks[taskIndex].lastCommand = now
+      starts[taskIndex] = cluster
     }
-    clusters[place] = cluster
+    clusters[taskIndex] = cluster
     stage.put(cluster)
     show()
   }
 
-  private mutating func keepCluster() {
+  private mutating func saveCurrentCluster() {
     guard stage.pending == nil else { return }
     let console = stage.console
     clusters[current] = DeferredConsole { console }
@@ -212,11 +222,11 @@ package struct Exam: StagedSession {
   }
 
   /// Ignores the commands of every other task, which makes a replay of one task fast.
-  package mutating func skipTasks(except place: Int) {
-    for index in clocks.indices { clocks[index].isSkipped = index != place }
+  package mutating func skipTasks(except taskIndex: Int) {
+    for index in clocks.indices { clocks[index].isSkipped = index != taskIndex }
   }
 
-  /// Tells somebody who comes back where they are.
+  /// Shows the current task to a learner who resumes the exam.
   package mutating func welcomeBack() {
     _ = takeSpans()
     show()
@@ -229,15 +239,15 @@ package struct Exam: StagedSession {
     return label == .none ? Text("Task \(current + 1)", "第 \(current + 1) 题") : label
   }
 
-  /// The task's text.
+  /// Prints the current task.
   mutating func show() {
     let task = tasks[current]
-    let place = current + 1
+    let number = current + 1
     let count = tasks.count
     let area = areas[current][language]
     let label: Text = taskLabel
     stage.page {
-      $0.rule(lesson: area, step: place, of: count, title: label[$0.language])
+      $0.rule(lesson: area, step: number, of: count, title: label[$0.language])
     }
     stage.say(.note, Text("Weight: \(task.weight)", "分值：\(task.weight)"))
     if task.faults.count > 1 {
@@ -257,7 +267,7 @@ package struct Exam: StagedSession {
       return end()
     }
     if isConfirming, confirm(line) { return }
-    if let found = Self.table.find(line), takes(found.name) {
+    if let found = Self.table.find(line), handlesCommand(found.name) {
       return found.run(&self, found.argument)
     }
     if clocks[current].isSkipped || refuse(controlWord: line) { return }
@@ -267,8 +277,9 @@ package struct Exam: StagedSession {
     schedule(line)
   }
 
-  /// True when the exam handles the verb here: a shell in a container has its own commands, but none that ends an exam.
-  private func takes(_ verb: String) -> Bool {
+  /// True if the exam handles this command at the current prompt. A nested shell gets the other
+  /// commands, but the learner can still switch tasks and submit from it.
+  private func handlesCommand(_ verb: String) -> Bool {
     if stage.foreground.shellPrompt == nil || verb == "submit" && stage.rules.submitsFromAnyPrompt {
       return true
     }
@@ -284,19 +295,19 @@ package struct Exam: StagedSession {
     return prompt.hasSuffix("# ") || prompt.hasSuffix("$ ")
   }
 
-  /// Ends the exam: every task is judged by the cluster that was left.
+  /// Ends the exam, grades each task on its cluster's final state, and prints the report.
   mutating func end() {
-    keepCluster()
-    for place in tasks.indices where clocks[place].isSkipped { clusters[place] = nil }
-    results = tasks.enumerated().map { place, task in
-      guard let cluster = clusters[place], let start = starts[place] else {
+    saveCurrentCluster()
+    for taskIndex in tasks.indices where clocks[taskIndex].isSkipped { clusters[taskIndex] = nil }
+    results = tasks.enumerated().map { taskIndex, task in
+      guard let cluster = clusters[taskIndex], let start = starts[taskIndex] else {
         return Result(task: task, judgment: nil, diagnoses: [])
       }
-      let marks: Judgment = marks(ofTask: place, in: cluster.value)
+      let marks: Judgment = marks(ofTask: taskIndex, in: cluster.value)
       let guards: SharedGuards = task.assignment.guards(from: start, atRest: true)
       return Result(
         task: task, judgment: task.assignment.applying(guards, to: marks),
-        diagnoses: diagnoses(ofTask: place, marks.met))
+        diagnoses: diagnoses(ofTask: taskIndex, marks.met))
     }
     report()
   }
@@ -316,7 +327,8 @@ package struct Exam: StagedSession {
 }
 
 extension Console {
-  /// The word of the debugger that a line begins with; `ssh` and `history` are real commands.
+  /// Returns the debugger command that a line starts with, if any. `ssh` and `history` do not
+  /// count, because they are real commands too.
   fileprivate func debuggerVerb(in line: String) -> String? {
     let words = line.split(separator: " ").map(String.init)
     guard let first = words.first, !["history", "ssh"].contains(first), shellPrompt == nil,

@@ -13,7 +13,8 @@ extension Practice {
     }.first
   }
 
-  /// Replaces each exam that is a plain list of topics with those topics; none means all.
+  /// Replaces each exam that is a plain list of topics with those topics. An empty list selects the
+  /// default topics.
   private func expanded(_ topics: [String]) -> [String] {
     guard !topics.isEmpty else { return defaultTopics }
     return topics.flatMap { topic in
@@ -42,22 +43,22 @@ extension Practice {
   package func setTasks(
     topics: [String] = [], count: Int, seed: UInt64, history: ExamHistory? = nil
   ) -> [String]? {
-    var heaps = expanded(topics).map { topic in
+    var pools = expanded(topics).map { topic in
       curriculum(among: [topic])?.draw(count: count, seed: seed, history: history)
         ?? taskIDs(in: topic)
     }
-    guard !heaps.contains([]) else { return nil }
+    guard !pools.contains([]) else { return nil }
     var random = Random(seed: seed).derived(3)
     let history: ExamHistory = history ?? ExamHistory()
     if !history.isEmpty {
-      heaps = heaps.map { heap in
-        history.ordered(heap.map { (random.next(), $0) }.sorted(by: <).map(\.1))
+      pools = pools.map { pool in
+        history.ordered(pool.map { (random.next(), $0) }.sorted(by: <).map(\.1))
       }
     }
     var chosen: [String] = []
-    while chosen.count < count, heaps.contains(where: { !$0.isEmpty }) {
-      for place in heaps.indices where !heaps[place].isEmpty && chosen.count < count {
-        let id = heaps[place].remove(at: history.isEmpty ? random.below(heaps[place].count) : 0)
+    while chosen.count < count, pools.contains(where: { !$0.isEmpty }) {
+      for index in pools.indices where !pools[index].isEmpty && chosen.count < count {
+        let id = pools[index].remove(at: history.isEmpty ? random.below(pools[index].count) : 0)
         if !chosen.contains(id) { chosen.append(id) }
       }
     }
@@ -68,9 +69,9 @@ extension Practice {
   package func list(topics: [String] = [], seed: UInt64) throws(LessonProblem) -> [ExamTask]? {
     let groups = (topics.isEmpty ? self.topics.map(\.id) : expanded(topics)).map(taskIDs)
     guard topics.isEmpty || !groups.contains([]) else { return nil }
-    let wanted = Set(groups.joined())
+    let selected = Set(groups.joined())
     let all: [Template] = tasks.flatMap { [$0] + $0.faults }
-    return try all.filter { wanted.contains($0.id) }.mapping { template throws(LessonProblem) in
+    return try all.filter { selected.contains($0.id) }.mapping { template throws(LessonProblem) in
       try ExamTask(template, seed: seed)
     }
   }

@@ -4,6 +4,7 @@ import Simulation
 /// A learner's latest attempt at each exam task.
 package struct ExamHistory: Sendable {
   private struct Attempt {
+    /// The number of the exam that included the task, counted from 1.
     let sitting: Int
     let seed: UInt64
     let isSolved: Bool
@@ -14,7 +15,7 @@ package struct ExamHistory: Sendable {
 
   package init() {}
 
-  /// Adds a sitting that is later than all others.
+  /// Adds an exam's results. Exams must be added in chronological order.
   package mutating func add(_ tasks: [(id: String, isSolved: Bool)], seed: UInt64) {
     sittings += 1
     for task in tasks {
@@ -25,7 +26,8 @@ package struct ExamHistory: Sendable {
   package var isEmpty: Bool { attempts.isEmpty }
   package func contains(_ id: String) -> Bool { attempts[id] != nil }
 
-  /// Missed and unseen tasks in turn, then the solved ones. Older attempts come first.
+  /// Orders tasks for a new exam: missed and unseen tasks alternately, then the solved ones. Within
+  /// each group, older attempts come first.
   func ordered(_ ids: [String], startsWithUnseen: Bool = false) -> [String] {
     let oldest: [String] = ids.sorted { attempts[$0]?.sitting ?? 0 < attempts[$1]?.sitting ?? 0 }
     func tasks(solved: Bool?) -> [String] { oldest.filter { attempts[$0]?.isSolved == solved } }
@@ -33,8 +35,9 @@ package struct ExamHistory: Sendable {
     return (startsWithUnseen ? turns.reversed() : turns).interleaved() + tasks(solved: true)
   }
 
-  /// The seed, among 256 that follow from `seed`, with which the fewest tasks repeat their last
-  /// fault or their last values. An exam has one seed, so that `--seed` can repeat any of its tasks.
+  /// Derives 256 seeds from `seed`, and returns the one with which the fewest tasks repeat their
+  /// last fault, and then their last values. An exam has a single seed, so that `--seed` can
+  /// reproduce any of its tasks.
   package func seed(varying ids: [String], of practice: Practice, from seed: UInt64) -> UInt64 {
     let repeated: [(task: Template, last: Template.Choices)] = ids.compactMap { id in
       guard let task = practice.task(id), let attempt = attempts[id] else { return nil }

@@ -2,7 +2,8 @@ import Answers
 import LessonContent
 import Messages
 
-/// Moodle's Aiken: a question on a line, choices `A. …`, and `ANSWER: B`. All text is plain.
+/// Reads and writes Moodle's Aiken format: a question on one line, choices such as `A. TEXT`, and
+/// then `ANSWER: B`. All text is plain.
 package enum Aiken {
   // MARK: Writing
 
@@ -98,7 +99,8 @@ package enum Aiken {
       && start[2].isSpace
   }
 
-  /// The next letter of an open question may also be in lower case or full width, or lack the space.
+  /// Also accepts a looser form if it has the next expected letter: lowercase, full width, or
+  /// without the space.
   private static func isChoice(_ line: String, expecting letter: String?) -> Bool {
     guard !isChoice(line) else { return true }
     let start = String(line.prefix(2)).narrowed.uppercased()

@@ -1,7 +1,7 @@
-/// Anki's text file: a note a line, with headers that say how it is read.
+/// Writes Anki's import format: header lines that describe the columns, then one note per line.
 package enum AnkiNotes {
   package struct Note: Hashable, Sendable {
-    /// The same for the same question, so that a later import changes the note and adds none.
+    /// A stable ID, so that importing the question again updates its note instead of adding one.
     package var guid: String
     /// The fields are HTML on one line.
     package var front: String

@@ -2,9 +2,10 @@ import CourseFormat
 import LessonContent
 import Messages
 
-/// Moodle's GIFT: questions as text. The rules are those of Moodle's own reader, `question/format/gift/format.php`.
+/// Reads and writes Moodle's GIFT question format. The rules are those of Moodle's reader,
+/// `question/format/gift/format.php`.
 package enum GIFT {
-  /// The characters that must be escaped in a text.
+  /// The characters that must be escaped with a backslash.
   static let reserved: [UInt8] = Array("\\~=#{}:".utf8)
 
   // MARK: Writing
@@ -56,9 +57,14 @@ package enum GIFT {
     switch content {
     case .choices(let choices, let isSingle):
       return choices.map { choice in
-        let mark =
-          isSingle && choice.weight == QuestionCard.Answer.whole
-          ? "=" : choice.weight == 0 ? "~" : "~%\(choice.percent)%"
+        let mark: String =
+          if isSingle && choice.weight == QuestionCard.Answer.whole {
+            "="
+          } else if choice.weight == 0 {
+            "~"
+          } else {
+            "~%\(choice.percent)%"
+          }
         return mark + write(choice.text) + feedback(choice.feedback)
       }
     case .words(let words):
@@ -82,7 +88,8 @@ package enum GIFT {
     return FormattedText(plain, .moodle).plainText == plain ? plain : plain.escapingHTML
   }
 
-  /// A text with its format tag, unless it inherits the format and cannot be mistaken for a tag or a weight.
+  /// Escapes text and prefixes its format tag. The tag is omitted if the text has the inherited
+  /// format and its start cannot be mistaken for a tag or a weight.
   private static func written(_ text: FormattedText, inheriting format: FormattedText.Format?)
     -> String
   {
@@ -141,7 +148,7 @@ package enum GIFT {
         blocks[blocks.count - 1].text += "\n" + line
       } else {
         blocks.append((number, String(content)))
-        // A category stands alone, also without a blank line behind it.
+        // A category line is a block by itself, even if no blank line follows it.
         isOpen = !content.hasPrefix("$CATEGORY:")
       }
     }

@@ -44,6 +44,7 @@ struct GIFTReader {
     guard before.cut(at: "}") == nil, let (braced, after) = inside.cut(at: "}") else {
       throw Self.unmatchedBrace
     }
+    // Text after the braces makes this a missing-word question, with a blank for the answer.
     let blank = after.trimmed.isEmpty ? [] : "_____".utf8.map(UInt16.init)
     let question = text(Units(before + blank + after))
     format = question.format
@@ -63,7 +64,7 @@ struct GIFTReader {
       "unmatched brace; a blank line ends a question, and a literal brace is written \\{ or \\}",
       "花括号不配对；空行表示题目结束，文字中的花括号应写成 \\{ 或 \\}"))
 
-  /// A text with an optional format tag such as `[html]`.
+  /// Parses text with an optional format tag such as `[html]`.
   private func text(_ units: Units) -> FormattedText {
     let units = units.trimmed
     for tagged in FormattedText.Format.allCases where units.begins(with: "[\(tagged.rawValue)]") {
@@ -125,7 +126,7 @@ struct GIFTReader {
 
   private func numbers(_ answers: Units) throws(Omission) -> QuestionCard.Content {
     guard let (listed, other) = answers.cut(at: "~") else { return .numbers(try patterns(answers)) }
-    // `~#FEEDBACK` is for every other number.
+    // `~#FEEDBACK` gives the feedback for any number that is not listed.
     let feedback = other.cut(at: "#").map { text($0.after) } ?? .empty
     return .numbers(
       try patterns(listed) + [

@@ -7,8 +7,10 @@ import Markdown
 import Messages
 
 extension Prose {
-  /// Paragraphs and code blocks, with live values and command output filled in from a world: for programs that have no cluster.
-  /// - Parameter console: nil for an imported question, which has neither.
+  /// Converts the text to plain paragraphs and code blocks for export, with its live values and
+  /// command output filled in from a world.
+  ///
+  /// - Parameter console: nil for an imported question, which has no live values or commands.
   func resolved(in language: Language, on console: Console?) -> [Block] {
     guard let console else { return self[language] }
     let values = LiveValues(scene: Check.Scene(console), score: Score(), step: "")

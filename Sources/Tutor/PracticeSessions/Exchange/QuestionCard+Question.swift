@@ -16,7 +16,8 @@ extension QuizQuestion {
     console.map(question.right) ?? question.key?.right ?? []
   }
 
-  /// The question with the model's answer, as this seed has it; nil where it cannot be asked without a cluster.
+  /// Converts the question to an exportable card, with the answer that the simulator computes for
+  /// this seed. Returns nil for a task or a list question, which needs a cluster.
   package func card(seed: UInt64, _ language: Language) -> QuestionCard? {
     if let imported { return imported }
     guard case .question(let question) = content, question.form != .list else { return nil }
@@ -42,9 +43,10 @@ extension QuizQuestion {
       let share = QuestionCard.Answer.whole / max(1, right.count)
       content = .choices(
         options.indices.map { index in
-          QuestionCard.Answer(
+          let wrongWeight: Int = question.form == .choice ? 0 : -share
+          return QuestionCard.Answer(
             text(options[index]),
-            weight: right.contains(letters[index]) ? share : question.form == .choice ? 0 : -share,
+            weight: right.contains(letters[index]) ? share : wrongWeight,
             feedback: reasons[index].map(text) ?? .empty)
         }, isSingle: question.form == .choice)
     case .order:
@@ -63,7 +65,7 @@ extension QuizQuestion {
     return card
   }
 
-  /// The question as a note to learn from; a task has its solution on the back.
+  /// Converts the question to an Anki flashcard. The back of a task's card has its solution.
   package func note(seed: UInt64, _ language: Language) -> AnkiNotes.Note {
     let console = console(seed: seed, language)
     let paragraph = { (parts: [Inline]) in Block(content: .paragraph(parts), line: 0) }
@@ -107,7 +109,7 @@ extension QuizQuestion {
     return "kubestep-\(id)-" + String(hash.value, radix: 16)
   }
 
-  /// The question as data, for other programs; without its answer while it is open.
+  /// Returns the question as JSON. If `isOpen` is true, the answer is left out.
   package func tree(seed: UInt64, _ language: Language, isOpen: Bool = false) -> Value {
     let console = console(seed: seed, language)
     let text = { (prose: Prose) in Value.string(prose.markdown(in: language, on: console)) }

@@ -5,17 +5,17 @@ import Scoring
 
 extension Interview {
   /// An answer is weak below this score, in thousandths.
-  private static let weakBelow: Int = 700
+  private static let weakThreshold: Int = 700
 
-  /// Gives the score, and names the weak questions with the lessons that teach them.
+  /// Ends the interview. Prints the score, and the weak questions with the lessons that teach them.
   mutating func finish() {
     phase = .complete
     stage.blank()
     let start: Int = stage.pieces.count
     if marking == .followUps { reportSeparately() } else { reportSelfAssessment() }
-    let weak: [Int] = results.indices.filter { place in
-      results[place].isScored && results[place].score < Self.weakBelow
-        || followUpItems(at: place).contains { $0.outcome != .passed }
+    let weak: [Int] = results.indices.filter { questionIndex in
+      results[questionIndex].isScored && results[questionIndex].score < Self.weakThreshold
+        || followUpItems(at: questionIndex).contains { $0.outcome != .passed }
     }
     if results.contains(where: \.isScored), weak.isEmpty {
       stage.say(
@@ -40,38 +40,47 @@ extension Interview {
       "自评：说到了 \(points.covered)/\(points.count) 个要点")
   }
 
-  /// A question with its key points and missed follow-ups.
-  private func row(at place: Int, isWeak: Bool) -> Scorecard {
-    let question: InterviewQuestion = questions[place]
-    let result: Result = results[place]
+  /// Returns a question's scorecard row, with its key points and missed follow-ups.
+  private func row(at questionIndex: Int, isWeak: Bool) -> Scorecard {
+    let question: InterviewQuestion = questions[questionIndex]
+    let result: Result = results[questionIndex]
     let marked: [ScoredItem] =
-      marking == .followUps ? followUpItems(at: place) : [items[place]]
+      marking == .followUps ? followUpItems(at: questionIndex) : [items[questionIndex]]
     var details: PracticeContext = stage
     details.pieces = []
     for (index, point) in question.points.enumerated() {
       details.item(result.covered?.contains(index + 1) == true ? "[x] " : "[ ] ", point.text)
     }
-    for (followUp, item) in zip(followUps[place], marked) where item.outcome != .passed {
+    for (followUp, item) in zip(followUps[questionIndex], marked) where item.outcome != .passed {
       details.item("? ", followUp.ask, .question)
       details.item("[x] ", followUp.right, .right)
       details.show(followUp.explanation)
     }
+    // Without follow-ups, only the learner's own assessment says that the answer was good.
+    let hasPassed: Bool? =
+      if !result.isScored || isWeak {
+        false
+      } else if followUps[questionIndex].isEmpty {
+        nil
+      } else {
+        true
+      }
     let row = Scorecard(
       id: question.id, title: stage.parts(of: question.ask),
       score: marked.reduce(0) { $0 + $1.score }, maximum: marked.reduce(0) { $0 + $1.maximum },
-      hasPassed: !result.isScored || isWeak ? false : followUps[place].isEmpty ? nil : true,
+      hasPassed: hasPassed,
       note: Self.note(covering: (result.covered?.count ?? 0, result.count))[language],
       details: details.pieces)
-    return stage.linking(row, to: missedLinks(at: place), in: course)
+    return stage.linking(row, to: missedLinks(at: questionIndex), in: course)
   }
 
   /// The links of the missed follow-ups, and the question's own if the answer was weak or missing.
-  private func missedLinks(at place: Int) -> [StudyLink] {
-    let own: StudyLink? = questions[place].link
-    var links: [StudyLink] = zip(followUps[place], followUpItems(at: place))
-      .filter { $0.1.outcome != .passed }.compactMap { $0.0.link ?? own }
-    let enough: Int = marking == .followUps ? Self.weakBelow : 1_000
-    if let own, results[place].score < enough { links.append(own) }
+  private func missedLinks(at questionIndex: Int) -> [StudyLink] {
+    let questionLink: StudyLink? = questions[questionIndex].link
+    var links: [StudyLink] = zip(followUps[questionIndex], followUpItems(at: questionIndex))
+      .filter { $0.1.outcome != .passed }.compactMap { $0.0.link ?? questionLink }
+    let threshold: Int = marking == .followUps ? Self.weakThreshold : 1_000
+    if let questionLink, results[questionIndex].score < threshold { links.append(questionLink) }
     return links
   }
 
@@ -93,6 +102,7 @@ extension Interview {
         "这是你的自评结果。加上 --follow-ups 可以回答自动评分的追问。"))
   }
 
+  /// Prints the score of the follow-ups, and then the unscored self-assessment.
   private mutating func reportSeparately() {
     let marked: [ScoredItem] = questions.indices.flatMap(followUpItems)
     let right: Int = marked.count { $0.outcome == .passed }
@@ -114,25 +124,25 @@ extension Interview {
         "自评（不计分）：说到了 \(covered)/\(count) 个要点。"))
   }
 
-  private mutating func list(_ places: [Int], under heading: Text) {
-    guard !places.isEmpty else { return }
+  private mutating func list(_ questionIndexes: [Int], under heading: Text) {
+    guard !questionIndexes.isEmpty else { return }
     stage.blank()
     stage.say(.text, heading)
-    for place in places {
-      let question: InterviewQuestion = questions[place]
-      let result: Result = results[place]
+    for questionIndex in questionIndexes {
+      let question: InterviewQuestion = questions[questionIndex]
+      let result: Result = results[questionIndex]
       let covered: String = result.covered.map { "\($0.count)/\(result.count)" } ?? "-"
       let mark: String = marking == .followUps ? "  " : "  " + covered.padded(to: 5)
       stage.item(mark, question.ask)
       let margin: String = marking == .followUps ? "    " : "       "
-      let marked: [ScoredItem] = followUpItems(at: place)
+      let marked: [ScoredItem] = followUpItems(at: questionIndex)
       if !marked.isEmpty {
         let right: String = "\(marked.count { $0.outcome == .passed })/\(marked.count)"
         note(
           Text("Follow-ups \(right), self-assessment \(covered)", "追问 \(right)，自评 \(covered)"),
           after: margin)
       }
-      stage.recommend(missedLinks(at: place), in: course, indent: margin.count)
+      stage.recommend(missedLinks(at: questionIndex), in: course, indent: margin.count)
     }
   }
 

@@ -4,7 +4,7 @@ import LessonContent
 import Lessons
 import Messages
 
-/// Asking and marking the multiple-choice follow-ups.
+/// Asks and grades the multiple-choice follow-ups.
 extension Interview {
   /// The follow-up that waits for an answer, and its index among the question's.
   package var openFollowUp: (followUp: FollowUp, index: Int)? {
@@ -39,7 +39,8 @@ extension Interview {
     showFollowUp()
   }
 
-  /// Gives the answers only after the last follow-up, because one can give away the next.
+  /// Shows the answers to all follow-ups. They come after the last one, because an answer can give
+  /// away the next.
   mutating func explainFollowUps() {
     let asked: [FollowUp] = followUps[results.count - 1]
     guard !asked.isEmpty else { return showSampleAnswer() }
@@ -63,8 +64,8 @@ extension Interview {
     stage.blank()
     stage.say(.emphasis, Text("Follow-up \(number) of \(count):", "追问 \(number)/\(count)："))
     stage.show(followUp.ask)
-    for (place, choice) in followUp.choices.enumerated() {
-      stage.item("  \(AnswerReader.letter(at: place))  ", choice, .question)
+    for (choiceIndex, choice) in followUp.choices.enumerated() {
+      stage.item("  \(AnswerReader.letter(at: choiceIndex))  ", choice, .question)
     }
     stage.blank()
     remind()
@@ -84,7 +85,7 @@ extension Interview {
     remind()
   }
 
-  /// Marks the open follow-up.
+  /// Records and grades the answer to the open follow-up.
   ///
   /// - Parameter letter: nil to skip it.
   package mutating func choose(_ letter: String?) {

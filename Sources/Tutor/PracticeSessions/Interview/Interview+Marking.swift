@@ -23,7 +23,7 @@ extension Interview {
     }
   }
 
-  /// Takes the learner's own answer.
+  /// Handles the learner's free-form answer to the question.
   mutating func answer(_ line: String) {
     ownAnswer = line
     typed = marking == .keywords ? line : ""
@@ -66,11 +66,12 @@ extension Interview {
       }
     let start: Int = stage.pieces.count
     stage.say(.question, heading)
-    for (place, point) in question.points.enumerated() {
-      let isFound = proposed.contains(place + 1)
-      let box =
-        proposed.isEmpty || stage.console.settings.isAccessible ? "" : isFound ? "[x] " : "[ ] "
-      stage.item("  \(box)\(place + 1)  ", point.text, isFound ? .right : .text)
+    let showsBoxes: Bool = !proposed.isEmpty && !stage.console.settings.isAccessible
+    for (index, point) in question.points.enumerated() {
+      let isFound = proposed.contains(index + 1)
+      let checkbox: String = isFound ? "[x] " : "[ ] "
+      let box: String = showsBoxes ? checkbox : ""
+      stage.item("  \(box)\(index + 1)  ", point.text, isFound ? .right : .text)
     }
     explainMarking()
     let rows: [Scorecard] = question.points.enumerated().map {
@@ -102,7 +103,8 @@ extension Interview {
     stage.say(.note, advice)
   }
 
-  /// Takes a line at the marking prompt: a verdict on the points, or more of the answer.
+  /// Handles a line at the self-assessment prompt: the key points that the learner covered, or more
+  /// of the answer.
   mutating func mark(_ line: String) {
     let count = question.points.count
     if marking == .manual {
@@ -131,7 +133,7 @@ extension Interview {
     explainMarking()
   }
 
-  /// The points of an answer that the learner does not assess; nil if it stays unscored.
+  /// The key points to record if the learner does not assess the answer; nil to leave it unscored.
   var unconfirmed: [Int]? { marking == .keywords && proposed.isEmpty ? nil : proposed }
 
   /// Scores the question, unless `points` is nil, and asks the follow-up.
@@ -163,7 +165,7 @@ extension Interview {
   }
 }
 
-/// Reads which points a learner claims, counted from 1.
+/// Parses the numbers of the key points that a learner claims to have covered, counted from 1.
 enum PointSelection {
   private static let additions: [String] = ["+", "plus", "also", "add", "加上", "还有", "再加", "加"]
   private static let removals: [String] = [
@@ -178,10 +180,10 @@ enum PointSelection {
     while !rest.isEmpty {
       guard let sign = (additions + removals).first(where: rest.hasPrefix) else { return nil }
       rest = rest.dropFirst(sign.count)
-      let end = rest.indices.first { place in
+      let end = rest.indices.first { index in
         // A hyphen right after a number is part of a range.
-        if rest[place] == "-", rest[..<place].last?.isNumber == true { return false }
-        return (additions + removals).contains(where: rest[place...].hasPrefix)
+        if rest[index] == "-", rest[..<index].last?.isNumber == true { return false }
+        return (additions + removals).contains(where: rest[index...].hasPrefix)
       }
       let list = rest[..<(end ?? rest.endIndex)]
       guard let points = AnswerReader.points(in: String(list).trimmed, count: count) else {
@@ -193,8 +195,8 @@ enum PointSelection {
     return chosen.sorted()
   }
 
-  /// The reading that released transcripts were graded with: every digit is a point, so `1-3` is
-  /// two points and an empty line is none.
+  /// The parser for `Marking.manual`, which old transcripts were graded with. Every digit is a
+  /// point, so `1-3` is two points, and an empty line is none.
   static func manual(_ line: String, count: Int) -> [Int]? {
     let line = line.narrowed.lowercased()
     if ["all", "全部", "都说到了"].contains(line) { return (0..<count).map { $0 + 1 } }

@@ -42,14 +42,14 @@ extension Interview {
 
 extension Interview {
   package var outline: [StepRow] {
-    questions.enumerated().map { place, asked in
-      let parts: [ScoredItem] = items(at: place)
+    questions.enumerated().map { index, asked in
+      let parts: [ScoredItem] = items(at: index)
       var sum = ScoredItem(id: asked.id, kind: "", maximum: parts.reduce(0) { $0 + $1.maximum })
       sum.score = parts.reduce(0) { $0 + $1.score }
-      if place < results.count { sum.outcome = sum.score == sum.maximum ? .passed : .failed }
+      if index < results.count { sum.outcome = sum.score == sum.maximum ? .passed : .failed }
       if sum.score == 0, parts.last?.outcome == .skipped { sum.outcome = .skipped }
       let title: String = asked.ask.inlines(in: language).map(\.words).joined()
-      return (place > itemIndex ? "" : title, sum, place == itemIndex && !isComplete, "", nil)
+      return (index > itemIndex ? "" : title, sum, index == itemIndex && !isComplete, "", nil)
     }
   }
 }

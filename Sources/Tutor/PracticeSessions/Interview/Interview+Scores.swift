@@ -9,19 +9,21 @@ extension Interview {
   /// With follow-ups, each earns a point, and the self-assessment is listed without points.
   package var items: [ScoredItem] { questions.indices.flatMap(items(at:)) }
 
-  func items(at place: Int) -> [ScoredItem] {
+  func items(at questionIndex: Int) -> [ScoredItem] {
     marking == .followUps
-      ? [selfAssessment(at: place)] + followUpItems(at: place) : [scoredAnswer(at: place)]
+      ? [selfAssessment(at: questionIndex)] + followUpItems(at: questionIndex)
+      : [scoredAnswer(at: questionIndex)]
   }
 
   /// The scores for the review history, in thousandths. New ones are only ever appended.
   package var reviewScores: [(id: String, score: Int)] {
-    results.indices.flatMap { place -> [(id: String, score: Int)] in
-      let result: Result = results[place]
-      let marked: [ScoredItem] = followUpItems(at: place).filter { $0.outcome != .open }
-      let own: [(id: String, score: Int)] = result.isScored ? [(result.id, result.score)] : []
+    results.indices.flatMap { questionIndex -> [(id: String, score: Int)] in
+      let result: Result = results[questionIndex]
+      let marked: [ScoredItem] = followUpItems(at: questionIndex).filter { $0.outcome != .open }
+      let assessed: [(id: String, score: Int)] = result.isScored ? [(result.id, result.score)] : []
       let earned: [(id: String, score: Int)] = marked.map { ($0.id, $0.score) }
-      let scores: [(id: String, score: Int)] = asksFollowUpsFirst ? earned + own : own + earned
+      let scores: [(id: String, score: Int)] =
+        asksFollowUpsFirst ? earned + assessed : assessed + earned
       return scores.map { (InterviewQuestion.reviewPrefix + $0.id, $0.score) }
     }
   }
@@ -31,26 +33,29 @@ extension Interview {
     (results.reduce(0) { $0 + ($1.covered?.count ?? 0) }, results.reduce(0) { $0 + $1.count })
   }
 
-  func followUpItems(at place: Int) -> [ScoredItem] {
-    let replies: [String?] = place < results.count ? results[place].replies : []
-    return followUps[place].enumerated().map { index, followUp in
+  func followUpItems(at questionIndex: Int) -> [ScoredItem] {
+    let replies: [String?] = questionIndex < results.count ? results[questionIndex].replies : []
+    return followUps[questionIndex].enumerated().map { index, followUp in
       var item = ScoredItem(
-        id: questions[place].followUpID(at: index), kind: "follow-up", maximum: 1_000)
+        id: questions[questionIndex].followUpID(at: index), kind: "follow-up", maximum: 1_000)
       guard index < replies.count else { return item }
       item.answer = replies[index]
       item.truth = followUp.rightLetter
       item.attempts = item.answer == nil ? 0 : 1
       item.score = item.answer == item.truth ? 1_000 : 0
-      item.outcome = item.answer == nil ? .skipped : item.score > 0 ? .passed : .failed
+      item.outcome =
+        if item.answer == nil { .skipped } else if item.score > 0 { .passed } else { .failed }
       return item
     }
   }
 
   /// The item's answer lists the points that the learner claims, and its truth lists all of them.
-  private func selfAssessment(at place: Int) -> ScoredItem {
-    var item = ScoredItem(id: questions[place].id, kind: "self-assessment", maximum: 0)
-    guard place < results.count, let covered = results[place].covered else { return item }
-    let count: Int = results[place].count
+  private func selfAssessment(at questionIndex: Int) -> ScoredItem {
+    var item = ScoredItem(id: questions[questionIndex].id, kind: "self-assessment", maximum: 0)
+    guard questionIndex < results.count, let covered = results[questionIndex].covered else {
+      return item
+    }
+    let count: Int = results[questionIndex].count
     item.attempts = 1
     item.outcome = covered.count == count ? .passed : .failed
     item.answer = covered.isEmpty ? "none" : covered.map(String.init).joined(separator: " ")
@@ -58,19 +63,19 @@ extension Interview {
     return item
   }
 
-  private func scoredAnswer(at place: Int) -> ScoredItem {
-    var item = ScoredItem(id: questions[place].id, kind: "interview", maximum: 1_000)
-    guard place < results.count else { return item }
-    guard results[place].isScored else {
+  private func scoredAnswer(at questionIndex: Int) -> ScoredItem {
+    var item = ScoredItem(id: questions[questionIndex].id, kind: "interview", maximum: 1_000)
+    guard questionIndex < results.count else { return item }
+    guard results[questionIndex].isScored else {
       return ScoredItem(id: item.id, kind: item.kind, outcome: .skipped, maximum: 0)
     }
     item.attempts = 1
-    item.score = results[place].score
+    item.score = results[questionIndex].score
     item.outcome = item.score == 1_000 ? .passed : .failed
     return item
   }
 
-  /// What the next input answers, or the totals at the end.
+  /// For `--json`: the prompt that the next input answers, or the totals at the end.
   package var tree: Value {
     func text(_ prose: Prose) -> Value { .string(prose.markdown(in: language)) }
     if let (followUp, index) = openFollowUp {

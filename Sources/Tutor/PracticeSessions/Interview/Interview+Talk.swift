@@ -7,7 +7,7 @@ import Scoring
 extension Interview {
   private typealias Row = CommandTable<Interview>.Row
 
-  /// Only control words are the interview's own commands; everything else is what the learner says.
+  /// The interview's commands. Any line that is not a control word is treated as an answer.
   package static let table = CommandTable<Interview>(rows + Row.course + Row.common)
 
   private static let rows: [Row] = [
@@ -43,7 +43,8 @@ extension Interview {
     Row(.progress, driver: .progress),
   ]
 
-  /// The control word that a line consists of, among those that the session's marking has.
+  /// Returns the control word, such as `skip`, that the line consists of. `Marking.manual`
+  /// recognizes only the words of the releases that used it.
   func controlWord(in line: String) -> (word: ControlWord, argument: String)? {
     if marking == .manual {
       let line = line.narrowed.lowercased()
@@ -52,7 +53,7 @@ extension Interview {
       return known.contains(line) ? ControlWord.find(line) : nil
     }
     guard !stage.console.isElsewhere, let found = ControlWord.find(line) else { return nil }
-    // At the marking prompt, 第2题 is more likely a slip for a point than a jump.
+    // At the self-assessment prompt, 第2题 ("question 2") more likely means key point 2 than a jump.
     return phase == .ticking && found.word == .task ? nil : found
   }
 
@@ -133,9 +134,10 @@ extension Interview {
         "（输入回答，行尾加 \\ 可以换行。也可以用半分钟口头回答，再按回车。）", role: .instruction))
   }
 
+  /// Asks the question's open-ended follow-up, which is not scored.
   mutating func askNext() {
     phase = .following
-    compare()
+    showClaims()
     stage.blank()
     stage.say(
       .emphasis,
@@ -150,8 +152,9 @@ extension Interview {
     stage.say(.note, Message("(Press Enter for the answer.)", "（按回车看答案。）", role: .instruction))
   }
 
-  /// The interview text's sentences beside the better ones.
-  private mutating func compare() {
+  /// Shows common claims about the topic, from `claims.yaml`, each with a verdict and a better
+  /// wording.
+  private mutating func showClaims() {
     let found = question.claims.compactMap { id in claims.first { $0.id == id } }
     guard !found.isEmpty else { return }
     stage.blank()
@@ -175,6 +178,7 @@ extension Interview {
     }
   }
 
+  /// Shows the answer to the open-ended follow-up.
   mutating func answerNext() {
     phase = .over
     stage.show(question.next.answer)

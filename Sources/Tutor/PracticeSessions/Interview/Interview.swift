@@ -4,13 +4,17 @@ import Lessons
 import Messages
 import Scoring
 
-/// An interviewer's questions: the learner answers in their own words, answers follow-ups, and
-/// compares the answer with the key points.
+/// A mock interview. For each question, the learner answers in their own words, answers
+/// multiple-choice follow-ups, and compares the answer with the key points.
+///
+/// The extensions handle commands and the flow of questions (`+Talk`), self-assessment
+/// (`+Marking`), follow-ups (`+FollowUps`), scores (`+Scores`), the final report (`+Ending`) and
+/// the prompt (`+Prompt`).
 package struct Interview: StagedSession {
   enum Phase: Hashable, Sendable {
-    /// The question is asked.
+    /// Waiting for the learner's answer to the question.
     case asking
-    /// The answer stands there, its points are to be ticked.
+    /// The sample answer is shown, and the learner selects the key points that they covered.
     case ticking
     /// A multiple-choice follow-up is asked.
     case choosing
@@ -18,16 +22,18 @@ package struct Interview: StagedSession {
     case reviewing
     /// The open-ended follow-up is asked.
     case following
-    /// Everything is said; the cluster may be looked at.
+    /// The question is finished, and the learner may run commands on its cluster.
     case over
+    /// The whole interview is finished.
     case complete
   }
 
   /// A question's self-assessment, and the answers to its follow-ups.
   struct Result: Hashable, Sendable {
     let id: String
-    /// The points that the learner ticked, counted from 1; nil when the question is unscored.
+    /// The key points that the learner covered, counted from 1; nil if the question is unscored.
     var covered: [Int]?
+    /// The number of key points.
     let count: Int
     /// The letter chosen for each follow-up so far; nil for a skipped one.
     var replies: [String?] = []
@@ -53,7 +59,7 @@ package struct Interview: StagedSession {
   var typed: String = ""
   /// What the learner last answered, to repeat beside the key points.
   var ownAnswer: String = ""
-  /// The points, counted from 1, that the keyword match found in it.
+  /// The key points, counted from 1, that the keyword match found in `typed`.
   var proposed: [Int] = []
 
   package init(
@@ -83,7 +89,7 @@ package struct Interview: StagedSession {
   package mutating func welcomeBack() { ask() }
   /// True while the current question has no entry in `results`.
   var awaitsResult: Bool { phase == .asking || phase == .ticking && !asksFollowUpsFirst }
-  /// The question that is being talked about.
+  /// The current question.
   package var question: InterviewQuestion {
     questions[
       max(0, min(awaitsResult ? results.count : results.count - 1, questions.count - 1))]
@@ -91,8 +97,8 @@ package struct Interview: StagedSession {
 
   package var prompt: String {
     let number = min(awaitsResult ? results.count + 1 : results.count, questions.count)
-    let place = Text("interview", "面试")[language] + " \(number)/\(questions.count)"
-    if let shell = stage.console.promptElsewhere { return place + " " + shell }
+    let prefix = Text("interview", "面试")[language] + " \(number)/\(questions.count)"
+    if let shell = stage.console.promptElsewhere { return prefix + " " + shell }
     let words =
       switch phase {
       case .asking, .following: Text(" you: ", " 你：")
@@ -100,7 +106,7 @@ package struct Interview: StagedSession {
       case .choosing: Text(" answer? ", " 答案？ ")
       case .reviewing, .over, .complete: Text(" > ", " > ")
       }
-    return place + words[language]
+    return prefix + words[language]
   }
 
   package func isWhole(_ line: String) -> Bool {

@@ -6,7 +6,7 @@ import Messages
 import Scoring
 import Tree
 
-/// Interview questions for reading: a list, JSON or a revision sheet.
+/// Formats interview questions as a list, as JSON or as a Markdown revision sheet.
 package struct InterviewSheet {
   private let questions: [InterviewQuestion]
   private let course: Course

@@ -3,8 +3,8 @@ import LessonContent
 import Simulation
 
 extension Practice {
-  /// The interview's questions as a learner gets them: those that are due or new before those that rest, each part in the
-  /// order of their files, or shuffled by a seed.
+  /// Returns the interview questions in the order to ask them: those that are due or new, and then
+  /// the others. Each group is in file order, or shuffled if there is a seed.
   package func interviewQuestions(
     seed: UInt64?, memory: ReviewSchedule, today: Int
   ) throws(LessonProblem) -> [InterviewQuestion] {
@@ -14,19 +14,20 @@ extension Practice {
       rest = rest.indices.map { _ in rest.remove(at: random.below(rest.count)) }
     }
     let due = Set(memory.due(on: today))
-    let isResting = { (question: InterviewQuestion) in
+    let isNotDue = { (question: InterviewQuestion) in
       memory.has(InterviewQuestion.reviewPrefix + question.id) && !question.isDue(among: due)
     }
-    return rest.filter { !isResting($0) } + rest.filter(isResting)
+    return rest.filter { !isNotDue($0) } + rest.filter(isNotDue)
   }
 
-  /// Those that are about a lesson; all of them where none is, or no lesson is named.
+  /// Filters the questions to those about a lesson. Returns all of them if none matches or `lesson`
+  /// is nil.
   package func about(
     _ lesson: String?, of questions: [InterviewQuestion]
   ) throws(LessonProblem) -> [InterviewQuestion] {
     guard let lesson else { return questions }
-    let sentences = Set(try Claims(files).claims.filter { $0.lesson == lesson }.map(\.id))
-    let found = questions.filter { $0.lesson == lesson || !sentences.isDisjoint(with: $0.claims) }
+    let claimIDs = Set(try Claims(files).claims.filter { $0.lesson == lesson }.map(\.id))
+    let found = questions.filter { $0.lesson == lesson || !claimIDs.isDisjoint(with: $0.claims) }
     return found.isEmpty ? questions : found
   }
 }

@@ -9,7 +9,7 @@ import Scoring
 import Tree
 import Typography
 
-/// Asking, marking, explaining.
+/// Asks questions, grades answers and shows explanations.
 extension Quiz {
   // MARK: Asking
 
@@ -27,7 +27,7 @@ extension Quiz {
     return question.isPrediction ? Text("What will happen?", "会发生什么？") : Text("Question", "题目")
   }
 
-  /// The question, what there is to choose from, and how it is answered.
+  /// Prints the question, its choices and the format of the answer.
   mutating func ask() {
     let number = min(results.count + 1, chosen.count)
     let count = chosen.count
@@ -42,12 +42,12 @@ extension Quiz {
   }
 
   private mutating func showOptions() {
-    for (place, left) in question.places.enumerated() {
-      stage.item("  \(place + 1)  ", left, .question)
+    for (index, left) in question.places.enumerated() {
+      stage.item("  \(index + 1)  ", left, .question)
     }
     if !question.places.isEmpty { stage.blank() }
-    for (place, option) in question.options.enumerated() {
-      stage.item("  \(AnswerReader.letter(at: place))  ", option, .question)
+    for (index, option) in question.options.enumerated() {
+      stage.item("  \(AnswerReader.letter(at: index))  ", option, .question)
     }
     if !question.options.isEmpty { stage.blank() }
   }
@@ -67,7 +67,7 @@ extension Quiz {
     remind()
   }
 
-  /// How the answer is written.
+  /// Prints the format in which to answer.
   mutating func remind() {
     guard case .question(let question) = question.content else {
       return stage.say(
@@ -93,17 +93,17 @@ extension Quiz {
       case .order: Text("all the letters in order, such as  b a c", "按顺序写出所有字母，例如 b a c")
       case .match: Text("pairs, such as  1b 2a 3c", "写出配对，例如 1b 2a 3c")
       }
-    let looks = self.question.world != nil
+    let hasWorld = self.question.world != nil
     let text = Text(
       "(Answer with \(form.english)."
-        + (looks ? " Any command works, if you want to look first.)" : ")"),
-      "（\(form.chinese)。" + (looks ? "想先看看的话，任何命令都可以用。）" : "）"))
+        + (hasWorld ? " Any command works, if you want to look first.)" : ")"),
+      "（\(form.chinese)。" + (hasWorld ? "想先看看的话，任何命令都可以用。）" : "）"))
     stage.say(.note, Message(text, role: question.form == .choice ? .terminalOnly : .instruction))
   }
 
   // MARK: Answering
 
-  /// Marks an answer, nil for none, and explains.
+  /// Grades an answer and shows the explanation. Nil skips the question.
   mutating func take(_ answer: [String]?) {
     guard case .question(let question) = question.content else { return }
     let start: Int = stage.pieces.count
@@ -121,8 +121,8 @@ extension Quiz {
     let miss: Text =
       share > 0 ? Text("Partly correct (\(sum)). ", "部分正确（\(sum) 分）。") : Text("Incorrect. ", "不对。")
     let remark: Text = verdict.isRight ? cost(sum) : miss
-    var brief: PracticeContext? = stage.withholdsSolutions ? stage : nil
-    brief?.page { $0.show(verdict.withoutTruth, remark) }
+    var stageBeforeSolution: PracticeContext? = stage.withholdsSolutions ? stage : nil
+    stageBeforeSolution?.page { $0.show(verdict.withoutTruth, remark) }
     stage.page { $0.show(verdict, remark, truth: Text("The answer is \(truth).", "答案是 \(truth)。")) }
     if let answer, question.key != nil {
       showImportedFeedback(answer)
@@ -130,7 +130,7 @@ extension Quiz {
       correct(answer, right)
     }
     explain(question.experiment)
-    end(printedFrom: start, withheld: brief)
+    end(printedFrom: start, withheld: stageBeforeSolution)
   }
 
   package var closedQuestionExplanation: [Span]? {
@@ -145,7 +145,7 @@ extension Quiz {
     }
   }
 
-  /// What a right answer earns, in thousandths.
+  /// The score for a correct answer, in thousandths of a point. Each hint costs a quarter.
   var worth: Int { max(0, 4 - hints) * 250 }
 
   private func cost(_ sum: String) -> Text {
@@ -158,14 +158,15 @@ extension Quiz {
     if let found = question.corrections.first(where: { $0.answer.lowercased() == given }) {
       stage.show(found.words)
     }
-    for (place, reason) in question.reasons.enumerated() {
-      let letter = AnswerReader.letter(at: place)
+    for (index, reason) in question.reasons.enumerated() {
+      let letter = AnswerReader.letter(at: index)
       guard let reason, answer.contains(letter) != right.contains(letter) else { continue }
       stage.item("  \(letter)  ", reason)
     }
   }
 
-  /// Runs what was to be predicted, on the world as it was asked about, and says why.
+  /// Runs the commands whose result the learner predicted, in the question's initial world, and
+  /// shows the explanation.
   private mutating func explain(_ lines: [String]) {
     if !lines.isEmpty {
       stage.put(beginning)
@@ -184,7 +185,12 @@ extension Quiz {
         hints: hints, wasSkipped: skipped, score: score))
   }
 
-  /// - Parameter withheld: the stage from before the solution, to go back to.
+  /// Closes the current question.
+  ///
+  /// - Parameters:
+  ///   - start: the index of the first span of the result in the stage's output.
+  ///   - withheld: if solutions are withheld, the stage from before the solution was shown. It is
+  ///     restored, so the solution is kept only in `recap`.
   private mutating func end(printedFrom start: Int, withheld: PracticeContext?) {
     recap += stage.pieces[start...]
     if let withheld {
@@ -199,13 +205,14 @@ extension Quiz {
         "(Press Enter to continue, or try a command.)", "（按回车继续，也可以自己试试）", role: .terminalOnly))
   }
 
-  // MARK: States to reach
+  // MARK: Tasks
 
+  /// Adds violations of the shared guards to the judgment.
   func guarded(_ judgment: Judgment, of task: TaskSpec) -> Judgment {
     task.applying(task.guards(from: DeferredConsole { [beginning] in beginning }), to: judgment)
   }
 
-  /// Ends a task with what has been reached.
+  /// Ends a task, and scores it with this judgment.
   mutating func settle(_ task: TaskSpec, _ earned: Judgment) {
     let start: Int = stage.pieces.count
     let share = task.share(of: earned)
@@ -220,7 +227,7 @@ extension Quiz {
     } else {
       stage.list(task, earned, isOver: true)
     }
-    let brief: PracticeContext? = stage.withholdsSolutions ? stage : nil
+    let stageBeforeSolution: PracticeContext? = stage.withholdsSolutions ? stage : nil
     if share < 1_000 {
       stage.say(.note, Text("Solution:", "做法："))
       stage.put(beginning)
@@ -228,12 +235,12 @@ extension Quiz {
     }
     stage.blank()
     stage.show(question.explanation)
-    end(printedFrom: start, withheld: brief)
+    end(printedFrom: start, withheld: stageBeforeSolution)
   }
 }
 
 extension PracticeContext {
-  /// The marks of a task, each with whether it is earned.
+  /// Prints a task's marks as a checklist, with differences and guard violations.
   ///
   /// - Parameter judgment: nil for a task that was not opened.
   mutating func list(

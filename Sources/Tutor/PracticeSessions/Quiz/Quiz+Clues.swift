@@ -4,7 +4,9 @@ import Messages
 
 /// Generated hints, which reveal the right answer a piece at a time.
 extension Quiz {
-  /// - Parameter number: how many such hints there were.
+  /// Returns the next generated hint, or nil if there are no more.
+  ///
+  /// - Parameter number: the number of generated hints already shown.
   func clue(_ number: Int) -> Text? {
     switch content {
     case .task(let task): number == 0 ? beginning(of: task) : nil

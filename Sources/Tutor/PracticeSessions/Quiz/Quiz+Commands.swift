@@ -52,7 +52,8 @@ extension Quiz {
     guard var reader = openReader, case .question(let question) = question.content else {
       return nil
     }
-    // Computing the right answer runs the experiment, which a command with arguments can do without.
+    // Computing the correct answer runs the experiment, so skip it if the line is a command with
+    // arguments.
     let words = line.split(separator: " ").map(String.init)
     if question.form == .word || question.form == .list, ControlWord.find(line) == nil,
       words.count == 1 || !stage.console.has(command: words.first ?? "")
@@ -117,10 +118,10 @@ extension Quiz {
     }
     guard hints < 3, let clue = clue(hints - question.hints.count) else {
       if stage.withholdsSolutions { return stage.say(.hint, .noMoreHints) }
-      let looks = question.world != nil
+      let hasWorld = question.world != nil
       return stage.say(
         .hint,
-        looks
+        hasWorld
           ? Message(
             "There is no further hint. Any command works here, if you want to look.",
             "没有更多提示了。想看看的话，任何命令都可以用。")
@@ -133,7 +134,7 @@ extension Quiz {
   mutating func skip() {
     guard phase == .asking else { return goOn() }
     guard case .task(let task) = question.content else { return take(nil) }
-    // A skipped task earns what it has reached, which includes a repair that only needs time.
+    // A skipped task earns the marks reached so far, including a repair that only needs time.
     if let seconds = neededWait { stage.run("sleep \(seconds)") }
     settle(task, guarded(task.judged(in: stage.console), of: task))
   }

@@ -34,6 +34,7 @@ extension Quiz {
     guard phase == .asking else { return Controls([.next]) }
     let skip: Controls.Action = stage.withholdsSolutions ? .forfeitUnseen : .forfeit
     var controls = Controls([.hint, skip] + (isTask ? [.check] : []), answering: openReader)
+    // Find the cost of the next hint by taking it in a copy of the quiz.
     var trial: Quiz = self
     trial.stage.isHeadless = true
     if !stoppedClock.hasOffer(in: promptConsole) { trial.showNextHint() }
@@ -50,9 +51,9 @@ extension Quiz {
 extension Quiz {
   package var outline: [StepRow] {
     let lessons: [String] = results.prefix(max(0, itemIndex)).map(\.lesson) + [question.lesson]
-    return items.enumerated().map { place, item in
-      let title = course?.items.first { $0.id == lessons.dropFirst(place).first }?.title
-      return (title?[language] ?? "", item, place == itemIndex && !isComplete, "", nil)
+    return items.enumerated().map { index, item in
+      let title = course?.items.first { $0.id == lessons.dropFirst(index).first }?.title
+      return (title?[language] ?? "", item, index == itemIndex && !isComplete, "", nil)
     }
   }
 }
@@ -73,7 +74,7 @@ extension Quiz {
 }
 
 extension Quiz {
-  /// Includes the questions that the learner did not reach.
+  /// The final report with every solution, including the questions that the learner did not reach.
   package var solutions: [Span] {
     preview { quiz in
       // An unfinished task earns nothing.

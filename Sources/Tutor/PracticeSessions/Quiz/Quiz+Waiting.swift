@@ -5,8 +5,9 @@ import Lessons
 import Scoring
 import Snapshots
 
-/// Tasks that only need model time.
+/// Detects a task that will be solved once simulated time passes, such as after a back-off.
 extension Quiz {
+  /// The simulated seconds until the task's checks pass; nil if waiting does not solve it.
   var neededWait: Int? {
     guard stage.rules.allowsForBackOffs, case .task(let task) = question.content,
       stage.pending == nil, violations.isEmpty, console.snapshot.hasMoved(since: beginning.snapshot)

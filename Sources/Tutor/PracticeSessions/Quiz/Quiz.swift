@@ -11,8 +11,13 @@ import Resources
 import Scoring
 import Typography
 
-/// Questions, one after the other, each with the world that it is about behind it.
+/// A sequence of questions and hands-on tasks. Each can have its own world, in which the learner
+/// may run commands before answering.
+///
+/// The extensions ask and grade questions (`+Answers`, `+Imported`), run the quiz's commands
+/// (`+Commands`), generate hints (`+Clues`, `+Waiting`) and describe the prompt (`+Prompt`).
 package struct Quiz: StagedSession {
+  /// `over` means that the current question is answered, and `complete` that the quiz is finished.
   enum Phase: Hashable, Sendable { case asking, over, complete }
 
   /// The result of a question.
@@ -21,6 +26,7 @@ package struct Quiz: StagedSession {
     package let lesson: String
     package let form: String
     package var answer: String
+    /// The correct answer, or a task's solution.
     package var right: String
     package var hints: Int
     package var wasSkipped: Bool
@@ -32,9 +38,8 @@ package struct Quiz: StagedSession {
     var reason: String?
 
     package var item: ScoredItem {
-      var item = ScoredItem(
-        id: id, kind: form == "task" ? "task" : "question",
-        outcome: score == 1_000 ? .passed : wasSkipped ? .skipped : .failed, maximum: 1_000)
+      var item = ScoredItem(id: id, kind: form == "task" ? "task" : "question", maximum: 1_000)
+      item.outcome = if score == 1_000 { .passed } else if wasSkipped { .skipped } else { .failed }
       if reason != nil {
         item.outcome = .unchecked
         item.reason = reason
@@ -50,7 +55,7 @@ package struct Quiz: StagedSession {
 
   package let practice: Practice
   package let seed: UInt64
-  /// The ids of the questions in their order.
+  /// The IDs of the questions, in the order in which they are asked.
   package let chosen: [String]
   package var stage: PracticeContext
   package internal(set) var results: [Result] = []
@@ -58,6 +63,7 @@ package struct Quiz: StagedSession {
   var phase = Phase.asking {
     didSet { stage.hideCauses(phase == .asking || stage.withholdsSolutions) }
   }
+  /// The number of hints shown for the current question.
   var hints = 0
   /// The guards that failed after the last command, although every mark was earned.
   var violations: [GuardViolation] = []
@@ -110,10 +116,10 @@ package struct Quiz: StagedSession {
 
   package var prompt: String {
     let number = results.count + (phase == .asking ? 1 : 0)
-    let place = Text("quiz", "测验")[language] + " \(number)/\(chosen.count)"
-    if let shell = stage.foreground.promptElsewhere { return place + " " + shell }
-    guard phase == .asking, !isTask else { return place + " > " }
-    return place + Text(" answer? ", " 答案？ ")[language]
+    let prefix = Text("quiz", "测验")[language] + " \(number)/\(chosen.count)"
+    if let shell = stage.foreground.promptElsewhere { return prefix + " " + shell }
+    guard phase == .asking, !isTask else { return prefix + " > " }
+    return prefix + Text(" answer? ", " 答案？ ")[language]
   }
 
   package func isWhole(_ line: String) -> Bool {
@@ -134,7 +140,7 @@ package struct Quiz: StagedSession {
 
   var isTask: Bool { if case .task = question.content { true } else { false } }
 
-  /// Puts the question's world in place and asks.
+  /// Sets up the current question's world, and asks the question.
   mutating func begin() {
     if let world = question.world {
       stage.put(DeferredConsole { [seed, language] in world.console(seed: seed, language) })
@@ -151,7 +157,7 @@ package struct Quiz: StagedSession {
     ask()
   }
 
-  /// On to the next question, or to the sum of them all.
+  /// Moves to the next question, or finishes the quiz after the last one.
   mutating func goOn() {
     let row = Scorecard(
       id: question.id, title: wording, score: results.last?.score ?? 0, maximum: 1_000,
@@ -248,7 +254,7 @@ package struct Quiz: StagedSession {
     stage.begin(line)
   }
 
-  /// True when the line is prose rather than a command: an answer in a form that is not accepted here.
+  /// True if the line is prose rather than a command, and so probably an answer in the wrong form.
   private func isProse(_ line: String) -> Bool {
     guard let word = line.split(separator: " ").first,
       !line.contains(where: { "|&;<>$`=(){}\n".contains($0) })

@@ -5,8 +5,9 @@ import Simulation
 extension Practice {
   /// Chooses what a quiz asks: first what is due, then what is new, then the rest.
   ///
-  /// - Parameter topics: lessons by id or number, steps, or single questions; all when none is named.
-  /// - Returns: nil where a topic means nothing.
+  /// - Parameter topics: lessons by ID or number, steps, or single questions. An empty list selects
+  ///   the default questions.
+  /// - Returns: the IDs of the questions, or nil if a topic is unknown.
   package func choose(
     topics: [String] = [], count: Int, seed: UInt64, memory: ReviewSchedule = ReviewSchedule(),
     today: Int = 0, onlyDue: Bool = false
@@ -19,7 +20,7 @@ extension Practice {
     var random = Random(seed: seed).derived(2)
     var indices = Array(0..<Int32(ids.count))
     let shuffled = ids.map { _ in ids[Int(indices.remove(at: random.below(indices.count)))] }
-    // A question that the learner has met comes up for review like any other.
+    // A question outside the default set is still due for review once the learner has answered it.
     if topics.isEmpty { candidates.formUnion(questions.map(\.id)) }
     let due = memory.due(on: today).filter(candidates.contains)
     guard !onlyDue else { return Array(due.prefix(count)) }
@@ -28,22 +29,23 @@ extension Practice {
     return Array((due + new + shuffled.filter { !taken.contains($0) }).prefix(count))
   }
 
-  /// `LESSON@STEP,STEP…` has the questions of those steps, and as many of the lesson's others as `count` needs.
+  /// Returns the IDs of a topic's questions. `LESSON@STEP,STEP…` selects the questions of those
+  /// steps, plus enough of the lesson's others to reach `count`.
   private func pool(of topic: String, count: Int, seed: UInt64) -> [String] {
     let lesson = String(topic.narrowed.lowercased().prefix { $0 != "@" })
-    let own: [Template] = questions.filter { $0.lesson == lesson }
-    // A lesson's name comes before another lesson's step.
-    guard !own.isEmpty else { return questions.filter { $0.belongs(to: topic) }.map(\.id) }
+    let ofLesson: [Template] = questions.filter { $0.lesson == lesson }
+    // A lesson's ID takes precedence over a step with the same ID in another lesson.
+    guard !ofLesson.isEmpty else { return questions.filter { $0.belongs(to: topic) }.map(\.id) }
     let steps: [Substring] = topic.drop { $0 != "@" }.dropFirst().split(separator: ",")
-    let wanted: [String] = own.filter { steps.contains($0.step[...]) }.map(\.id)
-    guard !wanted.isEmpty else { return own.map(\.id) }
+    let ofSteps: [String] = ofLesson.filter { steps.contains($0.step[...]) }.map(\.id)
+    guard !ofSteps.isEmpty else { return ofLesson.map(\.id) }
     let others: [String] = (choose(topics: [lesson], count: .max, seed: seed) ?? []).filter {
-      !wanted.contains($0)
+      !ofSteps.contains($0)
     }
-    return wanted + others.prefix(max(0, count - wanted.count))
+    return ofSteps + others.prefix(max(0, count - ofSteps.count))
   }
 
-  /// Questions as a seed has them, in the order of their files.
+  /// Instantiates the chosen questions with a seed, in file order.
   package func questions(
     _ chosen: [String], seed: UInt64
   ) throws(LessonProblem) -> [QuizQuestion] {

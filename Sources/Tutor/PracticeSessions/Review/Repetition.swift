@@ -1,19 +1,20 @@
-/// When a question is asked again: SM-2 (P. A. Wozniak, "Optimization of learning", 1990, section 3.2), in whole numbers.
+/// A question's review interval, by SM-2 (P. A. Wozniak, "Optimization of learning", 1990, section
+/// 3.2) in integer arithmetic.
 package struct Repetition: Hashable, Sendable {
   /// The E-factor in hundredths: how much longer each interval is than the one before.
   package var easiness = 250
-  /// Repetitions in a row that were remembered.
+  /// The number of consecutive repetitions since the question was last forgotten.
   package var count = 0
   /// In days.
   package var interval = 0
 
   package init() {}
 
-  /// Takes in how well an answer was known, from 0 (not at all) to 5 (at once).
+  /// Updates the interval from the quality of an answer, from 0 (forgotten) to 5 (perfect).
   package mutating func take(quality: Int) {
-    let lack = 5 - min(max(quality, 0), 5)
-    guard lack <= 2 else {
-      // Forgotten: the intervals begin anew, and the E-factor stays.
+    let deficit = 5 - min(max(quality, 0), 5)
+    guard deficit <= 2 else {
+      // The answer was forgotten, so the intervals restart and the E-factor is unchanged.
       count = 1
       interval = 1
       return
@@ -22,9 +23,9 @@ package struct Repetition: Hashable, Sendable {
     switch count {
     case 1: interval = 1
     case 2: interval = 6
-    // A part of a day is a whole one; ten years are enough.
+    // Round up to whole days, and limit the interval to ten years.
     default: interval = min(3_650, (interval * easiness + 99) / 100)
     }
-    easiness = max(130, easiness + 10 - lack * (8 + lack * 2))
+    easiness = max(130, easiness + 10 - deficit * (8 + deficit * 2))
   }
 }

@@ -6,9 +6,10 @@ package struct ReviewSchedule: Hashable, Sendable {
 
   struct Item: Hashable, Sendable {
     var repetition = Repetition()
-    /// Days since 1 January 1970.
+    /// The day on which the current interval began, in days since January 1, 1970.
     var day: Int
-    /// True when the last answer was so weak that SM-2 repeats the question the same day, until it is known.
+    /// True if the last answer's quality was below 4. SM-2 then repeats the question on the same
+    /// day until it is answered well.
     var isWeak = false
 
     var due: Int { isWeak ? day : day + repetition.interval }
@@ -20,7 +21,7 @@ package struct ReviewSchedule: Hashable, Sendable {
 
   package func has(_ id: String) -> Bool { items[id] != nil }
 
-  /// The ids that are due, the longest overdue first.
+  /// Returns the IDs that are due, the longest overdue first.
   package func due(on day: Int) -> [String] {
     items.filter { $0.value.due <= day }.sorted { left, right in
       left.value.due == right.value.due
@@ -32,7 +33,7 @@ package struct ReviewSchedule: Hashable, Sendable {
   /// The first day on which one of these questions is due.
   package func nextDue(among ids: [String]) -> Int? { ids.compactMap { items[$0]?.due }.min() }
 
-  /// Takes in an answer's score, in thousandths.
+  /// Records an answer's score, in thousandths of a point.
   package mutating func take(_ id: String, score: Int, on day: Int) {
     let quality =
       switch score {
@@ -69,7 +70,7 @@ package struct ReviewSchedule: Hashable, Sendable {
     return tree.json(escapingHTML: false) + "\n"
   }
 
-  /// Reads what `text` wrote; nil where the file is damaged, or of a newer version.
+  /// Parses the JSON that `text` writes. Returns nil if it is damaged or has a newer format.
   package init?(_ text: String) {
     guard let tree = try? Value(json: text), tree["whole"]?.bool == true,
       let format = tree["format"]?.int, (1...Int64(Self.format)).contains(format),

@@ -8,6 +8,7 @@ import Tree
 
 /// Derives a task's checks from what one command changed.
 struct DraftChecks {
+  /// The commands whose output is compared to detect a change in Docker.
   private static let listings: [String] = [
     "docker ps -a --format '{{.Names}} {{.State}}'",
     "docker images --format '{{.Repository}}:{{.Tag}}'",
@@ -18,7 +19,8 @@ struct DraftChecks {
   let before: Console
   let after: Console
 
-  /// Checks that fail before the command and hold after it; empty if it changed no object and nothing in Docker.
+  /// Up to four checks that fail before the command and pass after it. Empty if the command changed
+  /// no Kubernetes or Docker object.
   var checks: [Value] {
     var seen: Set<Value> = []
     let useful: [Value] = (objectChecks + containerChecks + dockerChecks).filter { candidate in
@@ -30,7 +32,7 @@ struct DraftChecks {
     return Array(useful.prefix(4))
   }
 
-  /// For the writes of the command itself, and not those of the controllers.
+  /// Checks for the objects that the command itself wrote, excluding writes by controllers.
   private var objectChecks: [Value] {
     let world: World = after.world
     return stride(from: before.eventCount, to: after.eventCount, by: 1).flatMap {
@@ -105,7 +107,7 @@ struct DraftChecks {
     return result.isEmpty ? nil : .object(result)
   }
 
-  /// The image, the fixed ports and the named volumes of the containers that the command names.
+  /// Checks for the image, fixed ports and named volumes of the containers that the command names.
   private var containerChecks: [Value] {
     guard line.contains("docker") else { return [] }
     return ["Image", "Ports", "Mounts"].flatMap { column -> [Value] in
@@ -114,12 +116,12 @@ struct DraftChecks {
         let words: [Substring] = row.split(separator: " ")
         guard words.count > 1, line.contains(words[0]) else { return nil }
         // `0.0.0.0:8080->80/tcp` comes from `8080:80`.
-        let given: String =
+        let argument: String =
           column == "Ports"
           ? String(words[1].drop { $0 != ":" }.dropFirst().prefix { $0 != "/" }).replacing(
             "->", with: ":")
           : String(words[1])
-        guard !given.isEmpty, line.contains(given) else { return nil }
+        guard !argument.isEmpty, line.contains(argument) else { return nil }
         return ["output": .string(command), "contains": .string(String(row))]
       }
     }
@@ -142,14 +144,16 @@ struct DraftChecks {
       let removed: [Value] = old.filter { !new.contains($0) && isNamed($0) }.map {
         ["not": [check($0)]]
       }
+      if !added.isEmpty { return added }
+      if !removed.isEmpty { return removed }
       let count: Value = ["lines": .string(command), "equals": .int(Int64(new.count))]
-      return !added.isEmpty ? added : !removed.isEmpty ? removed : [count]
+      return [count]
     }
   }
 }
 
 extension DraftChecks {
-  /// One of the checks in words.
+  /// Describes a generated check as a goal for the learner.
   static func goal(of check: Value) -> Text {
     let write: Value = check["happened"]?[0] ?? .null
     if let name = (write["deleted"] ?? write["changed"])?.string {

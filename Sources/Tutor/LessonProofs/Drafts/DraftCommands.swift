@@ -15,8 +15,9 @@ package struct DraftCommands {
   }
 
   private var commands: [Command] = []
-  /// What the session read from the disk.
+  /// The files that the session read from the disk.
   private(set) var files: [(path: String, text: String)] = []
+  /// The lines that were left out because they start or run in an interactive program.
   package private(set) var omitted: [String] = []
 
   package init() {}
@@ -25,6 +26,9 @@ package struct DraftCommands {
     if !files.contains(where: { $0.path == path }) { files.append((path, text)) }
   }
 
+  /// Adds a typed line if it succeeded and had an effect. An edit becomes a here-document, and a
+  /// command on another machine is wrapped in `ssh`.
+  ///
   /// - Parameter edited: the text that the line's editor saved.
   package mutating func add(
     _ typed: String, edited: String?, from before: Console, to after: Console
@@ -32,7 +36,7 @@ package struct DraftCommands {
     let words: [String] = before.expandingShortcut(in: typed).split(separator: " ").map(String.init)
     let old: Timeline = before.timeline
     let new: Timeline = after.timeline
-    // Moving in time adds no input.
+    // Skip failed lines and commands that only move through the timeline or export it.
     guard let program = words.first, after.exit == 0, new.place.injections > old.place.injections,
       new.current != old.current || !old.isInPast,
       !["forward", "step", "s", "continue", "c", "finish", "branch", "goto", "save", "capture"]
@@ -62,7 +66,7 @@ package struct DraftCommands {
     commands.append(Command(line: line, branch: new.current, end: new.place))
   }
 
-  /// Without the commands that were undone.
+  /// Returns the commands that led to the console's state, excluding those that were undone.
   func lines(leadingTo console: Console) -> [String] {
     var timeline: Timeline = console.timeline
     if console.isLookingBack { timeline.go(to: timeline.branch.tip) }
@@ -82,7 +86,7 @@ package struct DraftCommands {
     return session
   }
 
-  /// A pod's generated name depends on the seed, so a selector takes its place.
+  /// Replaces a pod's generated name, which depends on the seed, with a lookup by label.
   private static func selecting(_ word: String, in console: Console) -> String {
     let name = String(word.split(separator: "/").last ?? "")
     guard name.contains("-"),

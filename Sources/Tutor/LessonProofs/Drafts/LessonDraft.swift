@@ -7,7 +7,8 @@ import Narration
 import Simulation
 import Tree
 
-/// A lesson from a sandbox session: walks through its largest changes, and its last change as a task.
+/// A lesson generated from a sandbox session. The commands with the most visible changes become
+/// walks, and the last change becomes a task.
 package struct LessonDraft {
   /// A command with the waits after it, as it runs in the lesson's world.
   private struct Action {
@@ -19,8 +20,8 @@ package struct LessonDraft {
     var lines: [String] { [line] + waits }
   }
 
-  private static let mostWalks: Int = 3
-  private static let mostPauses: Int = 4
+  private static let maximumWalks: Int = 3
+  private static let maximumPauses: Int = 4
   private static let typingWait: String = "sleep 10"
   private static let fieldOrder: [String] = [
     "format", "id", "version", "title", "minutes", "hostedDNS", "guards", "change", "kind", "world",
@@ -29,7 +30,9 @@ package struct LessonDraft {
     "then", "goal", "object", "output", "path",
   ]
 
+  /// The contents of `lesson.yaml`.
   package private(set) var definition: String = ""
+  /// The lesson's Markdown text.
   package private(set) var text: String = ""
   /// The commands that the draft lacks, because they are interactive or fail in a lesson.
   package private(set) var omitted: [String]
@@ -57,7 +60,7 @@ package struct LessonDraft {
     var walks: [Int] = Array(
       actions.indices.filter { $0 != last && !pauses[$0].isEmpty }.sorted {
         pauses[$0].count > pauses[$1].count
-      }.prefix(Self.mostWalks))
+      }.prefix(Self.maximumWalks))
     if walks.isEmpty, !pauses[last].isEmpty { walks = [last] }
     text = "# \(id)\n"
     add(
@@ -89,6 +92,7 @@ package struct LessonDraft {
     }
   }
 
+  /// Runs the lines in the lesson's world, and returns those that succeed and have an effect.
   private mutating func run(_ lines: [String], from start: Console) -> [Action] {
     var actions: [Action] = []
     for line in lines {
@@ -117,7 +121,7 @@ package struct LessonDraft {
     return actions
   }
 
-  /// The first of each kind of change, spread evenly from the beginning to the end.
+  /// Selects the changes to pause at: the first of each kind, sampled evenly if there are too many.
   private static func mainChanges(of action: Action) -> [VisibleChange] {
     let minor: Set<VisibleChange.Kind> = [
       .pulling, .event, .warning, .condition, .phase, .address, .measured, .fault, .packet,
@@ -130,11 +134,11 @@ package struct LessonDraft {
       !minor.contains($0.kind) && kinds.insert("\($0.kind) \($0.subject.objectKind ?? -1)").inserted
         && events.insert($0.event).inserted
     }
-    guard changes.count > mostPauses else { return changes }
-    return (0..<mostPauses).map { changes[$0 * (changes.count - 1) / (mostPauses - 1)] }
+    guard changes.count > maximumPauses else { return changes }
+    return (0..<maximumPauses).map { changes[$0 * (changes.count - 1) / (maximumPauses - 1)] }
   }
 
-  /// A built-in world by its name, and any other in full.
+  /// Returns the lesson's `world` field, which names a built-in world or spells out any other.
   private static func world(_ start: LessonStart) -> Value {
     var world: Value = start.tree
     var setup: WorldSetup = start.setup

@@ -8,7 +8,7 @@ import Tree
 import Typography
 
 extension Difference {
-  /// For an author, whose message already quotes the check.
+  /// The expected and actual values, for a finding that already quotes the check.
   fileprivate var evidence: String {
     (path.isEmpty ? "" : path + ": ")
       + "expected \(expected.english), found \((found.english + detail).truncated(to: 300))"
@@ -17,16 +17,16 @@ extension Difference {
 
 extension [Check] {
   /// A message for each check that fails, with its position in the list.
-  func failures(in scene: Check.Scene) -> [(place: Int, message: String)] {
+  func failures(in scene: Check.Scene) -> [(index: Int, message: String)] {
     var cache: Check.OutputCache = [:]
-    return enumerated().compactMap { place, check in
+    return enumerated().compactMap { index, check in
       if [check].allHold(in: scene, &cache) { return nil }
       let evidence: String = check.differences(in: scene, &cache).map(\.evidence).joined(
         separator: "; ")
       let advice: String =
         scene.console.world.lacksClusterDNS && check.mayNeedDNS(evidence)
         ? "; this world has no cluster DNS: add \"dns: true\" to it, or use the world kubeadm" : ""
-      return (place, "\(check.text): \(evidence)\(advice)")
+      return (index, "\(check.text): \(evidence)\(advice)")
     }
   }
 }
@@ -36,8 +36,8 @@ extension Entry {
   var checkLines: [Int?] { items.flatMap { $0["when"]?.items ?? [$0] }.map(\.line) }
 
   /// The line of one of the checks in a field, or else of this entry.
-  func line(ofCheck place: Int, in field: String) -> Int? {
-    self[field]?.checkLines.dropFirst(place).first ?? line
+  func line(ofCheck index: Int, in field: String) -> Int? {
+    self[field]?.checkLines.dropFirst(index).first ?? line
   }
 }
 
@@ -62,7 +62,8 @@ extension Console {
 }
 
 extension Question {
-  /// Why the answer that the model computes is not exactly one; empty if there is nothing to add.
+  /// Explains why the simulator did not compute exactly one correct answer, as a suffix for a
+  /// finding. Empty if there is nothing to add.
   func evidence(in console: Console, withCause: Bool = true) -> String {
     var copy: Console = console
     var parts: [String] = copy.failures(of: experiment)

@@ -21,14 +21,15 @@ package struct Shard: Sendable {
     self.init(index: numbers[0], count: numbers[1])
   }
 
-  /// Neighbors often share a world, so the items are dealt out in runs.
+  /// Returns this shard's items. Adjacent items often share a cached world, so they are assigned to
+  /// shards in runs of `length`.
   func items<Item>(of all: [Item], inRunsOf length: Int) -> [Item] {
     all.indices.filter { $0 / length % count == index }.map { all[$0] }
   }
 }
 
 extension CheckReport {
-  /// The proof as one line, which `init(merging:)` reads.
+  /// The report as one line of JSON, which `init(merging:)` reads.
   package var json: String {
     func trees(_ findings: [Finding]) -> Value {
       .array(
@@ -47,7 +48,7 @@ extension CheckReport {
     return tree.json() + "\n"
   }
 
-  /// The whole proof from the `json` of its shards; nil if one of them is not a proof.
+  /// Merges the `json` of each shard. Returns nil if any of them is not a valid report.
   package init?(merging shards: [String]) {
     let trees = shards.compactMap { try? Value(json: $0) }
     guard trees.count == shards.count, let subject = trees.first?["subject"]?.string else {

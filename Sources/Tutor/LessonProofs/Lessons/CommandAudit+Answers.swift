@@ -26,23 +26,26 @@ extension CommandAudit {
       let uses: [CheckedCommand] = commands.filter { $0.text == line.text }
       guard !uses.isEmpty else { continue }
       checkHeader(of: line, isCounted: uses.contains(where: \.isCounted))
-      // A command that works after another choice is what tells the choices apart.
+      // A command that succeeds for another choice is meant to fail for this one.
       if log.contains(where: { $0.isCheck && $0.text == line.text && $0.hasSucceeded }) { continue }
       let failures: [FailedCommand] = unexpected(in: line, seeking: uses.flatMap(\.sought))
-      let decides: Bool =
+      let decidesAnswer: Bool =
         (stated.isEmpty || stated != right) && question.depends(on: line.text, for: right)
-      if decides,
-        let failure = failures.first(where: { !Self.mayAsk(question, about: $0, line, start) })
+      if decidesAnswer,
+        let failure = failures.first(where: {
+          !Self.mayBeIntended(question, about: $0, line, start)
+        })
       {
         report(failure, in: line, as: .error, isAnswer: true)
       } else if let failure = failures.first, !line.text.contains("$?") {
-        report(failure, in: line, as: .advice, isAnswer: decides)
+        report(failure, in: line, as: .advice, isAnswer: decidesAnswer)
       }
     }
   }
 
-  /// True if the failure can be the question's subject, although the file does not declare it.
-  private static func mayAsk(
+  /// True if the question may be about this failure, although its file does not declare it in
+  /// `fails`.
+  private static func mayBeIntended(
     _ question: Question, about failure: FailedCommand, _ line: CommandLog.Line, _ start: Console
   ) -> Bool {
     if failure.isNotFound, !failure.isNested, failure.program != "docker" { return false }
@@ -76,7 +79,8 @@ extension CommandAudit {
 }
 
 extension Question {
-  /// False if only one choice can be correct, and its own checks do without the command.
+  /// True if the correct answer depends on the command. False only for a single-choice question
+  /// whose correct choice does not use the command in its checks.
   fileprivate func depends(on command: String, for right: [String]) -> Bool {
     guard form == .choice, case .choices(let choices) = truth,
       let choice = choices.first(where: { [$0.id] == right })

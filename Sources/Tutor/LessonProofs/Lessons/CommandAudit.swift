@@ -7,7 +7,8 @@ import Messages
 import Shell
 import Typography
 
-/// Applies one rule to the commands of a step, question or task: a failure is reported unless it is expected.
+/// Reports the commands of a step, question or task that fail, unless the author expects the
+/// failure. It also reports counts that accidentally include a table's header.
 struct CommandAudit {
   let expectations: Expectations
   private(set) var problems: [(severity: Finding.Severity, message: Text)] = []
@@ -43,7 +44,8 @@ struct CommandAudit {
     }
   }
 
-  /// Audits the commands of checks that hold. A check that sends a request asks whether it succeeds.
+  /// Audits the commands of passing checks. A failed network request is not reported, because a
+  /// check may be testing whether it fails.
   mutating func check(_ checks: [Check], in log: [CommandLog.Line]) {
     let commands: [CheckedCommand] = checks.flatMap(\.commands)
     for line in log {
@@ -73,7 +75,8 @@ struct CommandAudit {
     else { return [] }
     let isMerged: Bool = line.errors.isEmpty && (line.exit != 0 || line.text.contains("2>&1"))
     let message: String = isMerged ? line.output : line.errors
-    // An error often quotes the command, and a number may only count its lines.
+    // Ignore text from the command itself, which errors often quote, and very short text, which may
+    // be a line count.
     let isSought: Bool = sought.contains {
       $0.count > 2 && message.contains($0) && !line.text.contains($0)
     }
@@ -102,7 +105,10 @@ struct CommandAudit {
     problems.append((severity, message))
   }
 
-  /// - Parameter isCounted: true if all of the output counts, and not only what `wc` reads.
+  /// Reports a count of lines that includes a table's header.
+  ///
+  /// - Parameter isCounted: true if the command's whole output is counted, and false if only the
+  ///   input of a `wc` within it is.
   mutating func checkHeader(of line: CommandLog.Line, isCounted: Bool) {
     let first: String? =
       isCounted ? String(line.output.prefix { $0 != "\n" }) : line.firstCountedLine

@@ -1,7 +1,7 @@
 import CourseFormat
 import LessonContent
 
-/// Proves the course: its own files, and the lessons that are there.
+/// Checks a course's shared files, and each lesson that is present in its folder.
 package struct CourseChecker: Sendable {
   package let course: Course
   package let files: LessonFiles
@@ -13,7 +13,7 @@ package struct CourseChecker: Sendable {
   package init(_ files: LessonFiles, options: ProofOptions = ProofOptions()) throws(LessonProblem) {
     let collecting: LessonFiles = files.collectingProblems
     do { course = try Course(collecting) } catch {
-      // The error may only follow from an earlier one.
+      // If the error is a consequence of an earlier problem, report that problem instead.
       throw error.isFollowUp ? collecting.log?.problems.first ?? error : error
     }
     isListBroken = !course.isStandalone && collecting.log?.problems.isEmpty == false
@@ -44,7 +44,8 @@ package struct CourseChecker: Sendable {
     return proof
   }
 
-  /// Course, claims and glossary.
+  /// Checks the course's shared files: the lesson list with its prerequisites, the claims, the
+  /// coverage and the glossary.
   package func proofOfCourse() -> CheckReport {
     var proof = CheckReport(subject: "course")
     let files: LessonFiles = self.files.collectingProblems

@@ -27,8 +27,9 @@ package struct Finding: Hashable, Sendable, CustomStringConvertible {
 
 /// The result of proving one lesson, or the course's own files.
 package struct CheckReport: Sendable {
-  /// A lesson's id, or `course`.
+  /// A lesson's ID, `course` or `practice`.
   package let subject: String
+  /// The errors. Any of them fails the check.
   package internal(set) var findings: [Finding] = []
   var warnings: [Finding] = []
   /// The variations that get the wrong verdict for lack of shared guards, each as `TASK: NAME`.
@@ -37,20 +38,21 @@ package struct CheckReport: Sendable {
   var omissions: [String] = []
   /// The computed answers, if they were asked for.
   var answers: [Finding] = []
-  /// The computed answers of an author's predictions, which follow the verdict.
+  /// The computed answers of an author's predictions, which are printed after the summary line.
   var predictions: [Finding] = []
   /// Counts of the things proved, such as `wrong answers`.
   package internal(set) var counts: [(name: String, count: Int)] = []
-  /// A scenario's verdict.
+  /// For an imported scenario, the result of its dry run.
   var verdict: String?
-  /// True if that verdict is that a learner cannot finish.
+  /// True if the dry run found that a learner cannot finish the scenario.
   var stops: Bool = false
   /// True when the files cannot be read at all.
   package internal(set) var isBroken = false
 
   package var holds: Bool { findings.isEmpty }
 
-  /// `ok    selectors: 15 steps, …`, or what falls short, a line each.
+  /// The report as printed: notes and warnings, and then either a summary such as `ok    selectors:
+  /// 15 steps` or a `FAIL` line for each error.
   package var text: String {
     let notes: String =
       answers.map { "key   \(subject): \($0)\n" }.joined()
@@ -68,7 +70,7 @@ package struct CheckReport: Sendable {
       + predictions.map { "key   \(subject): \($0)\n" }.joined()
   }
 
-  /// What an author should know, but never fails a check.
+  /// Notes for the author that never fail a check.
   private var remarks: [String] {
     func examples(_ items: [String]) -> String {
       items.prefix(3).joined(separator: "; ")
@@ -100,15 +102,15 @@ package struct CheckReport: Sendable {
     return report
   }
 
-  /// Puts the problems in a log before the other findings.
+  /// Inserts the problems that were logged while reading the files before the other findings.
   mutating func add(problemsIn files: LessonFiles) {
     findings = (files.log?.problems ?? []).map(Finding.init) + findings
     warnings += (files.log?.warnings ?? []).map(Finding.init)
   }
 
   mutating func count(_ name: String, _ number: Int = 1) {
-    if let place = counts.firstIndex(where: { $0.name == name }) {
-      counts[place].count += number
+    if let index = counts.firstIndex(where: { $0.name == name }) {
+      counts[index].count += number
     } else {
       counts.append((name, number))
     }

@@ -10,21 +10,23 @@ import Simulation
 import Tree
 import Why
 
-/// Gives a failure its cause, and folds the failures that follow from it.
+/// Adds a cause to each failure, and merges the later failures that result from it into one
+/// finding.
 extension LessonProof {
   /// A failure that left its world broken.
   struct RootFailure {
-    /// The index of the step that began this world; nil for the lesson's own.
+    /// The index of the step that set up this world; nil for the lesson's initial world.
     let world: Int?
     let step: String
-    /// What `why` said, unless a command failed.
+    /// The cause that `why` found; nil if a command failed.
     let cause: String?
     /// Its index among the report's findings.
     let finding: Int
+    /// The step ID of each later failure that was merged into this one.
     var followers: [String] = []
   }
 
-  /// Reports a state that is not what the lesson expects.
+  /// Reports that the world is not in the state that the lesson expects, with the cause if known.
   mutating func fail(in walkthrough: Walkthrough, _ line: Int?, _ message: String) {
     // A translation would fail in the same way.
     guard walkthrough.language == lesson.languages.first || isSound else { return }
@@ -35,8 +37,9 @@ extension LessonProof {
     explainedSteps.insert(step.id)
     var start: Console = walkthrough.beginning
     let error: String? = start.failures(of: step.lines).first
-    // The findings of questions and tasks have their commands' errors already.
-    let reason: String? = error == nil ? cause : step.kind == .walk ? error : nil
+    // The finding of a question or a task already includes the errors of its commands.
+    let reason: String? =
+      if error == nil { cause } else if step.kind == .walk { error } else { nil }
     if reason != nil {
       rootFailures.append(
         RootFailure(
@@ -51,7 +54,7 @@ extension LessonProof {
         + " (to look: kubestep learn \(shellQuoted(folder)) --step \(step.id))")
   }
 
-  /// Counts a failure under the earlier one that it follows from, if there is one.
+  /// If the current failure results from the last root failure, counts it there and returns true.
   mutating func folds(_ walkthrough: Walkthrough) -> Bool {
     let step: Step = walkthrough.step
     guard let last = rootFailures.last, last.world == worldIndex(walkthrough),
@@ -66,6 +69,7 @@ extension LessonProof {
     lesson.steps[...walkthrough.index].lastIndex { $0.world != nil }
   }
 
+  /// Appends the number of merged failures to each root failure's message.
   mutating func foldFollowers() {
     for root in rootFailures where !root.followers.isEmpty && root.finding < proof.findings.count {
       var problem: LessonProblem = proof.findings[root.finding].problem
@@ -76,12 +80,14 @@ extension LessonProof {
     }
   }
 
-  /// The changes of a walk that are most like a pattern, as patterns.
+  /// Explains why a walk never reached a pause, as a suffix for the finding. If neither order nor
+  /// time is the reason, lists the changes that are most similar to the pause's pattern.
   func nearestChanges(to pattern: EventPattern?, in walkthrough: Walkthrough) -> String {
     guard let pattern else { return "" }
     var console: Console = walkthrough.beginning
     console.type(walkthrough.step.lines)
     let world: World = console.world
+    // One pattern for each field, to score similarity. The kind of change counts twice.
     var parts = [EventPattern](repeating: EventPattern(), count: 5)
     parts[0].change = pattern.change
     parts[1].change = pattern.change
@@ -128,7 +134,7 @@ extension Console {
 }
 
 extension VisibleChange {
-  /// The `event` of a pause at this change. A generated name ends with a wildcard.
+  /// Returns the `event` pattern for a pause at this change. A generated name's suffix becomes `*`.
   func pattern(in world: World) -> Value {
     var pattern: Value = ["change": .string(kind.rawValue), "name": .string(subject.name)]
     guard let type = subject.objectKind else { return pattern }

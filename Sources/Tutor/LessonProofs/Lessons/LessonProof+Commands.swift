@@ -39,11 +39,11 @@ extension LessonProof {
   }
 
   /// Audits sections of the current step's text. The opening has an empty name.
-  mutating func auditText(_ walkthrough: Walkthrough, where isWanted: (String) -> Bool) {
+  mutating func auditText(_ walkthrough: Walkthrough, where isSelected: (String) -> Bool) {
     let text: LessonText = lesson.text(in: walkthrough.language)
-    guard let words = text.step(walkthrough.step.id) else { return }
-    var blocks: [Block] = isWanted("") ? words.opening : []
-    for part in words.parts where isWanted(part.name) { blocks += part.blocks }
+    guard let stepText = text.step(walkthrough.step.id) else { return }
+    var blocks: [Block] = isSelected("") ? stepText.opening : []
+    for part in stepText.parts where isSelected(part.name) { blocks += part.blocks }
     let values: LiveValues = walkthrough.values
     for block in blocks {
       audit(walkthrough.step, in: text.location, at: block.line) { $0.check(block, values) }

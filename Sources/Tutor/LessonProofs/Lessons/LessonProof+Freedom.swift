@@ -2,10 +2,11 @@ import LessonContent
 import Lessons
 import Scoring
 
-/// Proves that nothing that a learner does breaks the lesson, and that a learner can leave at any step.
+/// Checks that a learner's own commands cannot break the lesson, and that the learner can skip or
+/// resume at any step.
 extension LessonProof {
-  /// Disruptive lines that a learner who wanders off might type.
-  private static let vandals: [[String]] = [
+  /// Sequences of disruptive commands that an exploring learner might type.
+  private static let detours: [[String]] = [
     ["kubectl delete deployments,replicasets,replicationcontrollers,services,pods --all --now"],
     ["undo", "undo", "undo", "back 40", "step 7"],
     ["free", "kubectl delete pods --all --now", "undo", "back 3", "return", "finish"],
@@ -17,28 +18,30 @@ extension LessonProof {
     ["mark here", "back 20", "kubectl label pods --all astray=yes", "goto here"],
   ]
 
+  /// Runs each detour at each step, and checks that the next step is still reachable and has the
+  /// same correct answer.
   mutating func wander() {
     var walkthrough = Walkthrough(lesson)
-    for (place, step) in lesson.steps.enumerated() {
+    for (index, step) in lesson.steps.enumerated() {
       var next: Walkthrough = walkthrough
       leave(&next)
-      for lines in LessonProof.vandals {
+      for lines in LessonProof.detours {
         var copy = walkthrough
         for line in lines { copy.type(line) }
         count("detours")
         leave(&copy)
-        guard place + 1 < lesson.steps.count else {
+        guard index + 1 < lesson.steps.count else {
           if !copy.isComplete {
             fail(step.line, "the lesson cannot be finished after: \(lines.joined(separator: "; "))")
           }
           continue
         }
-        if copy.index != place + 1 {
+        if copy.index != index + 1 {
           fail(
             step.line, "\(step.id): cannot leave this step after: \(lines.joined(separator: "; "))")
         } else if copy.truth != next.truth {
           fail(
-            as: .warning, lesson.steps[place + 1].line,
+            as: .warning, lesson.steps[index + 1].line,
             "\(copy.step.id): the correct answer changes if the learner runs \(lines.joined(separator: "; ")) at \(step.id); list the state that it depends on in needs"
           )
         }
@@ -49,21 +52,24 @@ extension LessonProof {
 
   /// Leaves a step without answering.
   func leave(_ walkthrough: inout Walkthrough) {
-    let place = walkthrough.index
-    for _ in 0..<60 where walkthrough.index == place && !walkthrough.isComplete {
+    let index = walkthrough.index
+    for _ in 0..<60 where walkthrough.index == index && !walkthrough.isComplete {
       walkthrough.type(walkthrough.lineToMoveOn)
     }
   }
 
-  /// A learner who has done the steps before in another version of the lesson begins at the same question.
+  /// Checks that resuming from the earlier steps' results alone, as after the lesson has changed,
+  /// gives the same position, correct answer and score.
   mutating func checkReturn(to step: Step, _ walkthrough: Walkthrough) {
-    var other = Walkthrough(lesson, SessionSettings(language: walkthrough.language))
-    other.goOn(after: walkthrough.items)
+    var resumed = Walkthrough(lesson, SessionSettings(language: walkthrough.language))
+    resumed.goOn(after: walkthrough.items)
     count("resume points")
     let parts = [
-      ("position", "\(walkthrough.prompt)\(walkthrough.phase)", "\(other.prompt)\(other.phase)"),
-      ("correct answer", "\(walkthrough.truth)", "\(other.truth)"),
-      ("score", "\(walkthrough.score.points)", "\(other.score.points)"),
+      (
+        "position", "\(walkthrough.prompt)\(walkthrough.phase)", "\(resumed.prompt)\(resumed.phase)"
+      ),
+      ("correct answer", "\(walkthrough.truth)", "\(resumed.truth)"),
+      ("score", "\(walkthrough.score.points)", "\(resumed.score.points)"),
     ]
     for (name, before, after) in parts where before != after {
       fail(

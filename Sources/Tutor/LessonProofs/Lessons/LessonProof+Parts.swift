@@ -2,8 +2,10 @@ import CourseFormat
 import LessonContent
 import Lessons
 
-/// Computes how long each part of a lesson takes: a clean run, plus thinking and typing in tasks.
+/// Estimates how long each part of a lesson takes: the time to read and type in a run without
+/// mistakes (a clean run), plus the time to work out its tasks.
 extension LessonProof {
+  /// In minutes.
   private static let longestPart: Int = 20
   private static let secondsPerLine: Double = 10
   private static let secondsPerTask: Double = 60
@@ -26,7 +28,8 @@ extension LessonProof {
     }
   }
 
-  /// The time to work out a task, and to type those lines of its solution that outlast `secondsPerLine`.
+  /// The time to work out a task, plus the typing time of each solution line beyond
+  /// `secondsPerLine`.
   private static func workingSeconds(_ step: Step) -> Double {
     guard case .task(let task) = step.content else { return 0 }
     var total: Double = secondsPerTask
@@ -45,7 +48,8 @@ extension LessonProof {
       let work: Double = steps.map { Self.workingSeconds(lesson.steps[$0]) }.reduce(0, +) / 60
       let exact: Double = clean + work
       let problem: String = "part \(number + 1) takes about \(Int(exact.rounded(.up))) minutes"
-      // Other courses were written to a limit on the clean run alone.
+      // For other courses, the limit applies only to the clean run, as it did when they were
+      // written.
       let isLong: Bool = clean > Double(Self.longestPart)
       if isLong || part.minutes > Self.longestPart {
         fail(

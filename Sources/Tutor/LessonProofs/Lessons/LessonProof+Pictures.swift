@@ -9,14 +9,14 @@ import Tree
 
 /// Checks that pictures show what their steps and pauses are about.
 extension LessonProof {
-  /// What a page draws while a prediction is open.
+  /// The picture that the web page draws before a prediction is answered.
   struct AskedPicture {
     let index: Int
     let pause: Walk.Pause?
     let drawing: Value
   }
 
-  /// Stands in `drawnSubjects` where a pause has its ID.
+  /// Replaces the pause's ID in a key of `drawnSubjects`, for the picture of a step's result.
   private static let resultKey: String = "(result)"
 
   /// - Parameter walkthrough: the lesson at one of the step's screens.
@@ -26,7 +26,11 @@ extension LessonProof {
     let focus: Focus = walkthrough.focus
     let illustrator = Illustrator(walkthrough.console.snapshot, focus)
     let isResult: Bool = walkthrough.showsResult && step.result != nil
-    let key: String = isResult ? Self.resultKey : pause?.framing == nil ? "" : pause?.id ?? ""
+    // A pause without its own picture shows the step's, whose key is empty.
+    let key: String =
+      if isResult { Self.resultKey } else if let pause, pause.framing != nil { pause.id } else {
+        ""
+      }
     if walkthrough.language == lesson.languages.first { compareWithQuestion(walkthrough) }
     for subject in focus.framing?.subjects ?? [] where illustrator.finds(subject) {
       drawnSubjects.insert([step.id, key, subject.word])
@@ -41,7 +45,8 @@ extension LessonProof {
     else {
       return
     }
-    // Lessons from before `picture` may name any scene.
+    // A lesson that predates the `picture` field may name any scene, so a step's scene that omits
+    // the subject is reported only in the built-in course.
     fail(
       as: illustrator.framesSubject && pause.scene == nil ? .course : .error,
       line(of: pause, in: step),

@@ -9,7 +9,8 @@ import Messages
 import Scoring
 import Shell
 
-/// Plays a lesson: solutions, other roads, wrong attempts, right and wrong answers, walks to each pause.
+/// Plays a lesson from start to end, with each solution, wrong attempt, correct and wrong answer,
+/// and pause of a walk.
 extension LessonProof {
   mutating func play(in language: Language) {
     var started: Walkthrough?
@@ -22,8 +23,8 @@ extension LessonProof {
     let opening: [Span] = walkthrough.takeSpans()
     checkScreen(opening, walkthrough)
     time(input: nil, output: opening, walkthrough)
-    for (place, step) in lesson.steps.enumerated() {
-      guard walkthrough.index == place else {
+    for (index, step) in lesson.steps.enumerated() {
+      guard walkthrough.index == index else {
         return fail(
           step.line, "\(step.id) is unreachable: the lesson stops at \(walkthrough.step.id)")
       }
@@ -44,31 +45,32 @@ extension LessonProof {
       case .text: break
       case .walk(let walk): play(walk, step, &walkthrough)
       case .predict(let question), .question(let question):
-        let clean: [Double] = seconds
-        if !options.isQuick { refute(question, step, walkthrough) }
-        seconds = clean
+        // Wrong answers do not count toward the lesson's duration.
+        let cleanSeconds: [Double] = seconds
+        if !options.isQuick { checkWrongAnswers(question, step, walkthrough) }
+        seconds = cleanSeconds
         play(question, step, &walkthrough)
       case .task(let task):
         let start: Walkthrough = walkthrough
         if task.script != nil {
           play(verified: task, step, &walkthrough)
         } else {
-          if takesDetours { attempt(task, step, walkthrough) }
+          if takesDetours { checkAlternatives(task, step, walkthrough) }
           play(task, step, &walkthrough)
         }
-        if language == lesson.languages.first, walkthrough.score.steps[place].attempts > 0,
-          walkthrough.score.steps[place].state == .right
+        if language == lesson.languages.first, walkthrough.score.steps[index].attempts > 0,
+          walkthrough.score.steps[index].state == .right
         {
           vary(task, step, start)
         }
       }
-      if walkthrough.index == place, walkthrough.phase == .over {
+      if walkthrough.index == index, walkthrough.phase == .over {
         auditText(walkthrough, where: step.showsWithResult)
       }
       checkClaims(step.proves, "proves", of: source, walkthrough, "at the end of \(step.id)")
       type("", &walkthrough, step)
       // Skipping a step that failed lets the later ones show their own problems.
-      if !isSound, walkthrough.index == place { leave(&walkthrough) }
+      if !isSound, walkthrough.index == index { leave(&walkthrough) }
     }
     isTimed = walkthrough.isComplete && !lesson.steps.contains(where: \.isStandIn)
     guard isSound else { return }
@@ -81,23 +83,27 @@ extension LessonProof {
     }
   }
 
-  /// - Parameter field: where the claims are in `source`.
+  /// Reports each claim that fails in the walkthrough's current state.
+  ///
+  /// - Parameters:
+  ///   - field: the field of `source` that lists the claims, for line numbers.
+  ///   - moment: when the claims are checked, for the message, such as `at the end of STEP`.
   mutating func checkClaims(
     _ claims: [Check], _ field: String, of source: Entry, _ walkthrough: Walkthrough,
     _ moment: String
   ) {
     guard !claims.isEmpty else { return }
     count("assertions", claims.count)
-    var failures: [(place: Int, message: String)] = []
+    var failures: [(index: Int, message: String)] = []
     let log: [CommandLog.Line] = CommandLog.record {
       failures = claims.failures(in: walkthrough.scene)
     }
     if failures.isEmpty, walkthrough.language == lesson.languages.first {
       audit(walkthrough.step, at: source[field]?.line) { $0.check(claims, in: log) }
     }
-    for (place, message) in failures {
+    for (index, message) in failures {
       fail(
-        in: walkthrough, source.line(ofCheck: place, in: field),
+        in: walkthrough, source.line(ofCheck: index, in: field),
         "assertion failed \(moment): \(message)")
     }
   }
@@ -105,8 +111,8 @@ extension LessonProof {
   /// Checks that an opening's live values exist and that its commands change nothing.
   private mutating func checkLive(of step: Step, _ walkthrough: Walkthrough, _ language: Language) {
     let text = lesson.text(in: language)
-    guard let words = text.step(step.id) else { return }
-    for block in words.opening {
+    guard let stepText = text.step(step.id) else { return }
+    for block in stepText.opening {
       if case .commands(let lines) = block.content {
         for line in lines { checkLive(line, block, text, walkthrough) }
       }
@@ -132,7 +138,8 @@ extension LessonProof {
     }
   }
 
-  /// Types a line; everything that its text quotes must have a value.
+  /// Types a line as a learner would, and checks the resulting screen, commands and live values.
+  /// Returns the log of the commands that ran.
   @discardableResult
   mutating func type(_ line: String, _ walkthrough: inout Walkthrough, _ step: Step) -> [CommandLog
     .Line]
@@ -151,9 +158,9 @@ extension LessonProof {
     time(input: (line, index), output: spans, walkthrough)
     let printed = spans.map(\.text).joined()
     // What the learner's own commands print is not part of a pause.
-    let isOwn = Walkthrough.table.find(line) == nil
-    checkScreen(isOwn ? Array(spans.drop { $0.style != .right }) : spans, walkthrough)
-    if isOwn, printed.contains("kubestep: not simulated") {
+    let isLearnerCommand = Walkthrough.table.find(line) == nil
+    checkScreen(isLearnerCommand ? Array(spans.drop { $0.style != .right }) : spans, walkthrough)
+    if isLearnerCommand, printed.contains("kubestep: not simulated") {
       fail(
         as: .warning, step.line,
         "\(step.id): this command uses a feature that is not simulated: \(line)")
@@ -190,7 +197,10 @@ extension LessonProof {
     }
   }
 
-  private mutating func refute(_ question: Question, _ step: Step, _ walkthrough: Walkthrough) {
+  /// Checks that each of the question's listed wrong answers is valid, and is marked wrong.
+  private mutating func checkWrongAnswers(
+    _ question: Question, _ step: Step, _ walkthrough: Walkthrough
+  ) {
     if question.wrong.isEmpty {
       fail(as: .style, step.line, "\(step.id): list at least one common wrong answer in wrong")
     }
@@ -198,16 +208,16 @@ extension LessonProof {
       fail(as: .style, step.line, "\(step.id): list every incorrect choice in wrong")
     }
     for wrong in question.wrong {
-      guard let words = question.read(wrong) else {
+      guard let answer = question.read(wrong) else {
         fail(step.line, "\(step.id): \(wrong) in wrong is not a valid answer for this form")
         continue
       }
-      guard words != walkthrough.truth else {
+      guard answer != walkthrough.truth else {
         fail(step.line, "\(step.id): \(wrong) is listed in wrong, but it is the correct answer")
         continue
       }
       var copy = walkthrough
-      type("answer " + words.joined(separator: " "), &copy, step)
+      type("answer " + answer.joined(separator: " "), &copy, step)
       if walkthrough.language == lesson.languages.first { count("wrong answers") }
       proveExplanation(in: copy, after: wrong)
       let state = copy.score.steps[copy.index].state
@@ -256,35 +266,37 @@ extension LessonProof {
     for message in console.failures(of: lines) {
       fail(step.line, "\(step.id): in \(name), \(message)")
     }
-    let failures: [(place: Int, message: String)] = task.checks.failures(in: end.scene)
+    let failures: [(index: Int, message: String)] = task.checks.failures(in: end.scene)
     let advice: String =
       Outlook(end.scene).seconds(until: task.checks).map {
         "; it only needs time, so make it a list that ends with \"sleep \($0)\""
       } ?? ""
     if failures.isEmpty { fail(step.line, "\(step.id): \(name) does not finish the task") }
-    for (place, message) in failures {
+    for (index, message) in failures {
       fail(
-        in: end, entry(of: step).line(ofCheck: place, in: "checks"),
+        in: end, entry(of: step).line(ofCheck: index, in: "checks"),
         "\(step.id): \(name) fails the check \(message)\(advice)")
     }
   }
 
-  private mutating func attempt(_ task: Task, _ step: Step, _ walkthrough: Walkthrough) {
+  /// Checks that each alternative solution passes, and that each wrong attempt fails and triggers
+  /// its expected hint.
+  private mutating func checkAlternatives(_ task: Task, _ step: Step, _ walkthrough: Walkthrough) {
     if task.attempts.count < 3 {
       fail(as: .style, step.line, "\(step.id): list at least three wrong solutions in attempts")
     }
     if !task.hints.contains(where: \.when.isEmpty) {
       fail(as: .style, step.line, "\(step.id): add a general hint, without a when condition")
     }
-    for (number, road) in zip(1..., task.others) {
+    for (number, solution) in zip(1..., task.others) {
       var copy = walkthrough
-      let log: [CommandLog.Line] = CommandLog.record { for line in road { copy.type(line) } }
+      let log: [CommandLog.Line] = CommandLog.record { for line in solution { copy.type(line) } }
       count("alternative solutions")
       if copy.phase != .over {
         explain(
-          task, step, "solution \(number) in others", road, from: walkthrough.console, to: copy)
+          task, step, "solution \(number) in others", solution, from: walkthrough.console, to: copy)
       } else {
-        audit(step, at: entry(of: step)["others"]?.line) { $0.check(road, in: log) }
+        audit(step, at: entry(of: step)["others"]?.line) { $0.check(solution, in: log) }
       }
     }
     for attempt in task.attempts {
@@ -331,7 +343,7 @@ extension Step {
 }
 
 extension Walkthrough {
-  /// Types a line; gives back what it prints.
+  /// Runs a line without access to the disk, and returns its output.
   @discardableResult
   mutating func type(_ line: String) -> String {
     run(line) { Console.noDisk($0) }.map(\.text).joined()

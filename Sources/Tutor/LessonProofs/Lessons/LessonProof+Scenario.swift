@@ -4,7 +4,8 @@ import Lessons
 import Typography
 
 extension LessonProof {
-  /// A scenario has no solutions, so this reports its dry run, and only warns.
+  /// Reports the dry run of an imported scenario. A scenario has no solutions to verify, so its
+  /// findings are only advice.
   mutating func playScenario() {
     let run = ScenarioDryRun(lesson)
     for note in lesson.limitNotes { fail(as: .advice, nil, note[options.language]) }
@@ -18,14 +19,14 @@ extension LessonProof {
     if case .stops = run.verdict { proof.stops = true }
   }
 
-  /// Warns about a task, and goes on as if it were solved.
+  /// Warns that a task could not be verified, and continues as if it were solved.
   mutating func pass(_ step: Step, unproved reason: String, _ walkthrough: inout Walkthrough) {
     fail(as: .advice, step.line, "\(step.id): \(reason)")
     walkthrough.score.steps[walkthrough.index].settle(.right)
     walkthrough.sayDone()
   }
 
-  /// Plays a lesson's own task with a verify script.
+  /// Plays a task that a verify script judges instead of checks.
   mutating func play(verified task: Task, _ step: Step, _ walkthrough: inout Walkthrough) {
     if task.judgment(in: walkthrough.scene).isSolved {
       fail(step.line, "\(step.id): the verify script already passes before the task starts")

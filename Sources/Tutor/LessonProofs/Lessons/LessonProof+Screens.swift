@@ -5,7 +5,8 @@ import Lessons
 import Markdown
 import Typography
 
-/// Checks that each pause fits an 80×24 terminal, marks its key line and reaches no limit of the model.
+/// Checks that each screen fits an 80×24 terminal, highlights the key line of long output, and uses
+/// no unsimulated feature.
 extension LessonProof {
   private static let columns: Int = 80
   /// One row is left for the prompt.
@@ -28,14 +29,14 @@ extension LessonProof {
     let rows = lines.dropLast().reduce(0) { sum, line in
       sum + max(1, (String(line).displayWidth + Self.columns - 1) / Self.columns)
     }
-    let place = "\(step.id) (\(walkthrough.language.rawValue), \(Self.name(of: walkthrough)))"
+    let location = "\(step.id) (\(walkthrough.language.rawValue), \(Self.name(of: walkthrough)))"
     count("screens")
     checkPicture(walkthrough)
     let limit = Self.rows - (walkthrough.pastPauses.count == 1 ? Self.remarkRows : 0)
     if rows > limit {
       fail(
         as: .style, step.line,
-        "\(place) takes \(rows) rows at 80 columns; the limit is \(limit)")
+        "\(location) takes \(rows) rows at 80 columns; the limit is \(limit)")
     }
     let marked = spans.filter { $0.style == .keyLine }.map(\.text)
     shownMarks += step.marks.filter { mark in marked.contains { $0.contains(mark) } }.map {
@@ -48,13 +49,14 @@ extension LessonProof {
     {
       fail(
         as: .style, step.line,
-        "\(place) has \(output) lines of output; highlight the key line with mark")
+        "\(location) has \(output) lines of output; highlight the key line with mark")
     }
     if let note = lines.first(where: { $0.contains("kubestep: not simulated") }) {
       fail(as: .warning, step.line, "\(step.id): \(String(note).trimmed)")
     }
   }
 
+  /// Warns about each `mark` that highlighted no line of output.
   mutating func checkMarks() {
     for step in lesson.steps {
       // A quick check does not see the output that follows a wrong answer.

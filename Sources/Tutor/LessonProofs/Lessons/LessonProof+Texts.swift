@@ -17,11 +17,11 @@ extension LessonProof {
     let english = lesson.text(in: .english)
     let chinese = lesson.text(in: .chinese)
     for step in english.steps {
-      guard let other = chinese.step(step.id) else { continue }
-      compare(step.opening, other.opening, chinese, other.line, step.id)
+      guard let translated = chinese.step(step.id) else { continue }
+      compare(step.opening, translated.opening, chinese, translated.line, step.id)
       for part in step.parts {
-        if let blocks = other.part(part.name) {
-          compare(part.blocks, blocks, chinese, other.line, "\(step.id), \(part.name)")
+        if let blocks = translated.part(part.name) {
+          compare(part.blocks, blocks, chinese, translated.line, "\(step.id), \(part.name)")
         }
       }
     }
@@ -31,13 +31,13 @@ extension LessonProof {
   mutating func checkTranslations(in files: LessonFiles) {
     for tag in files.otherLanguages(in: lesson.folder) {
       let path: String = "\(lesson.folder)/\(tag).md"
-      let own: LessonFiles = files.collectingProblems
+      let translationFiles: LessonFiles = files.collectingProblems
       guard !lesson.texts.contains(where: { $0.path == path }),
-        let text = try? LessonText(path, in: own)
+        let text = try? LessonText(path, in: translationFiles)
       else { continue }
       var trial: LessonProof = self
       trial.checkSteps(of: text)
-      trial.proof.add(problemsIn: own)
+      trial.proof.add(problemsIn: translationFiles)
       for finding in trial.proof.findings + trial.proof.warnings + text.warnings.map(Finding.init) {
         add(finding, .advice)
       }
@@ -60,15 +60,15 @@ extension LessonProof {
       fail(as: .warning, text, nil, "the order of the steps differs from lesson.yaml")
     }
     for step in lesson.steps where !step.isStandIn {
-      guard let words = text.step(step.id) else { continue }
-      for name in step.wantedParts where words.part(name) == nil {
+      guard let stepText = text.step(step.id) else { continue }
+      for name in step.expectedParts where stepText.part(name) == nil {
         let isRequired = name.hasPrefix("hint ") || name.hasPrefix("pause ")
         fail(
-          as: isRequired ? .error : .warning, text, words.line,
+          as: isRequired ? .error : .warning, text, stepText.line,
           "\(step.id): missing section \"### \(name)\"")
       }
-      let isComplete: Bool = step.wantedParts.allSatisfy { words.part($0) != nil }
-      for part in words.parts where !step.allows(part: part.name) {
+      let isComplete: Bool = step.expectedParts.allSatisfy { stepText.part($0) != nil }
+      for part in stepText.parts where !step.allows(part: part.name) {
         var advice: String = isComplete ? "; for a heading, use ####" : ""
         if step.kind == .task, part.name.lowercased().hasPrefix("hint") {
           advice =
@@ -78,40 +78,41 @@ extension LessonProof {
           text, part.line,
           "\(step.id): unexpected section \"### \(part.name)\"" + advice)
       }
-      checkChoices(step, words, text)
+      checkChoices(step, stepText, text)
     }
   }
 
-  private mutating func checkChoices(_ step: Step, _ words: LessonText.StepText, _ text: LessonText)
-  {
-    let written = words.opening.compactMap { block in
+  private mutating func checkChoices(
+    _ step: Step, _ stepText: LessonText.StepText, _ text: LessonText
+  ) {
+    let written = stepText.opening.compactMap { block in
       if case .choice(let letter, _) = block.content { letter } else { nil }
     }
-    var wanted: [String] = []
+    var expected: [String] = []
     switch step.content {
     case .predict(let question), .question(let question):
-      if case .choices(let choices) = question.truth { wanted = choices.map(\.id) }
+      if case .choices(let choices) = question.truth { expected = choices.map(\.id) }
       if case .known = question.truth, [.choice, .choices].contains(question.form) { return }
     case .text, .walk, .task: break
     }
-    if written != wanted {
+    if written != expected {
       fail(
-        text, words.line,
-        "\(step.id) offers the choices \(written.joined(separator: " ")), but lesson.yaml has \(wanted.joined(separator: " "))"
+        text, stepText.line,
+        "\(step.id) offers the choices \(written.joined(separator: " ")), but lesson.yaml has \(expected.joined(separator: " "))"
       )
     }
   }
 
   private mutating func compare(
-    _ one: [Block], _ other: [Block], _ text: LessonText, _ line: Int, _ place: String
+    _ english: [Block], _ translated: [Block], _ text: LessonText, _ line: Int, _ location: String
   ) {
     let commands = { (blocks: [Block]) in
       blocks.flatMap { block in
         if case .commands(let lines) = block.content { lines } else { [String]() }
       }
     }
-    if commands(one) != commands(other) {
-      fail(as: .warning, text, line, "\(place): the commands differ from the English text")
+    if commands(english) != commands(translated) {
+      fail(as: .warning, text, line, "\(location): the commands differ from the English text")
     }
     let values = { (blocks: [Block]) in
       blocks.flatMap(\.inlines).compactMap { part in
@@ -119,8 +120,8 @@ extension LessonProof {
       }
       .sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
     }
-    if values(one) != values(other) {
-      fail(as: .warning, text, line, "\(place): the live values differ from the English text")
+    if values(english) != values(translated) {
+      fail(as: .warning, text, line, "\(location): the live values differ from the English text")
     }
   }
 
@@ -149,7 +150,7 @@ extension LessonProof {
 
 extension Step {
   /// The parts that a step's text must have.
-  fileprivate var wantedParts: [String] {
+  fileprivate var expectedParts: [String] {
     switch content {
     case .text: []
     case .walk(let walk): walk.pauses.map { "pause " + $0.id }
@@ -160,7 +161,7 @@ extension Step {
   }
 
   fileprivate func allows(part name: String) -> Bool {
-    if wantedParts.contains(name) { return true }
+    if expectedParts.contains(name) { return true }
     return switch kind {
     case .walk:
       name == "explain"
@@ -173,6 +174,6 @@ extension Step {
 }
 
 extension Question {
-  /// An answer as the headings of texts write it.
+  /// Normalizes an answer to the form that a section heading such as `### wrong ANSWER` uses.
   func spoken(_ answer: String) -> String { (read(answer) ?? [answer]).joined(separator: " ") }
 }

@@ -9,7 +9,8 @@ import Timeline
 
 /// Plays a walk to each pause, with its predictions and inspections.
 extension LessonProof {
-  /// The built-in course teaches by walks, and none of them is only pressing Enter.
+  /// Checks that a built-in lesson has at least two walks, and that each pause has a prediction or
+  /// an inspection. The last of several pauses is exempt.
   mutating func checkWalks() {
     var count: Int = 0
     for step in lesson.steps {
@@ -62,13 +63,13 @@ extension LessonProof {
     _ prediction: Walk.Prediction, at pause: Walk.Pause, _ step: Step,
     _ walkthrough: inout Walkthrough
   ) {
-    let place: String = "\(step.id), pause \(pause.id)"
+    let location: String = "\(step.id), pause \(pause.id)"
     if case .choices(let choices) = prediction.question.truth,
       choices.map(\.id) != walkthrough.choices
     {
       fail(
         step.line,
-        "\(place): the text and lesson.yaml offer different choices: the text has [\(walkthrough.choices.joined(separator: ", "))] and needs [\(choices.map(\.id).joined(separator: ", "))], each on a line like \"a. Text\""
+        "\(location): the text and lesson.yaml offer different choices: the text has [\(walkthrough.choices.joined(separator: ", "))] and needs [\(choices.map(\.id).joined(separator: ", "))], each on a line like \"a. Text\""
       )
     }
     // A skipped prediction has the longest screen, because it repeats the right choice.
@@ -87,7 +88,7 @@ extension LessonProof {
     if truth.isEmpty || prediction.question.form == .choice && truth.count > 1 {
       fail(
         in: walkthrough, step.line,
-        "\(place): expected one correct answer, found \(truth.count): \(truth.joined(separator: " "))"
+        "\(location): expected one correct answer, found \(truth.count): \(truth.joined(separator: " "))"
       )
     }
   }
@@ -103,33 +104,33 @@ extension LessonProof {
     }
     count("inspections")
     time(input: (inspection.command, walkthrough.index), output: spans, walkthrough)
-    let place: String = "\(step.id), pause \(pause.id)"
+    let location: String = "\(step.id), pause \(pause.id)"
     guard walkthrough.waitingPause == nil else {
       let output: String = spans.map(\.text).joined().trimmed
       return fail(
         in: walkthrough, step.line,
-        "\(place): unexpected output from \(inspection.command): \(output)")
+        "\(location): unexpected output from \(inspection.command): \(output)")
     }
     if let target = inspection.target,
       walkthrough.console.snapshot.shownChange.map({ target.matches($0, before.world) }) != true
     {
-      fail(step.line, "\(place): no earlier change matches the event in to")
+      fail(step.line, "\(location): no earlier change matches the event in to")
     }
     if walkthrough.console.timeline.branch.injections.count
       > before.timeline.branch.injections.count,
       walkthrough.console.differs(from: before)
     {
-      fail(as: .warning, step.line, "\(place): \(inspection.command) is not read-only")
+      fail(as: .warning, step.line, "\(location): \(inspection.command) is not read-only")
     }
     if walkthrough.language == lesson.languages.first {
       audit(step) { $0.check([inspection.command], in: log, seeking: inspection.shows) }
     }
     auditText(walkthrough) { $0 == "seen " + pause.id }
-    // A longer way to look repeats the marked lines.
+    // A more verbose command can print the marked lines without highlighting them.
     let output: String = spans.map(\.text).joined()
     shownMarks += step.marks.filter { output.contains($0) }.map { (step.id, $0) }
     checkScreen(spans, walkthrough, needsMark: false)
-    // `proves` is about the present.
+    // The inspection rewound time. Return to the present, where the step's `proves` is checked.
     if inspection.target != nil { walkthrough.console.timeline.go(to: before.timeline.place) }
   }
 }

@@ -14,7 +14,7 @@ extension LessonProof {
     fail(as: .course, step.line, "\(step.id): after \(answer), why does not explain the question")
   }
 
-  /// In an unsolved task, `why` must start from a goal and never deny the problem.
+  /// In an unsolved task, `why` must start from a goal and never report that all is healthy.
   mutating func proveWhy(in walkthrough: Walkthrough) {
     var copy: Walkthrough = walkthrough
     var roles: [Reasoning.Row.Role] = []

@@ -4,7 +4,11 @@ import LessonContent
 import Shell
 import Timeline
 
-/// Proves a lesson: reads it, compares its texts, and plays it in every way that it says can go.
+/// Checks one lesson: its structure, its texts, and every path through it that its file describes.
+///
+/// `proof(of:id:_:_:)` runs the checks in order. `+Texts` and `+Goals` only read the files.
+/// `+Play`, `+Walks`, `+Scenario` and `+Freedom` run the lesson, while `+Commands`, `+Screens`,
+/// `+Pictures`, `+Parts` and `+Why` examine what it shows. `+Causes` explains failures.
 struct LessonProof {
   let lesson: Lesson
   let file: String
@@ -17,11 +21,12 @@ struct LessonProof {
   /// The step, the pause and the word of each subject that a picture has shown.
   var drawnSubjects: Set<[String]> = []
   var askedPicture: AskedPicture?
-  /// The time that a learner spends at each step.
+  /// The estimated seconds that a learner spends at each step.
   var seconds: [Double]
   /// True once a clean run has reached the end.
   var isTimed: Bool = false
   var rootFailures: [RootFailure] = []
+  /// The steps for which a finding already gives the cause.
   var explainedSteps: Set<String> = []
   private var hasError: Bool = false
 
@@ -41,37 +46,38 @@ struct LessonProof {
   static func proof(of lesson: Lesson, id: String, _ files: LessonFiles, _ options: ProofOptions)
     -> CheckReport
   {
-    var work = LessonProof(lesson, id: id, files, options)
+    var checker = LessonProof(lesson, id: id, files, options)
     if lesson.isScenario {
-      work.count("steps", lesson.steps.count)
-      for warning in lesson.texts[0].warnings { work.add(Finding(warning), .advice) }
-      if work.isSound { work.playScenario() }
-      return work.proof
+      checker.count("steps", lesson.steps.count)
+      for warning in lesson.texts[0].warnings { checker.add(Finding(warning), .advice) }
+      if checker.isSound { checker.playScenario() }
+      return checker.proof
     }
     if !lesson.steps.contains(where: \.isStandIn) {
-      work.checkShape()
-      work.checkWalks()
+      checker.checkShape()
+      checker.checkWalks()
     }
-    work.checkGoals()
-    work.checkTexts()
-    work.checkTranslations(in: files)
+    checker.checkGoals()
+    checker.checkTexts()
+    checker.checkTranslations(in: files)
     // Further checks would only repeat the world's problems.
-    guard lesson.definition["world"]?.isDamaged == false, work.checkBeginning() else {
-      return work.proof
+    guard lesson.definition["world"]?.isDamaged == false, checker.checkBeginning() else {
+      return checker.proof
     }
-    for language in options.languages(of: lesson.languages) { work.play(in: language) }
-    work.foldFollowers()
-    if work.isSound { work.checkMarks() }
-    if work.isSound { work.checkPictureSubjects() }
-    if work.isSound, !options.isQuick { work.wander() }
-    if work.isTimed { work.checkParts() }
-    return work.proof
+    for language in options.languages(of: lesson.languages) { checker.play(in: language) }
+    checker.foldFollowers()
+    if checker.isSound { checker.checkMarks() }
+    if checker.isSound { checker.checkPictureSubjects() }
+    if checker.isSound, !options.isQuick { checker.wander() }
+    if checker.isTimed { checker.checkParts() }
+    return checker.proof
   }
 
-  /// True while no problem is known that could cause others.
+  /// True until an error is found. Later checks are skipped after one, because they would mostly
+  /// report its consequences.
   var isSound: Bool { !hasError && lesson.definition.file.log?.problems.isEmpty != false }
 
-  /// A step as `lesson.yaml` has it.
+  /// Returns the step's YAML entry, for line numbers.
   func entry(of step: Step) -> Entry {
     lesson.definition["steps"]?.items.first { $0["id"]?.value.brief == step.id }
       ?? lesson.definition
@@ -100,9 +106,9 @@ struct LessonProof {
   private mutating func checkShape() {
     let steps = lesson.steps
     count("steps", steps.count)
-    let most: Int = lesson.parts.count > 1 ? 30 : 20
-    if !(10...most).contains(steps.count) {
-      fail(as: .style, nil, "expected 10 to \(most) steps, found \(steps.count)")
+    let maximumSteps: Int = lesson.parts.count > 1 ? 30 : 20
+    if !(10...maximumSteps).contains(steps.count) {
+      fail(as: .style, nil, "expected 10 to \(maximumSteps) steps, found \(steps.count)")
     }
     for (step, next) in zip(steps, steps.dropFirst()) where step.kind == .text && next.kind == .text
     {
@@ -128,12 +134,13 @@ struct LessonProof {
     }
   }
 
-  /// - Returns: false if the lesson's own world cannot be set up.
+  /// Checks the setup of each world and step. Returns false if the lesson's initial world cannot be
+  /// set up.
   private mutating func checkBeginning() -> Bool {
     let line = lesson.definition["world"]?.line
     let isSetUp: Bool = checkSetup(of: lesson.start, for: lesson.steps[0], at: line)
     var console = lesson.beginning(seed: 1, .english)
-    for (place, step) in lesson.steps.enumerated() {
+    for (index, step) in lesson.steps.enumerated() {
       if let world = step.world, step.worldName != "fresh" {
         _ = checkSetup(of: world, for: step, at: step.line)
       }
@@ -148,8 +155,9 @@ struct LessonProof {
       for text in report.notes + report.failures {
         fail(as: .warning, step.line, "\(step.id): \(text[options.language])")
       }
-      // The step's own lines matter only to set-up lines that follow in the same world.
-      let following = lesson.steps[(place + 1)...].prefix { $0.world == nil }
+      // Run the step's lines only if a later step in the same world has setup that may depend on
+      // them.
+      let following = lesson.steps[(index + 1)...].prefix { $0.world == nil }
       if following.contains(where: { !$0.before.isEmpty || !$0.scripts.isEmpty }) {
         console.type(step.lines)
       }

@@ -3,6 +3,7 @@ import Messages
 
 /// Limits on the length of texts, and typographic rules.
 enum Measure {
+  /// The maximum size of a section, in English words or Chinese characters.
   static let words = 95
   static let characters = 165
 
@@ -31,9 +32,9 @@ enum Measure {
 
   /// The typographic mistakes in a block.
   static func problems(in block: Block, _ language: Language) -> [String] {
-    // Another author's words stay as they are.
+    // Quotations are exempt.
     if case .quote = block.content { return [] }
-    let text = block.inlines.map { $0.set }.joined()
+    let text = block.inlines.map { $0.typographicText }.joined()
     var problems: [String] = []
     if text.contains("!") || text.contains("！") { problems.append("remove the exclamation mark") }
     guard language == .chinese else {
@@ -72,7 +73,7 @@ extension Inline {
   }
 
   /// The text for typographic checks: code and values count as one Latin word, whatever they contain.
-  fileprivate var set: String {
+  fileprivate var typographicText: String {
     switch self {
     case .text(let text), .emphasis(let text), .link(let text, _): text
     case .code, .live: "x"

@@ -3,7 +3,8 @@ import CourseFormat
 import LessonContent
 
 extension PhraseFile {
-  /// The entries of a section that name no question or no answer, or that are ambiguous.
+  /// Returns a problem for each entry of the phrase file, which lists other wordings of answers,
+  /// that names an unknown question or answer, or whose phrase matches two answers.
   func problems(in section: Section, reader: (_ id: String) -> AnswerReader?) -> [LessonProblem] {
     questions(in: section).flatMap { id, entry -> [LessonProblem] in
       guard let reader = reader(id) else {
@@ -37,7 +38,7 @@ extension Lesson {
 extension Practice {
   /// The problems of the phrases for quiz questions and follow-ups.
   var phraseProblems: [LessonProblem] {
-    let talks: [InterviewQuestion] = (try? interviewQuestions()) ?? []
+    let allInterviews: [InterviewQuestion] = (try? interviewQuestions()) ?? []
     let folderOf = { (path: String) -> String in
       path.split(separator: "/").dropLast().joined(separator: "/")
     }
@@ -51,10 +52,12 @@ extension Practice {
         else { return nil }
         return asked.reader(for: content, in: .english)
       }
-      let own: [InterviewQuestion] = talks.filter { folderOf($0.entry.file.path) == folder }
+      let inFolder: [InterviewQuestion] = allInterviews.filter {
+        folderOf($0.entry.file.path) == folder
+      }
       return ofQuiz
         + phrases.problems(in: .followUps) { id in
-          own.compactMap { $0.reader(ofFollowUp: id, in: .english) }.first
+          inFolder.compactMap { $0.reader(ofFollowUp: id, in: .english) }.first
         }
     }
   }

@@ -65,10 +65,10 @@ struct UnusedFiles {
     }
     remove(used + Self.courseNames + practicePaths)
     for path in practicePaths where !unused.isEmpty {
-      // A file that cannot be parsed may use any of them.
+      // A file that cannot be parsed may refer to any of them, so report none.
       guard let file = try? DataFile(path, in: files) else { return [] }
       remove(attachments(of: file.root.value, at: path))
-      // The images of its texts.
+      // Markdown refers to an image as `![…](NAME)`.
       let text: String = files.contents(path) ?? ""
       unused.removeAll { text.contains(($0.split(separator: "/").last ?? "") + ")") }
       remove(Self.fileNames(in: file.root.value).map { Self.folder(of: path) + "/" + $0 })

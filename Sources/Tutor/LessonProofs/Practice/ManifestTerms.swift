@@ -5,7 +5,7 @@ import Tree
 /// The kinds and field names that command lines spell out in manifests and patches. It reads
 /// here-documents and single-quoted arguments, but not edits with tools such as sed.
 struct ManifestTerms {
-  /// The fields whose keys are the user's own.
+  /// The fields whose keys are chosen by the user, and so are not field names.
   private static let maps: Set<String> = [
     "labels", "annotations", "matchLabels", "nodeSelector", "selector", "data", "stringData",
     "parameters", "properties", "pairs", "commonLabels",

@@ -4,7 +4,8 @@ import CourseFormat
 import LessonContent
 import Scoring
 
-/// Proves that the examples of `docs` work, and that they and the lessons are enough for the exams.
+/// Checks that the examples of `docs` work, that each exam competency is taught and tested, and
+/// that every manifest field in a solution appears in `docs` or a linked lesson step.
 extension PracticeProof {
   /// The argument of `check` that selects only these proofs.
   package static let docsTarget: String = "docs"

@@ -51,9 +51,9 @@ extension PracticeProof {
     for problem in task.world.setUpProblems(seed: seed) { fail(template, problem) }
     var console: Console = task.beginning(seed: seed, .english)
     let scene: Check.Scene = task.assignment.scene(of: console, atRest: true)
-    for (place, isEarned) in task.assignment.judged(in: scene).met.enumerated() where !isEarned {
-      let mark: TaskSpec.Mark = task.assignment.marks[place]
-      explain(mark, at: place, template, scene, "without a fault, \"\(mark.words.text)\" fails")
+    for (index, isEarned) in task.assignment.judged(in: scene).met.enumerated() where !isEarned {
+      let mark: TaskSpec.Mark = task.assignment.marks[index]
+      explain(mark, at: index, template, scene, "without a fault, \"\(mark.words.text)\" fails")
     }
     let entry: Entry? = try? template.healthy.filled(seed: seed).entry
     if let symptom = entry?.value["symptom"]?.string {
@@ -70,7 +70,7 @@ extension PracticeProof {
     ["why"] + (object.map { ["why " + $0] } ?? [])
   }
 
-  /// - Returns: the evidence that the answer offers.
+  /// Checks that a `why` command names the fault and fits the screen. Returns its evidence.
   private mutating func prove(
     _ line: String, names fault: Fault, _ template: Template, _ scene: Check.Scene
   ) -> [ClusterAPI.Evidence] {
@@ -91,9 +91,9 @@ extension PracticeProof {
       return []
     }
     let fix: Text = answer.chain.last { $0.fix != nil }?.fix ?? .none
-    let words: String = (answer.root.sentence.english + " " + fix.english + " ").lowercased()
+    let explanation: String = (answer.root.sentence.english + " " + fix.english + " ").lowercased()
     for text in fault.field
-    where !text.lowercased().split(separator: "|").contains(where: words.mentions) {
+    where !text.lowercased().split(separator: "|").contains(where: explanation.mentions) {
       fail(as: .warning, template, "\(line) does not name \"\(text)\": \(printed)")
     }
     if answer.evidence.isEmpty {
@@ -110,7 +110,7 @@ extension Console {
 }
 
 extension String {
-  /// True if it contains a text that is not just a part of a longer number.
+  /// True if the string contains `text`, other than as part of a longer number.
   fileprivate func mentions(_ text: Substring) -> Bool {
     ranges(of: text).contains {
       !(text.first?.isNumber == true && self[..<$0.lowerBound].last?.isNumber == true)

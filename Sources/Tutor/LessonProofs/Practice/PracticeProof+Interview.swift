@@ -6,9 +6,11 @@ import Messages
 import PracticeSessions
 import Shell
 
-/// Proves the interview: every claim is asked about, every answer fits into half a minute, what is shown works.
+/// Checks the interview: a question covers each claim, each sample answer is short enough to say
+/// aloud, and each demonstration works.
 extension PracticeProof {
-  /// At 150 English words or 250 Chinese characters a minute.
+  /// The maximum length of a sample answer. A speaker says about 150 English words or 250 Chinese
+  /// characters a minute.
   private static let longest = (words: 90, characters: 190)
 
   mutating func proveInterview() {
@@ -57,17 +59,17 @@ extension PracticeProof {
     // The commands are the same in both languages, so only live values need a second run.
     let isLive = show.words.spoken(in: .chinese).contains("{{")
     for language in isLive ? options.languages() : [.english] {
-      var talk = Interview(
+      var interview = Interview(
         [question], claims, marking: .selfAssessed, seed: 1, on: PracticeContext(language: language)
       )
-      for line in ["", "all", ""] { talk.type(line) }
+      for line in ["", "all", ""] { interview.type(line) }
       var printed: String = ""
-      let log: [CommandLog.Line] = CommandLog.record { printed = talk.type("show") }
+      let log: [CommandLog.Line] = CommandLog.record { printed = interview.type("show") }
       count("demonstrations")
       if language == .english {
         audit(question.id, question.entry) { audit in
           audit.check(show.lines, in: log, isShown: true)
-          audit.check([show.words], in: talk.stage.console)
+          audit.check([show.words], in: interview.stage.console)
         }
       }
       if printed.contains("{{") {
@@ -97,13 +99,13 @@ extension PracticeProof {
     for language in Language.allCases {
       var stage = PracticeContext(language: language)
       stage.isHeadless = true
-      var talk = Interview([question], nil, marking: .followUps, seed: 1, on: stage)
-      for line in ["", "none"] { talk.type(line) }
-      while let (followUp, index) = talk.openFollowUp {
-        for problem in Self.problems(of: followUp, in: talk) {
+      var interview = Interview([question], nil, marking: .followUps, seed: 1, on: stage)
+      for line in ["", "none"] { interview.type(line) }
+      while let (followUp, index) = interview.openFollowUp {
+        for problem in Self.problems(of: followUp, in: interview) {
           fail(question.location, followUp.line, "\(question.followUpID(at: index)): \(problem)")
         }
-        talk.choose(followUp.rightLetter)
+        interview.choose(followUp.rightLetter)
       }
     }
   }
@@ -120,9 +122,9 @@ extension PracticeProof {
     }
   }
 
-  /// The problems of the follow-up that is open in `talk`, in the session's language.
-  private static func problems(of followUp: FollowUp, in talk: Interview) -> [String] {
-    let language: Language = talk.language
+  /// The problems of the follow-up that is open in `interview`, in the session's language.
+  private static func problems(of followUp: FollowUp, in interview: Interview) -> [String] {
+    let language: Language = interview.language
     let name: String = language.rawValue
     guard !followUp.ask[language].isEmpty else { return ["the \(name) question is empty"] }
     let texts: [String] = followUp.reader(in: language).wordings
@@ -132,9 +134,9 @@ extension PracticeProof {
     if let text = texts.first(where: { text in texts.count { $0 == text } > 1 }) {
       return ["two \(name) choices have the same text: \"\(text)\""]
     }
-    return texts.enumerated().compactMap { place, text in
-      let read: String? = talk.answer(in: text)?.first
-      guard read != AnswerReader.letter(at: place) else { return nil }
+    return texts.enumerated().compactMap { index, text in
+      let read: String? = interview.answer(in: text)?.first
+      guard read != AnswerReader.letter(at: index) else { return nil }
       let actual: String = read == nil ? "no choice" : "another choice"
       return "the \(name) choice \"\(text)\" is read as \(actual) when it is typed; reword it"
     }

@@ -5,8 +5,8 @@ import Tree
 
 /// Proves that every question, task, mark and follow-up names the step that teaches it.
 extension PracticeProof {
-  /// In the built-in course, an item's step must be among this many that match it best. A question
-  /// has fewer distinctive words than a task.
+  /// In the built-in course, an item's step must rank within this many best matches for its words.
+  /// The limit is higher for a question, which has fewer distinctive words than a task.
   private static let matches: (task: Int, question: Int) = (16, 48)
 
   mutating func checkLinks(_ files: LessonFiles, only: [String]) {
@@ -48,10 +48,10 @@ extension PracticeProof {
         check(link, of: question.entry, needsStep: files.isBuiltIn, index)
       }
       let entries: [Entry] = question.entry["followUps"]?.items ?? []
-      for (place, followUp) in question.followUps.enumerated() {
+      for (followUpIndex, followUp) in question.followUps.enumerated() {
         guard let link = followUp.link else { continue }
         checkTarget(
-          link, of: entries[followUp.number - 1], id: question.followUpID(at: place), index)
+          link, of: entries[followUp.number - 1], id: question.followUpID(at: followUpIndex), index)
       }
     }
   }
@@ -80,7 +80,8 @@ extension PracticeProof {
     func report(as severity: Finding.Severity, _ message: String) {
       fail(as: severity, entry.file.location, entry.line, "\(id): \(message)")
     }
-    // A step can teach a point in other words, which `study` asserts.
+    // An explicit `study` field skips the word match, because a step can teach a point in other
+    // words.
     guard checkTarget(link, of: entry, id: id, index), entry["study"] == nil else { return }
     let limit: Int =
       (entry["marks"] ?? entry["cause"]) == nil ? Self.matches.question : Self.matches.task

@@ -18,14 +18,14 @@ extension PracticeProof {
       start.timeline.reduceCheckpoints()
       prove(task.assignment, template, start, explanation: task.explanation)
       proveClues(of: task.faults[0], template, in: start)
-      for (place, fault) in task.faults.enumerated() {
+      for (index, fault) in task.faults.enumerated() {
         var console: Console = start
         console.type(fault.solution)
         let share: Int = task.assignment.share(of: task.assignment.lastingMarks(in: console))
         if share >= PracticeDefaults.examPassMark * 10 {
           fail(template, "repairing only \(fault.id) earns \(share / 10)%")
         }
-        guard place == 0 else { continue }
+        guard index == 0 else { continue }
         console.type(["sleep 60"])
         proveClues(of: task.faults[1], template, in: console)
       }

@@ -47,7 +47,7 @@ extension PracticeProof {
     }
   }
 
-  /// Gives the right answer; what is printed must hold no value that could not be filled in.
+  /// Answers correctly in a quiz, and checks the score and that every live value was filled in.
   private mutating func play(
     _ lines: [String], _ template: Template, _ seed: UInt64, _ language: Language
   ) {
@@ -63,7 +63,8 @@ extension PracticeProof {
     }
   }
 
-  /// The right answer, where it is the stated one and the wrong ones are wrong.
+  /// Computes and returns the correct answer. Checks that it matches the stated answer, and that
+  /// each listed wrong answer is wrong. Returns an empty list if no answer was computed.
   private mutating func prove(
     _ question: Question, _ asked: QuizQuestion, _ template: Template, _ seed: UInt64
   ) -> [String] {
@@ -134,6 +135,7 @@ extension PracticeProof {
     return right
   }
 
+  /// Describes an answer for a finding, with the text of each choice in place of its letter.
   private func texts(_ letters: [String], _ question: QuizQuestion) -> String {
     letters.map { letter in
       question.options.indices.first { AnswerReader.letter(at: $0) == letter }

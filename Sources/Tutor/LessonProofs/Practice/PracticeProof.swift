@@ -7,21 +7,27 @@ import Messages
 import Shell
 import Timeline
 
-/// Proves questions, tasks and the interview: each is asked of the model as learners with different seeds get it.
+/// Checks a course's quiz questions, exam tasks and interview by running each in the simulator,
+/// once for each seed.
+///
+/// This file selects the items and checks tasks. The extensions check questions (`+Questions`),
+/// faults (`+Faults`, `+Pairs`), the interview (`+Interview`), links to lesson steps (`+Links`),
+/// `docs` (`+Docs`) and failing commands (`+Commands`).
 package struct PracticeProof: Sendable {
   let practice: Practice
   let course: Course
   let claims: Claims
   let options: ProofOptions
-  /// The declarations of the item that is being proved.
+  /// The failures that the current item declares as expected.
   var expectations = Expectations()
   /// Solutions are varied with the first seed only.
   private(set) var variationSeed: UInt64?
   var proof = CheckReport(subject: "practice")
 
-  /// - Parameter only: the questions or tasks that are proved; all, and the interview, where none is named.
-  /// - Parameter shard: the part of them that is proved. The first also has everything that is proved only once.
-  /// - Returns: the proof, or what is wrong with the files themselves.
+  /// - Parameter only: the IDs of the questions or tasks to check. If empty, checks all of them and
+  ///   the interview.
+  /// - Parameter shard: the part of them to check. The first shard also runs the one-time checks.
+  /// - Returns: the report, which is marked as broken if the files cannot be read.
   package static func proof(
     _ files: LessonFiles, seeds: some Sequence<UInt64>, only: [String] = [], shard: Shard = .whole,
     options: ProofOptions = ProofOptions()
@@ -29,27 +35,27 @@ package struct PracticeProof: Sendable {
     var files = files.collectingProblems
     files.cache = WorldCache()
     do throws(LessonProblem) {
-      var work = try PracticeProof(
+      var checker = try PracticeProof(
         practice: Practice(files), course: Course(files.collectingProblems),
         claims: Claims(files), options: options)
-      work.proof.isBroken = files.log?.problems.isEmpty == false
+      checker.proof.isBroken = files.log?.problems.isEmpty == false
       if shard.index == 0 {
-        work.proof.count("questions", work.questions(only).count)
-        work.proof.count("tasks", work.tasks(only).count)
-        if !options.isQuick { work.checkLinks(files, only: only) }
-        if only.isEmpty { work.checkQuestionFiles() }
-        if only.isEmpty, !work.proof.isBroken {
-          work.proof.findings += work.practice.phraseProblems.map(Finding.init)
+        checker.proof.count("questions", checker.questions(only).count)
+        checker.proof.count("tasks", checker.tasks(only).count)
+        if !options.isQuick { checker.checkLinks(files, only: only) }
+        if only.isEmpty { checker.checkQuestionFiles() }
+        if only.isEmpty, !checker.proof.isBroken {
+          checker.proof.findings += checker.practice.phraseProblems.map(Finding.init)
         }
       }
       for (index, seed) in seeds.enumerated() {
-        work.variationSeed = index == 0 ? seed : nil
-        work.prove(seed: seed, only, shard)
+        checker.variationSeed = index == 0 ? seed : nil
+        checker.prove(seed: seed, only, shard)
       }
-      if only.isEmpty, shard.index == 0 { work.proveInterview() }
-      if only.isEmpty || only == [docsTarget], shard.index == 0 { work.proveDocs() }
-      work.proof.add(problemsIn: files)
-      return work.proof
+      if only.isEmpty, shard.index == 0 { checker.proveInterview() }
+      if only.isEmpty || only == [docsTarget], shard.index == 0 { checker.proveDocs() }
+      checker.proof.add(problemsIn: files)
+      return checker.proof
     } catch {
       var proof = CheckReport(subject: "practice")
       proof.isBroken = true
@@ -94,7 +100,7 @@ package struct PracticeProof: Sendable {
     only.isEmpty ? options.sample(24, of: practice.questions) : practice.questions
   }
 
-  /// The tasks to prove. In a sample, a fault stands for its task.
+  /// The tasks to check. A quick check samples individual faults instead of their tasks.
   private func tasks(_ only: [String]) -> [Template] {
     guard options.isQuick, only.isEmpty else { return practice.tasks }
     return options.sample(
@@ -103,7 +109,7 @@ package struct PracticeProof: Sendable {
       + options.sample(6, of: practice.tasks.flatMap(\.faults))
   }
 
-  // MARK: Where they belong
+  // MARK: Question files
 
   /// Warns about a lesson's `questions.yaml` that the list in `practice.yaml` leaves out.
   private mutating func checkQuestionFiles() {
@@ -136,20 +142,20 @@ package struct PracticeProof: Sendable {
   }
 
   private mutating func prove(seed: UInt64, _ only: [String], _ shard: Shard) {
-    func isWanted(_ template: Template) -> Bool { only.isEmpty || only.contains(template.id) }
-    for template in shard.items(of: questions(only), inRunsOf: 8) where isWanted(template) {
+    func isSelected(_ template: Template) -> Bool { only.isEmpty || only.contains(template.id) }
+    for template in shard.items(of: questions(only), inRunsOf: 8) where isSelected(template) {
       if let question = read(template, seed, QuizQuestion.init(_:seed:)) {
         prove(question, template, seed)
       }
     }
     for owner in shard.items(of: tasks(only), inRunsOf: 2) {
       guard owner.combination == nil else {
-        if isWanted(owner) { provePairs(of: owner, seed: seed) }
+        if isSelected(owner) { provePairs(of: owner, seed: seed) }
         continue
       }
       var specs: [TaskSpec] = []
       for template in owner.faults.isEmpty || owner.variant.fault != nil ? [owner] : owner.faults
-      where isWanted(owner) || isWanted(template) {
+      where isSelected(owner) || isSelected(template) {
         guard let task = read(template, seed, ExamTask.init(_:seed:)) else { continue }
         check([task.ask, task.explanation] + task.assignment.marks.map(\.words), template)
         checkSetup(
@@ -160,7 +166,7 @@ package struct PracticeProof: Sendable {
         prove(task.assignment, template, console, explanation: task.explanation)
         if let fault = task.faults.first { prove(fault, of: task, template, console) }
       }
-      guard isWanted(owner), !specs.isEmpty, !options.isQuick else { continue }
+      guard isSelected(owner), !specs.isEmpty, !options.isQuick else { continue }
       checkVariety(of: specs, owner)
       // A task with a solution of its own has more to repair than its fault.
       guard owner.entry["solution"] == nil,
@@ -170,8 +176,10 @@ package struct PracticeProof: Sendable {
     }
   }
 
-  /// An exam task shows that its marks accept more than one solution and refuse more than one wrong one.
-  /// - Parameter variants: the task with each of its faults, of which one has to show this.
+  /// Checks that an exam task lists at least two different solutions and two different wrong
+  /// attempts.
+  ///
+  /// - Parameter variants: the task with each of its faults. One variant with enough is sufficient.
   private mutating func checkVariety(of variants: [TaskSpec], _ template: Template) {
     if variants.allSatisfy({ Set([$0.solution] + $0.others).count < 2 }) {
       fail(as: .style, template, "an exam task needs a second, different solution (others)")
@@ -181,37 +189,40 @@ package struct PracticeProof: Sendable {
     }
   }
 
-  /// Doing nothing earns nothing, a solution everything, a wrong road what it should.
+  /// Checks that the initial state earns nothing, that each solution earns every mark, and that
+  /// each wrong attempt earns its stated score.
   ///
   /// - Returns: true if the first solution earns every mark.
   @discardableResult
   mutating func prove(
     _ task: TaskSpec, _ template: Template, _ console: Console, explanation: Prose
   ) -> Bool {
-    // Exams are judged after a minute, questions as soon as the state is there.
+    // An exam task is judged after a minute of simulated time, and a quiz task immediately. Only
+    // exam tasks have a topic.
     let isAtRest = !template.topic.isEmpty
     var console = console
     console.timeline.reduceCheckpoints()
     let start: Check.Scene = task.scene(of: console)
     let guards: SharedGuards = task.guards(
       from: DeferredConsole { [console] in console }, atRest: isAtRest)
-    for (place, isEarned) in task.judged(in: start).met.enumerated() {
-      let mark: TaskSpec.Mark = task.marks[place]
+    for (index, isEarned) in task.judged(in: start).met.enumerated() {
+      let mark: TaskSpec.Mark = task.marks[index]
       if isEarned, !mark.isGuard {
         fail(
-          template.entry.file.location, template.mark(at: place).line,
+          template.entry.file.location, template.mark(at: index).line,
           "\(template.id): this mark is earned before the task starts: \(mark.words.text)")
       } else if !isEarned, mark.isGuard {
         explain(
-          mark, at: place, template, start,
+          mark, at: index, template, start,
           "this guard fails before the task starts: \(mark.words.text)")
       }
     }
     var isSolved: Bool = true
-    for (number, road) in ([task.solution] + (options.isQuick ? [] : task.others)).enumerated() {
+    for (number, solution) in ([task.solution] + (options.isQuick ? [] : task.others)).enumerated()
+    {
       var copy = console
       var errors: [String] = []
-      let typed: [CommandLog.Line] = CommandLog.record { errors = copy.failures(of: road) }
+      let typed: [CommandLog.Line] = CommandLog.record { errors = copy.failures(of: solution) }
       count("solutions")
       let scene: Check.Scene = task.scene(of: copy, atRest: isAtRest)
       var judgment: Judgment?
@@ -223,7 +234,7 @@ package struct PracticeProof: Sendable {
       let earned: [Bool] = judgment?.met ?? []
       guard earned.contains(false) else {
         audit(template) { audit in
-          audit.check(road, in: typed, isShown: number == 0 && !isAtRest)
+          audit.check(solution, in: typed, isShown: number == 0 && !isAtRest)
           guard number == 0 else { return }
           audit.check(task.marks.flatMap(\.checks), in: checked)
           audit.check([explanation], in: copy)
@@ -236,8 +247,8 @@ package struct PracticeProof: Sendable {
       if errors.isEmpty, let cause = copy.cause(in: options.language) {
         fail(template, "after \(name): \(cause)")
       }
-      for (place, mark) in task.marks.enumerated() where !earned[place] {
-        explain(mark, at: place, template, scene, "\(name) fails \"\(mark.words.text)\"")
+      for (index, mark) in task.marks.enumerated() where !earned[index] {
+        explain(mark, at: index, template, scene, "\(name) fails \"\(mark.words.text)\"")
       }
     }
     if isSolved { vary(task, template, from: console, guards) }
@@ -270,12 +281,12 @@ package struct PracticeProof: Sendable {
 
   /// Reports each check of a mark that fails.
   mutating func explain(
-    _ mark: TaskSpec.Mark, at place: Int, _ template: Template, _ scene: Check.Scene,
+    _ mark: TaskSpec.Mark, at index: Int, _ template: Template, _ scene: Check.Scene,
     _ summary: String
   ) {
     for (check, message) in mark.checks.failures(in: scene) {
       fail(
-        template.entry.file.location, template.mark(at: place).line(ofCheck: check, in: "when"),
+        template.entry.file.location, template.mark(at: index).line(ofCheck: check, in: "when"),
         "\(template.name): \(summary): \(message)")
     }
   }
@@ -289,7 +300,7 @@ package struct PracticeProof: Sendable {
 
   mutating func check(_ text: Prose, _ file: String) {
     for language in Language.allCases {
-      // One text for both languages is a name or a command.
+      // Text that is the same in both languages is a name or a command.
       if text[.english] == text[.chinese] { continue }
       for block in text[language] {
         for problem in Measure.problems(in: block, language) {
@@ -301,8 +312,8 @@ package struct PracticeProof: Sendable {
 }
 
 extension Template {
-  fileprivate func mark(at place: Int) -> Entry {
-    entry["marks"]?.items.dropFirst(place).first ?? entry
+  fileprivate func mark(at index: Int) -> Entry {
+    entry["marks"]?.items.dropFirst(index).first ?? entry
   }
 }
 

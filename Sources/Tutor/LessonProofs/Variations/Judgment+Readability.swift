@@ -5,7 +5,8 @@ extension Judgment {
   /// Three rows under a mark in an 80-column terminal.
   private static let longestDifference: Int = 222
 
-  /// The first difference that a learner would see and that is long, or holds a script or a cut-off object.
+  /// The first difference that a learner would see and find hard to read, because it is too long or
+  /// contains a script or a truncated object.
   var unreadableDifference: String? {
     let shown: [Difference] =
       met.indices.flatMap { differences(ofGoal: $0).prefix(3) } + violations.map(\.difference)

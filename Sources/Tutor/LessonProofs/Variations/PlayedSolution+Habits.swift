@@ -2,9 +2,11 @@ import Judging
 import Resources
 
 extension PlayedSolution {
-  /// What people do besides solving a task.
+  /// Returns variations with harmless extra commands that learners often run, such as listing
+  /// objects or starting a test pod.
   ///
-  /// - Parameter endsWhenSolved: true for a task of a lesson or a quiz, where a habit can only come first.
+  /// - Parameter endsWhenSolved: true for a task of a lesson or a quiz, where the extra commands
+  ///   must come before the solution.
   func habits(endsWhenSolved: Bool) -> [Variation] {
     let objects: [any Record] = (endsWhenSolved ? initial : final).objects.values.filter {
       !$0.isOfSystem

@@ -7,7 +7,7 @@ import Simulation
 import Tree
 
 extension PlayedSolution {
-  /// Wrong solutions, derived from what this one does.
+  /// Returns wrong solutions that are derived from this one.
   func mistakes(_ random: inout Random) -> [Variation] {
     let nothing = Variation(kind: .nothing, dropped: lines.indices, instead: ["sleep 60"])
     let groups: [[Variation]] = [
@@ -17,6 +17,7 @@ extension PlayedSolution {
     return Array(groups.joined())
   }
 
+  /// Variations that each omit one command that changes the world.
   private var droppedCommands: [Variation] {
     let needed: [Int] = lines.indices.filter { index in
       let words: [Substring] = lines[index].split(separator: " ")
@@ -26,7 +27,7 @@ extension PlayedSolution {
       return !waits.contains { words.starts(with: $0) }
         && states[index + 1].differs(from: states[index])
     }
-    // Dropping the only one is doing nothing.
+    // With only one such command, omitting it is the same as the `nothing` variation.
     return needed.count < 2
       ? []
       : needed.map {
@@ -34,7 +35,7 @@ extension PlayedSolution {
       }
   }
 
-  /// `--all` in place of a command's label selector.
+  /// Variations that replace a command's label selector with `--all`.
   private var widenedCommands: [Variation] {
     lines.enumerated().compactMap { index, line in
       let verbs: [String] = ["label", "annotate", "delete", "taint", "scale"]
@@ -66,10 +67,10 @@ extension PlayedSolution {
       isEffective: { $0.exit == 0 })
   }
 
-  /// An installer writes dozens of roles, so there is a limit.
+  /// Limited to eight, because an installer writes dozens of roles.
   private var widenedObjects: [Variation] { Array(written.flatMap(widenings).prefix(8)) }
 
-  /// The same object with a subject or a selector that matches more.
+  /// Returns variations that patch the object to grant or select more than the solution does.
   private func widenings(of record: any Record) -> [Variation] {
     let spec: Value = record.tree["spec"] ?? .null
     var edits: [(path: String, value: Value)] = []
@@ -109,7 +110,8 @@ extension PlayedSolution {
     }
   }
 
-  /// Takes back a change of a template or of a Service's selector, and edits the pods to the same effect.
+  /// Returns a variation that reverts the solution's change to a pod template or a Service's
+  /// selector, and edits the running pods instead. Such a fix is lost when the pods are replaced.
   private func onLivePods(_ record: any Record) -> Variation? {
     guard let old = initial.objects[record.reference]?.tree["spec"], let new = record.tree["spec"],
       let selector = new["selector"], !record.isOfSystem
@@ -150,7 +152,8 @@ extension PlayedSolution {
     }
   }
 
-  /// Deletes one thing that the solution leaves alone, and prefers the task's own to the system's.
+  /// Returns a variation that deletes one object or container that the solution does not touch.
+  /// Objects outside the system namespaces are preferred.
   private func deletion(_ random: inout Random) -> [Variation] {
     let replaced: Set<Value> = final.newRoles(since: initial)
     let bystanders: [any Record] = initial.protected.compactMap { initial.objects[$0] }.filter {
@@ -158,8 +161,8 @@ extension PlayedSolution {
         && !["default", "kubernetes", "kube-root-ca.crt"].contains($0.name)
         && final.hasSame($0.reference, as: initial) && !replaced.contains($0.role)
     }
-    let own: [any Record] = bystanders.filter { !$0.isOfSystem }
-    var all: [Variation] = (own.isEmpty ? bystanders : own).map { record in
+    let nonSystem: [any Record] = bystanders.filter { !$0.isOfSystem }
+    var all: [Variation] = (nonSystem.isEmpty ? bystanders : nonSystem).map { record in
       Variation(
         kind: .delete, target: record.reference,
         after: ["kubectl delete --wait=false " + record.arguments]

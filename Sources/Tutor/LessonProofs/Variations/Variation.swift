@@ -3,18 +3,18 @@ import Judging
 import Resources
 import Timeline
 
-/// A task's solution with one harmless habit or one mistake.
+/// A task's solution with one harmless habit or one mistake added.
 struct Variation {
   let kind: VariationKind
-  /// The command or object that it is about, which a waiver can name.
+  /// The affected command or object, which an entry in the task's `waive` can name.
   var target: String = ""
   var before: [String] = []
   /// The indexes of the solution's lines that are left out.
   var dropped: Range<Int> = 0..<0
-  /// What is typed in their place.
+  /// The lines that replace the dropped ones.
   var instead: [String] = []
   var after: [String] = []
-  /// False if the commands turn out not to make the mistake.
+  /// Returns false if the final state shows that the commands did not make the intended mistake.
   var isEffective: (Console) -> Bool = { _ in true }
 
   var isHarmless: Bool {
@@ -38,7 +38,7 @@ struct Variation {
 /// A task's solution, with the state after each of its lines.
 struct PlayedSolution {
   let lines: [String]
-  /// One more than the lines: the first is the start.
+  /// The initial state, and then the state after each line.
   private(set) var states: [Console]
   let initial: Inventory
   let final: Inventory
@@ -58,18 +58,25 @@ struct PlayedSolution {
 
   var end: Console { states[lines.count] }
 
-  /// The objects that it creates or changes.
+  /// The objects that the solution creates or changes.
   var written: [any Record] {
     final.objects.keys.sorted().filter { !final.hasSame($0, as: initial) }.compactMap {
       final.objects[$0]
     }
   }
 
-  /// The state after a variation. Its last line is the solution's own, for checks of what was typed.
+  /// Runs a variation, and returns the resulting state. The scene's last line is the solution's,
+  /// not one from `after`, so that checks of the last command still apply.
   func varied(by variation: Variation) -> Check.Scene {
+    // The number of leading lines that are unchanged, and whose saved state can be reused.
     let kept: Int =
-      !variation.before.isEmpty
-      ? 0 : variation.dropped.isEmpty ? lines.count : variation.dropped.lowerBound
+      if !variation.before.isEmpty {
+        0
+      } else if variation.dropped.isEmpty {
+        lines.count
+      } else {
+        variation.dropped.lowerBound
+      }
     var typed: [String] = lines
     var console: Console = states[kept]
     typed.replaceSubrange(variation.dropped, with: variation.instead)

@@ -10,7 +10,8 @@ struct VariationProof {
   struct Problem {
     let name: String
     let message: String
-    /// True if the task has no shared guards, and they are what handles this kind of variation.
+    /// True if the task has no shared guards, and enabling them would handle this kind of
+    /// variation.
     var needsGuards: Bool = false
   }
 
@@ -18,7 +19,8 @@ struct VariationProof {
   let solution: PlayedSolution
   let policy: TaskPolicy
   let endsWhenSolved: Bool
-  /// The second argument is true if the state is expected to pass, and so deserves any wait that a learner gets.
+  /// Judges a state. The second argument is true if the state is expected to pass, in which case
+  /// the judge allows the same waiting time that a learner gets.
   let judge: (Check.Scene, Bool) -> Judgment
 
   /// - Parameter isSample: true to try only one variation, which the seed picks.
@@ -38,7 +40,7 @@ struct VariationProof {
     )
   }
 
-  /// All habits run together, and separately only to find the one that fails.
+  /// Runs all habits together, and separately only to find which one causes a failure.
   private func problems(ofHabits habits: [Variation]) -> [Problem] {
     guard var combined = habits.first else { return [] }
     combined.before = habits.flatMap(\.before)

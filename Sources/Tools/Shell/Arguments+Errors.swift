@@ -2,7 +2,8 @@ import Cluster
 import Getopt
 
 extension Arguments {
-  /// Parses the arguments of a Linux command, with the real program's long names for the letters that it knows.
+  /// Parses the arguments of a Linux command. Also accepts the real program's long option for each
+  /// letter in `flags` and `values`, and any unambiguous abbreviation of it.
   init(
     _ arguments: [String], for name: String, flags: String, values: String = "",
     long: [String: Character] = [:]
@@ -14,10 +15,11 @@ extension Arguments {
     for flag in real.flags {
       let letter: Character? = flag.names[0].hasPrefix("--") ? nil : flag.names[0].last
       for name in flag.names where name.hasPrefix("--") {
-        let word = String(name.dropFirst(2))
-        guard long[word] == nil else { continue }
-        if RealOptions.withoutEffect.contains(word) { long[word] = "\0" }
-        if let letter, flags.contains(letter) || values.contains(letter) { long[word] = letter }
+        let longName = String(name.dropFirst(2))
+        guard long[longName] == nil else { continue }
+        // The NUL character is a placeholder letter that no command tests for.
+        if RealOptions.withoutEffect.contains(longName) { long[longName] = "\0" }
+        if let letter, flags.contains(letter) || values.contains(letter) { long[longName] = letter }
       }
     }
     for option in unknown where option.hasPrefix("--") {
@@ -32,19 +34,25 @@ extension Arguments {
   /// Nil if an option is invalid.
   var valid: Arguments? { problem == nil ? self : nil }
 
+  /// The option's value as an integer, clamped to `largest`; nil if the option is absent.
   func number(_ letter: Character) throws(Halt) -> Int? {
     guard let text = self[letter] else { return nil }
     guard let number = Int(text) else { throw .exit(1, "invalid number: '\(text)'") }
     return min(max(number, -Self.largest), Self.largest)
   }
 
-  /// Larger numbers mean no more to any program here, and sums of these stay whole.
+  /// No command treats a larger number differently, and sums of such numbers cannot overflow.
   private static let largest = 1 << 40
 }
 
 extension System {
-  /// Parses the arguments of a Linux command. A real option that it does not know gives a note, and any other the real error.
-  /// - Parameter ignored: letters among `flags` and `values` without whose effect the command can still do its job.
+  /// Parses the arguments of a Linux command and throws on an unknown option: with a note if the
+  /// real program has the option, and otherwise with the real error message.
+  /// - Parameter flags: the letters of the options that take no value.
+  /// - Parameter values: the letters of the options that take a value.
+  /// - Parameter status: the exit code for an unknown option.
+  /// - Parameter ignored: letters in `flags` and `values` that are accepted with a note but have no
+  ///   effect, because the command can do its job without them.
   mutating func options(
     _ arguments: [String], of name: String, flags: String, values: String = "",
     long: [String: Character] = [:], status: Int32 = 1, ignored: String = ""
@@ -56,6 +64,7 @@ extension System {
     return try checked(options, of: name, status: status, ignored: ignored)
   }
 
+  /// Returns `options` if they are valid, and throws otherwise. See `options(_:of:…)`.
   mutating func checked(
     _ options: Arguments, of name: String, status: Int32 = 1, ignored: String = ""
   ) throws(Halt) -> Arguments {

@@ -5,10 +5,11 @@ import Tree
 /// The small shell that serves the prompt, `on HOST`, containers' commands and Dockerfiles' RUN.
 package struct Shell: Interpreter {
   private let commands: [any Command]
-  /// Words that the prompt knows beside programs, to suggest.
+  /// Names that the prompt accepts besides programs. They are used only for spelling suggestions.
   private let verbs: [String]
 
-  /// Programs beside the shell's own filters; one of the same name takes a filter's place.
+  /// Creates a shell with `commands` in addition to the built-in Linux commands. If two commands
+  /// have the same name, the one in `commands` wins.
   package init(commands: [any Command], verbs: [String] = []) {
     self.commands = commands + Shell.filters
     self.verbs = verbs
@@ -37,27 +38,27 @@ package struct Shell: Interpreter {
 
   package func run(_ line: String, _ system: inout System) throws(Halt) -> Int32 {
     if system.depth == 0 { CommandLog.current?.resume(line, process: system.pid) }
-    var interpretation = Interpretation(self)
+    var interpreter = Interpretation(self)
     if let checkpoint = system.takeCheckpoint() as? ShellCheckpoint {
-      interpretation.restore(checkpoint, &system)
+      interpreter.restore(checkpoint, &system)
     } else if system.depth == 0 {
-      interpretation.reportJobs(&system)
-      if let text = try system.readPipedInput() { interpretation.input = Input(text) }
+      interpreter.reportJobs(&system)
+      if let text = try system.readPipedInput() { interpreter.input = Input(text) }
     }
     // The caller may have chosen another working directory, as `docker exec -w` does.
     if system.machineName == nil { system.session.variables["PWD"] = system.session.folder }
     if system.depth > 0 {
       let text = system.takeStandardInput()
-      if !text.isEmpty { interpretation.input = Input(text) }
+      if !text.isEmpty { interpreter.input = Input(text) }
     }
     do throws(Halt) {
-      _ = try interpretation.run(text: line, &system)
+      _ = try interpreter.run(text: line, &system)
     } catch {
       guard case .exit(let status, let message) = error else { throw error }
       if !message.isEmpty { system.printError(message) }
       system.session.status = status
     }
-    try interpretation.runExitTrap(&system)
+    try interpreter.runExitTrap(&system)
     return system.session.status
   }
 
@@ -74,7 +75,8 @@ package struct Shell: Interpreter {
     return false
   }
 
-  /// True when a text is complete: no open quote, bracket or here-document, no line that goes on.
+  /// True if the input needs no further line: it has no open quote, bracket or here-document, and
+  /// does not end in a line continuation.
   package static func isComplete(_ text: String) -> Bool {
     var backslashes = 0
     let scalars = text.unicodeScalars
@@ -87,7 +89,7 @@ package struct Shell: Interpreter {
     return backslashes % 2 == 0
   }
 
-  /// What a text waits for, if it stops inside a here-document or a quoted string.
+  /// The missing terminator, if the input ends inside a here-document or a quoted string.
   package static func terminator(of text: String) -> Terminator? {
     syntaxError(inTyped: text)?.terminator
   }
@@ -100,8 +102,8 @@ package struct Shell: Interpreter {
     return nil
   }
 
-  /// A suggestion for an unknown word: `kubectl get` for `get`, else the most similar known name; nil when
-  /// none is near.
+  /// A suggestion for an unknown command: `kubectl get` for `get`, or else the most similar known
+  /// name. Nil if no name is close.
   package func nearest(to word: String) -> String? {
     if let program = commands.first(where: { $0.words(after: []).contains(word) }) {
       return program.name + " " + word

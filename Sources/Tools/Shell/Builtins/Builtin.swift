@@ -1,23 +1,20 @@
 import Cluster
 
-/// A command that the shell runs itself, because it concerns the shell's own state or runs other commands.
+/// A command that the shell runs itself, because it uses the shell's state or runs other commands.
 enum Builtin: String, CaseIterable {
   case nothing = ":"
   case dot = "."
-  case alias, ash, bash, bg, `break`, busybox, cd, command, `continue`, dash, declare, env, eval,
-    exec,
-    exit, export,
-    `false`, fg, history
-  case jobs, kill, local, nice, nohup, pwd, read, readonly, `return`, set, setsid, sh, shift, sleep,
-    source, stdbuf, sudo, time, timeout, trap
+  case alias, ash, bash, bg, `break`, busybox, cd, command, `continue`, dash, declare, env, eval
+  case exec, exit, export, `false`, fg, history
+  case jobs, kill, local, nice, nohup, pwd, read, readonly, `return`, set, setsid, sh, shift, sleep
+  case source, stdbuf, sudo, time, timeout, trap
   case `true`, type, ulimit, umask, unalias, unset, wait, watch, which, xargs
 
-  /// True when the builtin is a program of its own as well, which runs without a shell.
+  /// True if the builtin also exists as an executable, which can run without a shell.
   var isProgram: Bool {
     [
       .ash, .bash, .busybox, .env, .false, .kill, .nice, .nohup, .pwd, .setsid, .sh, .sleep,
-      .stdbuf, .time,
-      .timeout, .true, .watch, .which, .xargs,
+      .stdbuf, .time, .timeout, .true, .watch, .which, .xargs,
     ].contains(self)
   }
 }
@@ -31,10 +28,11 @@ extension Builtin {
 }
 
 extension Interpretation {
+  /// Runs a builtin. An error becomes its exit code, unless the error must end the shell.
   mutating func run(
     _ builtin: Builtin, _ arguments: [String], _ frame: Frame, _ system: inout System
   ) throws(Halt) -> Flow {
-    let balance = balance(system)
+    let nesting = balance(system)
     system.session.status = builtin == .exit || builtin == .return ? system.session.status : 0
     do throws(Halt) {
       try system.screenOptions(arguments, of: builtin.rawValue)
@@ -45,7 +43,7 @@ extension Interpretation {
       else {
         throw error
       }
-      restore(balance, &system)
+      restore(nesting, &system)
       if !message.isEmpty { system.printError(message) }
       system.session.status = status
       return .next
@@ -131,6 +129,7 @@ extension Interpretation {
     return .next
   }
 
+  /// The numeric argument of `break`, `continue` or `shift`, which is at least 1.
   private func count(_ arguments: [String]) -> Int {
     max(1, arguments.first.flatMap { Int($0) } ?? 1)
   }

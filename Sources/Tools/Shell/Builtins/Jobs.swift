@@ -1,6 +1,6 @@
 import Cluster
 
-// Programs in the background.
+// Job control: `&`, `jobs`, `fg`, `bg`, `wait` and `kill`.
 extension Interpretation {
   mutating func startJob(_ line: String, _ system: inout System) throws(Halt) {
     let pid = try system.spawn(line)
@@ -16,7 +16,7 @@ extension Interpretation {
     }
   }
 
-  /// Says which jobs have ended since the last line, with what they have printed.
+  /// Reports the jobs that have finished since the previous line, with their output.
   mutating func reportJobs(_ system: inout System) {
     guard system.isAtPrompt else { return }
     for job in system.session.jobs {
@@ -33,11 +33,13 @@ extension Interpretation {
     }
   }
 
+  /// Removes a finished job, and prints its output unless that has been shown already.
   private mutating func finish(
     _ job: ShellSession.Job, _ end: (status: Int32, output: String, error: String),
     _ system: inout System
   ) {
-    // In a container it went to the log already; at a prompt whoever sits there sees what jobs of earlier lines print.
+    // In a container, the output has gone to the log. An interactive prompt has already shown the
+    // output of jobs from earlier lines.
     let isOfEarlierLine = job.pid < system.pid
     if case .container = system.context.place {
     } else if !(system.isAtPrompt && system.context.isInteractive && isOfEarlierLine) {
@@ -49,21 +51,31 @@ extension Interpretation {
 
   mutating func listJobs(_ system: inout System) {
     let stopped = Set(system.processTable().filter(\.isStopped).compactMap(\.target.program))
-    for (place, job) in system.session.jobs.enumerated() {
-      let sign =
-        place == system.session.jobs.count - 1
-        ? "+" : place == system.session.jobs.count - 2 ? "-" : " "
-      let state =
-        stopped.contains(job.pid) ? "Stopped" : system.isRunning(job.pid) ? "Running" : "Done"
+    for (index, job) in system.session.jobs.enumerated() {
+      let marker: String =
+        switch system.session.jobs.count - index {
+        case 1: "+"
+        case 2: "-"
+        default: " "
+        }
+      let state: String =
+        if stopped.contains(job.pid) {
+          "Stopped"
+        } else if system.isRunning(job.pid) {
+          "Running"
+        } else {
+          "Done"
+        }
       system.print(
-        "[\(job.number)]\(sign)  \(state.rightPadded(to: 24))\(job.line)"
+        "[\(job.number)]\(marker)  \(state.rightPadded(to: 24))\(job.line)"
           + (state == "Running" ? " &" : ""))
     }
   }
 
-  private func job(_ word: String?, _ system: System) -> ShellSession.Job? {
-    guard let word, word != "%%", word != "%+" else { return system.session.jobs.last }
-    let number = word.hasPrefix("%") ? Int(word.dropFirst()) : Int(word)
+  /// The job for a job spec such as `%1`, `1` or `%%`. Without a spec, the most recent job.
+  private func job(_ spec: String?, _ system: System) -> ShellSession.Job? {
+    guard let spec, spec != "%%", spec != "%+" else { return system.session.jobs.last }
+    let number = spec.hasPrefix("%") ? Int(spec.dropFirst()) : Int(spec)
     return system.session.jobs.first { $0.number == number }
   }
 
@@ -136,18 +148,19 @@ extension Interpretation {
     guard !targets.isEmpty else { throw .exit(2, "\(place): kill: usage: kill [-signal] pid…") }
     for target in targets {
       let number = Int(target)
-      let isDone: Bool
+      let succeeded: Bool
       if let number, let entry = system.processTable().first(where: { $0.number == number }) {
         guard entry.user == system.fileUser.user || system.has(.kill) else {
           throw .exit(1, "\(place): kill: Operation not permitted")
         }
-        isDone = name == "EXIT" ? true : try system.signal(number: number, name)
+        // `kill -0`, whose signal name is EXIT, only tests whether the process exists.
+        succeeded = name == "EXIT" ? true : try system.signal(number: number, name)
       } else if target.hasPrefix("%"), let pid = job(target, system)?.pid {
-        isDone = name == "EXIT" ? system.isRunning(pid) : try system.signal(pid, name)
+        succeeded = name == "EXIT" ? system.isRunning(pid) : try system.signal(pid, name)
       } else {
-        isDone = false
+        succeeded = false
       }
-      guard isDone else {
+      guard succeeded else {
         system.printError("\(place): kill: No such process")
         system.session.status = 1
         continue

@@ -1,9 +1,10 @@
 import Cluster
 import Files
 
-// Programs that run the command behind them in another way.
+// Commands that run the command in their arguments: `nohup`, `busybox`, `sudo` and others.
 extension Interpretation {
-  /// `nohup`, `nice -n 5`, `setsid` and `stdbuf -oL`: nothing here depends on what they change.
+  /// Runs the command after `nohup`, `nice -n 5`, `setsid` or `stdbuf -oL`. The prefix itself has
+  /// no effect on the simulation.
   mutating func runPrefixed(
     _ arguments: [String], _ frame: Frame, _ system: inout System
   ) throws(Halt) -> Flow {
@@ -42,7 +43,7 @@ extension Interpretation {
     return .next
   }
 
-  /// `sudo [-u USER] COMMAND` on a machine; images do without it.
+  /// Runs `sudo [-u USER] COMMAND` on a machine. Container images have no sudo.
   mutating func runAsRoot(
     _ arguments: [String], _ frame: Frame, _ system: inout System
   ) throws(Halt) -> Flow {
@@ -72,7 +73,7 @@ extension Interpretation {
     }
     system.context.account = account.user
     defer { system.context.account = before }
-    // `env` sets the variables that may stand before the command.
+    // `env` handles any `NAME=VALUE` arguments before the command.
     return try invoke("env", Array(rest), frame, &system)
   }
 }

@@ -4,15 +4,15 @@ import Getopt
 import Resources
 import Simulation
 
-// Builtins that run text or other commands.
+// Builtins that run scripts or other commands.
 extension Interpretation {
-  /// `sh -c TEXT`, `sh FILE`, or `sh` with a text on standard input.
+  /// Runs `sh -c SCRIPT`, `sh FILE`, or `sh` with a script on standard input.
   mutating func runShell(
     _ program: Builtin, _ arguments: [String], _ frame: Frame, _ system: inout System
   ) throws(Halt) -> Flow {
     var rest = arguments[...]
-    var takesText = false
-    let before = system.session
+    var hasCommandString = false
+    let parentSession = system.session
     system.session.begin(isBash: program == .bash)
     do throws(Halt) {
       while let option = rest.first, option.count > 1,
@@ -30,7 +30,7 @@ extension Interpretation {
         if option.hasPrefix("--"), program == .bash { continue }
         for letter in option.dropFirst() where !"ils".contains(letter) {
           if letter == "c" {
-            takesText = true
+            hasCommandString = true
           } else {
             let name = letter == "o" ? rest.popFirst() ?? "" : String(letter)
             try setOption(name, option.hasPrefix("-"), &system)
@@ -38,21 +38,21 @@ extension Interpretation {
         }
       }
     } catch {
-      system.session = before
+      system.session = parentSession
       throw error
     }
     var text = ""
-    var isConversation = false
-    if takesText {
+    var isInteractiveShell = false
+    if hasCommandString {
       guard let first = rest.popFirst() else {
-        system.session = before
+        system.session = parentSession
         throw .exit(2, "sh: 0: -c requires an argument")
       }
       text = first
     } else if let file = rest.popFirst() {
       guard case .text(let found) = try system.find(file) else {
         let dialect = system.dialect
-        system.session = before
+        system.session = parentSession
         switch dialect {
         case .bash: throw .exit(127, "bash: \(file): No such file or directory")
         case .ash: throw .exit(2, "sh: can't open '\(file)': No such file or directory")
@@ -64,59 +64,59 @@ extension Interpretation {
       rest.insert(file, at: rest.startIndex)
     } else {
       text = input.rest
-      isConversation = input.isTyped && system.context.isInteractive
-      if !isConversation { input = Input("") }
+      isInteractiveShell = input.isTyped && system.context.isInteractive
+      if !isInteractiveShell { input = Input("") }
     }
     system.session.name = rest.popFirst() ?? (program == .bash ? program.rawValue : "sh")
     system.session.arguments = Array(rest)
-    // A shell that is all of a program goes by its own traps.
-    let isWhole = path.count <= 3 && calls == 1 && system.depth == 0
+    // If this shell is the only command of the process, the process keeps the shell's traps.
+    let isWholeProgram = path.count <= 3 && calls == 1 && system.depth == 0
     var inner = Frame(system, frame.input, session: true)
-    inner.session = frame.outerSession?.wrappedValue ?? before
+    inner.session = frame.outerSession?.wrappedValue ?? parentSession
     inner.outputSink = frame.outputSink
     inner.errorSink = frame.errorSink
     path.append(.frame(inner))
     defer { path.removeLast() }
-    let balance = balance(system)
+    let nesting = balance(system)
     do throws(Halt) {
-      if isConversation {
-        try converse(as: program, &system)
+      if isInteractiveShell {
+        try runInteractive(as: program, &system)
       } else {
-        isTail = takesText
+        isTail = hasCommandString
         _ = try runScript(text, &system)
         isTail = false
       }
     } catch {
       guard case .exit(let status, let message) = error else { throw error }
-      restore(balance, &system)
+      restore(nesting, &system)
       if !message.isEmpty { system.printError(message) }
       system.session.status = status
     }
-    try leaveShell(before, isWhole: isWhole, &system)
+    try leaveShell(parentSession, keepsTraps: isWholeProgram, &system)
     return .next
   }
 
-  /// Runs lines as they are typed, until `exit` or the end of input.
-  private mutating func converse(
+  /// Reads and runs typed lines until `exit` or end of input.
+  private mutating func runInteractive(
     as program: Builtin, _ system: inout System
   ) throws(Halt) {
-    // A line may be anywhere in the conversation: there is no place in the program to go on from.
+    // Typed lines are not in the syntax tree, so a checkpoint's path cannot lead to them.
     system.depth += 1
     defer { system.depth -= 1 }
     system.conversations += 1
     var nested: NestedLoop? = system.enterNestedLoop()
     if let saved = nested?.state as? Iteration { self = saved.shell }
     while let text = try system.readLine(prompt: Prompt.text(&system, shell: program)) {
-      let balance = balance(system)
+      let nesting = balance(system)
       let frame = Frame(system, input)
       if !text.withoutBlanks.isEmpty { typed.append(text) }
       do throws(Halt) {
         if try runScript(text, &system) == .exit { break }
       } catch {
         guard case .exit(let status, let message) = error else { throw error }
-        restore(balance, &system)
+        restore(nesting, &system)
         if !message.isEmpty { system.printError(message) }
-        // Ctrl-C ends a command the way a closed pipe does (141), so that status is reported as SIGINT's (130).
+        // Ctrl-C ends a command the way a closed pipe does (141), so report SIGINT's 130 instead.
         system.session.status = status == 141 ? 130 : status
       }
       if system.isCancelled {
@@ -129,14 +129,14 @@ extension Interpretation {
   }
 
   private mutating func leaveShell(
-    _ before: ShellSession, isWhole: Bool, _ system: inout System
+    _ parentSession: ShellSession, keepsTraps: Bool, _ system: inout System
   ) throws(Halt) {
     try runExitTrap(&system)
     let status = system.session.status
     let traps = system.session.traps
-    system.session = before
+    system.session = parentSession
     system.session.status = status
-    if isWhole { system.session.traps = traps }
+    if keepsTraps { system.session.traps = traps }
   }
 
   mutating func runScript(
@@ -148,6 +148,7 @@ extension Interpretation {
     return flow
   }
 
+  /// Runs `. FILE` or `source FILE`.
   mutating func runFile(
     _ arguments: [String], _ frame: Frame, _ system: inout System
   ) throws(Halt) -> Flow {
@@ -180,9 +181,9 @@ extension Interpretation {
       } else if word == "--" {
         rest.removeFirst()
         break
-      } else if let sign = word.firstIndex(of: "="), sign > word.startIndex {
-        let name = String(word[..<sign])
-        system.session.variables[name] = String(word[word.index(after: sign)...])
+      } else if let equals = word.firstIndex(of: "="), equals > word.startIndex {
+        let name = String(word[..<equals])
+        system.session.variables[name] = String(word[word.index(after: equals)...])
         if !system.session.exported.contains(name) { system.session.exported.append(name) }
       } else {
         break
@@ -203,7 +204,7 @@ extension Interpretation {
     return flow
   }
 
-  /// `timeout DURATION COMMAND`. BusyBox's has the status of the signal where GNU's has 124.
+  /// Runs `timeout DURATION COMMAND`. On a timeout, GNU's exits with 124 and BusyBox's with 143.
   mutating func runLimited(
     _ arguments: [String], _ frame: Frame, _ system: inout System
   ) throws(Halt) {
@@ -216,14 +217,14 @@ extension Interpretation {
       system.printError("Usage: timeout [OPTION] DURATION COMMAND [ARG]...")
       return system.session.status = 125
     }
-    let balance = balance(system)
-    // Zero stands for no limit.
+    let nesting = balance(system)
+    // A duration of zero means no limit.
     let isInTime = try system.limit(to: Milliseconds(time == 0 ? 1 << 40 : min(time, 1 << 40))) {
       system throws(Halt) in
       _ = try invoke(name, Array(rest), frame, &system)
     }
     if isInTime { return }
-    restore(balance, &system)
+    restore(nesting, &system)
     system.session.status = system.imageBase.isBusybox ? 143 : 124
   }
 
@@ -246,7 +247,7 @@ extension Interpretation {
     return flow
   }
 
-  /// Runs a command with words from standard input behind its own.
+  /// Runs `xargs`, which appends the words on standard input to a command.
   mutating func runXargs(
     _ arguments: [String], _ frame: Frame, _ system: inout System
   ) throws(Halt) -> Flow {
@@ -269,10 +270,10 @@ extension Interpretation {
     let command = rest.isEmpty ? ["echo"] : Array(rest)
     if words.isEmpty, parsed.has("r") { return .next }
     var groups: [[String]]
-    if let mark = parsed["I"] {
+    if let placeholder = parsed["I"] {
       groups = []
       for word in words {
-        groups.append(command.map { part in part.replacing(mark, with: word) })
+        groups.append(command.map { part in part.replacing(placeholder, with: word) })
         try system.spend(bytes: groups[groups.count - 1].reduce(0) { $0 + $1.utf8.count })
       }
     } else if let size = try parsed.number("L"), size > 0, !parsed.has("0"), !parsed.has("d"),
@@ -296,16 +297,16 @@ extension Interpretation {
     // A checkpoint would skip the remaining groups.
     system.depth += 1
     defer { system.depth -= 1 }
-    var worst: Int32 = 0
+    var exitCode: Int32 = 0
     for group in groups {
       if parsed.has("t") { system.printError(group.joined(separator: " ")) }
       let flow = try invoke(group[0], Array(group.dropFirst()), frame, &system)
       if flow != .next { return flow }
       let status = system.session.status
-      if status == 127 || status == 126 { worst = status } else if status != 0 { worst = 123 }
+      if status == 127 || status == 126 { exitCode = status } else if status != 0 { exitCode = 123 }
       if status == 255 { break }
     }
-    system.session.status = worst
+    system.session.status = exitCode
     return .next
   }
 
@@ -313,9 +314,9 @@ extension Interpretation {
     if options.has("0") {
       return text.unicodeScalars.split(separator: "\0").map { String($0) }
     }
-    if let mark = options["d"]?.unicodeScalars.first {
-      let mark: Unicode.Scalar = options["d"] == "\\n" ? "\n" : mark
-      return text.unicodeScalars.split(separator: mark).map { String($0) }
+    if let delimiter = options["d"]?.unicodeScalars.first {
+      let delimiter: Unicode.Scalar = options["d"] == "\\n" ? "\n" : delimiter
+      return text.unicodeScalars.split(separator: delimiter).map { String($0) }
     }
     if options["I"] != nil {
       return Lines.split(text).map { $0.withoutBlanks }.filter { !$0.isEmpty }

@@ -2,7 +2,7 @@ import Cluster
 import Getopt
 import Simulation
 
-// Builtins about the shell's own state.
+// Builtins that change the shell's own state: directory, variables, aliases, options and traps.
 extension Interpretation {
   mutating func changeFolder(_ arguments: [String], _ system: inout System) throws(Halt) {
     let words = arguments.filter { $0 != "--" && $0 != "-P" && $0 != "-L" }
@@ -29,13 +29,14 @@ extension Interpretation {
     system.session.folder = folder
   }
 
+  /// Runs `export`, `declare`, `local` or `readonly`.
   mutating func export(
     _ builtin: Builtin, _ arguments: [String], _ system: inout System
   ) throws(Halt) {
     let words: [String] = arguments.filter { !$0.hasPrefix("-") }
     let options: [String] = arguments.filter { $0.hasPrefix("-") && $0 != "--" }
-    let known: String = [.declare, .local].contains(builtin) && isBash(system) ? "agrx" : "ap"
-    for option in options where !option.dropFirst().allSatisfy(known.contains) {
+    let supported: String = [.declare, .local].contains(builtin) && isBash(system) ? "agrx" : "ap"
+    for option in options where !option.dropFirst().allSatisfy(supported.contains) {
       throw system.unsimulated("\(builtin.rawValue) \(option)", status: 2)
     }
     let letters: String = options.joined()
@@ -47,14 +48,14 @@ extension Interpretation {
       return
     }
     for word in words {
-      let sign = word.firstIndex(of: "=")
-      let name = String(word[..<(sign ?? word.endIndex)])
+      let equals = word.firstIndex(of: "=")
+      let name = String(word[..<(equals ?? word.endIndex)])
       guard isName(name) else { throw .exit(2, "\(place): export: \(name): bad variable name") }
       if isLocal {
         try requireWritable(name, system)
         makeLocal(name, &system)
       }
-      if let sign { try assign(name, String(word[word.index(after: sign)...]), &system) }
+      if let equals { try assign(name, String(word[word.index(after: equals)...]), &system) }
       if builtin == .readonly || letters.contains("r") { system.session.readOnly.insert(name) }
       if builtin == .export || letters.contains("x"), !system.session.exported.contains(name) {
         system.session.exported.append(name)
@@ -62,7 +63,7 @@ extension Interpretation {
     }
   }
 
-  /// True for the words of a command whose variables are local in a function.
+  /// True if these words are a command that declares local variables inside a function.
   static func declaresLocals(_ words: [String]) -> Bool {
     ["declare", "local"].contains(words.first)
       && !words.contains { $0.hasPrefix("-") && $0.contains("g") }
@@ -83,9 +84,9 @@ extension Interpretation {
       }
     }
     for word in arguments {
-      if let sign = word.firstIndex(of: "="), sign > word.startIndex {
-        let text = String(word[word.index(after: sign)...])
-        system.session.aliases[String(word[..<sign])] = text
+      if let equals = word.firstIndex(of: "="), equals > word.startIndex {
+        let text = String(word[word.index(after: equals)...])
+        system.session.aliases[String(word[..<equals])] = text
       } else if let text = system.session.aliases[word] {
         system.print("alias \(word)=\(Self.quoted(text))")
       } else {
@@ -162,7 +163,8 @@ extension Interpretation {
     }
   }
 
-  /// Reads one line into variables; the last one takes what is left.
+  /// Runs `read`, which splits one line into variables. The last variable gets the rest of the
+  /// line.
   mutating func read(_ arguments: [String], _ system: inout System) throws(Halt) {
     let options = try system.options(
       arguments, of: "read", flags: "rs", values: "ptnd", ignored: "tnd")
@@ -191,8 +193,8 @@ extension Interpretation {
       while let scalar = rest.first, blanks.contains(scalar) { rest.removeFirst() }
     }
     skip(&rest)
-    for (place, name) in names.enumerated() {
-      if place == names.count - 1 {
+    for (index, name) in names.enumerated() {
+      if index == names.count - 1 {
         while let scalar = rest.last, blanks.contains(scalar) { rest.removeLast() }
         try assign(name, String(rest), &system)
         break
@@ -225,7 +227,7 @@ extension Interpretation {
     try system.sleep(Milliseconds(min(total, 1 << 50)))
   }
 
-  /// `1`, `0.5`, `2m`, `infinity`.
+  /// Parses a duration such as `1`, `0.5`, `2m` or `infinity`; nil if it is invalid.
   static func milliseconds(_ word: String) -> Int64? {
     if word == "infinity" || word == "inf" { return 1 << 50 }
     var digits = word[...]
@@ -265,10 +267,15 @@ extension Interpretation {
         }
         throw .exit(1, "\(place): trap: \(word): bad trap")
       }
-      system.session.traps[name] = action == "-" ? nil : action.isEmpty ? ":" : action
+      if action == "-" {
+        system.session.traps[name] = nil
+      } else {
+        system.session.traps[name] = action.isEmpty ? ":" : action
+      }
     }
   }
 
+  /// The canonical name of a signal: `TERM` for `15`, `term` or `SIGTERM`. Nil if it is unknown.
   static func signalName(_ word: String) -> String? {
     let name =
       word.uppercased().hasPrefix("SIG")

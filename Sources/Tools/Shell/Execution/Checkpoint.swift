@@ -1,23 +1,26 @@
 import Cluster
 import Resources
 
-/// One step from the outside of a program to the place where it stands.
+/// One step on the path from the top of the syntax tree to the command that is running.
 enum Step: Sendable {
+  /// An index into `Program.items`.
   case item(Int)
+  /// An index into `Item.operands`.
   case operand(Int)
   /// A branch of `if` or `case`.
   case branch(Int)
-  /// A round of a loop, with the words that are left for `for`.
+  /// An iteration of a loop. For a `for` loop, `words` holds the remaining words.
   case round(words: ArraySlice<String>)
   /// The state to restore after a command with redirections, a subshell or a script.
   case frame(Frame)
-  /// The text of `sh -c`, `eval` or `.`.
+  /// The source that `sh -c`, `eval` or `.` is running.
   case script(String)
   case function(String)
 }
 
-/// Shell state that a command changes only while it runs.
+/// The shell state to restore when a command finishes.
 struct Frame: Sendable {
+  /// The whole session, saved only for a subshell or a child shell.
   var session: ShellSession?
   /// The session before the command's own variables were set, as by `NAME=VALUE` or `env`.
   var outerSession: Shared<ShellSession>?
@@ -38,6 +41,7 @@ struct Frame: Sendable {
     name = system.session.name
   }
 
+  /// Restores the variables that `NAME=VALUE` set for this command only.
   func restoreAssigned(in session: inout ShellSession) {
     guard let before = outerSession?.wrappedValue else { return }
     for name in assigned {
@@ -47,7 +51,7 @@ struct Frame: Sendable {
   }
 }
 
-/// A shell at the start of a loop's round.
+/// The state of the shell at the start of a loop iteration, from which a suspended process resumes.
 struct ShellCheckpoint: ProgramState {
   let path: [Step]
   let functions: [Interpretation.Function]
@@ -64,13 +68,13 @@ struct ShellCheckpoint: ProgramState {
 /// A shell at the start of an iteration of a `NestedLoop`.
 struct Iteration: Sendable {
   let shell: Interpretation
-  /// The words that are left for `for`.
+  /// The remaining words of a `for` loop.
   var words: ArraySlice<String> = []
   /// The exit code of the last iteration of `while`.
   var status: Int32 = 0
 }
 
-/// Standard input as far as it was read.
+/// The unread part of standard input.
 struct Input: Sendable {
   private var text: Substring.UTF8View
   /// True when the input comes from the keyboard, if there is one, rather than from a pipe or a file.
@@ -88,7 +92,8 @@ struct Input: Sendable {
 
   var rest: String { String(Substring(text)) }
 
-  /// The next line without its newline; nil at the end. The flag tells whether there was a newline.
+  /// Reads a line without its newline; nil at end of input. `isWhole` is false if the newline is
+  /// missing.
   mutating func line() -> (text: String, isWhole: Bool)? {
     guard !text.isEmpty else { return nil }
     guard let end = text.firstIndex(of: UInt8(ascii: "\n")) else {
@@ -100,7 +105,7 @@ struct Input: Sendable {
   }
 }
 
-/// Counters that are restored when an error is caught.
+/// The interpreter's nesting counters, saved so that they can be restored after catching an error.
 struct Balance {
   let path: Int
   let loops: Int
@@ -118,23 +123,24 @@ extension Interpretation {
       running: system.running, isTail: isTail)
   }
 
-  mutating func restore(_ balance: Balance, _ system: inout System) {
-    path.removeLast(max(0, path.count - balance.path))
-    loops = balance.loops
-    conditions = balance.conditions
-    calls = balance.calls
-    system.depth = balance.depth
-    system.running = balance.running
-    isTail = balance.isTail
+  mutating func restore(_ nesting: Balance, _ system: inout System) {
+    path.removeLast(max(0, path.count - nesting.path))
+    loops = nesting.loops
+    conditions = nesting.conditions
+    calls = nesting.calls
+    system.depth = nesting.depth
+    system.running = nesting.running
+    isTail = nesting.isTail
   }
 
-  /// Goes back to what was before a command; standard input only where the command had its own.
+  /// Restores the state from before a command. Standard input is restored only if `restoringInput`
+  /// is true, because a command without an input redirection consumes the shell's input.
   mutating func leave(
     _ frame: Frame, _ system: inout System, restoringInput: Bool
   ) {
-    let kept = input
+    let remainingInput = input
     leave(frame, &system)
-    if !restoringInput { input = kept }
+    if !restoringInput { input = remainingInput }
   }
 
   mutating func leave(_ frame: Frame, _ system: inout System) {
@@ -148,13 +154,14 @@ extension Interpretation {
     input = frame.input
   }
 
-  /// Called at the start of each round of a loop but the first: keeps the place, and lets time pass at last.
+  /// Saves a checkpoint if possible, and advances simulated time every 200 iterations. Call it at
+  /// the start of each iteration of a loop except the first.
   mutating func beginRound(_ words: ArraySlice<String>, _ system: inout System) throws(Halt) {
     try system.spend()
     rounds += 1
     if !system.canCheckpoint { busyRounds += 1 }
     if rounds > 200 {
-      // A loop that never waits would stop the model's time; it takes a second for each 200 rounds.
+      // A loop that never waits would freeze simulated time, so 200 iterations take one second.
       let isBusy = busyRounds >= 199
       rounds = 0
       busyRounds = 0
@@ -168,6 +175,7 @@ extension Interpretation {
         rounds: rounds, draws: draws, running: system.running, loops: system.loops))
   }
 
+  /// Loads a checkpoint. The next run of the script follows its path back to the saved iteration.
   mutating func restore(_ checkpoint: ShellCheckpoint, _ system: inout System) {
     resumption = checkpoint.path[...]
     resumedLoops = checkpoint.loops[...]

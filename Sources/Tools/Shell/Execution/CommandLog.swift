@@ -2,7 +2,7 @@ import Synchronization
 
 /// Records how lines end, including failures that a pipeline or a substitution hides from the exit code.
 ///
-/// The simulator only writes to it, so recording changes no result.
+/// Recording cannot change a result, because the simulator never reads the log.
 package final class CommandLog: Sendable {
   /// A simple command with a nonzero exit code.
   package struct Failure: Hashable, Sendable {
@@ -17,13 +17,13 @@ package final class CommandLog: Sendable {
     package var exit: Int32 = 0
     package var output: String = ""
     package var errors: String = ""
-    /// True if it ran on a copy of the world, for a check or a text.
+    /// True if the line ran on a copy of the world, for a check or to fill in a lesson's text.
     package var isCheck: Bool = false
     /// The HTTP status and the object's name of each API request that failed.
     package var rejections: [(code: Int, name: String)] = []
     /// Inner commands come before those that run them.
     package var failures: [Failure] = []
-    /// The first line of the text that `wc` read.
+    /// The first line of the input that `wc` read.
     package var firstCountedLine: String?
   }
 
@@ -55,7 +55,8 @@ package final class CommandLog: Sendable {
     state.withLock { [line] in $0.ended.append(line) }
   }
 
-  /// Copies of a world reuse process IDs, so each run of a process names its line.
+  /// Associates a process with its command line. Every run of the process must call this, because
+  /// copies of a world reuse process IDs.
   func resume(_ text: String, process: Int) {
     state.withLock { $0.textsByProcess[process] = text }
   }

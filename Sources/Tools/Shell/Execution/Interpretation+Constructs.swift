@@ -1,7 +1,7 @@
 import Cluster
 import Patterns
 
-// Groups, loops and choices.
+// Compound commands: groups, subshells, loops, `if` and `case`.
 extension Interpretation {
   mutating func run(_ statement: Statement, _ system: inout System) throws(Halt) -> Flow {
     line = statement.line
@@ -11,7 +11,7 @@ extension Interpretation {
     if case .function(let name, let body, let text) = statement.kind {
       functions.removeAll { $0.name == name }
       functions.append(Function(name: name, body: body, documents: documents))
-      // The next line that is typed here knows it too.
+      // Store the source in the session, so that later lines at this prompt can call the function.
       if system.isAtPrompt { system.session.functions[name] = text }
       system.session.status = 0
       return .next
@@ -22,9 +22,9 @@ extension Interpretation {
       return try runInner(statement.kind, &system)
     }
     let frame: Frame
-    if case .frame(let kept)? = resumption.first {
+    if case .frame(let saved)? = resumption.first {
       resumption.removeFirst()
-      frame = kept
+      frame = saved
     } else {
       frame = Frame(system, input, session: isSubshell)
       guard try redirect(statement.redirections, &system) else {
@@ -55,9 +55,9 @@ extension Interpretation {
       system.session.status = value == 0 ? 1 : 0
       return .next
     case .loop(let loop): return try run(loop, &system)
-    case .each(let name, let words, let body): return try each(name, words, body, &system)
-    case .choice(let branches, let otherwise): return try choose(branches, otherwise, &system)
-    case .match(let word, let cases): return try match(word, cases, &system)
+    case .each(let name, let words, let body): return try runFor(name, words, body, &system)
+    case .choice(let branches, let otherwise): return try runIf(branches, otherwise, &system)
+    case .match(let word, let cases): return try runCase(word, cases, &system)
     case .simple, .function: return .next
     }
   }
@@ -65,12 +65,12 @@ extension Interpretation {
   private mutating func runSubshell(
     _ program: Program, _ system: inout System
   ) throws(Halt) -> Flow {
-    let balance = balance(system)
+    let nesting = balance(system)
     let visible = system.enterSubshell()
     defer { system.visibleRunning = visible }
     if resumption.isEmpty { system.session.traps["EXIT"] = nil }
     do throws(Halt) { _ = try run(program, &system) } catch {
-      restore(balance, &system)
+      restore(nesting, &system)
       guard case .exit(let status, let message) = error else { throw error }
       if !message.isEmpty { system.printError(message) }
       system.session.status = status
@@ -79,6 +79,7 @@ extension Interpretation {
     return .next
   }
 
+  /// Runs a `while` or `until` loop, and lists it in `system.loops` while it runs.
   private mutating func run(_ loop: Loop, _ system: inout System) throws(Halt) -> Flow {
     let location: String? = system.session.isScript ? "\(system.session.name):\(line)" : nil
     let level: Int = system.loops.count
@@ -96,15 +97,16 @@ extension Interpretation {
     }
   }
 
+  /// Runs the iterations of a loop. `level` is the loop's index in `system.loops`.
   private mutating func iterate(_ loop: Loop, level: Int, _ system: inout System) throws(Halt)
     -> Flow
   {
     let mayPoll: Bool = !loop.endsWithInput
     var isFirst = true
-    var isInside = false
+    var resumesInBody = false
     if case .round? = resumption.first {
       resumption.removeFirst()
-      isInside = !resumption.isEmpty
+      resumesInBody = !resumption.isEmpty
     }
     loops += 1
     defer { loops -= 1 }
@@ -122,24 +124,25 @@ extension Interpretation {
         system.save(Iteration(shell: self, status: status), in: &nested)
       }
       isFirst = false
-      if !isInside {
+      if !resumesInBody {
         let check = try runCondition(loop.condition, &system)
-        if let flow = stays(check) { return flow }
+        if let flow = loopExit(check) { return flow }
         if check != .next { continue }
         guard (system.session.status == 0) != loop.isUntil else { break }
       }
-      isInside = false
+      resumesInBody = false
       path.append(.round(words: []))
       let flow = try run(loop.body, &system)
       path.removeLast()
       status = system.session.status
-      if let flow = stays(flow) { return flow }
+      if let flow = loopExit(flow) { return flow }
     }
     system.session.status = status
     return .next
   }
 
-  /// A loop within a condition is not gone on with at a checkpoint.
+  /// Runs the condition of `if` or a loop. A checkpoint's path cannot lead into a condition, so
+  /// `depth` is raised to keep loops in it from making checkpoints.
   private mutating func runCondition(
     _ condition: Program, _ system: inout System
   ) throws(Halt) -> Flow {
@@ -151,48 +154,48 @@ extension Interpretation {
     return flow
   }
 
-  private mutating func each(
+  private mutating func runFor(
     _ name: String, _ words: [Word]?, _ body: Program, _ system: inout System
   ) throws(Halt) -> Flow {
-    var left: ArraySlice<String>
-    var isInside = false
+    var remaining: ArraySlice<String>
+    var resumesInBody = false
     var nested: NestedLoop? = system.depth > 0 ? system.enterNestedLoop() : nil
     let saved: Iteration? = nested?.state as? Iteration
     if let saved {
-      left = saved.words
-    } else if case .round(let kept)? = resumption.first {
+      remaining = saved.words
+    } else if case .round(let savedWords)? = resumption.first {
       resumption.removeFirst()
-      left = kept
-      isInside = !resumption.isEmpty
+      remaining = savedWords
+      resumesInBody = !resumption.isEmpty
     } else if let words {
-      left = try fields(words, &system)[...]
+      remaining = try fields(words, &system)[...]
     } else {
-      left = system.session.arguments[...]
+      remaining = system.session.arguments[...]
     }
     loops += 1
     defer { loops -= 1 }
     var isFirst = true
-    if let saved { self = saved.shell } else if !isInside { system.session.status = 0 }
-    while isInside || !left.isEmpty {
-      if !isInside {
+    if let saved { self = saved.shell } else if !resumesInBody { system.session.status = 0 }
+    while resumesInBody || !remaining.isEmpty {
+      if !resumesInBody {
         if !isFirst {
-          try beginRound(left, &system)
-          system.save(Iteration(shell: self, words: left), in: &nested)
+          try beginRound(remaining, &system)
+          system.save(Iteration(shell: self, words: remaining), in: &nested)
         }
-        system.session.variables[name] = left.removeFirst()
+        system.session.variables[name] = remaining.removeFirst()
       }
-      isInside = false
+      resumesInBody = false
       isFirst = false
-      path.append(.round(words: left))
+      path.append(.round(words: remaining))
       let flow = try run(body, &system)
       path.removeLast()
-      if let flow = stays(flow) { return flow }
+      if let flow = loopExit(flow) { return flow }
     }
     return .next
   }
 
-  /// The loop's result for a flow that came out of its body; nil to go on with the next round.
-  private func stays(_ flow: Flow) -> Flow? {
+  /// The flow with which the loop ends after its body returned `flow`; nil if the loop continues.
+  private func loopExit(_ flow: Flow) -> Flow? {
     switch flow {
     case .next: nil
     case .leaveLoop(let count): count > 1 ? .leaveLoop(count - 1) : .next
@@ -201,22 +204,22 @@ extension Interpretation {
     }
   }
 
-  private mutating func choose(
+  private mutating func runIf(
     _ branches: [(condition: Program, body: Program)], _ otherwise: Program?,
     _ system: inout System
   ) throws(Halt) -> Flow {
-    if case .branch(let place)? = resumption.first {
+    if case .branch(let index)? = resumption.first {
       resumption.removeFirst()
-      guard place < branches.count else {
+      guard index < branches.count else {
         guard let otherwise else { return .next }
-        return try runBranch(place, otherwise, &system)
+        return try runBranch(index, otherwise, &system)
       }
-      return try runBranch(place, branches[place].body, &system)
+      return try runBranch(index, branches[index].body, &system)
     }
-    for (place, branch) in branches.enumerated() {
+    for (index, branch) in branches.enumerated() {
       let check = try runCondition(branch.condition, &system)
       if check != .next { return check }
-      if system.session.status == 0 { return try runBranch(place, branch.body, &system) }
+      if system.session.status == 0 { return try runBranch(index, branch.body, &system) }
     }
     system.session.status = 0
     guard let otherwise else { return .next }
@@ -224,26 +227,26 @@ extension Interpretation {
   }
 
   private mutating func runBranch(
-    _ place: Int, _ body: Program, _ system: inout System
+    _ index: Int, _ body: Program, _ system: inout System
   ) throws(Halt) -> Flow {
-    path.append(.branch(place))
+    path.append(.branch(index))
     let flow = try run(body, &system)
     path.removeLast()
     return flow
   }
 
-  private mutating func match(
+  private mutating func runCase(
     _ word: Word, _ cases: [(patterns: [Word], body: Program)], _ system: inout System
   ) throws(Halt) -> Flow {
-    if case .branch(let place)? = resumption.first {
+    if case .branch(let index)? = resumption.first {
       resumption.removeFirst()
-      return try runBranch(place, cases[place].body, &system)
+      return try runBranch(index, cases[index].body, &system)
     }
     let subject = Array(try text(word, &system).unicodeScalars)
     system.session.status = 0
-    for (place, (patterns, body)) in cases.enumerated() {
+    for (index, (patterns, body)) in cases.enumerated() {
       for pattern in patterns where Glob(try self.pattern(pattern, &system)).matches(subject) {
-        return try runBranch(place, body, &system)
+        return try runBranch(index, body, &system)
       }
     }
     return .next

@@ -2,9 +2,10 @@ import Cluster
 import Files
 import Messages
 
-// Files that are run as programs (execve(2)).
+// Runs files as programs, like execve(2).
 extension Interpretation {
-  /// Runs a file with the interpreter that its first line names; nil if there is no such file.
+  /// Runs a script with the interpreter on its `#!` line, or else with the shell. Nil if the file
+  /// does not exist.
   mutating func runFile(
     _ path: String, _ arguments: [String], _ frame: Frame, replacing: Bool, _ system: inout System
   ) throws(Halt) -> Flow? {
@@ -14,14 +15,14 @@ extension Interpretation {
       system.session.status = status
       return .next
     }
-    let start: String = "\(origin(system)): \(path): "
+    let prefix: String = "\(origin(system)): \(path): "
     let text: String
     switch try system.find(path) {
     case .text(let found): text = found
     case .folder:
-      return fail(126, start + (isBash(system) ? FileProblem.isFolder : .denied).text, &system)
+      return fail(126, prefix + (isBash(system) ? FileProblem.isFolder : .denied).text, &system)
     case .missing(FileProblem.denied.text):
-      return fail(126, start + FileProblem.denied.text, &system)
+      return fail(126, prefix + FileProblem.denied.text, &system)
     case .missing: return nil
     }
     guard try system.mayExecute(path) else {
@@ -31,7 +32,7 @@ extension Interpretation {
           Text("\(path) lacks execute permission", "\(path) 没有执行权限"),
           fix: Text("Run chmod +x \(path)", "运行 chmod +x \(path)"),
           evidence: [Evidence("ls -l " + shellQuoted(path)).lacking("-rwx")]))
-      return fail(126, start + FileProblem.denied.text, &system)
+      return fail(126, prefix + FileProblem.denied.text, &system)
     }
     if text.utf8.starts(with: "\u{7F}ELF".utf8) {
       let name: String = FilePath.split(path).name
@@ -45,7 +46,7 @@ extension Interpretation {
     guard shebang.interpreter.contains("/"), canRun(shebang.interpreter, &system) else {
       system.report(limitation(ofCommand: shebang.interpreter, &system))
       return fail(
-        127, start + (isBash(system) ? "cannot execute: required file not found" : "not found"),
+        127, prefix + (isBash(system) ? "cannot execute: required file not found" : "not found"),
         &system)
     }
     var words: [String] = shebang.argument.map { [$0] } ?? []
@@ -65,19 +66,19 @@ extension Interpretation {
       shebang.interpreter, words + [path] + arguments, frame, replacing: replacing, &system)
   }
 
-  /// The command that a symbolic link to a simulated program stands for; nil for any other name.
+  /// The command that a symbolic link to a simulated program runs; nil for any other name.
   ///
   /// Many simulated programs have no file, so the link may dangle.
   func linkedProgram(_ name: String, _ system: inout System) -> [String]? {
     guard var path = system.link(named: name) else { return nil }
-    let ownName: String = FilePath.split(name).name
+    let linkName: String = FilePath.split(name).name
     // Linux follows at most 40 links.
     for _ in 0..<40 {
       guard let target = system.linkTarget(at: path) else { return nil }
       path = FilePath.absolute(target, in: FilePath.split(path).folder)
       // BusyBox chooses its applet by the name that it was called with.
       if system.realPath(path).map({ FilePath.split($0).name }) == "busybox" {
-        return ["busybox", ownName]
+        return ["busybox", linkName]
       }
       if builtin(named: path, &system) != nil || hasProgram(path, &system) || system.hasServer(path)
       {
@@ -87,7 +88,8 @@ extension Interpretation {
     return nil
   }
 
-  /// What the files of a container or a node make of a command name. The shell's own builtins need no file.
+  /// Whether the files of a container or a node hide a simulated program, because its executable is
+  /// missing or a script shadows it. Nil for the shell's builtins, which need no file.
   func override(of name: String, _ system: inout System) -> ProgramOverride? {
     if FilePath.plain(name) == "containerd", system.lacksContainerd() { return .lost }
     if name.hasPrefix("/"), system.packagedPath(of: FilePath.plain(name)) != nil,
@@ -136,7 +138,8 @@ extension System {
     return target
   }
 
-  /// The file of a program from a node's packages; nil for other programs and in other places.
+  /// The path of a program that a package installed on this node; nil for any other program, and on
+  /// anything but a node.
   mutating func packagedPath(of name: String) -> String? {
     guard case .host = context.place, context.switches.checksProgramPaths,
       Self.nodePrograms.contains(name)
@@ -152,7 +155,7 @@ extension System {
 }
 
 extension ShellSession {
-  /// Drops what a new shell does not inherit.
+  /// Resets the state that a child shell does not inherit.
   mutating func begin(isBash: Bool) {
     self.isBash = isBash
     isPOSIX = !isBash

@@ -1,31 +1,34 @@
 import Cluster
 
-// Tracks the failed call that a script ends on. A failure that the script goes on from is dropped.
+// Tracks the failed system call that ends a script, so that `why` can explain the exit. If the
+// script continues after a failure, the record is dropped.
 extension Interpretation {
-  /// Returns true if the command only reports or passes on the failure before it, as in `cat FILE || exit 1`.
+  /// Call before a simple command. Returns true if the command only reports or propagates the
+  /// previous failure, as `exit` does in `cat FILE || exit 1`.
   func beginRecording(_ words: [String], _ system: inout System) -> Bool {
     system.beginCommand(operands: words.dropFirst())
     if words.first == "ls" {
       system.recordListing(of: system.operands.last { !$0.hasPrefix("-") } ?? ".")
     }
     guard let failure = system.failure else { return false }
-    let passesOn: Bool =
+    let propagatesFailure: Bool =
       ["exit", "return"].contains(words.first)
       || failure.isTested && ["echo", "printf"].contains(words.first)
     // An assignment has the status of its command substitution.
-    if !passesOn, !words.isEmpty { system.failure = nil }
-    return passesOn
+    if !propagatesFailure, !words.isEmpty { system.failure = nil }
+    return propagatesFailure
   }
 
+  /// Call after a simple command, to keep or drop its failure according to its exit code.
   func endRecording(_ name: String?, _ system: inout System) {
     if system.session.status != 0, system.failure == nil { system.record(nil) }
     let isTest: Bool = ["[", "[[", "test"].contains(name)
-    let hasComplained: Bool = !isTest && system.session.status != 0 && system.errorSink != .nowhere
-    if hasComplained { system.reportMissingSystemFile() }
+    let printedError: Bool = !isTest && system.session.status != 0 && system.errorSink != .nowhere
+    if printedError { system.reportMissingSystemFile() }
     system.missingMachinePath = nil
     guard system.failure != nil else { return }
     system.failure?.isTested = conditions > 0
-    if conditions == 0, hasComplained,
+    if conditions == 0, printedError,
       system.failure?.call != nil, system.conversations == 0
     {
       system.untestedFailure = system.failure

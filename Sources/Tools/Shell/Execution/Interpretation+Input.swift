@@ -1,11 +1,12 @@
 import Cluster
 
-// The standard input of a program.
+// Runs a `Command` with the right standard input.
 extension Interpretation {
-  /// Filters that read standard input when they have no operand, and those that always do.
+  /// Filters that read standard input if they have no file operand.
   private static let filters: [String] = [
     "base64", "cat", "figlet", "head", "md5sum", "sha256sum", "sort", "tail", "uniq", "wc",
   ]
+  /// Filters that always read standard input.
   private static let pureFilters: [String] = ["tee", "tr"]
   /// The programs that start slowly enough for a cluster to react to the command before them.
   private static let clients: [String] = [
@@ -26,7 +27,7 @@ extension Interpretation {
     {
       text = try system.awaitAttachedInput()
     }
-    // A client whose input is an empty pipe or file passes on its end, not the keyboard.
+    // A client that reads an empty pipe or file must forward end of file, not the keyboard.
     let isInteractive: Bool = system.context.isInteractive
     defer { system.context.isInteractive = isInteractive }
     if !input.isTyped, ["docker", "docker-compose", "kubectl"].contains(command.name) {

@@ -3,7 +3,7 @@ import Files
 import Messages
 import Servers
 
-// What a command's name refers to, and what each shell says if it refers to nothing.
+// Resolves command names, and formats each dialect's errors for unknown commands and bad syntax.
 extension Interpretation {
   private static let posixBuiltins: [String] = ["getopts", "hash", "times"]
   private static let bashBuiltins: [String] = WordList.split(
@@ -31,7 +31,8 @@ extension Interpretation {
       && !isInContainer(system) && system.executable("k") == nil
   }
 
-  /// The note for a builtin or program that the real system has here; nil if it lacks the name too.
+  /// The note for a command that the real system would have here; nil if it would be missing there
+  /// too.
   func limitation(ofCommand name: String, _ system: inout System) -> Limitation? {
     if Self.posixBuiltins.contains(name)
       || system.dialect == .bash && Self.bashBuiltins.contains(name)
@@ -80,8 +81,9 @@ extension Interpretation {
       return "\(origin(system)): \(name): \(FileProblem.missing.text)"
     }
     if isInContainer(system) || system.session.isScript {
+      // Bash makes the carriage return of a script with Windows line endings visible.
       let shown: String =
-        name.utf8.last == 13
+        name.utf8.last == UInt8(ascii: "\r")
         ? "$'\(String(decoding: name.utf8.dropLast(), as: UTF8.self))\\r'" : name
       return "\(origin(system)): \(shown): command not found"
     }
@@ -91,7 +93,7 @@ extension Interpretation {
     return message + Refusal.suggestion(near)[language]
   }
 
-  /// What the shell's messages begin with: `sh: 1`, `bash`, `./start.sh: line 3`.
+  /// The prefix of this dialect's error messages: `sh: 1`, `bash` or `./start.sh: line 3`.
   func origin(_ system: System, line shown: Int? = nil) -> String {
     let session = system.session
     let line = shown ?? line
@@ -118,7 +120,7 @@ extension Interpretation {
   }
 }
 
-/// A command that only some images have, by a rule of its own.
+/// A command that decides for itself which images have it.
 protocol ImageSpecificCommand: Command {
   func isPresent(_ system: inout System) -> Bool
 }

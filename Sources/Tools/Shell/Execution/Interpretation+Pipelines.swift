@@ -1,6 +1,7 @@
 import Cluster
 
-// Pipes: each program runs to its end before the next one starts, which then reads what it has printed.
+// Pipelines. The stages run one after another, and each reads the complete output of the previous
+// one. While a stage waits, `preview` shows the output that the later stages would have by then.
 extension Interpretation {
   mutating func run(_ pipeline: Pipeline, _ system: inout System) throws(Halt) -> Flow {
     if pipeline.isNegated { conditions += 1 }
@@ -17,36 +18,37 @@ extension Interpretation {
   private mutating func run(
     _ stages: [Statement], _ system: inout System
   ) throws(Halt) -> Flow {
-    let before = system.session
-    let beforeInput = input
+    let savedSession = system.session
+    let savedInput = input
     var failure: Int32 = 0
     system.depth += 1
-    for (place, stage) in stages.enumerated() {
-      let isLast = place == stages.count - 1
+    for (index, stage) in stages.enumerated() {
+      let isLast = index == stages.count - 1
       if !isLast { system.beginCapture() }
-      try runStage(stage, followed: Array(stages[(place + 1)...]), &system)
+      try runStage(stage, readers: Array(stages[(index + 1)...]), &system)
       if !isLast { input = Input(system.endCapture()) }
       let status = system.session.status
       if status != 0 { failure = status }
-      system.session = before
-      system.session.status = before.failsPipes ? failure : status
+      system.session = savedSession
+      system.session.status = savedSession.failsPipes ? failure : status
     }
     system.depth -= 1
-    input = beforeInput
+    input = savedInput
     return .next
   }
 
+  /// Runs one stage in a subshell. `readers` are the stages after it.
   private mutating func runStage(
-    _ stage: Statement, followed: [Statement], _ system: inout System
+    _ stage: Statement, readers: [Statement], _ system: inout System
   ) throws(Halt) {
-    let balance = balance(system)
+    let nesting = balance(system)
     let loopCount: Int = system.loops.count
     let visible = system.enterSubshell()
     defer { system.visibleRunning = visible }
-    if !followed.isEmpty { system.pipeReaders.append(reader(followed, of: system.innermostBuffer)) }
-    defer { if !followed.isEmpty { system.pipeReaders.removeLast() } }
+    if !readers.isEmpty { system.pipeReaders.append(reader(readers, of: system.innermostBuffer)) }
+    defer { if !readers.isEmpty { system.pipeReaders.removeLast() } }
     do throws(Halt) { _ = try run(stage, &system) } catch {
-      restore(balance, &system)
+      restore(nesting, &system)
       switch error {
       case .exit(let status, let message):
         if !message.isEmpty { system.printError(message) }
@@ -54,7 +56,7 @@ extension Interpretation {
       case .spent: throw error
       case .suspended:
         let before = system
-        guard !followed.isEmpty, preview(followed, &system) else { throw error }
+        guard !readers.isEmpty, preview(readers, &system) else { throw error }
         // Discard the preview: its output is printed for real now that the input is complete.
         system = before
         // The reader needs no more input, so the writer is ended, as by SIGPIPE.
@@ -74,10 +76,10 @@ extension Interpretation {
     return PipeReader(of: pipe, canClose: canClose) { preview(stages, &$0) }
   }
 
-  /// Shows what the rest of a pipe makes of the lines so far, while its start waits for more.
+  /// Shows the output of the later `stages` for the lines written so far, while the writer waits.
   ///
-  /// Gives back whether the rest wants no more lines. Only filters whose output for a longer input begins with
-  /// that for a shorter one are shown: what was printed must stay so when the program is run again.
+  /// Returns true if those stages need no more input. Only an `IncrementalCommand` is previewed,
+  /// because text that has been printed must stay valid when the program runs again.
   private func preview(_ stages: [Statement], _ system: inout System) -> Bool {
     guard !system.isPreview, system.outputSink == system.innermostBuffer else { return false }
     var copy = self
@@ -86,7 +88,7 @@ extension Interpretation {
     trial.isPreview = true
     trial.outputSink = trial.sinkBelowCapture
     var isDone = false
-    for (place, stage) in stages.enumerated() {
+    for (index, stage) in stages.enumerated() {
       guard case .simple(let assignments, let words) = stage.kind, assignments.isEmpty,
         stage.redirections.isEmpty,
         let fields = try? copy.fields(words, &trial), let name = fields.first,
@@ -97,7 +99,7 @@ extension Interpretation {
       trial.beginCapture()
       _ = try? command.run(Array(fields.dropFirst()), input: copy.input.rest, &trial)
       copy.input = Input(trial.endCapture())
-      if place == stages.count - 1 {
+      if index == stages.count - 1 {
         for line in Lines.split(copy.input.rest) { system.show(line, beside: trial.outputSink) }
       }
     }
@@ -110,13 +112,13 @@ extension Interpretation {
   }
 }
 
-/// A filter that can be shown at work on the beginning of its input.
+/// A filter whose output for a prefix of its input is a prefix of its full output.
 protocol IncrementalCommand: Command {
-  /// nil where the arguments make it wait for the end of its input; else whether it needs no more of it.
+  /// Whether the filter needs more input. Nil if these arguments make it wait for end of input.
   func progress(_ arguments: [String], input: String) -> FilterProgress?
 }
 
-/// How far a filter is with the beginning of its input.
+/// Whether a filter needs more input than it has received.
 enum FilterProgress {
   case wantsMore, done
   var isDone: Bool { self == .done }

@@ -1,9 +1,9 @@
 import Cluster
 import Files
 
-// `>`, `<`, `2>&1` and their like.
+// Redirections: `>`, `<`, `2>&1` and the others.
 extension Interpretation {
-  /// Sets up the redirections from left to right; false when a file cannot be opened, which was then said.
+  /// Applies redirections from left to right. Prints an error and returns false if one fails.
   mutating func redirect(
     _ redirections: [Redirection], _ system: inout System
   ) throws(Halt) -> Bool {
@@ -70,11 +70,11 @@ extension Interpretation {
       switch try system.find(target) {
       case .text(let text): input = Input(text)
       case .folder:
-        system.printError(refusal(.isFolder, toOpen: target, &system))
+        system.printError(errorMessage(.isFolder, toOpen: target, &system))
         return false
       case .missing(let reason):
         let isDenied = reason == FileProblem.denied.text
-        system.printError(refusal(isDenied ? .denied : .missing, toOpen: target, &system))
+        system.printError(errorMessage(isDenied ? .denied : .missing, toOpen: target, &system))
         return false
       }
       return true
@@ -102,7 +102,8 @@ extension Interpretation {
     }
   }
 
-  /// Opens and closes a connection to `/dev/tcp/HOST/PORT`; false if that fails, which was then said.
+  /// Opens and closes a connection to `/dev/tcp/HOST/PORT`. Prints an error and returns false if
+  /// that fails.
   private func connects(to path: String, _ system: inout System) throws(Halt) -> Bool {
     let operands: [String] = path.split(separator: "/").dropFirst(2).map(String.init)
     guard operands.count == 2 else {
@@ -152,7 +153,7 @@ extension Interpretation {
     _ path: String, appending: Bool, _ system: inout System
   ) throws(Halt) -> Sink? {
     func refuse(_ problem: FileProblem) -> Sink? {
-      system.printError(refusal(problem, toCreate: path, system))
+      system.printError(errorMessage(problem, toCreate: path, system))
       return nil
     }
     switch path {
@@ -163,37 +164,39 @@ extension Interpretation {
     default: break
     }
     switch try system.openKernelParameter(at: path) {
-    case .success(let spot)?: return .file(spot)
+    case .success(let file)?: return .file(file)
     case .failure(let problem)?: return refuse(problem)
     case nil: break
     }
     if appending { try system.copyUp(path) }
     switch try system.open(path, appending: appending) {
-    case .success(let spot): return .file(spot)
+    case .success(let file): return .file(file)
     case .failure(let problem): return refuse(problem)
     }
   }
 
-  // MARK: Refusals, as bash, BusyBox's ash and dash say them
+  // MARK: Error messages of bash, BusyBox's ash and dash
 
-  private func refusal(
+  private func errorMessage(
     _ problem: FileProblem, toOpen file: String, _ system: inout System
   ) -> String {
     system.record(.open(system.absolute(file), problem, system.actingUser))
     if isBash(system) { return "bash: \(file): \(problem.text)" }
     let isMissing = problem == .missing
-    return system.imageBase.isBusybox
-      ? "sh: can't open \(file): \(isMissing ? "no such file" : problem.text)"
-      : "\(place): cannot open \(file): \(isMissing ? "No such file" : problem.text)"
+    if system.imageBase.isBusybox {
+      return "sh: can't open \(file): \(isMissing ? "no such file" : problem.text)"
+    }
+    return "\(place): cannot open \(file): \(isMissing ? "No such file" : problem.text)"
   }
 
-  private func refusal(
+  private func errorMessage(
     _ problem: FileProblem, toCreate file: String, _ system: System
   ) -> String {
     if isBash(system) { return "bash: \(file): \(problem.text)" }
     let isMissing = problem == .missing || problem == .notFolder
-    return system.imageBase.isBusybox
-      ? "sh: can't create \(file): \(isMissing ? "nonexistent directory" : problem.text)"
-      : "\(place): cannot create \(file): \(isMissing ? "Directory nonexistent" : problem.text)"
+    if system.imageBase.isBusybox {
+      return "sh: can't create \(file): \(isMissing ? "nonexistent directory" : problem.text)"
+    }
+    return "\(place): cannot create \(file): \(isMissing ? "Directory nonexistent" : problem.text)"
   }
 }

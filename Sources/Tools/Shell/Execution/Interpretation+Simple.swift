@@ -1,14 +1,14 @@
 import Cluster
 import Resources
 
-// Simple commands: assignments, words, and what they name.
+// Simple commands: expands the words, applies assignments and redirections, and runs the command.
 extension Interpretation {
   mutating func runSimple(
     _ assignments: [Assignment], _ words: [Word], _ redirections: [Redirection],
     _ system: inout System
   ) throws(Halt) -> Flow {
     if case .frame(let frame)? = resumption.first { return try resume(frame, &system) }
-    let replaces = isTail && system.session.traps.isEmpty
+    let replacesShell = isTail && system.session.traps.isEmpty
     isTail = false
     substitutionStatus = nil
     try system.beginCommand()
@@ -31,7 +31,7 @@ extension Interpretation {
       let shown = values.map { "\($0.name)=\(traced($0.value))" } + fields.map(traced)
       system.printError("+ " + shown.joined(separator: " "))
     }
-    let passesOn: Bool = beginRecording(fields, &system)
+    let propagatesFailure: Bool = beginRecording(fields, &system)
     var frame = Frame(system, input)
     let hasInput = redirections.contains { $0.isInput }
     guard try redirect(redirections, &system) else {
@@ -55,14 +55,14 @@ extension Interpretation {
       if !system.session.exported.contains(name) { system.session.exported.append(name) }
     }
     let flow = try invoke(
-      name, Array(fields.dropFirst()), frame, replacing: replaces, &system)
+      name, Array(fields.dropFirst()), frame, replacing: replacesShell, &system)
     if try !system.flushKernelParameter(system.outputSink) {
       system.printError("\(name): write error: Invalid argument")
       system.session.status = 1
     }
-    if !passesOn { endRecording(name, &system) }
+    if !propagatesFailure { endRecording(name, &system) }
     logFailure(of: fields, &system)
-    // `exec > FILE` keeps its redirections; everything else only borrowed them.
+    // The redirections of `exec > FILE` are permanent. Those of any other command are undone.
     if !(name == "exec" && fields.count == 1) {
       leave(frame, &system, restoringInput: hasInput)
     }
@@ -81,7 +81,8 @@ extension Interpretation {
       process: system.pid)
   }
 
-  /// The words of `[[ … ]]`, each one field whatever it expands to. What is quoted stands for itself in a pattern.
+  /// Expands the words of `[[ … ]]` without field splitting. In a pattern or a regular expression,
+  /// quoted characters are escaped so that they match literally.
   private mutating func conditionWords(
     _ words: [Word], _ system: inout System
   ) throws(Halt) -> [String] {
@@ -109,7 +110,7 @@ extension Interpretation {
 
   private func traced(_ word: String) -> String { shellQuoted(word) }
 
-  /// Goes on inside of a script or function in which the checkpoint was made.
+  /// Resumes inside the script or function in which the checkpoint was saved.
   private mutating func resume(_ frame: Frame, _ system: inout System) throws(Halt) -> Flow {
     resumption.removeFirst()
     path.append(.frame(frame))
@@ -118,11 +119,11 @@ extension Interpretation {
     switch resumption.first {
     case .script(let text)?:
       resumption.removeFirst()
-      let balance = balance(system)
+      let nesting = balance(system)
       do throws(Halt) { flow = try runScript(text, &system) } catch {
-        // An error ends the shell that it happens in, and not the one that started it.
+        // An error ends only the shell in which it occurs, not the parent shell.
         guard frame.session != nil, case .exit(let status, let message) = error else { throw error }
-        restore(balance, &system)
+        restore(nesting, &system)
         if !message.isEmpty { system.printError(message) }
         system.session.status = status
       }
@@ -142,8 +143,9 @@ extension Interpretation {
     return flow
   }
 
-  /// Runs one command by name; its failure becomes a status and a message.
-  /// - Parameter replacing: the shell itself becomes the command.
+  /// Runs a function, builtin or program by name. A failure sets the exit code and prints a
+  /// message.
+  /// - Parameter replacing: true if the command replaces the shell's process, as with `exec`.
   mutating func invoke(
     _ name: String, _ arguments: [String], _ frame: Frame, replacing: Bool = false,
     _ system: inout System
@@ -175,13 +177,13 @@ extension Interpretation {
       }
     case nil: break
     }
-    let balance = balance(system)
+    let nesting = balance(system)
     if let builtin = builtin(named: name, &system) {
       if builtin.isProcess {
         system.begin(program: [name] + arguments, replacing: replacing)
       }
       let flow = try run(builtin, arguments, frame, &system)
-      system.running = balance.running
+      system.running = nesting.running
       return flow
     }
     if !hasProgram(name, &system), !system.hasServer(name) {
@@ -201,15 +203,15 @@ extension Interpretation {
     } catch {
       guard case .exit(let status, let message) = error else { throw error }
       if status == 127 { system.record(.exec(name, .missing)) }
-      restore(balance, &system)
+      restore(nesting, &system)
       if !message.isEmpty { system.printError(message) }
       system.session.status = status
     }
-    system.running = balance.running
+    system.running = nesting.running
     return .next
   }
 
-  /// Runs a program, which is no part of the shell itself.
+  /// Runs an external program, as opposed to a builtin or a function.
   mutating func runCommand(
     _ name: String, _ arguments: [String], _ system: inout System
   ) throws(Halt) -> Int32 {
@@ -218,12 +220,13 @@ extension Interpretation {
       try system.screenOptions(arguments, of: command.name)
       return try run(command, arguments, &system)
     }
-    // The image's own: `nginx -s reload`.
+    // A program that belongs to the image, as in `nginx -s reload`.
     if system.hasServer(name) { return try serve(name, arguments, &system) }
     throw missing(name, &system)
   }
 
-  /// True when a modelled program is available here; a cluster program is in no image but its own.
+  /// True if a simulated `Command` is available here. A client such as kubectl exists only on
+  /// machines and in its own image.
   func hasProgram(_ name: String, _ system: inout System) -> Bool {
     guard let command = shell.command(FilePath.plain(name)) else { return false }
     if name == "[[" { return !isDash(system) }
@@ -240,7 +243,7 @@ extension Interpretation {
 
   // MARK: Scripts and functions
 
-  /// Runs a text inside of the program at hand; a checkpoint knows the way there.
+  /// Runs source code in the current shell, and records it in `path` for checkpoints.
   mutating func runScript(_ text: String, _ system: inout System) throws(Halt) -> Flow {
     path.append(.script(text))
     let flow = try run(text: text, &system)
@@ -266,13 +269,13 @@ extension Interpretation {
 }
 
 extension FilePath {
-  /// The program behind a path such as `/bin/sh`.
+  /// The program name for a path in a standard directory: `sh` for `/bin/sh`.
   static func plain(_ name: String) -> String {
     for folder in ["/bin/", "/usr/bin/", "/usr/local/bin/", "/sbin/", "/usr/sbin/"]
     where name.hasPrefix(folder) {
       return String(name.dropFirst(folder.count))
     }
-    // Small images keep their one program at the top: `/stress`.
+    // Minimal images keep their only program in the root directory: `/stress`.
     return name.hasPrefix("/") && !name.dropFirst().contains("/") ? String(name.dropFirst()) : name
   }
 }

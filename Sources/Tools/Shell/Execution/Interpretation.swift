@@ -2,12 +2,45 @@ import Cluster
 import Resources
 import Simulation
 
-/// One run of shell text: what the shell holds beside the session.
+/// Executes shell source by walking its syntax tree.
+///
+/// Each run of a process creates a new interpreter. State that outlives a command line, such as
+/// variables, options and jobs, is in `System.session`. A command's exit code is
+/// `system.session.status`, and the returned `Flow` only says where control goes next.
+///
+/// ## Loops
+///
+/// A suspended process resumes by running again from the start over its tape of recorded responses,
+/// which would take quadratic time in a long loop. A loop therefore saves its state at each
+/// iteration and resumes from there, which keeps the tape short:
+///
+/// - In the outermost program, it saves a `ShellCheckpoint` with the current `path`. The next run
+///   follows that path (`resumption`) down the syntax tree without running earlier commands.
+/// - Inside another program, such as `timeout` (`system.depth > 0`), the outer program runs again
+///   and the loop skips to its saved `Iteration` (see `NestedLoop`).
+/// - It cannot save its state while a pipe or a command substitution captures its output.
+///
+/// ## Invariants
+///
+/// - A construct either records itself in `path` and can resume from `resumption`, or prevents
+///   checkpoints inside it by raising `system.depth` or capturing the output.
+/// - A thrown `Halt` can leave `path` and the nesting counters as they were at the throw. Code that
+///   catches one and continues must first `restore` the counters that it saved.
+///
+/// ## Extensions
+///
+/// - This file: scripts, command lists and traps.
+/// - `Execution`: simple and compound commands, pipelines, redirections, command lookup, executable
+///   files, checkpoints, and the tracking of failures and endless loops.
+/// - `Expansion`: words, parameters, arrays, arithmetic, and command and process substitution.
+/// - `Builtins`: the dispatch of a `Builtin`, and a file for each group of builtins.
 struct Interpretation {
-  /// How a command leaves the list that it stands in.
+  /// Where control goes after a command.
   enum Flow: Hashable {
     case next
+    /// `break N`.
     case leaveLoop(Int)
+    /// `continue N`.
     case nextRound(Int)
     case leaveFunction
     case exit
@@ -20,32 +53,34 @@ struct Interpretation {
   }
 
   let shell: Shell
+  /// The here-documents of the script or function that is running.
   var documents: [Word] = []
   var functions: [Function] = []
   var input = Input()
-  /// How many loops a `break` here could leave.
+  /// The number of enclosing loops that `break` can leave.
   var loops = 0
-  /// How deep in functions and scripts this stands.
+  /// The nesting depth of functions and scripts.
   var calls = 0
-  /// Within a condition, where a failure does not end a shell with -e.
+  /// Positive inside a condition, where a failure does not trigger `set -e`.
   var conditions = 0
-  /// Rounds of loops since time last passed.
+  /// The number of loop iterations since the shell last slept.
   var rounds = 0
-  /// The number of those rounds that made no call to the world.
+  /// How many of those iterations could not save a checkpoint, as when they make no system call.
   var busyRounds = 0
-  /// The number of values that `$RANDOM` has had.
+  /// The number of times that `$RANDOM` has been read.
   var draws = 0
   var line = 1
-  /// True at the last command of a `sh -c`: the shell then becomes the command that it runs.
+  /// True at the last command of `sh -c`, which replaces the shell's process as if by `exec`.
   var isTail = false
-  /// The status of the last `$(…)` of the command at hand.
+  /// The exit code of the last `$(…)` in the current command.
   var substitutionStatus: Int32?
   /// The number of `<(…)` whose files exist now.
   var openSubstitutions: Int = 0
-  /// The lines of the conversations that this is in, for `history`.
+  /// The lines typed in nested interactive shells, for `history`.
   var typed: [String] = []
-  /// Where in the program this stands, and where it has to go on.
+  /// The position of the running command in the syntax tree.
   var path: [Step] = []
+  /// The rest of a checkpoint's path that has yet to be followed. Empty in normal execution.
   var resumption: ArraySlice<Step> = []
   /// The loops of a checkpoint that have yet to be entered again.
   var resumedLoops: ArraySlice<RunningLoop> = []
@@ -55,9 +90,9 @@ struct Interpretation {
   /// The prefix of the shell's error messages: `sh: 1`.
   var place: String { "sh: \(line)" }
 
-  // MARK: Texts
+  // MARK: Scripts and command lists
 
-  /// Runs a text as a program of its own, as the outermost one or for `sh -c`, `eval` and `.`.
+  /// Parses and runs source code: a whole command line, or the script of `sh -c`, `eval` or `.`.
   mutating func run(
     text: String, _ system: inout System
   ) throws(Halt) -> Flow {
@@ -77,25 +112,27 @@ struct Interpretation {
     guard calls < 50 else { throw .exit(2, "\(place): too many levels of nesting") }
     calls += 1
     defer { calls -= 1 }
-    let before = (documents, line)
+    let outerDocuments: [Word] = documents
+    let outerLine: Int = line
     documents = program.documents
     let flow = try run(program, &system)
-    (documents, line) = before
+    documents = outerDocuments
+    line = outerLine
     return flow
   }
 
   mutating func run(_ program: Program, _ system: inout System) throws(Halt) -> Flow {
     var first = 0
-    if case .item(let place)? = resumption.first {
+    if case .item(let index)? = resumption.first {
       resumption.removeFirst()
-      first = place
+      first = index
     }
     let isTailBefore = isTail
     defer { isTail = isTailBefore }
-    for place in first..<max(first, program.items.count) {
-      isTail = isTailBefore && place == program.items.count - 1
-      path.append(.item(place))
-      let flow = try run(program.items[place], &system)
+    for index in first..<max(first, program.items.count) {
+      isTail = isTailBefore && index == program.items.count - 1
+      path.append(.item(index))
+      let flow = try run(program.items[index], &system)
       path.removeLast()
       if flow != .next { return flow }
       if let flow = try takeSignals(&system) { return flow }
@@ -110,21 +147,21 @@ struct Interpretation {
       return .next
     }
     var first = 0
-    if case .operand(let place)? = resumption.first {
+    if case .operand(let index)? = resumption.first {
       resumption.removeFirst()
-      first = place
+      first = index
     }
     let earlier: CommandFailure? = system.failure
-    for place in first..<max(first, item.operands.count) {
-      let operand = item.operands[place]
+    for index in first..<max(first, item.operands.count) {
+      let operand = item.operands[index]
       if resumption.isEmpty, let runsOnSuccess = operand.runsOnSuccess,
         (system.session.status == 0) != runsOnSuccess
       {
         continue
       }
-      let isLast = place == item.operands.count - 1
+      let isLast = index == item.operands.count - 1
       isTail = isTailBefore && isLast && operand.pipeline.stages.count == 1
-      path.append(.operand(place))
+      path.append(.operand(index))
       if !isLast { conditions += 1 }
       let substitutions = openSubstitutions
       let flow = try run(operand.pipeline, &system)
@@ -145,7 +182,7 @@ struct Interpretation {
     return .next
   }
 
-  /// Runs what a trap says for each signal that has come.
+  /// Runs the TERM trap if a signal is pending. Returns nil if execution continues normally.
   private mutating func takeSignals(_ system: inout System) throws(Halt) -> Flow? {
     guard let action = system.session.traps["TERM"], !action.isEmpty else { return nil }
     guard system.nextSignal() != nil else { return nil }
@@ -153,7 +190,7 @@ struct Interpretation {
     return flow == .next ? nil : flow
   }
 
-  /// Runs the trap of a shell that ends. The shell keeps its status unless the trap exits.
+  /// Runs the EXIT trap. The shell keeps its exit code unless the trap calls `exit`.
   mutating func runExitTrap(_ system: inout System) throws(Halt) {
     guard let action = system.session.traps["EXIT"], !action.isEmpty else { return }
     system.session.traps["EXIT"] = nil
@@ -162,7 +199,7 @@ struct Interpretation {
   }
 
   private mutating func runTrap(_ action: String, _ system: inout System) throws(Halt) -> Flow {
-    // A trap has no place in the program, so its loops must not make checkpoints.
+    // A checkpoint's path cannot lead into a trap, so its loops must not make checkpoints.
     system.depth += 1
     defer { system.depth -= 1 }
     isTail = false

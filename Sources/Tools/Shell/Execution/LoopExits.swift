@@ -1,6 +1,7 @@
 import Cluster
 
-// Recognizes loops that cannot end. Syntax that is not listed here counts as an exit, because its error may end the shell.
+// Recognizes loops that can never end. Any syntax that is not listed here counts as a possible
+// exit, because an error in it could end the shell.
 extension Loop {
   /// True for `while true`, `while :`, `until false` and `while sleep 1`.
   fileprivate var hasConstantCondition: Bool {
@@ -28,6 +29,7 @@ extension Interpretation {
       || !isPlain(loop.body, system)
   }
 
+  /// True if nothing in the program can leave the enclosing loop.
   private func isPlain(_ program: Program, _ system: System) -> Bool {
     program.items.allSatisfy { item in
       !item.isBackground
@@ -68,7 +70,8 @@ extension Interpretation {
     }
   }
 
-  /// True for `n=$((n + 1))` on a writable number. No other assignment is plain, so it stays a number.
+  /// True for `n=$((n + 1))` where `n` is a writable number. No other assignment is accepted, so
+  /// `n` stays numeric and the arithmetic cannot fail.
   private func isCounter(_ assignment: Assignment, _ system: System) -> Bool {
     let name: String = assignment.name
     guard assignment.isPlain, assignment.value.parts.count == 1,

@@ -1,6 +1,6 @@
 import Cluster
 
-// Tells a loop that approaches its end from one that polls.
+// Distinguishes a loop that makes progress toward its end, such as a counter, from one that polls.
 extension Loop {
   /// True for `while read`.
   var endsWithInput: Bool {
@@ -17,7 +17,7 @@ extension System {
     "-lt", "-le", "-gt", "-ge", "-eq", "-ne", "=", "==", "!=",
   ]
 
-  /// Shows the running loops the numbers that a command compares, if it is `test`.
+  /// If the command is `test`, reports the numbers that it compares to the running loops.
   mutating func trackComparisons(in fields: [String], from words: [Word]) {
     guard !loops.isEmpty, fields.count > 3, ["[", "[[", "test"].contains(fields[0]) else { return }
     // `[[` also takes the name of a variable.
@@ -41,7 +41,7 @@ extension System {
 }
 
 extension Word {
-  /// A text that identifies the word, whatever it expands to.
+  /// A key that identifies the word in the source and does not depend on what it expands to.
   fileprivate var outline: String {
     parts.map { part -> String in
       switch part {

@@ -1,6 +1,6 @@
 import Cluster
 
-/// The prompt that a shell prints before a line is typed: none where its output is no terminal.
+/// The prompt of an interactive shell. It is empty if the output is not a terminal.
 enum Prompt {
   static func text(_ system: inout System, shell: Builtin) -> String {
     guard system.context.isTerminal else { return "" }
@@ -13,7 +13,7 @@ enum Prompt {
       let name: String = system.accounts().userName(of: user) ?? "I have no name!"
       return "\(name)@\(system.hostName):\(short)\(mark)"
     }
-    // Ash of busybox shows the folder, dash of Debian does not.
+    // BusyBox's ash shows the working directory, and Debian's dash does not.
     return system.imageBase.isBusybox ? short + " " + mark : mark
   }
 }

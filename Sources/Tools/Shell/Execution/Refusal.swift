@@ -2,7 +2,7 @@ import Messages
 
 /// The prompt's error message for an unknown command.
 enum Refusal {
-  /// In bash's own words, which it has in Chinese too.
+  /// Uses bash's own wording, in both languages.
   static func unknown(_ word: String) -> Text {
     Text("\(word): command not found", "\(word)：未找到命令")
   }

@@ -1,8 +1,8 @@
 import Cluster
 
-/// `$((…))`: whole numbers of 64 bits with C's operators.
+/// Evaluates the expression in `$((…))`, with 64-bit integers and C's operators.
 struct Arithmetic {
-  /// An error in an arithmetic expression, in dash's words.
+  /// An error in an arithmetic expression, with dash's message.
   struct Failure: Error { let message: String }
 
   private let text: [Unicode.Scalar]
@@ -29,7 +29,7 @@ struct Arithmetic {
     skipBlanks()
     if position == text.count { return 0 }
     var result = try ternary()
-    while takes(",") { result = try ternary() }
+    while consume(",") { result = try ternary() }
     skipBlanks()
     guard position == text.count else { throw unexpected() }
     return result
@@ -51,9 +51,10 @@ struct Arithmetic {
     while position < text.count, [" ", "\t", "\n"].contains(text[position]) { position += 1 }
   }
 
-  private mutating func takes(_ sign: String, not followers: String = "") -> Bool {
+  /// Consumes `symbol` unless the character after it is one of `followers`. Returns whether it did.
+  private mutating func consume(_ symbol: String, not followers: String = "") -> Bool {
     skipBlanks()
-    let scalars = Array(sign.unicodeScalars)
+    let scalars = Array(symbol.unicodeScalars)
     guard position + scalars.count <= text.count,
       Array(text[position..<position + scalars.count]) == scalars
     else { return false }
@@ -70,18 +71,18 @@ struct Arithmetic {
     depth += 1
     defer { depth -= 1 }
     guard depth < 100 else { throw missing() }
-    if let (name, sign) = assignmentStart() {
+    if let (name, symbol) = assignmentStart() {
       let right = try ternary()
-      let value = sign.isEmpty ? right : try apply(sign, number(of: name), right)
+      let value = symbol.isEmpty ? right : try apply(symbol, number(of: name), right)
       assign(name, value)
       return value
     }
     let condition = try binary(0)
-    guard takes("?") else { return condition }
+    guard consume("?") else { return condition }
     if condition == 0 { skipping += 1 }
     let first = try ternary()
     skipping += condition == 0 ? -1 : 1
-    guard takes(":") else { throw Failure(message: "arithmetic expression: expecting ':'") }
+    guard consume(":") else { throw Failure(message: "arithmetic expression: expecting ':'") }
     let second = try ternary()
     if condition != 0 { skipping -= 1 }
     return condition != 0 ? first : second
@@ -91,13 +92,13 @@ struct Arithmetic {
     if skipping == 0 { assignments.append((name, value)) }
   }
 
-  /// `name =`, `name +=` at this place.
-  private mutating func assignmentStart() -> (name: String, sign: String)? {
+  /// Consumes `name =` or `name +=`, and returns the name and the operator before the `=`.
+  private mutating func assignmentStart() -> (name: String, symbol: String)? {
     let start = position
     if let name = name() {
-      for sign in ["+", "-", "*", "/", "%", "<<", ">>", "&", "|", "^", ""]
-      where takes(sign + "=", not: sign.isEmpty ? "=" : "") {
-        return (name, sign)
+      for symbol in ["+", "-", "*", "/", "%", "<<", ">>", "&", "|", "^", ""]
+      where consume(symbol + "=", not: symbol.isEmpty ? "=" : "") {
+        return (name, symbol)
       }
     }
     position = start
@@ -115,8 +116,9 @@ struct Arithmetic {
     return name
   }
 
-  /// Operators by how tightly they bind, loosest first, each with what may not follow it.
-  private static let levels: [[(sign: String, not: String)]] = [
+  /// Binary operators by precedence, lowest first, each with the characters that must not follow
+  /// it.
+  private static let levels: [[(symbol: String, not: String)]] = [
     [("||", "")], [("&&", "")], [("|", "|=")], [("^", "=")], [("&", "&=")],
     [("==", ""), ("!=", "")], [("<=", ""), (">=", ""), ("<", "<"), (">", ">")],
     [("<<", "="), (">>", "=")], [("+", "="), ("-", "=")], [("*", "="), ("/", "="), ("%", "=")],
@@ -126,15 +128,15 @@ struct Arithmetic {
     guard level < Self.levels.count else { return try power() }
     var left = try binary(level + 1)
     repeating: while true {
-      for (sign, followers) in Self.levels[level] where takes(sign, not: followers) {
-        let isSkipped: Bool = sign == "&&" && left == 0 || sign == "||" && left != 0
+      for (symbol, followers) in Self.levels[level] where consume(symbol, not: followers) {
+        let isSkipped: Bool = symbol == "&&" && left == 0 || symbol == "||" && left != 0
         if isSkipped { skipping += 1 }
         let right: Int64 = try binary(level + 1)
         if isSkipped { skipping -= 1 }
-        if skipping == 0, ["<", "<=", ">", ">=", "==", "!="].contains(sign) {
+        if skipping == 0, ["<", "<=", ">", ">=", "==", "!="].contains(symbol) {
           comparisons.append((left, right))
         }
-        left = try apply(sign, left, right)
+        left = try apply(symbol, left, right)
         continue repeating
       }
       return left
@@ -144,7 +146,7 @@ struct Arithmetic {
   /// `**`, which groups from the right. dash lacks it.
   private mutating func power() throws(Failure) -> Int64 {
     var base: Int64 = try unary()
-    guard dialect != .dash, takes("**") else { return base }
+    guard dialect != .dash, consume("**") else { return base }
     depth += 1
     defer { depth -= 1 }
     var exponent: Int64 = try power()
@@ -158,16 +160,16 @@ struct Arithmetic {
     return result
   }
 
-  private func apply(_ sign: String, _ left: Int64, _ right: Int64) throws(Failure) -> Int64 {
+  private func apply(_ symbol: String, _ left: Int64, _ right: Int64) throws(Failure) -> Int64 {
     if skipping > 0 { return 0 }
-    switch sign {
+    switch symbol {
     case "+": return left &+ right
     case "-": return left &- right
     case "*": return left &* right
     case "/", "%":
       guard right != 0 else { throw Failure(message: "arithmetic expression: division by zero") }
-      if right == -1 { return sign == "/" ? 0 &- left : 0 }
-      return sign == "/" ? left / right : left % right
+      if right == -1 { return symbol == "/" ? 0 &- left : 0 }
+      return symbol == "/" ? left / right : left % right
     case "<<": return left << (right & 63)
     case ">>": return left >> (right & 63)
     case "<": return left < right ? 1 : 0
@@ -188,7 +190,7 @@ struct Arithmetic {
     depth += 1
     defer { depth -= 1 }
     guard depth < 100 else { throw missing() }
-    if takes("!", not: "=") { return try unary() == 0 ? 1 : 0 }
+    if consume("!", not: "=") { return try unary() == 0 ? 1 : 0 }
     let start = position
     if let step = step(), let name = name() {
       let value = try number(of: name) &+ step
@@ -196,28 +198,31 @@ struct Arithmetic {
       return value
     }
     position = start
-    if takes("~") { return ~(try unary()) }
-    if takes("-") { return 0 &- (try unary()) }
-    if takes("+") { return try unary() }
-    if takes("(") {
+    if consume("~") { return ~(try unary()) }
+    if consume("-") { return 0 &- (try unary()) }
+    if consume("+") { return try unary() }
+    if consume("(") {
       var value = try ternary()
-      while takes(",") { value = try ternary() }
-      guard takes(")") else { throw Failure(message: "arithmetic expression: expecting ')'") }
+      while consume(",") { value = try ternary() }
+      guard consume(")") else { throw Failure(message: "arithmetic expression: expecting ')'") }
       return value
     }
     guard var name = name() else { return try literal() }
-    if takes("[") {
+    if consume("[") {
       name = ShellSession.element(Int(try ternary()), of: name)
-      guard takes("]") else { throw unexpected() }
+      guard consume("]") else { throw unexpected() }
     }
     let value = try number(of: name)
     if let step = step() { assign(name, value &+ step) }
     return value
   }
 
-  /// `++` or `--`; before a digit they are two signs: `x--1`.
+  /// Consumes `++` or `--` and returns 1 or -1. Before a digit they are two operators, as in
+  /// `x--1`.
   private mutating func step() -> Int64? {
-    takes("++", not: "0123456789") ? 1 : takes("--", not: "0123456789") ? -1 : nil
+    if consume("++", not: "0123456789") { return 1 }
+    if consume("--", not: "0123456789") { return -1 }
+    return nil
   }
 
   private mutating func number(of name: String) throws(Failure) -> Int64 {
@@ -248,7 +253,7 @@ struct Arithmetic {
     }
     guard !digits.isEmpty else { throw missing() }
     var number: Int64?
-    if dialect != .dash, let radix = Int(digits), (2...36).contains(radix), takes("#") {
+    if dialect != .dash, let radix = Int(digits), (2...36).contains(radix), consume("#") {
       let rest: ArraySlice<Unicode.Scalar> = text[position...].prefix(while: isNamePart)
       position += rest.count
       number = Int64(String(scalars: rest), radix: radix)
@@ -268,23 +273,24 @@ extension Interpretation {
   /// The value of an arithmetic expression.
   mutating func number(_ word: Word, _ system: inout System) throws(Halt) -> Int {
     let text = try text(word, &system)
-    // Each operand is looked at for every operator.
+    // The parser tries every operator at each operand, so charge more than one step per byte.
     try system.spend(10 * text.utf8.count)
-    var drawn: [String] = []
-    var provided: [String: String] = [:]
+    var randomValues: [String] = []
+    var shellVariables: [String: String] = [:]
     for name in text.unicodeScalars.split(whereSeparator: { !isNamePart($0) }).map(String.init) {
-      if name == "RANDOM", let number = try random(&system) { drawn.append(number) }
-      provided[name] = shellVariable(name, &system)
+      if name == "RANDOM", let number = try random(&system) { randomValues.append(number) }
+      shellVariables[name] = shellVariable(name, &system)
     }
     let snapshot = system
-    let look = self
-    var sum = Arithmetic(text, dialect: system.dialect) {
-      ($0 == "RANDOM" ? drawn.popLast() : nil) ?? provided[$0] ?? look.variable($0, snapshot)
+    let interpreter = self
+    var expression = Arithmetic(text, dialect: system.dialect) {
+      ($0 == "RANDOM" ? randomValues.popLast() : nil) ?? shellVariables[$0]
+        ?? interpreter.variable($0, snapshot)
     }
     do {
-      let result = try sum.value()
-      system.track(comparisons: sum.comparisons, from: [word])
-      for (name, value) in sum.assignments { try store(name, String(value), &system) }
+      let result = try expression.value()
+      system.track(comparisons: expression.comparisons, from: [word])
+      for (name, value) in expression.assignments { try store(name, String(value), &system) }
       return Int(result)
     } catch let error as Arithmetic.Failure {
       throw .exit(2, "\(place): \(error.message)")

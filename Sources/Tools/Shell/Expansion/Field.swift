@@ -1,10 +1,10 @@
 import Patterns
 
-/// A word in the middle of expansion: each scalar with whether it was quoted.
+/// A word during expansion, which remembers for each character whether it was quoted.
 struct Field: Sendable {
   var scalars: [Unicode.Scalar] = []
   var quoted: [Bool] = []
-  /// Quotes make a field even where they hold nothing.
+  /// True if the field survives even when empty, as `""` does.
   var isKept = false
 
   init() {}
@@ -30,7 +30,8 @@ extension Glob {
 }
 
 extension String {
-  /// The standard library's way through `UnicodeScalarView.init` is generic, and took a third of a simple command's time.
+  /// A faster `String(UnicodeScalarView(scalars))`. That initializer is generic and accounts for a
+  /// third of a simple command's time.
   init(scalars: some Sequence<Unicode.Scalar>) {
     self.init()
     for scalar in scalars { unicodeScalars.append(scalar) }

@@ -1,16 +1,18 @@
 import Cluster
 
-// Indexed arrays (bash manual, 6.7). An element is a variable, `a[1]`; the first one is `a` itself.
+// Indexed arrays (bash manual, 6.7). Each element is stored as a variable named like `a[1]`, except
+// that element 0 is `a` itself.
 extension ShellSession {
   static func element(_ index: Int, of name: String) -> String {
     index == 0 ? name : "\(name)[\(index)]"
   }
 
-  /// The indices that are set, in rising order.
+  /// The indices that are set, in ascending order.
   func indices(of name: String) -> [Int] {
     let start = name + "["
     return variables.keys.compactMap { key -> Int? in
-      key == name ? 0 : key.hasPrefix(start) ? Int(key.dropFirst(start.count).dropLast()) : nil
+      if key == name { return 0 }
+      return key.hasPrefix(start) ? Int(key.dropFirst(start.count).dropLast()) : nil
     }.sorted()
   }
 
@@ -27,12 +29,12 @@ extension Interpretation {
     -> String
   {
     guard let index else { return name }
-    var place = try number(index, &system)
-    if place < 0 { place += (try indices(of: name, &system).last ?? -1) + 1 }
-    guard (0..<1 << 48).contains(place) else {
+    var position = try number(index, &system)
+    if position < 0 { position += (try indices(of: name, &system).last ?? -1) + 1 }
+    guard (0..<1 << 48).contains(position) else {
       throw .exit(1, "bash: \(name): bad array subscript")
     }
-    return ShellSession.element(place, of: name)
+    return ShellSession.element(position, of: name)
   }
 
   private func indices(of name: String, _ system: inout System) throws(Halt) -> [Int] {
@@ -40,7 +42,7 @@ extension Interpretation {
     return system.session.indices(of: name).filter { (0..<1 << 49).contains($0) }
   }
 
-  /// The texts of `$@`, `${a[@]}` or `${!a[@]}`, with the parameter's operator applied.
+  /// The elements of `$@`, `${a[@]}` or `${!a[@]}`, with the parameter's operator applied.
   mutating func list(_ parameter: Parameter, _ system: inout System) throws(Halt) -> [String] {
     var texts = system.session.arguments
     if parameter.index != nil {
@@ -56,7 +58,7 @@ extension Interpretation {
       if parameter.index == nil { texts.insert(system.session.name, at: 0) }
       return try slice(texts, parameter, &system)
     }
-    for place in texts.indices { texts[place] = try edited(texts[place], parameter, &system) }
+    for index in texts.indices { texts[index] = try edited(texts[index], parameter, &system) }
     return texts
   }
 
@@ -87,12 +89,12 @@ extension Interpretation {
     if isLocal { makeLocal(name, &system) }
     if !assignment.isAppending { system.session.set(name, to: []) }
     let first = (try indices(of: name, &system).last ?? -1) + 1
-    for (place, text) in texts.enumerated() {
-      try store(ShellSession.element(first + place, of: name), text, &system)
+    for (offset, text) in texts.enumerated() {
+      try store(ShellSession.element(first + offset, of: name), text, &system)
     }
   }
 
-  /// Refuses bash's brackets in another shell.
+  /// Throws a syntax error for bash's `((…))` or `a=(…)` in any other dialect.
   func requireBash(_ system: System) throws(Halt) {
     if !isBash(system) { throw .exit(2, "\(place): Syntax error: \"(\" unexpected") }
   }

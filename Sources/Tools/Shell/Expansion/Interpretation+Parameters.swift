@@ -40,7 +40,8 @@ extension Interpretation {
     return variable(try element(index, of: parameter.name, &system), system)
   }
 
-  /// The word that takes a parameter's place (`${x:-word}`); nil where the value itself does.
+  /// Evaluates the `-`, `+`, `=` and `?` operators. Returns the word to expand instead of the
+  /// parameter, as in `${x:-word}`, or nil to use the parameter's value.
   mutating func replacement(
     _ parameter: Parameter, _ system: inout System
   ) throws(Halt) -> Word? {
@@ -48,10 +49,10 @@ extension Interpretation {
     if parameter.index != nil && !isBash(system) || isBeyondPOSIX && isDash(system) {
       throw .exit(2, "\(place): Bad substitution")
     }
-    guard let sign = parameter.operator.last, "-+=?".contains(sign) else { return nil }
+    guard let symbol = parameter.operator.last, "-+=?".contains(symbol) else { return nil }
     let value = try lookUp(parameter, &system)
     let isMissing = value == nil || (parameter.operator.hasPrefix(":") && value == "")
-    switch sign {
+    switch symbol {
     case "-": return isMissing ? parameter.word : nil
     case "+": return isMissing ? Word() : parameter.word
     case "=":
@@ -101,7 +102,7 @@ extension Interpretation {
     }
   }
 
-  /// Sets a variable or an element, as far as the session has room.
+  /// Sets a variable or an array element. Throws if all values together exceed the size limit.
   func store(_ name: String, _ value: String, _ system: inout System) throws(Halt) {
     try requireWritable(name, system)
     system.session.variables[name] = value
@@ -117,7 +118,7 @@ extension Interpretation {
   private static let largeValue = 1 << 16
   private static let largestSession = 4 << 20
 
-  /// The output of a program without its last newlines.
+  /// Runs a command substitution and returns its output without trailing newlines.
   mutating func substitute(
     _ program: Program, _ system: inout System
   ) throws(Halt) -> String {
@@ -145,7 +146,7 @@ extension Interpretation {
     let beforeDocuments = documents
     if !program.documents.isEmpty { documents = program.documents }
     system.beginCapture()
-    let balance = balance(system)
+    let nesting = balance(system)
     let visible = system.enterSubshell()
     defer { system.visibleRunning = visible }
     let output: String
@@ -153,7 +154,7 @@ extension Interpretation {
       _ = try run(program, &system)
       output = system.endCapture()
     } catch {
-      restore(balance, &system)
+      restore(nesting, &system)
       guard case .exit(let status, let message) = error else { throw error }
       output = system.endCapture()
       if !message.isEmpty { system.printError(message) }

@@ -1,7 +1,8 @@
 import Cluster
 import Files
 
-// `<(…)`: the program runs to its end first, and its output waits in a file under /dev/fd.
+// Process substitution. For `<(…)`, the commands run to completion first, and their output is
+// stored in a file under /dev/fd.
 extension Interpretation {
   private static let descriptors: String = "/dev/fd"
 
@@ -43,7 +44,7 @@ extension Interpretation {
     }
   }
 
-  /// Bash counts down from 63.
+  /// Bash counts down from descriptor 63. After 14, the numbers continue upward from 64.
   private static func path(ofSubstitution index: Int) -> String {
     "\(descriptors)/\(index < 50 ? 63 - index : 14 + index)"
   }

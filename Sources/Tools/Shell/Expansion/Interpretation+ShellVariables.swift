@@ -16,7 +16,7 @@ extension Interpretation {
       """))
   private static let posixVariables: Set<String> = ["IFS", "OPTIND", "PPID", "PS4"]
 
-  /// The value of a variable that the shell maintains. One that is not simulated gets a note.
+  /// The value of a variable that the shell maintains. Reports a note if it is not simulated.
   func shellVariable(_ name: String, _ system: inout System) -> String? {
     guard
       Self.posixVariables.contains(name)
@@ -45,7 +45,9 @@ extension Interpretation {
     path.compactMap { if case .function(let name) = $0 { name } else { nil } }
   }
 
-  /// Values that locals hide are kept in the session, so that checkpoints have them, under names that no script can use.
+  /// The values that local variables shadow are saved in the session, so that checkpoints include
+  /// them, under names with this prefix, which no script can use. A saved value starts with `=`,
+  /// and an empty one means that the variable was unset.
   private var hiddenPrefix: String { "local \(functionNames.count) " }
 
   /// Makes a variable local to the running function, if there is one.
@@ -65,7 +67,7 @@ extension Interpretation {
     }
   }
 
-  /// Restores the values that the running function's locals hid.
+  /// Restores the values that the running function's local variables shadowed.
   func restoreLocals(_ system: inout System) {
     let prefix: String = hiddenPrefix
     for key in system.session.variables.keys where key.hasPrefix(prefix) && !key.hasSuffix("]") {

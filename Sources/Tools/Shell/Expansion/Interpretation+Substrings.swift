@@ -1,9 +1,9 @@
 import Cluster
 import Patterns
 
-// Parts of values: `${x#a}`, `${x:1:2}`, `${x/a/b}` (bash manual, 3.5.3).
+// Substring expansion: `${x#a}`, `${x:1:2}` and `${x/a/b}` (bash manual, 3.5.3).
 extension Interpretation {
-  /// A value as the parameter's operator leaves it.
+  /// Applies the parameter's slice, trim, replace or case operator to a value.
   mutating func edited(_ value: String, _ parameter: Parameter, _ system: inout System) throws(Halt)
     -> String
   {
@@ -22,7 +22,7 @@ extension Interpretation {
     return String(scalars: scalars)
   }
 
-  /// The items from an offset on; a negative offset or length counts from the end.
+  /// Applies `${x:OFFSET:LENGTH}`. A negative offset or length counts from the end.
   mutating func slice<Element>(_ all: [Element], _ parameter: Parameter, _ system: inout System)
     throws(Halt) -> [Element]
   {
@@ -41,10 +41,10 @@ extension Interpretation {
     let isStart = parameter.operator.first == "#"
     let isLongest = parameter.operator.count == 2
     for count in isLongest ? Array((0...scalars.count).reversed()) : Array(0...scalars.count) {
-      let fits = glob.matches(
+      let matches = glob.matches(
         isStart ? scalars.prefix(count) : scalars.suffix(count), &system.effort)
       try system.spend()
-      if fits { return Array(isStart ? scalars.dropFirst(count) : scalars.dropLast(count)) }
+      if matches { return Array(isStart ? scalars.dropFirst(count) : scalars.dropLast(count)) }
     }
     return scalars
   }
@@ -53,8 +53,8 @@ extension Interpretation {
     _ scalars: [Unicode.Scalar], _ parameter: Parameter, _ system: inout System
   ) throws(Halt) -> [Unicode.Scalar] {
     let field = try pattern(parameter.word, &system)
-    let sign = parameter.operator
-    if field.scalars.isEmpty, sign.last == "/" { return scalars }
+    let symbol = parameter.operator
+    if field.scalars.isEmpty, symbol.last == "/" { return scalars }
     let glob = Glob(field)
     let new = Array(try text(parameter.second ?? Word(), &system).unicodeScalars)
     if isBash(system),
@@ -71,17 +71,19 @@ extension Interpretation {
     while true {
       var found: Int?
       for end in (start...min(scalars.count, start + longest)).reversed() {
-        if found != nil || sign == "/%" && end < scalars.count { break }
+        if found != nil || symbol == "/%" && end < scalars.count { break }
         if glob.matches(scalars[start..<end], &system.effort) { found = end }
         try system.spend()
       }
       if let end = found {
         try system.spend(new.count)
         result += new
-        if sign != "//" || end == scalars.count || end == start { return result + scalars[end...] }
+        if symbol != "//" || end == scalars.count || end == start {
+          return result + scalars[end...]
+        }
         start = end
       } else {
-        if sign == "/#" || start == scalars.count { return result + scalars[start...] }
+        if symbol == "/#" || start == scalars.count { return result + scalars[start...] }
         result.append(scalars[start])
         start += 1
       }

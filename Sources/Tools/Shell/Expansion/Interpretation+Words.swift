@@ -2,8 +2,10 @@ import Cluster
 import Files
 import Patterns
 
-// Words become fields (POSIX.1-2017, 2.6).
+// Expands words into fields (POSIX.1-2017, 2.6).
 extension Interpretation {
+  /// Applies brace, tilde, parameter, command and arithmetic expansion, field splitting and
+  /// globbing.
   mutating func fields(
     _ words: [Word], _ system: inout System
   ) throws(Halt) -> [String] {
@@ -24,42 +26,44 @@ extension Interpretation {
         result += try paths(field, &system)
       }
     }
-    // The cost of a command covers a line of usual length.
+    // The fixed cost of a command already covers the first 20 fields.
     try system.spend(20 * max(0, result.count - 20))
     return result
   }
 
-  /// True when bash reads the line: the sh of containers knows neither `{a,b}` nor `<<<`.
+  /// True if the shell is bash. A container's sh has neither `{a,b}` nor `<<<`.
   func isBash(_ system: System) -> Bool { system.dialect == .bash }
 
-  /// True for Debian's sh, which lacks what BusyBox's has taken over from bash.
+  /// True for Debian's sh, which lacks the bash extensions that BusyBox's ash has.
   func isDash(_ system: System) -> Bool { system.dialect == .dash }
 
-  /// One text: no splitting, no file names.
+  /// Expands a word to one string, without field splitting or globbing.
   mutating func text(_ word: Word, _ system: inout System) throws(Halt) -> String {
     try pattern(word, &system).text
   }
 
+  /// Like `text`, but keeps track of quoting, for use as a glob pattern.
   mutating func pattern(_ word: Word, _ system: inout System) throws(Halt) -> Field {
     var whole = Field()
-    for (place, field) in try expand(word, splitting: false, &system).enumerated() {
-      if place > 0 { whole.append(" ", quoted: true) }
+    for (index, field) in try expand(word, splitting: false, &system).enumerated() {
+      if index > 0 { whole.append(" ", quoted: true) }
       whole.scalars += field.scalars
       whole.quoted += field.quoted
     }
     return whole
   }
 
+  /// - Parameter isInner: true for the word in `${x:-word}`.
   private mutating func expand(
     _ word: Word, splitting: Bool, isInner: Bool = false, _ system: inout System
   ) throws(Halt) -> [Field] {
     var fields: [Field] = []
     var current = Field()
-    for (place, part) in word.parts.enumerated() {
+    for (index, part) in word.parts.enumerated() {
       switch part {
       case .text(let text, let isQuoted):
         var text = text
-        if place == 0, !isQuoted { text = tilde(text, &system, &current) }
+        if index == 0, !isQuoted { text = tilde(text, &system, &current) }
         // The word within `${x:-word}` is split as a value would be.
         if isInner, !isQuoted {
           add(text, false, splitting, &fields, &current, system)
@@ -68,22 +72,21 @@ extension Interpretation {
         }
       case .parameter(let parameter, let isQuoted):
         if let word = try replacement(parameter, &system) {
-          // The word's own quotes count.
+          // Quotes inside the replacement word still apply.
           let inner = try expand(
             word, splitting: splitting && !isQuoted, isInner: true, &system)
           merge(inner, isQuoted, &fields, &current)
           continue
         }
-        if let sign = parameter.listSign, !parameter.isLength {
-          let texts = try list(parameter, &system)
+        if let symbol = parameter.listSign, !parameter.isLength {
+          var texts = try list(parameter, &system)
           // Quotes around an empty list make no field.
-          if texts.isEmpty, sign == "@", word.parts.count == 2 { current.isKept = false }
-          spread(
-            sign == "*" && isQuoted
-              ? [
-                texts.joined(separator: String((system.session.variables["IFS"] ?? " ").prefix(1)))
-              ] : texts, isQuoted, splitting,
-            &fields, &current, system)
+          if texts.isEmpty, symbol == "@", word.parts.count == 2 { current.isKept = false }
+          if symbol == "*", isQuoted {
+            let separator = String((system.session.variables["IFS"] ?? " ").prefix(1))
+            texts = [texts.joined(separator: separator)]
+          }
+          spread(texts, isQuoted, splitting, &fields, &current, system)
           continue
         }
         let text = try value(parameter, &system)
@@ -104,11 +107,12 @@ extension Interpretation {
     return fields
   }
 
+  /// Appends the fields of a replacement word. The first one continues `current`.
   private func merge(
     _ inner: [Field], _ isQuoted: Bool, _ fields: inout [Field], _ current: inout Field
   ) {
-    for (place, field) in inner.enumerated() {
-      if place > 0 {
+    for (index, field) in inner.enumerated() {
+      if index > 0 {
         fields.append(current)
         current = Field()
       }
@@ -119,12 +123,16 @@ extension Interpretation {
     if isQuoted { current.isKept = true }
   }
 
-  /// `~` at a word's start is the home folder.
+  /// Expands a leading `~` by appending the directory to `current`, and returns the remainder.
   private func tilde(_ text: String, _ system: inout System, _ current: inout Field) -> String {
     guard text.hasPrefix("~") else { return text }
     let name = String(text.dropFirst().prefix { $0 != "/" })
-    let variable: String? =
-      name.isEmpty ? "HOME" : isBash(system) ? ["+": "PWD", "-": "OLDPWD"][name] : nil
+    var variable: String?
+    if name.isEmpty {
+      variable = "HOME"
+    } else if isBash(system) {
+      variable = ["+": "PWD", "-": "OLDPWD"][name]
+    }
     guard let home = variable.flatMap({ system.session.variables[$0] }) else {
       if isName(name), (try? system.readAccounts().find(name)) != nil { system.note("~" + name) }
       return text
@@ -133,7 +141,7 @@ extension Interpretation {
     return String(text.dropFirst(1 + name.count))
   }
 
-  /// Adds a value, in fields where blanks stand in it unquoted.
+  /// Appends the result of an expansion to `current`. Unquoted text is split into fields at `$IFS`.
   private func add(
     _ text: String, _ isQuoted: Bool, _ splitting: Bool, _ fields: inout [Field],
     _ current: inout Field, _ system: System
@@ -152,7 +160,7 @@ extension Interpretation {
         continue
       }
       let isBlank = scalar == " " || scalar == "\t" || scalar == "\n"
-      // Other separators than blanks end a field even where it is empty.
+      // A separator that is not whitespace ends a field even if the field is empty.
       if !isBlank, !wasBlank { current.isKept = true }
       if !current.isEmpty {
         fields.append(current)
@@ -164,13 +172,13 @@ extension Interpretation {
     }
   }
 
-  /// Adds the texts of a list, each in a field of its own.
+  /// Appends the elements of a list such as `$@`, starting a new field for each after the first.
   private func spread(
     _ arguments: [String], _ isQuoted: Bool, _ splitting: Bool, _ fields: inout [Field],
     _ current: inout Field, _ system: System
   ) {
-    for (place, argument) in arguments.enumerated() {
-      if place > 0 {
+    for (index, argument) in arguments.enumerated() {
+      if index > 0 {
         fields.append(current)
         current = Field()
       }
@@ -178,8 +186,9 @@ extension Interpretation {
     }
   }
 
-  // MARK: File names
+  // MARK: Pathname expansion
 
+  /// The paths that match a glob pattern, or the pattern itself if none does.
   private func paths(_ field: Field, _ system: inout System) throws(Halt) -> [String] {
     guard Glob(field).isPattern else { return [field.text] }
     var found = [field.scalars.first == "/" ? "/" : ""]
@@ -189,7 +198,7 @@ extension Interpretation {
       var piece = Field()
       for (scalar, isQuoted) in part { piece.append(scalar, quoted: isQuoted) }
       let glob = Glob(piece)
-      // An unquoted JSONPath is not worth a wait for the disk.
+      // A pattern with a brace is likely an unquoted JSONPath, so skip reading the real disk.
       if glob.isPattern, !piece.scalars.contains("{") {
         let escaped: String = part.map { ($1 || $0 == "\\" ? "\\" : "") + String($0) }.joined()
         try system.list(found, into: &disk, matching: escaped)
@@ -210,7 +219,7 @@ extension Interpretation {
       }
       found = next
     }
-    // A last name without wildcards is looked up with its folder's listing, which reads no file.
+    // Look up a final literal component by listing its directory, which reads no file contents.
     if let last = parts.last, !Glob(last.map(\.0), quoted: last.map(\.1)).isPattern {
       let name: String = last.map { "\\" + String($0.0) }.joined()
       try system.list(found.map { FilePath.split($0).folder }, into: &disk, matching: name)
@@ -225,13 +234,13 @@ extension Interpretation {
 }
 
 extension Sequence {
-  /// Splits where an element fits the separator.
+  /// Splits at the elements that match the separator, and omits empty parts.
   fileprivate func split<S>(
-    separator: S, by fits: (Element, S) -> Bool
+    separator: S, by matches: (Element, S) -> Bool
   ) -> [[Element]] {
     var parts: [[Element]] = [[]]
     for element in self {
-      if fits(element, separator) {
+      if matches(element, separator) {
         parts.append([])
       } else {
         parts[parts.count - 1].append(element)

@@ -2,15 +2,15 @@
 extension Word {
   private enum Atom {
     case scalar(Unicode.Scalar)
-    /// Quoted text, `$x` and the like, which braces do not look into.
+    /// Quoted text or an expansion such as `$x`, which brace expansion treats as opaque.
     case part(Part)
 
     var scalar: Unicode.Scalar? { if case .scalar(let scalar) = self { scalar } else { nil } }
   }
 
-  private static let mostWords = 10_000
+  private static let maximumWords = 10_000
 
-  /// The words that this one stands for; itself where there are no braces.
+  /// The words that brace expansion produces; just this word if it has no braces.
   var alternatives: [Word] {
     guard
       parts.contains(where: {
@@ -44,44 +44,45 @@ extension Word {
   }
 
   private static func expanded(_ atoms: ArraySlice<Atom>) -> [[Atom]] {
-    var place = atoms.startIndex
-    while place < atoms.endIndex {
-      if atoms[place].scalar == "{", let (choices, end) = braces(atoms[place...]) {
-        let head = Array(atoms[..<place])
+    var index = atoms.startIndex
+    while index < atoms.endIndex {
+      if atoms[index].scalar == "{", let (choices, end) = braces(atoms[index...]) {
+        let head = Array(atoms[..<index])
         let tails = expanded(atoms[end...])
-        guard choices.count * tails.count <= mostWords else { return [Array(atoms)] }
+        guard choices.count * tails.count <= maximumWords else { return [Array(atoms)] }
         return choices.flatMap { choice in tails.map { head + choice + $0 } }
       }
-      place += 1
+      index += 1
     }
     return [Array(atoms)]
   }
 
-  /// The alternatives between the braces that open here, and the index where the rest begins; nil for literal braces.
+  /// Parses the braces at the start of `atoms` into their alternatives and the index after the
+  /// closing brace. Nil if the braces are literal.
   private static func braces(_ atoms: ArraySlice<Atom>) -> (choices: [[Atom]], end: Int)? {
     var pieces: [ArraySlice<Atom>] = []
     var start = atoms.startIndex + 1
     var depth = 0
-    for place in atoms.indices {
-      switch atoms[place].scalar {
+    for index in atoms.indices {
+      switch atoms[index].scalar {
       case "{": depth += 1
       case "," where depth == 1:
-        pieces.append(atoms[start..<place])
-        start = place + 1
+        pieces.append(atoms[start..<index])
+        start = index + 1
       case "}":
         depth -= 1
         guard depth == 0 else { continue }
-        let last = atoms[start..<place]
-        if pieces.isEmpty { return row(last).map { ($0, place + 1) } }
-        return ((pieces + [last]).flatMap(expanded), place + 1)
+        let last = atoms[start..<index]
+        if pieces.isEmpty { return sequence(last).map { ($0, index + 1) } }
+        return ((pieces + [last]).flatMap(expanded), index + 1)
       default: break
       }
     }
     return nil
   }
 
-  /// `1..3`, `a..e`, `0..10..5`.
-  private static func row(_ atoms: ArraySlice<Atom>) -> [[Atom]]? {
+  /// Expands a sequence expression: `1..3`, `a..e` or `0..10..5`.
+  private static func sequence(_ atoms: ArraySlice<Atom>) -> [[Atom]]? {
     let scalars = atoms.compactMap(\.scalar)
     guard scalars.count == atoms.count else { return nil }
     let ends = String(scalars: scalars).pieces(separatedBy: "..")
@@ -89,7 +90,7 @@ extension Word {
     let step = max(1, ends.count == 3 ? abs(Int(ends[2]) ?? 1) : 1)
     let texts: [String]
     if let low = Int(ends[0]), let high = Int(ends[1]) {
-      guard abs(high - low) / step < mostWords else { return nil }
+      guard abs(high - low) / step < maximumWords else { return nil }
       let isPadded = [ends[0], ends[1]].contains { $0.count > 1 && $0.hasPrefix("0") }
       let width = isPadded ? max(ends[0].count, ends[1].count) : 0
       texts = stride(from: low, through: high, by: low <= high ? step : -step).map {

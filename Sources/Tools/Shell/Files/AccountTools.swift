@@ -2,8 +2,8 @@ import Cluster
 import Files
 import Getopt
 
-/// Programs that write users and groups: `useradd` and its like of Debian, `adduser` and `addgroup` as busybox and Debian
-/// each have them.
+/// Commands that edit /etc/passwd and /etc/group: Debian's `useradd` family, and `adduser`,
+/// `addgroup` and `deluser` in their BusyBox and Debian variants.
 struct AccountTool: Command {
   let name: String
 
@@ -16,12 +16,12 @@ struct AccountTool: Command {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     let isBusybox = system.imageBase.isBusybox
-    // Debian's own tools, and the friendlier scripts around them.
-    let isPlain = ["useradd", "groupadd", "usermod", "userdel"].contains(name)
-    if isBusybox, isPlain { throw .exit(127, "sh: \(name): not found") }
+    // The `useradd` family is low-level. Debian's `adduser` family wraps it, and BusyBox lacks it.
+    let isLowLevel = ["useradd", "groupadd", "usermod", "userdel"].contains(name)
+    if isBusybox, isLowLevel { throw .exit(127, "sh: \(name): not found") }
     guard system.context.place != .workstation, system.fileUser.user == 0 else {
       if isBusybox { throw .exit(1, "\(name): permission denied (are you root?)") }
-      if !isPlain { throw .exit(1, "\(name): Only root may add a user or group to the system.") }
+      if !isLowLevel { throw .exit(1, "\(name): Only root may add a user or group to the system.") }
       throw .exit(
         1,
         "\(name): Permission denied.\n\(name): cannot lock /etc/\(name == "groupadd" ? "group" : "passwd"); try again later."
@@ -61,25 +61,27 @@ struct AccountTool: Command {
       group: group, number: number, isSystem: options.has("S") || options.has("r"), &system)
   }
 
-  /// Adds a group, and gives back its number.
+  /// Adds a group and returns its ID.
   private func make(
     group: String, number: Int64? = nil, isSystem: Bool, _ system: inout System
   ) throws(Halt) -> Int64 {
     let taken = try system.readAccounts().groups.map(\.number)
-    let own = number ?? free(taken, isSystem, system.imageBase.isBusybox)
-    try append("\(group):x:\(own):", to: "/etc/group", &system)
-    return own
+    let id = number ?? nextFreeID(taken, isSystem, system.imageBase.isBusybox)
+    try append("\(group):x:\(id):", to: "/etc/group", &system)
+    return id
   }
 
-  /// The next unused ID: busybox counts system users upwards from 100, Debian downwards from 999.
-  private func free(_ taken: [Int64], _ isSystem: Bool, _ isBusybox: Bool) -> Int64 {
+  /// The next unused ID. System IDs count up from 100, except that `useradd` and `groupadd` count
+  /// down from 999.
+  private func nextFreeID(_ taken: [Int64], _ isSystem: Bool, _ isBusybox: Bool) -> Int64 {
     let numbers: [Int64] = isSystem ? Array(100...999) : Array(1000...60_000)
-    let isFalling = isSystem && !isBusybox && name.hasSuffix("add")
-    return (isFalling ? numbers.reversed() : numbers).first { !taken.contains($0) } ?? 60_001
+    let isDescending = isSystem && !isBusybox && name.hasSuffix("add")
+    return (isDescending ? numbers.reversed() : numbers).first { !taken.contains($0) } ?? 60_001
   }
 
-  /// Puts a user into groups.
-  /// - Parameter leavesOthers: takes the user out of all other groups, as `usermod -G` without `-a` does.
+  /// Adds a user to groups.
+  /// - Parameter leavesOthers: removes the user from all other groups, like `usermod -G` without
+  ///   `-a`.
   private func join(
     _ user: String, _ groups: [String], leavesOthers: Bool = false, _ system: inout System
   ) throws(Halt) {
@@ -109,11 +111,11 @@ struct AccountTool: Command {
     _ arguments: [String], _ isBusybox: Bool, _ system: inout System
   ) throws(Halt) {
     // The same options have different letters in each of the three programs.
-    let isPlain = name == "useradd"
+    let isUseradd = name == "useradd"
     let options = try system.options(
-      arguments, of: name, flags: isPlain ? "mMrNUlo" : "DSHqU",
-      values: isPlain ? "ugGdscpbekK" : "uGhgsk",
-      long: isPlain
+      arguments, of: name, flags: isUseradd ? "mMrNUlo" : "DSHqU",
+      values: isUseradd ? "ugGdscpbekK" : "uGhgsk",
+      long: isUseradd
         ? [
           "create-home": "m", "no-create-home": "M", "system": "r", "uid": "u", "gid": "g",
           "groups": "G", "home-dir": "d", "shell": "s", "comment": "c", "no-user-group": "N",
@@ -125,62 +127,61 @@ struct AccountTool: Command {
           "uid": "u", "group": "U", "quiet": "q",
         ], status: 2)
     guard let user = options.operands.first else { throw usage }
-    if !isPlain, options.operands.count == 2 {
+    if !isUseradd, options.operands.count == 2 {
       return try join(user, [options.operands[1]], &system)
     }
     let accounts = try system.readAccounts()
     guard accounts.user(named: user) == nil else {
-      throw .exit(
-        isPlain ? 9 : 1,
-        isBusybox
-          ? "adduser: user '\(user)' in use"
-          : isPlain
-            ? "useradd: user '\(user)' already exists"
-            : "adduser: The user `\(user)' already exists.")
+      if isUseradd { throw .exit(9, "useradd: user '\(user)' already exists") }
+      if isBusybox { throw .exit(1, "adduser: user '\(user)' in use") }
+      throw .exit(1, "adduser: The user `\(user)' already exists.")
     }
-    let isSystem = options.has(isPlain ? "r" : "S")
+    let isSystem = options.has(isUseradd ? "r" : "S")
     let number =
-      options["u"].flatMap { Int64($0) } ?? free(accounts.users.map(\.number), isSystem, isBusybox)
+      options["u"].flatMap { Int64($0) }
+      ?? nextFreeID(accounts.users.map(\.number), isSystem, isBusybox)
     if options["u"] != nil, accounts.userName(of: number) != nil, !options.has("o") {
-      throw .exit(isPlain ? 4 : 1, "\(name): UID \(number) is not unique")
+      throw .exit(isUseradd ? 4 : 1, "\(name): UID \(number) is not unique")
     }
     let group: Int64
-    if let wanted = options[isPlain ? "g" : "G"] {
-      guard let found = accounts.group(named: wanted)?.number ?? Int64(wanted) else {
+    if let groupName = options[isUseradd ? "g" : "G"] {
+      guard let found = accounts.group(named: groupName)?.number ?? Int64(groupName) else {
         throw .exit(
-          isPlain ? 6 : 1,
+          isUseradd ? 6 : 1,
           isBusybox
-            ? "adduser: unknown group \(wanted)" : "\(name): group '\(wanted)' does not exist"
+            ? "adduser: unknown group \(groupName)" : "\(name): group '\(groupName)' does not exist"
         )
       }
       group = found
-    } else if isSystem, !isPlain, !options.has("U") {
+    } else if isSystem, !isUseradd, !options.has("U") {
       group = accounts.group(named: "nogroup")?.number ?? 65_534
-    } else if let own = accounts.group(named: user) {
-      if isPlain {
+    } else if let userGroup = accounts.group(named: user) {
+      if isUseradd {
         throw .exit(
           9,
           "useradd: group \(user) exists - if you want to add this user to that group, use -g.")
       }
-      group = own.number
+      group = userGroup.number
     } else {
       let isFree = !accounts.groups.contains { $0.number == number }
       group = try make(group: user, number: isFree ? number : nil, isSystem: isSystem, &system)
     }
-    let home = options[isPlain ? "d" : "h"] ?? "/home/\(user)"
-    let shell =
-      options["s"]
-      ?? (isSystem && !isPlain
-        ? (isBusybox ? "/sbin/nologin" : "/usr/sbin/nologin")
-        : isPlain || isBusybox ? "/bin/sh" : "/bin/bash")
-    let comment = options[isPlain ? "c" : "g"] ?? ""
+    let home = options[isUseradd ? "d" : "h"] ?? "/home/\(user)"
+    let defaultShell: String =
+      if isSystem, !isUseradd {
+        isBusybox ? "/sbin/nologin" : "/usr/sbin/nologin"
+      } else {
+        isUseradd || isBusybox ? "/bin/sh" : "/bin/bash"
+      }
+    let shell = options["s"] ?? defaultShell
+    let comment = options[isUseradd ? "c" : "g"] ?? ""
     try append(
       "\(user):x:\(number):\(group):\(comment):\(home):\(shell)", to: "/etc/passwd", &system)
-    if isPlain, let others = options["G"] {
+    if isUseradd, let others = options["G"] {
       try join(user, others.split(separator: ",").map(String.init), &system)
     }
-    // `useradd` makes a home only where it is told to, the others always for people.
-    let hasHome = isPlain ? options.has("m") : !options.has("H") && (isBusybox || !isSystem)
+    // `useradd` creates a home only with `-m`. Debian's `adduser` creates none for a system user.
+    let hasHome = isUseradd ? options.has("m") : !options.has("H") && (isBusybox || !isSystem)
     guard hasHome, system.known(home) != .folder else { return }
     system.makeFolder("/home")
     system.makeFolder(home)
@@ -213,8 +214,8 @@ struct AccountTool: Command {
       (2, id?.description), (3, group?.description),
       (4, options["c"]), (5, options["d"]), (6, options["s"]),
     ]
-    for (place, value) in changes where fields.indices.contains(place) {
-      fields[place] = value ?? fields[place]
+    for (index, value) in changes where fields.indices.contains(index) {
+      fields[index] = value ?? fields[index]
     }
     try replace(user, fields.joined(separator: ":"), in: "/etc/passwd", &system)
   }
@@ -251,12 +252,12 @@ struct AccountTool: Command {
     }
   }
 
-  /// Replaces or removes the row of an account.
+  /// Replaces the line of an account, or removes it if `row` is nil.
   private func replace(
-    _ who: String, _ row: String?, in file: String, _ system: inout System
+    _ account: String, _ row: String?, in file: String, _ system: inout System
   ) throws(Halt) {
     let lines = try system.readFile(file).split(separator: "\n").map(String.init)
-    let new = lines.compactMap { $0.hasPrefix(who + ":") ? row : $0 }
+    let new = lines.compactMap { $0.hasPrefix(account + ":") ? row : $0 }
     system.writeFile(file, Lines.join(new))
   }
 }
@@ -272,13 +273,13 @@ struct SwitchUser: Command {
     let options = try system.options(
       words, of: name, flags: "lmp", values: "cs",
       long: ["command": "c", "shell": "s", "login": "l"])
-    let wanted = options.operands.first ?? "root"
+    let userName = options.operands.first ?? "root"
     let accounts = try system.readAccounts()
-    guard let user = accounts.user(named: wanted), let found = try? accounts.find(wanted)
+    guard let user = accounts.user(named: userName), let found = try? accounts.find(userName)
     else {
       throw .exit(
         1,
-        "su: user \(wanted) does not exist or the user entry does not contain all the required fields"
+        "su: user \(userName) does not exist or the user entry does not contain all the required fields"
       )
     }
     // No account has a usable password, so only root can switch users.
@@ -289,7 +290,7 @@ struct SwitchUser: Command {
     var context = system.context
     context.account = found.user
     let isLogin = arguments.contains("-") || options.has("l")
-    var line = "export HOME=\(shellQuoted(user.home)) USER=\(wanted) LOGNAME=\(wanted); "
+    var line = "export HOME=\(shellQuoted(user.home)) USER=\(userName) LOGNAME=\(userName); "
     line += "cd \(shellQuoted(isLogin ? user.home : system.session.folder)) 2>/dev/null; "
     return try system.run(line + (options["c"] ?? "sh"), in: context)
   }

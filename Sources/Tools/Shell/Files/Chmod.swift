@@ -9,7 +9,7 @@ struct Chmod: Command {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    // `chmod -x FILE` takes a mode away.
+    // In `chmod -x FILE`, `-x` is a mode and not an option.
     let isMode =
       name == "chmod" && arguments.first.map { $0.hasPrefix("-") && FileMode($0) != nil } == true
     let options = try system.options(
@@ -39,8 +39,9 @@ struct Chmod: Command {
       return { $0.mode = mode.applied(to: $0) }
     }
     let parts = operand.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
-    let (user, group) =
-      name == "chgrp" ? ("", operand) : (String(parts[0]), parts.count > 1 ? String(parts[1]) : "")
+    let ownerGroup: String = parts.count > 1 ? String(parts[1]) : ""
+    let user: String = name == "chgrp" ? "" : String(parts[0])
+    let group: String = name == "chgrp" ? operand : ownerGroup
     let userNumber = try Names.users(&system).number(of: user)
     let groupNumber = try Names.groups(&system).number(of: group)
     if !user.isEmpty, userNumber == nil { throw .exit(1, "\(name): invalid user: ‘\(operand)’") }
@@ -61,10 +62,13 @@ struct Chmod: Command {
       return 1
     }
     if let problem = system.changeNode(at: path, change) {
-      let act =
-        name == "chmod"
-        ? "changing permissions" : name == "chown" ? "changing ownership" : "changing group"
-      system.printError("\(name): \(act) of '\(path)': \(problem.text)")
+      let action: String =
+        switch name {
+        case "chmod": "changing permissions"
+        case "chown": "changing ownership"
+        default: "changing group"
+        }
+      system.printError("\(name): \(action) of '\(path)': \(problem.text)")
       return 1
     }
     var status: Int32 = 0

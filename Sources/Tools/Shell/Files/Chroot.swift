@@ -1,7 +1,7 @@
 import Cluster
 
-/// `chroot FOLDER [COMMAND…]`, for the one folder that people use it with in a cluster: a node's own files, as a debugging
-/// pod mounts them. What runs there is the node's.
+/// `chroot DIRECTORY [COMMAND…]`, only for a node's root file system as a debugging pod mounts it.
+/// The command then runs on that node.
 struct Chroot: Command {
   let name = "chroot"
 

@@ -24,30 +24,31 @@ struct Cp: Command {
       throw .exit(
         1, "\(name): target '\(target)': \(isFile ? "Not a directory" : FileProblem.missing.text)")
     }
-    let takesFolders = name == "mv" || options.has("r") || options.has("R") || options.has("a")
+    let isRecursive = name == "mv" || options.has("r") || options.has("R") || options.has("a")
     let keepsOwner = name == "mv" || options.has("p") || options.has("a")
     var status: Int32 = 0
     for source in options.operands.dropLast() {
-      // `dir/.` stands for the contents of the folder.
+      // `dir/.` means the contents of the directory.
       let isContents = source.split(separator: "/").last == "." || options.has("T")
-      let place =
+      let destination =
         isFolder && !isContents
         ? FilePath.joined(target, FilePath.split(system.absolute(source)).name) : target
-      if options.has("n"), system.known(place)?.isFile == true { continue }
-      // Only a recursive copy keeps a link to a file, and a trailing slash follows one to a folder.
+      if options.has("n"), system.known(destination)?.isFile == true { continue }
+      // Only a recursive copy preserves a link to a file. A trailing slash follows a link to a
+      // directory.
       let isFollowed = isContents || source.hasSuffix("/")
       let origin = isFollowed && system.isLink(source) ? system.realPath(source) ?? source : source
       let problem: String? = try system.walking(origin, for: .copying) { system throws(Halt) in
-        if let problem = try obstacle(source, place, &system) { return problem }
+        if let problem = try obstacle(source, destination, &system) { return problem }
         return try copy(
-          origin, place, takesFolders, keepsOwner, name == "cp" && options.has("v"), &system)
+          origin, destination, isRecursive, keepsOwner, name == "cp" && options.has("v"), &system)
       }
       if let problem {
         system.printFileError("\(name): \(problem)")
         status = 1
       } else if name == "mv" {
         try Rm.removeTree(system.absolute(source), &system)
-        if options.has("v") { system.print("renamed '\(source)' -> '\(place)'") }
+        if options.has("v") { system.print("renamed '\(source)' -> '\(destination)'") }
       }
     }
     return status
@@ -75,8 +76,9 @@ struct Cp: Command {
   }
 
   /// Sets the mode of a new copy. `mv`, `-p` and `-a` ignore the umask, and keep the owner and time too.
-  private func keep(_ source: String, _ target: String, _ keepsOwner: Bool, _ system: inout System)
-  {
+  private func copyMetadata(
+    _ source: String, _ target: String, _ keepsOwner: Bool, _ system: inout System
+  ) {
     guard case .success(let old) = system.node(at: source) else { return }
     let mask: UInt16 = keepsOwner ? 0 : system.session.umask
     _ = system.changeNode(at: target) { $0.mode = old.mode & ~mask }
@@ -88,16 +90,16 @@ struct Cp: Command {
     }
   }
 
-  /// Gives back what was wrong.
+  /// Copies a file or a tree. Returns an error message, or nil on success.
   private func copy(
-    _ source: String, _ target: String, _ takesFolders: Bool, _ keepsOwner: Bool,
+    _ source: String, _ target: String, _ isRecursive: Bool, _ keepsOwner: Bool,
     _ isVerbose: Bool, _ system: inout System
   ) throws(Halt) -> String? {
     if system.absolute(source) == system.absolute(target) {
       return "'\(source)' and '\(target)' are the same file"
     }
     try system.spend(20)
-    if takesFolders, let link = (try? system.node(at: source, followsLast: false).get())?.target {
+    if isRecursive, let link = (try? system.node(at: source, followsLast: false).get())?.target {
       if system.known(target) != .folder { system.removeFile(target) }
       return system.make(.link(link), at: target).map {
         "cannot create symbolic link '\(target)': \($0.text)"
@@ -117,13 +119,13 @@ struct Cp: Command {
       if let size = (try? system.node(at: source).get())?.nominalSize {
         _ = system.changeNode(at: target) { $0.nominalSize = size }
       }
-      if setsMode { keep(source, target, keepsOwner, &system) }
+      if setsMode { copyMetadata(source, target, keepsOwner, &system) }
       if setsMode, system.known(source) == nil {
         let mode = try system.diskMode(of: source)
         _ = system.changeNode(at: target) { $0.mode = mode }
       }
     case .folder:
-      guard takesFolders else { return "-r not specified; omitting directory '\(source)'" }
+      guard isRecursive else { return "-r not specified; omitting directory '\(source)'" }
       if (system.absolute(target) + "/").hasPrefix(system.absolute(source) + "/") {
         return "cannot copy a directory, '\(source)', into itself, '\(target)'"
       }
@@ -133,7 +135,7 @@ struct Cp: Command {
         return "cannot create directory '\(target)': \(problem.text)"
       }
       if isVerbose { system.print("'\(source)' -> '\(target)'") }
-      if setsMode { keep(source, target, keepsOwner, &system) }
+      if setsMode { copyMetadata(source, target, keepsOwner, &system) }
       // An entry that cannot be copied does not stop the others. The caller prints the last error.
       var last: String?
       for (entry, _) in entries {

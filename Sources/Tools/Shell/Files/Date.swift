@@ -3,7 +3,7 @@ import Getopt
 import Simulation
 import Tree
 
-/// The world's time, which is UTC.
+/// `date`: prints the simulated time, always in UTC.
 struct Date: Command {
   let name = "date"
 
@@ -36,8 +36,8 @@ struct Date: Command {
     }
     let status = setsClock ? setClock(&system) : 0
     let micro = now.microseconds % 1_000_000
-    let isGiven: Bool = setsClock || options.has("d")
-    system.print(Self.text(format, seconds, microseconds: isGiven ? 0 : micro))
+    let isExplicitTime: Bool = setsClock || options.has("d")
+    system.print(Self.text(format, seconds, microseconds: isExplicitTime ? 0 : micro))
     return status
   }
 
@@ -53,7 +53,8 @@ struct Date: Command {
 
   /// Gives `-I` its default precision, because its value is optional.
   private static func withPrecision(_ word: String) -> String {
-    word == "--iso-8601" ? "-Idate" : word == "-I" || word == "-uI" ? word + "date" : word
+    if word == "--iso-8601" { return "-Idate" }
+    return word == "-I" || word == "-uI" ? word + "date" : word
   }
 
   private static let precisions: KeyValuePairs<String, String> = [
@@ -72,6 +73,7 @@ struct Date: Command {
       let format: String = word.dropFirst().replacing("%:z", with: "+00:00").replacing(
         "%r", with: "%I:%M:%S %p"
       ).description
+      // Report the conversions and flags that `Timestamp.formatted` does not implement.
       for part in format.replacing("%%", with: "").split(
         separator: "%", omittingEmptySubsequences: false
       ).dropFirst() {

@@ -18,7 +18,7 @@ struct DateInput {
   private var hasWeekday: Bool = false
   private var isRelative: Bool = false
   private var months: Int = 0
-  /// What relative items and the time zone add.
+  /// The offset that relative items and the time zone add.
   private var seconds: Int = 0
 
   private static let units: [Substring: (months: Int, seconds: Int)] = [
@@ -86,7 +86,7 @@ struct DateInput {
     names.firstIndex { $0[...] == word || $0.prefix(3) == word }
   }
 
-  /// Reads the item that starts with a word; false if there is none.
+  /// Parses the item that starts with `word`. Returns false if it is not recognized.
   private mutating func read(_ word: Substring) -> Bool {
     if let count = Self.number(word) ?? Self.counts[word], let unit = Self.unit(words.first) {
       words.removeFirst()
@@ -140,14 +140,18 @@ struct DateInput {
     } else if let month = Self.index(of: word, in: Self.monthNames),
       let day = Self.number(words.popFirst())
     {
-      (time.month, time.day) = (month + 1, day)
+      time.month = month + 1
+      time.day = day
     } else if let day = Self.number(word),
       let month = Self.index(of: words.first, in: Self.monthNames)
     {
       words.removeFirst()
-      (time.month, time.day) = (month + 1, day)
+      time.month = month + 1
+      time.day = day
     } else if word.count == 8, let digits = Self.number(word) {
-      (time.year, time.month, time.day) = (digits / 10_000, digits / 100 % 100, digits % 100)
+      time.year = digits / 10_000
+      time.month = digits / 100 % 100
+      time.day = digits % 100
     } else if parts.count == 3, parts[0] > 99 {
       time.year = parts[0]
       time.month = parts[1]

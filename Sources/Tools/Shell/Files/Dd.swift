@@ -3,10 +3,10 @@ import Files
 import Getopt
 import Simulation
 
-/// Copies blocks of bytes (`dd if=/dev/zero of=FILE bs=1M count=10`), and says how many.
+/// `dd`: copies blocks of bytes, as in `dd if=/dev/zero of=FILE bs=1M count=10`.
 struct Dd: Command {
   let name = "dd"
-  /// Bytes that a file of the model may have from here.
+  /// The largest file, in bytes, that `dd`, `truncate` and `fallocate` may create.
   static let largest = 32 << 20
 
   func run(
@@ -24,7 +24,7 @@ struct Dd: Command {
       bytes = data.count
       try put(data, operands, &system)
     } else if operands.target == "/dev/null" {
-      // dd only keeps a CPU busy here, for ever if no count is given.
+      // Copying to /dev/null only keeps a CPU busy, forever if there is no count.
       try system.use(memory: Int64(min(block, 1 << 30)), cpu: 1000)
       guard operands.length != nil else {
         try system.sleep(.seconds(1_000_000_000))
@@ -39,9 +39,10 @@ struct Dd: Command {
     func records(_ size: Int) -> String { "\(bytes / size)+\(bytes % size == 0 ? 0 : 1) records" }
     let unit = HumanSize.text(bytes)
     let seconds = "0.0\(max(1, min(99, bytes / 2_000_000)))"
+    let unitSuffix: String = system.imageBase.isBusybox ? "B" : "iB"
     system.printError(
       "\(records(block)) in\n\(records(operands.outputBlock)) out\n\(bytes) bytes"
-        + (bytes < 1024 ? "" : " (\(unit)\(system.imageBase.isBusybox ? "B" : "iB"))")
+        + (bytes < 1024 ? "" : " (\(unit)\(unitSuffix))")
         + " copied, \(seconds) s, 2.0 GB/s")
     return 0
   }

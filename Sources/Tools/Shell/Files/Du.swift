@@ -3,7 +3,7 @@ import Files
 import Getopt
 import Tree
 
-/// The room that files take, folder by folder, in blocks of 4 KiB.
+/// `du`: prints the disk usage of each directory, counted in blocks of 4 KiB.
 struct Du: Command {
   let name = "du"
 
@@ -26,14 +26,15 @@ struct Du: Command {
         status = 1
         continue
       }
-      total += try add(path, node, left: depth, isTop: true, options, disk, &system)
+      total += try add(path, node, levelsLeft: depth, isTop: true, options, disk, &system)
     }
     if options.has("c") { show(total, "total", options, &system) }
     return status
   }
 
+  /// Returns the size of a tree in bytes, and prints the entries down to `levelsLeft`.
   private func add(
-    _ path: String, _ node: FileNode, left: Int, isTop: Bool = false, _ options: Arguments,
+    _ path: String, _ node: FileNode, levelsLeft: Int, isTop: Bool = false, _ options: Arguments,
     _ disk: DiskSurvey, _ system: inout System
   ) throws(Halt) -> Int {
     try system.spend()
@@ -44,24 +45,23 @@ struct Du: Command {
         guard case .success(let node) = system.node(at: inner, followsLast: false, or: disk),
           !["/proc", "/sys"].contains(inner)
         else { continue }
-        size += try add(inner, node, left: left - 1, options, disk, &system)
+        size += try add(inner, node, levelsLeft: levelsLeft - 1, options, disk, &system)
       }
     }
-    if isTop || left >= 0 && (node.isFolder || options.has("a")) {
+    if isTop || levelsLeft >= 0 && (node.isFolder || options.has("a")) {
       show(size, path, options, &system)
     }
     return size
   }
 
   private func show(_ size: Int, _ path: String, _ options: Arguments, _ system: inout System) {
-    let text =
-      options.has("h")
-      ? HumanSize.text(size) : String(options.has("m") ? (size + 1 << 20 - 1) >> 20 : size >> 10)
+    let units: Int = options.has("m") ? (size + 1 << 20 - 1) >> 20 : size >> 10
+    let text = options.has("h") ? HumanSize.text(size) : String(units)
     system.print("\(text)\t\(path)")
   }
 }
 
-/// Makes a file or folder (`-d`) of a name that nobody has yet.
+/// `mktemp`: creates a file or directory (`-d`) with a unique name.
 struct Mktemp: Command {
   let name = "mktemp"
 
@@ -76,13 +76,13 @@ struct Mktemp: Command {
     let pattern =
       options.operands.first ?? folder + (isBusybox ? "/tmp.XXXXXX" : "/tmp.XXXXXXXXXX")
     let stem = pattern.prefix { $0 != "X" }
-    let marks = pattern.dropFirst(stem.count).prefix { $0 == "X" }.count
-    guard marks >= 3 else { throw .exit(1, "mktemp: too few X's in template ‘\(pattern)’") }
+    let placeholders = pattern.dropFirst(stem.count).prefix { $0 == "X" }.count
+    guard placeholders >= 3 else { throw .exit(1, "mktemp: too few X's in template ‘\(pattern)’") }
     let letters = Array("abcdefghijkmnopqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789")
     let bytes = system.uniqueBytes(for: name)
     let path =
-      stem + String(bytes.prefix(min(marks, 32)).map { letters[Int($0) % letters.count] })
-      + pattern.dropFirst(stem.count + marks)
+      stem + String(bytes.prefix(min(placeholders, 32)).map { letters[Int($0) % letters.count] })
+      + pattern.dropFirst(stem.count + placeholders)
     let isFolder = options.has("d")
     if let problem = isFolder
       ? system.makeFolder(String(path)) : system.writeFile(String(path), "")

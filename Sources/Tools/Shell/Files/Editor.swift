@@ -2,10 +2,11 @@ import Cluster
 import Files
 import Messages
 
-/// `vi FILE`: a file of the session in the learner's own editor. What is saved is written into the world.
+/// `vi FILE` and other editors: opens a simulated file in the learner's real editor, and writes the
+/// saved text back to the world.
 struct Editor: Command {
   let name: String
-  /// The editor itself runs on the learner's machine, whatever place the file belongs to.
+  /// The editor runs on the learner's machine, even for a file in a container.
   var isInContainers: Bool { ["nano", "vi", "vim"].contains(name) }
 
   static let all: [any Command] = ["code", "emacs", "nano", "vi", "vim"].map { Editor(name: $0) }
@@ -27,14 +28,14 @@ struct Editor: Command {
     case .folder: throw .exit(1, "\(name): \(path): is a directory")
     case .missing: break
     }
-    let isOfDisk = !before.isEmpty && system.known(path) == nil
+    let isOnRealDisk = !before.isEmpty && system.known(path) == nil
     let file = FilePath.split(system.absolute(path)).name
     switch try system.edit(before, named: file, with: name) {
     case .text(let text):
       if text != before, let problem = system.writeFile(path, text) {
         throw .exit(1, "\(name): \(path): \(problem.text)")
       }
-      if isOfDisk, text != before, system.context.isTerminal {
+      if isOnRealDisk, text != before, system.context.isTerminal {
         system.printError(
           Text(
             "(From here on the session reads its own \(path); the one on your disk is unchanged. See help save.)",

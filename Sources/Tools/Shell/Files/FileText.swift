@@ -2,7 +2,7 @@ import Cluster
 import Files
 import Tree
 
-/// How `ls -l` and `stat` show what stands at a path.
+/// Formats a file's metadata for `ls -l` and `stat`.
 enum FileText {
   /// `drwxr-xr-x`.
   static func mode(_ node: FileNode) -> String {
@@ -15,21 +15,22 @@ enum FileText {
     let special: [(bit: UInt16, letters: (Character, Character))] = [
       (0o4000, ("s", "S")), (0o2000, ("s", "S")), (0o1000, ("t", "T")),
     ]
-    for (place, extra) in special.enumerated() {
-      let bits = node.mode >> UInt16(6 - 3 * place)
+    for (index, extra) in special.enumerated() {
+      let bits = node.mode >> UInt16(6 - 3 * index)
       text += bits & 4 != 0 ? "r" : "-"
       text += bits & 2 != 0 ? "w" : "-"
-      let runs = bits & 1 != 0
+      let isExecutable = bits & 1 != 0
       if node.mode & extra.bit != 0 {
-        text.append(runs ? extra.letters.0 : extra.letters.1)
+        text.append(isExecutable ? extra.letters.0 : extra.letters.1)
       } else {
-        text += runs ? "x" : "-"
+        text += isExecutable ? "x" : "-"
       }
     }
     return text
   }
 
-  /// `Jan  1 09:30`, or the year where it was more than half a year ago.
+  /// `Jan  1 09:30`, with the year instead of the time if the date is more than half a year ago or
+  /// in the future.
   static func date(_ seconds: Int64, now: Int64) -> String {
     let time = CivilTime(unixSeconds: seconds)
     let day = String(time.day).leftPadded(to: 2)
@@ -93,8 +94,8 @@ extension System {
       imageBase.isBusybox ? changes.reduce(text) { $0.replacing($1.key, with: $1.value) } : text)
   }
 
-  /// The users and groups of the place, read like any file: a program that is resumed finds them as it did before,
-  /// though it has added some since.
+  /// Reads the users and groups of the current machine or container. The files are read through the
+  /// tape, so a resumed program sees them as it did before, even if it has since added accounts.
   package mutating func readAccounts() throws(Halt) -> Accounts {
     if context.place == .workstation { return accounts() }
     var texts: [String] = []
@@ -105,7 +106,7 @@ extension System {
   }
 }
 
-/// The names of a place's users, or of its groups, by their numbers.
+/// Maps between the IDs and the names of users, or of groups.
 struct Names {
   private let entries: [(number: Int64, name: String)]
 

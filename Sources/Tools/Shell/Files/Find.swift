@@ -3,7 +3,7 @@ import Files
 import Getopt
 import Patterns
 
-/// Files below a folder by name, kind, size and age (POSIX.1-2017, find).
+/// `find`: searches a tree by name, type, size and age (POSIX.1-2017, find).
 struct Find: Command {
   let name = "find"
 
@@ -32,6 +32,7 @@ private struct Search {
     case name(Glob, ignoresCase: Bool)
     case path(Glob)
     case kind(Character)
+    /// `sign` is `+` for more than the value, `-` for less and `=` for equal.
     case size(sign: Character, bytes: Int)
     case minutes(sign: Character, Int64)
     case empty
@@ -129,7 +130,7 @@ private struct Search {
     guard case .success(let node) = system.node(at: path, followsLast: false, or: disk) else {
       return
     }
-    if !deletes, fits(path, node, level, &system) { system.print(path, terminator: separator) }
+    if !deletes, matches(path, node, level, &system) { system.print(path, terminator: separator) }
     if node.isFolder, level < depth.upperBound {
       guard let names = system.names(in: path, or: disk) else {
         return system.printError("find: ‘\(path)’: Permission denied")
@@ -138,12 +139,12 @@ private struct Search {
         try walk((path.hasSuffix("/") ? path : path + "/") + name, level + 1, &system)
       }
     }
-    if deletes, fits(path, node, level, &system), let problem = system.removeFile(path) {
+    if deletes, matches(path, node, level, &system), let problem = system.removeFile(path) {
       system.printError("find: cannot delete ‘\(path)’: \(problem.text)")
     }
   }
 
-  private func fits(
+  private func matches(
     _ path: String, _ node: FileNode, _ level: Int, _ system: inout System
   ) -> Bool {
     guard depth.contains(level) else { return false }
@@ -167,6 +168,10 @@ private struct Search {
   }
 
   private func compare(_ value: Int64, _ sign: Character, _ bound: Int64) -> Bool {
-    sign == "+" ? value > bound : sign == "-" ? value < bound : value == bound
+    switch sign {
+    case "+": value > bound
+    case "-": value < bound
+    default: value == bound
+    }
   }
 }

@@ -2,7 +2,7 @@ import Cluster
 import Getopt
 import Sites
 
-/// `git clone` of the few repositories that the model has.
+/// `git clone`, for the few repositories that the simulated internet has.
 struct Git: Command {
   let name = "git"
 

@@ -2,7 +2,8 @@ import Cluster
 import Files
 import Getopt
 
-/// `gzip`, `gunzip` and `zcat`: a file with the mark of gzip before its text. It does not get smaller: files here are text.
+/// `gzip`, `gunzip` and `zcat`. Simulated files are text, so compression only adds gzip's magic
+/// number, and the file does not shrink.
 struct Gzip: Command {
   let name: String
 
@@ -57,7 +58,7 @@ struct Gzip: Command {
   }
 }
 
-/// `split`: a text in parts, `xaa`, `xab` and so on.
+/// `split`: splits a file into `xaa`, `xab` and so on.
 struct Split: Command {
   let name = "split"
 
@@ -76,8 +77,12 @@ struct Split: Command {
       guard let bytes = Int(size.prefix { $0.isNumber }), bytes > 0 else {
         throw .exit(1, "split: invalid number of bytes: ‘\(size)’")
       }
-      let unit =
-        size.hasSuffix("k") || size.hasSuffix("K") ? 1024 : size.hasSuffix("M") ? 1 << 20 : 1
+      let unit: Int =
+        switch size.last {
+        case "k", "K": 1024
+        case "M": 1 << 20
+        default: 1
+        }
       var rest = Array(texts.joined.utf8)[...]
       while !rest.isEmpty {
         try system.spend(bytes: 1)
@@ -95,12 +100,12 @@ struct Split: Command {
     guard parts.count <= (options.has("d") ? 100 : 676) else {
       throw .exit(1, "split: output file suffixes exhausted")
     }
-    for (place, part) in parts.enumerated() {
+    for (index, part) in parts.enumerated() {
       let letters = Array("abcdefghijklmnopqrstuvwxyz")
       let suffix =
         options.has("d")
-        ? String(place).leftPadded(to: 2, with: "0")
-        : String([letters[place / 26], letters[place % 26]])
+        ? String(index).leftPadded(to: 2, with: "0")
+        : String([letters[index / 26], letters[index % 26]])
       if let problem = system.writeFile(prefix + suffix, part) {
         throw .exit(1, "split: \(prefix + suffix): \(problem.text)")
       }

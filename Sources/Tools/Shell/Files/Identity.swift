@@ -62,36 +62,37 @@ struct Identity: Command {
   }
 
   private func id(_ arguments: [String], _ system: inout System) throws(Halt) -> String {
-    var who = system.fileUser
+    var identity = system.fileUser
     if let name = arguments.first(where: { !$0.hasPrefix("-") }) {
       let accounts = try system.readAccounts()
       guard let found = try? accounts.find(name), Int64(name) == nil else {
         throw .exit(1, "id: '\(name)': no such user")
       }
-      who = found.user
+      identity = found.user
     } else if case .container = system.context.place, system.context.account == nil {
-      // The runtime adds those groups that the image's own file puts its user in.
+      // The container runtime adds the groups that the image's /etc/group lists for its user.
       let accounts = try system.readAccounts()
-      let name = accounts.userName(of: who.user) ?? ""
-      let others = accounts.groups.filter { $0.members.contains(name) }.map(\.number)
-      let own = who.groups.isEmpty ? [who.group] : who.groups
-      who = FileUser(
-        user: who.user, group: who.group, groups: own + others.filter { !own.contains($0) })
+      let name = accounts.userName(of: identity.user) ?? ""
+      let supplementary = accounts.groups.filter { $0.members.contains(name) }.map(\.number)
+      let assigned = identity.groups.isEmpty ? [identity.group] : identity.groups
+      identity = FileUser(
+        user: identity.user, group: identity.group,
+        groups: assigned + supplementary.filter { !assigned.contains($0) })
     }
     let users = try Names.users(&system)
     let groups = try Names.groups(&system)
-    let all = who.groups.isEmpty ? [who.group] : who.groups
+    let all = identity.groups.isEmpty ? [identity.group] : identity.groups
     let letters = arguments.filter { $0.hasPrefix("-") }.joined()
     func text(_ number: Int64, _ names: Names) -> String {
       letters.contains("n") ? names.text(number) : String(number)
     }
-    if letters.contains("u") { return text(who.user, users) }
-    if letters.contains("g") { return text(who.group, groups) }
+    if letters.contains("u") { return text(identity.user, users) }
+    if letters.contains("g") { return text(identity.group, groups) }
     if letters.contains("G") { return all.map { text($0, groups) }.joined(separator: " ") }
     func full(_ number: Int64, _ names: Names) -> String {
       String(number) + (names.name(of: number).map { "(\($0))" } ?? "")
     }
-    return "uid=\(full(who.user, users)) gid=\(full(who.group, groups)) groups="
+    return "uid=\(full(identity.user, users)) gid=\(full(identity.group, groups)) groups="
       + all.map { full($0, groups) }.joined(separator: ",")
   }
 
@@ -108,7 +109,7 @@ struct Identity: Command {
   }
 }
 
-/// The variables that programs get to see.
+/// `printenv`: prints exported variables.
 struct Printenv: Command {
   let name = "printenv"
 
@@ -133,7 +134,7 @@ struct Printenv: Command {
   }
 }
 
-/// The last part of a path, or all but that.
+/// `basename` and `dirname`.
 struct PathPart: Command {
   let name: String
 
@@ -153,14 +154,18 @@ struct PathPart: Command {
     } else {
       for path in arguments {
         let head = path.split(separator: "/").dropLast().joined(separator: "/")
-        system.print(path.hasPrefix("/") ? "/" + head : head.isEmpty ? "." : head)
+        if path.hasPrefix("/") {
+          system.print("/" + head)
+        } else {
+          system.print(head.isEmpty ? "." : head)
+        }
       }
     }
     return 0
   }
 }
 
-/// An empty screen.
+/// `clear`: clears the terminal.
 struct Clear: Command {
   let name = "clear"
 

@@ -3,7 +3,8 @@ import Files
 import Getopt
 import Machines
 
-/// Symbolic links; hard ones are copies here, since no file has two names.
+/// `ln`: creates symbolic links. A hard link is simulated by a copy, because a file has only one
+/// name.
 struct Ln: Command {
   let name = "ln"
 
@@ -49,7 +50,7 @@ struct Ln: Command {
   }
 }
 
-/// Where a link leads (`readlink`), and paths without any (`realpath`, `readlink -f`).
+/// `readlink` prints a link's target. `realpath` and `readlink -f` resolve every link in a path.
 struct Readlink: Command {
   let name: String
 

@@ -48,7 +48,7 @@ struct Ls: Command {
   }
 }
 
-/// How one call of `ls` shows things.
+/// The options and file metadata with which one run of `ls` formats its output.
 struct Listing {
   let isBusybox: Bool
   private let options: Arguments
@@ -64,8 +64,10 @@ struct Listing {
     users = try isLong ? .users(&system) : .none
     groups = try isLong ? .groups(&system) : .none
     now = isLong ? system.now().unixSeconds : 0
+    var depth: Int = options.has("R") ? .max : 1
+    if options.has("d") { depth = 0 }
     disk = try system.survey(
-      operands, depth: options.has("d") ? 0 : options.has("R") ? .max : 1,
+      operands, depth: depth,
       matching: "aA".contains(where: options.has) ? DiskQuery.everything : DiskQuery.visible)
   }
 
@@ -100,7 +102,7 @@ struct Listing {
     return isBusybox ? "ls: \(path): \(reason)" : "ls: cannot access '\(path)': \(reason)"
   }
 
-  /// Shows what a folder holds; gives back the folders in it.
+  /// Lists a directory. With `-R`, returns its subdirectories.
   func show(folder: String, _ system: inout System) throws(Halt) -> [String] {
     guard let all = system.names(in: folder, or: disk)
     else {
@@ -162,7 +164,7 @@ struct Listing {
     if withTotal {
       system.print("total " + (options.has("h") && blocks > 0 ? total : String(blocks)))
     }
-    let widths = (0..<5).map { place in rows.map { $0.cells[place].count }.max() ?? 0 }
+    let widths = (0..<5).map { column in rows.map { $0.cells[column].count }.max() ?? 0 }
     for row in rows {
       let cells = row.cells
       system.print(
@@ -175,7 +177,8 @@ struct Listing {
 }
 
 extension Listing {
-  /// Names side by side as a terminal has room for them, each column as wide as it must be (coreutils, `many_per_line`).
+  /// Arranges names in as many columns as fit in `width`, each as wide as its longest name
+  /// (coreutils, `many_per_line`).
   static func columns(_ names: [String], in width: Int) -> [String] {
     guard !names.isEmpty else { return [] }
     let sizes = names.map(\.unicodeScalars.count)
@@ -192,18 +195,18 @@ extension Listing {
     if height == names.count { return names }
     return (0..<height).map { row in
       var line = ""
-      for (column, place) in stride(from: row, to: names.count, by: height).enumerated() {
-        let isLast = place + height >= names.count
-        line += isLast ? names[place] : names[place].rightPadded(to: widths[column])
+      for (column, index) in stride(from: row, to: names.count, by: height).enumerated() {
+        let isLast = index + height >= names.count
+        line += isLast ? names[index] : names[index].rightPadded(to: widths[column])
       }
       return line
     }
   }
 }
 
-/// Sizes for people: `4.0K`, `1.2M`, rounded up as GNU's programs do.
+/// Human-readable sizes, such as `4.0K` and `1.2M`.
 enum HumanSize {
-  /// `95.8G`, as BusyBox writes them: always with a tenth (`make_human_readable_str`).
+  /// BusyBox's format, which always has one decimal: `95.8G` (`make_human_readable_str`).
   static func tenths(_ bytes: Int64) -> String {
     if bytes < 1024 { return String(bytes) }
     var value = bytes.multiplied(by: 10, dividedBy: 1024)
@@ -215,6 +218,7 @@ enum HumanSize {
     return "\(value / 10).\(value % 10)\(letters.first ?? "K")"
   }
 
+  /// GNU's format, which rounds up and has a decimal only below 10.
   static func text(_ bytes: Int, unit: Int = 1024) -> String {
     if bytes < unit { return String(bytes) }
     var size = Int64(bytes)

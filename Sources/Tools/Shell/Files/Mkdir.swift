@@ -2,7 +2,7 @@ import Cluster
 import Files
 import Getopt
 
-/// New folders.
+/// `mkdir`: creates directories.
 struct Mkdir: Command {
   let name = "mkdir"
 
@@ -39,7 +39,7 @@ struct Mkdir: Command {
   }
 }
 
-/// Empty files where there are none, and a new date where there are.
+/// `touch`: creates empty files, and updates the modification time of existing ones.
 struct Touch: Command {
   let name = "touch"
 

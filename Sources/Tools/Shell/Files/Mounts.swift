@@ -3,7 +3,7 @@ import Files
 import Getopt
 import Simulation
 
-/// `mount` without arguments: what is mounted where. Nobody mounts anything by hand here.
+/// `mount` without operands, which lists the mounts. Mounting is not simulated.
 struct MountTool: Command {
   let name = "mount"
 
@@ -27,7 +27,7 @@ struct MountTool: Command {
   }
 }
 
-/// How full disks are.
+/// `df`: prints the used and free space of file systems.
 struct Df: Command {
   let name = "df"
 
@@ -40,7 +40,7 @@ struct Df: Command {
     var mounts =
       options.operands.isEmpty
       ? all.filter { !["proc", "sysfs", "cgroup2"].contains($0.type) } : []
-    if !options.has("a"), !system.imageBase.isBusybox { mounts = Self.once(mounts) }
+    if !options.has("a"), !system.imageBase.isBusybox { mounts = Self.deduplicated(mounts) }
     for path in options.operands {
       guard let real = system.realPath(path) else {
         throw .exit(
@@ -76,24 +76,24 @@ struct Df: Command {
           ])
     }
     let last = rows[0].count - 1
-    let widths = rows[0].indices.map { place in
-      max(place == last - 1 ? 4 : 5, rows.map { $0[place].count }.max() ?? 0)
+    let widths = rows[0].indices.map { column in
+      max(column == last - 1 ? 4 : 5, rows.map { $0[column].count }.max() ?? 0)
     }
     for row in rows {
-      let cells = row.indices.map { place in
-        let isText = place == 0 || place == 1 && options.has("T")
-        return place == last
-          ? row[place]
-          : isText
-            ? row[place].rightPadded(to: max(14, widths[place]))
-            : row[place].leftPadded(to: widths[place])
+      let cells: [String] = row.indices.map { column in
+        if column == last { return row[column] }
+        let isText = column == 0 || column == 1 && options.has("T")
+        return isText
+          ? row[column].rightPadded(to: max(14, widths[column]))
+          : row[column].leftPadded(to: widths[column])
       }
       system.print(cells.joined(separator: " "))
     }
     return 0
   }
 
-  /// BusyBox's columns, whose widths do not depend on what is in them.
+  /// Prints BusyBox's fixed-width columns. `unit` is the block size, or nil for human-readable
+  /// sizes.
   private func showAsBusybox(
     _ mounts: [Mount], unit: Int64?, _ system: inout System
   ) -> Int32 {
@@ -112,8 +112,8 @@ struct Df: Command {
     return 0
   }
 
-  /// Each disk once, where its path is shortest (coreutils, `filter_mount_list`).
-  private static func once(_ mounts: [Mount]) -> [Mount] {
+  /// Keeps one mount for each device: the shortest mount point (coreutils, `filter_mount_list`).
+  private static func deduplicated(_ mounts: [Mount]) -> [Mount] {
     mounts.filter { mount in
       guard mount.source.hasPrefix("/dev/") else { return true }
       let same = mounts.filter { $0.source == mount.source }

@@ -13,8 +13,8 @@ extension NetworkTool {
     for index in arguments.indices.dropFirst() {
       let option = arguments[index - 1]
       let value = arguments[index]
-      let isCluster = option.hasPrefix("-") && !option.hasPrefix("--")
-      let isForm = option == "--data" || isCluster && option.hasSuffix("d")
+      let isShortOption = option.hasPrefix("-") && !option.hasPrefix("--")
+      let isForm = option == "--data" || isShortOption && option.hasSuffix("d")
       if isForm || option == "--data-binary" || option == "--json", value.hasPrefix("@") {
         var text = input
         if value != "@-" {
@@ -24,7 +24,8 @@ extension NetworkTool {
           text = found
         }
         result[index] = isForm ? text.filter { !$0.isNewline } : text
-      } else if option == "--cookie" || isCluster && option.hasSuffix("b"), !value.contains("="),
+      } else if option == "--cookie" || isShortOption && option.hasSuffix("b"),
+        !value.contains("="),
         case .text(let jar) = try system.find(value)
       {
         result[index] = jar.scannedLines.map { $0.split(separator: "\t") }.filter { $0.count == 7 }
@@ -88,17 +89,17 @@ extension NetworkTool {
     var files =
       arguments.filter { !$0.hasPrefix("-") }
       + options.filter { $0.contains("/") }.map { String($0.drop { $0 != "/" }) }
-    let isGiven = !files.isEmpty
+    let hasFileOperands = !files.isEmpty
     if isSystem {
       files = (system.names(in: "/etc/sysctl.d") ?? []).filter { $0.hasSuffix(".conf") }
         .map { "/etc/sysctl.d/" + $0 }
     }
-    if isSystem || !isGiven { files.append("/etc/sysctl.conf") }
+    if isSystem || !hasFileOperands { files.append("/etc/sysctl.conf") }
     var status: Int32 = 0
     for file in files {
       guard case .text(let text) = try system.find(file) else {
         // Debian's own /etc/sysctl.conf holds only comments.
-        if !isGiven { continue }
+        if !hasFileOperands { continue }
         throw .exit(255, "sysctl: cannot open \"\(file)\": No such file or directory")
       }
       if isSystem, !isQuiet { system.print("* Applying \(file) ...") }

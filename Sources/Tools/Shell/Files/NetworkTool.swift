@@ -3,7 +3,7 @@ import Machines
 import Messages
 import TLS
 
-/// A program of the byte-level network, as a command of the place where it is typed.
+/// Runs a `HostTool` such as curl or ip, which works on the simulated network, as a shell command.
 struct NetworkTool: Command {
   let name: String
 
@@ -21,7 +21,7 @@ struct NetworkTool: Command {
     try requireCapability(&system)
     var arguments = arguments
     var input = input
-    // Rules may lie where the learner works: machines have few files of their own.
+    // The rules file may be on the workstation, because machines have few files of their own.
     if name == "iptables-restore", let file = arguments.last, !file.hasPrefix("-") {
       input = try Self.text(file, &system)
       arguments.removeLast()
@@ -29,6 +29,7 @@ struct NetworkTool: Command {
     if name == "getent", let status = try Self.findEntries(arguments, &system) { return status }
     if name == "sysctl", let status = try Self.loadSettings(arguments, &system) { return status }
     if name == "curl" { arguments = try Self.curlArguments(arguments, input: input, &system) }
+    // For curl and GNU wget, `input` carries the trusted certificates to the tool.
     if name == "curl", arguments.contains(where: { $0.hasPrefix("https://") || $0 == "-L" }) {
       input = try Self.trusted(arguments, &system)
     }
@@ -47,6 +48,7 @@ struct NetworkTool: Command {
       tool = "gnu/wget"
       input = try Self.trusted([], &system)
     }
+    // If the download's file exists, GNU wget picks a new name and BusyBox's refuses.
     if name == "wget", system.context.switches.keepsDownloads,
       let file = HostTools.wgetFile(arguments),
       system.realPath(file) != nil
@@ -71,14 +73,15 @@ struct NetworkTool: Command {
   }
 
   private static func hasGNUWget(_ system: inout System) -> Bool {
-    // `on` also takes pods and the namespaces of a lab, which have no image to go by.
+    // `on` also accepts pods and a lab's network namespaces, which have no image to decide by.
     if case .host(let name) = system.context.place {
       return !name.contains("/") && system.address != nil
     }
     return !system.imageBase.isBusybox
   }
 
-  /// Ends the tools that need a capability even to look.
+  /// Throws the real error if the tool needs a capability that the process lacks, even just to
+  /// read.
   private func requireCapability(_ system: inout System) throws(Halt) {
     if name.hasPrefix("iptables"), !system.has(.netAdmin) {
       throw .exit(
@@ -103,20 +106,21 @@ struct NetworkTool: Command {
     }
   }
 
-  /// The certificates that curl trusts: those of `--cacert`, else those of the place.
+  /// The certificates that curl trusts: the `--cacert` file, or else the system's CA bundle.
   private static func trusted(
     _ arguments: [String], _ system: inout System
   ) throws(Halt) -> String {
-    guard let place = arguments.firstIndex(of: "--cacert"), place + 1 < arguments.count else {
+    guard let index = arguments.firstIndex(of: "--cacert"), index + 1 < arguments.count else {
       if let text = system.worldFile("/etc/ssl/certs/ca-certificates.crt") { return text }
       return ""
     }
-    let file = arguments[place + 1]
+    let file = arguments[index + 1]
     guard case .text(let text) = try system.find(file), Certificate.all(in: text)?.isEmpty == false
     else { throw .exit(77, "curl: (77) error setting certificate file: \(file)") }
     return text
   }
 
+  /// Reads a file here or, if it is missing, from the home directory on the workstation.
   private static func text(_ file: String, _ system: inout System) throws(Halt) -> String {
     if case .text(let text) = try system.find(file) { return text }
     let context = system.context

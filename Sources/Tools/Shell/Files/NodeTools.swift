@@ -5,7 +5,7 @@ import Messages
 import Servers
 import Tree
 
-/// `npm` and `yarn`: they put packages into `node_modules` and run the scripts of `package.json`.
+/// `npm` and `yarn`: install packages into `node_modules` and run the scripts of `package.json`.
 struct NodePackages: ImageSpecificCommand {
   let name: String
 
@@ -36,7 +36,8 @@ struct NodePackages: ImageSpecificCommand {
         isYarn ? "1.22.22" : packaged ?? bundled.first { $0.node <= node }?.npm ?? "3.10.10")
       return 0
     }
-    let verb = words.isEmpty ? (isYarn ? "install" : "help") : words.removeFirst()
+    let defaultVerb: String = isYarn ? "install" : "help"
+    let verb = words.isEmpty ? defaultVerb : words.removeFirst()
     switch verb {
     case "init":
       let folder = FilePath.split(system.session.folder).name
@@ -109,32 +110,34 @@ struct NodePackages: ImageSpecificCommand {
     }
     var tree: Value = [:]
     if names.isEmpty || system.worldFile("package.json") != nil { tree = try package(&system) }
-    var wanted = tree["dependencies"]?.object ?? Fields()
-    for given in names {
-      // `express@4`; a scope begins with the sign, too.
-      let parts = given.dropFirst().split(separator: "@", maxSplits: 1).map(String.init)
-      let name = String(given.prefix(1)) + (parts.first ?? "")
-      wanted[name] = .string(parts.count > 1 ? parts[1] : Self.latest[name] ?? "latest")
+    var dependencies = tree["dependencies"]?.object ?? Fields()
+    for spec in names {
+      // `express@4`. Skip the first character, because a scoped name also starts with `@`.
+      let parts = spec.dropFirst().split(separator: "@", maxSplits: 1).map(String.init)
+      let name = String(spec.prefix(1)) + (parts.first ?? "")
+      dependencies[name] = .string(parts.count > 1 ? parts[1] : Self.latest[name] ?? "latest")
     }
     if !names.isEmpty {
-      tree["dependencies"] = .object(wanted)
+      tree["dependencies"] = .object(dependencies)
       system.writeFile("package.json", tree.indentedJSON(by: 2, escapingHTML: false) + "\n")
     }
-    let leavesTools =
+    let omitsDev =
       flags.contains { ["--production", "--omit=dev", "--only=production"].contains($0) }
       || system.session.variables["NODE_ENV"] == "production"
-    if !leavesTools {
-      for (name, version) in tree["devDependencies"]?.object ?? Fields() { wanted[name] = version }
+    if !omitsDev {
+      for (name, version) in tree["devDependencies"]?.object ?? Fields() {
+        dependencies[name] = version
+      }
     }
-    let absent: [String] = wanted.map(\.key).filter {
+    let absent: [String] = dependencies.map(\.key).filter {
       system.known("node_modules/" + $0) != .folder
     }
     try PackageRepository.requireRegistry(for: absent, isYarn: isYarn, &system)
     system.report(
-      PackageLimitations.limitation(installing: wanted.map(\.key), simulated: Self.simulated))
+      PackageLimitations.limitation(installing: dependencies.map(\.key), simulated: Self.simulated))
     try system.sleep(.seconds(2))
     system.makeFolder("node_modules")
-    for (name, version) in wanted {
+    for (name, version) in dependencies {
       if let slash = name.firstIndex(of: "/") {
         system.makeFolder("node_modules/" + name[..<slash])
       }
@@ -156,7 +159,7 @@ struct NodePackages: ImageSpecificCommand {
         "[3/4] Linking dependencies...\n[4/4] Building fresh packages...\nDone in 2.00s.")
     } else {
       system.print(
-        "\nadded \(wanted.count) packages, and audited \(wanted.count + 1) packages in 2s\n\nfound 0 vulnerabilities"
+        "\nadded \(dependencies.count) packages, and audited \(dependencies.count + 1) packages in 2s\n\nfound 0 vulnerabilities"
       )
     }
     return 0
@@ -223,7 +226,7 @@ struct NodePackages: ImageSpecificCommand {
   }
 }
 
-/// `nodemon`: node that begins anew when a file changes.
+/// `nodemon`: runs node and restarts it when a file changes.
 struct Nodemon: Command {
   let name = "nodemon"
 

@@ -21,7 +21,7 @@ struct On: Command {
     } else {
       context.place = .host(try Self.place(host, &system))
     }
-    // One word is a line of its own, as with ssh; several are a program and its arguments.
+    // As with ssh, a single word is a command line. Several words are a program and its arguments.
     let isLine = words.count == 1 || name == "ssh"
     let line = isLine ? words.joined(separator: " ") : words.map(shellQuoted).joined(separator: " ")
     system.standardInput = input
@@ -39,7 +39,7 @@ struct On: Command {
     return try place(name, &system)
   }
 
-  /// The one host that a name means.
+  /// Resolves a name to a single host, and throws if it is unknown or ambiguous.
   static func place(_ name: String, _ system: inout System) throws(Halt) -> String {
     let language = system.context.language
     let found = system.hosts(named: name)

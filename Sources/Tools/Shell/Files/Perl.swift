@@ -1,6 +1,6 @@
 import Cluster
 
-/// perl, as the documentation's Job runs it: it prints the first digits of pi, which it works out.
+/// `perl`, only for the Job in the Kubernetes documentation that prints digits of pi with `bpi`.
 struct Perl: ImageSpecificCommand {
   let name = "perl"
 
@@ -25,7 +25,8 @@ struct Perl: ImageSpecificCommand {
     return 0
   }
 
-  /// The spigot of Rabinowitz and Wagon (1995), four digits at a time.
+  /// Computes `count` digits with the spigot algorithm of Rabinowitz and Wagon (1995), four at a
+  /// time.
   static func pi(_ count: Int) -> String {
     let length = (count / 4 + 3) * 14
     var terms = [Int](repeating: 2000, count: length + 1)
@@ -34,10 +35,10 @@ struct Perl: ImageSpecificCommand {
     var end = length
     while end > 0, text.utf8.count < count + 4 {
       var sum = 0
-      for place in stride(from: end, to: 0, by: -1) {
-        sum = sum * place + 10_000 * terms[place]
-        terms[place] = sum % (2 * place - 1)
-        sum /= 2 * place - 1
+      for index in stride(from: end, to: 0, by: -1) {
+        sum = sum * index + 10_000 * terms[index]
+        terms[index] = sum % (2 * index - 1)
+        sum /= 2 * index - 1
       }
       let group = String(carry + sum / 10_000)
       text += String(repeating: "0", count: 4 - group.count) + group

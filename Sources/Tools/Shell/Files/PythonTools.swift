@@ -3,7 +3,7 @@ import Files
 import Getopt
 import Servers
 
-/// `pip`: it puts packages where python finds them.
+/// `pip`: installs packages where the simulated Python finds them.
 struct PythonPackages: ImageSpecificCommand {
   let name: String
   /// The interpreter that runs it.
@@ -33,19 +33,21 @@ struct PythonPackages: ImageSpecificCommand {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    let found: ScriptInterpreter = system.interpreter(python)
+    let interpreter: ScriptInterpreter = system.interpreter(python)
     guard isPresent(&system) else { throw system.missingProgram(name) }
-    let folder: String = found.packageFolders[0]
+    let folder: String = interpreter.packageFolders[0]
     let packaged: String? =
-      found.isFromDistribution && system.known(folder + "/pip") != .folder
+      interpreter.isFromDistribution && system.known(folder + "/pip") != .folder
       ? ScriptInterpreter.version(ofProgram: system.worldFile("/usr/bin/pip3")) : nil
     var words = arguments[...]
     if words.first == "--version" || words.first == "-V" {
-      let isReal: Bool = found.isVirtual || found.isFromDistribution && system.imageBase != .alpine
-      let prefix: String = found.isFromDistribution ? "/usr" : "/usr/local"
-      let shown: String = isReal ? folder : "\(prefix)/lib/python\(found.series)/site-packages"
+      let isReal: Bool =
+        interpreter.isVirtual || interpreter.isFromDistribution && system.imageBase != .alpine
+      let prefix: String = interpreter.isFromDistribution ? "/usr" : "/usr/local"
+      let shown: String =
+        isReal ? folder : "\(prefix)/lib/python\(interpreter.series)/site-packages"
       system.print(
-        "pip \(packaged ?? Self.bundled[found.series] ?? "25.2") from \(shown)/pip (python \(found.series))"
+        "pip \(packaged ?? Self.bundled[interpreter.series] ?? "25.2") from \(shown)/pip (python \(interpreter.series))"
       )
       return 0
     }
@@ -68,8 +70,8 @@ struct PythonPackages: ImageSpecificCommand {
     {
       throw .exit(2, "no such option: " + Self.override)
     }
-    try refuseIfManaged(found, arguments, &system)
-    var wanted: [String] = []
+    try refuseIfManaged(interpreter, arguments, &system)
+    var requirements: [String] = []
     while let word = words.popFirst() {
       if word == "-r" || word == "--requirement" {
         let file = words.popFirst() ?? ""
@@ -81,7 +83,7 @@ struct PythonPackages: ImageSpecificCommand {
         }
         for line in Lines.split(text) where !line.hasPrefix("-") {
           let part = line.prefix { $0 != "#" && $0 != ";" }.filter { $0 != " " && $0 != "\r" }
-          if !part.isEmpty { wanted.append(part) }
+          if !part.isEmpty { requirements.append(part) }
         }
       } else if [
         "-i", "--index-url", "--extra-index-url", "--trusted-host", "--timeout",
@@ -96,14 +98,14 @@ struct PythonPackages: ImageSpecificCommand {
       } else if ["--user", "--prefix", "--target"].contains(word.prefix(while: { $0 != "=" })) {
         system.note("pip install " + word.prefix { $0 != "=" }, kind: "ignored options")
       } else if !word.hasPrefix("-") {
-        wanted.append(word)
+        requirements.append(word)
       }
     }
-    guard !wanted.isEmpty else {
+    guard !requirements.isEmpty else {
       throw .exit(
         1, "ERROR: You must give at least one requirement to install (see \"pip help install\")")
     }
-    let absent: [String] = wanted.filter { requirement in
+    let absent: [String] = requirements.filter { requirement in
       let name: Substring = requirement.prefix { $0.isLetter || $0.isNumber || "-_.".contains($0) }
       return system.known(folder + "/" + name.lowercased()) != .folder
     }
@@ -111,14 +113,14 @@ struct PythonPackages: ImageSpecificCommand {
     try system.sleep(.seconds(2))
     var installed: [String] = []
     var names: [String] = []
-    for requirement in wanted {
+    for requirement in requirements {
       let name = requirement.prefix { $0.isLetter || $0.isNumber || "-_.".contains($0) }
         .lowercased()
       names.append(name)
-      let own =
+      let pinned =
         requirement.contains("==") ? requirement.split(separator: "=").last.map(String.init) : nil
       system.print("Collecting \(requirement)")
-      // fastapi brings the server that people start it with.
+      // Installing fastapi also installs uvicorn, the server that usually runs it.
       for package in [name] + (name == "fastapi" ? ["uvicorn"] : []) {
         let module: String = folder + "/" + (package == "python-dotenv" ? "dotenv" : package)
         if let problem = system.makeFolders(module) ?? system.writeFile(module + "/__init__.py", "")
@@ -129,17 +131,17 @@ struct PythonPackages: ImageSpecificCommand {
           )
         }
         sizes.install(package, in: module, &system)
-        if found.isVirtual, ["flask", "gunicorn", "uvicorn"].contains(package) {
-          let programs: String = FilePath.split(system.absolute(found.path)).folder
+        if interpreter.isVirtual, ["flask", "gunicorn", "uvicorn"].contains(package) {
+          let programs: String = FilePath.split(system.absolute(interpreter.path)).folder
           VirtualEnvironment.addScript(package, module: package, in: programs, &system)
         }
-        let version = package == name ? own ?? Self.latest[package] : Self.latest[package]
+        let version = package == name ? pinned ?? Self.latest[package] : Self.latest[package]
         installed.append(package + (version.map { "-" + $0 } ?? ""))
       }
     }
     system.report(PackageLimitations.limitation(installing: names, simulated: Self.simulated))
     system.print("Successfully installed \(installed.joined(separator: " "))")
-    if system.fileUser.user == 0, !found.isVirtual {
+    if system.fileUser.user == 0, !interpreter.isVirtual {
       system.printError(
         "WARNING: Running pip as the 'root' user can result in broken permissions and conflicting behaviour with the system package manager, possibly rendering your system unusable."
       )
@@ -182,7 +184,7 @@ struct PythonPackages: ImageSpecificCommand {
   }
 }
 
-/// `flask`, `uvicorn` and `gunicorn`: python with a module that serves an application.
+/// `flask`, `uvicorn` and `gunicorn`, which run as `python3 -m NAME`.
 struct PythonModule: ImageSpecificCommand {
   let name: String
 

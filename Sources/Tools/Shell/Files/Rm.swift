@@ -2,7 +2,7 @@ import Cluster
 import Files
 import Getopt
 
-/// Removes files and folders; those of the disk are hidden, not touched.
+/// `rm` and `rmdir`. A file on the real disk is only hidden from the world, never deleted.
 struct Rm: Command {
   let name: String
 
@@ -14,9 +14,12 @@ struct Rm: Command {
       long: ["recursive": "r", "force": "f", "verbose": "v", "dir": "d"], ignored: "ip")
     if options.operands.isEmpty, !options.has("f") { throw .exit(1, "\(name): missing operand") }
     var status: Int32 = 0
-    let takesEmpty: Bool = name == "rmdir" || options.has("d") && !"rR".contains(where: options.has)
-    let disk: DiskSurvey = try system.survey(
-      options.operands, depth: takesEmpty ? 1 : options.has("v") ? .max : 0)
+    let removesEmptyOnly: Bool =
+      name == "rmdir" || options.has("d") && !"rR".contains(where: options.has)
+    // The real disk must be listed to see whether a directory is empty, or to name each file.
+    var depth: Int = options.has("v") ? .max : 0
+    if removesEmptyOnly { depth = 1 }
+    let disk: DiskSurvey = try system.survey(options.operands, depth: depth)
     func refuse(_ path: String, _ reason: String) {
       let what = name == "rmdir" ? "failed to remove" : "cannot remove"
       system.printFileError("\(name): \(what) '\(path)': \(reason)")
@@ -30,7 +33,7 @@ struct Rm: Command {
         status = 1
         continue
       }
-      // A link goes, its target stays.
+      // Remove the link itself, not its target.
       if case .success(let node) = system.node(at: path, followsLast: false), node.target != nil {
         if let problem = Self.remove(path, options.has("v"), disk, &system) {
           refuse(path, problem.text)
@@ -41,7 +44,7 @@ struct Rm: Command {
       case .failure: if !options.has("f") { refuse(path, "No such file or directory") }
       case .success(let node) where node.isFolder:
         let isEmpty = system.names(in: path, or: disk)?.isEmpty ?? true
-        if takesEmpty {
+        if removesEmptyOnly {
           let problem = isEmpty ? Self.remove(path, options.has("v"), disk, &system) : .notEmpty
           if let problem { refuse(path, problem.text) }
         } else if !options.has("r"), !options.has("R") {
@@ -64,7 +67,7 @@ struct Rm: Command {
     return status
   }
 
-  /// Removes a folder with what it holds; gives back what kept it from that.
+  /// Removes a directory and its contents. Returns the first error, or nil on success.
   @discardableResult
   static func removeTree(
     _ path: String, isVerbose: Bool = false, over disk: DiskSurvey = DiskSurvey(),

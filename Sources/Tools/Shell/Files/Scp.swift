@@ -3,7 +3,7 @@ import Files
 import Getopt
 import Patterns
 
-/// `scp`: copies files between the place at hand and a machine, which `HOST:PATH` names.
+/// `scp`: copies files to or from a machine, which an operand names as `HOST:PATH`.
 struct Scp: Command {
   let name = "scp"
 
@@ -63,13 +63,13 @@ struct Scp: Command {
     return names.isEmpty ? [path] : names.map { folder + "/" + $0 }
   }
 
-  /// The machine and path that a word means; no machine for one without a colon.
-  private static func parts(_ word: String) -> (host: String?, path: String) {
-    guard let colon = word.firstIndex(of: ":"), !word[..<colon].contains("/") else {
-      return (nil, word)
+  /// Splits a `HOST:PATH` operand. The host is nil for a local path.
+  private static func parts(_ operand: String) -> (host: String?, path: String) {
+    guard let colon = operand.firstIndex(of: ":"), !operand[..<colon].contains("/") else {
+      return (nil, operand)
     }
-    let host = String(word[..<colon])
-    let path: Substring = word[word.index(after: colon)...]
+    let host = String(operand[..<colon])
+    let path: Substring = operand[operand.index(after: colon)...]
     return (
       host,
       path.isEmpty || path == "~" || path.hasPrefix("~/")
@@ -77,7 +77,7 @@ struct Scp: Command {
     )
   }
 
-  /// Does something at the place that a word names, and comes back.
+  /// Runs `work` on `host`, or locally if it is nil, and then restores the context.
   private func visit<Result>(
     _ host: String?, _ system: inout System,
     _ work: (inout System) throws(Halt) -> Result

@@ -51,12 +51,12 @@ struct Stat: Command {
     while let letter = letters.popFirst() {
       let width: Substring = letter == "%" ? letters.prefix { "-0123456789".contains($0) } : ""
       letters.removeFirst(width.count)
-      guard letter == "%", let sign = letters.popFirst() else {
+      guard letter == "%", let directive = letters.popFirst() else {
         output.append(letter)
         continue
       }
       var result = ""
-      switch sign {
+      switch directive {
       case "n": result += path
       case "N": result += "'\(path)'" + (node.target.map { " -> '\($0)'" } ?? "")
       case "a": result += String(node.mode, radix: 8)
@@ -74,14 +74,15 @@ struct Stat: Command {
       case "B": result += "512"
       case "%": result += "%"
       default:
-        system.note("stat %\(sign)")
+        system.note("stat %\(directive)")
         result += "?"
       }
       let count = Int(min(Int(width)?.magnitude ?? 0, 1000))
-      output +=
-        width.first == "-"
-        ? result.rightPadded(to: count)
-        : result.leftPadded(to: count, with: width.first == "0" ? "0" : " ")
+      if width.first == "-" {
+        output += result.rightPadded(to: count)
+      } else {
+        output += result.leftPadded(to: count, with: width.first == "0" ? "0" : " ")
+      }
     }
     return output
   }

@@ -2,7 +2,7 @@ import Cluster
 import Simulation
 
 extension System {
-  /// Larger random files, which only fill a disk, hold zeros.
+  /// A larger read of /dev/urandom returns zeros, because such files serve only to fill a disk.
   private static let mostRandomBytes: Int = 1 << 16
 
   mutating func isEndlessDevice(_ path: String) -> Bool {

@@ -3,7 +3,7 @@ import Files
 import Getopt
 import Tree
 
-/// `tar`: packs files into an archive, lists it, and unpacks it. What is to be compressed stays as it is.
+/// `tar`: creates, lists and extracts archives. Compression options have no effect.
 struct Tar: Command {
   let name = "tar"
 
@@ -47,10 +47,12 @@ struct Tar: Command {
         "tar: This does not look like a tar archive\ntar: Exiting with failure status due to previous errors"
       )
     }
-    let wanted = options.operands
+    let members = options.operands
     let entries = archive.entries.filter { entry in
-      wanted.isEmpty
-        || wanted.contains { FilePath.isWithin(Self.place(entry), FilePath.absolute($0, in: "/")) }
+      members.isEmpty
+        || members.contains {
+          FilePath.isWithin(Self.normalizedPath(entry), FilePath.absolute($0, in: "/"))
+        }
     }
     if options.has("t") || options.has("v") {
       let isLong = options.has("t") && options.has("v")
@@ -74,8 +76,8 @@ struct Tar: Command {
     return 0
   }
 
-  /// An entry's path without `./` and the like, below a root of its own.
-  private static func place(_ entry: TarArchive.Entry) -> String {
+  /// An entry's path as an absolute path within the archive, without `./` or `..`.
+  private static func normalizedPath(_ entry: TarArchive.Entry) -> String {
     FilePath.absolute(entry.path, in: "/")
   }
 
@@ -83,7 +85,7 @@ struct Tar: Command {
     entry.path + (entry.node.isFolder ? "/" : "")
   }
 
-  /// As `tar tv` lists it.
+  /// An entry as `tar tv` lists it.
   private static func long(_ entry: TarArchive.Entry, _ names: Accounts) -> String {
     let node = entry.node
     let time = Timestamp(seconds: entry.node.changed).text
@@ -121,8 +123,8 @@ struct Tar: Command {
           let line = path + (entry.node.isFolder ? "/" : "")
           if file == "-" { system.printError(line) } else { system.print(line) }
         }
-        let kept = options.has("P") ? path : String(path.drop { $0 == "/" })
-        archive.entries.append(TarArchive.Entry(kept, entry.node))
+        let memberName = options.has("P") ? path : String(path.drop { $0 == "/" })
+        archive.entries.append(TarArchive.Entry(memberName, entry.node))
       }
     }
     if status != 0 {

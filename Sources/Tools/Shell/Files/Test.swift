@@ -1,7 +1,8 @@
 import Cluster
 import Patterns
 
-/// `test` and `[`: conditions (POSIX.1-2017, test), and `[[` of bash and busybox, which takes patterns.
+/// `test` and `[` (POSIX.1-2017, test), and the `[[` of bash and BusyBox, which also matches
+/// patterns.
 struct Test: Command {
   let name: String
 
@@ -64,9 +65,9 @@ struct Test: Command {
     depth += 1
     guard depth < 200 else { throw .exit(2, "\(name): too many arguments") }
     guard let first = words.popFirst() else { throw .exit(2, "\(name): argument expected") }
-    if let sign = words.first, Self.binaries.contains(sign), words.count > 1 {
+    if let symbol = words.first, Self.binaries.contains(symbol), words.count > 1 {
       words.removeFirst()
-      return try compare(first, sign, words.removeFirst(), &system)
+      return try compare(first, symbol, words.removeFirst(), &system)
     }
     if first == "!", !words.isEmpty { return try !primary(&words, &depth, &system) }
     if first == "(", words.count > 1 {
@@ -102,36 +103,36 @@ struct Test: Command {
   }
 
   private func file(
-    _ sign: String, _ path: String, _ system: inout System
+    _ symbol: String, _ path: String, _ system: inout System
   ) throws(Halt) -> Bool {
     if path.isEmpty { return false }
     let disk: DiskSurvey = try system.survey([path])
     guard
       case .success(let node) = system.node(
-        at: path, followsLast: sign != "-L" && sign != "-h", or: disk)
+        at: path, followsLast: symbol != "-L" && symbol != "-h", or: disk)
     else { return false }
-    switch sign {
+    switch symbol {
     case "-d": return node.isFolder
     case "-f": return node.isFile
     case "-L", "-h": return node.target != nil
     case "-s": return node.isFolder || node.size > 0
     case "-r": return system.may(.read, node, at: path)
     case "-w": return system.may(.write, node, at: path)
-    // An older transcript has a disk file's mode only in its folder's modes.
+    // Older transcripts record a disk file's mode only in the list of modes of its directory.
     case "-x" where node.diskSize == nil && !node.isFolder: return try system.mayExecute(path)
     case "-x": return system.may(.pass, node, at: path)
     default: return true
     }
   }
 
-  private func compare(_ left: String, _ sign: String, _ right: String, _ system: inout System)
+  private func compare(_ left: String, _ symbol: String, _ right: String, _ system: inout System)
     throws(Halt) -> Bool
   {
-    switch sign {
+    switch symbol {
     case "=", "==", "!=":
       let isSame =
         name == "[[" ? Glob(right).matches(Array(left.unicodeScalars)) : left == right
-      return isSame == (sign != "!=")
+      return isSame == (symbol != "!=")
     case "=~":
       do throws(Expression.Failure) {
         let found = try Regex(right, extended: true).captures(in: left)
@@ -140,16 +141,16 @@ struct Test: Command {
       } catch { throw .exit(2, "\(name): \(error.message)") }
     case "<": return left.precedes(right)
     case ">": return right.precedes(left)
-    case "-nt", "-ot", "-ef": throw system.unsimulated("test " + sign, status: 2)
+    case "-nt", "-ot", "-ef": throw system.unsimulated("test " + symbol, status: 2)
     default: break
     }
     if name == "[[", Int64(left.withoutBlanks) == nil || Int64(right.withoutBlanks) == nil,
       system.dialect == .bash
     {
       if left.isEmpty || right.isEmpty {
-        return try compare(left.isEmpty ? "0" : left, sign, right.isEmpty ? "0" : right, &system)
+        return try compare(left.isEmpty ? "0" : left, symbol, right.isEmpty ? "0" : right, &system)
       }
-      throw system.unsimulated("bash [[ EXPRESSION \(sign) EXPRESSION ]]", status: 2)
+      throw system.unsimulated("bash [[ EXPRESSION \(symbol) EXPRESSION ]]", status: 2)
     }
     guard let first = Int64(left.withoutBlanks) else {
       throw .exit(2, "\(name): Illegal number: \(left)")
@@ -157,7 +158,7 @@ struct Test: Command {
     guard let second = Int64(right.withoutBlanks) else {
       throw .exit(2, "\(name): Illegal number: \(right)")
     }
-    switch sign {
+    switch symbol {
     case "-eq": return first == second
     case "-ne": return first != second
     case "-lt": return first < second

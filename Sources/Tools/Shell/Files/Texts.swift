@@ -1,7 +1,8 @@
 import Cluster
 import Files
 
-/// A filter's input: named files, or standard input for none and for `-`.
+/// A filter's input: the named files, or standard input if there are none or the name is `-`. An
+/// unreadable file prints an error and sets `hasFailed`.
 struct Texts {
   var all: [(name: String, text: String)] = []
   var hasFailed = false
@@ -37,7 +38,7 @@ struct Texts {
     }
   }
 
-  /// Busybox, which containers have, words it in its own way.
+  /// The error message for a file that cannot be read, in BusyBox's or the GNU program's wording.
   static func missing(
     _ name: String, _ reason: String = "", _ program: String, _ system: System
   ) -> String {

@@ -1,7 +1,8 @@
 import Cluster
 import Getopt
 
-/// The small part of awk that picks columns: `/pattern/ {print $1, $NF}`, conditions on fields, BEGIN and END prints.
+/// A subset of awk: patterns, fields, variables, `print`, `printf`, `if`, `BEGIN` and `END`. Loops
+/// and user-defined functions are not simulated.
 struct Awk: IncrementalCommand {
   let name = "awk"
 
@@ -17,9 +18,9 @@ struct Awk: IncrementalCommand {
     guard let text = options.operands.first else {
       throw .exit(2, "usage: awk [-F fs][-v var=value] 'prog' [file ...]")
     }
-    var reader = AwkReader(text, hasArrays: system.context.switches.hasAwkArrays)
-    defer { if let feature = reader.unsupportedFeature { system.note("awk " + feature) } }
-    let rules = try reader.rules()
+    var parser = AwkReader(text, hasArrays: system.context.switches.hasAwkArrays)
+    defer { if let feature = parser.unsupportedFeature { system.note("awk " + feature) } }
+    let rules = try parser.rules()
     var run = AwkRun(rules, separator: options["F"], system.effort)
     for word in options.all("v") {
       let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)

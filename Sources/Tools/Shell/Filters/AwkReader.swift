@@ -1,13 +1,13 @@
 import Cluster
 import Patterns
 
-/// Reads an awk program.
+/// Parses an awk program.
 struct AwkReader {
-  /// The part of the language that stopped the reader, if the program is not at fault.
+  /// The unsimulated feature that stopped the parser; nil after success or a real syntax error.
   private(set) var unsupportedFeature: String?
 
   private enum Token: Hashable {
-    case name(String), number(String), text(String), sign(String), regex(String), newline, end
+    case name(String), number(String), text(String), symbol(String), regex(String), newline, end
   }
 
   private let text: [Unicode.Scalar]
@@ -17,7 +17,7 @@ struct AwkReader {
   /// True when a slash begins a regular expression here.
   private var expectsValue = true
   private var depth = 0
-  /// Within print's list, `>` would be a file.
+  /// True in the arguments of `print`, where `>` is a redirection and not a comparison.
   private var isPrinting = false
 
   init(_ text: String, hasArrays: Bool) {
@@ -32,7 +32,7 @@ struct AwkReader {
 
   private var shown: String {
     switch token {
-    case .name(let text), .number(let text), .text(let text), .sign(let text), .regex(let text):
+    case .name(let text), .number(let text), .text(let text), .symbol(let text), .regex(let text):
       text
     case .newline, .end: "end of line"
     }
@@ -40,7 +40,7 @@ struct AwkReader {
 
   // MARK: Tokens
 
-  private static let signs = [
+  private static let symbols = [
     "&&", "||", "==", "!=", "<=", ">=", "!~", "+=", "-=", "*=", "/=", "++", "--", "{", "}", "(",
     ")", ";", ",", "$", "<", ">", "~", "!", "+", "-", "*", "/", "%", "=", "?", ":", "[", "]",
   ]
@@ -48,7 +48,7 @@ struct AwkReader {
   private mutating func advance() {
     token = next()
     switch token {
-    case .name, .number, .text, .regex, .sign(")"), .sign("]"), .sign("++"), .sign("--"):
+    case .name, .number, .text, .regex, .symbol(")"), .symbol("]"), .symbol("++"), .symbol("--"):
       expectsValue = false
     default: expectsValue = true
     }
@@ -72,37 +72,39 @@ struct AwkReader {
       position += 1
       return .newline
     }
-    if isNameStart(scalar) { return .name(run { isNamePart($0) }) }
+    if isNameStart(scalar) { return .name(scan(while: isNamePart)) }
     if isDigit(scalar)
       || (scalar == "." && position + 1 < text.count && isDigit(text[position + 1]))
     {
-      return .number(run { isDigit($0) || $0 == "." })
+      return .number(scan(while: { isDigit($0) || $0 == "." }))
     }
     if scalar == "\"" { return .text(Escapes.decode(quoted("\""), octalNeedsZero: false).text) }
     if scalar == "/", expectsValue { return .regex(quoted("/")) }
-    for sign in Self.signs where text[position...].starts(with: sign.unicodeScalars) {
-      position += sign.unicodeScalars.count
-      return .sign(sign)
+    for symbol in Self.symbols where text[position...].starts(with: symbol.unicodeScalars) {
+      position += symbol.unicodeScalars.count
+      return .symbol(symbol)
     }
     position += 1
-    return .sign(String(scalar))
+    return .symbol(String(scalar))
   }
 
-  private mutating func run(_ fits: (Unicode.Scalar) -> Bool) -> String {
+  private mutating func scan(while isIncluded: (Unicode.Scalar) -> Bool) -> String {
     var result = ""
-    while position < text.count, fits(text[position]) {
+    while position < text.count, isIncluded(text[position]) {
       result.unicodeScalars.append(text[position])
       position += 1
     }
     return result
   }
 
-  private mutating func quoted(_ mark: Unicode.Scalar) -> String {
+  private mutating func quoted(_ delimiter: Unicode.Scalar) -> String {
     var result = ""
     position += 1
-    while position < text.count, text[position] != mark {
+    while position < text.count, text[position] != delimiter {
       if text[position] == "\\", position + 1 < text.count {
-        if text[position + 1] != mark || mark == "\"" { result.unicodeScalars.append("\\") }
+        if text[position + 1] != delimiter || delimiter == "\"" {
+          result.unicodeScalars.append("\\")
+        }
         result.unicodeScalars.append(text[position + 1])
         position += 2
       } else {
@@ -114,43 +116,45 @@ struct AwkReader {
     return result
   }
 
-  private mutating func takes(_ sign: String) -> Bool {
-    guard token == .sign(sign) else { return false }
+  private mutating func consume(_ symbol: String) -> Bool {
+    guard token == .symbol(symbol) else { return false }
     advance()
     return true
   }
 
-  private mutating func takes(name: String) -> Bool {
+  private mutating func consume(name: String) -> Bool {
     guard token == .name(name) else { return false }
     advance()
     return true
   }
 
-  private mutating func expect(_ sign: String) throws(Halt) {
-    guard takes(sign) else { throw failure() }
+  private mutating func expect(_ symbol: String) throws(Halt) {
+    guard consume(symbol) else { throw failure() }
   }
 
-  private mutating func skipEnds() { while token == .newline || token == .sign(";") { advance() } }
+  private mutating func skipTerminators() {
+    while token == .newline || token == .symbol(";") { advance() }
+  }
 
   // MARK: Rules
 
   mutating func rules() throws(Halt) -> [AwkRule] {
     var rules: [AwkRule] = []
-    skipEnds()
+    skipTerminators()
     while token != .end {
       if token == .name("function") { throw unsupported("function") }
       var pattern = AwkRule.Pattern.always
-      if takes(name: "BEGIN") {
+      if consume(name: "BEGIN") {
         pattern = .begin
-      } else if takes(name: "END") {
+      } else if consume(name: "END") {
         pattern = .end
-      } else if token != .sign("{") {
+      } else if token != .symbol("{") {
         let first = try expression()
         pattern = .when(first)
-        if takes(",") { pattern = .range(first, try expression()) }
+        if consume(",") { pattern = .range(first, try expression()) }
       }
-      rules.append(AwkRule(pattern: pattern, body: token == .sign("{") ? try block() : nil))
-      skipEnds()
+      rules.append(AwkRule(pattern: pattern, body: token == .symbol("{") ? try block() : nil))
+      skipTerminators()
     }
     return rules
   }
@@ -158,14 +162,14 @@ struct AwkReader {
   private mutating func block() throws(Halt) -> [AwkStatement] {
     try expect("{")
     var statements: [AwkStatement] = []
-    skipEnds()
-    while token != .sign("}") {
+    skipTerminators()
+    while token != .symbol("}") {
       if token == .end { throw failure("missing }") }
       statements.append(try statement())
-      if token != .sign("}"), token != .newline, token != .sign(";") {
+      if token != .symbol("}"), token != .newline, token != .symbol(";") {
         if case .condition? = statements.last {} else { throw failure() }
       }
-      skipEnds()
+      skipTerminators()
     }
     advance()
     return statements
@@ -183,8 +187,8 @@ struct AwkReader {
     for word in ["for", "while", "do", "function", "delete", "getline"] where token == .name(word) {
       throw unsupported(word)
     }
-    if takes(name: "print") { return .print(try list()) }
-    if takes(name: "printf") {
+    if consume(name: "print") { return .print(try list()) }
+    if consume(name: "printf") {
       let items: [AwkExpression] = try list()
       if case .text(let format)? = items.first,
         let conversion = Printf.unsimulatedConversion(in: format)
@@ -193,20 +197,22 @@ struct AwkReader {
       }
       return .printf(items)
     }
-    if takes(name: "next") { return .next }
-    if takes(name: "exit") {
-      let isBare = token == .sign("}") || token == .sign(";") || token == .newline || token == .end
+    if consume(name: "next") { return .next }
+    if consume(name: "exit") {
+      let isBare =
+        token == .symbol("}") || token == .symbol(";") || token == .newline || token == .end
       return .exit(isBare ? nil : try expression())
     }
-    if takes(name: "if") {
+    if consume(name: "if") {
       try expect("(")
       let condition = try expression()
       try expect(")")
       let first = try body()
-      let mark = (position, token, expectsValue)
-      skipEnds()
-      if takes(name: "else") { return .condition(condition, first, try body()) }
-      (position, token, expectsValue) = mark
+      // Look past newlines for `else`, and backtrack if there is none.
+      let saved = (position, token, expectsValue)
+      skipTerminators()
+      if consume(name: "else") { return .condition(condition, first, try body()) }
+      (position, token, expectsValue) = saved
       return .condition(condition, first, [])
     }
     return .expression(try expression())
@@ -214,20 +220,20 @@ struct AwkReader {
 
   private mutating func body() throws(Halt) -> [AwkStatement] {
     while token == .newline { advance() }
-    return token == .sign("{") ? try block() : [try statement()]
+    return token == .symbol("{") ? try block() : [try statement()]
   }
 
   private mutating func list() throws(Halt) -> [AwkExpression] {
     var items: [AwkExpression] = []
-    let ends: [Token] = [.sign("}"), .sign(";"), .newline, .end]
+    let ends: [Token] = [.symbol("}"), .symbol(";"), .newline, .end]
     let before = isPrinting
     isPrinting = true
     defer { isPrinting = before }
     while !ends.contains(token) {
       items.append(try expression())
-      guard takes(",") else { break }
+      guard consume(",") else { break }
     }
-    for sign in [">", "|"] where token == .sign(sign) { throw unsupported("print " + sign) }
+    for symbol in [">", "|"] where token == .symbol(symbol) { throw unsupported("print " + symbol) }
     return items
   }
 
@@ -238,18 +244,18 @@ struct AwkReader {
     defer { depth -= 1 }
     guard depth < 60 else { throw failure("too many levels of nesting") }
     let left = try or()
-    if token == .sign("^") { throw unsupported("^") }
+    if token == .symbol("^") { throw unsupported("^") }
     if token == .name("in") { throw unsupported("in") }
-    if takes("?") {
+    if consume("?") {
       let first = try expression()
       try expect(":")
       return .choice(left, first, try expression())
     }
-    for sign in ["=", "+=", "-=", "*=", "/="] where token == .sign(sign) {
+    for symbol in ["=", "+=", "-=", "*=", "/="] where token == .symbol(symbol) {
       switch left {
       case .variable, .field, .element:
         advance()
-        return .assign(left, sign, try expression())
+        return .assign(left, symbol, try expression())
       default: throw failure()
       }
     }
@@ -258,22 +264,22 @@ struct AwkReader {
 
   private mutating func or() throws(Halt) -> AwkExpression {
     var left = try and()
-    while takes("||") { left = .binary("||", left, try and()) }
+    while consume("||") { left = .binary("||", left, try and()) }
     return left
   }
 
   private mutating func and() throws(Halt) -> AwkExpression {
     var left = try comparison()
-    while takes("&&") { left = .binary("&&", left, try comparison()) }
+    while consume("&&") { left = .binary("&&", left, try comparison()) }
     return left
   }
 
   private mutating func comparison() throws(Halt) -> AwkExpression {
     let left = try concatenation()
-    for sign in ["==", "!=", "<=", ">=", "<", ">", "~", "!~"] where token == .sign(sign) {
-      if sign == ">", isPrinting { break }
+    for symbol in ["==", "!=", "<=", ">=", "<", ">", "~", "!~"] where token == .symbol(symbol) {
+      if symbol == ">", isPrinting { break }
       advance()
-      return .binary(sign, left, try concatenation())
+      return .binary(symbol, left, try concatenation())
     }
     return left
   }
@@ -287,25 +293,25 @@ struct AwkReader {
   private var beginsValue: Bool {
     switch token {
     case .name(let name): name != "in"
-    case .number, .text, .sign("$"), .sign("("), .sign("!"): true
+    case .number, .text, .symbol("$"), .symbol("("), .symbol("!"): true
     default: false
     }
   }
 
   private mutating func sum() throws(Halt) -> AwkExpression {
     var left = try product()
-    while let sign = ["+", "-"].first(where: { token == .sign($0) }) {
+    while let symbol = ["+", "-"].first(where: { token == .symbol($0) }) {
       advance()
-      left = .binary(sign, left, try product())
+      left = .binary(symbol, left, try product())
     }
     return left
   }
 
   private mutating func product() throws(Halt) -> AwkExpression {
     var left = try unary()
-    while let sign = ["*", "/", "%"].first(where: { token == .sign($0) }) {
+    while let symbol = ["*", "/", "%"].first(where: { token == .symbol($0) }) {
       advance()
-      left = .binary(sign, left, try unary())
+      left = .binary(symbol, left, try unary())
     }
     return left
   }
@@ -314,17 +320,17 @@ struct AwkReader {
     depth += 1
     defer { depth -= 1 }
     guard depth < 60 else { throw failure("too many levels of nesting") }
-    if takes("!") { return .not(try unary()) }
-    if takes("-") { return .minus(try unary()) }
-    if takes("+") { return try unary() }
-    for (sign, count) in [("++", Int64(1)), ("--", -1)] where takes(sign) {
+    if consume("!") { return .not(try unary()) }
+    if consume("-") { return .minus(try unary()) }
+    if consume("+") { return try unary() }
+    for (symbol, count) in [("++", Int64(1)), ("--", -1)] where consume(symbol) {
       return .assign(try value(), "+=", .number(.whole(count)))
     }
     let value = try value()
     switch value {
     case .variable, .field, .element:
-      if takes("++") { return .step(value, by: 1) }
-      if takes("--") { return .step(value, by: -1) }
+      if consume("++") { return .step(value, by: 1) }
+      if consume("--") { return .step(value, by: -1) }
     default: break
     }
     return value
@@ -340,12 +346,12 @@ struct AwkReader {
       do throws(Expression.Failure) { return .regex(try Regex(text, extended: true)) } catch {
         throw .exit(2, "awk: \(error.message)")
       }
-    case .sign("$"):
+    case .symbol("$"):
       depth += 1
       defer { depth -= 1 }
       guard depth < 60 else { throw failure("too many levels of nesting") }
       return .field(try value())
-    case .sign("("):
+    case .symbol("("):
       let before = isPrinting
       isPrinting = false
       defer { isPrinting = before }
@@ -353,12 +359,14 @@ struct AwkReader {
       try expect(")")
       return inner
     case .name(let name):
-      if !hasArrays, name == "split" || token == .sign("[") {
+      if !hasArrays, name == "split" || token == .symbol("[") {
         throw unsupported(name == "split" ? name : name + "[…]")
       }
-      if takes("[") {
+      if consume("[") {
         let key: AwkExpression = try expression()
-        guard name != "ENVIRON", name != "ARGV", takes("]") else { throw unsupported(name + "[…]") }
+        guard name != "ENVIRON", name != "ARGV", consume("]") else {
+          throw unsupported(name + "[…]")
+        }
         return .element(name, key)
       }
       if [
@@ -372,11 +380,11 @@ struct AwkReader {
       else {
         return .variable(name)
       }
-      guard takes("(") else { return .call(name, []) }
+      guard consume("(") else { return .call(name, []) }
       var arguments: [AwkExpression] = []
-      while token != .sign(")") {
+      while token != .symbol(")") {
         arguments.append(try expression())
-        guard takes(",") else { break }
+        guard consume(",") else { break }
       }
       try expect(")")
       guard name == "split" else { return .call(name, arguments) }

@@ -1,12 +1,13 @@
 import Cluster
 import Patterns
 
-/// A run of an awk program over lines.
+/// Executes an awk program: call `begin`, then `take` for each input line, then `end`.
 struct AwkRun {
   enum Value {
     case text(String)
     case number(AwkNumber)
-    /// Text from outside, which compares as a number where it looks like one.
+    /// A value from the input, which compares as a number if it looks like one (a "numeric
+    /// string").
     case input(String)
   }
 
@@ -17,7 +18,9 @@ struct AwkRun {
   private(set) var exit: Int32?
   private var line = ""
   private var fields: [String] = []
+  /// The number of records read, `NR`.
   private var count: Int64 = 0
+  /// By rule index, true while the input is inside the rule's range pattern.
   private var openRanges: [Int: Bool] = [:]
   private(set) var effort: Effort
 
@@ -48,15 +51,15 @@ struct AwkRun {
     effort.spend(bytes: 8 + text.utf8.count)
     if effort.isSpent { return }
     split()
-    for (place, rule) in rules.enumerated() {
+    for (index, rule) in rules.enumerated() {
       switch rule.pattern {
       case .begin, .end: continue
       case .always: break
       case .when(let condition): guard truth(value(condition)) else { continue }
       case .range(let first, let last):
-        let wasOpen = openRanges[place] ?? false
+        let wasOpen = openRanges[index] ?? false
         guard wasOpen || truth(value(first)) else { continue }
-        openRanges[place] = !truth(value(last))
+        openRanges[index] = !truth(value(last))
       }
       if run(rule) || exit != nil { return }
     }
@@ -66,22 +69,25 @@ struct AwkRun {
 
   private mutating func parts(of text: String, separator: AwkExpression?) -> [String] {
     var regex: Regex?
-    if case .regex(let given)? = separator {
-      regex = given
+    if case .regex(let literal)? = separator {
+      regex = literal
     } else {
-      let marks: String = string(separator.map { value($0) } ?? variables["FS"] ?? .text(" "))
-      if marks == " " {
+      let pattern: String = string(separator.map { value($0) } ?? variables["FS"] ?? .text(" "))
+      if pattern == " " {
         return text.unicodeScalars.split { $0 == " " || $0 == "\t" || $0 == "\n" }.map {
           String($0)
         }
       }
-      if marks.isEmpty { return text.unicodeScalars.map { String($0) } }
-      if !text.isEmpty, marks.unicodeScalars.count == 1, let mark = marks.unicodeScalars.first {
-        return text.unicodeScalars.split(separator: mark, omittingEmptySubsequences: false).map {
+      if pattern.isEmpty { return text.unicodeScalars.map { String($0) } }
+      if !text.isEmpty, pattern.unicodeScalars.count == 1,
+        let delimiter = pattern.unicodeScalars.first
+      {
+        return text.unicodeScalars.split(separator: delimiter, omittingEmptySubsequences: false).map
+        {
           String($0)
         }
       }
-      regex = try? Regex(marks, extended: true)
+      regex = try? Regex(pattern, extended: true)
     }
     guard let regex, !text.isEmpty else { return [] }
     let scalars = Array(text.unicodeScalars)
@@ -94,7 +100,7 @@ struct AwkRun {
     return parts + [String(scalars: scalars[from...])]
   }
 
-  /// Gives back whether `next` ended the line.
+  /// Runs a rule's action. Returns true if the remaining rules must be skipped, as after `next`.
   @discardableResult
   private mutating func run(_ rule: AwkRule) -> Bool {
     guard let body = rule.body else {
@@ -174,11 +180,11 @@ struct AwkRun {
       arrays[name] = Dictionary(
         uniqueKeysWithValues: parts.enumerated().map { (String($0 + 1), .input($1)) })
       return .number(.whole(Int64(parts.count)))
-    case .assign(let target, let sign, let right):
+    case .assign(let target, let symbol, let right):
       var result = value(right)
-      if sign != "=" {
+      if symbol != "=" {
         result = .number(
-          calculate(String(sign.dropLast()), number(value(target)), number(result)))
+          calculate(String(symbol.dropLast()), number(value(target)), number(result)))
       }
       assign(target, result)
       return result
@@ -191,7 +197,7 @@ struct AwkRun {
       return .number(AwkNumber(millionths: 0 &- number(value(inner)).millionths))
     case .choice(let condition, let first, let second):
       return value(truth(value(condition)) ? first : second)
-    case .binary(let sign, let left, let right): return binary(sign, left, right)
+    case .binary(let symbol, let left, let right): return binary(symbol, left, right)
     case .call(let name, let arguments): return call(name, arguments)
     }
   }
@@ -211,23 +217,23 @@ struct AwkRun {
       let key: String = string(self.value(key))
       arrays[name, default: [:]][key] = value
     case .field(let index):
-      let place = number(self.value(index)).whole
-      if place == 0 {
+      let fieldNumber = number(self.value(index)).whole
+      if fieldNumber == 0 {
         line = string(value)
         return split()
       }
-      guard place > 0, place < 1000 else { return }
-      while fields.count < place { fields.append("") }
-      fields[Int(place) - 1] = string(value)
+      guard fieldNumber > 0, fieldNumber < 1000 else { return }
+      while fields.count < fieldNumber { fields.append("") }
+      fields[Int(fieldNumber) - 1] = string(value)
       line = fields.joined(separator: string(variables["OFS"] ?? .text(" ")))
     default: break
     }
   }
 
   private mutating func binary(
-    _ sign: String, _ left: AwkExpression, _ right: AwkExpression
+    _ symbol: String, _ left: AwkExpression, _ right: AwkExpression
   ) -> Value {
-    switch sign {
+    switch symbol {
     case "&&": return flag(truth(value(left)) && truth(value(right)))
     case "||": return flag(truth(value(left)) || truth(value(right)))
     case " ":
@@ -242,10 +248,10 @@ struct AwkRun {
       } else if let regex = try? Regex(string(value(right)), extended: true) {
         found = regex.match(text, &effort) != nil
       }
-      return flag(found == (sign == "~"))
+      return flag(found == (symbol == "~"))
     case "==", "!=", "<", ">", "<=", ">=":
       let order = compare(value(left), value(right))
-      switch sign {
+      switch symbol {
       case "==": return flag(order == 0)
       case "!=": return flag(order != 0)
       case "<": return flag(order < 0)
@@ -253,7 +259,7 @@ struct AwkRun {
       case "<=": return flag(order <= 0)
       default: return flag(order >= 0)
       }
-    default: return .number(calculate(sign, number(value(left)), number(value(right))))
+    default: return .number(calculate(symbol, number(value(left)), number(value(right))))
     }
   }
 
@@ -266,19 +272,15 @@ struct AwkRun {
       }
     }
     if isNumber(left), isNumber(right) {
-      let first = number(left)
-      let second = number(right)
-      return first == second ? 0 : first < second ? -1 : 1
+      return ThreeWayComparison.compare(numbers: number(left), number(right))
     }
-    let first = string(left)
-    let second = string(right)
-    return first == second ? 0 : first.precedes(second) ? -1 : 1
+    return ThreeWayComparison.compare(strings: string(left), string(right))
   }
 
-  private func calculate(_ sign: String, _ left: AwkNumber, _ right: AwkNumber) -> AwkNumber {
+  private func calculate(_ symbol: String, _ left: AwkNumber, _ right: AwkNumber) -> AwkNumber {
     let first = left.millionths
     let second = right.millionths
-    switch sign {
+    switch symbol {
     case "+": return AwkNumber(millionths: first &+ second)
     case "-": return AwkNumber(millionths: first &- second)
     case "*":
@@ -309,9 +311,10 @@ struct AwkRun {
       let part = values.count > 1 ? Array(string(values[1]).unicodeScalars) : []
       let scalars = Array(text.unicodeScalars)
       effort.spend(scalars.count)
-      let place = scalars.indices.first { scalars[$0...].starts(with: part) }
-      return .number(.whole(Int64((place ?? -1) + 1)))
+      let offset = scalars.indices.first { scalars[$0...].starts(with: part) }
+      return .number(.whole(Int64((offset ?? -1) + 1)))
     default:
+      // `substr`. The bounds are clamped so that their sum cannot overflow.
       let start = values.count > 1 ? number(values[1]).whole : 1
       let length = values.count > 2 ? number(values[2]).whole : 1 << 40
       let scalars = Array(text.unicodeScalars)

@@ -10,7 +10,7 @@ indirect enum AwkExpression {
   case element(String, AwkExpression)
   case split(AwkExpression, into: String, separator: AwkExpression?)
   case assign(AwkExpression, String, AwkExpression)
-  /// `x++` gives the value from before.
+  /// Postfix `x++` or `x--`, which evaluates to the old value.
   case step(AwkExpression, by: Int64)
   case not(AwkExpression)
   case minus(AwkExpression)
@@ -36,11 +36,11 @@ struct AwkRule {
   }
 
   let pattern: Pattern
-  /// nil prints the line.
+  /// Nil for the default action, which prints the line.
   let body: [AwkStatement]?
 }
 
-/// A number with six digits behind the point, which is what awk prints.
+/// A fixed-point number with six decimal places, which is enough for what awk prints.
 struct AwkNumber: Hashable, Comparable {
   var millionths: Int64
 
@@ -48,10 +48,11 @@ struct AwkNumber: Hashable, Comparable {
     AwkNumber(millionths: number.multipliedReportingOverflow(by: 1_000_000).partialValue)
   }
 
-  /// The number that a text begins with; 0 where there is none. `isWhole` tells whether it is nothing but a number.
+  /// The number at the start of `text`, or 0 if there is none.
   init(_ text: String) { self = Self.read(text).number }
   init(millionths: Int64) { self.millionths = millionths }
 
+  /// Parses the number at the start of `text`. `isWhole` is true if nothing follows the number.
   static func read(_ text: String) -> (number: AwkNumber, isWhole: Bool) {
     let trimmed = text.withoutBlanks
     var rest = trimmed.utf8[...]
@@ -84,7 +85,7 @@ struct AwkNumber: Hashable, Comparable {
 
   var text: String {
     if millionths % 1_000_000 == 0 { return String(whole) }
-    // %.6g: six digits that count.
+    // Six significant digits, like `%.6g`.
     let sign = millionths < 0 ? "-" : ""
     let size = millionths.magnitude
     let head = String(size / 1_000_000)

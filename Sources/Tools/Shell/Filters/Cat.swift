@@ -1,7 +1,7 @@
 import Cluster
 import Getopt
 
-/// Files one behind the other; `less` and `more` show here the same at once, whatever their options.
+/// `cat`: concatenates files. `less` and `more` do the same, and ignore their options.
 struct Cat: IncrementalCommand {
   var name = "cat"
 
@@ -24,8 +24,8 @@ struct Cat: IncrementalCommand {
           number += 1
           result += String(number).leftPadded(to: 6) + "\t"
         }
-        let marks = options.has("E") || options.has("A")
-        result += marks && piece.hasSuffix("\n") ? piece.dropLast() + "$\n" : piece
+        let showsLineEnds = options.has("E") || options.has("A")
+        result += showsLineEnds && piece.hasSuffix("\n") ? piece.dropLast() + "$\n" : piece
       }
       text = result
     }
@@ -46,7 +46,7 @@ struct Cat: IncrementalCommand {
   }
 }
 
-/// Files with their lines backwards in order.
+/// `tac`: prints the lines of each file in reverse order.
 struct Tac: Command {
   let name = "tac"
 

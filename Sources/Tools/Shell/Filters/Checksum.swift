@@ -5,7 +5,8 @@ import Servers
 import TLS
 import Tree
 
-/// `md5sum`, `sha1sum` and `sha256sum`: a line for each file, or a check of such lines (`-c`).
+/// `md5sum`, `sha1sum` and `sha256sum`: print each file's checksum, or verify a list of them
+/// (`-c`).
 struct Checksum: Command {
   let name: String
 

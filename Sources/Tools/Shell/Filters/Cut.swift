@@ -1,11 +1,12 @@
 import Cluster
 import Getopt
 
-/// Columns of each line.
+/// `cut`: selects fields or characters from each line.
 struct Cut: IncrementalCommand {
   let name = "cut"
 
   private func parse(_ arguments: [String]) -> Arguments {
+    // Options that have only a long name use the placeholder letters `!` and `,`.
     Arguments(
       arguments, for: name, flags: "sn!", values: "dfcb,",
       long: [
@@ -26,7 +27,7 @@ struct Cut: IncrementalCommand {
     }
     let ranges = try ranges(list, options)
     let delimiter = options["d"] ?? "\t"
-    guard delimiter.unicodeScalars.count == 1, let mark = delimiter.unicodeScalars.first else {
+    guard delimiter.unicodeScalars.count == 1, let separator = delimiter.unicodeScalars.first else {
       throw .exit(
         1,
         "cut: the delimiter must be a single character\nTry 'cut --help' for more information.")
@@ -40,20 +41,20 @@ struct Cut: IncrementalCommand {
       try system.spend(line.utf8.count * (8 + ranges.count) / 64)
       guard options["f"] != nil else {
         var kept = String.UnicodeScalarView()
-        for (place, scalar) in line.unicodeScalars.enumerated()
-        where ranges.contains(where: { $0.contains(place + 1) }) != isComplement {
+        for (index, scalar) in line.unicodeScalars.enumerated()
+        where ranges.contains(where: { $0.contains(index + 1) }) != isComplement {
           kept.append(scalar)
         }
         system.print(String(kept))
         continue
       }
-      let fields = line.unicodeScalars.split(separator: mark, omittingEmptySubsequences: false)
+      let fields = line.unicodeScalars.split(separator: separator, omittingEmptySubsequences: false)
       if fields.count < 2 {
         if !options.has("s") { system.print(line) }
         continue
       }
-      let chosen = fields.enumerated().filter { place, _ in
-        ranges.contains { $0.contains(place + 1) } != isComplement
+      let chosen = fields.enumerated().filter { index, _ in
+        ranges.contains { $0.contains(index + 1) } != isComplement
       }
       system.print(chosen.map { String($0.element) }.joined(separator: options[","] ?? delimiter))
     }
@@ -61,20 +62,21 @@ struct Cut: IncrementalCommand {
   }
 
   private func ranges(_ list: String, _ options: Arguments) throws(Halt) -> [ClosedRange<Int>] {
-    let what = options["f"] != nil ? "field" : "byte/character"
+    let unit = options["f"] != nil ? "field" : "byte/character"
     var ranges: [ClosedRange<Int>] = []
     for piece in list.split(whereSeparator: { $0 == "," || $0 == " " }) {
       let ends = piece.split(separator: "-", omittingEmptySubsequences: false)
       let low = ends[0].isEmpty ? 1 : Int(ends[0])
-      let high = ends.count == 1 ? low : ends[1].isEmpty ? Int.max : Int(ends[1])
+      var high: Int? = low
+      if ends.count > 1 { high = ends[1].isEmpty ? Int.max : Int(ends[1]) }
       guard let low, let high, ends.count <= 2, piece != "-" else {
         throw .exit(
-          1, "cut: invalid \(what) value ‘\(piece)’\nTry 'cut --help' for more information.")
+          1, "cut: invalid \(unit) value ‘\(piece)’\nTry 'cut --help' for more information.")
       }
       guard low > 0 else {
         throw .exit(
           1,
-          "cut: \(what == "field" ? "fields" : "byte/character positions") are numbered from 1\nTry 'cut --help' for more information."
+          "cut: \(unit == "field" ? "fields" : "byte/character positions") are numbered from 1\nTry 'cut --help' for more information."
         )
       }
       guard low <= high else {

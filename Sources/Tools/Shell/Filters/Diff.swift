@@ -2,7 +2,7 @@ import Cluster
 import Getopt
 import Tree
 
-/// How two texts differ (GNU diff's normal and `-u` forms).
+/// `diff`: compares two files, in GNU diff's normal or unified (`-u`) format.
 struct Diff: Command {
   let name = "diff"
 
@@ -40,7 +40,12 @@ struct Diff: Command {
       return range.count == 1
         ? String(range.lowerBound + 1) : "\(range.lowerBound + 1),\(range.upperBound)"
     }
-    let letter = hunk.old.isEmpty ? "a" : hunk.new.isEmpty ? "d" : "c"
+    let letter: String =
+      switch (hunk.old.isEmpty, hunk.new.isEmpty) {
+      case (true, _): "a"
+      case (false, true): "d"
+      case (false, false): "c"
+      }
     system.print(range(hunk.old) + letter + range(hunk.new))
     for line in old[hunk.old] { system.print("< " + line) }
     if letter == "c" { system.print("---") }

@@ -1,6 +1,6 @@
 import Cluster
 
-/// Words with blanks between them, as busybox's and bash's echo.
+/// `echo`, as in bash, BusyBox or dash.
 struct Echo: Command {
   let name = "echo"
 
@@ -41,19 +41,20 @@ struct Echo: Command {
 
 /// Backslash sequences of echo and printf.
 enum Escapes {
-  /// The flag tells that `\c` ended the output.
+  /// Decodes the escapes in `text`. `isCut` is true if `\c` ended the output early.
+  /// - Parameter octalNeedsZero: true for echo's `\0NNN`, and false for printf's `\NNN`.
   static func decode(_ text: String, octalNeedsZero: Bool) -> (text: String, isCut: Bool) {
     var bytes: [UInt8] = []
     let source = Array(text.utf8)
-    var place = 0
-    while place < source.count {
-      guard source[place] == UInt8(ascii: "\\"), place + 1 < source.count else {
-        bytes.append(source[place])
-        place += 1
+    var index = 0
+    while index < source.count {
+      guard source[index] == UInt8(ascii: "\\"), index + 1 < source.count else {
+        bytes.append(source[index])
+        index += 1
         continue
       }
-      let letter = source[place + 1]
-      place += 2
+      let letter = source[index + 1]
+      index += 2
       switch letter {
       case UInt8(ascii: "n"): bytes.append(10)
       case UInt8(ascii: "t"): bytes.append(9)
@@ -67,15 +68,15 @@ enum Escapes {
       case UInt8(ascii: "\""): bytes.append(letter)
       case UInt8(ascii: "c"): return (String(decoding: bytes, as: UTF8.self), true)
       case UInt8(ascii: "x"):
-        guard let value = number(source, &place, radix: 16, digits: 2) else {
+        guard let value = number(source, &index, radix: 16, digits: 2) else {
           bytes += [UInt8(ascii: "\\"), letter]
           continue
         }
         bytes.append(value)
       case UInt8(ascii: "0")...UInt8(ascii: "7")
       where !octalNeedsZero || letter == UInt8(ascii: "0"):
-        if !octalNeedsZero { place -= 1 }
-        bytes.append(number(source, &place, radix: 8, digits: 3) ?? 0)
+        if !octalNeedsZero { index -= 1 }
+        bytes.append(number(source, &index, radix: 8, digits: 3) ?? 0)
       default: bytes += [UInt8(ascii: "\\"), letter]
       }
     }
@@ -83,15 +84,15 @@ enum Escapes {
   }
 
   private static func number(
-    _ source: [UInt8], _ place: inout Int, radix: Int, digits: Int
+    _ source: [UInt8], _ index: inout Int, radix: Int, digits: Int
   ) -> UInt8? {
     var value = 0
     var count = 0
-    while count < digits, place < source.count,
-      let digit = Character(Unicode.Scalar(source[place])).hexDigitValue, digit < radix
+    while count < digits, index < source.count,
+      let digit = Character(Unicode.Scalar(source[index])).hexDigitValue, digit < radix
     {
       value = value * radix + digit
-      place += 1
+      index += 1
       count += 1
     }
     return count == 0 ? nil : UInt8(truncatingIfNeeded: value)

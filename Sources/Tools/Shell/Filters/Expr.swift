@@ -1,7 +1,7 @@
 import Cluster
 import Patterns
 
-/// Sums, comparisons and pieces of text, a word each (POSIX.1-2017, expr).
+/// `expr`: evaluates an expression with one token in each argument (POSIX.1-2017, expr).
 struct Expr: Command {
   let name = "expr"
 
@@ -14,9 +14,9 @@ struct Expr: Command {
         system.imageBase.isBusybox
           ? "expr: syntax error" : "expr: missing operand\nTry 'expr --help' for more information.")
     }
-    var reading = Reading(rest: arguments[...])
-    let value = try reading.value(above: 0)
-    if let word = reading.rest.first {
+    var evaluator = Evaluator(rest: arguments[...])
+    let value = try evaluator.value(above: 0)
+    if let word = evaluator.rest.first {
       throw .exit(
         2,
         system.imageBase.isBusybox
@@ -26,7 +26,7 @@ struct Expr: Command {
     return value.isEmpty || Int(value) == 0 ? 1 : 0
   }
 
-  private struct Reading {
+  private struct Evaluator {
     var rest: ArraySlice<String>
     var depth = 0
 
@@ -35,12 +35,12 @@ struct Expr: Command {
       "*": 5, "/": 5, "%": 5, ":": 6,
     ]
 
-    /// The value of what follows, as far as its operators bind more tightly than a level.
+    /// Evaluates the following tokens while their operators have a precedence above `level`.
     mutating func value(above level: Int) throws(Halt) -> String {
       var left = try operand()
-      while let word = rest.first, let own = Self.levels[word], own > level {
+      while let word = rest.first, let precedence = Self.levels[word], precedence > level {
         rest.removeFirst()
-        left = try apply(word, left, try value(above: own))
+        left = try apply(word, left, try value(above: precedence))
       }
       return left
     }
@@ -72,39 +72,41 @@ struct Expr: Command {
     }
 
     private func apply(
-      _ sign: String, _ left: String, _ right: String
+      _ symbol: String, _ left: String, _ right: String
     ) throws(Halt) -> String {
       func isTrue(_ text: String) -> Bool { !text.isEmpty && Int(text) != 0 }
-      switch sign {
-      case "|": return isTrue(left) ? left : isTrue(right) ? right : "0"
+      switch symbol {
+      case "|":
+        if isTrue(left) { return left }
+        return isTrue(right) ? right : "0"
       case "&": return isTrue(left) && isTrue(right) ? left : "0"
       case ":": return try match(left, right)
       case "+", "-", "*", "/", "%":
         let first = try number(left)
         let second = try number(right)
-        if second == 0, sign == "/" || sign == "%" { throw .exit(2, "expr: division by zero") }
+        if second == 0, symbol == "/" || symbol == "%" { throw .exit(2, "expr: division by zero") }
         let (value, isTooLarge) =
-          switch sign {
+          switch symbol {
           case "+": first.addingReportingOverflow(second)
           case "-": first.subtractingReportingOverflow(second)
           case "*": first.multipliedReportingOverflow(by: second)
           case "/": first.dividedReportingOverflow(by: second)
           default: first.remainderReportingOverflow(dividingBy: second)
           }
-        if isTooLarge { throw .exit(2, "expr: \(sign): Numerical result out of range") }
+        if isTooLarge { throw .exit(2, "expr: \(symbol): Numerical result out of range") }
         return String(value)
-      default: return compare(sign, left, right) ? "1" : "0"
+      default: return compare(symbol, left, right) ? "1" : "0"
       }
     }
 
-    private func compare(_ sign: String, _ left: String, _ right: String) -> Bool {
+    private func compare(_ symbol: String, _ left: String, _ right: String) -> Bool {
       let order: Int
       if let first = Int(left), let second = Int(right) {
-        order = first < second ? -1 : first == second ? 0 : 1
+        order = ThreeWayComparison.compare(numbers: first, second)
       } else {
-        order = left == right ? 0 : left.precedes(right) ? -1 : 1
+        order = ThreeWayComparison.compare(strings: left, right)
       }
-      switch sign {
+      switch symbol {
       case "!=": return order != 0
       case "<": return order < 0
       case "<=": return order <= 0
@@ -119,7 +121,8 @@ struct Expr: Command {
       return number
     }
 
-    /// The part in brackets of what a pattern finds at the beginning, else how long that is.
+    /// Matches `pattern` at the start of `text`. Returns the first group, or the length of the
+    /// match if the pattern has no groups.
     private func match(_ text: String, _ pattern: String) throws(Halt) -> String {
       let regex: Regex
       do throws(Expression.Failure) {

@@ -1,7 +1,7 @@
 import Cluster
 import Getopt
 
-/// A plain stand-in for figlet: the text between two rules, whatever the font and layout options.
+/// A stand-in for figlet: prints the text between two lines of `#`, for any font and layout.
 struct Figlet: Command {
   let name: String = "figlet"
 

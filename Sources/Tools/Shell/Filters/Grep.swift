@@ -3,10 +3,11 @@ import Files
 import Getopt
 import Patterns
 
-/// Lines that match (GNU grep 3.8).
+/// `grep`, `egrep` and `fgrep`: print the lines that match a pattern (GNU grep 3.8).
 struct Grep: IncrementalCommand {
   var name = "grep"
 
+  /// Options that have only a long name use the placeholder letters `+`, `!` and `/`.
   private static let long: [String: Character] = [
     "ignore-case": "i", "invert-match": "v", "count": "c", "line-number": "n",
     "extended-regexp": "E", "fixed-strings": "F", "only-matching": "o", "word-regexp": "w",
@@ -37,10 +38,10 @@ struct Grep: IncrementalCommand {
     ) -> (start: Int, end: Int)? {
       var best: (start: Int, end: Int)?
       for expression in expressions {
-        var place = from
-        while let found = expression.match(line, from: place, &effort) {
-          if isWord, !stands(found, line) || isLine && found[1] - found[0] != line.count {
-            place = found[0] + 1
+        var index = from
+        while let found = expression.match(line, from: index, &effort) {
+          if isWord, !isWholeWord(found, line) || isLine && found[1] - found[0] != line.count {
+            index = found[0] + 1
             continue
           }
           if isLine, found[0] != 0 || found[1] != line.count { break }
@@ -56,7 +57,7 @@ struct Grep: IncrementalCommand {
       return best
     }
 
-    private func stands(_ found: [Int], _ line: [Unicode.Scalar]) -> Bool {
+    private func isWholeWord(_ found: [Int], _ line: [Unicode.Scalar]) -> Bool {
       let before = found[0] > 0 && CharacterClass.word.contains(line[found[0] - 1])
       let after = found[1] < line.count && CharacterClass.word.contains(line[found[1]])
       return !before && !after
@@ -80,8 +81,8 @@ struct Grep: IncrementalCommand {
     let search = try compile(patterns, options, &system)
     let isRecursive: Bool = options.has("r") || options.has("R")
     var tree = SearchedTree(options, name: name, patterns: patterns)
-    var files: [String] =
-      isRecursive ? try tree.files(operands.isEmpty ? ["."] : operands, &system) : operands
+    var files: [String] = operands
+    if isRecursive { files = try tree.files(operands.isEmpty ? ["."] : operands, &system) }
     let hasSeveral: Bool = operands.count > 1 || files != operands
     if isRecursive, operands.isEmpty { files = files.map { String($0.trimmingPrefix("./")) } }
     files.removeAll(where: tree.excludes)
@@ -110,12 +111,22 @@ struct Grep: IncrementalCommand {
       if options.has("P") { throw .exit(2, "grep: invalid option -- 'P'") }
       if let option = options.options.first(where: { "+!/".contains($0.letter) }) {
         let word: String =
-          option.letter == "+" ? "include" : option.letter == "!" ? "exclude" : "exclude-dir"
+          switch option.letter {
+          case "+": "include"
+          case "!": "exclude"
+          default: "exclude-dir"
+          }
         throw .exit(2, "grep: unrecognized option '--\(word)'")
       }
     }
     let syntax: Expression.Syntax =
-      options.has("P") ? .perl : options.has("E") || name == "egrep" ? .extended : .basic
+      if options.has("P") {
+        .perl
+      } else if options.has("E") || name == "egrep" {
+        .extended
+      } else {
+        .basic
+      }
     var search = Search(isWord: options.has("w"), isLine: options.has("x"))
     for pattern in patterns.flatMap({ Lines.parts($0) }) {
       if syntax == .perl,
@@ -138,6 +149,9 @@ struct Grep: IncrementalCommand {
     return search
   }
 
+  /// Prints the results for one file, and returns whether any line matched.
+  /// - Parameter label: the prefix of each output line; empty for none.
+  /// - Parameter followsMatch: true if an earlier file matched, so context output starts with `--`.
   private func report(
     _ lines: [String], _ search: Search, _ options: Arguments, _ label: String, _ file: String,
     followsMatch: Bool, _ system: inout System
@@ -150,21 +164,22 @@ struct Grep: IncrementalCommand {
       throw .exit(2, "grep: \(wrong): invalid context length argument")
     }
     var count = 0
-    var printed = -1
-    var tail = 0
-    func prefix(_ number: Int, _ sign: String) -> String {
-      (label.isEmpty ? "" : label + sign) + (options.has("n") ? "\(number + 1)\(sign)" : "")
+    var lastPrinted = -1
+    var contextLeft = 0
+    func prefix(_ number: Int, _ separator: String) -> String {
+      (label.isEmpty ? "" : label + separator)
+        + (options.has("n") ? "\(number + 1)\(separator)" : "")
     }
     let isSilent = options.has("c") || options.has("l") || options.has("q") || options.has("L")
-    for (number, line) in lines.enumerated() where count < limit || tail > 0 {
+    for (number, line) in lines.enumerated() where count < limit || contextLeft > 0 {
       let scalars = Array(line.unicodeScalars)
       try system.spend(bytes: line.utf8.count)
       let found = search.match(scalars, from: 0, &system.effort)
       guard (found != nil) != options.has("v"), count < limit else {
-        if tail > 0, !isSilent, !options.has("o") {
+        if contextLeft > 0, !isSilent, !options.has("o") {
           system.print(prefix(number, "-") + line)
-          printed = number
-          tail -= 1
+          lastPrinted = number
+          contextLeft -= 1
         }
         continue
       }
@@ -175,14 +190,14 @@ struct Grep: IncrementalCommand {
         if !options.has("v") { printParts(scalars, search, prefix(number, ":"), &system) }
         continue
       }
-      let start = max(printed + 1, number - before)
-      if before + after > 0, printed >= 0 ? start > printed + 1 : followsMatch {
+      let start = max(lastPrinted + 1, number - before)
+      if before + after > 0, lastPrinted >= 0 ? start > lastPrinted + 1 : followsMatch {
         system.print("--")
       }
-      for place in start..<number { system.print(prefix(place, "-") + lines[place]) }
+      for index in start..<number { system.print(prefix(index, "-") + lines[index]) }
       system.print(prefix(number, ":") + line)
-      printed = number
-      tail = after
+      lastPrinted = number
+      contextLeft = after
     }
     if options.has("c") { system.print((label.isEmpty ? "" : label + ":") + String(count)) }
     if options.has("l"), count > 0 { system.print(file) }
@@ -193,12 +208,12 @@ struct Grep: IncrementalCommand {
   private func printParts(
     _ line: [Unicode.Scalar], _ search: Search, _ prefix: String, _ system: inout System
   ) {
-    var place = 0
-    while place <= line.count, let found = search.match(line, from: place, &system.effort) {
+    var index = 0
+    while index <= line.count, let found = search.match(line, from: index, &system.effort) {
       if found.end > found.start {
         system.print(prefix + String(scalars: line[found.start..<found.end]))
       }
-      place = max(found.end, found.start + 1)
+      index = max(found.end, found.start + 1)
     }
   }
 

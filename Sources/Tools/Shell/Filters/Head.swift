@@ -2,7 +2,7 @@ import Cluster
 import Files
 import Getopt
 
-/// The first lines or bytes (GNU coreutils 9.1).
+/// `head`: prints the first lines or bytes of files (GNU coreutils 9.1).
 struct Head: IncrementalCommand {
   let name = "head"
 
@@ -27,9 +27,9 @@ struct Head: IncrementalCommand {
       return 0
     }
     let texts = try Texts(options.operands, input: input, of: name, &system)
-    for (place, (file, text)) in texts.all.enumerated() {
+    for (index, (file, text)) in texts.all.enumerated() {
       if texts.all.count > 1 || options.has("v"), !options.has("q") {
-        system.print((place > 0 ? "\n" : "") + "==> \(file == "-" ? "standard input" : file) <==")
+        system.print((index > 0 ? "\n" : "") + "==> \(file == "-" ? "standard input" : file) <==")
       }
       let isDropping = count.sign == "-"
       if options.has("c") {
@@ -53,7 +53,7 @@ struct Head: IncrementalCommand {
   }
 }
 
-/// A number of lines or bytes with the sign in front of it.
+/// The argument of `-n` or `-c` for `head` and `tail`: a count with an optional sign.
 struct LineCount {
   var sign: Character?
   let number: Int
@@ -78,7 +78,7 @@ struct LineCount {
     number = count * unit
   }
 
-  /// `-5` and `+5` as `-n 5` and `-n +5`.
+  /// Rewrites the obsolete forms `-5` and `+5` as `-n 5` and `-n +5`.
   static func modern(_ arguments: [String]) -> [String] {
     guard let first = arguments.first, first.count > 1,
       first.hasPrefix("-") || first.hasPrefix("+"),
@@ -88,7 +88,7 @@ struct LineCount {
       + arguments.dropFirst()
   }
 
-  /// Lines with their newlines; a last one without stays without.
+  /// Splits text into lines that keep their newlines. The last line may have none.
   static func pieces(_ text: String) -> [String] {
     let parts = Lines.parts(text)
     let whole = parts.dropLast().map { $0 + "\n" }

@@ -1,9 +1,9 @@
 import Cluster
 
-/// Words in a format, which is used again while words are left.
+/// `printf`. The format is reused until all arguments are consumed.
 struct Printf: Command {
   let name = "printf"
-  /// More bytes than this are not made of one format.
+  /// The limit, in bytes, on the output and on a field's width or precision.
   private static let largest = 1 << 20
 
   func run(
@@ -14,11 +14,13 @@ struct Printf: Command {
       guard rest.count > 2, isName(arguments[1]) else {
         throw system.unsimulated("printf -v", status: 2)
       }
-      let made = fill(arguments[2], Array(rest.dropFirst(3)))
-      for error in made.errors { system.printError(error) }
-      guard made.text.utf8.count < 1 << 16 else { throw system.unsimulated("printf -v", status: 2) }
-      system.session.variables[arguments[1]] = made.text
-      return made.status
+      let output = fill(arguments[2], Array(rest.dropFirst(3)))
+      for error in output.errors { system.printError(error) }
+      guard output.text.utf8.count < 1 << 16 else {
+        throw system.unsimulated("printf -v", status: 2)
+      }
+      system.session.variables[arguments[1]] = output.text
+      return output.status
     }
     if rest.first == "--" { rest.removeFirst() }
     guard let format = rest.popFirst() else {
@@ -30,10 +32,10 @@ struct Printf: Command {
     if let conversion = Self.unsimulatedConversion(in: format) {
       throw system.unsimulated("printf " + conversion)
     }
-    let made = fill(format, Array(rest))
-    for error in made.errors { system.printError(error) }
-    system.print(made.text, terminator: "")
-    return made.status
+    let output = fill(format, Array(rest))
+    for error in output.errors { system.printError(error) }
+    system.print(output.text, terminator: "")
+    return output.status
   }
 
   /// The first `%e` or `%g` of a format.
@@ -43,7 +45,7 @@ struct Printf: Command {
       .map { "%\($0)" }
   }
 
-  /// The text of a format filled with arguments.
+  /// Formats the arguments, ignoring any errors.
   static func text(_ format: String, _ words: [String]) -> String {
     Printf().fill(format, words).text
   }
@@ -175,7 +177,10 @@ struct Printf: Command {
       }
       digits = digits.leftPadded(to: min(Self.largest, precision ?? 0), with: "0")
       let isSigned = letter == "d" || letter == "i"
-      return (isSigned && number < 0 ? "-" : isSigned && flags.contains("+") ? "+" : "") + digits
+      var sign: String = ""
+      if isSigned, flags.contains("+") { sign = "+" }
+      if isSigned, number < 0 { sign = "-" }
+      return sign + digits
     case "f", "F", "e", "g": return FixedPoint.text(word, digits: precision ?? 6)
     default: return nil
     }
@@ -188,17 +193,21 @@ struct Printf: Command {
     var digits = word.withoutBlanks[...]
     let isNegative = digits.hasPrefix("-")
     if isNegative || digits.hasPrefix("+") { digits.removeFirst() }
-    let value =
-      digits.lowercased().hasPrefix("0x")
-      ? Int64(digits.dropFirst(2), radix: 16)
-      : digits.count > 1 && digits.hasPrefix("0") ? Int64(digits, radix: 8) : Int64(digits)
+    let value: Int64? =
+      if digits.lowercased().hasPrefix("0x") {
+        Int64(digits.dropFirst(2), radix: 16)
+      } else if digits.count > 1, digits.hasPrefix("0") {
+        Int64(digits, radix: 8)
+      } else {
+        Int64(digits)
+      }
     return value.map { isNegative ? -$0 : $0 }
   }
 }
 
-/// Decimal numbers with a fixed number of digits behind the point, without binary fractions.
+/// Formats decimal numbers as `%f` does, working on their digits instead of binary floating point.
 enum FixedPoint {
-  /// Rounds half up, away from zero.
+  /// Rounds to `digits` decimal places, half away from zero.
   static func text(_ word: String, digits: Int) -> String {
     let isNegative = word.hasPrefix("-")
     let parts = word.drop { $0 == "-" || $0 == "+" || $0 == " " }.split(
@@ -210,15 +219,16 @@ enum FixedPoint {
     let missing = count + 1 - min(fraction.count, count + 1)
     number += [UInt8](repeating: 48, count: missing)
     let last = number.removeLast()
+    // Round up with carry. In ASCII, 48 is "0", 53 is "5" and 57 is "9".
     if last >= 53 {
-      var place = number.count - 1
-      while place >= 0 {
-        if number[place] < 57 {
-          number[place] += 1
+      var index = number.count - 1
+      while index >= 0 {
+        if number[index] < 57 {
+          number[index] += 1
           break
         }
-        number[place] = 48
-        place -= 1
+        number[index] = 48
+        index -= 1
       }
     }
     var text = String(decoding: number.drop { $0 == 48 }, as: UTF8.self)

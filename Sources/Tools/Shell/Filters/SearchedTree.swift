@@ -3,10 +3,11 @@ import Files
 import Getopt
 import Patterns
 
-/// The files that grep searches. Of those on the real disk, `-r` reads only the ones with a match.
+/// The files that grep searches. On the real disk, `-r` reads only the files that contain a match.
 struct SearchedTree {
   private let options: Arguments
   private let name: String
+  /// The query for the real disk: a syntax letter, `i` or `-` for case folding, and the patterns.
   private let search: String
   /// The contents of the disk's files, by absolute path; nil for one that the read policy leaves out.
   private var diskTexts: [String: String?] = [:]
@@ -16,14 +17,22 @@ struct SearchedTree {
     self.name = name
     let isFixed: Bool = options.has("F") || name == "fgrep"
     let syntax: String =
-      isFixed ? "F" : options.has("P") ? "P" : options.has("E") || name == "egrep" ? "E" : "G"
+      if isFixed {
+        "F"
+      } else if options.has("P") {
+        "P"
+      } else if options.has("E") || name == "egrep" {
+        "E"
+      } else {
+        "G"
+      }
     // The empty pattern selects every file, which `-v` needs.
     search =
       syntax + (options.has("i") ? "i" : "-")
       + (options.has("v") ? "" : patterns.joined(separator: "\n"))
   }
 
-  /// True for a file that `--include` or `--exclude` rules out.
+  /// True for a file that `--include` (`+` in `Grep`'s options) or `--exclude` (`!`) rules out.
   func excludes(_ path: String) -> Bool {
     matches(path, "!") || options.has("+") && !matches(path, "+")
   }
@@ -36,14 +45,14 @@ struct SearchedTree {
       }
       let found: [String] = try descendants(of: root, disk, &system)
       files += found
-      var wanted: [String] = []
+      var pathsToRead: [String] = []
       for path in found where path != root && !excludes(path) && system.known(path) == nil {
         diskTexts[system.absolute(path)] = ""
-        if (try? system.node(at: path, or: disk).get())?.size != 0 { wanted.append(path) }
+        if (try? system.node(at: path, or: disk).get())?.size != 0 { pathsToRead.append(path) }
       }
       try system.walking(root, for: .copying) { system throws(Halt) in
-        try system.prefetch(wanted)
-        for path in wanted {
+        try system.prefetch(pathsToRead)
+        for path in pathsToRead {
           let text: String? = if case .text(let text) = try system.find(path) { text } else { nil }
           diskTexts[system.absolute(path)] = .some(text)
         }

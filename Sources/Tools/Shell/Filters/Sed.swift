@@ -2,7 +2,7 @@ import Cluster
 import Getopt
 import Patterns
 
-/// Edits lines (GNU sed 4.9): every command except those that use files or run programs, and `l`.
+/// `sed` (GNU sed 4.9), with every command except `l` and those that use files or run programs.
 struct Sed: IncrementalCommand {
   let name = "sed"
 
@@ -28,10 +28,10 @@ struct Sed: IncrementalCommand {
       }
       scripts = [operands.removeFirst()]
     }
-    var reader = SedReader(
+    var parser = SedReader(
       scripts.joined(separator: "\n"), extended: options.has("E") || options.has("r"))
-    defer { if let feature = reader.unsupportedFeature { system.note("sed " + feature) } }
-    let commands = try reader.script()
+    defer { if let feature = parser.unsupportedFeature { system.note("sed " + feature) } }
+    let commands = try parser.script()
     let isSilent: Bool = options.has("n")
     if options.has("i"), operands.isEmpty { throw .exit(1, "sed: no input files") }
     let texts = try Texts(operands, input: input, of: name, &system)
@@ -85,6 +85,7 @@ struct SedCommand {
     case line(Int)
     case last
     case pattern(Regex)
+    /// `FIRST~STEP`, or `+N` with a step of 0 as the second address.
     case step(Int, Int)
   }
 
@@ -92,6 +93,7 @@ struct SedCommand {
     case print, delete, quit(Int32), number, next, hold, get, append, appendHold, exchange, joinNext
     case substitute(Regex, replacement: [Piece], nth: Int, isGlobal: Bool, prints: Bool)
     case translate([Unicode.Scalar], [Unicode.Scalar])
+    /// `a`, `i` or `c`, with its text.
     case text(Character, String)
     /// `{`, with the number of commands after it that belong to it.
     case block(Int)
@@ -101,6 +103,7 @@ struct SedCommand {
     case printFirstLine, deleteFirstLine, clear, quitSilently(Int32)
   }
 
+  /// A part of the replacement in `s///`.
   enum Piece {
     case text(String)
     case group(Int)
@@ -112,23 +115,23 @@ struct SedCommand {
   var second: Address?
   var isNegated = false
   var action: Action
-  /// Its place among all commands, for the state of ranges.
+  /// A unique number, which is the key for the state of its address range.
   var number = 0
 
   var label: String? { if case .label(let name) = action { name } else { nil } }
 }
 
-/// The lines of a sed run and what becomes of them.
+/// Executes a sed script over one stream of lines.
 struct SedRun {
   private let commands: [SedCommand]
   private let lines: [String]
   private let isSilent: Bool
   var output = ""
-  private var place = 0
-  private var space = ""
-  private var held = ""
-  /// Ranges that are open, by their command's number, with the last line where that is known.
-  private var open: [Int: Int] = [:]
+  private var lineIndex = 0
+  private var patternSpace = ""
+  private var holdSpace = ""
+  /// For each active range, by command number: its last line number, or -1 if a match must end it.
+  private var openRanges: [Int: Int] = [:]
   private var appended = ""
   private var hasSubstituted: Bool = false
   /// The size of the output after the last input line was printed.
@@ -141,7 +144,9 @@ struct SedRun {
     self.lines = lines
     self.isSilent = isSilent
     // The range `0,/RE/` is open before the first line.
-    for command in commands { if case .line(0)? = command.first { open[command.number] = -1 } }
+    for command in commands {
+      if case .line(0)? = command.first { openRanges[command.number] = -1 }
+    }
   }
 
   private enum Flow { case next, restart, delete, quit(Int32), quitSilently(Int32) }
@@ -152,9 +157,9 @@ struct SedRun {
       if !endsInNewline, endOfLastLine == output.utf8.count { output.unicodeScalars.removeLast() }
     }
     var isRestarting: Bool = false
-    while place < lines.count, !effort.isSpent {
+    while lineIndex < lines.count, !effort.isSpent {
       if !isRestarting {
-        space = lines[place]
+        patternSpace = lines[lineIndex]
         hasSubstituted = false
       }
       appended = ""
@@ -168,14 +173,14 @@ struct SedRun {
       }
       output += appended
       if case .quit(let status) = flow { return status }
-      if !isRestarting { place += 1 }
+      if !isRestarting { lineIndex += 1 }
     }
     return nil
   }
 
   private mutating func printSpace() {
-    output += space + "\n"
-    if place + 1 == lines.count { endOfLastLine = output.utf8.count }
+    output += patternSpace + "\n"
+    if lineIndex + 1 == lines.count { endOfLastLine = output.utf8.count }
   }
 
   private mutating func runCycle() -> Flow {
@@ -187,49 +192,49 @@ struct SedRun {
         if case .block(let count) = command.action { next += count }
         continue
       }
-      effort.spend(bytes: 8 + space.utf8.count + held.utf8.count)
+      effort.spend(bytes: 8 + patternSpace.utf8.count + holdSpace.utf8.count)
       if effort.isSpent { return .delete }
       switch command.action {
       case .print: printSpace()
       case .delete: return .delete
       case .quit(let status): return .quit(status)
       case .quitSilently(let status): return .quitSilently(status)
-      case .clear: space = ""
-      case .printFirstLine: output += (Lines.parts(space).first ?? "") + "\n"
+      case .clear: patternSpace = ""
+      case .printFirstLine: output += (Lines.parts(patternSpace).first ?? "") + "\n"
       case .deleteFirstLine:
-        let parts: [String] = Lines.parts(space)
-        space = parts.dropFirst().joined(separator: "\n")
+        let parts: [String] = Lines.parts(patternSpace)
+        patternSpace = parts.dropFirst().joined(separator: "\n")
         return parts.count > 1 ? .restart : .delete
       case .branch(let label, let condition):
         let isTaken: Bool = condition == nil || condition == hasSubstituted
         if condition != nil { hasSubstituted = false }
         effort.spend(commands.count)
         if isTaken { next = commands.firstIndex { $0.label == label } ?? commands.count }
-      case .number: output += "\(place + 1)\n"
+      case .number: output += "\(lineIndex + 1)\n"
       case .next:
-        guard place + 1 < lines.count else { return isSilent ? .delete : .quit(0) }
+        guard lineIndex + 1 < lines.count else { return isSilent ? .delete : .quit(0) }
         if !isSilent { printSpace() }
         output += appended
         appended = ""
-        place += 1
-        space = lines[place]
+        lineIndex += 1
+        patternSpace = lines[lineIndex]
       case .joinNext:
-        guard place + 1 < lines.count else { return .quit(0) }
-        place += 1
-        space += "\n" + lines[place]
-      case .hold: held = space
-      case .get: space = held
-      case .append: space += "\n" + held
-      case .appendHold: held += "\n" + space
-      case .exchange: swap(&space, &held)
+        guard lineIndex + 1 < lines.count else { return .quit(0) }
+        lineIndex += 1
+        patternSpace += "\n" + lines[lineIndex]
+      case .hold: holdSpace = patternSpace
+      case .get: patternSpace = holdSpace
+      case .append: patternSpace += "\n" + holdSpace
+      case .appendHold: holdSpace += "\n" + patternSpace
+      case .exchange: swap(&patternSpace, &holdSpace)
       case .substitute(let regex, let pieces, let nth, let isGlobal, let prints):
         guard substitute(regex, pieces, nth, isGlobal) else { continue }
         hasSubstituted = true
         if prints { printSpace() }
       case .translate(let from, let to):
-        space = String(
+        patternSpace = String(
           scalars:
-            space.unicodeScalars.map { scalar in
+            patternSpace.unicodeScalars.map { scalar in
               from.firstIndex(of: scalar).map { to[$0] } ?? scalar
             })
       case .text("a", let text):
@@ -239,7 +244,7 @@ struct SedRun {
         effort.spend(bytes: text.utf8.count)
         output += text + "\n"
       case .text(_, let text):
-        if open[command.number] == nil || command.isNegated { output += text + "\n" }
+        if openRanges[command.number] == nil || command.isNegated { output += text + "\n" }
         return .delete
       case .block, .label: break
       }
@@ -249,40 +254,41 @@ struct SedRun {
 
   private mutating func selects(_ command: SedCommand) -> Bool {
     guard let first = command.first else { return true }
-    guard let second = command.second else { return fits(first) }
-    if let end = open[command.number] {
+    guard let second = command.second else { return matches(first) }
+    if let end = openRanges[command.number] {
       if end >= 0 {
-        if place + 1 >= end { open[command.number] = nil }
-        return place + 1 <= end
+        if lineIndex + 1 >= end { openRanges[command.number] = nil }
+        return lineIndex + 1 <= end
       }
-      if fits(second) { open[command.number] = nil }
+      if matches(second) { openRanges[command.number] = nil }
       return true
     }
-    guard fits(first) else { return false }
+    guard matches(first) else { return false }
     switch second {
-    case .line(let number): if number > place + 1 { open[command.number] = number }
-    case .step(let count, 0): if count > 0 { open[command.number] = place + 1 + count }
-    case .last: if place + 1 < lines.count { open[command.number] = lines.count }
-    default: open[command.number] = -1
+    case .line(let number): if number > lineIndex + 1 { openRanges[command.number] = number }
+    case .step(let count, 0): if count > 0 { openRanges[command.number] = lineIndex + 1 + count }
+    case .last: if lineIndex + 1 < lines.count { openRanges[command.number] = lines.count }
+    default: openRanges[command.number] = -1
     }
     return true
   }
 
-  private mutating func fits(_ address: SedCommand.Address) -> Bool {
+  private mutating func matches(_ address: SedCommand.Address) -> Bool {
     switch address {
-    case .line(let number): return place + 1 == number
-    case .last: return place + 1 == lines.count
-    case .pattern(let regex): return regex.match(Array(space.unicodeScalars), &effort) != nil
+    case .line(let number): return lineIndex + 1 == number
+    case .last: return lineIndex + 1 == lines.count
+    case .pattern(let regex): return regex.match(Array(patternSpace.unicodeScalars), &effort) != nil
     case .step(let first, let step):
-      return step <= 0 ? place + 1 == first : place + 1 >= first && (place + 1 - first) % step == 0
+      return step <= 0
+        ? lineIndex + 1 == first : lineIndex + 1 >= first && (lineIndex + 1 - first) % step == 0
     }
   }
 
   private mutating func substitute(
     _ regex: Regex, _ pieces: [SedCommand.Piece], _ nth: Int, _ isGlobal: Bool
   ) -> Bool {
-    let text = Array(space.unicodeScalars)
-    // A list: a string's view copies the whole string for each piece that is appended.
+    let text = Array(patternSpace.unicodeScalars)
+    // Use an array, because appending to a string's scalar view copies the whole string each time.
     var result: [Unicode.Scalar] = []
     var from = 0
     var copied = 0
@@ -294,7 +300,7 @@ struct SedRun {
     {
       let start = found[0]
       let end = found[1]
-      // An empty match right behind another one does not count.
+      // An empty match right after another match is skipped.
       if start == end, start == lastEnd {
         from = start + 1
         continue
@@ -312,7 +318,7 @@ struct SedRun {
     }
     guard hasChanged else { return false }
     result.append(contentsOf: text[copied...])
-    space = String(scalars: result)
+    patternSpace = String(scalars: result)
     return true
   }
 
@@ -321,13 +327,13 @@ struct SedRun {
     _ pieces: [SedCommand.Piece], _ found: [Int], _ text: [Unicode.Scalar]
   ) -> [Unicode.Scalar] {
     var result: [Unicode.Scalar] = []
-    var mode: Unicode.Scalar = "E"
-    var once: Unicode.Scalar?
+    var caseMode: Unicode.Scalar = "E"
+    var nextCharacterMode: Unicode.Scalar?
     for piece in pieces {
       var part: [Unicode.Scalar] = []
       switch piece {
       case .conversion(let letter):
-        if letter == "u" || letter == "l" { once = letter } else { mode = letter }
+        if letter == "u" || letter == "l" { nextCharacterMode = letter } else { caseMode = letter }
       case .text(let text):
         effort.spend(bytes: text.utf8.count)
         part = Array(text.unicodeScalars)
@@ -337,12 +343,12 @@ struct SedRun {
         }
       }
       for scalar in part {
-        switch once ?? mode {
+        switch nextCharacterMode ?? caseMode {
         case "U", "u": result += scalar.properties.uppercaseMapping.unicodeScalars
         case "L", "l": result += scalar.properties.lowercaseMapping.unicodeScalars
         default: result.append(scalar)
         }
-        once = nil
+        nextCharacterMode = nil
       }
     }
     return result

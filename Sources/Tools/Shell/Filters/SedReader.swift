@@ -1,7 +1,7 @@
 import Cluster
 import Patterns
 
-/// Reads a sed script.
+/// Parses a sed script.
 struct SedReader {
   private let text: [Unicode.Scalar]
   private var position = 0
@@ -9,7 +9,7 @@ struct SedReader {
   private var count = 0
   private var depth = 0
   private var lastPattern: Regex?
-  /// The real feature that made the script fail, if it was not a mistake.
+  /// The unsimulated feature that stopped the parser; nil after success or a real syntax error.
   private(set) var unsupportedFeature: String?
 
   init(_ text: String, extended: Bool) {
@@ -28,7 +28,7 @@ struct SedReader {
     return .exit(1, "sed \(feature): not supported")
   }
 
-  /// All commands in one list, in which those of a block follow its `{`.
+  /// Parses the script into a flat list, in which the commands of a block follow its `{`.
   mutating func script() throws(Halt) -> [SedCommand] {
     let commands: [SedCommand] = try commands()
     let labels: Set<String> = Set(commands.compactMap(\.label))
@@ -139,9 +139,9 @@ struct SedReader {
       return .pattern(try pattern(until: "/"))
     case "\\":
       position += 1
-      guard let mark = current else { throw failure("unknown command: `\\'") }
+      guard let delimiter = current else { throw failure("unknown command: `\\'") }
       position += 1
-      return .pattern(try pattern(until: mark))
+      return .pattern(try pattern(until: delimiter))
     case "+" where isSecond:
       position += 1
       return .step(number() ?? 0, 0)
@@ -154,13 +154,15 @@ struct SedReader {
     }
   }
 
-  /// Text up to a mark, where a backslash before the mark means the mark.
-  private mutating func part(until mark: Unicode.Scalar, _ problem: String, isRegex: Bool = false)
+  /// Reads up to an unescaped delimiter and consumes it. `problem` is the error if there is none.
+  private mutating func part(
+    until delimiter: Unicode.Scalar, _ problem: String, isRegex: Bool = false
+  )
     throws(Halt) -> String
   {
     var result = String.UnicodeScalarView()
     var bracketEnd: Int = -1
-    while let scalar = current, scalar != mark || position <= bracketEnd {
+    while let scalar = current, scalar != delimiter || position <= bracketEnd {
       if isRegex, scalar == "[", position > bracketEnd { bracketEnd = endOfBracket() ?? -1 }
       position += 1
       if position <= bracketEnd, scalar == "\\", let next = current,
@@ -172,18 +174,18 @@ struct SedReader {
       }
       if scalar == "\\", let next = current {
         position += 1
-        if next != mark, let character = characterEscape(next) {
+        if next != delimiter, let character = characterEscape(next) {
           if !isRegex, "&\\".unicodeScalars.contains(character) { result.append("\\") }
           result.append(character)
           continue
         }
-        if next != mark { result.append("\\") }
+        if next != delimiter { result.append("\\") }
         result.append(next)
       } else {
         result.append(scalar)
       }
     }
-    guard current == mark else { throw failure(problem) }
+    guard current == delimiter else { throw failure(problem) }
     position += 1
     return String(result)
   }
@@ -213,8 +215,8 @@ struct SedReader {
     return nil
   }
 
-  private mutating func pattern(until mark: Unicode.Scalar) throws(Halt) -> Regex {
-    let text = try part(until: mark, "unterminated address regex", isRegex: true)
+  private mutating func pattern(until delimiter: Unicode.Scalar) throws(Halt) -> Regex {
+    let text = try part(until: delimiter, "unterminated address regex", isRegex: true)
     var foldsCase = false
     if current == "I" {
       foldsCase = true
@@ -283,7 +285,11 @@ struct SedReader {
       position += 1
       if scalar == "\\", let next = current {
         position += 1
-        result.append(next == "n" ? "\n" : next == "t" ? "\t" : next)
+        switch next {
+        case "n": result.append("\n")
+        case "t": result.append("\t")
+        default: result.append(next)
+        }
       } else {
         result.append(scalar)
       }
@@ -292,11 +298,12 @@ struct SedReader {
   }
 
   private mutating func translation() throws(Halt) -> SedCommand.Action {
-    guard let mark = current else { throw failure("unterminated `y' command") }
+    guard let delimiter = current else { throw failure("unterminated `y' command") }
     position += 1
     let from = Escapes.decode(
-      try part(until: mark, "unterminated `y' command"), octalNeedsZero: true)
-    let to = Escapes.decode(try part(until: mark, "unterminated `y' command"), octalNeedsZero: true)
+      try part(until: delimiter, "unterminated `y' command"), octalNeedsZero: true)
+    let to = Escapes.decode(
+      try part(until: delimiter, "unterminated `y' command"), octalNeedsZero: true)
     let left = Array(from.text.unicodeScalars)
     let right = Array(to.text.unicodeScalars)
     guard left.count == right.count else {
@@ -306,12 +313,12 @@ struct SedReader {
   }
 
   private mutating func substitution() throws(Halt) -> SedCommand.Action {
-    guard let mark = current, mark != "\n", mark != "\\" else {
+    guard let delimiter = current, delimiter != "\n", delimiter != "\\" else {
       throw failure("unterminated `s' command")
     }
     position += 1
-    let pattern = try part(until: mark, "unterminated `s' command", isRegex: true)
-    let replacement = try part(until: mark, "unterminated `s' command")
+    let pattern = try part(until: delimiter, "unterminated `s' command", isRegex: true)
+    let replacement = try part(until: delimiter, "unterminated `s' command")
     var isGlobal = false
     var prints = false
     var foldsCase = false

@@ -1,7 +1,7 @@
 import Cluster
 
 extension Shell {
-  /// The programs that every place with a shell has.
+  /// All Linux commands that the shell provides. `hasProgram` decides which ones an image has.
   static let filters: [any Command] =
     [
       Packages(name: "apk"), Packages(name: "apt"), Packages(name: "apt-get"),

@@ -2,11 +2,11 @@ import Cluster
 import Getopt
 import Tree
 
-/// Lines in order, in the C locale.
+/// `sort`: sorts lines in the C locale.
 struct Sort: Command {
   let name = "sort"
 
-  /// Part of a line that is compared.
+  /// A sort key from `-k`, with positions counted from 1.
   private struct Key {
     var start = (field: 1, character: 1)
     var end: (field: Int, character: Int)?
@@ -29,7 +29,7 @@ struct Sort: Command {
     for text in options.all("k") { keys.append(try key(text)) }
     let separator = options["t"]?.unicodeScalars.first
     let global = "nrhfbdVg".filter { options.has($0) }
-    for place in keys.indices where keys[place].flags.isEmpty { keys[place].flags = global }
+    for index in keys.indices where keys[index].flags.isEmpty { keys[index].flags = global }
     func order(_ left: String, _ right: String, lastResort: Bool) -> Int {
       if keys.isEmpty {
         let result = compare(left, right, global)
@@ -41,10 +41,10 @@ struct Sort: Command {
         if result != 0 { return key.flags.contains("r") ? -result : result }
       }
       guard lastResort else { return 0 }
-      let result = left == right ? 0 : left.precedes(right) ? -1 : 1
+      let result = ThreeWayComparison.compare(strings: left, right)
       return global.contains("r") ? -result : result
     }
-    // Lines are compared about as often as their number has binary digits.
+    // Charge for about n log2(n) comparisons.
     let count = texts.lines.count
     try system.spend(count * (Int.bitWidth - count.leadingZeroBitCount) * (keys.isEmpty ? 1 : 10))
     let isStable = options.has("s") || options.has("u")
@@ -79,35 +79,36 @@ struct Sort: Command {
   private func key(_ text: String) throws(Halt) -> Key {
     var key = Key()
     let ends = text.split(separator: ",", maxSplits: 1).map(String.init)
-    func place(_ text: String, _ flags: inout String) -> (Int, Int)? {
+    func position(_ text: String, _ flags: inout String) -> (Int, Int)? {
       let digits = text.prefix { $0.isWholeNumber || $0 == "." }
       flags += text.dropFirst(digits.count)
       let parts = digits.split(separator: ".").map { min(Int($0) ?? 0, 1 << 30) }
       return parts.first.map { ($0, parts.count > 1 ? parts[1] : 0) }
     }
-    guard let first = ends.first, let start = place(first, &key.flags), start.0 > 0 else {
+    guard let first = ends.first, let start = position(first, &key.flags), start.0 > 0 else {
       throw .exit(2, "sort: -: invalid field specification ‘\(text)’")
     }
     key.start = (start.0, max(1, start.1))
-    if ends.count > 1 { key.end = place(ends[1], &key.flags).map { ($0.0, $0.1) } }
+    if ends.count > 1 { key.end = position(ends[1], &key.flags).map { ($0.0, $0.1) } }
     return key
   }
 
-  /// Fields begin with the blanks before them, unless a separator is given.
+  /// The part of a line that `key` selects. Without a separator, a field includes its leading
+  /// blanks.
   private func part(_ line: String, _ key: Key, _ separator: Unicode.Scalar?) -> String {
     let scalars = Array(line.unicodeScalars)
     var fields: [Range<Int>] = []
-    var place = 0
+    var index = 0
     if let separator {
       for piece in scalars.split(separator: separator, omittingEmptySubsequences: false) {
         fields.append(piece.startIndex..<piece.endIndex)
       }
     } else {
-      while place < scalars.count {
-        let start = place
-        while place < scalars.count, scalars[place] == " " || scalars[place] == "\t" { place += 1 }
-        while place < scalars.count, scalars[place] != " ", scalars[place] != "\t" { place += 1 }
-        fields.append(start..<place)
+      while index < scalars.count {
+        let start = index
+        while index < scalars.count, scalars[index] == " " || scalars[index] == "\t" { index += 1 }
+        while index < scalars.count, scalars[index] != " ", scalars[index] != "\t" { index += 1 }
+        fields.append(start..<index)
       }
     }
     guard key.start.field <= fields.count else { return "" }
@@ -136,11 +137,12 @@ struct Sort: Command {
       right = right.uppercased()
     }
     if flags.contains("V") { return Number.versionOrder(left, right) }
-    return left == right ? 0 : left.precedes(right) ? -1 : 1
+    return ThreeWayComparison.compare(strings: left, right)
   }
 }
 
-/// Numbers as sort reads them from the start of a text.
+/// The numeric orders of `sort`, which compare the number at the start of each string. Each
+/// function returns -1, 0 or 1.
 enum Number {
   private struct Decimal {
     var isNegative = false
@@ -170,7 +172,7 @@ enum Number {
     func magnitude(_ other: Decimal) -> Int {
       if whole.count != other.whole.count { return whole.count < other.whole.count ? -1 : 1 }
       if whole != other.whole { return whole.precedes(other.whole) ? -1 : 1 }
-      return fraction == other.fraction ? 0 : fraction.precedes(other.fraction) ? -1 : 1
+      return ThreeWayComparison.compare(strings: fraction, other.fraction)
     }
   }
 
@@ -182,7 +184,7 @@ enum Number {
     return left.isNegative ? -result : result
   }
 
-  /// `512`, `4K`, `2M`: the unit counts first.
+  /// `-h`, for sizes such as `512`, `4K` and `2M`: compares the unit, then the number.
   static func humanOrder(_ left: String, _ right: String) -> Int {
     let first = Decimal(left)
     let second = Decimal(right)
@@ -193,31 +195,31 @@ enum Number {
       let size = isZero ? 0 : 1 + (letter.flatMap { units.firstIndex(of: $0) }.map { $0 + 1 } ?? 0)
       return number.isNegative ? -size : size
     }
-    let one = unit(first)
-    let two = unit(second)
-    return one == two ? order(first, second) : one < two ? -1 : 1
+    let unitOrder: Int = ThreeWayComparison.compare(numbers: unit(first), unit(second))
+    return unitOrder == 0 ? order(first, second) : unitOrder
   }
 
-  /// Runs of digits count as numbers.
+  /// `-V`: compares runs of digits as numbers.
   static func versionOrder(_ left: String, _ right: String) -> Int {
     var first = left.unicodeScalars[...]
     var second = right.unicodeScalars[...]
-    while let one = first.first, let two = second.first {
-      if isDigit(one), isDigit(two) {
+    while let leftScalar = first.first, let rightScalar = second.first {
+      if isDigit(leftScalar), isDigit(rightScalar) {
         let left = first.prefix(while: isDigit)
         let right = second.prefix(while: isDigit)
         let result = order(String(left), String(right))
         if result != 0 { return result }
         first = first.dropFirst(left.count)
         second = second.dropFirst(right.count)
-      } else if one != two {
-        return one < two ? -1 : 1
+      } else if leftScalar != rightScalar {
+        return leftScalar < rightScalar ? -1 : 1
       } else {
         first.removeFirst()
         second.removeFirst()
       }
     }
-    return first.isEmpty && second.isEmpty ? 0 : first.isEmpty ? -1 : 1
+    if first.isEmpty, second.isEmpty { return 0 }
+    return first.isEmpty ? -1 : 1
   }
 }
 

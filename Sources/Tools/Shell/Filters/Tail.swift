@@ -2,7 +2,7 @@ import Cluster
 import Getopt
 import Simulation
 
-/// The last lines or bytes (GNU coreutils 9.1).
+/// `tail`: prints the last lines or bytes of files (GNU coreutils 9.1).
 struct Tail: Command {
   let name = "tail"
 
@@ -15,9 +15,9 @@ struct Tail: Command {
     let texts = try Texts(options.operands, input: input, of: name, &system)
     let count = try LineCount(
       options["c"] ?? options["n"] ?? "10", of: name, isBytes: options.has("c"))
-    for (place, (file, text)) in texts.all.enumerated() {
+    for (index, (file, text)) in texts.all.enumerated() {
       if texts.all.count > 1, !options.has("q") {
-        system.print((place > 0 ? "\n" : "") + "==> \(file == "-" ? "standard input" : file) <==")
+        system.print((index > 0 ? "\n" : "") + "==> \(file == "-" ? "standard input" : file) <==")
       }
       let skipped = max(0, count.number - 1)
       if options.has("c") {
@@ -42,7 +42,7 @@ struct Tail: Command {
     return texts.status
   }
 
-  /// Shows what is added, when it is.
+  /// Prints what is appended to the file, forever. `shown` is the content when following began.
   private func follow(_ file: String, _ shown: String, _ system: inout System) throws(Halt) {
     var shown = shown.utf8.count
     while true {

@@ -1,6 +1,6 @@
 import Cluster
 
-/// Scripts use `tput` for colors and styles, which are left out here.
+/// `tput`. Accepts the color and style capabilities that scripts use, and prints nothing for them.
 struct Tput: ImageSpecificCommand {
   let name: String = "tput"
 

@@ -30,18 +30,19 @@ struct Tr: IncrementalCommand {
       )
     }
     let to = second.map(Self.letters) ?? []
-    let squeezed = options.has("s") ? (second == nil ? from : to) : []
+    var squeezed: [Unicode.Scalar] = []
+    if options.has("s") { squeezed = second == nil ? from : to }
     let squeezesComplement = second == nil && isComplement
     try system.spend(input.utf8.count / 64 * (8 + from.count + to.count))
     var result = String.UnicodeScalarView()
     for scalar in input.unicodeScalars {
-      let place = from.lastIndex(of: scalar)
-      let isChosen = (place != nil) != isComplement
+      let index = from.lastIndex(of: scalar)
+      let isChosen = (index != nil) != isComplement
       var letter = scalar
       if isChosen {
         if options.has("d") { continue }
         if let last = to.last {
-          letter = isComplement ? last : place.map { $0 < to.count ? to[$0] : last } ?? last
+          letter = isComplement ? last : index.map { $0 < to.count ? to[$0] : last } ?? last
         }
       }
       if options.has("s"), result.last == letter, squeezed.contains(letter) != squeezesComplement {
@@ -53,28 +54,28 @@ struct Tr: IncrementalCommand {
     return 0
   }
 
-  /// `a-z`, `[:upper:]`, `\n`.
+  /// Expands a set with ranges (`a-z`), classes (`[:upper:]`) and escapes (`\n`).
   private static func letters(_ text: String) -> [Unicode.Scalar] {
     var scalars: [Unicode.Scalar] = []
     let source = Array(Escapes.decode(text, octalNeedsZero: false).text.unicodeScalars)
-    var place = 0
-    while place < source.count {
-      if source[place] == "[", place + 1 < source.count, source[place + 1] == ":",
-        let end = source[(place + 2)...].firstIndex(of: ":"), end + 1 < source.count,
+    var index = 0
+    while index < source.count {
+      if source[index] == "[", index + 1 < source.count, source[index + 1] == ":",
+        let end = source[(index + 2)...].firstIndex(of: ":"), end + 1 < source.count,
         source[end + 1] == "]",
         let ranges = CharacterClass.named(
-          String(scalars: source[(place + 2)..<end]))
+          String(scalars: source[(index + 2)..<end]))
       {
         for range in ranges { scalars += Self.all(range) }
-        place = end + 2
-      } else if place + 2 < source.count, source[place + 1] == "-",
-        source[place] <= source[place + 2]
+        index = end + 2
+      } else if index + 2 < source.count, source[index + 1] == "-",
+        source[index] <= source[index + 2]
       {
-        scalars += all(source[place]...source[place + 2])
-        place += 3
+        scalars += all(source[index]...source[index + 2])
+        index += 3
       } else {
-        scalars.append(source[place])
-        place += 1
+        scalars.append(source[index])
+        index += 1
       }
     }
     return scalars

@@ -1,7 +1,7 @@
 import Cluster
 import Getopt
 
-/// Neighbouring lines that are equal, once.
+/// `uniq`: collapses adjacent equal lines.
 struct Uniq: Command {
   let name = "uniq"
 

@@ -1,7 +1,7 @@
 import Cluster
 import Getopt
 
-/// Counts of lines, words and bytes.
+/// `wc`: counts lines, words and bytes.
 struct Wc: Command {
   let name = "wc"
 
@@ -18,7 +18,7 @@ struct Wc: Command {
     }
     if options.operands.count > 1 {
       var total = rows.first.map { $0.counts.map { _ in 0 } } ?? []
-      for row in rows { for (place, count) in row.counts.enumerated() { total[place] += count } }
+      for row in rows { for (index, count) in row.counts.enumerated() { total[index] += count } }
       rows.append((total, "total"))
     }
     let size = texts.all.map { $0.text.utf8.count }.reduce(0, +)

@@ -1,7 +1,7 @@
 import Tree
 
 extension Datum {
-  /// Takes one value from JSON that `JSONReader` has accepted.
+  /// Consumes one value from JSON that `JSONReader` has already validated.
   init(validJSON rest: inout ArraySlice<UInt8>) { self.init(ordered: OrderedJSON(valid: &rest)) }
 
   private init(ordered json: OrderedJSON) {

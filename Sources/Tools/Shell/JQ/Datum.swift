@@ -1,6 +1,6 @@
 import Tree
 
-/// A value as jq has it: like `Value`, but an object's members keep the order in which they came.
+/// A jq value. Like `Value`, except that an object's members keep their insertion order.
 enum Datum: Sendable {
   case null
   case bool(Bool)
@@ -49,7 +49,7 @@ enum Datum: Sendable {
     }
   }
 
-  /// The word that jq uses for what this is.
+  /// The type name, as jq's `type` returns it.
   var kind: String {
     switch self {
     case .null: "null"
@@ -63,20 +63,20 @@ enum Datum: Sendable {
 }
 
 extension Datum {
-  /// True when the value has at most `left` parts and `levels` levels; eight bytes of a string count as one
-  /// part. Subtracts the value's parts from `left`.
-  func fits(into left: inout Int, levels: Int) -> Bool {
+  /// True if the value has fewer than `budget` nodes and at most `levels` levels. Eight bytes of a
+  /// string count as one node. Subtracts the nodes that it visits from `budget`.
+  func fits(into budget: inout Int, levels: Int) -> Bool {
     guard levels > 0 else { return false }
-    left -= 1
+    budget -= 1
     switch self {
-    case .string(let text): left -= text.utf8.count / 8
+    case .string(let text): budget -= text.utf8.count / 8
     case .array(let items):
-      for item in items where !item.fits(into: &left, levels: levels - 1) { return false }
+      for item in items where !item.fits(into: &budget, levels: levels - 1) { return false }
     case .object(let members):
-      for item in members.all where !item.fits(into: &left, levels: levels - 1) { return false }
+      for item in members.all where !item.fits(into: &budget, levels: levels - 1) { return false }
     default: break
     }
-    return left > 0
+    return budget > 0
   }
 }
 
@@ -98,15 +98,18 @@ extension Datum: Comparable {
 
   static func < (left: Datum, right: Datum) -> Bool {
     switch (left, right) {
-    case (.number(let one), .number(let other)): return one < other
-    case (.string(let one), .string(let other)): return one.precedes(other)
-    case (.array(let one), .array(let other)): return one.lexicographicallyPrecedes(other)
-    case (.object(let one), .object(let other)):
+    case (.number(let lhs), .number(let rhs)): return lhs < rhs
+    case (.string(let lhs), .string(let rhs)): return lhs.precedes(rhs)
+    case (.array(let lhs), .array(let rhs)): return lhs.lexicographicallyPrecedes(rhs)
+    case (.object(let lhs), .object(let rhs)):
       // First the sets of keys, then the values key by key.
-      let mine = one.sortedKeys
-      let its = other.sortedKeys
-      if mine != its { return mine.lexicographicallyPrecedes(its) { $0.precedes($1) } }
-      return mine.compactMap { one[$0] }.lexicographicallyPrecedes(mine.compactMap { other[$0] })
+      let leftKeys = lhs.sortedKeys
+      let rightKeys = rhs.sortedKeys
+      if leftKeys != rightKeys {
+        return leftKeys.lexicographicallyPrecedes(rightKeys) { $0.precedes($1) }
+      }
+      return leftKeys.compactMap { lhs[$0] }.lexicographicallyPrecedes(
+        leftKeys.compactMap { rhs[$0] })
     default: return left.rank < right.rank
     }
   }
@@ -115,7 +118,7 @@ extension Datum: Comparable {
 // MARK: - Text
 
 extension Datum {
-  /// As JSON, over several lines where an indent is given.
+  /// The value as JSON. A positive `indent` spreads it over several lines.
   func json(indent: Int = 0, sorted: Bool = false, level: Int = 0) -> String {
     switch self {
     case .null: return "null"
@@ -144,10 +147,10 @@ extension Datum {
       + String(repeating: " ", count: indent * level) + close
   }
 
-  /// A string as it is, anything else as JSON: what `tostring` and `\(…)` give.
+  /// A string unchanged, and anything else as JSON, like `tostring` and `\(…)`.
   var text: String { if case .string(let text) = self { text } else { json() } }
 
-  /// How errors show a value: its beginning.
+  /// The value as error messages show it, truncated if it is long.
   var brief: String {
     let text = json()
     return text.utf8.count > 11 ? String(text.prefix(10)) + "..." : text

@@ -2,7 +2,7 @@ import Cluster
 import Getopt
 import Tree
 
-/// `jq`: picks, filters and reshapes JSON, as jq 1.6 does; without `def` and modules.
+/// `jq` 1.6: filters and transforms JSON. `def` and modules are not simulated.
 struct JQ: Command {
   let name = "jq"
 
@@ -39,13 +39,13 @@ struct JQ: Command {
     let texts = try Texts(Array(options.operands.dropFirst()), input: input, of: name, &system)
     var status: Int32 = texts.hasFailed ? 2 : 0
     var last: Datum?
-    var inputs = [(value: Datum.null, place: "<unknown>")]
+    var inputs = [(value: Datum.null, location: "<unknown>")]
     var problem = nil as String?
     if !options.isWithoutInput { (inputs, problem) = Self.documents(texts.joined) }
     if options.isSlurping {
-      inputs = [(.array(inputs.map(\.value)), inputs.last?.place ?? "<stdin>:0")]
+      inputs = [(.array(inputs.map(\.value)), inputs.last?.location ?? "<stdin>:0")]
     }
-    for (value, place) in inputs {
+    for (value, location) in inputs {
       let effort = JQEffort(system.effort)
       let before = system.effort.steps
       do throws(JQFailure) {
@@ -58,7 +58,7 @@ struct JQ: Command {
       } catch {
         if case .syntax = error { throw Self.compileError(error, filter, &system) }
         if case .value(let value) = error {
-          system.printError(Self.complaint(value, place))
+          system.printError(Self.errorMessage(value, location))
         }
         status = 5
       }
@@ -123,13 +123,14 @@ struct JQ: Command {
       terminator: options.isJoined ? "" : "\n")
   }
 
-  /// The values in a text, each with the place that messages name, and what is wrong behind the last.
+  /// Parses a stream of JSON values, each with its location for error messages. `problem` is the
+  /// parse error that ended the stream, if any.
   private static func documents(
     _ text: String
-  ) -> (values: [(value: Datum, place: String)], problem: String?) {
+  ) -> (values: [(value: Datum, location: String)], problem: String?) {
     let bytes = Array(text.utf8)
     var reader = JSONReader(bytes)
-    var values: [(value: Datum, place: String)] = []
+    var values: [(value: Datum, location: String)] = []
     var line = 0
     var seen = 0
     let newline = UInt8(ascii: "\n")
@@ -138,7 +139,7 @@ struct JQ: Command {
       while try reader.next() != nil {
         var source: ArraySlice<UInt8> = bytes[start..<reader.offset]
         start = reader.offset
-        // Whole lines are read, the one that a value ends on too.
+        // jq reads whole lines, so its line count includes the line on which the value ends.
         while seen < bytes.count, seen < reader.offset || seen > 0 && bytes[seen - 1] != newline {
           if bytes[seen] == newline { line += 1 }
           seen += 1
@@ -158,13 +159,14 @@ struct JQ: Command {
     return .exit(3, "jq: error: \(text) at <top-level>, line 1:\n\(filter)\njq: 1 compile error")
   }
 
-  private static func complaint(_ value: Datum, _ place: String) -> String {
-    if case .string(let text) = value { return "jq: error (at \(place)): \(text)" }
-    return "jq: error (at \(place)) (not a string): \(value.json())"
+  private static func errorMessage(_ value: Datum, _ location: String) -> String {
+    if case .string(let text) = value { return "jq: error (at \(location)): \(text)" }
+    return "jq: error (at \(location)) (not a string): \(value.json())"
   }
 }
 
 extension JQ.Options {
+  /// Applies a short option. Returns false if the letter is unknown.
   fileprivate mutating func set(_ letter: Character) -> Bool {
     switch letter {
     case "r": isRaw = true

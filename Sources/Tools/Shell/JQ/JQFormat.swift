@@ -1,6 +1,6 @@
 import Tree
 
-/// The formats that strings are written in: `@csv`, `@base64`.
+/// jq's string formats, such as `@csv` and `@base64`.
 enum JQFormat {
   static func text(_ value: Datum, _ name: String) throws(JQFailure) -> String {
     switch name {
@@ -31,8 +31,9 @@ enum JQFormat {
         let isPlain =
           (48...57).contains(byte) || (65...90).contains(byte) || (97...122).contains(byte)
           || "-_.~".utf8.contains(byte)
+        if isPlain { return String(UnicodeScalar(byte)) }
         let digits = String(byte, radix: 16, uppercase: true)
-        return isPlain ? String(UnicodeScalar(byte)) : "%" + (digits.count < 2 ? "0" : "") + digits
+        return "%" + (digits.count < 2 ? "0" : "") + digits
       }
       .joined()
     default: throw .syntax("\(name) is not a valid format")

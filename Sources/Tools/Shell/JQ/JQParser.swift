@@ -1,6 +1,7 @@
 import Tree
 
-/// Reads a jq filter (the manual of jq 1.6, "Basic filters" to "Assignment"); `def` and modules are not among it.
+/// Parses a jq filter (the manual of jq 1.6, "Basic filters" to "Assignment"), without `def` and
+/// modules.
 struct JQParser {
   private enum Token: Equatable {
     case symbol(String)
@@ -30,7 +31,8 @@ struct JQParser {
   private var token: Token?
   private var depth = 0
 
-  /// True for yq's dialect. Its functions and operators get the prefix `yq`, for `JQRun+YQ`.
+  /// True for yq's dialect. The names of its functions and operators get the prefix `yq` in the
+  /// syntax tree, which sends them to `callYQ` and `resultYQ`.
   private let isYQ: Bool
 
   private init(_ text: String, isYQ: Bool) {
@@ -75,9 +77,9 @@ struct JQParser {
     .syntax("syntax error, unexpected \(try peek().shown)")
   }
 
-  private func isWord(_ place: Int) -> Bool {
-    guard place < text.count, text[place].isASCII else { return false }
-    return text[place].isLetter || text[place].isNumber || text[place] == "_"
+  private func isWord(_ index: Int) -> Bool {
+    guard index < text.count, text[index].isASCII else { return false }
+    return text[index].isLetter || text[index].isNumber || text[index] == "_"
   }
 
   private mutating func word() -> String {
@@ -122,17 +124,17 @@ struct JQParser {
     throw .syntax("syntax error, unexpected \(character)")
   }
 
-  // MARK: Operators, the loosest first
+  // MARK: Operators, from lowest to highest precedence
 
   /// In yq, a pipe binds more tightly than `,`, `and` and `or`.
-  private mutating func pipe(_ signs: ArraySlice<String> = [",", "or", "and"]) throws(JQFailure)
+  private mutating func pipe(_ symbols: ArraySlice<String> = [",", "or", "and"]) throws(JQFailure)
     -> JQNode
   {
-    guard isYQ, let sign = signs.first else { return try chain() }
-    var left = try pipe(signs.dropFirst())
-    while try take(sign) {
-      let right = try pipe(signs.dropFirst())
-      left = sign == "," ? .comma(left, right) : .binary(sign, left, right)
+    guard isYQ, let symbol = symbols.first else { return try chain() }
+    var left = try pipe(symbols.dropFirst())
+    while try take(symbol) {
+      let right = try pipe(symbols.dropFirst())
+      left = symbol == "," ? .comma(left, right) : .binary(symbol, left, right)
     }
     return left
   }
@@ -165,8 +167,8 @@ struct JQParser {
 
   private mutating func assignment() throws(JQFailure) -> JQNode {
     let left = try level(isYQ ? 2 : 0)
-    for sign in ["=", "|=", "+=", "-=", "*=", "/=", "%=", "//="] where try take(sign) {
-      return .update(isYQ && sign == "+=" ? "yq+=" : sign, left, try alternative())
+    for symbol in ["=", "|=", "+=", "-=", "*=", "/=", "%=", "//="] where try take(symbol) {
+      return .update(isYQ && symbol == "+=" ? "yq+=" : symbol, left, try alternative())
     }
     return left
   }
@@ -178,14 +180,14 @@ struct JQParser {
   private mutating func level(_ number: Int) throws(JQFailure) -> JQNode {
     guard number < Self.levels.count else { return try prefixed() }
     var left = try level(number + 1)
-    while let sign = try sign(of: Self.levels[number]) {
-      left = .binary(isYQ ? "yq" + sign : sign, left, try level(number + 1))
+    while let symbol = try takeOperator(of: Self.levels[number]) {
+      left = .binary(isYQ ? "yq" + symbol : symbol, left, try level(number + 1))
     }
     return left
   }
 
-  private mutating func sign(of signs: [String]) throws(JQFailure) -> String? {
-    for sign in signs where try take(sign) { return sign }
+  private mutating func takeOperator(of symbols: [String]) throws(JQFailure) -> String? {
+    for symbol in symbols where try take(symbol) { return symbol }
     return nil
   }
 
@@ -325,12 +327,12 @@ struct JQParser {
       let next = try peek()
       token = nil
       let key: JQNode
-      var short: JQNode?
+      var shorthand: JQNode?
       switch next {
       case .word(let name), .number(let name): key = .literal(.string(name))
       case .variable(let name):
         key = .literal(.string(name))
-        short = .variable(name)
+        shorthand = .variable(name)
       case .quote: key = try string()
       case .symbol("("):
         key = try pipe()
@@ -344,7 +346,7 @@ struct JQParser {
         while try take("|") { value = .pipe(value, try alternative()) }
         members.append((key, value))
       } else {
-        members.append((key, short ?? .field(.identity, key: key)))
+        members.append((key, shorthand ?? .field(.identity, key: key)))
       }
       if try !take(",") {
         try expect("}")
@@ -354,7 +356,7 @@ struct JQParser {
     return .object(members)
   }
 
-  /// A string from its opening quote on.
+  /// Parses a string and its `\(…)` interpolations, starting at the opening quote.
   private mutating func string(format: String? = nil) throws(JQFailure) -> JQNode {
     token = nil
     position += 1
@@ -372,7 +374,11 @@ struct JQParser {
       position += 1
       if character == "\"" { break }
       guard character == "\\", position < text.count else {
-        raw += character == "\n" ? "\\n" : character == "\t" ? "\\t" : String(character)
+        switch character {
+        case "\n": raw += "\\n"
+        case "\t": raw += "\\t"
+        default: raw += String(character)
+        }
         continue
       }
       position += 1

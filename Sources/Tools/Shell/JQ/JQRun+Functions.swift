@@ -1,45 +1,45 @@
 import Patterns
 import Tree
 
-// The functions, by how many arguments they take.
+// jq's built-in functions, selected by name and number of arguments.
 extension JQRun {
   func call(
-    _ name: String, _ arguments: [JQNode], _ input: Spot, _ give: Receiver
+    _ name: String, _ arguments: [JQNode], _ input: Spot, _ emit: Receiver
   ) throws(JQFailure) {
-    if name.hasPrefix("yq") { return try callYQ(String(name.dropFirst(2)), arguments, input, give) }
+    if name.hasPrefix("yq") { return try callYQ(String(name.dropFirst(2)), arguments, input, emit) }
     switch (name, arguments.count) {
     case ("empty", 0): return
-    case ("recurse", 0): return try run(.everything, input, give)
+    case ("recurse", 0): return try run(.everything, input, emit)
     case ("select", 1):
       for condition in try values(arguments[0], input.value) where condition.isTrue {
-        try give(input)
+        try emit(input)
       }
-    case ("map", 1): try run(.array(.pipe(.each(.identity), arguments[0])), input, give)
+    case ("map", 1): try run(.array(.pipe(.each(.identity), arguments[0])), input, emit)
     case ("map_values", 1):
       let value: JQNode = .call("first", arguments)
       guard case .object(let members) = input.value else {
-        return try call("map", [value], input, give)
+        return try call("map", [value], input, emit)
       }
       var result = Datum.Members()
       for key in members.keys { result[key] = try values(value, members[key] ?? .null).first }
-      try give(Spot(value: .object(result)))
+      try emit(Spot(value: .object(result)))
     case ("first", 1):
-      if let value = try values(arguments[0], input.value).first { try give(Spot(value: value)) }
+      if let value = try values(arguments[0], input.value).first { try emit(Spot(value: value)) }
     case ("last", 1):
-      if let value = try values(arguments[0], input.value).last { try give(Spot(value: value)) }
+      if let value = try values(arguments[0], input.value).last { try emit(Spot(value: value)) }
     case ("limit", 2):
       for count in try values(arguments[0], input.value) {
         guard case .number(let number) = count else { throw .message("limit takes a number") }
         for value in try values(arguments[1], input.value).prefix(max(0, number.floor.int ?? 0)) {
-          try give(Spot(value: value))
+          try emit(Spot(value: value))
         }
       }
     case ("range", 1...2):
-      let bounds = try arguments.map { node throws(JQFailure) in try whole(node, input) }
+      let bounds = try arguments.map { node throws(JQFailure) in try rangeBound(node, input) }
       let (low, high) = bounds.count == 1 ? (0, bounds[0]) : (bounds[0], bounds[1])
       for number in low..<max(low, high) {
         try effort.spend()
-        try give(Spot(value: .number(Decimal(Int64(number)))))
+        try emit(Spot(value: .number(Decimal(Int64(number)))))
       }
     case ("del", 1):
       var result = input.value
@@ -48,60 +48,60 @@ extension JQRun {
       }) {
         result = try Self.set(path[...], in: result, to: nil)
       }
-      try give(Spot(value: result))
+      try emit(Spot(value: result))
     case ("path", 1):
-      for path in try paths(arguments[0], input.value) { try give(Spot(value: .array(path))) }
+      for path in try paths(arguments[0], input.value) { try emit(Spot(value: .array(path))) }
     case ("paths", 0):
       for path in try paths(.everything, input.value) where !path.isEmpty {
-        try give(Spot(value: .array(path)))
+        try emit(Spot(value: .array(path)))
       }
     case ("nulls", 0), ("booleans", 0), ("numbers", 0), ("strings", 0), ("arrays", 0),
       ("objects", 0):
-      if name == input.value.kind + "s" { try give(input) }
+      if name == input.value.kind + "s" { try emit(input) }
     case ("error", 0): throw .value(input.value)
     case ("error", 1): throw .value(try values(arguments[0], input.value).first ?? .null)
     case ("with_entries", 1):
       let entries = JQNode.call("to_entries", [])
       try run(
-        .pipe(.pipe(entries, .call("map", arguments)), .call("from_entries", [])), input, give)
+        .pipe(.pipe(entries, .call("map", arguments)), .call("from_entries", [])), input, emit)
     case ("any", 1), ("all", 1):
       var flags: [Bool] = []
-      for spot in try Self.parts(of: input) {
-        flags += try values(arguments[0], spot.value).map(\.isTrue)
+      for located in try Self.parts(of: input) {
+        flags += try values(arguments[0], located.value).map(\.isTrue)
       }
-      try give(Spot(value: .bool(name == "any" ? flags.contains(true) : !flags.contains(false))))
+      try emit(Spot(value: .bool(name == "any" ? flags.contains(true) : !flags.contains(false))))
     case ("any", 2), ("all", 2):
       var flags: [Bool] = []
       for item in try values(arguments[0], input.value) {
         flags += try values(arguments[1], item).map(\.isTrue)
       }
-      try give(Spot(value: .bool(name == "any" ? flags.contains(true) : !flags.contains(false))))
+      try emit(Spot(value: .bool(name == "any" ? flags.contains(true) : !flags.contains(false))))
     case ("sort_by", 1), ("group_by", 1), ("unique_by", 1), ("min_by", 1), ("max_by", 1):
-      try give(Spot(value: arranged(name, arguments[0], input.value)))
-    case ("values", 0): if input.value != .null { try give(input) }
+      try emit(Spot(value: arranged(name, arguments[0], input.value)))
+    case ("values", 0): if input.value != .null { try emit(input) }
     case (_, 0):
       if !Self.shallow.contains(name) { try effort.spend(reading: input.value) }
-      try give(Spot(value: Self.function(name, input.value)))
+      try emit(Spot(value: Self.function(name, input.value)))
     case (_, 1):
       for argument in try values(arguments[0], input.value) {
         if name != "has" {
           try effort.spend(reading: input.value)
           try effort.spend(reading: argument)
         }
-        try give(Spot(value: function(name, input.value, argument)))
+        try emit(Spot(value: function(name, input.value, argument)))
       }
     case ("sub", 2), ("gsub", 2):
       for pattern in try values(arguments[0], input.value) {
         for new in try values(arguments[1], input.value) {
           let result = try replaced(input.value, pattern, new, everywhere: name == "gsub")
-          try give(Spot(value: result))
+          try emit(Spot(value: result))
         }
       }
     default: throw Self.unknown(name, arguments.count)
     }
   }
 
-  /// Functions that look at a value's own members and no further.
+  /// Functions that do not descend into a value, so they are not charged for its full size.
   private static let shallow: Set = [
     "not", "type", "length", "keys", "keys_unsorted", "to_entries", "first", "last", "reverse",
   ]
@@ -110,25 +110,25 @@ extension JQRun {
     .syntax("\(name)/\(count) is not defined")
   }
 
-  private func whole(_ node: JQNode, _ input: Spot) throws(JQFailure) -> Int {
+  private func rangeBound(_ node: JQNode, _ input: Spot) throws(JQFailure) -> Int {
     guard case .number(let number)? = try values(node, input.value).first,
       let whole = number.floor.int
     else { throw .message("Range bounds must be numeric") }
     return whole
   }
 
-  /// Sorted, grouped or chosen by what a filter makes of each item.
+  /// Runs `sort_by`, `group_by`, `unique_by`, `min_by` or `max_by`, with `filter` as the key.
   private func arranged(
     _ name: String, _ filter: JQNode, _ value: Datum
   ) throws(JQFailure) -> Datum {
     let items = try Self.items(of: value, "sorted")
-    var keyed: [(key: Datum, place: Int, item: Datum)] = []
-    for (place, item) in items.enumerated() {
+    var keyed: [(key: Datum, index: Int, item: Datum)] = []
+    for (index, item) in items.enumerated() {
       let key = Datum.array(try values(filter, item))
       try effort.spend(reading: key)
-      keyed.append((key, place, item))
+      keyed.append((key, index, item))
     }
-    keyed.sort { $0.key == $1.key ? $0.place < $1.place : $0.key < $1.key }
+    keyed.sort { $0.key == $1.key ? $0.index < $1.index : $0.key < $1.key }
     switch name {
     case "sort_by": return .array(keyed.map(\.item))
     case "min_by": return keyed.first?.item ?? .null
@@ -136,8 +136,8 @@ extension JQRun {
     default: break
     }
     var groups: [[Datum]] = []
-    for (place, entry) in keyed.enumerated() {
-      if place > 0, keyed[place - 1].key == entry.key {
+    for (index, entry) in keyed.enumerated() {
+      if index > 0, keyed[index - 1].key == entry.key {
         groups[groups.count - 1].append(entry.item)
       } else {
         groups.append([entry.item])
@@ -192,16 +192,18 @@ extension JQRun {
       return .string(name == "ascii_downcase" ? text.lowercased() : text.uppercased())
     case "to_entries":
       return .array(
-        try parts(of: Spot(value: value, path: [])).map { spot in
+        try parts(of: Spot(value: value, path: [])).map { located in
           var entry = Datum.Members()
-          entry["key"] = spot.path?.last ?? .null
-          entry["value"] = spot.value
+          entry["key"] = located.path?.last ?? .null
+          entry["value"] = located.value
           return .object(entry)
         })
     case "from_entries": return try fromEntries(value)
     case "add":
       var sum = Datum.null
-      for spot in try parts(of: Spot(value: value)) { sum = try result(of: "+", sum, spot.value) }
+      for located in try parts(of: Spot(value: value)) {
+        sum = try result(of: "+", sum, located.value)
+      }
       return sum
     case "any": return .bool(try parts(of: Spot(value: value)).contains(where: \.value.isTrue))
     case "all": return .bool(try parts(of: Spot(value: value)).allSatisfy(\.value.isTrue))
@@ -242,9 +244,9 @@ extension JQRun {
 
   private static func fromEntries(_ value: Datum) throws(JQFailure) -> Datum {
     var members = Datum.Members()
-    for spot in try parts(of: Spot(value: value)) {
-      guard case .object(let entry) = spot.value else {
-        throw .message("Cannot index \(spot.value.kind) with string \"key\"")
+    for located in try parts(of: Spot(value: value)) {
+      guard case .object(let entry) = located.value else {
+        throw .message("Cannot index \(located.value.kind) with string \"key\"")
       }
       let key =
         entry["key"] ?? entry["k"] ?? entry["name"] ?? entry["Key"] ?? entry["Name"] ?? .null
@@ -350,7 +352,7 @@ extension JQRun {
     while let found = expression.match(Array(rest), &effort.sum) {
       result.unicodeScalars.append(contentsOf: rest.prefix(found[0]))
       result += new.text
-      // Each occurrence is looked for in all that is left.
+      // Each search copies the rest of the string, so charge for that too.
       try effort.spend(bytes: new.text.utf8.count + rest.count)
       rest = rest.dropFirst(found[1])
       guard everywhere, !rest.isEmpty else { break }

@@ -1,43 +1,43 @@
 // Arithmetic, comparison and assignment.
 extension JQRun {
   func binary(
-    _ sign: String, _ left: JQNode, _ right: JQNode, _ input: Spot, _ give: Receiver
+    _ symbol: String, _ left: JQNode, _ right: JQNode, _ input: Spot, _ emit: Receiver
   ) throws(JQFailure) {
-    switch sign {
+    switch symbol {
     case "//":
       var found: [Spot] = []
-      // Failures on the left count as nothing.
-      try run(.attempt(left, otherwise: nil), input) { spot throws(JQFailure) in
-        if spot.value.isTrue { found.append(spot) }
+      // Errors on the left side are suppressed.
+      try run(.attempt(left, otherwise: nil), input) { located throws(JQFailure) in
+        if located.value.isTrue { found.append(located) }
       }
-      if found.isEmpty { return try run(right, input, give) }
-      for spot in found { try give(spot) }
+      if found.isEmpty { return try run(right, input, emit) }
+      for located in found { try emit(located) }
     case "and", "or":
-      for one in try values(left, input.value) {
-        guard one.isTrue == (sign == "and") else {
-          try give(Spot(value: .bool(one.isTrue)))
+      for lhs in try values(left, input.value) {
+        guard lhs.isTrue == (symbol == "and") else {
+          try emit(Spot(value: .bool(lhs.isTrue)))
           continue
         }
-        for other in try values(right, input.value) { try give(Spot(value: .bool(other.isTrue))) }
+        for rhs in try values(right, input.value) { try emit(Spot(value: .bool(rhs.isTrue))) }
       }
     default:
-      for other in try values(right, input.value) {
-        for one in try values(left, input.value) {
+      for rhs in try values(right, input.value) {
+        for lhs in try values(left, input.value) {
           // `+` reuses its operands' parts; every other operator is charged for reading both operands.
-          if sign != "+" {
-            try effort.spend(reading: one)
-            try effort.spend(reading: other)
+          if symbol != "+" {
+            try effort.spend(reading: lhs)
+            try effort.spend(reading: rhs)
           }
-          try give(Spot(value: Self.result(of: sign, one, other)))
+          try emit(Spot(value: Self.result(of: symbol, lhs, rhs)))
         }
       }
     }
   }
 
-  static func result(of sign: String, _ left: Datum, _ right: Datum) throws(JQFailure) -> Datum {
-    switch sign {
-    case _ where sign.hasPrefix("yq"):
-      return try resultYQ(of: String(sign.dropFirst(2)), left, right)
+  static func result(of symbol: String, _ left: Datum, _ right: Datum) throws(JQFailure) -> Datum {
+    switch symbol {
+    case _ where symbol.hasPrefix("yq"):
+      return try resultYQ(of: String(symbol.dropFirst(2)), left, right)
     case "==": return .bool(left == right)
     case "!=": return .bool(left != right)
     case "<": return .bool(left < right)
@@ -46,43 +46,43 @@ extension JQRun {
     case ">=": return .bool(!(left < right))
     default: break
     }
-    switch (sign, left, right) {
+    switch (symbol, left, right) {
     case ("+", .null, _): return right
     case ("+", _, .null): return left
-    case ("+", .number(let one), .number(let other)): return .number(one + other)
-    case ("+", .string(let one), .string(let other)): return .string(one + other)
-    case ("+", .array(let one), .array(let other)): return .array(one + other)
-    case ("+", .object(var one), .object(let other)):
-      for key in other.keys { one[key] = other[key] }
-      return .object(one)
-    case ("-", .number(let one), .number(let other)): return .number(one - other)
-    case ("-", .array(let one), .array(let other)):
-      return .array(one.filter { item in !other.contains { $0 == item } })
-    case ("*", .number(let one), .number(let other)): return .number(one * other)
-    case ("*", .object(let one), .object(let other)): return .object(merged(one, other))
-    case ("/", .number(let one), .number(let other)):
-      guard let result = one / other else {
+    case ("+", .number(let lhs), .number(let rhs)): return .number(lhs + rhs)
+    case ("+", .string(let lhs), .string(let rhs)): return .string(lhs + rhs)
+    case ("+", .array(let lhs), .array(let rhs)): return .array(lhs + rhs)
+    case ("+", .object(var lhs), .object(let rhs)):
+      for key in rhs.keys { lhs[key] = rhs[key] }
+      return .object(lhs)
+    case ("-", .number(let lhs), .number(let rhs)): return .number(lhs - rhs)
+    case ("-", .array(let lhs), .array(let rhs)):
+      return .array(lhs.filter { item in !rhs.contains { $0 == item } })
+    case ("*", .number(let lhs), .number(let rhs)): return .number(lhs * rhs)
+    case ("*", .object(let lhs), .object(let rhs)): return .object(merged(lhs, rhs))
+    case ("/", .number(let lhs), .number(let rhs)):
+      guard let result = lhs / rhs else {
         throw .message(
-          "number (\(one.text)) and number (\(other.text)) cannot be divided because the divisor is zero"
+          "number (\(lhs.text)) and number (\(rhs.text)) cannot be divided because the divisor is zero"
         )
       }
       return .number(result)
-    case ("/", .string(let one), .string(let other)):
-      return .array(one.pieces(separatedBy: other).map { .string($0) })
-    case ("%", .number(let one), .number(let other)):
-      guard let one = one.floor.int, let other = other.floor.int, other != 0 else {
+    case ("/", .string(let lhs), .string(let rhs)):
+      return .array(lhs.pieces(separatedBy: rhs).map { .string($0) })
+    case ("%", .number(let lhs), .number(let rhs)):
+      guard let lhs = lhs.floor.int, let rhs = rhs.floor.int, rhs != 0 else {
         throw .message(
-          "number (\(one.text)) and number (\(other.text)) cannot be divided because the divisor is zero"
+          "number (\(lhs.text)) and number (\(rhs.text)) cannot be divided because the divisor is zero"
         )
       }
-      let rest = one.remainderReportingOverflow(dividingBy: other).partialValue
+      let rest = lhs.remainderReportingOverflow(dividingBy: rhs).partialValue
       return .number(Decimal(Int64(rest)))
     default:
       let verbs = [
         "+": "added", "-": "subtracted", "*": "multiplied", "/": "divided", "%": "divided",
       ]
       throw .message(
-        "\(left.kind) (\(left.brief)) and \(right.kind) (\(right.brief)) cannot be \(verbs[sign] ?? "joined")"
+        "\(left.kind) (\(left.brief)) and \(right.kind) (\(right.brief)) cannot be \(verbs[symbol] ?? "joined")"
       )
     }
   }
@@ -90,8 +90,8 @@ extension JQRun {
   private static func merged(_ left: Datum.Members, _ right: Datum.Members) -> Datum.Members {
     var result = left
     for key in right.keys {
-      if case .object(let one)? = left[key], case .object(let other)? = right[key] {
-        result[key] = .object(merged(one, other))
+      if case .object(let lhs)? = left[key], case .object(let rhs)? = right[key] {
+        result[key] = .object(merged(lhs, rhs))
       } else {
         result[key] = right[key]
       }
@@ -102,39 +102,39 @@ extension JQRun {
   // MARK: Assignment
 
   func update(
-    _ sign: String, _ left: JQNode, _ right: JQNode, _ input: Spot, _ give: Receiver
+    _ symbol: String, _ left: JQNode, _ right: JQNode, _ input: Spot, _ emit: Receiver
   ) throws(JQFailure) {
-    let places = try paths(left, input.value)
-    if sign == "|=" {
+    let targets = try paths(left, input.value)
+    if symbol == "|=" {
       var result = input.value
-      for path in places {
+      for path in targets {
         let old = Self.value(at: path[...], in: result)
         result = try Self.set(path[...], in: result, to: values(right, old).first)
       }
-      return try give(Spot(value: result))
+      return try emit(Spot(value: result))
     }
     for value in try values(right, input.value) {
       var result = input.value
-      for path in places {
+      for path in targets {
         let old = Self.value(at: path[...], in: result)
         let new: Datum =
-          sign == "="
-          ? value
-          : sign == "//="
-            ? (old.isTrue ? old : value)
-            : try Self.result(of: String(sign.dropLast()), old, value)
+          switch symbol {
+          case "=": value
+          case "//=": old.isTrue ? old : value
+          default: try Self.result(of: String(symbol.dropLast()), old, value)
+          }
         result = try Self.set(path[...], in: result, to: new)
       }
-      try give(Spot(value: result))
+      try emit(Spot(value: result))
     }
   }
 
-  /// The ways to all that a filter finds in a value.
+  /// The paths of everything that a filter selects in a value, like `path(f)`.
   func paths(_ node: JQNode, _ value: Datum) throws(JQFailure) -> [[Datum]] {
     var found: [[Datum]] = []
-    try run(node, Spot(value: value, path: [])) { spot throws(JQFailure) in
-      guard let path = spot.path else {
-        throw .message("Invalid path expression with result \(spot.value.brief)")
+    try run(node, Spot(value: value, path: [])) { located throws(JQFailure) in
+      guard let path = located.path else {
+        throw .message("Invalid path expression with result \(located.value.brief)")
       }
       found.append(path)
     }
@@ -147,7 +147,7 @@ extension JQRun {
     }
   }
 
-  /// The value with another one at a place; nil takes the place away.
+  /// Returns `value` with `new` stored at `path`, or with that path deleted if `new` is nil.
   static func set(
     _ path: ArraySlice<Datum>, in value: Datum, to new: Datum?
   ) throws(JQFailure) -> Datum {
@@ -164,17 +164,17 @@ extension JQRun {
     case (.array, .number(let number)), (.null, .number(let number)):
       var items: [Datum] = []
       if case .array(let old) = value { items = old }
-      guard var place = number.floor.int, place < 100_000 else {
+      guard var index = number.floor.int, index < 100_000 else {
         throw .message("Array index too large")
       }
-      if place < 0 { place += items.count }
-      guard place >= 0 else { throw .message("Out of bounds negative array index") }
+      if index < 0 { index += items.count }
+      guard index >= 0 else { throw .message("Out of bounds negative array index") }
       if rest.isEmpty, new == nil {
-        if items.indices.contains(place) { items.remove(at: place) }
+        if items.indices.contains(index) { items.remove(at: index) }
         return .array(items)
       }
-      while items.count <= place { items.append(.null) }
-      items[place] = try set(rest, in: items[place], to: new)
+      while items.count <= index { items.append(.null) }
+      items[index] = try set(rest, in: items[index], to: new)
       return .array(items)
     default: throw .message("Cannot index \(value.kind) with \(key.kind)")
     }
@@ -182,7 +182,7 @@ extension JQRun {
 }
 
 extension String {
-  /// Split at every occurrence of another text; at every character where that is empty.
+  /// Splits at every occurrence of `separator`, or into characters if it is empty.
   func pieces(separatedBy separator: String) -> [String] {
     if isEmpty { return [] }
     if separator.isEmpty { return map(String.init) }

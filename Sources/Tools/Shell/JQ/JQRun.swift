@@ -1,12 +1,12 @@
 import Cluster
 import Patterns
 
-/// The cost of a jq run so far; its branches share it.
+/// The work that a jq run has done so far. It is a class so that all nested filters share it.
 final class JQEffort {
   var sum: Effort
-  /// Filters that run within one another now; each takes some of the stack.
+  /// The nesting depth of running filters, which is limited to protect the stack.
   private var depth = 0
-  private static let mostDepth = 300
+  private static let maximumDepth = 300
 
   init(_ sum: Effort) { self.sum = sum }
 
@@ -15,9 +15,9 @@ final class JQEffort {
     if sum.isSpent { throw .spent }
   }
 
-  /// Called where a filter begins; `leave` where it ends, whichever way.
+  /// Call when a filter starts, and call `leave` when it ends, even with an error.
   func enter() throws(JQFailure) {
-    guard depth < Self.mostDepth else { throw .syntax("too many levels of nesting") }
+    guard depth < Self.maximumDepth else { throw .syntax("too many levels of nesting") }
     depth += 1
   }
 
@@ -38,30 +38,31 @@ final class JQEffort {
     }
   }
 
-  /// Called before a value is traversed in full: a value that holds the same list twice at every level is
-  /// small in memory but exponentially large when written out.
+  /// Charges the cost of traversing a whole value, before doing so. A value that holds the same
+  /// list twice at every level is small in memory but exponentially large when written out.
   func spend(reading value: Datum) throws(JQFailure) {
-    var left = (sum.limit - sum.steps) * Self.partsPerStep
-    let before = left
-    guard value.fits(into: &left, levels: Self.mostLevels) else {
-      // As deep as jq itself reads.
-      if left > 0 { throw .message("Exceeds depth limit") }
+    var budget = (sum.limit - sum.steps) * Self.partsPerStep
+    let before = budget
+    guard value.fits(into: &budget, levels: Self.maximumLevels) else {
+      // With budget left, the value is nested deeper than jq's own parser allows.
+      if budget > 0 { throw .message("Exceeds depth limit") }
       sum.spend(sum.limit)
       throw .spent
     }
-    try spend((before - left) / Self.partsPerStep)
+    try spend((before - budget) / Self.partsPerStep)
   }
 
   private static let partsPerStep = 8
-  private static let mostLevels = 256
+  private static let maximumLevels = 256
 }
 
-/// A run of a jq filter: each value that comes out is handed on at once, as jq prints them.
+/// Evaluates a jq filter. Each output is passed to a callback as soon as it is produced, so that
+/// outputs before an error are printed, as in jq.
 struct JQRun {
-  /// A value with the way to it from the filter's input, by which `|=`, `del` and `paths` find it again.
+  /// A value with its path from the filter's input, which `|=`, `del` and `paths` need.
   struct Spot {
     var value: Datum
-    /// Keys and indices; nil for what was computed.
+    /// Keys and indices; nil for a computed value, which has no path.
     var path: [Datum]?
   }
 
@@ -80,85 +81,87 @@ struct JQRun {
     JQRun(variables.merging([name: value]) { $1 }, effort)
   }
 
-  /// All values that a filter makes of one.
+  /// All outputs of a filter for one input.
   func values(_ node: JQNode, _ input: Datum) throws(JQFailure) -> [Datum] {
     var found: [Datum] = []
-    try run(node, Spot(value: input)) { spot in found.append(spot.value) }
+    try run(node, Spot(value: input)) { located in found.append(located.value) }
     return found
   }
 
-  /// Gives each value that a filter makes of one. (`dynamic`: the optimiser would make a copy of all that is called here for
-  /// each closure, which takes it as long as the rest of the module.)
-  dynamic func run(_ node: JQNode, _ input: Spot, _ give: Receiver) throws(JQFailure) {
+  /// Passes each output of a filter to `emit`.
+  ///
+  /// `dynamic` keeps the optimizer from specializing this function and its callees for each
+  /// closure, which would take as long as compiling the rest of the module.
+  dynamic func run(_ node: JQNode, _ input: Spot, _ emit: Receiver) throws(JQFailure) {
     try effort.spend()
     try effort.enter()
     defer { effort.leave() }
-    guard node.isMaking else { return try carryOut(node, input, give) }
-    try carryOut(node, input) { spot throws(JQFailure) in
-      try effort.spend(making: spot.value)
-      try give(spot)
+    guard node.isMaking else { return try evaluate(node, input, emit) }
+    try evaluate(node, input) { located throws(JQFailure) in
+      try effort.spend(making: located.value)
+      try emit(located)
     }
   }
 
-  private func carryOut(
-    _ node: JQNode, _ input: Spot, _ give: Receiver
+  private func evaluate(
+    _ node: JQNode, _ input: Spot, _ emit: Receiver
   ) throws(JQFailure) {
     switch node {
-    case .identity: try give(input)
-    case .everything: try everything(input, give)
-    case .literal(let value): try give(Spot(value: value))
-    case .text(let pieces, let format): try text(pieces, format, input, give)
+    case .identity: try emit(input)
+    case .everything: try everything(input, emit)
+    case .literal(let value): try emit(Spot(value: value))
+    case .text(let pieces, let format): try text(pieces, format, input, emit)
     case .field(let base, let key):
       for key in try values(key, input.value) {
-        try run(base, input) { spot throws(JQFailure) in try give(Self.member(spot, key)) }
+        try run(base, input) { located throws(JQFailure) in try emit(Self.member(located, key)) }
       }
     case .slice(let base, let from, let to):
       let start = try from.map { node throws(JQFailure) in try number(node, input) }
       let end = try to.map { node throws(JQFailure) in try number(node, input) }
-      try run(base, input) { spot throws(JQFailure) in
-        try give(Spot(value: Self.part(of: spot.value, start ?? nil, end ?? nil)))
+      try run(base, input) { located throws(JQFailure) in
+        try emit(Spot(value: Self.part(of: located.value, start ?? nil, end ?? nil)))
       }
     case .each(let base):
-      try run(base, input) { spot throws(JQFailure) in
-        for inner in try Self.parts(of: spot) { try give(inner) }
+      try run(base, input) { located throws(JQFailure) in
+        for inner in try Self.parts(of: located) { try emit(inner) }
       }
-    case .attempt(let body, let otherwise): try attempt(body, otherwise, input, give)
+    case .attempt(let body, let otherwise): try attempt(body, otherwise, input, emit)
     case .pipe(let first, let second):
-      try run(first, input) { spot throws(JQFailure) in try run(second, spot, give) }
+      try run(first, input) { located throws(JQFailure) in try run(second, located, emit) }
     case .comma(let first, let second):
-      try run(first, input, give)
-      try run(second, input, give)
-    case .binary(let sign, let left, let right): try binary(sign, left, right, input, give)
-    case .update(let sign, let left, let right): try update(sign, left, right, input, give)
+      try run(first, input, emit)
+      try run(second, input, emit)
+    case .binary(let sign, let left, let right): try binary(sign, left, right, input, emit)
+    case .update(let sign, let left, let right): try update(sign, left, right, input, emit)
     case .negative(let inner):
       for value in try values(inner, input.value) {
         guard case .number(let number) = value else {
           throw .message("\(value.kind) (\(value.brief)) cannot be negated")
         }
-        try give(Spot(value: .number(Decimal(0) - number)))
+        try emit(Spot(value: .number(Decimal(0) - number)))
       }
     case .array(let inner):
       let items = try inner.map { node throws(JQFailure) in try values(node, input.value) }
-      try give(Spot(value: .array(items ?? [])))
-    case .object(let members): try object(members[...], Datum.Members(), input, give)
+      try emit(Spot(value: .array(items ?? [])))
+    case .object(let members): try object(members[...], Datum.Members(), input, emit)
     case .variable(let name):
       guard let value = variables[name] else { throw .syntax("$\(name) is not defined") }
-      try give(Spot(value: value))
+      try emit(Spot(value: value))
     case .bind(let source, let name, let body):
-      for value in try values(source, input.value) { try with(name, value).run(body, input, give) }
+      for value in try values(source, input.value) { try with(name, value).run(body, input, emit) }
     case .reduce(let source, let name, let start, let step):
       var result = try values(start, input.value).last ?? .null
-      for (round, value) in try values(source, input.value).enumerated() {
+      for (index, value) in try values(source, input.value).enumerated() {
         result = try with(name, value).values(step, result).last ?? .null
         // Check the depth regularly: freeing a deeply nested value would overflow the stack.
-        if round % 64 == 63 { try effort.spend(reading: result) }
+        if index % 64 == 63 { try effort.spend(reading: result) }
       }
-      try give(Spot(value: result))
-    case .choice(let branches, let otherwise): try choice(branches[...], otherwise, input, give)
-    case .call(let name, let arguments): try call(name, arguments, input, give)
+      try emit(Spot(value: result))
+    case .choice(let branches, let otherwise): try choice(branches[...], otherwise, input, emit)
+    case .call(let name, let arguments): try call(name, arguments, input, emit)
     case .format(let name):
       try effort.spend(reading: input.value)
-      try give(Spot(value: .string(try JQFormat.text(input.value, name))))
+      try emit(Spot(value: .string(try JQFormat.text(input.value, name))))
     }
   }
 
@@ -169,44 +172,44 @@ struct JQRun {
     throw .message("Start and end indices of an array slice must be numbers")
   }
 
-  // MARK: Ways into a value
+  // MARK: Indexing and iteration
 
-  static func member(_ spot: Spot, _ key: Datum) throws(JQFailure) -> Spot {
-    let path = spot.path.map { $0 + [key] }
-    switch (spot.value, key) {
+  static func member(_ located: Spot, _ key: Datum) throws(JQFailure) -> Spot {
+    let path = located.path.map { $0 + [key] }
+    switch (located.value, key) {
     case (.object(let members), .string(let name)):
       return Spot(value: members[name] ?? .null, path: path)
     case (.array(let items), .number(let number)):
-      var place = number.floor.int ?? -1
-      if place < 0 { place += items.count }
-      return Spot(value: items.indices.contains(place) ? items[place] : .null, path: path)
+      var index = number.floor.int ?? -1
+      if index < 0 { index += items.count }
+      return Spot(value: items.indices.contains(index) ? items[index] : .null, path: path)
     case (.null, .string), (.null, .number), (.null, .null): return Spot(value: .null, path: path)
     case (_, .string(let name)):
-      throw .message("Cannot index \(spot.value.kind) with string \"\(name)\"")
-    default: throw .message("Cannot index \(spot.value.kind) with \(key.kind)")
+      throw .message("Cannot index \(located.value.kind) with string \"\(name)\"")
+    default: throw .message("Cannot index \(located.value.kind) with \(key.kind)")
     }
   }
 
-  static func parts(of spot: Spot) throws(JQFailure) -> [Spot] {
-    switch spot.value {
+  static func parts(of located: Spot) throws(JQFailure) -> [Spot] {
+    switch located.value {
     case .array(let items):
-      return items.enumerated().map { place, item in
-        Spot(value: item, path: spot.path.map { $0 + [.number(Decimal(Int64(place)))] })
+      return items.enumerated().map { index, item in
+        Spot(value: item, path: located.path.map { $0 + [.number(Decimal(Int64(index)))] })
       }
     case .object(let members):
       return members.keys.map { key in
-        Spot(value: members[key] ?? .null, path: spot.path.map { $0 + [.string(key)] })
+        Spot(value: members[key] ?? .null, path: located.path.map { $0 + [.string(key)] })
       }
     case .null: throw .message("Cannot iterate over null")
-    default: throw .message("Cannot iterate over \(spot.value.kind) (\(spot.value.brief))")
+    default: throw .message("Cannot iterate over \(located.value.kind) (\(located.value.brief))")
     }
   }
 
   private static func part(of value: Datum, _ from: Int?, _ to: Int?) throws(JQFailure) -> Datum {
     func range(_ count: Int) -> Range<Int> {
-      let place = { (number: Int) in min(max(0, number < 0 ? number + count : number), count) }
-      let start = place(from ?? 0)
-      let end = place(to ?? count)
+      let clamped = { (number: Int) in min(max(0, number < 0 ? number + count : number), count) }
+      let start = clamped(from ?? 0)
+      let end = clamped(to ?? count)
       return start..<max(start, end)
     }
     switch value {
@@ -219,18 +222,18 @@ struct JQRun {
     }
   }
 
-  private func everything(_ spot: Spot, _ give: Receiver) throws(JQFailure) {
-    try give(spot)
-    switch spot.value {
-    case .array, .object: for inner in try Self.parts(of: spot) { try everything(inner, give) }
+  private func everything(_ located: Spot, _ emit: Receiver) throws(JQFailure) {
+    try emit(located)
+    switch located.value {
+    case .array, .object: for inner in try Self.parts(of: located) { try everything(inner, emit) }
     default: break
     }
   }
 
-  // MARK: Building and choosing
+  // MARK: Construction and conditionals
 
   private func text(
-    _ pieces: [JQNode.Piece], _ format: String?, _ input: Spot, _ give: Receiver
+    _ pieces: [JQNode.Piece], _ format: String?, _ input: Spot, _ emit: Receiver
   ) throws(JQFailure) {
     var texts = [""]
     for piece in pieces {
@@ -251,14 +254,14 @@ struct JQRun {
         texts = grown
       }
     }
-    for text in texts { try give(Spot(value: .string(text))) }
+    for text in texts { try emit(Spot(value: .string(text))) }
   }
 
   private func object(
     _ members: ArraySlice<(key: JQNode, value: JQNode)>, _ soFar: Datum.Members, _ input: Spot,
-    _ give: Receiver
+    _ emit: Receiver
   ) throws(JQFailure) {
-    guard let member = members.first else { return try give(Spot(value: .object(soFar))) }
+    guard let member = members.first else { return try emit(Spot(value: .object(soFar))) }
     for key in try values(member.key, input.value) {
       guard case .string(let name) = key else {
         throw .message("Object keys must be strings")
@@ -266,40 +269,40 @@ struct JQRun {
       for value in try values(member.value, input.value) {
         var grown = soFar
         grown[name] = value
-        try object(members.dropFirst(), grown, input, give)
+        try object(members.dropFirst(), grown, input, emit)
       }
     }
   }
 
   private func choice(
     _ branches: ArraySlice<(condition: JQNode, result: JQNode)>, _ otherwise: JQNode?,
-    _ input: Spot, _ give: Receiver
+    _ input: Spot, _ emit: Receiver
   ) throws(JQFailure) {
     guard let branch = branches.first else {
-      return try run(otherwise ?? .identity, input, give)
+      return try run(otherwise ?? .identity, input, emit)
     }
     for condition in try values(branch.condition, input.value) {
       if condition.isTrue {
-        try run(branch.result, input, give)
+        try run(branch.result, input, emit)
       } else {
-        try choice(branches.dropFirst(), otherwise, input, give)
+        try choice(branches.dropFirst(), otherwise, input, emit)
       }
     }
   }
 
   private func attempt(
-    _ body: JQNode, _ otherwise: JQNode?, _ input: Spot, _ give: Receiver
+    _ body: JQNode, _ otherwise: JQNode?, _ input: Spot, _ emit: Receiver
   ) throws(JQFailure) {
     // Outputs before a failure are kept. They are buffered so that failures downstream are not caught here.
     var found: [Spot] = []
     var failure: Datum?
     do throws(JQFailure) {
-      try run(body, input) { spot throws(JQFailure) in found.append(spot) }
+      try run(body, input) { located throws(JQFailure) in found.append(located) }
     } catch {
       guard case .value(let value) = error else { throw error }
       failure = value
     }
-    for spot in found { try give(spot) }
-    if let failure, let otherwise { try run(otherwise, Spot(value: failure), give) }
+    for located in found { try emit(located) }
+    if let failure, let otherwise { try run(otherwise, Spot(value: failure), emit) }
   }
 }

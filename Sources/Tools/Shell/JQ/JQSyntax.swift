@@ -8,8 +8,9 @@ indirect enum JQNode: Sendable {
   case text([Piece], format: String?)
   case field(JQNode, key: JQNode)
   case slice(JQNode, from: JQNode?, to: JQNode?)
+  /// `.[]`
   case each(JQNode)
-  /// `…?`
+  /// `f?` or `try f catch g`.
   case attempt(JQNode, otherwise: JQNode?)
   case pipe(JQNode, JQNode)
   case comma(JQNode, JQNode)
@@ -20,13 +21,15 @@ indirect enum JQNode: Sendable {
   case array(JQNode?)
   case object([(key: JQNode, value: JQNode)])
   case variable(String)
+  /// `SOURCE as $NAME | BODY`
   case bind(JQNode, String, JQNode)
   case reduce(JQNode, String, start: JQNode, step: JQNode)
   case choice([(condition: JQNode, result: JQNode)], otherwise: JQNode?)
   case call(String, [JQNode])
   case format(String)
 
-  /// True when the filter makes texts or lists that may be longer than its inputs.
+  /// True if the filter can build strings or arrays larger than its inputs, and is charged for
+  /// them.
   var isMaking: Bool {
     switch self {
     case .binary, .call, .text, .format, .update: true
@@ -44,7 +47,7 @@ indirect enum JQNode: Sendable {
 enum JQFailure: Error, Sendable {
   case syntax(String)
   case value(Datum)
-  /// The run has done too much; it is ended as any program is.
+  /// The run has exhausted its `Effort`, which ends the program.
   case spent
 
   static func message(_ text: String) -> JQFailure { .value(.string(text)) }

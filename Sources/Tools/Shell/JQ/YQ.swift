@@ -38,16 +38,17 @@ struct YQ: Command {
     }
     let results: [[Datum]] = try evaluate(
       expression, on: documents.isEmpty ? [.null] : documents, &system)
-    let output: String = results.filter { !$0.isEmpty }.map { values in
-      values.map {
-        !isJSON
-          ? $0.yaml
-          : (options.has("r") && $0.kind == "string" ? $0.text : $0.json(indent: indent)) + "\n"
-      }.joined()
-    }.joined(separator: isJSON || options.has("N") ? "" : "---\n")
+    func render(_ result: Datum) -> String {
+      guard isJSON else { return result.yaml }
+      let isRaw: Bool = options.has("r") && result.kind == "string"
+      return (isRaw ? result.text : result.json(indent: indent)) + "\n"
+    }
+    let output: String = results.filter { !$0.isEmpty }.map { $0.map(render).joined() }
+      .joined(separator: isJSON || options.has("N") ? "" : "---\n")
     let significant: (String) -> String = {
       $0.replacing("---", with: "").filter { !$0.isWhitespace }
     }
+    // The real yq preserves comments and styles, so add a note if the input has any that were lost.
     if !isJSON, results.joined().contains(where: \.isCollection),
       indent != 2
         || (!options.has("P") || texts.joined.contains("#"))
@@ -66,7 +67,7 @@ struct YQ: Command {
     return 0
   }
 
-  /// Like yq, takes the first operand for a file if one has that name.
+  /// True if the first operand is an expression. As in yq, the name of an existing file is not.
   private func isExpression(_ word: String?, _ system: inout System) throws(Halt) -> Bool {
     guard let word, word != "-" else { return false }
     let isPath: Bool = word.hasPrefix(".") && !word.drop(while: ".".contains).hasPrefix("/")

@@ -1,14 +1,15 @@
 import Cluster
 import Getopt
 
-/// Tells an option that is not simulated from a mistake.
+/// Tables that distinguish a real option that is not simulated from a mistyped one.
 enum RealOptions {
   /// Long options that change nothing where output has no colors, buffers or pager.
   static let withoutEffect: [String] = [
     "color", "colour", "line-buffered", "no-ask-password", "no-pager", "unbuffered", "utc",
   ]
 
-  /// Programs without a getopt parser of their own, with the leading options that they act on or may ignore.
+  /// For each program that does not parse options with getopt, the leading options that it
+  /// implements or can ignore.
   fileprivate static let accepted: [String: String] = [
     "arch": "", "chroot": "", "clear": "-x", "dirname": "", "printenv": "", "rev": "", "sleep": "",
     "tty": "",
@@ -36,7 +37,8 @@ extension System {
     return table.completions(of: String(option.prefix { $0 != "=" })).count == 1
   }
 
-  /// Ends a program with a note if its first argument is a real option that it would misread as an operand, or skip.
+  /// Throws with a note if the first argument is a real option that the simulated program would
+  /// skip or mistake for an operand.
   mutating func screenOptions(_ arguments: [String], of name: String) throws(Halt) {
     guard let word = arguments.first, word.hasPrefix("-"), word.count > 1, word != "--" else {
       return
@@ -50,7 +52,7 @@ extension System {
     }
     guard let accepted, !WordList.split(accepted).contains(option), isRealOption(option, of: name)
     else { return }
-    // These only change details of a command that still has to run.
+    // The options of `timeout` change only details, so its command still runs.
     guard name != "timeout" else { return note("\(name) \(option)", kind: "ignored options") }
     throw unsimulated("\(name) \(option)")
   }

@@ -30,7 +30,8 @@ extension System {
     return .exit(127, "sh: \(name): not found")
   }
 
-  /// Reports a real feature, such as `ls -X`, that has no effect here. `kind` names its row if the subject does not.
+  /// Reports a real feature, such as `ls -X`, that has no effect here. `kind` is the key of its row
+  /// in `ShellLimitations.features`, if that differs from `subject`.
   mutating func note(_ subject: String, kind: String? = nil) {
     let table: LimitationTable = ShellLimitations.features
     report(
@@ -38,7 +39,8 @@ extension System {
         ?? table[ShellLimitations.anyFeature, shownAs: subject])
   }
 
-  /// Reports a real feature without which the command cannot do its job, and returns the error to throw.
+  /// Reports a missing feature that the command cannot work without, and returns the error to
+  /// throw.
   mutating func unsimulated(_ subject: String, kind: String? = nil, status: Int32 = 1) -> Halt {
     note(subject, kind: kind)
     return .exit(status, "\(subject): not supported")

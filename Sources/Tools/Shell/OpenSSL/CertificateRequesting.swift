@@ -3,7 +3,7 @@ import Messages
 import TLS
 import Tree
 
-/// `openssl req`: asks for a certificate, or makes one that signs itself (`-x509`).
+/// `openssl req`: creates a certificate signing request, or a self-signed certificate (`-x509`).
 struct CertificateRequesting {
   private let options: OpenSSLOptions
   private let input: String
@@ -27,7 +27,7 @@ struct CertificateRequesting {
     let key = try key(&system)
     let subject = try subject(settings, &system)
     let extensions = try extensions(settings, key.open, &system)
-    let days = try options.number("days", of: "req", usual: 30)
+    let days = try options.number("days", of: "req", default: 30)
     let serial = options.serial(&system)
     let now = system.now().unixSeconds
     let isCertificate = options.has("x509")
@@ -46,7 +46,7 @@ struct CertificateRequesting {
     return options.has("noout") ? 0 : try options.write(text, &system)
   }
 
-  /// Shows a request that is there already.
+  /// Prints an existing request.
   private func show(_ system: inout System) throws(Halt) -> Int32 {
     let text = try options.read("certificate request", input, &system)
     guard let request = CertificateRequest(pem: text) else {
@@ -67,7 +67,7 @@ struct CertificateRequesting {
     return options.has("noout") ? 0 : try options.write(request.pem, &system)
   }
 
-  /// The key that is named, or a new one.
+  /// Reads the key that `-key` names, or generates and saves a new one.
   private func key(_ system: inout System) throws(Halt) -> RSAKey {
     if let file = options["key"], !options.has("newkey") {
       return try CertificateSigning.key(file, "private key", &system)
@@ -100,7 +100,7 @@ struct CertificateRequesting {
     if let section {
       extensions = try settings.extensions(section, key: key, issuer: key, "req")
     } else if isCertificate, !options.has("config") {
-      // Those of Debian's own /etc/ssl/openssl.cnf.
+      // The defaults in Debian's /etc/ssl/openssl.cnf.
       extensions = CertificateExtension.authority(key)
     }
     for text in options.all("addext") {
@@ -118,9 +118,9 @@ struct CertificateRequesting {
     _ settings: OpenSSLSettings, _ system: inout System
   ) throws(Halt) -> DistinguishedName {
     guard let text = options["subj"] else {
-      let own = settings["req"]
-      if own.contains(where: { $0.key == "prompt" && $0.value == "no" }) {
-        let section = own.first { $0.key == "distinguished_name" }?.value ?? ""
+      let requestSettings = settings["req"]
+      if requestSettings.contains(where: { $0.key == "prompt" && $0.value == "no" }) {
+        let section = requestSettings.first { $0.key == "distinguished_name" }?.value ?? ""
         let parts = settings[section].map { "/\($0.key)=\($0.value)" }.joined()
         if let (name, _) = try? DistinguishedName.parse(parts) { return name }
       }
@@ -150,7 +150,7 @@ struct CertificateRequesting {
     ("emailAddress", "Email Address", ""),
   ]
 
-  /// Asks for the name part by part.
+  /// Prompts for each field of the subject's name.
   private func ask(_ system: inout System) throws(Halt) -> DistinguishedName {
     system.printError(
       """
@@ -165,8 +165,8 @@ struct CertificateRequesting {
     var parts: [(String, String)] = []
     var lines = input.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)[...]
     if input.isEmpty { lines = [] }
-    for (type, question, usual) in Self.questions {
-      let prompt = "\(question) [\(usual)]:"
+    for (type, question, defaultValue) in Self.questions {
+      let prompt = "\(question) [\(defaultValue)]:"
       var line = lines.popFirst()
       if line == nil { line = try system.readLine(prompt: prompt) }
       guard let line else {
@@ -179,8 +179,8 @@ struct CertificateRequesting {
               "请在命令中直接给出名称：-subj '/CN=shop.example'")[system.context.language])
       }
       let value = line.withoutBlanks
-      if value != ".", !(value.isEmpty && usual.isEmpty) {
-        parts.append((type, value.isEmpty ? usual : value))
+      if value != ".", !(value.isEmpty && defaultValue.isEmpty) {
+        parts.append((type, value.isEmpty ? defaultValue : value))
       }
     }
     return DistinguishedName(parts)

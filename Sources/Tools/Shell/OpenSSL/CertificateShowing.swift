@@ -2,7 +2,7 @@ import Cluster
 import TLS
 import Tree
 
-/// `openssl x509`: what a certificate says, and one made of a request.
+/// `openssl x509`: prints a certificate's fields, after signing a request if `-req` is given.
 struct CertificateShowing {
   private let options: OpenSSLOptions
   private let input: String
@@ -38,13 +38,13 @@ struct CertificateShowing {
       if let line = line(name, certificate) { system.print(line, terminator: "") }
       switch name {
       case "checkhost":
-        let fits = certificate.match(host: value) != .none
-        system.print("Hostname \(value) does \(fits ? "" : "NOT ")match certificate")
+        let matches = certificate.match(host: value) != .none
+        system.print("Hostname \(value) does \(matches ? "" : "NOT ")match certificate")
       case "checkend":
         let seconds = Int64(value) ?? 0
-        let ends = certificate.notAfter - system.now().unixSeconds < seconds
-        system.print("Certificate will \(ends ? "" : "not ")expire")
-        if ends { status = 1 }
+        let expires = certificate.notAfter - system.now().unixSeconds < seconds
+        system.print("Certificate will \(expires ? "" : "not ")expire")
+        if expires { status = 1 }
       case "ext":
         let names = value.split(separator: ",").map { String($0).withoutBlanks }
         if let text = certificate.text(ofExtensions: names) {
@@ -108,7 +108,7 @@ struct CertificateSigning {
       throw .exit(1, "Certificate request self-signature did not match the contents")
     }
     system.printError("Certificate request self-signature ok\nsubject=\(request.subject.text)")
-    let days = try options.number("days", of: "x509", usual: 30)
+    let days = try options.number("days", of: "x509", default: 30)
     let serial = options.serial(&system)
     var body = CertificateBody(
       request.subject, request.key, serial: serial, from: system.now().unixSeconds, days: days)
@@ -137,15 +137,15 @@ struct CertificateSigning {
     return certificate
   }
 
-  /// The signer: the owner of another certificate, or the requester itself.
+  /// The issuer's name and keys: those of `-CA`, or for a self-signed certificate the requester's.
   private func issuer(
     of request: CertificateRequest, _ system: inout System
   ) throws(Halt) -> (DistinguishedName, RSAKey, PublicKey) {
     guard let file = options["CA"] else {
-      guard let own = options["signkey"] ?? options["key"] else {
+      guard let keyFile = options["signkey"] ?? options["key"] else {
         throw .exit(1, "We need a private key to sign with, use -CA, -signkey or -key")
       }
-      let key = try Self.key(own, "private key", &system)
+      let key = try Self.key(keyFile, "private key", &system)
       return (request.subject, key, key.open)
     }
     let text = try OpenSSLOptions.read(file, "CA certificate", &system)

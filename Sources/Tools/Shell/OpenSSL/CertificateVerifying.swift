@@ -1,7 +1,7 @@
 import Cluster
 import TLS
 
-/// `openssl verify`: whether certificates lead up to one that is trusted.
+/// `openssl verify`: checks that certificates chain to a trusted one.
 struct CertificateVerifying {
   private let options: OpenSSLOptions
   private let input: String
@@ -21,10 +21,10 @@ struct CertificateVerifying {
       else { throw .exit(1, "Error loading file \(file)") }
       anchors = found
     }
-    var others: [Certificate] = []
+    var intermediates: [Certificate] = []
     for file in options.all("untrusted") {
       let text = try OpenSSLOptions.read(file, "untrusted certificates", &system)
-      others += Certificate.all(in: text) ?? []
+      intermediates += Certificate.all(in: text) ?? []
     }
     let trust = Trust(anchors, acceptsAnyAnchor: options.has("partial_chain"))
     let now = system.now().unixSeconds
@@ -37,7 +37,7 @@ struct CertificateVerifying {
         throw .exit(
           2, "Could not read certificate file from \(file)\nUnable to load certificate file")
       }
-      if let problem = trust.check([certificate] + others, at: now).problem {
+      if let problem = trust.check([certificate] + intermediates, at: now).problem {
         system.printError(problem.certificate.subject.text)
         system.printError(
           "error \(problem.code) at \(problem.depth) depth lookup: \(problem.text)")

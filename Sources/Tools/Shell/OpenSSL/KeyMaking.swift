@@ -32,7 +32,7 @@ struct KeyMaking {
     return try options.write(text, isSecret: true, &system)
   }
 
-  /// A new key of a length that is given as text.
+  /// Generates a key. `length` is its size in bits, as typed.
   static func make(
     _ length: String, for purpose: String, _ verb: String, _ system: inout System
   ) throws(Halt) -> RSAKey {

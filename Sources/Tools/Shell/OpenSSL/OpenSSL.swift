@@ -4,7 +4,7 @@ import Hashing
 import TLS
 import Tree
 
-/// openssl 3.0: keys, certificates and what they say.
+/// `openssl` 3.0: dispatches to the subcommands for keys and certificates.
 struct OpenSSL: Command {
   let name = "openssl"
 
@@ -79,27 +79,28 @@ struct OpenSSL: Command {
     return try options.write(text + "\n", &system)
   }
 
-  /// A conversation over the network, which a program of the machine carries.
+  /// `s_client`, which runs as a network tool. That tool cannot read files, so it receives the
+  /// contents of `-CAfile` as an argument.
   private func connect(
     _ words: [String], _ input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     var arguments = ["s_client"] + words
-    if let place = arguments.firstIndex(of: "-CAfile"), place + 1 < arguments.count {
-      let text = try OpenSSLOptions.read(arguments[place + 1], "certificate", &system)
-      arguments.replaceSubrange(place...place + 1, with: ["-trusted", text])
+    if let index = arguments.firstIndex(of: "-CAfile"), index + 1 < arguments.count {
+      let text = try OpenSSLOptions.read(arguments[index + 1], "certificate", &system)
+      arguments.replaceSubrange(index...index + 1, with: ["-trusted", text])
     }
     if let status = try system.runTool(arguments, input: input) { return status }
     throw .exit(1, "connect: Network is unreachable\nconnect:errno=101")
   }
 }
 
-/// The options of openssl's commands: long names behind one dash.
+/// The options of an openssl subcommand, which are long names with a single dash.
 struct OpenSSLOptions {
-  /// As they were given: some commands print in that order.
+  /// The options in command-line order, because some subcommands print in that order.
   private(set) var given: [(name: String, value: String)] = []
   private(set) var operands: [String] = []
 
-  /// Digests that mean what is used anyway, and options that change nothing in the model.
+  /// Options that select the default digest or have no effect in the simulation.
   private static let silent = ["sha256", "batch", "utf8", "CAcreateserial", "verbose", "quiet"]
 
   init(_ words: [String], of verb: String, flags: String, values: String, _ system: inout System)
@@ -134,17 +135,17 @@ struct OpenSSLOptions {
   subscript(name: String) -> String? { given.last { $0.name == name }?.value }
   func all(_ name: String) -> [String] { given.filter { $0.name == name }.map(\.value) }
 
-  func number(_ name: String, of verb: String, usual: Int64) throws(Halt) -> Int64 {
-    guard let text = self[name] else { return usual }
+  func number(_ name: String, of verb: String, default fallback: Int64) throws(Halt) -> Int64 {
+    guard let text = self[name] else { return fallback }
     guard let number = Int64(text) else {
       throw .exit(
         1, "\(verb): Can't parse \"\(text)\" as a number\n\(verb): Use -help for summary.")
     }
-    // Longer than any certificate lives.
+    // The number is a count of days. These bounds exceed any real certificate's lifetime.
     return min(max(number, -3_650_000), 2_900_000)
   }
 
-  /// The serial number that `-set_serial` gives, else 20 bytes that nobody else has.
+  /// The serial number from `-set_serial`, or else 20 unique bytes.
   func serial(_ system: inout System) -> [UInt8] {
     guard let text = self["set_serial"] else {
       let bytes = system.uniqueBytes(for: self["out"] ?? "").prefix(20)
@@ -157,7 +158,7 @@ struct OpenSSLOptions {
 
   // MARK: Files
 
-  /// A file's text, or what openssl says of one that is not there.
+  /// Reads a file, or throws openssl's error, in which `what` describes the expected contents.
   static func read(
     _ path: String, _ what: String, _ system: inout System
   ) throws(Halt) -> String {
@@ -186,7 +187,7 @@ struct OpenSSLOptions {
     return 0
   }
 
-  /// Writes a file. A key is for its owner alone.
+  /// Writes a file. A secret, such as a private key, gets mode 0600.
   static func write(
     _ text: String, to path: String, isSecret: Bool, _ system: inout System
   ) throws(Halt) {

@@ -1,7 +1,7 @@
 import Cluster
 import TLS
 
-/// A configuration of openssl: sections of lines `key = value`.
+/// An openssl configuration file: sections of `key = value` lines.
 struct OpenSSLSettings {
   private var sections: [(name: String, lines: [(key: String, value: String)])] = [("", [])]
 
@@ -10,17 +10,17 @@ struct OpenSSLSettings {
       let line = String(line.prefix { $0 != "#" }).withoutBlanks
       if line.hasPrefix("["), line.hasSuffix("]") {
         sections.append((String(line.dropFirst().dropLast()).withoutBlanks, []))
-      } else if let sign = line.firstIndex(of: "=") {
+      } else if let equals = line.firstIndex(of: "=") {
         let pair = (
-          String(line[..<sign]).withoutBlanks,
-          String(line[line.index(after: sign)...]).withoutBlanks
+          String(line[..<equals]).withoutBlanks,
+          String(line[line.index(after: equals)...]).withoutBlanks
         )
         sections[sections.count - 1].lines.append(pair)
       }
     }
   }
 
-  /// The lines of a section; those before the first one have no name.
+  /// The entries of a section. Entries before the first section header have the empty name.
   subscript(name: String) -> [(key: String, value: String)] {
     sections.filter { $0.name == name }.flatMap(\.lines)
   }
@@ -37,12 +37,13 @@ struct OpenSSLSettings {
             name, value, key: key, issuer: issuer, section: { self[$0] }))
       } catch {
         let isAdded = verb.hasSuffix("-addext")
+        let sectionName: String = section.isEmpty ? "default" : section
         throw .exit(
           1,
           (isAdded
             ? "Error checking extensions defined using -addext"
-            : "Error checking extension section \(section.isEmpty ? "default" : section)")
-            + "\nerror:\(error.text)\nerror:11000080:X509 V3 routines:X509V3_EXT_nconf_int:error in extension:section=\(section.isEmpty ? "default" : section), name=\(name), value=\(value)"
+            : "Error checking extension section \(sectionName)")
+            + "\nerror:\(error.text)\nerror:11000080:X509 V3 routines:X509V3_EXT_nconf_int:error in extension:section=\(sectionName), name=\(name), value=\(value)"
         )
       }
     }

@@ -5,7 +5,7 @@ import Hashing
 import TLS
 import Tree
 
-/// `ssh-keygen`: a pair of RSA keys in the files that ssh looks for.
+/// `ssh-keygen`: generates an RSA key pair, by default in `~/.ssh/id_rsa`.
 struct SSHKeygen: Command {
   let name = "ssh-keygen"
 
@@ -20,19 +20,21 @@ struct SSHKeygen: Command {
     }
     system.print("Generating public/private rsa key pair.")
     let home = system.session.variables["HOME"] ?? "/home/learner"
-    let usual = home + "/.ssh/id_rsa"
+    let defaultFile = home + "/.ssh/id_rsa"
     var file = options["f"] ?? ""
     if file.isEmpty {
-      file = try system.readLine(prompt: "Enter file in which to save the key (\(usual)): ") ?? ""
+      file =
+        try system.readLine(prompt: "Enter file in which to save the key (\(defaultFile)): ") ?? ""
     }
-    if file.isEmpty { file = usual }
+    if file.isEmpty { file = defaultFile }
     if options["N"] == nil {
       _ = try system.readLine(prompt: "Enter passphrase (empty for no passphrase): ")
       _ = try system.readLine(prompt: "Enter same passphrase again: ")
     }
     let key = try KeyMaking.make(options["b"] ?? "2048", for: file, name, &system)
     let blob =
-      Self.text(Array("ssh-rsa".utf8)) + Self.text([1, 0, 1]) + Self.text([0] + key.open.modulus)
+      Self.lengthPrefixed(Array("ssh-rsa".utf8)) + Self.lengthPrefixed([1, 0, 1])
+      + Self.lengthPrefixed([0] + key.open.modulus)
     let user = system.session.variables["USER"] ?? "learner"
     let comment = options["C"] ?? "\(user)@\(system.hostName)"
     system.makeFolders(FilePath.split(system.absolute(file)).folder)
@@ -45,15 +47,15 @@ struct SSHKeygen: Command {
       }
       _ = system.changeNode(at: path) { $0.mode = mode }
     }
-    let print = Base64.encoded(SHA256.bytes(of: blob)).filter { $0 != "=" }
+    let fingerprint = Base64.encoded(SHA256.bytes(of: blob)).filter { $0 != "=" }
     system.print(
-      "Your identification has been saved in \(file)\nYour public key has been saved in \(file).pub\nThe key fingerprint is:\nSHA256:\(print) \(comment)"
+      "Your identification has been saved in \(file)\nYour public key has been saved in \(file).pub\nThe key fingerprint is:\nSHA256:\(fingerprint) \(comment)"
     )
     return 0
   }
 
-  /// Bytes behind their length (RFC 4251, section 5).
-  private static func text(_ bytes: [UInt8]) -> [UInt8] {
+  /// Encodes a length-prefixed string (RFC 4251, section 5).
+  private static func lengthPrefixed(_ bytes: [UInt8]) -> [UInt8] {
     (0..<4).map { UInt8(truncatingIfNeeded: bytes.count >> (24 - 8 * $0)) } + bytes
   }
 }

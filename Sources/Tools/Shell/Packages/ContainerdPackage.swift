@@ -1,11 +1,11 @@
 import Cluster
 
-/// The packages that give a kubeadm node its container runtime.
+/// The packages that install containerd on a kubeadm node.
 enum ContainerdPackage: String {
   case debian = "containerd"
   case docker = "containerd.io"
 
-  /// Nil for other packages, and anywhere but on a node that kubeadm manages.
+  /// Nil for any other package, or if this is not a node that kubeadm manages.
   init?(_ name: String, _ system: inout System) {
     guard let package = Self(rawValue: name), system.packages() != nil,
       !system.installation().setup.controlPlane.isEmpty
@@ -22,7 +22,7 @@ enum ContainerdPackage: String {
     }
   }
 
-  /// Also enables and starts the service. An existing configuration is kept.
+  /// Installs the package, and enables and starts its service. An existing configuration is kept.
   func install(_ system: inout System) throws(Halt) {
     if system.worldFile(NodePaths.containerdConfig) == nil {
       system.makeFolders("/etc/containerd")

@@ -2,7 +2,7 @@ import Cluster
 import Messages
 import Tree
 
-/// `kubelet --version`; the kubelet itself is a service.
+/// The `kubelet` command, which supports only `--version`. The kubelet itself runs as a service.
 struct KubeletVersion: Command {
   let name = "kubelet"
   let isInContainers = false

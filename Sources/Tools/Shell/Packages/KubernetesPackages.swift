@@ -2,9 +2,9 @@ import Cluster
 import Messages
 import Tree
 
-/// The packages of Kubernetes on a node: what apt finds of them, installs, and keeps from being changed.
+/// Finds and installs the kubeadm, kubelet and kubectl packages on a node.
 struct KubernetesPackages {
-  /// The series (`v1.32`) that the address of the packages names.
+  /// The release series, such as `v1.32`, in the URL of the apt repository.
   static func series(_ system: inout System) -> String? {
     guard let text = system.worldFile(PackageFiles.source) else { return nil }
     for line in text.split(separator: "\n") where line.hasPrefix("deb ") {
@@ -20,7 +20,7 @@ struct KubernetesPackages {
     return Release.all(ofSeries: series)
   }
 
-  /// `kubeadm | 1.32.13-1.1 | https://…`, one a line (`apt-cache madison`).
+  /// The lines of `apt-cache madison`, such as `kubeadm | 1.32.13-1.1 | https://…`.
   static func table(_ name: String, _ system: inout System) -> [String] {
     releases(&system).map { release in
       "\(name.leftPadded(to: 10)) | \(InstalledPackages.version(release).leftPadded(to: 10)) | https://pkgs.k8s.io/core:/stable:/\(release.series)/deb  Packages"
@@ -29,14 +29,14 @@ struct KubernetesPackages {
 
   /// Installs `kubeadm=1.33.9-1.1`, `kubelet='1.33.9-*'` or the newest.
   static func install(
-    _ wanted: [String], allowsHeld: Bool, _ system: inout System
+    _ requested: [String], allowsHeld: Bool, _ system: inout System
   ) throws(Halt) {
     guard var packages = system.packages() else { return }
     system.print(
       "Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done"
     )
     var changes: [(old: InstalledPackages.Item, new: String)] = []
-    for word in wanted {
+    for word in requested {
       let parts = word.split(separator: "=", maxSplits: 1).map(String.init)
       guard let item = packages[parts[0]] else { continue }
       guard let version = version(parts.count > 1 ? parts[1] : nil, &system) else {
@@ -80,7 +80,7 @@ struct KubernetesPackages {
 }
 
 extension System {
-  /// The packages of the node where a program runs, which has no use elsewhere.
+  /// The packages installed on this node. Throws if `program` is not running on a node.
   mutating func requiredPackages(
     for program: String
   ) throws(Halt) -> InstalledPackages {

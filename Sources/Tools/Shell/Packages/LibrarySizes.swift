@@ -32,9 +32,9 @@ struct LibrarySizes {
       let parent: String = system.fileUser.user == 0 ? "/usr/local/share" : home
       cache = (system.session.variables["YARN_CACHE_FOLDER"] ?? parent + "/.cache/yarn") + "/v6"
     } else {
-      let given: String? =
+      let configured: String? =
         system.session.variables["npm_config_cache"] ?? system.session.variables["NPM_CONFIG_CACHE"]
-      cache = (given ?? home + "/.npm") + "/_cacache"
+      cache = (configured ?? home + "/.npm") + "/_cacache"
     }
   }
 

@@ -2,7 +2,7 @@ import Cluster
 import Getopt
 import Tree
 
-/// `apt-cache`: the versions of a package that there are.
+/// `apt-cache madison` and `apt-cache policy`: list the available versions of a Kubernetes package.
 struct PackageCache: Command {
   let name = "apt-cache"
   let isInContainers = false

@@ -1,7 +1,7 @@
 import Cluster
 import Tree
 
-/// `apt-mark`: packages that stay as they are.
+/// `apt-mark`: holds packages at their current version.
 struct PackageMarks: Command {
   let name = "apt-mark"
   let isInContainers = false
@@ -23,11 +23,14 @@ struct PackageMarks: Command {
           }
           throw .exit(100, "E: Unable to locate package \(word)")
         }
-        let isSame = item.isHeld == holds
-        system.print(
-          holds
-            ? "\(word) \(isSame ? "was already set" : "set") on hold."
-            : isSame ? "\(word) was already not on hold." : "Canceled hold on \(word).")
+        let message: String =
+          switch (holds, item.isHeld) {
+          case (true, true): "\(word) was already set on hold."
+          case (true, false): "\(word) set on hold."
+          case (false, true): "Canceled hold on \(word)."
+          case (false, false): "\(word) was already not on hold."
+          }
+        system.print(message)
         packages[word]?.isHeld = holds
       }
       system.writeFile(InstalledPackages.path, packages.text)

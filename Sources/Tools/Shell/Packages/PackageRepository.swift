@@ -3,7 +3,8 @@ import Machines
 
 /// The package managers' connections to their default repositories, and their errors when those fail.
 enum PackageRepository {
-  /// Prints the errors of `apt-get update` or `apk update`, and returns the exit code; nil if the repository is reachable.
+  /// If the repository is unreachable, prints the errors of `apt-get update` or `apk update` and
+  /// returns the exit code. Otherwise returns nil.
   static func failedUpdate(_ system: inout System) throws(Halt) -> Int32? {
     if system.imageBase == .alpine {
       guard try isAlpineUnreachable(&system) else { return nil }
@@ -69,7 +70,9 @@ enum PackageRepository {
     guard let first = packages.first,
       let failure = try system.connectionFailure(to: host, port: 443)
     else { return }
-    let (call, code, target): (String, String, String)
+    let call: String
+    let code: String
+    let target: String
     switch failure {
     case .lookup(let reason):
       call = "getaddrinfo"

@@ -1,13 +1,18 @@
 import Cluster
 import Messages
 
-/// The disk space that apt and apk use in a container. Each package is one nominal file, whose text says what asked for it.
+/// The disk space that apt and apk use in a container.
+///
+/// Each package is one nominal file, which has a size but does not store that many bytes. Its text
+/// says why it was installed: `dependency`, the name of an apk `--virtual` group, or nothing if the
+/// user asked for it.
 enum PackageSizes {
   private static let folder: String = "/usr/lib/packages"
   private static let automatic: String = "dependency"
-  /// Images for building have these already.
+  /// Build images such as gcc already have these packages.
   private static let toolchain: [String] = ["g++", "gcc", "libc-devtools", "libc6-dev", "make"]
 
+  /// A `+` before a name in `needs` marks a recommended package, which is optional.
   private typealias Package = (megabytes: Int, needs: [String])
 
   private static let rows: [String: Package] = RowFile(

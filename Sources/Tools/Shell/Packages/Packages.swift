@@ -4,12 +4,13 @@ import Getopt
 import Messages
 import Servers
 
-/// `apt-get`, `apt` and `apk`. They install the programs that small images lack (`SystemPackage`, `ServerPackage`). Other real
-/// packages give a note and leave programs that cannot run.
+/// `apt-get`, `apt` and `apk`, which install the programs that small images lack (`SystemPackage`,
+/// `ServerPackage`). Any other real package installs a placeholder that cannot run, with a note.
 struct Packages: ImageSpecificCommand {
   let name: String
 
-  /// The index that `apt-get update` leaves in a container, where Dockerfiles remove it again.
+  /// The package index that `apt-get update` writes in a container, and that Dockerfiles often
+  /// remove.
   private static let index: String = "/var/lib/apt/lists/main_Packages"
   private static let optionsWithValue: [String] = [
     "-o", "-t", "-X", "--option", "--repository", "--target-release", "--virtual",
@@ -26,10 +27,10 @@ struct Packages: ImageSpecificCommand {
         "fetch https://dl-cdn.alpinelinux.org/alpine/\(suite)/\($0)/x86_64/APKINDEX.tar.gz\n"
       }.joined() + "OK: 25413 distinct packages available"
     }
-    let (archive, security): (String, String) =
-      base == .ubuntu
-      ? ("archive.ubuntu.com/ubuntu", "security.ubuntu.com/ubuntu")
-      : ("deb.debian.org/debian", "deb.debian.org/debian-security")
+    let isUbuntu: Bool = base == .ubuntu
+    let archive: String = isUbuntu ? "archive.ubuntu.com/ubuntu" : "deb.debian.org/debian"
+    let security: String =
+      isUbuntu ? "security.ubuntu.com/ubuntu" : "deb.debian.org/debian-security"
     return """
       Get:1 http://\(archive) \(suite) InRelease [151 kB]
       Get:2 http://\(archive) \(suite)-updates InRelease [55.4 kB]
@@ -101,14 +102,15 @@ struct Packages: ImageSpecificCommand {
     case isAlpine ? "add" : "install":
       var names = Array(words.dropFirst())
       if let packages = system.packages() {
-        let own = names.filter { name in
+        let kubernetesPackages = names.filter { name in
           packages.items.contains { name.split(separator: "=").first == $0.name[...] }
         }
-        if !own.isEmpty {
+        if !kubernetesPackages.isEmpty {
           try KubernetesPackages.install(
-            own, allowsHeld: arguments.contains("--allow-change-held-packages"), &system)
+            kubernetesPackages, allowsHeld: arguments.contains("--allow-change-held-packages"),
+            &system)
         }
-        names.removeAll { own.contains($0) }
+        names.removeAll { kubernetesPackages.contains($0) }
         if names.isEmpty { return 0 }
       }
       let plain = names.map { String($0.prefix { !"=<>~@".contains($0) }) }
@@ -139,8 +141,8 @@ struct Packages: ImageSpecificCommand {
   private static func quietLevel(_ arguments: [String]) -> Int {
     arguments.map { $0.replacing("--quiet", with: "-q") }.reduce(0) { level, word in
       guard word.hasPrefix("-"), !word.hasPrefix("--") else { return level }
-      if word.hasPrefix("-q"), let given = UInt8(word.dropFirst(2).trimmingPrefix("=")) {
-        return Int(given)
+      if word.hasPrefix("-q"), let explicitLevel = UInt8(word.dropFirst(2).trimmingPrefix("=")) {
+        return Int(explicitLevel)
       }
       return level + word.count { $0 == "q" }
     }
@@ -174,8 +176,9 @@ struct Packages: ImageSpecificCommand {
         system.note("\(name) remove \(package)", kind: "removing a node's programs")
         continue
       }
-      let own = SystemPackage.find(package, on: system.imageBase).flatMap(\.programs)
-      let paths = (own.isEmpty ? RealPackages.programs(of: package) : own).map(SystemPackage.path)
+      let simulated = SystemPackage.find(package, on: system.imageBase).flatMap(\.programs)
+      let paths = (simulated.isEmpty ? RealPackages.programs(of: package) : simulated).map(
+        SystemPackage.path)
       let installed = paths.filter { system.worldFile($0) != nil }
       for path in installed { system.removeFile(path) }
       let hadFiles: Bool = PackageSizes.remove(package, &system)
@@ -187,12 +190,12 @@ struct Packages: ImageSpecificCommand {
     }
   }
 
-  /// Asks whether to go on, as apt does when it needs more packages than were named.
+  /// Asks for confirmation, as apt does before installing dependencies. `answer` is standard input.
   private func confirm(_ answer: String, _ system: inout System) throws(Halt) {
     let question = "Do you want to continue? [Y/n] "
     var reply: String? = Lines.split(answer).first
     if reply == nil { reply = try system.readLine(prompt: question) }
-    // Lines at a machine's prompt come from a person, who cannot be asked from here.
+    // At a machine's prompt, the user cannot be asked in the middle of a line, so assume yes.
     if reply == nil, system.machineName != nil, system.context.isTerminal { return }
     if let reply, reply.isEmpty || reply.lowercased().hasPrefix("y") { return }
     system.print(question + "Abort.")
@@ -212,7 +215,7 @@ struct Packages: ImageSpecificCommand {
   ) throws(Halt) -> Int32 {
     let base = system.imageBase
     let isContainer = system.machineName == nil
-    // Images bring no lists of packages: without `update` none is found.
+    // Images have no package lists, so apt finds nothing until `update` has run.
     let hasLists = isAlpine || !isContainer || system.worldFile(Self.index) != nil
     func server(_ package: String) -> ServerPackage? {
       isContainer ? ServerPackage(package, on: base) : nil
@@ -265,7 +268,7 @@ struct Packages: ImageSpecificCommand {
         ?? (!programs.isEmpty && programs.allSatisfy { system.hasPackaged($0) })
       if runtimes.contains(package) ? system.lacksContainerd() : !isPresent { new.append(package) }
     }
-    // At this level apt prints nothing of its own and does not ask; dpkg still prints.
+    // At this quiet level, apt prints nothing and does not ask, but dpkg still prints.
     let isQuiet: Bool = Self.quietLevel(arguments) > (isAlpine ? 0 : 1)
     if !isAlpine, !isQuiet {
       system.print(
@@ -287,6 +290,7 @@ struct Packages: ImageSpecificCommand {
     try PackageRepository.requireSystem(for: new, &system)
     // A machine has gpg already.
     let present: [String] = isContainer ? [] : ["gnupg", "gnupg2", "gpg"]
+    // Inert packages are real but not simulated, so their programs are only placeholders.
     let inert: [String] = new.filter {
       !isSimulated($0) && !RealPackages.isPassive($0) && !present.contains($0)
     }
@@ -304,7 +308,7 @@ struct Packages: ImageSpecificCommand {
         }
       }
       if let server = server(package) {
-        for path in server.programs { try bring(path, &system) }
+        for path in server.programs { try installProgram(path, &system) }
         for (path, text) in server.files {
           system.makeFolders(FilePath.split(path).folder)
           if system.known(path) == .removed { system.writeFile(path, text) }
@@ -314,7 +318,7 @@ struct Packages: ImageSpecificCommand {
         // Only the interpreter's own package, when it is first installed, marks it as managed.
         let isNew: Bool = system.worldFile("/usr/bin/python3") == nil
         for (path, version) in found.programs {
-          try bring(path, text: ScriptInterpreter.program(version: version), &system)
+          try installProgram(path, text: ScriptInterpreter.program(version: version), &system)
         }
         for (path, text) in found.files where isNew || !path.hasSuffix("MANAGED") {
           system.makeFolders(FilePath.split(path).folder)
@@ -331,7 +335,7 @@ struct Packages: ImageSpecificCommand {
       where !program.contains("/")
         && (!inert.contains(package) || system.worldFile(SystemPackage.path(of: program)) == nil)
       {
-        try bring(SystemPackage.path(of: program), &system)
+        try installProgram(SystemPackage.path(of: program), &system)
       }
     }
     if isAlpine {
@@ -340,8 +344,8 @@ struct Packages: ImageSpecificCommand {
       if arguments.contains(where: ["--no-cache", "--update", "--update-cache", "-U"].contains) {
         for line in Lines.split(Self.lists(base, suite)).dropLast() { system.print(line) }
       }
-      for (place, package) in new.enumerated() {
-        system.print("(\(place + 1)/\(new.count)) Installing \(package)")
+      for (index, package) in new.enumerated() {
+        system.print("(\(index + 1)/\(new.count)) Installing \(package)")
       }
       if !new.isEmpty, suite == "v3.22" { system.print("Executing busybox-1.37.0-r18.trigger") }
       system.print("OK: \(8 + 4 * new.count) MiB in \(16 + new.count) packages")
@@ -351,8 +355,8 @@ struct Packages: ImageSpecificCommand {
     return 0
   }
 
-  /// Puts a program where it can be found.
-  private func bring(_ path: String, text: String = "\u{7F}ELF", _ system: inout System)
+  /// Writes an executable file. The default content, an ELF header, marks a binary.
+  private func installProgram(_ path: String, text: String = "\u{7F}ELF", _ system: inout System)
     throws(Halt)
   {
     system.makeFolders(FilePath.split(path).folder)

@@ -16,7 +16,7 @@ enum RealPackages {
         && (common + debian + alpine).contains { Spelling.distance($0, name) == 1 }
   }
 
-  /// True if installing the package has no effect that the model lacks.
+  /// True if the package adds nothing that the simulation lacks, so installing it needs no note.
   static func isPassive(_ name: String) -> Bool { passive.contains(name) }
 
   /// True if apt installs other packages along with it on a minimal system, and therefore asks first.
@@ -52,7 +52,7 @@ enum RealPackages {
     "xz-utils": "unxz xz",
   ]
 
-  /// Data, and programs that the model has everywhere.
+  /// Packages with only data, or with programs that every simulated system already has.
   private static let passive: [String] = WordList.split(
     """
     apt-transport-https apt-utils bash bash-completion bsdextrautils ca-certificates coreutils
@@ -70,7 +70,7 @@ enum RealPackages {
     uuid-runtime whois xz-utils zstd
     """)
 
-  /// Packages that need nothing more either, but recommend others.
+  /// Packages that need no further dependencies, but recommend other packages.
   private static let recommending: [String] = WordList.split(
     "neofetch runc sshpass wireguard-tools zip")
 

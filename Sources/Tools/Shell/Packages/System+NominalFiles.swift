@@ -1,7 +1,7 @@
 import Cluster
 import Files
 
-// Files that give a container's packages and caches a size without holding their bytes.
+// Nominal files, which give a container's packages and caches a size without storing the bytes.
 extension System {
   /// Does nothing on a machine, in an older transcript, or if the file exists or cannot be written.
   mutating func addNominalFile(_ path: String, kilobytes: Int, text: String = "") {

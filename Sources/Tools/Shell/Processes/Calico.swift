@@ -1,6 +1,6 @@
 import Cluster
 
-/// The program of `calico/cni` that puts the plugin and its configuration on the node.
+/// The installer in the `calico/cni` image. It writes the CNI configuration to the node.
 struct CalicoInstaller: Command {
   let name = "/opt/cni/bin/install"
 
@@ -24,7 +24,7 @@ struct CalicoInstaller: Command {
   }
 }
 
-/// The programs by which Calico's pods are prepared and checked: they have nothing to say where all is well.
+/// The init and probe commands of Calico's pods, which succeed silently.
 struct CalicoCheck: Command {
   let name: String
 

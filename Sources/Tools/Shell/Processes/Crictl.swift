@@ -7,7 +7,7 @@ import Patterns
 import Simulation
 import Tree
 
-/// The client of a node's container runtime (cri-tools 1.32).
+/// `crictl` (cri-tools 1.32), the client for a node's container runtime.
 struct Crictl: Command {
   let name = "crictl"
   let isInContainers = false
@@ -32,9 +32,11 @@ struct Crictl: Command {
       }
       arguments = arguments.dropFirst(word.contains("=") ? 1 : 2)
     }
-    // What follows the container in `exec` belongs to another program.
-    let own: ArraySlice<String> = arguments.first == "exec" ? arguments.prefix(2) : arguments
-    guard let verb = arguments.first, verb != "help", !own.contains("--help"), !own.contains("-h")
+    // In `exec`, the arguments after the container belong to the command, including any `--help`.
+    let crictlArguments: ArraySlice<String> =
+      arguments.first == "exec" ? arguments.prefix(2) : arguments
+    guard let verb = arguments.first, verb != "help", !crictlArguments.contains("--help"),
+      !crictlArguments.contains("-h")
     else {
       let page = HelpPage([name] + arguments.drop { $0 == "help" })
       system.print(page.text(system.context.language))
@@ -176,7 +178,7 @@ struct Crictl: Command {
       guard state.lowercased() == container.state.lowercased(),
         container.sandbox.id.hasPrefix(options["p"] ?? "")
       else { continue }
-      if let wanted = options["N"], !Self.matches(container.name, wanted) { continue }
+      if let pattern = options["N"], !Self.matches(container.name, pattern) { continue }
       if options.has("q") {
         system.print(container.id)
         continue
@@ -202,7 +204,7 @@ struct Crictl: Command {
     let now = system.now()
     var rows = [["POD ID", "CREATED", "STATE", "NAME", "NAMESPACE", "ATTEMPT", "RUNTIME"]]
     for sandbox in listing.sandboxes {
-      if let wanted = options["n"], !Self.matches(sandbox.name, wanted) { continue }
+      if let pattern = options["n"], !Self.matches(sandbox.name, pattern) { continue }
       if options.has("q") {
         system.print(sandbox.id)
         continue
@@ -248,14 +250,14 @@ struct Crictl: Command {
     }
   }
 
-  /// Go's tabwriter with cells of at least 20 and three blanks behind the longest.
+  /// Prints a table like Go's tabwriter, with a minimum cell width of 20 and a padding of 3.
   private func show(_ rows: [[String]], _ system: inout System) {
-    let widths = rows[0].indices.map { place in
-      max(20, (rows.map { $0[place].count }.max() ?? 0) + 3)
+    let widths = rows[0].indices.map { column in
+      max(20, (rows.map { $0[column].count }.max() ?? 0) + 3)
     }
     for row in rows {
-      let cells = row.indices.map { place in
-        place == row.count - 1 ? row[place] : row[place].rightPadded(to: widths[place])
+      let cells = row.indices.map { column in
+        column == row.count - 1 ? row[column] : row[column].rightPadded(to: widths[column])
       }
       system.print(cells.joined())
     }

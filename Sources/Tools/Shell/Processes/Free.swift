@@ -1,9 +1,7 @@
 import Cluster
-import Files
 import Getopt
-import Simulation
 
-/// How much memory a machine has left (procps, free).
+/// `free` (procps): prints a machine's memory usage.
 struct Free: Command {
   let name = "free"
 
@@ -22,10 +20,18 @@ struct Free: Command {
         return HumanSize.text(Int(bytes)) + (bytes >= 1024 ? "i" : "B")
       }
       let unit: Int64 =
-        options.has("b") ? 1 : options.has("m") ? 1 << 20 : options.has("g") ? 1 << 30 : 1 << 10
+        if options.has("b") {
+          1
+        } else if options.has("m") {
+          1 << 20
+        } else if options.has("g") {
+          1 << 30
+        } else {
+          1 << 10
+        }
       return String(bytes / unit)
     }
-    // BusyBox's first column begins one place further left.
+    // BusyBox's first column is one character narrower.
     let width = isBusybox ? 11 : 12
     func line(_ title: String, _ cells: [String]) -> String {
       title.rightPadded(to: 8) + (cells.first ?? "").leftPadded(to: width)
@@ -37,197 +43,5 @@ struct Free: Command {
     system.print(line("Mem:", cells))
     system.print(line("Swap:", [text(0), text(0), text(0)]))
     return 0
-  }
-}
-
-/// Processes by what they use, once: a screen that refreshes itself would only repeat it.
-struct Top: Command {
-  let name = "top"
-
-  func run(
-    _ arguments: [String], input: String, _ system: inout System
-  ) throws(Halt) -> Int32 {
-    let options = try system.options(
-      arguments, of: name, flags: "bcH", values: "ndopuw", ignored: "cHopu")
-    if system.isUnattended, !options.has("b"), !system.imageBase.isBusybox,
-      !system.context.isTerminal
-    {
-      throw .exit(1, system.session.variables["TERM"] == nil ? "" : "top: failed tty get")
-    }
-    try show(&system)
-    if system.isUnattended, !options.has("n"),
-      system.outputSink == .screen(.output) || system.outputSink == .nowhere
-    {
-      try system.sleep(.seconds(1_000_000_000))
-    }
-    return 0
-  }
-
-  private func show(_ system: inout System) throws(Halt) {
-    let table = system.processTable()
-    let users = try Names.users(&system)
-    let (total, used) = system.memory()
-    let now = system.now()
-    let running = table.count { $0.cpu > 0 }
-    let load = table.reduce(Int64(0)) { $0 + $1.cpu }
-    let minutes = now.microseconds / 60_000_000
-    let loadText =
-      "\(load / 1000).\(String(load % 1000 / 10).leftPadded(to: 2, with: "0"))"
-    let sorted = table.sorted { ($0.cpu, $0.memory) > ($1.cpu, $1.memory) }
-    let capacity = max(1, system.processors()) * 1000
-    if system.imageBase.isBusybox {
-      return showAsBusybox(sorted, users, (total, used), load: (load, capacity, loadText), &system)
-    }
-    let seconds = String(now.unixSeconds % 60).leftPadded(to: 2, with: "0")
-    system.print(
-      "top - \(ProcessTime.clock(now)):\(seconds) up \(minutes) min,  0 user,  load average: \(loadText), \(loadText), \(loadText)"
-    )
-    system.print(
-      "Tasks: \(String(table.count).leftPadded(to: 3)) total, \(String(max(1, running)).leftPadded(to: 3)) running, \(String(table.count - max(1, running)).leftPadded(to: 3)) sleeping,   0 stopped,   0 zombie"
-    )
-    let busy = min(1000, load * 1000 / capacity)
-    system.print(
-      "%Cpu(s): \(ProcessTime.tenths(busy).leftPadded(to: 4)) us,  0.0 sy,  0.0 ni,\(ProcessTime.tenths(1000 - busy).leftPadded(to: 5)) id,  0.0 wa,  0.0 hi,  0.0 si,  0.0 st "
-    )
-    let cache = min(total - used, total / 6)
-    func mebibytes(_ bytes: Int64) -> String {
-      ProcessTime.tenths((bytes * 10) >> 20).leftPadded(to: 8)
-    }
-    system.print(
-      "MiB Mem : \(mebibytes(total)) total, \(mebibytes(total - used - cache)) free, \(mebibytes(used)) used, \(mebibytes(cache)) buff/cache     "
-    )
-    system.print(
-      "MiB Swap: \(mebibytes(0)) total, \(mebibytes(0)) free, \(mebibytes(0)) used. \(mebibytes(total - used)) avail Mem "
-    )
-    system.print("")
-    system.print("    PID USER      PR  NI    VIRT    RES    SHR S  %CPU  %MEM     TIME+ COMMAND")
-    for entry in sorted.prefix(20) {
-      let program = entry.name
-      let used = (now - entry.startedAt).count *| entry.cpu / 10_000
-      let time =
-        "\(used / 6000):\(String(used / 100 % 60 + 100).dropFirst()).\(String(used % 100 + 100).dropFirst())"
-      let cells = [
-        String(entry.number).leftPadded(to: 7), users.text(entry.user).rightPadded(to: 8),
-        " 20   0",
-        String(entry.memory * 3 / 1024).leftPadded(to: 7),
-        String(entry.memory / 1024).leftPadded(to: 6),
-        String(entry.memory / 2048).leftPadded(to: 6), entry.state,
-        ProcessTime.tenths(entry.cpu).leftPadded(to: 5),
-        ProcessTime.tenths(entry.memory * 1000 / max(1, total)).leftPadded(to: 5),
-        time.leftPadded(to: 9),
-        program,
-      ]
-      system.print(cells.joined(separator: " "))
-    }
-  }
-}
-
-extension Top {
-  private func showAsBusybox(
-    _ table: [ProcessEntry], _ users: Names, _ memory: (total: Int64, used: Int64),
-    load: (sum: Int64, capacity: Int64, text: String), _ system: inout System
-  ) {
-    let cache = min(memory.total - memory.used, memory.total / 6)
-    let busy = min(100, load.sum * 100 / load.capacity)
-    system.print(
-      "Mem: \((memory.used + cache) / 1024)K used, \((memory.total - memory.used - cache) / 1024)K free, 1024K shrd, \(cache / 10_240)K buff, \(cache * 9 / 10_240)K cached"
-    )
-    system.print(
-      "CPU: \(String(busy).leftPadded(to: 3))% usr   0% sys   0% nic \(String(100 - busy).leftPadded(to: 3))% idle   0% io   0% irq   0% sirq"
-    )
-    system.print(
-      "Load average: \(load.text) \(load.text) \(load.text) \(max(1, table.count { $0.cpu > 0 }))/\(table.count + 180) \(table.map(\.number).max() ?? 1)"
-    )
-    system.print("  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND")
-    for entry in table.prefix(20) {
-      let size = entry.memory * 3 / 1024
-      let cells = [
-        String(entry.number).leftPadded(to: 5), String(entry.parent).leftPadded(to: 5),
-        users.text(entry.user).rightPadded(to: 8), (entry.state).rightPadded(to: 4),
-        (size > 99_999 ? "\(size / 1024)m" : String(size)).leftPadded(to: 5),
-        String(entry.memory * 300 / max(1, memory.total)).leftPadded(to: 3) + "%",
-        "  0", String(entry.cpu * 100 / load.capacity).leftPadded(to: 3) + "%", entry.command,
-      ]
-      system.print(cells.joined(separator: " "))
-    }
-  }
-}
-
-/// Load for tests of limits: `stress --vm 1 --vm-bytes 150M --cpu 1` of polinux/stress, `stress -mem-total 150Mi -cpus 2` of
-/// vish/stress.
-struct Stress: Command {
-  let name = "stress"
-  /// Only its own images have it.
-  let isInContainers = false
-
-  func run(
-    _ arguments: [String], input: String, _ system: inout System
-  ) throws(Halt) -> Int32 {
-    var cpu: Int64 = 0
-    var workers: Int64 = 0
-    var bytes: Int64 = 256 << 20
-    var seconds: Int64 = 0
-    var total: Int64 = 0
-    var rest = arguments[...]
-    while let word = rest.popFirst() {
-      let value = rest.first ?? ""
-      switch word {
-      case "--cpu", "-c", "-cpus", "--cpus": cpu = Self.count(value) ?? 1
-      case "--vm", "-m": workers = Self.count(value) ?? 1
-      case "--vm-bytes": bytes = Self.bytes(value) ?? bytes
-      case "-mem-total", "--mem-total": total = Self.bytes(value) ?? 0
-      case "--timeout", "-t": seconds = min(Int64(value.filter(\.isWholeNumber)) ?? 0, Self.forever)
-      case "--io", "-i", "--hdd", "-d": system.note("stress " + word, kind: "ignored options")
-      case "-q", "--quiet", "-v", "--verbose", "--vm-hang", "--vm-keep", "-logtostderr": continue
-      default:
-        if word.hasPrefix("-"), !word.hasPrefix("-mem-alloc-") {
-          system.note("stress " + word, kind: "ignored options")
-        }
-        continue
-      }
-      if !rest.isEmpty { rest.removeFirst() }
-    }
-    // The program of vish/stress is another one, which stays without any option too.
-    if total == 0, !system.isInImage(of: "vish/") {
-      if cpu == 0, workers == 0 {
-        throw .exit(
-          1,
-          "`stress' imposes certain types of compute stress on your system\n\nUsage: stress [OPTION [ARG]] ..."
-        )
-      }
-      system.print(
-        "stress: info: [1] dispatching hogs: \(cpu) cpu, 0 io, \(workers) vm, 0 hdd")
-      total = workers * bytes
-    } else {
-      system.print(
-        "Allocating \"\(total)\" memory, in \"4Ki\" chunks, with a 1ms sleep between allocations")
-    }
-    try system.sleep(Milliseconds(500))
-    try system.use(memory: total, cpu: (cpu + workers) * 1000)
-    try system.sleep(.seconds(seconds > 0 ? seconds : Self.forever))
-    system.print("stress: info: [1] successful run completed in \(seconds)s")
-    return 0
-  }
-
-  /// Seconds that no session lasts.
-  private static let forever: Int64 = 1_000_000_000
-
-  /// A number of workers; more than a machine can have are as many as it can.
-  private static func count(_ text: String) -> Int64? {
-    Int64(text).map { min(max(0, $0), 10_000) }
-  }
-
-  private static func bytes(_ text: String) -> Int64? {
-    let digits = text.prefix(while: \.isWholeNumber)
-    let unit: Int64? =
-      switch text.dropFirst(digits.count).first {
-      case "K", "k": 1 << 10
-      case "M", "m": 1 << 20
-      case "G", "g": 1 << 30
-      case nil, "B", "b": 1
-      default: nil
-      }
-    guard let number = Int64(digits), number < 1 << 30, let unit else { return nil }
-    return min(number * unit, 1 << 40)
   }
 }

@@ -39,7 +39,8 @@ struct Journalctl: Command {
     if let priority = options["p"]?.split(separator: ".").last,
       !["info", "6", "debug", "7"].contains(priority)
     {
-      // All that a service prints is logged as info, whatever it says; only systemd's own complaints are more.
+      // A service's output is always logged at the info priority. Only systemd's own failure
+      // messages have a higher one.
       let isError = !["warning", "4", "notice", "5"].contains(priority)
       lines.removeAll {
         !$0.text.hasPrefix("systemd[") || !$0.text.contains(isError ? "Failed to" : "Failed")
@@ -54,7 +55,8 @@ struct Journalctl: Command {
     return 0
   }
 
-  /// The second that `--since` can mean: `5 minutes ago`, `-1h`, `10 min ago`, `today`; nil for a text that says nothing here.
+  /// Parses `--since` (`5 minutes ago`, `-1h`, `10 min ago` or `today`) into Unix seconds. Nil for
+  /// any other form.
   private static func moment(_ text: String, now: Int64) -> Int64? {
     let plain = text.drop { $0 == "-" }
     if plain == "today" { return now / 86_400 * 86_400 }

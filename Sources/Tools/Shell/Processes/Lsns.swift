@@ -2,7 +2,7 @@ import Cluster
 import Getopt
 import Machines
 
-/// `lsns` of util-linux: each namespace with the number of its processes and the lowest of them.
+/// `lsns` (util-linux): lists each namespace with its number of processes and its first process.
 struct Lsns: Command {
   let name = "lsns"
   let isInContainers = false
@@ -15,21 +15,21 @@ struct Lsns: Command {
       arguments, of: name, flags: "nl", values: "tp",
       long: ["type": "t", "task": "p", "noheadings": "n", "list": "l"])
     let all = Isolation.Kind.allCases
-    let wanted = options.all("t")
-    if let unknown = wanted.first(where: { !all.map(\.name).contains($0) }) {
+    let types = options.all("t")
+    if let unknown = types.first(where: { !all.map(\.name).contains($0) }) {
       throw .exit(1, "lsns: unknown namespace type: \(unknown)")
     }
     let task = try options.number("p")
     let users = try Names.users(&system)
     let table = system.processTable()
     var spaces: [(inode: Int64, kind: String, members: [ProcessEntry])] = []
-    for kind in all where wanted.isEmpty || wanted.contains(kind.name) {
+    for kind in all where types.isEmpty || types.contains(kind.name) {
       spaces += Dictionary(grouping: table) { $0.isolation.inode(kind) }.map { ($0, kind.name, $1) }
     }
     var rows = options.has("n") ? [] : [["NS", "TYPE", "NPROCS", "PID", "USER", "COMMAND"]]
     for (inode, kind, members) in spaces.sorted(by: { $0.inode < $1.inode })
     where task == nil || members.contains(where: { $0.number == task }) {
-      // IDs wrap here, so the oldest process stands for the one that a real machine numbers lowest.
+      // The real lsns shows the lowest PID. Simulated PIDs wrap around, so use the oldest process.
       let first = members.min { $0.startedAt < $1.startedAt } ?? members[0]
       rows.append([
         String(inode), kind, String(members.count), String(first.number), users.text(first.user),

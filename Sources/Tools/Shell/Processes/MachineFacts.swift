@@ -3,8 +3,8 @@ import Files
 import Getopt
 import Tree
 
-/// Small programs that each say one thing of the machine: `uptime`, `nproc`, `tty`, `lsblk`, `who`, `arch`; those that
-/// change it have nothing to say.
+/// Small commands that print a fact about the machine, such as `uptime`, `nproc`, `tty`, `lsblk`,
+/// `who` and `arch`. `sync` and `swapoff` have nothing to do, and succeed silently.
 struct MachineFact: Command {
   let name: String
   var isInContainers: Bool { !Self.machinesOnly.contains(name) }
@@ -26,10 +26,15 @@ struct MachineFact: Command {
         throw system.unsimulated(([name] + arguments.prefix(2)).joined(separator: " "))
       }
     }
+    let longOptions: [String: Character] =
+      switch name {
+      case "swapon": ["show": "s"]
+      case "nproc": ["all": "a"]
+      default: [:]
+      }
     let options = try system.options(
       name == "tty" || FlagTables.linux[name].flags.isEmpty ? [] : arguments, of: name,
-      flags: name.hasPrefix("swap") ? "asv" : "",
-      long: name == "swapon" ? ["show": "s"] : name == "nproc" ? ["all": "a"] : [:])
+      flags: name.hasPrefix("swap") ? "asv" : "", long: longOptions)
     switch name {
     case "who": system.note("who", kind: "login sessions")
     case "uptime": uptime(&system)
@@ -101,7 +106,7 @@ struct MachineFact: Command {
   }
 }
 
-/// The numbers of the processes of a program (`pidof`), or a signal to all of them (`killall`).
+/// `pidof` prints the PIDs of a program's processes, and `killall` sends them a signal.
 struct ProgramNumbers: Command {
   let name: String
 

@@ -1,8 +1,8 @@
 import Cluster
 import Getopt
 
-/// `nsenter` of util-linux. With `-n` the machine's own tools see a container's network; with `-m` or `-a` the command
-/// runs in the container.
+/// `nsenter` (util-linux). With `-n`, the machine's own tools run in a container's network
+/// namespace. With `-m` or `-a`, the command runs in the container.
 struct Nsenter: Command {
   let name = "nsenter"
   let isInContainers = false
@@ -10,15 +10,15 @@ struct Nsenter: Command {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    let own = arguments.prefix { $0.hasPrefix("-") || Int($0) != nil }
-    let words = arguments.dropFirst(own.count).map(shellQuoted)
+    let nsenterArguments = arguments.prefix { $0.hasPrefix("-") || Int($0) != nil }
+    let words = arguments.dropFirst(nsenterArguments.count).map(shellQuoted)
     let line: String = words.isEmpty ? "sh" : words.joined(separator: " ")
-    if own.count == 1, let network = try namedNamespace(arguments[0], &system) {
+    if nsenterArguments.count == 1, let network = try namedNamespace(arguments[0], &system) {
       return try NamespaceCommand.run(line, in: network, input: input, &system)
     }
     // A namespace can be named by its file instead: `--net=/proc/1/ns/net`, `-n/proc/1/ns/net`.
     var targeted: [String] = []
-    for word in own {
+    for word in nsenterArguments {
       guard let slash = word.firstIndex(of: "/") else {
         targeted.append(word)
         continue

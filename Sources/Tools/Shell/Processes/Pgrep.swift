@@ -2,7 +2,7 @@ import Cluster
 import Getopt
 import Patterns
 
-/// Processes by their command lines (`pgrep`), and signals to them (`pkill`).
+/// `pgrep` finds processes by name or command line, and `pkill` sends them a signal.
 struct Pgrep: Command {
   let name: String
 
@@ -27,10 +27,10 @@ struct Pgrep: Command {
       throw .exit(2, "\(name): regex error: \(pattern)")
     }
     var status: Int32 = 1
-    let own = system.pid
+    let currentPID = system.pid
     var found = system.processTable().filter { entry in
       let text = options.has("f") ? entry.command : entry.name
-      return !(entry.target.program == own && entry.name == name)
+      return !(entry.target.program == currentPID && entry.name == name)
         && expression.captures(in: text) != nil
     }
     if options.has("o") { found = found.min { $0.startedAt < $1.startedAt }.map { [$0] } ?? [] }

@@ -2,7 +2,8 @@ import Cluster
 import Getopt
 import Simulation
 
-/// `ps` of procps 4. BusyBox's lists all processes whatever the options, and takes `-o` alone.
+/// `ps` (procps 4). BusyBox's version always lists every process, and has a fixed format unless
+/// `-o` is given.
 struct Ps: Command {
   let name = "ps"
 
@@ -31,7 +32,7 @@ struct Ps: Command {
       if word != name { column.title = String(word.dropFirst(name.count + 1)) }
       return column
     }
-    if !isBusybox { table = Self.chosen(of: table, options, users, own: system.pid) }
+    if !isBusybox { table = Self.selected(of: table, options, users, currentPID: system.pid) }
     for key in options.list("k").reversed() {
       let column = try column(String(key.drop { "+-".contains($0) }))
       table.sort { key.hasPrefix("-") ? column.precedes($1, $0) : column.precedes($0, $1) }
@@ -50,13 +51,15 @@ struct Ps: Command {
     return table.isEmpty ? 1 : 0
   }
 
-  /// The options, with BSD's (`auxf`, also written `-aux`) as letters of their own.
+  /// Parses the options. BSD-style ones (`auxf`, also written `-aux`) become letters that do not
+  /// clash with the standard ones: `B` marks the style, `u` becomes `v`, and `f` becomes `H`.
   private static func options(_ arguments: [String]) -> Arguments {
     var words = arguments
     if let first = words.first,
       first.first?.isLetter == true || !first.hasPrefix("--") && first.contains("x")
     {
-      words[0] = "-B" + first.drop { $0 == "-" }.map { $0 == "u" ? "v" : $0 == "f" ? "H" : $0 }
+      let bsdLetters: [Character: Character] = ["u": "v", "f": "H"]
+      words[0] = "-B" + first.drop { $0 == "-" }.map { bsdLetters[$0] ?? $0 }
     }
     return Arguments(
       words, for: "ps", flags: "eAaxfFlwvhHB", values: "opPCuk",
@@ -81,15 +84,17 @@ struct Ps: Command {
       ? ["pid", "tname", "stat", "bsdtime", "args"] : ["pid", "tname", "time", "ucmd"]
   }
 
-  /// The processes that any of the options selects; without one, those of the terminal.
-  private static func chosen(
-    of table: [ProcessEntry], _ options: Arguments, _ users: Names, own: Int
+  /// The processes that any of the options selects. By default, those of the current terminal.
+  private static func selected(
+    of table: [ProcessEntry], _ options: Arguments, _ users: Names, currentPID: Int
   ) -> [ProcessEntry] {
     if "eAax".contains(where: options.has) { return table }
     let numbers = options.list("p") + options.operands
     if numbers.isEmpty, !"PCu".contains(where: options.has) {
-      let typed = table.first { $0.target == .loginShell }?.number
-      return table.filter { $0.target.program == own || $0.number == typed || $0.parent == typed }
+      let loginShell = table.first { $0.target == .loginShell }?.number
+      return table.filter {
+        $0.target.program == currentPID || $0.number == loginShell || $0.parent == loginShell
+      }
     }
     return table.filter { entry in
       numbers.contains(String(entry.number)) || options.list("P").contains(String(entry.parent))
@@ -98,15 +103,17 @@ struct Ps: Command {
     }
   }
 
-  /// Children below their parents, each with the branch that is drawn before it. Those of process 1 stand at the edge.
+  /// Orders children after their parents, each with the tree lines to draw before it. The children
+  /// of PID 1 are not indented.
   private static func forest(_ table: [ProcessEntry]) -> [(ProcessEntry, String)] {
     let numbers = Set(table.map(\.number)).subtracting([1])
     var children = Dictionary(grouping: table) { numbers.contains($0.parent) ? $0.parent : 0 }
     func rows(below parent: Int, _ indent: String) -> [(ProcessEntry, String)] {
-      let own = children.removeValue(forKey: parent) ?? []
-      return own.flatMap { entry in
-        let deeper = parent == 0 ? "" : indent + (entry == own.last ? "    " : " |  ")
-        return [(entry, parent == 0 ? "" : indent + " \\_ ")] + rows(below: entry.number, deeper)
+      let siblings = children.removeValue(forKey: parent) ?? []
+      return siblings.flatMap { (entry: ProcessEntry) -> [(ProcessEntry, String)] in
+        if parent == 0 { return [(entry, "")] + rows(below: entry.number, "") }
+        let deeper = indent + (entry == siblings.last ? "    " : " |  ")
+        return [(entry, indent + " \\_ ")] + rows(below: entry.number, deeper)
       }
     }
     return rows(below: 0, "")

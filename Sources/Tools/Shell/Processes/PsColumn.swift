@@ -24,7 +24,8 @@ struct PsColumn {
     self.text = text
   }
 
-  /// - Parameter memory: the bytes that the machine has.
+  /// Nil for an unknown column name.
+  /// - Parameter memory: the machine's total memory in bytes.
   init?(_ name: String, users: Names, memory: Int64, now: Instant) {
     func two(_ number: Int64) -> String { String(number).leftPadded(to: 2, with: "0") }
     func age(_ entry: ProcessEntry) -> Int64 { (now - entry.startedAt).count / 1000 }
@@ -73,14 +74,14 @@ struct PsColumn {
     return isNumber && left.count != right.count ? left.count < right.count : left.precedes(right)
   }
 
-  /// The cell at the column's width; the last one of a row is as long as it is.
+  /// Pads or truncates text to the column's width. The last text column is left as it is.
   func cell(_ text: String, isLast: Bool) -> String {
     if isNumber { return text.leftPadded(to: width) }
     return isLast ? text : String(text.prefix(width)).rightPadded(to: width)
   }
 }
 
-/// Times and shares as ps and top write them.
+/// Formats times and percentages for ps and top.
 enum ProcessTime {
   static func clock(_ instant: Instant) -> String {
     let minutes = instant.unixSeconds / 60 % 1440
@@ -88,6 +89,6 @@ enum ProcessTime {
     return two(minutes / 60) + ":" + two(minutes % 60)
   }
 
-  /// A number of tenths: `12.5`.
+  /// Formats a count of tenths: `12.5` for 125.
   static func tenths(_ number: Int64) -> String { "\(number / 10).\(number % 10)" }
 }

@@ -2,7 +2,7 @@ import Cluster
 import Getopt
 import Tree
 
-/// `pstree` of psmisc 23.6, without threads, which the model's processes do not have.
+/// `pstree` (psmisc 23.6). It shows no threads, because simulated processes have none.
 struct Pstree: Command {
   let name = "pstree"
 
@@ -35,7 +35,7 @@ struct Pstree: Command {
     }
     let isScreen = system.context.isTerminal && system.outputSink == .screen(.output)
     let width: Int = isScreen ? max(1, system.context.columns) : 132
-    // Lines are drawn in a UTF-8 locale only, which machines have and most images lack.
+    // Box-drawing characters need a UTF-8 locale, which machines have and most images lack.
     var isASCII = options.has("A") || !isScreen
     if case .container = system.context.place { isASCII = true }
     var tree = ProcessTree(options: options, isASCII: isASCII, children: children)
@@ -50,24 +50,25 @@ struct Pstree: Command {
 private struct ProcessTree {
   let options: Arguments
   let isASCII: Bool
-  /// Those still to be drawn, by their parent's number.
+  /// The processes that have not been drawn yet, by parent PID.
   var children: [Int: [ProcessEntry]]
 
-  /// A process with its descendants; nil is process 0, the parent of what `kubectl exec` starts.
+  /// Draws a process and its descendants. A nil `entry` is PID 0, the parent of the processes that
+  /// `kubectl exec` starts.
   mutating func lines(of entry: ProcessEntry?, width: Int) -> [String] {
     let head = label(of: entry, width: width)
-    let own: [ProcessEntry] = children.removeValue(forKey: entry?.number ?? 0) ?? []
-    if own.isEmpty { return [head] }
+    let directChildren: [ProcessEntry] = children.removeValue(forKey: entry?.number ?? 0) ?? []
+    if directChildren.isEmpty { return [head] }
     var branches: [[String]] = []
-    for child in own { branches.append(lines(of: child, width: width - 4)) }
+    for child in directChildren { branches.append(lines(of: child, width: width - 4)) }
     let isBelow = options.has("a")
     if !isBelow { branches = Self.folded(branches) }
     let indent = String(repeating: " ", count: isBelow ? 2 : head.count + 1)
     let (only, first, middle, last, bar): (String, String, String, String, String) =
       isASCII ? ("---", "-+-", "|-", "`-", "| ") : ("───", "─┬─", "├─", "└─", "│ ")
     var rows: [String] = isBelow ? [head] : []
-    for (place, branch) in branches.enumerated() {
-      let isLast = place == branches.count - 1
+    for (index, branch) in branches.enumerated() {
+      let isLast = index == branches.count - 1
       var lead: String = indent + (isLast ? last : middle)
       if rows.isEmpty { lead = head + (isLast ? only : first) }
       for line in branch {
@@ -85,16 +86,17 @@ private struct ProcessTree {
     guard options.has("a"), let command = entry?.command else { return text }
     if entry?.target == ProcessEntry.Target.kernel, command.hasPrefix("[") { return "(\(text))" }
     let words: [Substring] = command.split(separator: " ")
-    for place in words.indices.dropFirst() {
-      let longer = "\(text) \(words[place])"
-      let room: Int = place == words.count - 1 ? width : width - 4
+    for index in words.indices.dropFirst() {
+      let longer = "\(text) \(words[index])"
+      let room: Int = index == words.count - 1 ? width : width - 4
       if longer.count >= room { return text + " ..." }
       text = longer
     }
     return text
   }
 
-  /// Equal branches as one, `2*[name]`; the bracket closes on each of its lines.
+  /// Merges identical branches into one, as `2*[name]`. The bracket closes on each line of the
+  /// branch.
   private static func folded(_ branches: [[String]]) -> [[String]] {
     var counts: [[String]: Int] = [:]
     for branch in branches { counts[branch, default: 0] += 1 }

@@ -1,7 +1,8 @@
 import Cluster
 
 extension System {
-  /// Reports a unit that the model lacks, if real machines often have it or the user wrote its file.
+  /// Adds a note for a unit that is not simulated, if real machines often have it or the user wrote
+  /// its unit file.
   mutating func reportMissingUnit(_ name: String) {
     let table = ShellLimitations.units
     for folder in ["/etc/systemd/system", "/lib/systemd/system", UnitFiles.folder]

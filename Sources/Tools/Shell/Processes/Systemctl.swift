@@ -5,7 +5,7 @@ import Patterns
 import Simulation
 import Tree
 
-/// The services of a machine (systemd 252).
+/// `systemctl` (systemd 252): manages a machine's services.
 struct Systemctl: Command {
   let name = "systemctl"
   let isInContainers = false
@@ -44,11 +44,11 @@ struct Systemctl: Command {
         throw system.unsimulated("systemctl --type=" + type)
       }
       let chosen = units.filter { unit in
-        let own = [
+        let unitStates = [
           "loaded", Self.isEnabled(unit, &system) ? "enabled" : "disabled", unit.activeState,
           unit.isRunning ? "running" : "dead",
         ]
-        return (states.isEmpty || states.contains(where: own.contains))
+        return (states.isEmpty || states.contains(where: unitStates.contains))
           && (words.count < 2
             || words.dropFirst().contains { pattern in
               let glob = Glob(Field(pattern, quoted: false))
@@ -98,17 +98,20 @@ struct Systemctl: Command {
                 "Correct the name, or run the command on the machine that has the unit",
                 "改正名称，或在有该单元的机器上运行此命令")))
         system.reportMissingUnit(name)
-        system.printError(
-          verb == "status" || verb == "is-active"
-            ? verb == "status" ? "Unit \(name).service could not be found." : "inactive"
-            : "Failed to \(verb) \(name).service: Unit \(name).service not found.")
+        let (message, exitCode): (String, Int32) =
+          switch verb {
+          case "status": ("Unit \(name).service could not be found.", 4)
+          case "is-active": ("inactive", 3)
+          default: ("Failed to \(verb) \(name).service: Unit \(name).service not found.", 5)
+          }
+        system.printError(message)
         if system.context.place == .workstation {
           system.printError(
             Text(
               "(This is your own machine. For a node: on NODE systemctl …)",
               "（这是你自己的机器。操作节点请用：on 节点 systemctl …）")[system.context.language])
         }
-        status = verb == "is-active" ? 3 : verb == "status" ? 4 : 5
+        status = exitCode
         continue
       }
       if ["start", "stop", "restart", "kill"].contains(verb), system.context.place == .workstation,
@@ -141,19 +144,20 @@ struct Systemctl: Command {
       }
       if unit.isRunning { _ = try system.signal(number: unit.number, signal) }
     case "show":
-      let wanted = options.all("p").flatMap { $0.split(separator: ",").map(String.init) }
-      for name in wanted where !unit.properties.contains(where: { $0.key == name }) {
+      let requested = options.all("p").flatMap { $0.split(separator: ",").map(String.init) }
+      for name in requested where !unit.properties.contains(where: { $0.key == name }) {
         system.note("systemctl show -p " + name, kind: "other unit properties")
       }
-      if wanted.isEmpty { system.note("systemctl show --all", kind: "other unit properties") }
-      for (key, value) in unit.properties where wanted.isEmpty || wanted.contains(key) {
+      if requested.isEmpty { system.note("systemctl show --all", kind: "other unit properties") }
+      for (key, value) in unit.properties where requested.isEmpty || requested.contains(key) {
         system.print(options.has("V") ? value : "\(key)=\(value)")
       }
     case "is-active":
       if !options.has("q") { system.print(unit.activeState) }
       return unit.isRunning ? 0 : 3
     case "is-failed":
-      system.print(unit.result != nil ? "failed" : unit.isRunning ? "active" : "inactive")
+      let stateWithoutFailure: String = unit.isRunning ? "active" : "inactive"
+      system.print(unit.result != nil ? "failed" : stateWithoutFailure)
       return unit.result != nil ? 0 : 1
     case "is-enabled":
       let isEnabled = Self.isEnabled(unit, &system)
@@ -180,31 +184,31 @@ struct Systemctl: Command {
   }
 
   private func enable(
-    _ unit: MachineUnit, _ isWanted: Bool, _ system: inout System
+    _ unit: MachineUnit, _ shouldEnable: Bool, _ system: inout System
   ) throws(Halt) {
     let link = UnitFiles.link(of: unit.name)
-    guard Self.isEnabled(unit, &system) != isWanted else { return }
+    guard Self.isEnabled(unit, &system) != shouldEnable else { return }
     let target = "/lib/systemd/system/\(unit.name).service"
     let problem =
-      isWanted ? system.make(.link(target), at: link) : system.removeFile(link)
+      shouldEnable ? system.make(.link(target), at: link) : system.removeFile(link)
     if let problem {
-      throw .exit(1, "Failed to \(isWanted ? "enable" : "disable") unit: \(problem.text)")
+      throw .exit(1, "Failed to \(shouldEnable ? "enable" : "disable") unit: \(problem.text)")
     }
     system.printError(
-      isWanted ? "Created symlink \(link) → \(target)." : "Removed \"\(link)\".")
+      shouldEnable ? "Created symlink \(link) → \(target)." : "Removed \"\(link)\".")
   }
 
-  /// The unit's own file, and those that add to it.
+  /// Prints the unit's file and its drop-ins.
   private func showFiles(of unit: MachineUnit, _ system: inout System) throws(Halt) {
     let path = UnitFiles.path(of: unit.name)
-    let paths = [path] + Self.additions(to: unit, &system)
-    for (place, path) in paths.enumerated() {
+    let paths = [path] + Self.dropInFiles(of: unit, &system)
+    for (index, path) in paths.enumerated() {
       guard case .text(let text) = try system.find(path) else { continue }
-      system.print((place == 0 ? "" : "\n") + "# \(path)\n" + text, terminator: "")
+      system.print((index == 0 ? "" : "\n") + "# \(path)\n" + text, terminator: "")
     }
   }
 
-  private static func additions(to unit: MachineUnit, _ system: inout System) -> [String] {
+  private static func dropInFiles(of unit: MachineUnit, _ system: inout System) -> [String] {
     ["/etc/systemd/system", UnitFiles.folder].flatMap { folder in
       let folder = "\(folder)/\(unit.name).service.d"
       return (system.names(in: folder) ?? []).map { folder + "/" + $0 }
@@ -214,7 +218,7 @@ struct Systemctl: Command {
   /// The last `ExecStart` in the unit's files. Drop-ins apply in the order of their names.
   private static func startCommand(of unit: MachineUnit, _ system: inout System) -> String {
     let key: String = "ExecStart="
-    let dropIns: [String] = additions(to: unit, &system).filter { $0.hasSuffix(".conf") }.sorted {
+    let dropIns: [String] = dropInFiles(of: unit, &system).filter { $0.hasSuffix(".conf") }.sorted {
       FilePath.split($0).name > FilePath.split($1).name
     }
     for path in dropIns + [UnitFiles.path(of: unit.name)] {
@@ -262,9 +266,9 @@ struct Systemctl: Command {
     system.print(
       "     Loaded: loaded (/lib/systemd/system/\(unit.name).service; \(Self.isEnabled(unit, &system) ? "enabled" : "disabled"); preset: enabled)"
     )
-    for (place, path) in Self.additions(to: unit, &system).enumerated() {
+    for (index, path) in Self.dropInFiles(of: unit, &system).enumerated() {
       let (folder, file) = FilePath.split(path)
-      if place == 0 { system.print("    Drop-In: \(folder)") }
+      if index == 0 { system.print("    Drop-In: \(folder)") }
       system.print("             └─\(file)")
     }
     system.print(
@@ -292,7 +296,13 @@ struct Systemctl: Command {
 
 extension MachineUnit {
   fileprivate var activeState: String {
-    isRunning ? "active" : result != nil ? "activating" : "inactive"
+    if isRunning { return "active" }
+    return result != nil ? "activating" : "inactive"
+  }
+
+  private var subState: String {
+    if isRunning { return "running" }
+    return result != nil ? "auto-restart" : "dead"
   }
 
   fileprivate var exitDescription: String {
@@ -312,13 +322,13 @@ extension MachineUnit {
       "MainPID": String(isRunning ? number : 0),
       "Result": result ?? "success", "Id": name + ".service", "Description": description,
       "ActiveState": activeState,
-      "SubState": isRunning ? "running" : result != nil ? "auto-restart" : "dead",
+      "SubState": subState,
     ]
   }
 }
 
 extension Systemctl {
-  /// `5min`, `1h 20min`, as systemd writes how long ago something was.
+  /// Formats an elapsed time as systemd does: `5min` or `1h 20min`.
   static func span(_ seconds: Int64) -> String {
     switch seconds {
     case ..<60: "\(max(0, seconds))s"
@@ -329,7 +339,7 @@ extension Systemctl {
   }
 }
 
-/// `service NAME ACTION`, which hands over to systemctl.
+/// `service NAME ACTION`, which delegates to systemctl.
 struct ServiceCommand: Command {
   let name: String = "service"
   let isInContainers: Bool = false

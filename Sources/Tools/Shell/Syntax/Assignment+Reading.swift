@@ -36,8 +36,8 @@ extension Assignment {
     let items: [Substring] = text.split(separator: ":", omittingEmptySubsequences: false)
     return items.enumerated().flatMap { position, item -> [Word.Part] in
       let colon: String = position < items.count - 1 ? ":" : ""
-      let isWhole: Bool = !colon.isEmpty || index == parts.count - 1
-      guard position > 0 || index == 0, item.hasPrefix("~/") || item == "~" && isWhole else {
+      let endsItem: Bool = !colon.isEmpty || index == parts.count - 1
+      guard position > 0 || index == 0, item.hasPrefix("~/") || item == "~" && endsItem else {
         return [.text(item + colon, isQuoted: false)]
       }
       return [.parameter(home, isQuoted: true), .text(item.dropFirst() + colon, isQuoted: false)]

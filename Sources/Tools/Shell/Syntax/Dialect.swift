@@ -4,7 +4,7 @@ import Cluster
 enum Dialect: Sendable { case bash, ash, dash }
 
 extension System {
-  /// True if dash itself runs the command, which is then its builtin rather than the program of coreutils.
+  /// True if the shell is dash, whose builtins (such as `echo`) differ from the coreutils programs.
   var isInDash: Bool { session.isPOSIX && dialect == .dash }
 
   /// Machines have bash at the prompt. `sh` is dash on Debian, ash with BusyBox, and bash on Red Hat.
@@ -12,6 +12,7 @@ extension System {
     if session.isBash { return .bash }
     guard case .container = context.place else { return session.isPOSIX ? .dash : .bash }
     let base: ImageBase = imageBase
-    return base.isBusybox ? .ash : base == .redhat ? .bash : .dash
+    if base.isBusybox { return .ash }
+    return base == .redhat ? .bash : .dash
   }
 }

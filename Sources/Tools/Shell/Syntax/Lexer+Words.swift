@@ -1,6 +1,6 @@
-// Words: quotes and expansions.
+// Scans words, with their quotes and expansions.
 extension Lexer {
-  /// Collects the parts of a word; neighbouring text of one kind becomes one part.
+  /// Collects the parts of a word. Adjacent text with the same quoting becomes one part.
   private struct Builder {
     var parts: [Word.Part] = []
     private var text = String.UnicodeScalarView()
@@ -12,7 +12,7 @@ extension Lexer {
       text.append(scalar)
     }
 
-    /// Quotes around nothing still make a word.
+    /// Starts a text part, so that empty quotes (`''`) still produce a word.
     mutating func open(quoted: Bool) {
       if isOpen, isQuoted != quoted { close() }
       isOpen = true
@@ -43,18 +43,18 @@ extension Lexer {
     current == ">" ? .outputProcess(try substitution()) : .process(try substitution())
   }
 
-  /// The expression behind `=~`, to which brackets and `|` belong.
+  /// Scans the regular expression after `=~`, in which parentheses and `|` are not operators.
   mutating func regularExpression() throws(SyntaxError) -> Word {
     skipBlanks()
-    var open = 0
+    var openParentheses = 0
     return try word { scalar in
-      if scalar == "(" { open += 1 }
-      if scalar == ")" { open -= 1 }
-      return open < 0 || open == 0 && scalar.properties.isWhitespace
+      if scalar == "(" { openParentheses += 1 }
+      if scalar == ")" { openParentheses -= 1 }
+      return openParentheses < 0 || openParentheses == 0 && scalar.properties.isWhitespace
     }
   }
 
-  /// A word up to an unquoted scalar at which `isEnd` holds.
+  /// Scans a word up to the first unquoted character for which `isEnd` returns true.
   private mutating func word(until isEnd: (Unicode.Scalar) -> Bool) throws(SyntaxError) -> Word {
     var builder = Builder()
     while let scalar = current, !isEnd(scalar) {
@@ -99,7 +99,7 @@ extension Lexer {
     throw unterminatedString("'")
   }
 
-  /// `$'…'`, in which backslash sequences stand for characters.
+  /// Scans `$'…'` and decodes its backslash escapes.
   private mutating func escapeQuoted(_ builder: inout Builder) throws(SyntaxError) {
     position += 2
     var raw = String.UnicodeScalarView()
@@ -153,7 +153,7 @@ extension Lexer {
     throw unterminatedString("\"")
   }
 
-  /// The expansion that a `$` or a backquote begins; nil when the character is literal.
+  /// Scans the expansion that starts at a `$` or a backquote. Nil if the character is literal.
   mutating func expansion(isQuoted: Bool) throws(SyntaxError) -> Word.Part? {
     if current == "`" { return .command(try backquoted(isQuoted: isQuoted), isQuoted: isQuoted) }
     guard let next = ahead(1) else { return nil }
@@ -180,7 +180,7 @@ extension Lexer {
     }
   }
 
-  /// A variable's name, a digit or a special sign.
+  /// Scans a variable name, a positional parameter or a special parameter such as `?`.
   private mutating func parameterName(isBraced: Bool) -> String? {
     guard let first = current else { return nil }
     if isNameStart(first) {
@@ -205,6 +205,7 @@ extension Lexer {
     return String(first)
   }
 
+  /// Scans `${…}`, starting after the opening brace.
   private mutating func braced(isQuoted: Bool) throws(SyntaxError) -> Parameter {
     try deepen()
     defer { depth -= 1 }
@@ -234,35 +235,37 @@ extension Lexer {
       position += 1
       return parameter
     }
-    var sign = ""
+    var symbol = ""
     if current == ":" {
-      sign = ":"
+      symbol = ":"
       position += 1
     }
     guard let scalar = current else { throw badSubstitution() }
     if "-=+?".unicodeScalars.contains(scalar) {
-      sign.unicodeScalars.append(scalar)
+      symbol.unicodeScalars.append(scalar)
       position += 1
-    } else if sign.isEmpty, "#%/".unicodeScalars.contains(scalar) {
-      sign.unicodeScalars.append(scalar)
+    } else if symbol.isEmpty, "#%/".unicodeScalars.contains(scalar) {
+      symbol.unicodeScalars.append(scalar)
       position += 1
       if let next = current, next == scalar || scalar == "/" && (next == "#" || next == "%") {
-        sign.unicodeScalars.append(next)
+        symbol.unicodeScalars.append(next)
         position += 1
       }
-    } else if sign.isEmpty, dialect == .bash,
+    } else if symbol.isEmpty, dialect == .bash,
       let change = ["^^}", ",,}", "^}", ",}"].first(where: { starts(with: $0) })
     {
-      sign = String(change.dropLast())
-      position += sign.count
-    } else if sign.isEmpty, "^,@".unicodeScalars.contains(scalar) {
+      symbol = String(change.dropLast())
+      position += symbol.count
+    } else if symbol.isEmpty, "^,@".unicodeScalars.contains(scalar) {
       throw bashOnly("${NAME\(scalar)…}", otherwise: badSubstitution())
-    } else if sign.isEmpty || scalar == "}" {
+    } else if symbol.isEmpty || scalar == "}" {
       throw badSubstitution()
     }
     if isLength { throw failure("Bad substitution") }
-    parameter.operator = sign
-    let divider: Unicode.Scalar? = sign == ":" ? ":" : sign.hasPrefix("/") ? "/" : nil
+    parameter.operator = symbol
+    var divider: Unicode.Scalar?
+    if symbol == ":" { divider = ":" }
+    if symbol.hasPrefix("/") { divider = "/" }
     parameter.word = try word { $0 == "}" || $0 == divider }
     if let divider, current == divider {
       position += 1
@@ -277,11 +280,13 @@ extension Lexer {
     current == nil ? failure("Missing '}'", incomplete: true) : failure("Bad substitution")
   }
 
+  /// Increments `depth` and enforces its limit. The caller decrements it afterward.
   mutating func deepen() throws(SyntaxError) {
     depth += 1
     if depth > Self.depthLimit { throw failure("too many levels of nesting") }
   }
 
+  /// Parses the commands of `$(…)`, `<(…)` or `>(…)`, starting at the two opening characters.
   private mutating func substitution() throws(SyntaxError) -> Program {
     try deepen()
     defer { depth -= 1 }
@@ -325,7 +330,8 @@ extension Lexer {
     return program
   }
 
-  /// The expressions up to `))`, behind so many opening signs; nil when the brackets turn out to begin a subshell.
+  /// Skips `count` opening characters and scans arithmetic expressions, split at `separator`, up to
+  /// `))`. Returns nil and rewinds if the parentheses turn out to open a subshell.
   mutating func arithmetic(skipping count: Int, separator: Unicode.Scalar? = nil)
     throws(SyntaxError) -> [Word]?
   {
@@ -336,9 +342,9 @@ extension Lexer {
     position += count
     var words: [Word] = []
     var builder = Builder()
-    var open = 0
+    var openParentheses = 0
     while let scalar = current {
-      if scalar == ")", open == 0 {
+      if scalar == ")", openParentheses == 0 {
         guard ahead(1) == ")" else { break }
         position += 2
         builder.close()
@@ -351,8 +357,8 @@ extension Lexer {
         builder = Builder()
         continue
       }
-      if scalar == "(" { open += 1 }
-      if scalar == ")" { open -= 1 }
+      if scalar == "(" { openParentheses += 1 }
+      if scalar == ")" { openParentheses -= 1 }
       if scalar == "\n" { line += 1 }
       if scalar == "$" || scalar == "`", let part = try expansion(isQuoted: true) {
         builder.add(part)
@@ -374,7 +380,7 @@ func isNameStart(_ scalar: Unicode.Scalar) -> Bool {
 }
 func isNamePart(_ scalar: Unicode.Scalar) -> Bool { isNameStart(scalar) || isDigit(scalar) }
 
-/// True when a text can be a variable's name.
+/// True if the string is a valid variable name.
 func isName(_ text: String) -> Bool {
   guard let first = text.unicodeScalars.first, isNameStart(first) else { return false }
   return text.unicodeScalars.allSatisfy(isNamePart)

@@ -1,17 +1,20 @@
 import Resources
 
-/// Splits shell text into words and operators; the text may be given in the middle of a larger one.
+/// Splits shell source into words and operators. A nested parser continues on a copy of the lexer,
+/// so scanning can start in the middle of the source.
 struct Lexer {
   enum Token {
     case word(Word)
     case symbol(String)
-    /// Digits right before `<` or `>`.
+    /// The file descriptor right before `<` or `>`.
     case number(Int)
     case newline
     case end
   }
 
-  private struct Request {
+  /// A here-document whose body starts after the current line.
+  private struct PendingDocument {
+    /// Its index in `documents`.
     let number: Int
     let delimiter: String
     let isQuoted: Bool
@@ -23,17 +26,19 @@ struct Lexer {
   var line = 1
   /// Where the last token began.
   private(set) var tokenStart = 0
+  /// The bodies of the here-documents, which `Redirection.Target.document` refers to by index.
   var documents: [Word] = []
-  private var requests: [Request] = []
-  /// True if a here-document without its delimiter is an error. Otherwise it ends with the text, as in a script.
+  private var pendingDocuments: [PendingDocument] = []
+  /// True if a here-document without its delimiter is an error. Otherwise the document ends at the
+  /// end of the source, as in a script.
   var requiresDelimiters: Bool = false
-  /// How deep in substitutions this stands.
+  /// The nesting depth of substitutions and compound commands.
   var depth = 0
   /// The aliases, which replace a command's first word.
   var aliases = StringMap()
-  /// The aliases whose texts were put in, each with the position where its text ends.
+  /// The aliases expanded so far, each with the position where its replacement text ends.
   private var replaced: [(name: String, end: Int)] = []
-  /// The number of aliases that were replaced: those that name each other twice multiply.
+  /// Counts alias expansions, to stop the exponential growth of aliases that use each other twice.
   var replacements = 0
 
   var dialect: Dialect = .bash
@@ -57,7 +62,7 @@ struct Lexer {
       terminator: .quote(mark))
   }
 
-  /// The error for syntax that bash has and the model lacks.
+  /// Marks `error` as valid bash syntax that is not simulated. Other dialects get it unchanged.
   func bashOnly(_ feature: String, otherwise error: SyntaxError) -> SyntaxError {
     var error = error
     if dialect == .bash { error.feature = feature }
@@ -70,9 +75,8 @@ struct Lexer {
   }
 
   private static let symbols = [
-    "&>>", "<<<", "<<-", "&&", "||", ";;", ">>", "<<", ">&", "<&", "<>", ">|", "&>", ";", "&", "|",
-    "(",
-    ")", "<", ">",
+    "&>>", "<<<", "<<-", "&&", "||", ";;", ">>", "<<", ">&", "<&", "<>", ">|", "&>",
+    ";", "&", "|", "(", ")", "<", ">",
   ]
 
   static func isMeta(_ scalar: Unicode.Scalar) -> Bool {
@@ -86,7 +90,7 @@ struct Lexer {
     skipBlanks()
     tokenStart = position
     guard let scalar = current else {
-      if !requests.isEmpty { try readDocuments() }
+      if !pendingDocuments.isEmpty { try readDocuments() }
       return .end
     }
     if scalar == "\n" {
@@ -123,16 +127,16 @@ struct Lexer {
     return .word(word)
   }
 
-  /// The aliases that apply to the last token: none does within its own text.
+  /// The aliases that apply to the last token. An alias is not expanded inside its own text.
   var applicableAliases: StringMap {
     var known = aliases
     for alias in replaced where alias.end > tokenStart { known[alias.name] = nil }
     return known
   }
 
-  /// Puts an alias's text in the place of the last token, to be read next.
-  mutating func replaceToken(_ name: String, by other: String) throws(SyntaxError) {
-    let scalars = Array(other.unicodeScalars)
+  /// Replaces the last token with the text of the alias `name`, which is then scanned next.
+  mutating func replaceToken(_ name: String, by replacement: String) throws(SyntaxError) {
+    let scalars = Array(replacement.unicodeScalars)
     let start = tokenStart
     replacements += 1 + scalars.count / 100
     guard replacements <= 1000 else { throw failure("too many levels of nesting") }
@@ -144,7 +148,7 @@ struct Lexer {
     position = start
   }
 
-  /// Goes on behind what a copy has read, in the text as its aliases have left it.
+  /// Continues where a nested parser's lexer stopped, keeping the aliases that it expanded.
   mutating func follow(_ inner: Lexer) {
     text = inner.text
     replaced = inner.replaced
@@ -155,10 +159,10 @@ struct Lexer {
   }
 
   func starts(with symbol: String) -> Bool {
-    var place = position
+    var index = position
     for scalar in symbol.unicodeScalars {
-      guard place < text.count, text[place] == scalar else { return false }
-      place += 1
+      guard index < text.count, text[index] == scalar else { return false }
+      index += 1
     }
     return true
   }
@@ -183,7 +187,7 @@ struct Lexer {
 
   // MARK: Here-documents
 
-  /// Notes that a document follows after this line.
+  /// Registers a here-document whose body follows this line, and returns its index in `documents`.
   mutating func request(_ delimiter: Word, stripsTabs: Bool) -> Int {
     var text = ""
     var isQuoted = false
@@ -194,19 +198,19 @@ struct Lexer {
       }
     }
     documents.append(Word())
-    requests.append(
-      Request(
+    pendingDocuments.append(
+      PendingDocument(
         number: documents.count - 1, delimiter: text, isQuoted: isQuoted, stripsTabs: stripsTabs))
     return documents.count - 1
   }
 
   private mutating func readDocuments() throws(SyntaxError) {
-    let waiting = requests
-    requests = []
+    let waiting = pendingDocuments
+    pendingDocuments = []
     for request in waiting { documents[request.number] = try document(request) }
   }
 
-  private mutating func document(_ request: Request) throws(SyntaxError) -> Word {
+  private mutating func document(_ request: PendingDocument) throws(SyntaxError) -> Word {
     var body = String.UnicodeScalarView()
     let delimiter = Array(request.delimiter.unicodeScalars)
     while true {
@@ -233,7 +237,7 @@ struct Lexer {
     return try inner.documentWord()
   }
 
-  /// All of the text as within double quotes, where a double quote means itself.
+  /// Scans a here-document's body as if in double quotes, except that `"` is literal.
   private mutating func documentWord() throws(SyntaxError) -> Word {
     var parts: [Word.Part] = []
     var literal = String.UnicodeScalarView()

@@ -1,15 +1,15 @@
-// Single commands: simple ones and constructs.
+// Parses one command, simple or compound.
 extension Parser {
   mutating func statement() throws(SyntaxError) -> Statement {
     try lexer.deepen()
     defer { lexer.depth -= 1 }
     let kind: Statement.Kind
     try replaceAliases()
-    let sign = try sign()
+    let keyword = try sign()
     let line = lexer.line
     var isSymbol = false
     if case .symbol = try peek() { isSymbol = true }
-    switch sign {
+    switch keyword {
     case "("? where isSymbol:
       advance()
       if lexer.current == "(", let word = try lexer.arithmetic(skipping: 1)?.first {
@@ -20,10 +20,10 @@ extension Parser {
     case "{"?:
       advance()
       kind = .group(try inner(until: "}"))
-    case "if"?: kind = try choice()
+    case "if"?: kind = try ifClause()
     case "while"?, "until"?: kind = try loop()
-    case "for"?: kind = try each()
-    case "case"?: kind = try match()
+    case "for"?: kind = try forClause()
+    case "case"?: kind = try caseClause()
     case "function"? where lexer.dialect != .dash:
       let start = lexer.tokenStart
       advance()
@@ -31,7 +31,7 @@ extension Parser {
       advance()
       return try function(name, from: start, line: line)
     case "select"? where lexer.dialect == .bash, "coproc"? where lexer.dialect == .bash:
-      throw lexer.bashOnly(sign ?? "", otherwise: unexpected())
+      throw lexer.bashOnly(keyword ?? "", otherwise: unexpected())
     default: return try simple(line: line)
     }
     var redirections: [Redirection] = []
@@ -39,7 +39,7 @@ extension Parser {
     return Statement(kind: kind, redirections: redirections, line: line)
   }
 
-  /// Puts what an alias stands for in its place, at the beginning of a command; no alias stands for itself.
+  /// Expands aliases at the start of a command. An alias is never expanded recursively.
   private mutating func replaceAliases() throws(SyntaxError) {
     while case .word(let word) = try peek(), let name = word.bare,
       let text = lexer.applicableAliases[name]
@@ -49,9 +49,9 @@ extension Parser {
     }
   }
 
-  // MARK: Constructs
+  // MARK: Compound commands
 
-  private mutating func choice() throws(SyntaxError) -> Statement.Kind {
+  private mutating func ifClause() throws(SyntaxError) -> Statement.Kind {
     advance()
     var branches: [(condition: Program, body: Program)] = []
     while true {
@@ -91,8 +91,9 @@ extension Parser {
     return body
   }
 
-  /// `for ((START; CONDITION; STEP))` behind its first bracket.
-  private mutating func counting(from start: Int) throws(SyntaxError) -> Statement.Kind {
+  /// Parses `for ((START; CONDITION; STEP))` after its first parenthesis, and rewrites it as a
+  /// group of START and a loop.
+  private mutating func arithmeticFor(from start: Int) throws(SyntaxError) -> Statement.Kind {
     guard lexer.current == "(", let words = try lexer.arithmetic(skipping: 1, separator: ";"),
       words.count == 3
     else { throw lexer.failure("Bad for loop variable") }
@@ -114,10 +115,10 @@ extension Parser {
     return .group(Program(items: [item(.arithmetic(words[0]), isNegated: true), loop]))
   }
 
-  private mutating func each() throws(SyntaxError) -> Statement.Kind {
+  private mutating func forClause() throws(SyntaxError) -> Statement.Kind {
     let start: Int = lexer.tokenStart
     advance()
-    if try takes("(") { return try counting(from: start) }
+    if try takes("(") { return try arithmeticFor(from: start) }
     guard case .word(let word) = try peek(), let name = word.bare, isName(name) else {
       if case .end = try peek() { throw unexpected() }
       throw lexer.failure("Bad for loop variable")
@@ -143,7 +144,7 @@ extension Parser {
     return .each(name: name, words: words, body: try body())
   }
 
-  private mutating func match() throws(SyntaxError) -> Statement.Kind {
+  private mutating func caseClause() throws(SyntaxError) -> Statement.Kind {
     advance()
     guard case .word(let subject) = try peek() else { throw unexpected() }
     advance()
@@ -220,7 +221,7 @@ extension Parser {
     return Statement(kind: .function(name: name, body: [body], text: text), line: line)
   }
 
-  /// The words in the brackets of `a=(x y)`.
+  /// Parses the words in the parentheses of `a=(x y)`.
   private mutating func elements() throws(SyntaxError) -> [Word] {
     try expect("(")
     var words: [Word] = []
@@ -234,7 +235,7 @@ extension Parser {
     return words
   }
 
-  /// The words of `[[ … ]]`, in which `&&`, `<` and brackets mean no more than others.
+  /// Parses the words of `[[ … ]]`, in which `&&`, `<` and parentheses are ordinary words.
   private mutating func condition() throws(SyntaxError) -> [Word] {
     var words: [Word] = []
     while true {

@@ -1,6 +1,6 @@
 import Resources
 
-/// Reads shell text into a program (POSIX.1-2017, 2.10), with dash's messages.
+/// Parses shell source into a `Program` (POSIX.1-2017, 2.10), with dash's error messages.
 struct Parser {
   var lexer: Lexer
   private var token = Lexer.Token.end
@@ -8,7 +8,7 @@ struct Parser {
 
   init(_ lexer: Lexer) { self.lexer = lexer }
 
-  /// A whole text.
+  /// Parses a complete script.
   static func parse(
     _ text: String, aliases: StringMap = StringMap(), dialect: Dialect = .bash
   ) throws(SyntaxError) -> (program: Program, lexer: Lexer) {
@@ -27,7 +27,7 @@ struct Parser {
     return program
   }
 
-  /// A list within a larger text, up to a symbol, which is taken.
+  /// Parses a nested command list and consumes the `symbol` that closes it.
   mutating func inner(until symbol: String) throws(SyntaxError) -> Program {
     let program = try list(until: [symbol])
     try expect(symbol)
@@ -46,7 +46,7 @@ struct Parser {
 
   mutating func advance() { hasToken = false }
 
-  /// The keyword or symbol that comes next; nil for other words.
+  /// The text of the next token if it is an operator or an unquoted literal word; otherwise nil.
   mutating func sign() throws(SyntaxError) -> String? {
     switch try peek() {
     case .word(let word): word.bare
@@ -55,6 +55,7 @@ struct Parser {
     }
   }
 
+  /// Consumes the next token if it is `expected`, and returns whether it did.
   mutating func takes(_ expected: String) throws(SyntaxError) -> Bool {
     guard try sign() == expected else { return false }
     advance()
@@ -72,23 +73,23 @@ struct Parser {
   func unexpected(expecting expected: String? = nil) -> SyntaxError {
     var isEnd = false
     var shownLine = lexer.line
-    let what: String
+    let tokenName: String
     switch token {
     case .end:
-      what = "end of file"
+      tokenName = "end of file"
       isEnd = true
     case .newline:
-      what = "newline"
+      tokenName = "newline"
       shownLine -= 1
-    case .symbol(let symbol): what = "\"\(symbol)\""
-    case .number: what = "word"
+    case .symbol(let symbol): tokenName = "\"\(symbol)\""
+    case .number: tokenName = "word"
     case .word(let word):
       let keyword = word.bare.flatMap { Self.keywords.contains($0) ? $0 : nil }
-      what = keyword.map { "\"\($0)\"" } ?? "word"
+      tokenName = keyword.map { "\"\($0)\"" } ?? "word"
     }
     let tail = expected.map { " (expecting \"\($0)\")" } ?? ""
     return SyntaxError(
-      line: shownLine, unexpected: what, tail, isIncomplete: isEnd)
+      line: shownLine, unexpected: tokenName, tail, isIncomplete: isEnd)
   }
 
   static let keywords = [
@@ -99,7 +100,7 @@ struct Parser {
 
   // MARK: Lists
 
-  /// Commands up to one of the signs, which is left.
+  /// Parses commands up to one of the tokens in `ends`, which is not consumed.
   mutating func list(until ends: [String]) throws(SyntaxError) -> Program {
     var program = Program()
     while true {
@@ -108,9 +109,9 @@ struct Parser {
         if ends.isEmpty { return program }
         throw unexpected(expecting: ends.count == 1 ? ends[0] : nil)
       }
-      if let sign = try sign() {
-        if ends.contains(sign) { return program }
-        if Self.closers.contains(sign) {
+      if let next = try sign() {
+        if ends.contains(next) { return program }
+        if Self.closers.contains(next) {
           throw unexpected(expecting: ends.count == 1 ? ends[0] : nil)
         }
       }
@@ -122,7 +123,7 @@ struct Parser {
         advance()
       case .end: continue
       default:
-        if let sign = try sign(), ends.contains(sign) { return program }
+        if let next = try sign(), ends.contains(next) { return program }
         throw unexpected(expecting: ends.count == 1 ? ends[0] : nil)
       }
     }
@@ -132,11 +133,11 @@ struct Parser {
     _ = try peek()
     let start = lexer.tokenStart
     var operands = [Item.Operand(runsOnSuccess: nil, pipeline: try pipeline())]
-    while let sign = try sign(), sign == "&&" || sign == "||" {
+    while let connector = try sign(), connector == "&&" || connector == "||" {
       guard case .symbol = try peek() else { break }
       advance()
       try skipNewlines()
-      operands.append(.init(runsOnSuccess: sign == "&&", pipeline: try pipeline()))
+      operands.append(.init(runsOnSuccess: connector == "&&", pipeline: try pipeline()))
     }
     _ = try peek()
     let end = max(start, lexer.tokenStart)

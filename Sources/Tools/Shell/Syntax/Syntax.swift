@@ -1,21 +1,21 @@
-/// A parsed piece of shell text: a list of commands, and the here-documents that they name.
+/// A parsed list of commands, with the here-documents that they refer to.
 struct Program: Sendable {
   var items: [Item] = []
-  /// Only the outermost program of a text has these.
+  /// Here-document bodies. Only the outermost program of a script has them.
   var documents: [Word] = []
 }
 
-/// One entry of a list: pipelines joined by `&&` and `||`, maybe in the background.
+/// An AND-OR list: pipelines joined by `&&` and `||`, optionally run in the background.
 struct Item: Sendable {
   struct Operand: Sendable {
-    /// Runs when what came before succeeded (`&&`) or failed (`||`); nil for the first.
+    /// True after `&&`, false after `||`, and nil for the first pipeline.
     let runsOnSuccess: Bool?
     let pipeline: Pipeline
   }
 
   var operands: [Operand]
   var isBackground = false
-  /// As it was typed.
+  /// The source text.
   var text = ""
 }
 
@@ -33,11 +33,13 @@ struct Statement: Sendable {
     /// `((…))`.
     case arithmetic(Word)
     case loop(Loop)
-    /// Without words it goes through the arguments.
+    /// `for NAME in WORDS`. Without `in`, `words` is nil and the positional parameters are used.
     case each(name: String, words: [Word]?, body: Program)
+    /// `if`, with a branch for each `elif` too.
     case choice(branches: [(condition: Program, body: Program)], otherwise: Program?)
+    /// `case WORD in … esac`.
     case match(Word, cases: [(patterns: [Word], body: Program)])
-    /// With the text that it was written in.
+    /// A function definition, with its source text.
     case function(name: String, body: [Statement], text: String)
   }
 
@@ -66,10 +68,11 @@ struct Assignment: Sendable {
   var list: [Word]?
   /// `a+=x`.
   var isAppending = false
-  /// True for an argument of `export`, `declare`, `local` or `readonly`, which itself gets only the name.
+  /// True for an argument of `export`, `declare`, `local` or `readonly`. The builtin itself
+  /// receives only the name.
   var isDeclared: Bool = false
 
-  /// True for the one form that POSIX has.
+  /// True for `NAME=VALUE`, the only form in POSIX.
   var isPlain: Bool { index == nil && list == nil && !isAppending }
 }
 
@@ -77,6 +80,7 @@ struct Assignment: Sendable {
 struct Redirection: Sendable {
   enum Target: Sendable {
     case file(Word)
+    /// A here-document, as an index into `Program.documents`.
     case document(Int)
   }
 
@@ -104,7 +108,7 @@ struct Word: Sendable {
 
   var parts: [Part] = []
 
-  /// The word as a keyword or name, when nothing in it is quoted or expanded.
+  /// The word's text if nothing in it is quoted or expanded, as a keyword or a name requires.
   var bare: String? {
     if parts.count == 1, case .text(let text, false) = parts[0] { return text }
     return nil
@@ -118,28 +122,28 @@ struct Parameter: Sendable {
   /// Empty, or one of `-`, `:-`, `=`, `:=`, `+`, `:+`, `?`, `:?`, `#`, `##`, `%`, `%%`, `:`, `/`, `//`, `/#`, `/%`.
   var `operator` = ""
   var word = Word()
-  /// The length of `${x:1:2}`, the new text of `${x/a/b}`.
+  /// The length in `${x:1:2}`, or the replacement in `${x/a/b}`.
   var second: Word?
   /// `${a[1]}`.
   var index: Word?
   /// `${!a[@]}`.
   var isIndices = false
 
-  /// `@` or `*` where the parameter stands for all arguments, or for all elements of an array.
+  /// `@` or `*` if the parameter expands to all arguments or all elements of an array.
   var listSign: String? { ["@", "*"].first { $0 == index?.bare ?? name } }
 }
 
-/// Why a text is no shell program, as dash says it.
+/// A syntax error, with the message that dash prints.
 struct SyntaxError: Error {
   let line: Int
   let message: String
   /// True when more input could still make the text valid.
   var isIncomplete = false
-  /// The end of the here-document or string in which the text stops.
+  /// The missing terminator, if the source ends inside a here-document or a quoted string.
   var terminator: Terminator?
-  /// The valid syntax that is not simulated; nil for a mistake.
+  /// The name of the syntax if it is valid but not simulated; nil for a real syntax error.
   var feature: String?
-  /// The token that does not fit, and what ash says after it.
+  /// The unexpected token, and the " (expecting …)" suffix that ash prints after it.
   var unexpected: (token: String, expectation: String)?
 }
 

@@ -1,9 +1,9 @@
-/// The end of a here-document or a quoted string, without which a text stays incomplete.
+/// The token that must still appear to close a here-document or a quoted string.
 package enum Terminator: Sendable {
   case delimiter(String, stripsTabs: Bool)
   case quote(Unicode.Scalar)
 
-  /// False if the construct is still open after this line, whatever else the line holds.
+  /// A cheap test before parsing again. False means that `line` cannot close the construct.
   package func mayEnd(in line: String) -> Bool {
     switch self {
     case .delimiter(let word, let stripsTabs):

@@ -4,11 +4,12 @@ import Simulation
 
 // `watch [-n SECONDS] COMMAND…` repeats a command (procps' watch.c).
 extension Interpretation {
-  /// `watch` ends after this many milliseconds without new output: Ctrl-C cannot be pressed in model time.
-  private static let patience: Int64 = 60_000
+  /// `watch` ends after this many milliseconds without new output, because the learner cannot press
+  /// Ctrl-C in simulated time.
+  private static let idleTimeout: Int64 = 60_000
   /// It also ends after this many milliseconds, or this many frames, of output that keeps changing.
-  private static let longestWatch: Int64 = 120_000
-  private static let mostFrames: Int = 20
+  private static let maximumDuration: Int64 = 120_000
+  private static let maximumFrames: Int = 20
 
   mutating func watch(
     _ arguments: [String], _ frame: Frame, _ system: inout System
@@ -28,7 +29,7 @@ extension Interpretation {
         guard let time = Self.milliseconds(word) else {
           throw .exit(1, "watch: failed to parse argument: '\(word)'")
         }
-        interval = max(100, min(time, Self.patience))
+        interval = max(100, min(time, Self.idleTimeout))
       default: break
       }
     }
@@ -42,39 +43,40 @@ extension Interpretation {
         &system)
     }
     var last: String?
-    var quiet: Int64 = 0
+    var idleTime: Int64 = 0
     var elapsed: Int64 = 0
     var frames: Int = 0
-    while quiet < Self.patience, elapsed < Self.longestWatch, frames < Self.mostFrames {
+    while idleTime < Self.idleTimeout, elapsed < Self.maximumDuration, frames < Self.maximumFrames {
       if last != nil {
         rounds = 0
         try system.sleep(Milliseconds(interval))
         elapsed += interval
       }
       let text = try output(of: line, frame, &system)
-      let core = text.split(separator: "\n").map(Ages.removed).joined(separator: "\n")
-      if core == last {
-        quiet += interval
+      let withoutAges = text.split(separator: "\n").map(Ages.removed).joined(separator: "\n")
+      if withoutAges == last {
+        idleTime += interval
         continue
       }
       if system.printsToTerminal { system.print(Shell.clearing, terminator: "") }
       if hasTitle { system.print("Every \(seconds)s: \(line)\n") }
       system.print(text)
       if last != nil, endsAtChange { return .next }
-      last = core
-      quiet = 0
+      last = withoutAges
+      idleTime = 0
       frames += 1
     }
-    system.stopFollowing(saying: quiet < Self.patience ? Self.watchLimit : Self.watchUnchanged)
+    system.stopFollowing(
+      saying: idleTime < Self.idleTimeout ? Self.watchLimit : Self.watchUnchanged)
     return .next
   }
 
   private static let watchUnchanged = Text(
-    "(watch ended because the output did not change for \(patience / 1000) simulated seconds. The real one runs until you press Ctrl-C.)\n",
-    "（输出在 \(patience / 1000) 秒模拟时间内没有变化，watch 已结束。真实的 watch 会一直运行，按 Ctrl-C 才会停止。）\n")
+    "(watch ended because the output did not change for \(idleTimeout / 1000) simulated seconds. The real one runs until you press Ctrl-C.)\n",
+    "（输出在 \(idleTimeout / 1000) 秒模拟时间内没有变化，watch 已结束。真实的 watch 会一直运行，按 Ctrl-C 才会停止。）\n")
   private static let watchLimit = Text(
-    "(watch ended at its limit of \(longestWatch / 1000) simulated seconds or \(mostFrames) screens. The real one runs until you press Ctrl-C.)\n",
-    "（watch 已达到上限：\(longestWatch / 1000) 秒模拟时间或 \(mostFrames) 屏输出。真实的 watch 会一直运行，按 Ctrl-C 才会停止。）\n"
+    "(watch ended at its limit of \(maximumDuration / 1000) simulated seconds or \(maximumFrames) screens. The real one runs until you press Ctrl-C.)\n",
+    "（watch 已达到上限：\(maximumDuration / 1000) 秒模拟时间或 \(maximumFrames) 屏输出。真实的 watch 会一直运行，按 Ctrl-C 才会停止。）\n"
   )
 
   /// The output of a command line, including its errors.
@@ -82,14 +84,14 @@ extension Interpretation {
     of line: String, _ frame: Frame, _ system: inout System
   ) throws(Halt) -> String {
     system.beginCapture()
-    let balance = balance(system)
+    let nesting = balance(system)
     let visible = system.enterSubshell()
     defer { system.visibleRunning = visible }
     do throws(Halt) {
       _ = try runScript("{ \(line)\n} 2>&1", frame, &system)
       return system.endCapture()
     } catch {
-      restore(balance, &system)
+      restore(nesting, &system)
       let text = system.endCapture()
       guard case .exit(_, let message) = error else { throw error }
       return text + message

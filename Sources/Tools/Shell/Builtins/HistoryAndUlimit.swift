@@ -9,13 +9,13 @@ extension Interpretation {
     guard let count = Int(arguments.first ?? String(lines.count)), count >= 0 else {
       throw system.unsimulated("history \(arguments[0]) in a list or a script")
     }
-    for (place, text) in lines.enumerated().suffix(count) {
-      let number = String(isBusybox ? place : place + 1)
+    for (index, text) in lines.enumerated().suffix(count) {
+      let number = String(isBusybox ? index : index + 1)
       system.print("\(number.leftPadded(to: isBusybox ? 4 : 5))\(isBusybox ? " " : "  ")\(text)")
     }
   }
 
-  /// Prints a process's resource limits: containerd sets no limits of its own but for open files.
+  /// Runs `ulimit`, which only prints limits. containerd itself sets only the open files limit.
   func showLimits(_ arguments: [String], _ system: inout System) {
     let limits: [(letter: String, title: String, value: String)] = [
       ("-c", "core file size          (blocks, -c)", "unlimited"),

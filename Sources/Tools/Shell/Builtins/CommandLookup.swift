@@ -1,7 +1,7 @@
 import Cluster
 
 extension Interpretation {
-  /// `type`, `which` and `command -v` say what a name is; `command NAME` runs it.
+  /// Runs `type`, `which` or `command -v`, which look up names, or `command NAME`, which runs one.
   mutating func find(
     _ builtin: Builtin, _ arguments: [String], _ frame: Frame, _ system: inout System
   ) throws(Halt) -> Flow {
@@ -25,10 +25,14 @@ extension Interpretation {
         || (self.builtin(named: name, &system) != nil && !isBuiltin)
         || isKubectlShortcut(name, &system)
       let isLost: Bool = override(of: name, &system) == .lost
-      let file =
+      // On a machine, a simulated program has no file unless a node's package installed it.
+      let hasNoFile: Bool =
         isSimulated && !isInContainer(system)
-          && system.packagedPath(of: FilePath.plain(name)) == nil
-        ? nil : system.executable(name).flatMap { system.known($0)?.isFile == true ? $0 : nil }
+        && system.packagedPath(of: FilePath.plain(name)) == nil
+      var file: String?
+      if !hasNoFile, let found = system.executable(name), system.known(found)?.isFile == true {
+        file = found
+      }
       let isProgram = isSimulated && !isLost || file != nil
       if !isProgram, !isBuiltin, !isFunction, !isLost {
         system.report(limitation(ofCommand: name, &system))

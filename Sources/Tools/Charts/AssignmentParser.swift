@@ -19,7 +19,7 @@ struct AssignmentParser {
     while !rest.isEmpty { try member(of: &values, level: 0) }
   }
 
-  /// The text up to one of the stop characters, which is consumed; nil at the end of the input.
+  /// Reads up to a stop character and consumes it. `stop` is nil if the input ended first.
   private mutating func read(until stops: String) -> (text: String, stop: Unicode.Scalar?) {
     var bytes: [UInt8] = []
     while let byte: UInt8 = rest.popFirst() {
@@ -35,6 +35,7 @@ struct AssignmentParser {
     return (String(decoding: bytes, as: UTF8.self), nil)
   }
 
+  /// Parses one `KEY…=VALUE` assignment and stores it in `fields`.
   private mutating func member(of fields: inout Fields, level: Int) throws(ChartFailure) {
     let (key, stop): (String, Unicode.Scalar?) = read(until: flag == .literal ? "=[." : "=[,.")
     guard let stop else {
@@ -42,7 +43,7 @@ struct AssignmentParser {
       throw .helm("key \(goQuoted(key)) has no value")
     }
     if stop == "," { throw .helm("key \(goQuoted(key)) has no value (cannot end with ,)") }
-    let value: Value = try continued(fields[key], after: stop, level: level)
+    let value: Value = try updatedValue(fields[key], after: stop, level: level)
     if stop == ".", value == .emptyObject {
       if rest.isEmpty { return }
       throw .helm("key map \(goQuoted(key)) has no value")
@@ -50,8 +51,9 @@ struct AssignmentParser {
     if !key.isEmpty { fields[key] = value }
   }
 
-  /// The new value of a member or element, whose name is followed by `=`, `.` or `[`.
-  private mutating func continued(
+  /// Parses what follows a key or an index, and returns the updated value. `stop` is the character
+  /// after that key: `=`, `.` or `[`.
+  private mutating func updatedValue(
     _ old: Value?, after stop: Unicode.Scalar, level: Int
   ) throws(ChartFailure) -> Value {
     if stop == "=" { return try value() }
@@ -86,7 +88,7 @@ struct AssignmentParser {
     }
     items += Array(repeating: .null, count: added)
     let isReplaced: Bool = items[index].isNull || next == "." && items[index].object == nil
-    items[index] = try continued(isReplaced ? nil : items[index], after: next, level: level + 1)
+    items[index] = try updatedValue(isReplaced ? nil : items[index], after: next, level: level + 1)
     return .array(items)
   }
 
@@ -137,6 +139,7 @@ struct AssignmentParser {
     return true
   }
 
+  /// Infers the type of a scalar. Only `--set` does so; its variants keep the string.
   private func typed(_ text: String) -> Value {
     guard flag == .set else { return .string(text) }
     switch text.lowercased() {

@@ -27,7 +27,9 @@ extension Chart {
       && Self.satisfies(version, dependency["version"]?.string ?? "")
   }
 
-  private mutating func selectSubcharts(_ given: Fields, path: [String], _ count: inout Int)
+  /// Applies aliases and removes disabled subcharts, recursively. `count` tracks the size of the
+  /// tree.
+  private mutating func selectSubcharts(_ userValues: Fields, path: [String], _ count: inout Int)
     throws(ChartFailure)
   {
     var entries: [Value] = dependencies
@@ -41,12 +43,12 @@ extension Chart {
       subchart.metadata["name"] = entries[index]["name"]
       selected.append(subchart)
     }
-    // Aliases multiply a subchart with everything below it.
+    // Each alias adds a copy of a subchart and of its descendants.
     count += selected.reduce(0) { $0 + $1.chartCount } - (chartCount - 1)
     guard count <= Self.maximumCount else { throw Self.tooManyCharts }
     subcharts = selected
     var coalescing = Coalescing()
-    let all: Fields = try coalescing.values(given, for: self, keepsNulls: false)
+    let all: Fields = try coalescing.values(userValues, for: self, keepsNulls: false)
     let disabled: [Value?] = entries.filter { !Self.isEnabled($0, .object(all), path: path) }.map {
       $0["name"]
     }
@@ -57,7 +59,8 @@ extension Chart {
     }
   }
 
-  /// The first condition that is a Boolean decides. Without one, any true tag enables the subchart.
+  /// The first condition path that has a Boolean value decides. Otherwise the subchart is enabled
+  /// unless all of its tags that are set are false.
   private static func isEnabled(_ dependency: Value, _ values: Value, path: [String]) -> Bool {
     for condition in (dependency["condition"]?.string ?? "").trimmed.components(",") {
       if let flag: Bool = values[path + condition.components(".")]?.bool { return flag }

@@ -74,6 +74,7 @@ extension Chart {
     }
   }
 
+  /// Registers the values of a chart and its subcharts with `trace`, under their paths.
   private static func watch(_ root: TemplateValue, as path: [String], _ trace: TemplateTrace) {
     trace.watch(root.map?["Values"] ?? .null, as: path)
     for (name, inner) in root.map?["Subcharts"]?.map?.entries ?? [] {
@@ -89,23 +90,25 @@ extension Chart {
     var depth: Int
   }
 
+  /// Adds the templates of this chart and its subcharts to `sources`, and returns this chart's root
+  /// object, which templates see as `$`.
   private func collect(
     into sources: inout [Source], path: String, values: TemplateValue,
     shared: [(String, TemplateValue)]
   ) -> TemplateValue {
-    let own = TemplateValue(members: values.map?.entries ?? [], type: .values)
+    let chartValues = TemplateValue(members: values.map?.entries ?? [], type: .values)
     let children = TemplateMap([])
     for subchart in subcharts {
       children[subchart.name] = subchart.collect(
         into: &sources, path: path + "/charts/" + subchart.name,
-        values: own.map?[subchart.name] ?? .null, shared: shared)
+        values: chartValues.map?[subchart.name] ?? .null, shared: shared)
     }
     let root = TemplateMap(shared, type: .values)
     root["Chart"] = ChartMetadata.templateValue(metadata, isRoot: path == name)
     root["Files"] = TemplateValue(
       members: files.map { ($0.path, $0.unread.map { .string($0) } ?? .bytes($0.content)) },
       type: .files)
-    root["Values"] = own
+    root["Values"] = chartValues
     root["Subcharts"] = .map(children)
     for template in templates where !isLibrary || template.path.baseName.hasPrefix("_") {
       let file = ChartFile(path: path + "/" + template.path, content: template.content)
@@ -117,7 +120,8 @@ extension Chart {
     return .map(root)
   }
 
-  /// Deeper files go first, so that a parent's named templates replace those of its subcharts.
+  /// Parses and runs the templates. Deeper files are parsed first, so that a parent's named
+  /// templates replace those of its subcharts.
   private static func run(_ sources: [Source], _ engine: TemplateEngine) throws(TemplateFailure)
     -> [ChartFile]
   {

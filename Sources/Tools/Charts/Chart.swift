@@ -4,9 +4,10 @@ import Tree
 package struct ChartFile: Hashable, Sendable {
   /// Relative to the chart's folder, such as `templates/service.yaml`.
   package var path: String
-  /// Binary content is held as `String(fileBytes:)` does.
+  /// Binary content is encoded by `String(fileBytes:)`.
   package var content: String
-  /// Where the file is, if it has not been read. Its `content` is empty until a template asks for it.
+  /// For a file that has not been read yet, its location for `RenderOptions.readFile`. Such a file
+  /// has an empty `content`, and is read when a template asks for it.
   package var unread: String?
 
   package init(path: String, content: String, unread: String? = nil) {
@@ -49,13 +50,13 @@ package struct Chart: Sendable {
 
   /// The manifests under `crds/` of this chart and its subcharts. Paths start with the chart's name.
   package var crds: [ChartFile] {
-    let own: [ChartFile] = files.filter { file in
+    let direct: [ChartFile] = files.filter { file in
       file.path.hasPrefix("crds/")
         && [".yaml", ".yml", ".json"].contains { file.path.lowercased().hasSuffix($0) }
     }
     let inner: [ChartFile] = subcharts.flatMap(\.crds).map {
       ChartFile(path: "charts/" + $0.path, content: $0.content)
     }
-    return (own + inner).map { ChartFile(path: name + "/" + $0.path, content: $0.content) }
+    return (direct + inner).map { ChartFile(path: name + "/" + $0.path, content: $0.content) }
   }
 }

@@ -2,7 +2,7 @@
 package enum ChartFailure: Error, Hashable, Sendable {
   /// Helm fails too, with this text after `Error: `.
   case helm(String)
-  /// Helm would go on, but the simulator lacks this feature or has reached one of its limits.
+  /// Helm would succeed, but the simulator lacks this feature or has reached one of its limits.
   case notSimulated(String)
 
   /// Helm loads a chart of API version v3, but neither renders nor packages it.

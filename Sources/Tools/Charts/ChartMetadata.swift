@@ -144,7 +144,7 @@ package enum ChartMetadata {
     return nil
   }
 
-  /// `.Chart`.
+  /// The `.Chart` object of templates.
   static func templateValue(_ metadata: Value, isRoot: Bool) -> TemplateValue {
     TemplateValue(members: members(metadata, chart) + [("IsRoot", .bool(isRoot))])
   }

@@ -51,7 +51,7 @@ package enum ChartValues {
   /// The YAML that Helm prints, with a final newline.
   package static func yaml(_ values: Fields) -> String { normalized(.object(values)).yaml() }
 
-  /// Whole numbers as integers, which is how JSON writes them.
+  /// Converts floats that are whole numbers to integers, as JSON writes them.
   package static func normalized(_ value: Value) -> Value {
     switch value {
     case .decimal(let text): Value(yamlDecimal: DecimalText(text.utf8)?.json ?? text)

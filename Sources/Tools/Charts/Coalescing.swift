@@ -1,19 +1,21 @@
 import Tree
 
-/// Fills in a chart's defaults below the user's values, and passes globals on to subcharts.
+/// Helm's coalescing: merges the user's values over a chart's defaults, and passes globals to
+/// subcharts.
 struct Coalescing {
   private(set) var warnings: [String] = []
 
+  /// Merges `overrides` over the defaults of a chart and its subcharts.
   /// - Parameter keepsNulls: false if a null deletes the default.
   mutating func values(
-    _ given: Fields, for chart: Chart, keepsNulls: Bool, prefix: String = ""
+    _ overrides: Fields, for chart: Chart, keepsNulls: Bool, prefix: String = ""
   ) throws(ChartFailure) -> Fields {
     let path: String = Self.joined(prefix, chart.name)
-    var result: Fields = given
+    var result: Fields = overrides
     for (key, fallback) in keepsNulls
-      ? chart.values : Self.withoutNulls(chart.values, keeping: given, of: chart)
+      ? chart.values : Self.withoutNulls(chart.values, keeping: overrides, of: chart)
     {
-      switch given[key] {
+      switch overrides[key] {
       case nil: result[key] = fallback
       case .null?: if !keepsNulls { result[key] = nil }
       case .object(let inner)?:
@@ -42,18 +44,20 @@ struct Coalescing {
     return result
   }
 
-  mutating func tables(_ given: Fields, over defaults: Fields, path: String, keepsNulls: Bool)
+  /// Merges one map over another, recursively. `path` is used only in warnings.
+  mutating func tables(_ overrides: Fields, over defaults: Fields, path: String, keepsNulls: Bool)
     -> Fields
   {
-    var result: Fields = given
+    var result: Fields = overrides
     for (key, fallback) in defaults {
       let name: String = Self.joined(path, key)
-      switch (given[key], fallback) {
+      switch (overrides[key], fallback) {
       case (nil, _): result[key] = fallback
       case (_, .null): break
       case (.null?, _): if !keepsNulls { result[key] = nil }
-      case (.object(let inner)?, .object(let below)):
-        result[key] = .object(tables(inner, over: below, path: name, keepsNulls: keepsNulls))
+      case (.object(let inner)?, .object(let innerDefaults)):
+        result[key] = .object(
+          tables(inner, over: innerDefaults, path: name, keepsNulls: keepsNulls))
       case (_, .object):
         warn("warning: cannot overwrite table with non table for \(name) (\(fallback.goPrinted))")
       case (.object?, _):
@@ -88,12 +92,13 @@ struct Coalescing {
 
   private mutating func warn(_ text: String) { warnings.append("level=INFO msg=\(text.logValue)") }
 
-  /// The defaults without nulls, except under keys that the user sets to null and in a subchart's given values.
-  private static func withoutNulls(_ defaults: Fields, keeping given: Fields, of chart: Chart)
+  /// The defaults without their nulls. Nulls are kept under a key that the user sets to null, and
+  /// under a subchart for which the user supplies values.
+  private static func withoutNulls(_ defaults: Fields, keeping overrides: Fields, of chart: Chart)
     -> Fields
   {
     var result: Fields = withoutNulls(defaults)
-    for (key, value) in given
+    for (key, value) in overrides
     where value.isNull || chart.subcharts.contains(where: { $0.name == key }) {
       result[key] = defaults[key]
     }

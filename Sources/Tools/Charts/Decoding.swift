@@ -24,7 +24,7 @@ package enum Decoding {
       + (field.map { "struct field \($0)" } ?? "value") + " of type \(type)"
   }
 
-  /// The member for a struct's field, whose name matches in any case.
+  /// The member for a Go struct field, whose name is matched without regard to case.
   package static func member(_ key: String, of object: Fields) -> Value? {
     object[key] ?? object.first { $0.key.lowercased() == key.lowercased() }?.value
   }

@@ -1,7 +1,7 @@
 import GoTemplates
 import Tree
 
-/// What a chart is rendered for: the release, the cluster and the time.
+/// The release, the cluster and the time for which a chart is rendered.
 package struct RenderOptions {
   package var releaseName: String
   package var namespace: String
@@ -35,7 +35,8 @@ package struct RenderOptions {
     self.namespace = namespace
   }
 
-  /// Makes the same options again, with the files and objects that were read in place of the disk and the cluster.
+  /// A `Sendable` factory for these options, which answers `readFile` and `lookup` from saved
+  /// results instead of the disk and the cluster.
   package func detached(for chart: Chart, lookups: [[String]: Value])
     -> @Sendable () -> RenderOptions
   {

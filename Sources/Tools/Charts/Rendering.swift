@@ -32,7 +32,7 @@ package struct Rendering: Sendable {
   package var notes: String = ""
   /// The user's values over the defaults, as `helm get values --all` shows them.
   package var values = Fields()
-  /// What Helm logs to standard error while it goes on.
+  /// The warnings that Helm logs to standard error.
   package var warnings: [String] = []
 
   package init() {}

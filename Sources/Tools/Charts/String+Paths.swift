@@ -1,7 +1,7 @@
 import Tree
 
 extension String {
-  /// The parts between an ASCII character, including empty ones.
+  /// Splits at an ASCII character, and keeps empty parts.
   func components(_ separator: Unicode.Scalar) -> [String] {
     // A plain loop, because generic algorithms are slow in this unoptimized module.
     var text: String = self
@@ -29,7 +29,7 @@ extension String {
     utf8.last == UInt8(ascii: "\n") ? String(Substring(utf8.dropLast())) : self
   }
 
-  /// As Go's structured logger writes an attribute.
+  /// The string as a log attribute's value, quoted where Go's structured logger would quote it.
   var logValue: String {
     isEmpty || contains { $0.isWhitespace || $0 == "=" || $0 == "\"" } ? goQuoted(self) : self
   }

@@ -41,22 +41,24 @@ package struct ValuesSchema {
   }
 
   /// The first value that the schemas of a chart and its enabled subcharts reject.
-  package static func violation(of given: Fields, in chart: Chart) -> (
+  package static func violation(of userValues: Fields, in chart: Chart) -> (
     path: [String], problem: String
   )? {
-    guard let resolved = try? chart.resolved(for: given),
-      let values = try? chart.computedValues(given)
+    guard let resolved = try? chart.resolved(for: userValues),
+      let values = try? chart.computedValues(userValues)
     else { return nil }
-    var open: [(path: [String], chart: Chart)] = [([], resolved)]
-    while let (path, part) = open.popLast() {
-      open += part.subcharts.map { (path + [$0.name], $0) }
+    var pending: [(path: [String], chart: Chart)] = [([], resolved)]
+    while let (path, part) = pending.popLast() {
+      pending += part.subcharts.map { (path + [$0.name], $0) }
       guard let source: String = part.schema else { continue }
       var schema: ValuesSchema
       do throws(JSONError) { schema = ValuesSchema(root: try Value(json: source)) } catch {
         return (path, error.message)
       }
-      let own: Value = Value.object(values)[path] ?? .emptyObject
-      guard var problem = try? schema.check(own, schema.root, at: "").first else { continue }
+      let chartValues: Value = Value.object(values)[path] ?? .emptyObject
+      guard var problem = try? schema.check(chartValues, schema.root, at: "").first else {
+        continue
+      }
       while let cause: Problem = problem.causes.first { problem = cause }
       return (path + problem.path.split(separator: "/").map(String.init), problem.text)
     }
@@ -75,7 +77,8 @@ package struct ValuesSchema {
     return text
   }
 
-  /// What is wrong with the values or with the schema itself; empty if nothing is.
+  /// The validation errors of the values, or the error in the schema itself; empty if there are
+  /// none.
   package static func report(_ values: Value, against source: String) throws(ChartFailure) -> String
   {
     var schema: ValuesSchema
@@ -90,7 +93,7 @@ package struct ValuesSchema {
 
   private init(root: Value) { self.root = root }
 
-  /// Several problems of a nested value are grouped under one line.
+  /// Checks a nested value, and groups its problems under one line if there are several.
   private mutating func nested(_ value: Value, _ schema: Value, at path: String)
     throws(ChartFailure) -> [Problem]
   {
@@ -102,7 +105,8 @@ package struct ValuesSchema {
   private mutating func check(_ value: Value, _ schema: Value, at path: String) throws(ChartFailure)
     -> [Problem]
   {
-    (steps, depth) = (steps + 1, depth + 1)
+    steps += 1
+    depth += 1
     defer { depth -= 1 }
     guard steps <= Self.maximumSteps, depth <= Self.maximumDepth else {
       throw .notSimulated("a values.schema.json that is this large or recursive")
@@ -170,6 +174,7 @@ package struct ValuesSchema {
     return result == true
   }
 
+  /// Checks the keywords that bound a size or a number, and `pattern`.
   private mutating func limits(_ value: Value, _ schema: Value) throws(ChartFailure) -> [String] {
     var checks: [(keyword: String, found: Double, holds: (Double, Double) -> Bool)] = []
     func size(_ name: String, _ count: Int) {
@@ -270,6 +275,7 @@ package struct ValuesSchema {
       + (hasMatch ? [] : [Problem(path: path, text: "no items match contains schema")])
   }
 
+  /// Checks `not`, `allOf`, `anyOf`, `oneOf` and `if`.
   private mutating func combinations(_ value: Value, _ schema: Value, at path: String)
     throws(ChartFailure) -> [Problem]
   {

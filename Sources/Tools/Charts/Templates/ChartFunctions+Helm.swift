@@ -67,7 +67,8 @@ extension ChartFunctions {
     }
   }
 
-  /// Helm's functions return an error as the member `Error` or as the only element.
+  /// Runs `fromYaml`, `fromJson` and their variants. Like Helm's, most do not fail on bad input:
+  /// they return the error in the member `Error`, or as the only element of a list.
   private func decoded(_ call: TemplateArguments) throws(TemplateFailure) -> TemplateValue {
     let text: String = try call.onlyString()
     try call.engine.spend(text.utf8.count * 10)

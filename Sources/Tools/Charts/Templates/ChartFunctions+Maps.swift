@@ -1,7 +1,8 @@
 import GoTemplates
 import Tree
 
-/// The Sprig functions that change maps, or whose result must be the same map as their argument.
+/// The Sprig functions that mutate maps or must preserve their identity, and so cannot work on
+/// copies.
 extension ChartFunctions {
   static let mapFunctionNames: [String] = [
     "dict", "set", "unset", "get", "hasKey", "dig", "merge", "mustMerge", "mergeOverwrite",

@@ -59,7 +59,7 @@ extension ChartFunctions {
     func content(_ path: String) throws(TemplateFailure) -> String {
       switch files[path] {
       case .bytes(let text)?: return text
-      // A string stands for a file that has not been read.
+      // A string value is the location of a file that has not been read yet.
       case .string(let source)?:
         if let text = options.readFile(source) { return text }
         throw .notSimulated("reading \(path) from your disk at this point of a template")

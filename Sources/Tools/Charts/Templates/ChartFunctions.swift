@@ -3,7 +3,8 @@ import Simulation
 import Sprig
 import Tree
 
-/// The template functions of one rendering. It finds a function by its name, and converts values for Sprig.
+/// The template functions for one rendering. Dispatches each call by name, and converts values for
+/// Sprig.
 final class ChartFunctions: TemplateFunctions {
   private enum Group { case map, helm, inspecting, container, sprig, unsupported }
 
@@ -54,9 +55,11 @@ final class ChartFunctions: TemplateFunctions {
     context = Sprig.Context(now: options.now, random: Random(seed: options.seed), budget: 0)
   }
 
-  /// Templates can make maps that contain themselves or are nested too deeply to free recursively.
+  /// Empties the mutated maps, because they may form reference cycles or be nested too deeply to
+  /// free recursively.
   deinit { for map in changedMaps { map.removeAll() } }
 
+  /// Registers a mutated map for `deinit` to empty.
   func track(_ map: TemplateMap) { changedMaps.append(map) }
 
   func call(_ call: TemplateArguments) throws(TemplateFailure) -> TemplateValue {
@@ -87,14 +90,15 @@ final class ChartFunctions: TemplateFunctions {
     case "typeOf": return .string(try call.only().goType)
     case "kindIs", "typeIs", "typeIsLike":
       try call.expect(2)
-      let wanted: String = try call.string(0)
-      if call.name == "typeIsLike", "*" + wanted == call[1].goType { return .bool(true) }
-      return .bool(wanted == (call.name == "kindIs" ? call[1].kind : call[1].goType))
+      let expected: String = try call.string(0)
+      if call.name == "typeIsLike", "*" + expected == call[1].goType { return .bool(true) }
+      return .bool(expected == (call.name == "kindIs" ? call[1].kind : call[1].goType))
     default: return TemplateValue(items: call.values.map(\.stored))
     }
   }
 
-  /// Gives Sprig a number in place of each element, so that maps in the result are not copies.
+  /// Calls a Sprig list or map function with an index in place of each element, so that maps in the
+  /// result are the originals and not copies.
   private func rearrange(_ call: TemplateArguments) throws(TemplateFailure) -> TemplateValue {
     var elements: [TemplateValue] = []
     func handle(_ value: TemplateValue) -> Value {
@@ -109,6 +113,7 @@ final class ChartFunctions: TemplateFunctions {
       default: TemplateValue(value)
       }
     }
+    // The suffixes cover `append`, `push`, `prepend` and their `must` variants.
     let addsElement: Bool = ["ppend", "ush", "repend"].contains { call.name.hasSuffix($0) }
     let takesMaps: Bool = ["keys", "values", "pick", "omit", "pluck"].contains(call.name)
     var arguments: [Value] = []

@@ -35,7 +35,7 @@ extension TemplateEngine {
     return try run(definition, dot)
   }
 
-  /// The function `tpl`. What the text defines lasts only for this call.
+  /// Runs `tpl`. Templates that the text defines last only for this call.
   func runInline(_ text: String, _ dot: TemplateValue) throws(TemplateFailure) -> String {
     let outer: [String: Definition] = definitions
     defer { definitions = outer }
@@ -64,7 +64,7 @@ extension TemplateFailure {
 }
 
 extension String {
-  /// Helm removes what Go prints for a missing value.
+  /// The text without `<no value>`, which Go prints for a missing value and Helm removes.
   var withoutNoValue: String {
     let parts: [String] = components("<")
     return parts[0]

@@ -2,12 +2,12 @@ import Getopt
 import Messages
 import Tree
 
-/// The subcommands of a program, by the words that name them. A path that only leads to commands,
-/// such as `rollout`, is a group.
+/// A program's subcommands, indexed by path: the words that name one, such as `rollout status`. A
+/// path that only has subcommands, such as `rollout`, is a group.
 package struct CommandTree<Command: Sendable>: Sendable {
   /// The command or group that a line names.
   package struct Match {
-    /// Its words, with aliases resolved. Empty for the program itself.
+    /// The path, with aliases resolved. Empty for the program itself.
     package var path: [String] = []
     /// Nil for a group and for the program itself.
     package var command: Command?
@@ -52,7 +52,7 @@ package struct CommandTree<Command: Sendable>: Sendable {
 
   package func hasSubcommands(_ path: [String]) -> Bool { parents.contains(path) }
 
-  /// Follows the first words of a line, up to one that is not a subcommand.
+  /// Matches the leading words of a line, stopping at the first that is not a subcommand.
   package func match(_ words: [String]) -> Match {
     walk(words) { $0.arguments.indices.first }
   }
@@ -77,8 +77,9 @@ package struct CommandTree<Command: Sendable>: Sendable {
     }
   }
 
-  /// Cobra's addition to an error about an unknown command. Empty if no name is similar.
-  /// - Parameter names: the commands to suggest, if they are not those at the top of the tree.
+  /// The "Did you mean this?" text that Cobra appends to an unknown command error. Empty if no name
+  /// is similar.
+  /// - Parameter names: the candidates; nil for the top-level commands.
   package func suggestions(for word: String, among names: [String]? = nil) -> String {
     let lines: [String] = (names ?? words(after: []))
       .filter { $0.hasPrefix(word) || EditDistance.between(word, $0) <= 2 }.map { "\t\($0)\n" }
@@ -114,7 +115,7 @@ extension CommandTree<FlagTable> {
 }
 
 extension LimitationTable {
-  /// The limitation of the longest command, of at most `depth` words, that the words begin with.
+  /// The limitation for the longest prefix of `words` that has one, trying at most `depth` words.
   package func command(_ words: [String], depth: Int) -> Limitation? {
     (1...depth).reversed().lazy.compactMap { self[words.prefix($0).joined(separator: " ")] }.first
   }

@@ -1,9 +1,9 @@
 import Tree
 
-/// A mistake in a flag, in pflag's words.
+/// A flag parsing error, with pflag's message.
 package struct FlagError: Error, Hashable { package let message: String }
 
-/// Takes flags out of a command line as pflag does: anywhere among the words, up to `--`.
+/// Parses a command line like Go's pflag, which accepts flags anywhere before `--`.
 package struct FlagParser {
   private var words: ArraySlice<String>
   private var parsed: ParsedFlags
@@ -14,7 +14,8 @@ package struct FlagParser {
     parsed = ParsedFlags(specs)
   }
 
-  /// `stopsAtWord`: what follows the first word that is no flag belongs to another program (pflag's `SetInterspersed(false)`).
+  /// - Parameter stopsAtWord: true if flags end at the first positional argument, because the rest
+  ///   belongs to another program (pflag's `SetInterspersed(false)`).
   package static func parse(
     _ words: [String], _ specs: [FlagSpec], stopsAtWord: Bool = false
   ) throws(FlagError) -> ParsedFlags {

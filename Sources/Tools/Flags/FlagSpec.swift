@@ -15,9 +15,10 @@ package struct FlagSpec: Sendable {
   package let short: Character?
   package let kind: Kind
   package let defaultValue: String
-  /// The value where the flag stands without one (pflag's `NoOptDefVal`); then the next word is no value.
+  /// The value if the flag is given without one (pflag's `NoOptDefVal`). Such a flag never consumes
+  /// the next argument.
   package let noOptionDefault: String?
-  /// A sentence for `--help`; empty where the flag is not shown.
+  /// The description for `--help`; empty for a hidden flag.
   package let help: Text
 
   package init(
@@ -44,7 +45,8 @@ package struct FlagSpec: Sendable {
     }
   }
 
-  /// A flag of a table, whose value is of the type `int`, `duration`, `list` or text.
+  /// Converts a row of a `FlagTable`. Its value type is `int`, `duration`, `list`, or else a
+  /// string.
   package init(_ flag: FlagTable.Flag, default value: String = "") {
     let kind: Kind =
       switch flag.value {
@@ -59,14 +61,14 @@ package struct FlagSpec: Sendable {
       flag.names.count > 1 ? flag.names[0].last : nil, kind, default: value)
   }
 
-  /// As error messages name it: `-o, --output`, or `--output`.
+  /// The flag's name in error messages: `-o, --output`, or `--output`.
   package var title: String {
     if let short { "-\(short), --\(name)" } else { "--\(name)" }
   }
 }
 
 extension [FlagSpec] {
-  /// The flag that a word consists of, such as `-n` or `--namespace`.
+  /// The flag that a whole argument names, such as `-n` or `--namespace`.
   subscript(typed word: String) -> FlagSpec? {
     first {
       word.hasPrefix("--") ? word.dropFirst(2) == $0.name : word.count == 2 && $0.short == word.last

@@ -1,16 +1,16 @@
 import Simulation
 import Tree
 
-/// The words of a command line after its flags have been taken out.
+/// The flags and positional arguments of a parsed command line. Flags are looked up by long name.
 package struct ParsedFlags: Sendable {
-  /// Words that are no flags; those after `--` are among them.
+  /// The positional arguments, including those after `--`.
   package internal(set) var positional: [String] = []
-  /// How many words stood before `--`; nil where there was none.
+  /// The number of positional arguments before `--`; nil if there is no `--`.
   package internal(set) var dash: Int?
   package let specs: [FlagSpec]
-  /// The values given, in order, by the flag's name.
+  /// The values of each flag that is set, in command-line order, by the flag's name.
   package var given: [String: [String]] = [:]
-  /// Their names in the order of the line.
+  /// The names of the flags that are set, in order of first appearance.
   package var order: [String] = []
 
   package init(_ specs: [FlagSpec]) { self.specs = specs }
@@ -46,12 +46,12 @@ package struct ParsedFlags: Sendable {
     return values.flatMap { CommaSeparated.split($0) }
   }
 
-  /// True where objects come from files or a kustomization folder.
+  /// True if `--filename` or `--kustomize` supplies the objects.
   package var hasFiles: Bool {
     !list("filename").isEmpty || isKnown("kustomize") && !string("kustomize").isEmpty
   }
 
-  /// The line as it would be without a flag.
+  /// A copy in which the flag is not set.
   package func without(_ name: String) -> ParsedFlags {
     var flags = self
     flags.given[name] = nil
@@ -68,7 +68,7 @@ package struct ParsedFlags: Sendable {
   }
 }
 
-/// The side on which `--dry-run` stops a write; `none` carries it out.
+/// Whether `--dry-run` stops a write in the client or in the server; `none` performs the write.
 package enum DryRun: Hashable, Sendable {
   case none, client, server
 
@@ -82,7 +82,7 @@ package enum DryRun: Hashable, Sendable {
   }
 }
 
-/// Go's readings of flag values.
+/// Parses flag values as Go does.
 package enum FlagText {
   /// As `strconv.ParseBool`.
   package static func bool(_ text: String) -> Bool? {
@@ -113,7 +113,7 @@ package enum FlagText {
   }
 }
 
-/// Values in one word, separated by commas; a quoted one may hold commas (pflag reads them as CSV).
+/// Splits a list value as pflag does, as CSV: a quoted element may contain commas.
 package enum CommaSeparated {
   package static func split(_ text: String) -> [String] {
     if text.isEmpty { return [] }

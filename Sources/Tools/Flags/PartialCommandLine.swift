@@ -1,6 +1,8 @@
-/// A command line that is being typed: its words without flags and their values, and the flag whose value comes next.
+/// An incomplete command line, parsed for completion.
 package struct PartialCommandLine: Sendable {
+  /// The subcommands and positional arguments, without flags and their values.
   package private(set) var words: [String] = []
+  /// The flag that is still waiting for its value, if any.
   package private(set) var flag: FlagSpec?
 
   package init(_ line: [String], _ specs: [FlagSpec]) {

@@ -1,6 +1,6 @@
 import Messages
 
-/// A command in the files in `Data`, which have one command or flag on each line:
+/// A command or flag from the files in `Data`, which have one on each line:
 ///
 ///     COMMAND [ARGUMENTS] | English | Chinese | example | example ...
 ///       name [VALUE] | English | Chinese

@@ -17,21 +17,24 @@ package struct HelpPage {
   /// The page of the longest command that `words` begin with. The first word is the program.
   /// - Parameter inherits: true if the flags of the commands above it also apply.
   package init(_ words: [String], flags specs: [FlagSpec] = [], inherits: Bool = false) {
+    // `ancestors` includes the command itself. `commands` gets only the nearest descendants.
     let all = HelpEntry.all.filter { $0.syntax.hasPrefix(words[0]) }.map { ($0.path, $0) }
     let length: Int = all.map { zip($0.0, words).prefix { $0 == $1 }.count }.max() ?? 1
     let path: [String] = Array(words.prefix(length))
-    let above: [HelpEntry] = all.filter { path.starts(with: $0.0) }.map(\.1)
-    let below: [[String]] = all.map(\.0).filter { $0.count > length && $0.starts(with: path) }
-    entry = above.last { $0.path == path }
+    let ancestors: [HelpEntry] = all.filter { path.starts(with: $0.0) }.map(\.1)
+    let descendants: [[String]] = all.map(\.0).filter { $0.count > length && $0.starts(with: path) }
+    entry = ancestors.last { $0.path == path }
     usage = entry?.syntax ?? path.joined(separator: " ") + " COMMAND"
-    commands = below.filter { name in !below.contains { $0 != name && name.starts(with: $0) } }
-      .map { ($0.dropFirst(length).joined(separator: " "), $0) }
-    let own: [HelpEntry] = entry?.flags.filter { $0.syntax.hasPrefix("-") } ?? []
-    options = own
-    globalOptions = above.flatMap(\.flags).filter { flag in
-      inherits && flag.syntax.hasPrefix("-") && !own.contains { $0.name == flag.name }
+    commands = descendants.filter { name in
+      !descendants.contains { $0 != name && name.starts(with: $0) }
     }
-    let known: [(String, HelpEntry)] = above.flatMap(\.flags).map { ($0.name, $0) }
+    .map { ($0.dropFirst(length).joined(separator: " "), $0) }
+    let declared: [HelpEntry] = entry?.flags.filter { $0.syntax.hasPrefix("-") } ?? []
+    options = declared
+    globalOptions = ancestors.flatMap(\.flags).filter { flag in
+      inherits && flag.syntax.hasPrefix("-") && !declared.contains { $0.name == flag.name }
+    }
+    let known: [(String, HelpEntry)] = ancestors.flatMap(\.flags).map { ($0.name, $0) }
     for spec in specs {
       let found: HelpEntry? = known.last { $0.0 == spec.name }?.1
       var text: Text = found?.text ?? .none

@@ -1,7 +1,7 @@
 import Cluster
 import Messages
 
-/// Says what a Docker engine did in an event.
+/// Describes a Docker engine's events in one sentence each.
 enum DockerText {
   static func sentence(_ request: DockerRequest, _ host: String) -> Text {
     Text("dockerd on \(host) handles \(request.title)", "\(host) 上的 dockerd 处理 \(request.title)")

@@ -4,7 +4,7 @@ import Wire
 /// The headers of a frame, outermost first, with the fields that a picture shows.
 package struct HeaderStack {
   private let layers: [Dissection.Layer]
-  /// How many of the layers a tunnel has added.
+  /// The number of leading layers that belong to a tunnel; 0 for an unencapsulated packet.
   private let outerCount: Int
 
   package init(_ dissection: Dissection) {
@@ -22,7 +22,8 @@ package struct HeaderStack {
     layers.dropFirst(outerCount).first { $0.name == name }
   }
 
-  /// What stays the same along a packet's path, through tunnels and address translation.
+  /// The header values that identify a packet along its path, because neither tunnels nor address
+  /// translation change them.
   package var identity: [String] {
     let fields = [
       ("ARP", "operation"), ("ARP", "sender IP"), ("ARP", "target IP"), ("IPv4", "id"),
@@ -36,25 +37,28 @@ package struct HeaderStack {
     if inner("ARP") != nil { return "arp" }
     if inner("Quoted packet") != nil { return "error" }
     if let flags = inner("TCP")?.value("flags") {
-      return flags.contains("RST") ? "error" : flags.contains("ACK") ? "reply" : "request"
+      if flags.contains("RST") { return "error" }
+      return flags.contains("ACK") ? "reply" : "request"
     }
     return inner("ICMP")?.value("type")?.hasSuffix("reply") == true ? "reply" : "request"
   }
 
-  /// The layer of this stack that corresponds to a layer of another.
+  /// Returns the layer of this stack that corresponds to layer `index` of `other`: the one with the
+  /// same name on the same side of the tunnel boundary.
   func counterpart(of index: Int, in other: HeaderStack) -> Dissection.Layer? {
     let side = index < other.outerCount ? layers.prefix(outerCount) : layers.dropFirst(outerCount)
     return side.first { $0.name == other.layers[index].name }
   }
 
-  /// The names of the headers that the packet had earlier and has lost.
+  /// Returns the names of the headers that `earlier` has and this stack lacks.
   func removed(since earlier: HeaderStack?) -> [String] {
     guard let earlier else { return [] }
     return earlier.layers.indices.filter { counterpart(of: $0, in: earlier) == nil }
       .map { earlier.layers[$0].name }
   }
 
-  /// `PacketHeader[]` in `types/packet.d.ts`.
+  /// Returns the headers as JSON for the web view (`PacketHeader[]` in `types/packet.d.ts`),
+  /// marking what changed since `earlier`.
   func tree(since earlier: HeaderStack?) -> Value {
     .array(
       layers.enumerated().map { index, layer in

@@ -11,7 +11,7 @@ package enum HopDetail: String, Sendable, CaseIterable {
 }
 
 extension Hop {
-  /// True if a picture with only these details has this decision.
+  /// Returns true if a picture with these optional details shows this forwarding decision.
   package func isShown(with details: [HopDetail]) -> Bool {
     switch self {
     case .wire: false

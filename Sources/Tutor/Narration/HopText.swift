@@ -2,9 +2,10 @@ import Machines
 import Messages
 import Wire
 
-/// The decisions at a hop, in the reader's language.
+/// Describes forwarding decisions, such as a route or FDB lookup, in the learner's language. Each
+/// `Hop` value is one decision.
 package enum HopText {
-  /// A frame's comment in a capture.
+  /// Returns the comment that a packet capture attaches to a frame.
   package static func comment(_ frame: FrameObservation, _ language: Language) -> String {
     guard language == .chinese else { return frame.comment }
     if frame.hops.isEmpty {
@@ -13,7 +14,7 @@ package enum HopText {
     return frame.hops.map { sentence($0, language) }.joined(separator: "；")
   }
 
-  /// The table that decided, where it is, and what the entry says.
+  /// Formats a decision as `HOST, TABLE: ENTRY`, or as a plain phrase if no table was consulted.
   package static func decision(_ hop: Hop, at host: String, _ language: Language) -> TintedText {
     if case .dropped = hop { return TintedText(sentence(hop, language), .health(.down)) }
     guard let table = table(of: hop)?[language] else {

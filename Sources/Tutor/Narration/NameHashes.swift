@@ -1,16 +1,21 @@
 import Cluster
 import Resources
 
-/// Finds the generated ends of names, from the metadata of a world's objects.
+/// Recognizes the generated suffixes of names, such as `-5d8f7c9b6-x2k4p` in a pod's name, so that
+/// a terminal can dim them. It learns the prefixes from the metadata of the world's objects.
 package struct NameHashes {
-  /// Larger tables are not read. Their pods are still known through their controllers.
+  /// Kinds with more objects than this are skipped. Pod names are then still recognized from their
+  /// controllers.
   private static let largestTable: Int = 2_000
+  /// The length of the random suffix that the API server appends to `generateName`.
   private static let suffixLength: Int = 5
 
-  /// The length of the part that a person chose, by template hash, ReplicaSet or `generateName`.
+  /// The length of a name's *stem*, the part that a person chose. A key is a pod template hash, a
+  /// ReplicaSet's name or a `generateName` prefix.
   private var stems: [String: Int] = [:]
-  /// Names that only look generated, such as a pod `web-https` beside a ReplicaSet `web`.
-  private var chosen: Set<String> = []
+  /// Names that were not generated, even if they look so, such as a pod `web-https` beside a
+  /// ReplicaSet `web`.
+  private var literalNames: Set<String> = []
   private let isEnabled: Bool
 
   /// - Parameter isEnabled: false for output that cannot be dimmed.
@@ -32,19 +37,25 @@ package struct NameHashes {
     let hash: String = record.metadata.labels["pod-template-hash"] ?? ""
     let prefix: String = ownsPods ? record.name + "-" : record.metadata.generateName
     let isHashed: Bool = prefix.hasSuffix("-\(hash)-")
-    let stem: Int = prefix.count - (isHashed ? hash.count + 2 : prefix.last == "-" ? 1 : 0)
+    var stem: Int = prefix.count
+    if isHashed {
+      stem -= hash.count + 2
+    } else if prefix.last == "-" {
+      stem -= 1
+    }
     if !prefix.isEmpty, stems[prefix] == nil { stems[prefix] = stem }
     if isHashed {
       stems[hash] = 0
       stems[String(prefix.dropLast())] = stem
     } else if record.metadata.generateName.isEmpty {
-      chosen.insert(record.name)
+      literalNames.insert(record.name)
     }
   }
 
-  /// The number of characters before the hash; nil for a word without one.
+  /// Returns the number of characters before the generated suffix, or nil if there is no such
+  /// suffix.
   private func stem(of word: String) -> Int? {
-    guard word.utf8.count > Self.suffixLength, !chosen.contains(word) else { return nil }
+    guard word.utf8.count > Self.suffixLength, !literalNames.contains(word) else { return nil }
     // CNI plugins and Docker give the host's end of a veth pair a random name.
     if word.hasPrefix("veth"), word.count > 10, word.dropFirst(4).allSatisfy(\.isHexDigit) {
       return 4

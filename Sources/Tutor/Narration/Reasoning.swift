@@ -1,9 +1,9 @@
-/// What `why` says: a terminal's text, and the same as rows for a page.
+/// The output of `why` in two equivalent forms: text for a terminal, and rows for a web page.
 package struct Reasoning: Hashable, Sendable {
   package struct Row: Hashable, Sendable {
     package enum Role: String, Sendable {
       case cause, waiting, repaired, fix, note, choice, remark, caption, evidence, preformatted
-      /// What an open task lacks, and the statement that nothing is wrong.
+      /// An unmet goal of the current task, and the statement that nothing is wrong.
       case goal, healthy
       /// Links of a chain: from a symptom toward its cause, or from a command to what followed.
       case reason, effect
@@ -12,9 +12,9 @@ package struct Reasoning: Hashable, Sendable {
     package let role: Role
     package let text: String
     package var label: String = ""
-    /// A link's own reason, or what to look for in a command's output.
+    /// The reason for a link in a chain, or what to look for in an evidence command's output.
     package var detail: String = ""
-    /// The IDs that its subject may have in a picture, the best first.
+    /// The picture IDs that may identify the row's subject, best match first.
     package var things: [String] = []
     /// The commands in `text`.
     package var commands: [String] = []
@@ -37,13 +37,13 @@ package struct Reasoning: Hashable, Sendable {
 
   package init() {}
 
-  /// - Parameter printed: the row in a terminal; by default, its label and text on one line.
+  /// - Parameter printed: The row's terminal text. Defaults to its label and text on one line.
   package init(_ row: Row, printed: String? = nil) {
     text = printed ?? (row.label + row.text + "\n")
     rows = [row]
   }
 
-  /// Lines that end with a newline.
+  /// Creates a single row from `lines`, which should end with a newline, or no row if it is empty.
   package init(
     _ role: Row.Role, _ lines: String, label: String = "", things: [String] = [],
     commands: [String] = []

@@ -1,6 +1,7 @@
 import Typography
 
-/// The role of a part of a picture. The terminal chooses its color, and the text reads without it.
+/// The role of a piece of text, from which the terminal chooses a color. The text must be
+/// understandable without color.
 package enum Tint: Hashable, Sendable {
   case health(Health)
   /// The component or machine that made a change or a decision.
@@ -11,7 +12,8 @@ package enum Tint: Hashable, Sendable {
   case faint
 }
 
-/// Text whose parts have tints. They are kept beside the characters, so no input can forge one.
+/// Text whose parts have tints. Tints are stored beside the plain text rather than as escape
+/// sequences, so they never reach pipes, checks or transcripts, and no input can forge one.
 package struct TintedText: Hashable, Sendable {
   package struct Run: Hashable, Sendable {
     package var text: String
@@ -57,10 +59,11 @@ package struct TintedText: Hashable, Sendable {
     return [indent, self].concatenated().laidOut(as: lines.map { $0 + "\n" }.joined())
   }
 
-  /// Carries the tints over to a layout of the same text, which may change whitespace, insert
-  /// marks and cut off the end.
+  /// Applies this text's tints to `layout`, a reformatted copy of the plain text. The copy may
+  /// change whitespace, insert characters and be truncated.
   package func laidOut(as layout: String) -> TintedText { laidOut(asPieces: [layout])[0] }
 
+  /// Like `laidOut(as:)`, for a layout that is split into pieces such as lines.
   package func laidOut(asPieces pieces: [String]) -> [TintedText] {
     if pieces == [plain] { return [self] }
     var rest: ArraySlice<Glyph> = glyphs.filter { !$0.character.isWhitespace }[...]
@@ -71,6 +74,7 @@ package struct TintedText: Hashable, Sendable {
         if character == rest.first?.character {
           last = rest.removeFirst().tint
         } else if character != " " || last != rest.first?.tint {
+          // An inserted character has no tint, except for a space inside a tinted run.
           last = nil
         }
         result.append(String(character), last)

@@ -3,7 +3,8 @@ import Messages
 import Typography
 import Wire
 
-/// A packet as a list of its headers, outermost first, with what the last hop changed.
+/// Renders a traced packet as one line per header, outermost first, and marks what the last hop
+/// changed.
 package struct TracePacket {
   /// How a changed field is marked, besides its tint.
   package enum Marking {
@@ -38,11 +39,12 @@ package struct TracePacket {
       let label: String = Text("- gone: ", "- 已去掉：")[language]
       lines.append(TintedText(label + step.removed.joined(separator: ", "), .changed))
     }
-    for (place, layer) in step.dissection.layers.enumerated() where isShown(layer.name) {
-      guard let words = words(of: layer, place) else { continue }
+    for (layerIndex, layer) in step.dissection.layers.enumerated() where isShown(layer.name) {
+      guard let fieldText = fieldText(of: layer, layerIndex) else { continue }
       let name: String = layer.name.padded(to: 10)
-      let line: TintedText = isNew(place) ? "\("+ " + name, .changed)\(words)" : "  \(name)\(words)"
-      guard case .oldValues(let width) = marking, let note = note(on: layer, place) else {
+      let line: TintedText =
+        isNew(layerIndex) ? "\("+ " + name, .changed)\(fieldText)" : "  \(name)\(fieldText)"
+      guard case .oldValues(let width) = marking, let note = note(on: layer, layerIndex) else {
         lines.append(line)
         continue
       }
@@ -61,26 +63,28 @@ package struct TracePacket {
   private func isShown(_ layer: String) -> Bool { showsEthernet || layer != "Ethernet" }
 
   /// True when the last hop added or changed every field of a header.
-  private func isNew(_ place: Int) -> Bool {
-    let fields = step.dissection.layers[place].fields
-    return !fields.isEmpty && step.changed.count { $0.layer == place } == fields.count
+  private func isNew(_ layerIndex: Int) -> Bool {
+    let fields = step.dissection.layers[layerIndex].fields
+    return !fields.isEmpty && step.changed.count { $0.layer == layerIndex } == fields.count
   }
 
-  private func isChanged(_ field: String, _ place: Int) -> Bool {
-    // A trace takes a packet with a translated address for a new one, and lists no changes.
-    if case .oldValues = marking, isTranslated, let old = oldValue(field, place) {
-      return old != step.dissection.layers[place].value(field)
+  private func isChanged(_ field: String, _ layerIndex: Int) -> Bool {
+    // A trace treats a packet with a translated address as a new packet and lists no changed
+    // fields, so compare the values here.
+    if case .oldValues = marking, isTranslated, let old = oldValue(field, layerIndex) {
+      return old != step.dissection.layers[layerIndex].value(field)
     }
-    let index: Int? = step.dissection.layers[place].fields.firstIndex { $0.name == field }
-    return !isNew(place) && step.changed.contains { $0.layer == place && $0.field == index }
+    let index: Int? = step.dissection.layers[layerIndex].fields.firstIndex { $0.name == field }
+    return !isNew(layerIndex)
+      && step.changed.contains { $0.layer == layerIndex && $0.field == index }
   }
 
   private var isTranslated: Bool {
     step.frame.hops.contains { if case .translated = $0 { true } else { false } }
   }
 
-  private func oldValue(_ field: String, _ place: Int) -> String? {
-    earlier?.counterpart(of: place, in: HeaderStack(step.dissection))?.value(field)
+  private func oldValue(_ field: String, _ layerIndex: Int) -> String? {
+    earlier?.counterpart(of: layerIndex, in: HeaderStack(step.dissection))?.value(field)
   }
 
   private static let fieldNames: [(field: String, name: Text)] = [
@@ -90,15 +94,16 @@ package struct TracePacket {
     ("total length", Text("length", "长度")),
   ]
 
-  /// What the header's changed fields were before; nil if none has changed.
-  private func note(on layer: Dissection.Layer, _ place: Int) -> String? {
-    let changed = Self.fieldNames.filter { isChanged($0.field, place) }
+  /// Returns a note with the previous values of the header's changed fields, or nil if none
+  /// changed.
+  private func note(on layer: Dissection.Layer, _ layerIndex: Int) -> String? {
+    let changed = Self.fieldNames.filter { isChanged($0.field, layerIndex) }
     guard !changed.isEmpty else { return nil }
     if layer.name == "Ethernet", changed.count == 2 {
       return Text("◂ both changed", "◂ 两个地址都变了")[language]
     }
     let notes: [String] = changed.map { field, name in
-      guard let old = oldValue(field, place), old != layer.value(field) else {
+      guard let old = oldValue(field, layerIndex), old != layer.value(field) else {
         return Text("\(name.english) changed", "\(name.chinese)已改变")[language]
       }
       return Text("\(name.english) was \(old)", "\(name.chinese)原为 \(old)")[language]
@@ -106,10 +111,10 @@ package struct TracePacket {
     return "◂ " + notes.joined(separator: Text(", ", "，")[language])
   }
 
-  private func words(of layer: Dissection.Layer, _ place: Int) -> TintedText? {
+  private func fieldText(of layer: Dissection.Layer, _ layerIndex: Int) -> TintedText? {
     func value(_ name: String) -> TintedText {
       let text: String = layer.value(name) ?? ""
-      guard isChanged(name, place) else { return "\(text)" }
+      guard isChanged(name, layerIndex) else { return "\(text)" }
       if case .asterisks = marking { return "*\(text)*" }
       return TintedText(text, .changed)
     }

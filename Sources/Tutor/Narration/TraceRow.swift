@@ -4,27 +4,30 @@ import Timeline
 import Typography
 import Wire
 
-/// A frame of a trace in one line of `trace --list`: its words can be asked for.
+/// One row of `trace --list`, which describes one frame. Rows can be filtered by word.
 struct TraceRow: Sendable {
+  /// The 1-based hop number, or nil for a frame that stepping skips.
   let number: Int?
+  /// The interface, as `HOST/DEVICE`.
   let place: String
-  let way: String
+  let direction: String
   let bytes: Int
   /// The TTL of the inner packet; the encapsulating packet has its own.
   let timeToLive: String
+  /// True if the frame carries an IPv4 packet inside UDP, as a tunnel does.
   let isWrapped: Bool
-  let what: String
+  let contents: String
 
   init(_ step: Trace.Step, number: Int?) {
     self.number = number
     place = step.frame.place
-    way = step.frame.direction.rawValue
+    direction = step.frame.direction.rawValue
     bytes = step.frame.bytes.count
     let packet = step.dissection.layers.last { $0.name == "IPv4" }
     let names = step.dissection.layers.map(\.name)
     isWrapped = names.firstIndex(of: "UDP").map { names[$0...].contains("IPv4") } ?? false
     timeToLive = step.isResolution ? "-" : packet?.value("TTL") ?? "-"
-    what = TraceRow.summary(step.dissection) + TraceRow.request(step.frame)
+    contents = TraceRow.summary(step.dissection) + TraceRow.request(step.frame)
   }
 
   /// The request for which a proxy has opened a connection.
@@ -35,25 +38,25 @@ struct TraceRow: Sendable {
 
   /// True when the row contains every word; `*` stands for any characters.
   func has(_ words: [String]) -> Bool {
-    let own = [place, way] + what.split(separator: " ").map(String.init)
-    return words.allSatisfy { word in own.contains { $0.isLike(word) } }
+    let rowWords = [place, direction] + contents.split(separator: " ").map(String.init)
+    return words.allSatisfy { word in rowWords.contains { $0.isLike(word) } }
   }
 
-  /// The column of `way` is as wide as its heading.
-  private static func wayWidth(_ language: Language) -> Int { language == .chinese ? 4 : 3 }
+  /// The width of the direction column, which is that of its heading.
+  private static func directionWidth(_ language: Language) -> Int { language == .chinese ? 4 : 3 }
 
   func line(placeWidth: Int, _ language: Language) -> String {
     let count = number.map(String.init) ?? ""
     return count.padded(to: 3, alignment: .right) + " " + place.padded(to: placeWidth) + " "
-      + way.padded(to: Self.wayWidth(language)) + " "
+      + direction.padded(to: Self.directionWidth(language)) + " "
       + String(bytes).padded(to: 5, alignment: .right) + " "
-      + timeToLive.padded(to: 3, alignment: .right) + "  " + what
+      + timeToLive.padded(to: 3, alignment: .right) + "  " + contents
   }
 
   static func heading(placeWidth: Int, _ language: Language) -> String {
     let words = Text("hop", "步")[language].padded(to: 3, alignment: .right)
     return words + " " + Text("where", "位置")[language].padded(to: placeWidth) + " "
-      + Text("dir", "方向")[language].padded(to: wayWidth(language)) + " "
+      + Text("dir", "方向")[language].padded(to: directionWidth(language)) + " "
       + Text("bytes", "字节")[language].padded(to: 5, alignment: .right) + " "
       + "TTL" + "  " + Text("what", "内容")[language]
   }
@@ -68,11 +71,11 @@ struct TraceRow: Sendable {
         ? "ARP who-has \(target) tell \(sender)"
         : "ARP \(sender) is-at \(arp.value("sender MAC") ?? "?")"
     }
-    guard let place = layers.firstIndex(where: { $0.name == "IPv4" }) else { return "-" }
+    guard let index = layers.firstIndex(where: { $0.name == "IPv4" }) else { return "-" }
     let ends =
-      "\(layers[place].value("source") ?? "?") > \(layers[place].value("destination") ?? "?")"
-    guard place + 1 < layers.count else { return ends }
-    let inside = layers[place + 1]
+      "\(layers[index].value("source") ?? "?") > \(layers[index].value("destination") ?? "?")"
+    guard index + 1 < layers.count else { return ends }
+    let inside = layers[index + 1]
     return switch inside.name {
     case "ICMP": "ICMP \(inside.value("type")?.words(from: 1) ?? "") \(ends)"
     case "UDP": "UDP \(inside.value("destination port") ?? "") \(ends)"
@@ -83,7 +86,7 @@ struct TraceRow: Sendable {
 }
 
 extension String {
-  /// The words from one on, counted from 0.
+  /// Returns the string without its first `first` space-separated words.
   func words(from first: Int) -> String {
     split(separator: " ").dropFirst(first).joined(separator: " ")
   }

@@ -2,12 +2,13 @@ import Machines
 import Messages
 import Tree
 
-// A trace as data for the live view. Nothing here depends on the position.
+// Encodes a trace as JSON for the live view. The result does not depend on the current hop.
 extension TraceWalk {
   /// An unanswered ARP request reaches every machine, so a trace can have thousands of hops.
   private static let hopLimit: Int = 300
 
-  /// The namespaces on the path: those of the packet, its destination, those that dropped it, then those of ARP.
+  /// The network namespaces on the path, without duplicates, in this order: those that the packet
+  /// passed, its destination, those that dropped packets, and those that only ARP reached.
   package var namespaces: [NamespaceID] {
     let shown = steps.prefix(Self.hopLimit)
     var all = (shown.prefix(1) + shown.filter { !$0.isResolution }).map(\.frame.interface.namespace)
@@ -18,15 +19,16 @@ extension TraceWalk {
     return all.filter { seen.insert($0).inserted }
   }
 
-  /// `PacketTrace` in `types/packet.d.ts`.
+  /// Returns the trace as `PacketTrace` in `types/packet.d.ts`.
   ///
-  /// - Parameter containers: the names of Docker's containers, by those of their network namespaces.
+  /// - Parameter containers: Docker container names, keyed by network namespace name.
   package func tree(_ language: Language, containers: [String: String]) -> Value {
     let renamed = namespaces.map { fabric.space($0).name }.filter { containers[$0] != nil }
-    let familiar = { (text: String) in
+    let withContainerNames = { (text: String) in
       Value.string(renamed.reduce(text) { $0.replacing($1, with: containers[$1] ?? $1) })
     }
     let shown = steps.prefix(Self.hopLimit)
+    // The latest headers of each distinct packet, such as a request and its reply.
     var flows: [HeaderStack] = []
     let hops = shown.indices.map { index -> Value in
       let frame = shown[index].frame
@@ -36,19 +38,19 @@ extension TraceWalk {
       let earlier = flow < flows.count ? flows[flow] : nil
       if earlier == nil { flows.append(stack) } else { flows[flow] = stack }
       return [
-        "host": familiar(frame.host), "device": .string(frame.device),
+        "host": withContainerNames(frame.host), "device": .string(frame.device),
         "direction": .string(frame.direction.rawValue), "role": .string(stack.role),
         "flow": .int(Int64(flow)), "bytes": .int(Int64(frame.bytes.count)),
         "headers": stack.tree(since: earlier),
         "removed": .array(stack.removed(since: earlier).map { .string($0) }),
         "decisions": .array(
-          frame.hops.map { familiar(sentence($0, of: frame, language)) }),
+          frame.hops.map { withContainerNames(sentence($0, of: frame, language)) }),
       ]
     }
     let drops = trace.drops.prefix(Self.hopLimit).map { drop -> Value in
       [
         "hop": .int(Int64(shown.lastIndex { $0.frame.at <= drop.at } ?? 0)),
-        "host": familiar(fabric.space(drop.namespace).name),
+        "host": withContainerNames(fabric.space(drop.namespace).name),
         "reason": .string(Text("\(drop.reason)", drop.reason.chinese)[language]),
       ]
     }
@@ -59,7 +61,8 @@ extension TraceWalk {
     ]
   }
 
-  /// A decision in words. The model joins machines with veth pairs, which the picture shows as cables.
+  /// Describes a forwarding decision. The simulation links machines to the switch with veth pairs,
+  /// which this describes as cables.
   private func sentence(_ hop: Hop, of frame: FrameObservation, _ language: Language) -> String {
     guard case .wire(let host, let device) = hop,
       [host, frame.host].compactMap(fabric.namespace(named:)).map(fabric.space)
@@ -72,6 +75,6 @@ extension TraceWalk {
 }
 
 extension NetworkNamespace {
-  /// True for the machine that stands for the wire between the others.
+  /// True for the namespace that simulates the switch between the machines.
   package var isSwitch: Bool { ownName == nil && !devices.contains { $0?.name == "eth0" } }
 }

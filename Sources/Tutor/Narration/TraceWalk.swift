@@ -4,20 +4,23 @@ import Simulation
 import Typography
 import Wire
 
-/// A trace that is walked through, with the picture of the machines on its way.
+/// A packet trace that the learner steps through hop by hop, with its current position and diagram.
 package struct TraceWalk: Sendable {
   package let trace: Trace
-  /// The hops that are shown. Address resolution appears only where the packet itself also passes, or at the end.
+  /// The hops that are shown. ARP frames are included only on interfaces that the packet itself
+  /// passes, or after the packet's last hop.
   package private(set) var steps: [Trace.Step] = []
   private var rows: [TraceRow] = []
   package let picture: TracePicture
   package let title: String
-  /// The machines before the packet was sent.
+  /// The state of the network before the packet was sent.
   package let fabric: Fabric
   /// The machine or pod that the packet is sent to, if it was named.
   let destination: NamespaceID?
+  /// The index of the current hop in `steps`.
   package private(set) var position = 0
-  /// True when a lesson runs the trace: then Enter belongs to the lesson, and `exit` leaves more than the trace.
+  /// True if a lesson step started the trace. The lesson then handles Enter, and `exit` leaves the
+  /// lesson rather than just the trace.
   package var isOfLesson = false
   /// The cause that `why` names if the request failed, as a line in each language.
   package var rootCause: Text?
@@ -31,12 +34,12 @@ package struct TraceWalk: Sendable {
     self.trace = trace
     self.title = title
     self.fabric = fabric
-    var way: Set<String> = []
-    for step in trace.steps where !step.isResolution { way.insert(step.frame.place) }
+    var packetPath: Set<String> = []
+    for step in trace.steps where !step.isResolution { packetPath.insert(step.frame.place) }
     // An unanswered ARP request is where the path ends.
     let last = trace.steps.lastIndex { !$0.isResolution } ?? -1
-    for (place, step) in trace.steps.enumerated() {
-      let isShown = way.contains(step.frame.place) || place > last
+    for (index, step) in trace.steps.enumerated() {
+      let isShown = packetPath.contains(step.frame.place) || index > last
       if isShown { steps.append(step) }
       rows.append(TraceRow(step, number: isShown ? steps.count : nil))
     }
@@ -47,19 +50,21 @@ package struct TraceWalk: Sendable {
 
   package var count: Int { steps.count }
 
-  /// So many hops on, or back where the number is negative, as far as there are any; false where there is none.
+  /// Moves by `distance` hops (backward if negative), stopping at either end. Returns false if the
+  /// position did not change.
   package mutating func move(by distance: Int) -> Bool {
     let target = min(max(0, position + distance), steps.count - 1)
     defer { position = target }
     return target != position
   }
 
-  /// The machines as they are with the packet at its present hop, and the moment.
+  /// The state of the network and the time at the current hop.
   package var scene: (machines: Fabric, at: Instant) {
     (steps[position].scene, steps[position].frame.at)
   }
 
-  /// To the first hop from `start` on whose row has every word; false where there is none.
+  /// Moves to the first hop, at index `start` or later, whose row matches all `words`. Returns
+  /// false if there is none.
   package mutating func go(to words: [String], from start: Int) -> Bool {
     let found = rows.first { row in
       row.number.map { $0 > start } ?? false && row.has(words)
@@ -71,13 +76,16 @@ package struct TraceWalk: Sendable {
 
   // MARK: Text
 
-  /// The causes of the last stretch, a sentence each.
+  /// Explains each forwarding decision at the current hop in one sentence.
   package func causes(_ language: Language) -> [String] {
     let frame = steps[position].frame
     return frame.hops.map { HopText.cause($0, of: frame, language) }
   }
 
-  /// A heading and every frame in a line, or those with all the words; `losses` says of packets that got lost, whatever is asked for.
+  /// Returns the output of `trace --list`: a heading and the rows that match all `words`.
+  ///
+  /// Without a filter, `ending` reports the drops and the result. With a filter, `ending` is empty
+  /// and `losses` reports the drops.
   package func list(
     _ words: [String], _ language: Language
   ) -> (rows: [TintedText], ending: TintedText, losses: String) {
@@ -111,13 +119,13 @@ package struct TraceWalk: Sendable {
       "\(losses(language), .health(.down))\(result[language], .health(health))\n\(cause(language))"
   }
 
-  /// A lesson gives its own explanation.
+  /// Returns the root cause of a failure. It is empty in a lesson, which gives its own explanation.
   package func cause(_ language: Language) -> String {
     guard let rootCause, !isOfLesson else { return "" }
     return Text("Cause: ", "原因：")[language] + rootCause[language]
   }
 
-  /// Whether the sender got a response.
+  /// A sentence that says whether the sender got a response.
   package var result: Text {
     if let status = trace.status {
       return Text(

@@ -1,6 +1,7 @@
 import Tree
 
-/// The places in which two trees differ.
+/// Lists the fields in which two objects differ, one `PATH: OLD -> NEW` line each. It ignores
+/// `resourceVersion` and `managedFields`.
 package enum TreeDifference {
   package static func lines(_ old: Value, _ new: Value, at path: String = "") -> [String] {
     if old == new || path == ".metadata.resourceVersion" || path == ".metadata.managedFields" {

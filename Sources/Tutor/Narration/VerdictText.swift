@@ -5,7 +5,7 @@ import Messages
 package struct VerdictText {
   private let verdict: Verdict
   private let language: Language
-  /// More nodes than this are summed up.
+  /// The maximum number of rejected nodes, and of scored nodes, that are listed.
   private static let shownNodes = 20
 
   package init(_ verdict: Verdict, _ language: Language) {

@@ -3,7 +3,8 @@ import Machines
 import Messages
 
 extension World {
-  /// The machine, pod or Docker container that a word names. The problem says why it may have no network.
+  /// Resolves a typed name to a machine, pod or Docker container. `problem` is the error message to
+  /// show if `place` is nil, and is meaningless otherwise.
   package mutating func place(named word: String) -> (name: String, place: Place?, problem: Text) {
     materialiseNetwork()
     let (name, space, problem) = sender(named: word)
@@ -21,7 +22,8 @@ extension World {
     }.first
   }
 
-  /// The machine or pod that a word names, with its place on the network; without a place, the problem says why.
+  /// Resolves a typed name to a machine or pod and its network namespace. `problem` is the error
+  /// message to show if `space` is nil, and is meaningless otherwise.
   package func sender(named word: String) -> (name: String, space: NamespaceID?, problem: Text) {
     var found: [String] = hosts(named: word)
     if found.isEmpty { found = namespaces(named: word).map(\.key) }

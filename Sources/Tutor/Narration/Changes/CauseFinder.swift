@@ -4,59 +4,66 @@ import Resources
 import Simulation
 import Store
 
-/// Follows a visible change back through the changes that led to it.
+/// Finds the chain of visible changes that led to a given change.
 ///
-/// The journal records which event scheduled which, but that is not always a reason: a work queue's next
-/// item follows the previous one, and a periodic check follows its timer. There the search continues
-/// with the latest change of the same object instead.
+/// The search follows the journal from each event to the event that scheduled it. That link is not
+/// always a cause: a work queue's next item merely follows the previous item, and a periodic check
+/// follows its timer. At such a link (a *detour* in the code), the search continues from the latest
+/// change to the same object instead.
 package struct CauseFinder {
   package struct Causes {
-    /// The earliest first, ending with the change that was asked about.
+    /// The chain, oldest first. It ends with the change being explained.
     package var changes: [VisibleChange] = []
     /// The reason that the last change's controller gave for it.
     package var reason: Text?
-    /// True if a timer lies between the last change and the one before it, which may then merely have come earlier.
+    /// True if a timer separates the last two changes, so the earlier change may only have preceded
+    /// the later one without causing it.
     package var followsTimer: Bool = false
     /// The earliest event that was reached.
     package var root: EventID
-    /// The node whose missing heartbeats began it all.
+    /// The node whose missed heartbeats started the chain, if any.
     package var silentNode: String?
   }
 
   private let reader: ChangeReader
   private var world: World { _read { yield reader.world } }
 
-  private static let mostEvents: Int = 100_000
+  /// The maximum number of journal entries that one search visits.
+  private static let maxEvents: Int = 100_000
   private static let periodicWakes: [TimerReason] = [.monitorNodes, .elect, .heartbeat, .measure]
 
   package init(_ world: World) { reader = ChangeReader(world) }
 
+  /// Walks back from the event `id` and collects the changes that led to it.
+  ///
   /// - Parameters:
-  ///   - change: one of the event's changes; by default its last.
-  ///   - limit: the most changes to return.
+  ///   - change: The change to explain, if the event made several. Defaults to its main change.
+  ///   - limit: The maximum number of changes to return.
   package func causes(
     of id: EventID, change: VisibleChange? = nil, limit: Int = 30, _ index: inout CauseIndex
   ) -> Causes {
     var causes = Causes(root: id)
     guard var entry = world.journal[id] else { return causes }
 
+    // Newest first, until it is reversed at the end.
     var steps: [VisibleChange] =
       (change ?? index.changes(in: entry, reader).main).map { [$0] } ?? []
     causes.reason = steps.first.flatMap(reason(for:))
     if let rule = change, rule.isRule, let endpoint = index.changes(in: entry, reader).main {
       steps.append(endpoint)
     }
-    // A chain of timers asks about the same step again and again.
-    var shortcut: (stepCount: Int, change: VisibleChange?) = (0, nil)
+    // Caches `latestChange(leadingTo:)`, because a chain of timers would repeat that search for the
+    // same step many times.
+    var cached: (stepCount: Int, change: VisibleChange?) = (0, nil)
     var wasProbed: Bool = false
-    for _ in 0..<Self.mostEvents {
+    for _ in 0..<Self.maxEvents {
       causes.root = entry.id
       causes.silentNode = entry.notes.lazy.compactMap(\.silentNode).first
 
       if steps.count == 1, case .wake = entry.signal.body, entry.signal.isBackground {
         causes.followsTimer = true
       }
-      // What a command did earlier is not the cause of what it does next.
+      // Stop at a typed command's request: the command's earlier requests did not cause it.
       guard causes.silentNode == nil, steps.count < limit,
         steps.last?.event != entry.id || !entry.isCommandRequest,
         let next = entry.cause.flatMap({ world.journal[$0] })
@@ -78,13 +85,13 @@ package struct CauseFinder {
       }
       // A controller acts on its whole cache, which can be newer than the change that woke it.
       let mayBeStale: Bool = earlier != nil && isControlledCreation(later)
-      if isDetour || mayBeStale, shortcut.stepCount != steps.count {
-        shortcut = (steps.count, latestChange(leadingTo: later, &index))
+      if isDetour || mayBeStale, cached.stepCount != steps.count {
+        cached = (steps.count, latestChange(leadingTo: later, &index))
       }
-      if isDetour || mayBeStale, let other = shortcut.change,
-        let event = other.event.flatMap({ world.journal[$0] }), isDetour || event.at >= next.at
+      if isDetour || mayBeStale, let latest = cached.change,
+        let event = latest.event.flatMap({ world.journal[$0] }), isDetour || event.at >= next.at
       {
-        steps.append(other)
+        steps.append(latest)
         entry = event
         continue
       }
@@ -103,7 +110,8 @@ package struct CauseFinder {
     return causes
   }
 
-  /// The reason that a change's own record, its request or the reconcile that sent it gives.
+  /// Returns the stated reason for a change. It looks at the change itself, then at the request's
+  /// `Rationale`, then at the notes of the event and of the reconcile that sent the request.
   package func reason(for change: VisibleChange) -> Text? {
     guard change.reason == nil, let entry = change.event.flatMap({ world.journal[$0] }) else {
       return change.reason
@@ -116,6 +124,8 @@ package struct CauseFinder {
     return notes.first(where: \.isReason)?.text
   }
 
+  /// Returns the pod for which the scheduler evicted the change's subject, or nil if the change is
+  /// not a preemption.
   private func preemptor(behind change: VisibleChange) -> ObjectKey? {
     guard change.kind == .evicted,
       case .preemptor(let pod)? = change.event.flatMap({ world.journal[$0] })?.rationale?.fact
@@ -123,24 +133,26 @@ package struct CauseFinder {
     return pod
   }
 
-  /// The newest visible change of an object, or of a pod or ReplicaSet that it controls.
+  /// Returns the newest visible change to an object, to a workload or pod that it controls or, for
+  /// a Service, to one of its EndpointSlices.
   package func latestChange(of kind: Int, _ key: ObjectKey, _ index: inout CauseIndex)
     -> VisibleChange?
   {
     let isWorkload: Bool = Self.isWorkload(kind) && kind != Catalog.pods
     for write in world.api.store.history.reversed() {
-      let mayConcern: Bool =
+      let mayBeRelevant: Bool =
         write.kind == kind || isWorkload && Self.isWorkload(write.kind)
         || write.kind == Catalog.endpointSlices
-      guard mayConcern, write.key.namespace == key.namespace else { continue }
-      let isOwn: Bool = write.kind == kind && write.key == key
+      guard mayBeRelevant, write.key.namespace == key.namespace else { continue }
+      let isSameObject: Bool = write.kind == kind && write.key == key
       let isDependent: Bool =
         isWorkload && Self.isWorkload(write.kind)
         && owners(of: write.record).contains { $0 == (kind, key.name) }
       let isSlice: Bool =
         kind == Catalog.services && write.kind == Catalog.endpointSlices
         && write.record.metadata.labels[EndpointSlice.serviceLabel] == key.name
-      guard isOwn || isDependent || isSlice, let entry = write.cause.flatMap({ world.journal[$0] }),
+      guard isSameObject || isDependent || isSlice,
+        let entry = write.cause.flatMap({ world.journal[$0] }),
         let change = index.changes(in: entry, reader).last(where: { $0.revision == write.revision })
       else { continue }
       return change
@@ -148,6 +160,8 @@ package struct CauseFinder {
     return nil
   }
 
+  /// Returns the newest earlier change that can explain `later`: the creation of its preemptor, a
+  /// change to an evicted pod's node, or a change to the same object or top-level workload.
   private func latestChange(leadingTo later: VisibleChange, _ index: inout CauseIndex)
     -> VisibleChange?
   {
@@ -155,7 +169,7 @@ package struct CauseFinder {
     let node: String? = (record(of: later) as? Object<Pod>)?.spec.nodeName
     let preemptor: ObjectKey? = preemptor(behind: later)
     let workload: String? = Self.isWorkload(later.subject.objectKind) ? root(of: later) : nil
-    return index.lastChange(in: max(0, end - Self.mostEvents)..<end, reader) { earlier in
+    return index.lastChange(in: max(0, end - Self.maxEvents)..<end, reader) { earlier in
       let kind: Int? = earlier.subject.objectKind
       if let preemptor {
         guard case .object(Catalog.pods, preemptor) = earlier.subject else { return false }
@@ -171,10 +185,11 @@ package struct CauseFinder {
     }
   }
 
-  /// False if an earlier change concerns something else, and so can only have preceded the later one.
+  /// Returns false if `earlier` concerns something unrelated to `later` and so cannot be its cause.
   private func isRelated(_ earlier: VisibleChange, _ later: VisibleChange) -> Bool {
     let isSameName: Bool = earlier.subject.name == later.subject.name
-    guard let first = earlier.subject.objectKind, let second = later.subject.objectKind else {
+    guard let earlierKind = earlier.subject.objectKind, let laterKind = later.subject.objectKind
+    else {
       if case (.container, .container) = (earlier.subject, later.subject) { return isSameName }
       if case (.image, .image) = (earlier.subject, later.subject) { return isSameName }
       // One command may pull the images of several containers.
@@ -182,14 +197,15 @@ package struct CauseFinder {
         earlier.subject, later.subject
       ) {
         let engine: DockerEngine? = world.dockers.first { $0.host == host }
-        let own: String? = engine?.containers.first { $0.name == name }?.order.image
-        return own.map { ImageName($0).repository == ImageName(image).repository } ?? true
+        let containerImage: String? = engine?.containers.first { $0.name == name }?.order.image
+        return containerImage.map { ImageName($0).repository == ImageName(image).repository }
+          ?? true
       }
       return earlier.kind != .leader
     }
-    if first == second, isSameName { return true }
-    if second == Catalog.nodes { return false }
-    if first == Catalog.pods, second == Catalog.pods {
+    if earlierKind == laterKind, isSameName { return true }
+    if laterKind == Catalog.nodes { return false }
+    if earlierKind == Catalog.pods, laterKind == Catalog.pods {
       // One pod makes room for another, or is replaced by it.
       if later.kind == .bound { return [.deleted, .evicted, .completed].contains(earlier.kind) }
       let losses: [VisibleChange.Kind] = [
@@ -203,12 +219,12 @@ package struct CauseFinder {
         && (root(of: earlier) == root(of: later) || earlier.kind == .released
           || earlier.kind == .labeled)
     }
-    if Self.isWorkload(first), Self.isWorkload(second) {
+    if Self.isWorkload(earlierKind), Self.isWorkload(laterKind) {
       // A deleted owner no longer leads to the top-level workload.
       return root(of: earlier) == root(of: later)
         || record(of: later)?.metadata.controller?.name == earlier.subject.name
     }
-    return first != second && first != Catalog.services
+    return earlierKind != laterKind && earlierKind != Catalog.services
   }
 
   private func isControlledCreation(_ change: VisibleChange) -> Bool {
@@ -216,24 +232,27 @@ package struct CauseFinder {
       && record(of: change)?.metadata.controller != nil
   }
 
+  /// True for a pod and for the kinds that run pods, such as Deployment. `kind` is a `Catalog`
+  /// index.
   package static func isWorkload(_ kind: Int?) -> Bool {
     kind.map { $0 != Catalog.services && Catalog.workloadKinds.contains($0) } ?? false
   }
 
-  /// The object that a change concerns. An Event's is looked up, because the write is the Event itself.
+  /// Returns the object that a change concerns, as of that change. If the write was to another
+  /// kind, such as an Event, this returns the object's current version instead.
   private func record(of change: VisibleChange) -> (any Record)? {
     guard case .object(let kind, let key) = change.subject else { return nil }
     let write: Change? = change.revision.flatMap { world.api.store.change($0) }
     return write?.kind == kind ? write?.record : world.api.store.get(kind, key)
   }
 
-  /// The namespace and name of the top-level workload.
+  /// Returns `NAMESPACE/NAME` of the top-level workload that owns the change's subject.
   private func root(of change: VisibleChange) -> String {
     guard let record = record(of: change) else { return change.subject.name }
     return record.namespace + "/" + (owners(of: record).last?.name ?? record.name)
   }
 
-  /// An object's controller, that one's controller, and so on.
+  /// Returns an object's chain of controlling owners, nearest first, up to three levels.
   package func owners(of record: any Record) -> [(kind: Int, name: String)] {
     var found: [(kind: Int, name: String)] = []
     var next: (any Record)? = record
@@ -250,12 +269,13 @@ package struct CauseFinder {
 }
 
 extension VisibleChange {
-  /// A proxy rule follows from the endpoint change in the same event.
+  /// True for a change to kube-proxy's rules, which results from an endpoint change in the same
+  /// event.
   fileprivate var isRule: Bool { kind == .ruleAdded || kind == .ruleRemoved }
 }
 
 extension [VisibleChange] {
-  /// The change that stands for all changes of one event.
+  /// The change that represents an event: its last change other than a kube-proxy rule change.
   var main: VisibleChange? { last { !$0.isRule } }
 }
 

@@ -2,25 +2,27 @@ import Cluster
 import Resources
 import Simulation
 
-/// What the explanations of one branch share: an index of its journal, and the stories told so far.
+/// A cache of journal searches and finished explanations for one timeline branch.
 ///
-/// It is filled on demand, so that one `why` reads only the events that it needs. A caller may keep
-/// it while the branch grows.
+/// It is filled on demand, so one `why` reads only the events that it needs. It stays valid while
+/// the branch grows; call `truncate(to:)` after a rewind.
 package struct CauseIndex {
-  /// The events that searches for a component's last write or action go back.
+  /// How many recent events `lastWrite` and `lastActions` search.
   private static let searchedEvents: Int = 20_000
 
-  /// By event number. Most events write nothing, and are quicker to read again than to store.
+  /// The changes of events that wrote to the store, by event number. Other events are quicker to
+  /// read again than to cache.
   private var changesOfWrites: [Int: [VisibleChange]] = [:]
   private var mainChanges = JournalIndex<VisibleChange>()
   private var writers = JournalIndex<Component>()
   private var actions = JournalIndex<ControllerName>()
-  /// By the event and the change that they end with.
+  /// The results of `Snapshot.story`, by event number and then by a key that identifies the change
+  /// being explained.
   package var stories: [Int: [String: Reasoning]] = [:]
 
   package init() {}
 
-  /// Forgets the events from a number on, after a rewind.
+  /// Discards the entries for events numbered `count` and later.
   package mutating func truncate(to count: Int) {
     changesOfWrites = changesOfWrites.filter { $0.key < count }
     stories = stories.filter { $0.key < count }
@@ -33,16 +35,17 @@ package struct CauseIndex {
     Self.changes(in: entry, reader, &changesOfWrites)
   }
 
-  /// The newest event's main change that satisfies a condition.
+  /// Returns the newest main change that matches, among the events whose numbers are in `range`.
   mutating func lastChange(
-    in range: Range<Int>, _ reader: ChangeReader, where isWanted: (VisibleChange) -> Bool
+    in range: Range<Int>, _ reader: ChangeReader, where matches: (VisibleChange) -> Bool
   ) -> VisibleChange? {
-    mainChanges.last(in: range, of: reader.world.journal, where: { isWanted($1) }) {
+    mainChanges.last(in: range, of: reader.world.journal, where: { matches($1) }) {
       Self.changes(in: $0, reader, &changesOfWrites).main
     }?.item
   }
 
-  /// The last request of a client (nil for any) that wrote something other than Leases and Events.
+  /// Returns the last request that wrote something other than a Lease or an Event. A nil `client`
+  /// matches every client.
   package mutating func lastWrite(by client: Component?, in journal: Journal) -> JournalEntry? {
     writers.last(in: Self.recent(journal), of: journal, where: { $1 == client ?? $1 }) { entry in
       guard !entry.revisions.isEmpty, case .request(let request, _) = entry.signal.body,
@@ -52,9 +55,11 @@ package struct CauseIndex {
     }.flatMap { journal[$0.number] }
   }
 
-  /// Each controller's last action that came with a reason, by the controller's raw value.
+  /// Returns each controller's last reconcile that recorded a note, keyed by
+  /// `ControllerName.rawValue`.
   package mutating func lastActions(in journal: Journal) -> [Int: JournalEntry] {
     var found: [Int: JournalEntry] = [:]
+    // Never matches, so that the search visits every row.
     let collect = { (number: Int, name: ControllerName) -> Bool in
       if found[name.rawValue] == nil { found[name.rawValue] = journal[number] }
       return false
@@ -73,19 +78,20 @@ package struct CauseIndex {
   }
 
   private static func changes(
-    in entry: JournalEntry, _ reader: ChangeReader, _ known: inout [Int: [VisibleChange]]
+    in entry: JournalEntry, _ reader: ChangeReader, _ cache: inout [Int: [VisibleChange]]
   ) -> [VisibleChange] {
     guard !entry.revisions.isEmpty, let number = reader.world.journal.number(of: entry.id) else {
       return reader.changes(in: entry)
     }
-    if let changes = known[number] { return changes }
+    if let changes = cache[number] { return changes }
     let changes: [VisibleChange] = reader.changes(in: entry, number: number)
-    known[number] = changes
+    cache[number] = changes
     return changes
   }
 }
 
-/// The few events of a journal that yield an item. Each block of events is read once, when a search reaches it.
+/// A lazy, sparse index from event numbers to items. The journal is read in blocks, each at most
+/// once, when a search first reaches the block.
 private struct JournalIndex<Item> {
   typealias Row = (number: Int, item: Item)
 
@@ -100,9 +106,10 @@ private struct JournalIndex<Item> {
 
   mutating func truncate(to count: Int) { blocks = blocks.filter { $0.value.end <= count } }
 
-  /// Searches backward. `read` must be the same function in every call.
+  /// Searches backward for a matching row. `read` extracts an event's item; because its results are
+  /// cached, it must be the same function in every call.
   mutating func last(
-    in range: Range<Int>, of journal: Journal, where isWanted: (Int, Item) -> Bool,
+    in range: Range<Int>, of journal: Journal, where matches: (Int, Item) -> Bool,
     read: (JournalEntry) -> Item?
   ) -> Row? {
     guard let last = range.last else { return nil }
@@ -118,7 +125,7 @@ private struct JournalIndex<Item> {
         }
         blocks[index] = block
       }
-      if let row = block.rows.last(where: { range.contains($0) && isWanted($0, $1) }) { return row }
+      if let row = block.rows.last(where: { range.contains($0) && matches($0, $1) }) { return row }
     }
     return nil
   }

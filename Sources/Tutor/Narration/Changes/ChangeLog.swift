@@ -4,17 +4,21 @@ import Resources
 import Simulation
 import Timeline
 
-/// The visible changes of a branch, and the stops between them that `forward` and `rewind` move to.
+/// The visible changes of a timeline branch, and the *stops* (timeline positions between changes)
+/// that the `forward` and `rewind` commands move to.
 ///
-/// It is built on first use and kept until another line is typed, so that each move has an inverse.
+/// It is built on first use and kept until another line is typed, so that `forward` and `rewind`
+/// undo each other exactly.
 package struct ChangeLog: Sendable {
   /// A typed line and the changes between it and the next one.
   package struct Command: Sendable {
     /// Empty for the changes before the first line.
     package let line: String
     package let injection: Injection?
+    /// The position just before the line ran.
     package let before: TimelinePosition
     package let at: Instant
+    /// Indexes into `ChangeLog.changes`.
     package var changes: Range<Int>
   }
 
@@ -25,15 +29,17 @@ package struct ChangeLog: Sendable {
   /// The timeline at the last event that was read. After `extend` that is beyond the branch's tip.
   private var future: Shared<Timeline>
   private let branch: Int
+  /// The branch's number of injections when the log was built, to detect new input.
   private let inputCount: Int
-  /// A command with more changes than this also groups those of different objects.
+  /// If a command has more changes than this, similar changes to different objects are grouped too.
   private let longestList: Int
 
-  /// A run of repetitions up to this long is listed in full.
+  /// Up to this many repetitions of a change are listed individually.
   private static let longestRun: Int = 4
   /// How far `extend` looks for the next change.
   package static let horizon: Milliseconds = .seconds(900)
-  private static let mostEvents: Int = 500_000
+  /// The maximum number of events that one call to `extend` runs.
+  private static let maxEvents: Int = 500_000
 
   package var world: World { _read { yield future.wrappedValue.world } }
 
@@ -71,39 +77,44 @@ package struct ChangeLog: Sendable {
       && Self.inputCount(of: timeline) == inputCount
   }
 
-  /// Leaves out what read-only lines inject, which changes only the shell's variables.
+  /// Counts the injections other than those of read-only lines, which change only shell variables.
   private static func inputCount(of timeline: Timeline) -> Int {
     timeline.branch.injections.count { if case .remember = $0.injection { false } else { true } }
   }
 
   /// The number of changes that have happened at a point in time.
-  package func count(at place: TimelinePosition) -> Int {
-    (changes.lastIndex { $0.place <= place } ?? -1) + 1
+  package func count(at position: TimelinePosition) -> Int {
+    (changes.lastIndex { $0.place <= position } ?? -1) + 1
   }
 
   package func command(ofChange index: Int) -> Command? {
     commands.last { $0.changes.contains(index) }
   }
 
-  /// Runs a copy of the world to its next changes, and adds them; false if none come within `horizon`.
+  /// Runs a copy of the world to its next visible changes and appends them. Returns false if none
+  /// occur within `horizon`.
   package mutating func extend() -> Bool {
     var timeline: Timeline = future.wrappedValue
     let start: TimelinePosition = timeline.place
     let end: Instant = world.now + Self.horizon
-    var first: Instant?
-    // The changes of one burst are read together, so that repetitions can be grouped.
+    var firstChangeTime: Instant?
+    // Continue for 200 ms after the first change, so that a burst's repetitions can be grouped.
     let isDue: (World) -> Bool = { world in
-      world.queue.nextInstant.map { $0 <= first.map { $0 + Milliseconds(200) } ?? end } ?? false
+      guard let next = world.queue.nextInstant else { return false }
+      let deadline: Instant = firstChangeTime.map { $0 + Milliseconds(200) } ?? end
+      return next <= deadline
     }
-    var left: Int = Self.mostEvents
-    while left > 0, isDue(timeline.world) {
-      let events = timeline.run(atMost: left) { entry, world in
-        if first == nil, !ChangeReader(world).changes(in: entry).isEmpty { first = entry.at }
+    var remaining: Int = Self.maxEvents
+    while remaining > 0, isDue(timeline.world) {
+      let events = timeline.run(atMost: remaining) { entry, world in
+        if firstChangeTime == nil, !ChangeReader(world).changes(in: entry).isEmpty {
+          firstChangeTime = entry.at
+        }
         return isDue(world)
       }
-      left -= events?.count ?? left
+      remaining -= events?.count ?? remaining
     }
-    guard first != nil else { return false }
+    guard firstChangeTime != nil else { return false }
     future = Shared(wrappedValue: timeline)
     append(read(from: start, to: timeline.place))
     return true
@@ -122,57 +133,63 @@ package struct ChangeLog: Sendable {
     commands[last].changes = commands[last].changes.lowerBound..<changes.count
   }
 
-  /// In the sandbox, a second passes while a line is typed. Its changes are listed with that line.
-  private func beforeTyping(_ place: TimelinePosition) -> TimelinePosition {
-    guard place.injections > 0,
-      case (let events, .advance) = future.wrappedValue.branch.injections[place.injections - 1]
-    else { return place }
-    return TimelinePosition(events: events, injections: place.injections - 1)
+  /// Returns the position before the clock advance that precedes a line, if there is one. In the
+  /// sandbox, typing a line takes one second, and that second's changes are listed with the line.
+  private func beforeTyping(_ position: TimelinePosition) -> TimelinePosition {
+    guard position.injections > 0,
+      case (let events, .advance) = future.wrappedValue.branch.injections[position.injections - 1]
+    else { return position }
+    return TimelinePosition(events: events, injections: position.injections - 1)
   }
 
-  private func time(at place: TimelinePosition) -> Instant {
+  private func time(at position: TimelinePosition) -> Instant {
     let injections = future.wrappedValue.branch.injections
-    let last: Instant = world.journal[place.events - 1]?.at ?? .zero
-    guard place.injections > 0,
-      case .advance(let instant) = injections[place.injections - 1].injection
+    let last: Instant = world.journal[position.events - 1]?.at ?? .zero
+    guard position.injections > 0,
+      case .advance(let instant) = injections[position.injections - 1].injection
     else { return last }
     return max(last, instant)
   }
 
+  /// Collects the changes of the injections and events between two positions, in order.
   private func read(from start: TimelinePosition, to end: TimelinePosition) -> [VisibleChange] {
     let injections = future.wrappedValue.branch.injections
     let reader = ChangeReader(world)
     var packets = PacketReader()
+    // `PacketReader` sets an element to nil when a later change supersedes it.
     var found: [VisibleChange?] = []
-    var place: TimelinePosition = start
+    var position: TimelinePosition = start
     while true {
       var count: Int = found.count
-      while place.injections < end.injections, injections[place.injections].events <= place.events {
-        let injection: Injection = injections[place.injections].injection
-        // One `stop` has an injection for each process of that name.
+      while position.injections < end.injections,
+        injections[position.injections].events <= position.events
+      {
+        let injection: Injection = injections[position.injections].injection
+        // One `stop` command injects a fault into each process of that name. List only the first.
         if var fault = ChangeReader.change(of: injection), found.count == count {
-          fault.at = time(at: place)
+          fault.at = time(at: position)
           found.append(fault)
-          for var effect in immediateEffects(after: place.events, reader) {
+          for var effect in immediateEffects(after: position.events, reader) {
             effect.at = fault.at
             found.append(effect)
           }
         }
-        place.injections += 1
+        position.injections += 1
       }
-      for index in count..<found.count { found[index]?.place = place }
-      guard place.events < end.events else { return found.compactMap { $0 } }
+      for index in count..<found.count { found[index]?.place = position }
+      guard position.events < end.events else { return found.compactMap { $0 } }
       count = found.count
-      if let entry = world.journal[place.events] {
-        found += Self.joined(reader.changes(in: entry, number: place.events))
-        packets.read(entry, number: place.events, reader, into: &found)
+      if let entry = world.journal[position.events] {
+        found += Self.joined(reader.changes(in: entry, number: position.events))
+        packets.read(entry, number: position.events, reader, into: &found)
       }
-      place.events += 1
-      for index in count..<found.count { found[index]?.place = place }
+      position.events += 1
+      for index in count..<found.count { found[index]?.place = position }
     }
   }
 
-  /// A pod without a readiness probe starts and is ready at once. Two stops would show the same state.
+  /// Merges a container's start with its pod's readiness if one status update reports both, as it
+  /// does without a readiness probe. Separate stops would show the same state.
   private static func joined(_ changes: [VisibleChange]) -> [VisibleChange] {
     var joined: [VisibleChange] = []
     for var change in changes {
@@ -186,7 +203,8 @@ package struct ChangeLog: Sendable {
     return joined
   }
 
-  /// What a fault did before the next event, except for the start or stop that it is itself.
+  /// Returns the changes that a fault caused before the next event. A service's start or stop is
+  /// omitted, because the fault's own change already reports it.
   private func immediateEffects(after count: Int, _ reader: ChangeReader) -> [VisibleChange] {
     reader.occurrences(after: count, duringEvent: false).flatMap { occurrence in
       if case .service = occurrence {
@@ -197,7 +215,8 @@ package struct ChangeLog: Sendable {
     }
   }
 
-  /// Keeps the start of each long run of repetitions, and lets its last change stand for the rest.
+  /// Collapses each long run of similar changes (same kind, actor and `key`). It keeps the start of
+  /// the run and its last change, whose `repetitions` counts the changes removed.
   private static func grouped(_ all: [VisibleChange], key: (VisibleChange) -> String)
     -> [VisibleChange]
   {
@@ -207,7 +226,8 @@ package struct ChangeLog: Sendable {
     var kept: [VisibleChange?] = all
     // Runs do not overlap, so their order does not matter.
     for run in runs.values where run.count > longestRun {
-      // Three failures of one probe tell a story; three of fifty new pods do not.
+      // Keep three if they concern one object, such as failures of one probe. Otherwise, as for
+      // fifty new pods, keep one.
       let isOneSubject: Bool = run.prefix(3).allSatisfy {
         all[$0].subject.name == all[run[0]].subject.name
       }

@@ -6,7 +6,7 @@ import Typography
 
 // Changes outside the API server: faults, system services, network edits, etcd's leader and Docker.
 extension ChangeReader {
-  /// The change that a fault is in itself.
+  /// Returns the change that reports an injected fault, or nil for any other injection.
   package static func change(of injection: Injection) -> VisibleChange? {
     func fault(_ english: String, _ chinese: String, _ subject: VisibleChange.Subject)
       -> VisibleChange
@@ -197,7 +197,7 @@ extension ChangeReader {
 }
 
 extension String {
-  /// A command line, short enough for a heading.
+  /// The first line of a command, truncated to fit a heading.
   package var firstLine: String {
     (contains("\n") ? prefix { $0 != "\n" } + " …" : self).truncated(to: 150)
   }

@@ -12,7 +12,8 @@ package struct ChangeReader {
 
   package init(_ world: World) { sharedWorld = Shared(wrappedValue: world) }
 
-  /// Like `changes(in:)`, but without copying the world for a timer or a probe, which most events are.
+  /// Like `changes(in:)`, but avoids copying the world for an event that cannot have visible
+  /// changes. Most events, such as timers and probes, are of that kind.
   package static func changes(in entry: JournalEntry, of world: World) -> [VisibleChange] {
     guard let number = world.journal.number(of: entry.id) else { return [] }
     var isQuiet: Bool =
@@ -23,7 +24,8 @@ package struct ChangeReader {
       ? [] : ChangeReader(world).changes(in: entry, number: number)
   }
 
-  /// The changes that one event made, in order. Packets need the events before them: see `PacketReader`.
+  /// Returns the changes that one event made, in order. Packet changes are not included, because
+  /// they depend on earlier events; see `PacketReader`.
   package func changes(in entry: JournalEntry) -> [VisibleChange] {
     guard let number = world.journal.number(of: entry.id) else { return [] }
     return changes(in: entry, number: number)
@@ -50,7 +52,8 @@ package struct ChangeReader {
     return found
   }
 
-  /// The occurrences that followed a number of events: in the next event, or before it.
+  /// Returns the occurrences recorded after exactly `count` events had completed: during the next
+  /// event if `duringEvent` is true, and otherwise between the two events.
   func occurrences(after count: Int, duringEvent: Bool) -> [Occurrence] {
     Self.occurrences(in: world.journal.occurrences, after: count, duringEvent: duringEvent)
   }
@@ -58,6 +61,7 @@ package struct ChangeReader {
   private static func occurrences(
     in all: PagedArray<JournaledOccurrence>, after count: Int, duringEvent: Bool
   ) -> [Occurrence] {
+    // Binary search for the first occurrence whose `eventCount` is at least `count`.
     var low: Int = 0
     var high: Int = all.count
     while low < high {
@@ -78,7 +82,7 @@ package struct ChangeReader {
       }
     }
     if case .process(let pid) = request.client { return program(pid) }
-    // A reconciliation sends its requests from one event.
+    // A reconcile sends all its requests from one event, which names the controller.
     if let cause = entry.cause, case .wake(_, .work(let name))? = world.journal[cause]?.signal.body
     {
       return String(name.name.prefix { $0 != " " })
@@ -86,7 +90,8 @@ package struct ChangeReader {
     return request.client.title(world)
   }
 
-  /// The API client in a command line, which may start with a loop, `sudo` or `ssh`.
+  /// Returns the name of the API client in a process's command line, which may start with a loop,
+  /// `sudo` or `ssh`. For a process in a pod, the result is `CLIENT@POD`.
   private func program(_ pid: Int) -> String {
     let words: [Substring] = (world.process(pid)?.line ?? "").split { " \n;|(\"'".contains($0) }
     let clients: [Substring] = [
@@ -98,7 +103,8 @@ package struct ChangeReader {
     return "\(name)@\(world.kubelets[node]?.worker(uid)?.pod.name ?? "pod")"
   }
 
-  /// A typed command's request that the API server refused.
+  /// Returns a change if the event delivers the API server's rejection of a typed command's
+  /// request.
   private func rejection(in entry: JournalEntry) -> [VisibleChange] {
     guard case .response(let response, .process(let pid), _) = entry.signal.body,
       let failure = response.failure, [401, 403, 422, 429].contains(failure.code),
@@ -132,7 +138,7 @@ package struct ChangeReader {
 }
 
 extension String {
-  /// A component's message, short enough for a sentence.
+  /// The message on one line of at most 150 characters, without a final period.
   package var oneLine: String {
     let line: String = split(whereSeparator: \.isNewline).joined(separator: " ")
     guard line.count > 150 else { return line.hasSuffix(".") ? String(line.dropLast()) : line }

@@ -2,12 +2,13 @@ import Cluster
 import Messages
 import Resources
 
-// Kubernetes Events that tell of something that no object's spec or status shows.
+// Changes that only a Kubernetes Event reports, because no object's spec or status shows them.
 extension ObjectChanges {
-  /// Warnings that repeat a change of status.
+  /// Reasons of Warning Events that duplicate a status change.
   private static let redundantWarnings: [String] = [
     "BackOff", "Evicted", "Failed", "FailedScheduling", "NodeNotReady",
   ]
+  /// Reasons of Normal Events that are still worth showing.
   private static let notableEvents: [String] = [
     "DeletingLoadBalancer", "EnsuringLoadBalancer", "ExternalProvisioning", "Provisioning",
     "UpdatedLoadBalancer", "WaitForFirstConsumer", "WaitForPodScheduled",
@@ -60,6 +61,7 @@ extension ObjectChanges {
       "报告 \(name.chinese) 的 \(reason) 事件：\(message)")
   }
 
+  /// The type of the probe that caused the write, or `Text.none` if no probe did.
   private var probe: Text {
     switch entry.rationale?.fact {
     case .probe(.liveness): Text("liveness", "存活")

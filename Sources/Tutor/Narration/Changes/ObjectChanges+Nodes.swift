@@ -53,7 +53,7 @@ extension ObjectChanges {
       (record as? Object<Lease>)?.spec.holderIdentity ?? ""
     }
     let new: String = holder(write.new)
-    // Kubelets and API servers each keep a Lease of their own, which elects nobody.
+    // Each kubelet and API server has its own Lease, which is not used for leader election.
     guard write.key.namespace != "kube-node-lease", !write.key.name.hasPrefix("apiserver-"),
       !new.isEmpty, new != holder(write.old)
     else { return [] }
@@ -74,7 +74,7 @@ extension Object<Node> {
     self.status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
   }
 
-  /// As `kubectl taint` takes them.
+  /// The taints in the syntax of `kubectl taint`: `KEY[=VALUE]:EFFECT`.
   package var taintTexts: [String] {
     self.spec.taints.map { $0.key + ($0.value.isEmpty ? "" : "=" + $0.value) + ":" + $0.effect }
   }

@@ -2,7 +2,7 @@ import Cluster
 import Messages
 import Resources
 
-// The life of a pod, as its spec and status show it.
+// Pod lifecycle changes, derived from the pod's spec and status.
 extension ObjectChanges {
   func pod(_ old: Object<Pod>, _ new: Object<Pod>) -> [VisibleChange] {
     let english: String = name.english
@@ -20,7 +20,8 @@ extension ObjectChanges {
         earlier.first { $0.name == status.name } ?? ContainerStatus(), status, title,
         isTerminating: new.metadata.isBeingDeleted)
     }
-    // A pod that is being deleted always stops, and its endpoint is already gone.
+    // Do not report the phase or readiness of a terminating pod: it always stops, and its endpoint
+    // is already gone.
     guard !new.metadata.isBeingDeleted else { return found }
     let phase: String = new.status.phase
     if phase != old.status.phase, phase == "Succeeded" || phase == "Failed" {
@@ -36,13 +37,14 @@ extension ObjectChanges {
         new.isMarkedReady
           ? change(.ready, "marks \(english) ready", "将 \(chinese) 标记为就绪")
           : change(.notReady, "marks \(english) not ready", "将 \(chinese) 标记为未就绪").because(
-            unreadiness(old, new)))
+            unreadyReason(old, new)))
     }
     return found
   }
 
-  /// The container whose status made its pod unready; nil if the node controller did.
-  private func unreadiness(_ old: Object<Pod>, _ new: Object<Pod>) -> Text? {
+  /// Explains which container made the pod unready. Returns nil if all containers are ready, which
+  /// means that the node lifecycle controller marked the pod.
+  private func unreadyReason(_ old: Object<Pod>, _ new: Object<Pod>) -> Text? {
     guard let status = new.status.containerStatuses.first(where: { !$0.ready }) else { return nil }
     let before: ContainerStatus? = old.status.containerStatuses.first { $0.name == status.name }
     if status.state.running == nil || status.restartCount != before?.restartCount {
@@ -64,7 +66,7 @@ extension ObjectChanges {
     }
   }
 
-  private func restart(after run: ContainerStatus, imageWas image: String) -> Text? {
+  private func restartReason(after run: ContainerStatus, imageWas image: String) -> Text? {
     if ImageName(run.image) != ImageName(image), !image.isEmpty {
       return Text(
         "Its image changed, which restarts a container in the same pod.", "镜像已修改，因此容器在同一个 Pod 中重启。")
@@ -78,7 +80,8 @@ extension ObjectChanges {
       exit.chinese + "restartPolicy: Always 仍会重启该容器。")
   }
 
-  /// Why the story of a new pod has no scheduler in it.
+  /// Explains why a new pod that already has a `nodeName` skips the scheduler; nil for other
+  /// objects.
   var bypass: Text? {
     guard let pod = write.new as? Object<Pod>, !pod.spec.nodeName.isEmpty else { return nil }
     return pod.metadata.controller?.kind == "Node"
@@ -98,7 +101,8 @@ extension ObjectChanges {
     }
   }
 
-  /// A pod's deletion by the Eviction API, for a taint, or to make room; nil for any other deletion.
+  /// The change for a deletion caused by the Eviction API, a taint or preemption; nil for any other
+  /// deletion.
   var eviction: VisibleChange? {
     guard let pod = write.new as? Object<Pod>, case .request(let request, _) = entry.signal.body
     else { return nil }
@@ -132,26 +136,36 @@ extension ObjectChanges {
     ]
   }
 
+  /// Returns the changes between two statuses of one container. `title` names the container in
+  /// sentences.
   private func container(
     _ old: ContainerStatus, _ new: ContainerStatus, _ title: Text, isTerminating: Bool
   ) -> [VisibleChange] {
     let english: String = title.english
     let chinese: String = title.chinese
-    let last: String = chinese.trimmed
+    let chineseTrimmed: String = chinese.trimmed
     var found: [VisibleChange] = []
     // One status can report both an exit and the restart after it.
     let seen: [ContainerTerminated?] = [old.state.terminated, old.lastState.terminated]
     func exit(_ end: ContainerTerminated?) {
+      // In a terminating pod, report only a container that was killed (137 is 128 + SIGKILL).
       guard let end, !seen.contains(end), !isTerminating || end.exitCode == 137 else { return }
       let reason: String = ["Error", "Completed"].contains(end.reason) ? "" : end.reason
+      let explanation: Text? =
+        if end.reason == "OOMKilled" {
+          Self.outOfMemory
+        } else if isTerminating {
+          gracePeriodEnd
+        } else {
+          nil
+        }
       found.append(
         change(
           .exited,
           "reports that \(english) exited with code \(end.exitCode)"
             + (reason.isEmpty ? "" : " (\(reason))"),
           "报告 \(chinese)已退出，退出码为 \(end.exitCode)" + (reason.isEmpty ? "" : "（\(reason)）")
-        ).because(
-          end.reason == "OOMKilled" ? Self.outOfMemory : isTerminating ? gracePeriodEnd : nil))
+        ).because(explanation))
     }
     exit(new.lastState.terminated)
     let count: Int32 = new.restartCount
@@ -159,15 +173,17 @@ extension ObjectChanges {
     earlierRun.state.terminated = nil
     if count > old.restartCount {
       found.append(
-        change(.restarted, "restarts \(english) (restart \(count))", "重启 \(last)（第 \(count) 次）")
-          .because(restart(after: earlierRun, imageWas: old.image)))
+        change(
+          .restarted, "restarts \(english) (restart \(count))", "重启 \(chineseTrimmed)（第 \(count) 次）"
+        )
+        .because(restartReason(after: earlierRun, imageWas: old.image)))
     } else if new.state.running != nil, old.state.running == nil {
       // A new mirror pod, or the first status after an outage, reports a start that is long past.
       let start: Int64 = new.state.running?.startedAt?.unixSeconds ?? .max
       found.append(
         start < Time(entry.at).unixSeconds - 2
           ? change(.started, "reports that \(english) is running", "报告 \(chinese)正在运行")
-          : change(.started, "starts \(english)", "启动 \(last)"))
+          : change(.started, "starts \(english)", "启动 \(chineseTrimmed)"))
     }
     exit(new.state.terminated)
     guard let waiting = new.state.waiting, waiting.reason != old.state.waiting?.reason else {
@@ -179,7 +195,7 @@ extension ObjectChanges {
       found.append(
         change(
           .backOff, "waits before restarting \(english) (CrashLoopBackOff)",
-          "暂缓重启 \(last)（CrashLoopBackOff）"
+          "暂缓重启 \(chineseTrimmed)（CrashLoopBackOff）"
         ).because(Self.lastExit(of: new)))
     case "ImagePullBackOff":
       found.append(
@@ -193,7 +209,8 @@ extension ObjectChanges {
           "无法为 \(name.chinese) 拉取 \(new.image)（ErrImagePull）"))
     default:
       let reason: String = waiting.message.isEmpty ? waiting.reason : waiting.message.oneLine
-      found.append(change(.waiting, "can't start \(english): \(reason)", "无法启动 \(last)：\(reason)"))
+      found.append(
+        change(.waiting, "can't start \(english): \(reason)", "无法启动 \(chineseTrimmed)：\(reason)"))
     }
     return found
   }

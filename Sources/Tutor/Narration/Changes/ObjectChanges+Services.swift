@@ -58,7 +58,9 @@ extension ObjectChanges {
     return found
   }
 
-  /// New ports need a new EndpointSlice, so the same pods are added and then removed. Nil for any other write.
+  /// Words a change as a port change if this write is part of one, and otherwise returns nil.
+  /// Changing a Service's ports replaces its EndpointSlice, which would otherwise read as the same
+  /// pods being added and then removed.
   private func portChange(_ kind: VisibleChange.Kind, of service: String) -> Text? {
     guard case .counterpart(let other)? = entry.rationale?.fact,
       let slice = write.record as? Object<EndpointSlice>
@@ -104,7 +106,8 @@ extension ObjectChanges {
         "\(endpoint.title) 未就绪，而 Service 只把流量发给就绪的 Pod。")
   }
 
-  /// The nodes whose rules do not follow a Service's endpoints, in words; nil if no node's do.
+  /// Returns a phrase such as "(not on node-1) " that names the nodes whose kube-proxy is stopped,
+  /// or an empty phrase if none is. Returns nil if no node updates its rules for the Service.
   private func proxyNodes(for key: ObjectKey) -> Text? {
     let isHeadless: Bool =
       write.record.metadata.labels["service.kubernetes.io/headless"] != nil
@@ -128,7 +131,8 @@ extension ObjectChanges {
     )
   }
 
-  /// Without a ready endpoint, kube-proxy uses the terminating ones that still serve.
+  /// Returns the endpoints that kube-proxy routes to: the ready ones or, if there are none, the
+  /// terminating ones that are still serving.
   private static func routed(_ record: (any Record)?) -> [Endpoint] {
     let ready: [Endpoint] = ready(record)
     guard ready.isEmpty, let slice = record as? Object<EndpointSlice> else { return ready }

@@ -17,7 +17,8 @@ extension ObjectChanges {
     }
   }
 
-  /// Nil unless every desired replica is ready and up to date, and no other is left.
+  /// Returns the replica count if all desired replicas are ready and up to date and no extra
+  /// replicas remain. Otherwise returns nil.
   private static func readyCount(_ workload: Value) -> Int64? {
     let status: Value = workload["status"] ?? [:]
     let desired: Int64? =
@@ -29,8 +30,8 @@ extension ObjectChanges {
     let updated: Int64 =
       (status["updatedReplicas"] ?? status["updatedNumberScheduled"])?.int
       ?? (workload["kind"]?.string == "ReplicationController" ? desired : 0)
-    return !isStale && updated == desired && status["replicas"]?.int ?? desired == desired
-      ? desired : nil
+    let total: Int64 = status["replicas"]?.int ?? desired
+    return !isStale && updated == desired && total == desired ? desired : nil
   }
 
   private func availability(_ old: Value, _ new: Value) -> [VisibleChange] {
@@ -55,6 +56,7 @@ extension ObjectChanges {
     ]
   }
 
+  /// Reports a new utilization reading in a HorizontalPodAutoscaler's status.
   private func measurement(_ old: Value, _ new: Value) -> [VisibleChange] {
     let path: String = ".status.currentMetrics[0].resource"
     guard let now = new.value(at: path + ".current.averageUtilization")?.int,

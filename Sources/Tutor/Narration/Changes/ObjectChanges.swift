@@ -23,14 +23,14 @@ package struct ObjectChanges {
     case Catalog.leases: return election
     case Catalog.events: return events
     case Catalog.endpointSlices: return endpoints
-    // Controllers keep these as copies of other objects.
+    // Controllers derive these kinds from other objects, so only a command's write is shown.
     case Self.endpoints, Catalog.controllerRevisions: if !isByCommand { return [] }
     default: break
     }
     guard let old = write.old else {
       return [change(.created, "creates \(name.english)", "创建\(name.spaced)").because(bypass)]
     }
-    guard let new = write.new else { return [deletion(of: old).because(reclaim)] }
+    guard let new = write.new else { return [deletion(of: old).because(reclaimReason)] }
     if let old = old as? Object<Pod>, let new = new as? Object<Pod> {
       return metadata(old, new) + pod(old, new) + (isByCommand ? spec(old.tree, new.tree) : [])
     }
@@ -42,27 +42,30 @@ package struct ObjectChanges {
     return metadata(old, new) + spec(oldTree, newTree) + status(oldTree, newTree)
   }
 
+  /// The name of the component or program that made the write.
   package var actor: String {
-    // The API server checks an aggregated API itself, in the event of whichever request affects it.
+    // The API server itself updates an APIService's availability, while it handles whichever
+    // request affects that availability.
     if write.kind == Catalog.apiServices, case .request(let request, _) = entry.signal.body,
       request.kind != write.kind
     {
       return "kube-apiserver"
     }
     let actor: String = reader.actor(of: entry)
-    // The model's binder also does the work of the two controllers that protect storage in use.
+    // The simulated volume binder also does the work of the PV and PVC protection controllers.
     guard actor == ControllerName.volumeBinder.name, write.record.metadata.isBeingDeleted,
       write.old?.metadata.finalizers != write.new?.metadata.finalizers
     else { return actor }
     return write.record.resource.singular + "-protection-controller"
   }
 
+  /// True if a typed command made the write, rather than a cluster component.
   var isByCommand: Bool {
     guard case .request(let request, _) = entry.signal.body else { return false }
     return !request.client.isProgramOfCluster
   }
 
-  /// `pod web-1`, `Deployment shop/web`.
+  /// The object's name in a sentence, such as `pod web-1` or `Deployment shop/web`.
   package var name: Text { Self.name(write.record.resource.kind, write.key) }
 
   package static func name(_ kind: String, _ key: ObjectKey) -> Text {
@@ -80,7 +83,8 @@ package struct ObjectChanges {
       key: write.kind == Catalog.pods ? write.record.metadata.controller?.name : nil)
   }
 
-  private var reclaim: Text? {
+  /// Explains the deletion of a PersistentVolume under its reclaim policy; nil for other writes.
+  private var reclaimReason: Text? {
     guard let volume = write.old as? Object<PersistentVolume>, !isByCommand, !volume.isBeingDeleted
     else { return nil }
     return Text(
@@ -107,7 +111,7 @@ package struct ObjectChanges {
           ?? change(
             .terminating, "deletes \(english), which is now Terminating",
             "删除 \(chinese)，该对象进入 Terminating 状态"
-          ).because(reclaim))
+          ).because(reclaimReason))
     }
     for finalizer in old.finalizers where new.isBeingDeleted && !new.finalizers.contains(finalizer)
     {
@@ -138,7 +142,7 @@ package struct ObjectChanges {
     return found
   }
 
-  /// In the syntax of `kubectl label`.
+  /// Lists the differences in the syntax of `kubectl label`: `key=value` or `key-`.
   private static func edits(_ old: StringMap, _ new: StringMap) -> String {
     let set: [String] = new.filter { old[$0.key] != $0.value }.map { "\($0.key)=\($0.value)" }
     let removed: [String] = old.filter { new[$0.key] == nil }.map { $0.key + "-" }
@@ -161,7 +165,7 @@ package struct ObjectChanges {
         change(
           .scaled, "scales \(name.english) from \(from) to \(to)",
           "将 \(name.chinese) 的副本数从 \(from) 调整为 \(to)"
-        ).because(scaling(old, new)))
+        ).because(scalingReason(old, new)))
     }
     guard let first = lines.first else { return found }
     // A Secret's values stay off the screen, as they do in `kubectl describe`.
@@ -169,10 +173,9 @@ package struct ObjectChanges {
       write.kind == Catalog.secrets
       ? String(first.dropFirst().prefix { $0 != ":" }) : Self.shortened(first)
     let more: Int = lines.count - 1
+    let fields: String = more == 1 ? "field" : "fields"
     let rest: Text =
-      more == 0
-      ? Text("", "")
-      : Text(", and \(more) more \(more == 1 ? "field" : "fields")", "，另有 \(more) 个字段")
+      more == 0 ? Text("", "") : Text(", and \(more) more \(fields)", "，另有 \(more) 个字段")
     return found + [
       change(
         .updated, "updates \(name.english): \(shown)\(rest.english)",
@@ -180,8 +183,8 @@ package struct ObjectChanges {
     ]
   }
 
-  /// What is surprising about a command's change of `replicas`.
-  private func scaling(_ old: Value, _ new: Value) -> Text? {
+  /// Explains a change of `replicas` that may surprise the learner; nil for an ordinary change.
+  private func scalingReason(_ old: Value, _ new: Value) -> Text? {
     if let manifest = entry.applyRequest?.source?.layers.last?.tree,
       manifest["spec"]?["replicas"] == nil
     {
@@ -197,7 +200,7 @@ package struct ObjectChanges {
       "模板也同时改变；控制器先扩缩旧的 ReplicaSet，再开始更新。")
   }
 
-  /// `image: a -> b` for `.spec.template.spec.containers[0].image: a -> b`.
+  /// Shortens `.spec.template.spec.containers[0].image: a -> b` to `image: a -> b`.
   private static func shortened(_ difference: String) -> String {
     var line: Substring = difference.dropFirst()
     for prefix in ["spec.", "template.spec.", "containers[0]."] where line.hasPrefix(prefix) {
@@ -208,7 +211,8 @@ package struct ObjectChanges {
 }
 
 extension Text {
-  /// The Chinese, with the space that separates a Latin word from the characters before it.
+  /// The Chinese text, with a leading space if it starts with a Latin word, for use after Chinese
+  /// characters.
   fileprivate var spaced: String { (chinese.first?.isASCII == true ? " " : "") + chinese }
 }
 

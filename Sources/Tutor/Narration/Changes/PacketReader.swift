@@ -5,26 +5,31 @@ import Simulation
 
 /// Derives the visible changes of a typed command's packets. It must see every event in order.
 ///
-/// The first packet of an exchange is followed hop by hop. Any other notable packet is one change,
-/// where it ends. Probes and the traffic of pods' own programs are left out, like heartbeats.
+/// The first packet of an exchange (a TCP SYN or an echo request) yields one change per hop. Any
+/// other notable packet yields one change, at its last hop. Probes and traffic that pods' own
+/// programs send are omitted, like heartbeats.
 package struct PacketReader {
-  /// A packet on its way.
+  /// A packet in transit.
   private struct Flight {
+    /// The names of the machines, pods and containers that it has passed, at most 12.
     var path: [String]
     var packet: PacketSummary
-    /// The index of the change that reports its latest arrival, unless it is followed hop by hop.
+    /// The index in `found` of the change that reports its latest arrival. Nil for a packet that is
+    /// reported hop by hop.
     var arrival: Int?
   }
 
   /// The events of typed commands, and of the traffic that they started.
   private var commandEvents: Set<UInt64> = []
+  /// Keyed by `Packet.lineage`, an ID that survives forwarding and encapsulation.
   private var flights: [UInt64: Flight] = [:]
 
-  /// Appends an event's changes. An arrival replaces the same packet's earlier one with nil.
+  /// Appends an event's changes to `found`. When a packet arrives at a further hop, the change for
+  /// its previous arrival is set to nil.
   mutating func read(
     _ entry: JournalEntry, number: Int, _ reader: ChangeReader, into found: inout [VisibleChange?]
   ) {
-    guard isOfCommand(entry, reader.world), let fabric = reader.world.network?.fabric else {
+    guard trackCommandEvent(entry, reader.world), let fabric = reader.world.network?.fabric else {
       return
     }
     var new: [VisibleChange] = []
@@ -53,7 +58,9 @@ package struct PacketReader {
     }
   }
 
-  private mutating func isOfCommand(_ entry: JournalEntry, _ world: World) -> Bool {
+  /// Returns true, and adds the event to `commandEvents`, if it belongs to a typed command or to
+  /// traffic that one started.
+  private mutating func trackCommandEvent(_ entry: JournalEntry, _ world: World) -> Bool {
     var isTyped: Bool = false
     switch entry.signal.body {
     case .resume(let pid), .wake(.process(let pid), _), .response(_, .process(let pid), _):
@@ -73,7 +80,7 @@ package struct PacketReader {
     _ found: inout [VisibleChange?]
   ) -> VisibleChange? {
     guard let summary = PacketSummary(packet) else { return nil }
-    // Without CoreDNS pods, the model serves the cluster's DNS from the machine outside it.
+    // Without CoreDNS pods, the simulated outside machine serves cluster DNS. Call it kube-dns.
     let server: String = world.api.services.nameServer
     let isDNS: Bool = summary.source == server || summary.destination == server + ":53"
     let named: (String) -> String = { isDNS && $0 == Place.outsideName ? "kube-dns" : $0 }
@@ -115,6 +122,7 @@ package struct PacketReader {
     return VisibleChange(.packet, Text(name: from), action, .packet(flight.path), key: from + here)
   }
 
+  /// Returns the name of the host at the other end of a veth interface, or nil for other devices.
   private static func sender(to interface: InterfaceID, _ fabric: Fabric, _ world: World) -> String?
   {
     let devices = fabric.space(interface.namespace).devices
@@ -124,7 +132,7 @@ package struct PacketReader {
     return name(of: peer.namespace, fabric, world)
   }
 
-  /// A machine's, pod's or container's name.
+  /// Returns the name of the machine, pod or container that owns a network namespace.
   package static func name(of namespace: NamespaceID, _ fabric: Fabric, _ world: World) -> String {
     let name: String = fabric.space(namespace).name
     if name.hasPrefix("default/") { return String(name.dropFirst(8)) }

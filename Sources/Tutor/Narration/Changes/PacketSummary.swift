@@ -2,11 +2,11 @@ import Machines
 import Messages
 import Wire
 
-/// What a person would call a packet, from its innermost headers.
+/// A short description of a packet, such as "a DNS query", derived from its innermost headers.
 package struct PacketSummary {
   /// With an article in English, and with spaces around Latin words in Chinese.
   let title: Text
-  /// Packets of one category are repetitions.
+  /// Tells a request from its response. Packets of the same category count as repetitions.
   let category: String
   /// True for a TCP SYN and an echo request.
   package let opensExchange: Bool
@@ -15,7 +15,7 @@ package struct PacketSummary {
   let destination: String
   private let isEncapsulated: Bool
 
-  /// Nil for packets that only keep an exchange going, such as ARP and acknowledgments.
+  /// Returns nil for packets that are not worth showing, such as ARP and bare acknowledgments.
   package init?(_ packet: Packet) {
     let layers: [Dissection.Layer] = Dissection(
       packet.bytes, link: packet.network == 0 ? .raw : .ethernet
@@ -64,7 +64,7 @@ package struct PacketSummary {
     }
   }
 
-  /// What the last hop did to the packet.
+  /// Describes the address translation and encapsulation applied since the previous hop.
   func edits(since earlier: PacketSummary) -> [Text] {
     var edits: [Text] = []
     if earlier.isEncapsulated, !isEncapsulated {

@@ -4,7 +4,11 @@ import Resources
 import Simulation
 import Timeline
 
-/// A change that a person could observe, derived from the journal. Heartbeats are not changes.
+/// A change that a person could observe, such as a container restart. Heartbeats are not changes.
+///
+/// Changes are not stored in the world; `ChangeReader` derives them from the journal on demand.
+/// Anything that writes no store revision, such as an etcd election, must be recorded as an
+/// `Occurrence` to become visible.
 package struct VisibleChange: Sendable {
   /// Lesson files name these, so a raw value never changes.
   package enum Kind: String, Sendable, CaseIterable {
@@ -30,8 +34,9 @@ package struct VisibleChange: Sendable {
     case layerCached = "layer-cached"
   }
 
-  /// What changed, and so what the picture shows.
+  /// The thing that changed, which determines what the picture shows.
   package enum Subject: Sendable {
+    /// An API object. `kind` is a `Catalog` index.
     case object(kind: Int, ObjectKey)
     case container(String, host: String)
     case image(String, host: String)
@@ -39,7 +44,7 @@ package struct VisibleChange: Sendable {
     case volume(String, host: String)
     /// The steps of a build stage up to this one.
     case layer([BuildStep])
-    /// The places that a packet has passed, ending with this one.
+    /// The hosts that a packet has passed, ending with the current one.
     case packet([String])
     case component(String, host: String)
     case machine(String)
@@ -52,18 +57,20 @@ package struct VisibleChange: Sendable {
   package var sentence: Text
   /// The cause, where the change's own record states it.
   package var reason: Text?
-  /// True if a long story can leave it out, whatever its kind.
+  /// True if a long chain of causes may omit this change, regardless of its kind.
   package var isDetail: Bool = false
-  /// Changes of one kind with the same key are repetitions: a pod's key is its controller.
+  /// Changes with the same kind and key count as repetitions. For a pod, the key is the name of its
+  /// controller.
   let repetitionKey: String
-  /// The object before and after, for a change of the API server's store.
+  /// The store revision that made the change, which gives the object before and after. Nil for
+  /// changes outside the API server.
   package internal(set) var revision: Int64?
   package internal(set) var at: Instant = .zero
   /// The event that made the change; nil for a fault and its immediate effects.
   package internal(set) var event: EventID?
   /// The point in time just after the change. Several changes can share one.
   package var place = TimelinePosition(events: 0, injections: 0)
-  /// The number of earlier repetitions that this change also stands for.
+  /// The number of earlier, similar changes that were collapsed into this one.
   package internal(set) var repetitions: Int = 0
 
   /// - Parameter action: the sentence without its actor.

@@ -12,18 +12,18 @@ extension Catalog {
   ]
 }
 
-/// The ID by which pictures know an object, such as `Pod default/web-1`.
+/// Returns the ID of an object in pictures, such as `Pod default/web-1`.
 package func sceneID(of record: any Record) -> String {
   record.resource.kind + " " + record.key.text
 }
 
 extension World {
-  /// The engine that `docker` at the prompt speaks to; nil before the first request.
+  /// The Docker engine on the learner's workstation; nil before its first request.
   package var workstationEngine: DockerEngine? {
     dockers.first { $0.host == Place.workstationName }
   }
 
-  /// The names of all containers of Docker, by those of their network namespaces.
+  /// The names of all Docker containers, keyed by the names of their network namespaces.
   package var dockerContainers: [String: String] {
     let pairs = dockers.flatMap(\.containers).map { ("docker/" + $0.id, $0.name) }
     return Dictionary(pairs) { first, _ in first }

@@ -4,22 +4,23 @@ import Narration
 import Snapshots
 import Typography
 
-/// The reasons from a symptom to its root, as `why` prints them.
+/// A chain of reasons from a symptom to its root cause, and its rendering for `why`.
 package struct Answer: Hashable, Sendable {
-  /// A terminal of 80×24 also shows the line that was typed and the next prompt.
+  /// The space for one answer: an 80×24 terminal, less the typed line and the next prompt.
   static let size: (columns: Int, rows: Int) = (80, 22)
 
-  /// The symptom first. Never empty.
+  /// The symptom first and the root last. Never empty.
   package var chain: [Reason]
   /// Other problems, each with the arguments of the `why` that explains it.
   package var others: [Other] = []
-  /// True if the symptom itself is intended.
+  /// True if the symptom is intended behavior, which makes the whole answer a remark.
   var isRemark: Bool = false
   /// Where the root's setting came from.
   package var origin: Origin?
   /// The command whose failure it explains.
   var line: EndedLine?
-  /// The title of the chain's only container, which the text spells out once.
+  /// The title of the chain's only container. The text names it once, and then says "The
+  /// container".
   var container: Text?
 
   package static func == (left: Answer, right: Answer) -> Bool {
@@ -28,8 +29,10 @@ package struct Answer: Hashable, Sendable {
 
   package func hash(into hasher: inout Hasher) { hasher.combine(chain) }
 
+  /// A problem that is mentioned in one line but not explained.
   package struct Other: Hashable, Sendable {
     package let sentence: Text
+    /// The arguments of the `why` that explains it: empty for a bare `why`, nil to suggest none.
     let arguments: String?
 
     var command: String? { arguments.map { $0.isEmpty ? "why" : "why " + $0 } }
@@ -37,7 +40,7 @@ package struct Answer: Hashable, Sendable {
 
   package var root: Reason { chain[chain.count - 1] }
   package var severity: Reason.Severity { isRemark ? .remark : root.severity }
-  /// True if the root says what must change.
+  /// True if the root is a fault that identifies what must change, rather than just a symptom.
   package var isCause: Bool { severity == .fault && !root.isSymptom }
 
   /// The root as a line of its own; nil unless it is a cause.
@@ -46,7 +49,7 @@ package struct Answer: Hashable, Sendable {
     return Text(Self.sentence(root.sentence, .english), Self.sentence(root.sentence, .chinese))
   }
 
-  /// The program that the last line named in vain, which is usually a typo.
+  /// The name of the program if the answer is "command not found", which is usually a typo.
   package var unknownCommand: String? {
     guard root.subject == .command, case .missing(.program(let name), _) = root.rule else {
       return nil
@@ -54,13 +57,14 @@ package struct Answer: Hashable, Sendable {
     return name
   }
 
-  /// True if something was changed without effect.
+  /// True if the root is an edit that has not taken effect.
   var isUnappliedChange: Bool { severity == .remark && root.rule.isUnappliedChange }
 
-  /// True for a container that has crashed, and has not yet tried what changed since.
+  /// True for a crashed container that is waiting to restart, and so has not yet run with the
+  /// latest changes.
   var awaitsRestart: Bool { severity == .waiting && root.rule == .applies(.field("restartPolicy")) }
 
-  /// The greater comes first.
+  /// The importance of an answer, in ascending order. Higher ranks are shown first.
   enum Rank: Comparable { case remark, unappliedChange, wait, unexplainedFault, cause }
 
   var rank: Rank {
@@ -71,7 +75,8 @@ package struct Answer: Hashable, Sendable {
     }
   }
 
-  /// The commands in the order of an investigation. The root keeps its own if there are too many.
+  /// Up to three distinct evidence commands, from the symptom toward the root. If there are more,
+  /// those nearest the root are kept.
   package var evidence: [Evidence] {
     var commands: Set<String> = []
     let deepestFirst: [Evidence] = chain.reversed().flatMap { $0.evidence.reversed() }
@@ -95,22 +100,25 @@ package struct Answer: Hashable, Sendable {
     reasoning(language, rows: Self.size.rows) { _ in [] }.text
   }
 
-  /// The answer within a number of rows. Other problems give way first, then the middle of the chain.
+  /// Renders the answer in at most `rows` rows, if possible. To fit, it drops other problems first,
+  /// then the middle of the chain, then evidence.
+  ///
+  /// - Parameter things: Returns the picture IDs of a reason's subject.
   func reasoning(_ language: Language, rows: Int, things: (Reason) -> [String]) -> Reasoning {
-    var seen: Set<Text> = isUnknown ? [] : [root.sentence]
+    var seen: Set<Text> = isCauseUnknown ? [] : [root.sentence]
     var steps: [Reason] = chain.filter { seen.insert($0.sentence).inserted }
     var others: [Other] = others
     var evidence: [Evidence] = evidence
     while true {
-      let told: Reasoning = reasoning(steps, others, evidence, language, things)
-      guard Self.rows(of: told.text) > rows else { return told }
+      let output: Reasoning = reasoning(steps, others, evidence, language, things)
+      guard Self.rows(of: output.text) > rows else { return output }
       if others.popLast() != nil { continue }
       if steps.count > 2 {
         steps.remove(at: 1)
       } else if evidence.count > 1 {
         evidence.removeFirst()
       } else {
-        return told
+        return output
       }
     }
   }
@@ -120,26 +128,28 @@ package struct Answer: Hashable, Sendable {
     label[language] + Self.sentence(root.sentence, language) + fixLine(language).text
   }
 
-  /// The same for an exam's report. A limitation's advice is for the sandbox, so its symptom takes its place.
+  /// Like `summary`, for an exam report. If the root is a simulator limitation, whose advice
+  /// applies only to the sandbox, the preceding reason is reported instead.
   package func report(_ language: Language) -> String {
     let isLimited: Bool = root.rule == .limitation && chain.count > 1
     return (isLimited ? Answer(chain: chain.dropLast()) : self).summary(language)
   }
 
-  private var isUnknown: Bool { severity == .fault && root.isSymptom }
+  /// True if the chain ends in a symptom, so the cause is unknown.
+  private var isCauseUnknown: Bool { severity == .fault && root.isSymptom }
 
   private var label: Text {
     switch severity {
-    case .fault where isUnknown: Text("Symptom: ", "现象：")
+    case .fault where isCauseUnknown: Text("Symptom: ", "现象：")
     case .fault: Text("Cause: ", "原因：")
     case .waiting: Text("Waiting: ", "等待中：")
     case .remark: Text("Note: ", "说明：")
     }
   }
 
-  /// The fix, with the learner's file if the setting came from one.
+  /// Returns the "Fix:" line, with the Helm value or the file and line to edit if they are known.
   private func fixLine(_ language: Language) -> Reasoning {
-    guard !isUnknown, severity != .waiting || root.fix != nil,
+    guard !isCauseUnknown, severity != .waiting || root.fix != nil,
       var fix = chain.reversed().lazy.compactMap(\.fix).first
     else { return Reasoning() }
     for case .values(let paths) in origin?.sources ?? [] where !root.rule.isUnappliedChange {
@@ -166,32 +176,39 @@ package struct Answer: Hashable, Sendable {
     _ steps: [Reason], _ others: [Other], _ evidence: [Evidence], _ language: Language,
     _ things: (Reason) -> [String]
   ) -> Reasoning {
-    var told = Reasoning(
+    var output = Reasoning(
       .remark, Text("The cause is unknown. This is what happens:\n", "原因不明。已知的现象是：\n")[language])
-    if !isUnknown {
+    if !isCauseUnknown {
       let role: Reasoning.Row.Role =
-        severity == .fault ? .cause : severity == .waiting ? .waiting : .note
-      told = Reasoning(
+        switch severity {
+        case .fault: .cause
+        case .waiting: .waiting
+        case .remark: .note
+        }
+      output = Reasoning(
         role, Self.sentence(root.sentence, language), label: label[language],
         things: things(root))
     }
-    if !isUnknown, !steps.isEmpty {
-      told.append(
+    if !isCauseUnknown, !steps.isEmpty {
+      output.append(
         Reasoning(.caption, Text("From the symptom to the cause:\n", "从现象到原因：\n")[language]))
     }
     for (index, step) in steps.enumerated() {
       let line: String = shortened(
-        Self.sentence(step.sentence, language), after: told.text, language)
+        Self.sentence(step.sentence, language), after: output.text, language)
       let row = Reasoning.Row(
         role: .reason, text: String(line.dropLast()), things: things(step))
-      told.append(Reasoning(row, printed: (index == 0 ? "  " : "  <- ") + line))
+      output.append(Reasoning(row, printed: (index == 0 ? "  " : "  <- ") + line))
     }
     return Reasoning(joining: [
-      told, Self.line(of: origin, language), fixLine(language), Self.lines(of: evidence, language),
+      output, Self.line(of: origin, language), fixLine(language),
+      Self.lines(of: evidence, language),
       Self.lines(of: others, language),
     ])
   }
 
+  /// Replaces the container's title at the start of a sentence with "The container" if `text` has
+  /// already named it.
   private func shortened(_ sentence: String, after text: String, _ language: Language) -> String {
     guard let title = container.map({ $0[language] + " " }), sentence.hasPrefix(title),
       text.contains(title)
@@ -215,7 +232,7 @@ package struct Answer: Hashable, Sendable {
   /// Each command is followed by what to look for, as a shell comment, so that the line can be pasted.
   static func lines(of evidence: [Evidence], _ language: Language) -> Reasoning {
     guard !evidence.isEmpty else { return Reasoning() }
-    var told = Reasoning(.caption, Text("To find it yourself:\n", "自己排查时可以运行：\n")[language])
+    var output = Reasoning(.caption, Text("To find it yourself:\n", "自己排查时可以运行：\n")[language])
     for item in evidence {
       var row = Reasoning.Row(role: .evidence, text: item.command, commands: [item.command])
       var line: String = "  " + item.command
@@ -224,11 +241,13 @@ package struct Answer: Hashable, Sendable {
         let fits: Bool = "\(line)  # \(comment)".displayWidth <= size.columns
         line += (fits ? "  # " : "\n    # ") + comment
       }
-      told.append(Reasoning(row, printed: line + "\n"))
+      output.append(Reasoning(row, printed: line + "\n"))
     }
-    return told
+    return output
   }
 
+  /// Formats text as a sentence on one line: collapsed whitespace, a bounded length, final
+  /// punctuation and a newline.
   static func sentence(_ text: Text, _ language: Language) -> String {
     let words: String = text[language].split(whereSeparator: \.isWhitespace).joined(separator: " ")
       .truncated(to: 4 * size.columns - 40)
@@ -236,6 +255,7 @@ package struct Answer: Hashable, Sendable {
     return words + (isClosed ? "" : Text(".", "。")[language]) + "\n"
   }
 
+  /// Returns the number of terminal rows that the text occupies after wrapping.
   static func rows(of text: String) -> Int {
     text.split(separator: "\n").reduce(0) {
       $0 + $1.folded(width: size.columns, continuation: "      ").count
@@ -244,7 +264,7 @@ package struct Answer: Hashable, Sendable {
 }
 
 extension Evidence {
-  /// What to look for, cut between words to fit one row.
+  /// Returns the "look for" comment, truncated at a word boundary to fit one row.
   fileprivate func comment(_ language: Language) -> String? {
     let text = String(excerpt.prefix { !$0.isNewline })
     guard !text.isEmpty else { return nil }
@@ -257,6 +277,7 @@ extension Evidence {
 }
 
 extension Reason.Rule {
+  /// True if the rule describes a setting that was changed or set but has no effect.
   var isUnappliedChange: Bool {
     switch self {
     case .stale, .overridden, .unused, .missing(.value, _): true

@@ -3,23 +3,24 @@ import Messages
 import Narration
 import Snapshots
 
-/// The output of one `why`. Parts are added in order of importance, and one that does not fit is left out.
+/// Builds the output of one `why` within one screen. Parts are added in order of importance, and an
+/// optional part that does not fit is omitted.
 struct AnswerPage {
   private let snapshot: Snapshot
-  private var told = Reasoning()
+  private var output = Reasoning()
   private var commands: [String] = []
 
   init(_ snapshot: Snapshot) { self.snapshot = snapshot }
 
   var outcome: Outcome {
-    var outcome = Outcome(told)
+    var outcome = Outcome(output)
     outcome.commands = commands
     return outcome
   }
 
-  var isEmpty: Bool { told.text.isEmpty }
+  var isEmpty: Bool { output.text.isEmpty }
   private var language: Language { snapshot.language }
-  private var freeRows: Int { Answer.size.rows - Answer.rows(of: told.text) }
+  private var freeRows: Int { Answer.size.rows - Answer.rows(of: output.text) }
 
   mutating func add(_ sentence: Text, as role: Reasoning.Row.Role = .remark, label: Text = .none) {
     addIfItFits(Reasoning(role, Answer.sentence(sentence, language), label: label[language]))
@@ -34,14 +35,14 @@ struct AnswerPage {
 
   /// Ends an answer about an unmet goal with the cause and the next step.
   mutating func add(conclusion found: Answer?, of goal: UnmetGoal, followsRepair: Bool) {
-    // Without a cause, the account of a failed command only repeats its error.
+    // Without a cause, an answer about a failed command would only repeat its error message.
     let isEcho: Bool = found?.line != nil && found?.severity == .fault && found?.isCause == false
     guard var answer = found, !isEcho else {
       if let command = snapshot.nextObservation(toward: nil, goal) {
         return add(observation: command)
       }
       let advice = Text("Type hint for more help.\n", "需要更多帮助请输入 hint。\n")
-      return told.append(Reasoning(.goal, advice[language], commands: ["hint"]))
+      return output.append(Reasoning(.goal, advice[language], commands: ["hint"]))
     }
     if followsRepair, answer.severity != .fault {
       answer = Answer(chain: [answer.root.with(answer.severity)])
@@ -54,22 +55,23 @@ struct AnswerPage {
     add(answer)
   }
 
-  /// For a task whose point is to find the cause.
+  /// Declines to explain, during a task in which the learner must find the cause.
   mutating func addRefusal() {
     let lead = Text(
       "Finding the cause is up to you here. Type hint for more help.\n",
       "这里需要你自己找出原因。需要更多帮助请输入 hint。\n")
-    told.append(Reasoning(.goal, lead[language], commands: ["hint"]))
+    output.append(Reasoning(.goal, lead[language], commands: ["hint"]))
   }
 
+  /// Suggests a command that shows the problem.
   mutating func add(observation command: String?) {
     guard let command else { return }
-    told.append(Answer.lines(of: [Evidence(command)], language))
+    output.append(Answer.lines(of: [Evidence(command)], language))
     commands.append(command)
   }
 
   mutating func add(_ answer: Answer) {
-    told.append(answer.reasoning(language, rows: freeRows, things: snapshot.sceneNames(about:)))
+    output.append(answer.reasoning(language, rows: freeRows, things: snapshot.sceneNames(about:)))
     commands += answer.commands
   }
 
@@ -82,7 +84,8 @@ struct AnswerPage {
     for origin in origins { addIfItFits(Answer.line(of: origin, language)) }
   }
 
-  /// Adds only the latest placement: the replicas of one workload would repeat it.
+  /// Adds the choices and their evidence. Of the node placements, only the latest is added, because
+  /// the replicas of one workload would repeat it.
   mutating func add(_ choices: [Choice]) {
     let placement: Choice? = choices.first { $0.question == .node }
     for choice in choices where choice.question != .node || choice == placement {
@@ -100,18 +103,19 @@ struct AnswerPage {
     commands = evidence.map(\.command)
   }
 
-  /// An optional history follows a verdict. Any other is what was asked for, and comes first.
+  /// Adds the causes of the latest change. Optional history is appended if it fits. Otherwise the
+  /// history is what the learner asked for, so it goes first and is never omitted.
   mutating func add(history: Reasoning, isOptional: Bool) {
     guard !history.text.isEmpty else { return }
     if isOptional {
       let caption = Reasoning(.caption, Text("Latest change:\n", "最近的变化：\n")[language])
       addIfItFits(Reasoning(joining: [caption, history]))
     } else {
-      told = Reasoning(joining: [history, told])
+      output = Reasoning(joining: [history, output])
     }
   }
 
   private mutating func addIfItFits(_ part: Reasoning) {
-    if Answer.rows(of: part.text) <= freeRows { told.append(part) }
+    if Answer.rows(of: part.text) <= freeRows { output.append(part) }
   }
 }

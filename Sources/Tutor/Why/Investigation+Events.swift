@@ -3,7 +3,8 @@ import Messages
 import Narration
 import Resources
 
-// What `kubectl describe` shows, for the cases that no component explains.
+// Falls back on Kubernetes Events, as `kubectl describe` shows them, when no component explains a
+// problem.
 extension Investigation {
   /// An object's events, the latest first.
   func events(of record: any Record) -> [ClusterEvent] {

@@ -2,20 +2,35 @@ import Cluster
 import Resources
 import Snapshots
 
-/// Asks the components for their reasons, and follows the blockers to the root.
+/// Finds out why something is not in its desired state. It asks the simulated components for their
+/// `Reason`s, and follows each reason's causes and blocking subjects to a root cause.
+///
+/// An investigation reads one snapshot and never changes it; dry runs use copies. It caches each
+/// subject's reasons, so create a new one for a different snapshot.
+///
+/// Start at `answers(about:)` and `reasons(for:)`. The extensions are grouped by folder:
+///
+/// - `Pods`, `Placement`, `Nodes`, `Controllers`, `Routing`, `Releases` and `Docker` collect the
+///   reasons for each kind of subject.
+/// - `Commands` and `Requests` explain a failed command and a failed network request.
+/// - `Fields` compares live objects with the files and commands that wrote them.
+/// - `Origins` finds where a value came from, and `Choices` why one candidate won over others.
+/// - `Repairs` checks whether the previous cause is fixed, or a fault will end by itself.
 package struct Investigation {
-  /// The most subjects on one path, and the most blockers that are asked about one reason.
+  /// The maximum length of a chain of subjects, and the maximum number of reasons or blockers
+  /// followed at each step.
   private static let limit: Int = 12
 
   let snapshot: Snapshot
   var world: World { _read { yield snapshot.world } }
   let manifests = ManifestCache()
+  /// Caches `renderingCauses(behind:)` by top-level owner and rule.
   var knownRenderingCauses: [Reason.Subject: [Reason.Rule: [Reason]]] = [:]
-  private var known: [Reason.Subject: [Reason]] = [:]
+  private var cachedReasons: [Reason.Subject: [Reason]] = [:]
 
   package init(_ snapshot: Snapshot) { self.snapshot = snapshot }
 
-  /// One answer for each of a subject's reasons, the most severe first.
+  /// Returns one answer for each of a subject's reasons, the highest rank first.
   package mutating func answers(about subject: Reason.Subject) -> [Answer] {
     var answers: [Answer] = self.answers(from: reasons(for: subject), past: [subject])
     if answers.first?.isCause != true, let record = record(of: subject) {
@@ -24,11 +39,16 @@ package struct Investigation {
     return answers
   }
 
+  /// Follows each reason to its root and sorts the answers by rank, keeping the order of equal
+  /// ones.
+  ///
+  /// - Parameter past: The subjects already on the chain, which are not visited again.
   mutating func answers(from reasons: [Reason], past: [Reason.Subject] = []) -> [Answer] {
     let found: [Answer] = reasons.prefix(Self.limit).map { follow($0, past: past) }
     return found.indices.sorted { (found[$0].rank, $1) > (found[$1].rank, $0) }.map { found[$0] }
   }
 
+  /// Extends a reason with the best answer among its causes and blockers.
   private mutating func follow(_ reason: Reason, past: [Reason.Subject]) -> Answer {
     let rendered: [Reason] = renderingCauses(behind: reason)
     var best: Answer? = answers(
@@ -41,16 +61,20 @@ package struct Investigation {
       guard let answer = answers(from: deeper, past: past + [blocker]).first else { continue }
       if best.map({ answer.rank > $0.rank }) ?? true { best = answer }
     }
-    let own = Answer(chain: [reason])
-    // A blocker that is merely busy does not replace a fault that stands by itself.
-    guard let best, reason.isSymptom || best.isCause || !own.isCause else { return own }
+    let unextended = Answer(chain: [reason])
+    // Keep a reason that is a cause in itself, unless the deeper answer is a cause too.
+    guard let best, reason.isSymptom || best.isCause || !unextended.isCause else {
+      return unextended
+    }
     var answer = Answer(chain: [reason] + best.chain)
     answer.isRemark = reason.severity == .remark
     return answer
   }
 
+  /// Returns the direct reasons for a subject, without following them. A container with an empty
+  /// pod UID is a Docker container.
   mutating func reasons(for subject: Reason.Subject) -> [Reason] {
-    if let reasons = known[subject] { return reasons }
+    if let reasons = cachedReasons[subject] { return reasons }
     let reasons: [Reason] =
       switch subject {
       case .object, .custom: record(of: subject).map(reasons(of:)) ?? []
@@ -65,24 +89,25 @@ package struct Investigation {
       case .request(let place): requestReasons(from: place)
       case .command: []
       }
-    known[subject] = reasons
+    cachedReasons[subject] = reasons
     return reasons
   }
 
-  /// Each component answers for the kinds that it acts on, and with nothing for the others.
+  /// Collects an object's reasons from every area. Each returns nothing for kinds it does not
+  /// handle.
   private func reasons(of record: any Record) -> [Reason] {
-    let idle: [Reason] = nodeReasons(of: record)
-    let own: [Reason] = placementReasons(of: record) + podReasons(of: record)
-    return idle + sourceReasons(of: record) + accessReasons(of: record)
-      + withOwnersHold(own, of: record)
+    let node: [Reason] = nodeReasons(of: record)
+    let pod: [Reason] = placementReasons(of: record) + podReasons(of: record)
+    return node + sourceReasons(of: record) + accessReasons(of: record)
+      + withOwnersHold(pod, of: record)
       + controllerReasons(of: record) + routingReasons(of: record)
   }
 
-  /// Why a typed line failed; empty if it did not.
+  /// Explains a typed line: why it failed, or what is surprising about its result.
   func reasons(of line: EndedLine) -> [Reason] {
     let chart: [Reason] = chartReasons(of: line)
     guard chart.isEmpty else { return chart }
-    // kubeadm looks for a token's Secret, whose absence is not the learner's typo.
+    // kubeadm looks up a token's Secret. Report the bad token rather than that request's 404.
     if line.hasFailed, case .missing(_, .flag("--token")?)? = line.process.reasons.last?.rule {
       return commandReasons(of: line)
     }
@@ -108,7 +133,7 @@ package struct Investigation {
       .compactMap { $0 as? Object<K> }
   }
 
-  /// Adds the other side to the evidence of a missing object: the manifest that names it.
+  /// For a missing object, adds evidence that shows the reference to it in the referring manifest.
   func withReference(_ reason: Reason) -> Reason {
     guard case .missing(.object(_, let name), .field?) = reason.rule, reason.evidence.count < 2,
       let holder = lineage(of: reason.owner ?? reason.subject).compactMap(record(of:)).last,
@@ -119,7 +144,7 @@ package struct Investigation {
     return shown
   }
 
-  /// A reference by name to a built-in kind; nil if the object exists.
+  /// Returns a reason if the object that `record` refers to in `field` does not exist.
   func missing<K: Kind>(_ kind: K.Type, _ name: String, for record: any Record, field: String)
     -> Reason?
   {

@@ -5,10 +5,11 @@ import Timeline
 
 // Chooses what a `why` without arguments explains.
 extension Snapshot {
-  /// The most subjects with a problem that are followed to their roots.
-  private static let mostInvestigated: Int = 30
+  /// The maximum number of subjects whose problems are followed to their roots.
+  private static let maxInvestigated: Int = 30
 
-  /// The typed answer of `why ARGUMENTS`; nil if nothing is wrong or the arguments name nothing.
+  /// Returns the answer of `why ARGUMENTS` as a value. Returns nil if nothing is wrong or the
+  /// arguments name no subject.
   package func answer(to arguments: [String]) -> Answer? {
     var investigation = Investigation(self)
     return answer(to: arguments, &investigation)
@@ -25,7 +26,8 @@ extension Snapshot {
     endedLines.last?.hasFailed == true ? causeOfLastLine : nil
   }
 
-  /// The known cause of a thing's own fault. Unlike a typed `why`, it never turns to other problems.
+  /// Returns the known cause of the named subject's own fault. Unlike a typed `why`, it never falls
+  /// back on other problems.
   package func cause(about arguments: [String]) -> Answer? {
     guard let subject = qualified(arguments).flatMap(subject(named:)) else { return nil }
     var investigation = Investigation(self)
@@ -50,24 +52,26 @@ extension Snapshot {
     merged(investigation.answers(about: subject).map { ($0, nil) })
   }
 
-  /// A thing's own answer. If that has no cause, the last failure or a current problem that involves the thing
-  /// takes its place, and one that does not is returned beside it.
+  /// Returns a subject's own answer. If that has no cause, it also considers the bare `why` answer,
+  /// which replaces it if it involves the subject and is otherwise returned in `others`.
   func answerInContext(about subject: Reason.Subject, _ investigation: inout Investigation)
     -> (answer: Answer?, others: [Answer.Other])
   {
     let namesake: Reason.Subject? = investigation.rejectedNamesake(of: subject)
-    let own: Answer? =
+    let direct: Answer? =
       answer(about: subject, &investigation)
       ?? namesake.flatMap { answer(about: $0, &investigation) }
-    guard own?.isCause != true, let general = bareAnswer(&investigation), general.isCause
-    else { return (own, []) }
+    guard direct?.isCause != true, let general = bareAnswer(&investigation), general.isCause
+    else { return (direct, []) }
     if investigation.involves(general, subject) { return (general, []) }
-    return (own, [Answer.Other(sentence: general.root.sentence, arguments: "")])
+    return (direct, [Answer.Other(sentence: general.root.sentence, arguments: "")])
   }
 
-  /// The last failure, else what is wrong now, else an earlier failure that no command has followed.
+  /// Answers a `why` without arguments. It prefers the last failure, then a current problem, then
+  /// an earlier failure after which no command has changed anything.
   func bareAnswer(_ investigation: inout Investigation) -> Answer? {
     var earlier: Answer?
+    // Caches `positionBeforeLastAction`. The outer nil means "not computed yet".
     var lastAction: TimelinePosition??
     for (age, line) in endedLines.reversed().enumerated() {
       let answers: [Answer] = investigation.answers(from: investigation.reasons(of: line))
@@ -77,7 +81,7 @@ extension Snapshot {
         lastAction = lastAction ?? .some(positionBeforeLastAction)
         if let action = lastAction ?? nil, line.before < action { break }
       }
-      // A failed read that another line has followed was usually a typo.
+      // Skip a failed read-only line that is not the last line, because it was usually a typo.
       if answer.isCause, earlier?.isUnappliedChange != true,
         age == 0 || line.before == lastAction ?? nil
       {
@@ -86,8 +90,8 @@ extension Snapshot {
       earlier = earlier ?? answer
       if age == 0, answer.severity > .remark { return withProblems(answer, &investigation) }
     }
-    let now: Answer? = currentProblem(&investigation)
-    return now?.severity == .fault ? now : earlier ?? now
+    let current: Answer? = currentProblem(&investigation)
+    return current?.severity == .fault ? current : earlier ?? current
   }
 
   package var currentProblem: Answer? {
@@ -100,7 +104,7 @@ extension Snapshot {
     merged(problems(&investigation))
   }
 
-  /// A failure without a known cause, followed by what is wrong now.
+  /// Returns the failure with the current problems added to its `others`.
   private func withProblems(_ failure: Answer, _ investigation: inout Investigation) -> Answer {
     var answer: Answer = failure
     answer.others += otherProblems(than: failure, &investigation)
@@ -117,12 +121,14 @@ extension Snapshot {
     .prefix(2).map { Answer.Other(sentence: $0.answer.root.sentence, arguments: $0.arguments) }
   }
 
+  /// The position before the last line that was not read-only.
   var positionBeforeLastAction: TimelinePosition? {
     let (log, count): (ChangeLog, Int) = changes
     return lastCommand(in: log, count: count)?.before
   }
 
-  /// The first answer, with the roots of the other faults.
+  /// Completes the first answer for display with its origin and evidence, and lists the roots of up
+  /// to two other answers in its `others`.
   private func merged(_ answers: [(answer: Answer, arguments: String?)]) -> Answer? {
     guard var first = answers.first?.answer else { return nil }
     first.chain[first.chain.count - 1] = Investigation(self).withReference(first.root)
@@ -145,10 +151,11 @@ extension Snapshot {
     return first
   }
 
-  /// One answer for each distinct problem. Those of the subjects that recent lines mention come first.
+  /// Returns one answer for each distinct problem, by rank. Subjects that recent lines mention are
+  /// investigated first.
   ///
-  /// A wait or a remark counts only for a subject that the last line listed, unless it is about a change without effect
-  /// or a crash.
+  /// A wait or a remark counts only for a subject that the last line listed, unless it concerns an
+  /// unapplied change or a crashed container.
   private func problems(_ investigation: inout Investigation) -> [(
     answer: Answer, arguments: String?
   )] {
@@ -162,16 +169,17 @@ extension Snapshot {
     for index in candidates.indices.sorted(by: { (ages[$0], $0) < (ages[$1], $1) }) {
       let subject: Reason.Subject = candidates[index].subject
       let reasons: [Reason] = investigation.reasons(for: subject)
-      guard
-        ages[index] < 2
-          ? !reasons.isEmpty
-          : reasons.contains(where: { $0.severity == .fault || $0.rule.isUnappliedChange })
-      else { continue }
+      let isInLastLine: Bool = ages[index] < 2
+      let isCandidate: Bool =
+        isInLastLine
+        ? !reasons.isEmpty
+        : reasons.contains(where: { $0.severity == .fault || $0.rule.isUnappliedChange })
+      guard isCandidate else { continue }
       investigated += 1
-      if investigated > Self.mostInvestigated { break }
+      if investigated > Self.maxInvestigated { break }
       for answer in investigation.answers(about: subject) {
         if answer.severity != .fault, !answer.isUnappliedChange, !answer.awaitsRestart {
-          guard ages[index] < 2 else { continue }
+          guard isInLastLine else { continue }
           isListing = isListing ?? (endedLines.last?.before != positionBeforeLastAction)
           guard isListing == true else { continue }
         }
@@ -187,11 +195,13 @@ extension Snapshot {
       .map { found[$0] }
   }
 
-  /// The names in recent lines: 0 for the last line itself, 1 for its output, 2 for the line before, and so on.
+  /// Maps each word of the recent lines to its age: 0 for the last line, 1 for its output, 2 for
+  /// the line before, and so on.
   private var mentionedWords: [Substring: Int] {
     var ages: [Substring: Int] = [:]
     let texts: [String] = endedLines.suffix(3).reversed().flatMap { [$0.text, $0.output] }
     for (age, text) in texts.enumerated() {
+      // A word consists of a-z, 0-9, "-", "." and "_".
       let words = text.utf8.split {
         !($0 >= 97 && $0 <= 122 || $0 >= 48 && $0 <= 57 || [45, 46, 95].contains($0))
       }

@@ -8,7 +8,8 @@ extension Snapshot {
     guard let line: EndedLine = endedLines.last, line.exit == exit else {
       return [2, 127].contains(exit)
     }
-    // Without an error message, the exit code is the command's answer. 124 is a timeout, and above 128 a signal.
+    // Without an error message, a nonzero exit code is an ordinary result. 124 means a timeout, and
+    // 128 or more a signal.
     guard exit != 0, exit != 124, exit < 128, !line.errors.isEmpty else { return false }
     for reason in line.process.reasons {
       if case .unavailable = reason.rule { return false }

@@ -3,7 +3,7 @@ import Narration
 import Resources
 import Snapshots
 
-// The things that `why` can be asked about, and their names.
+// Lists the subjects that `why` can explain, and converts between subjects and their names.
 extension Snapshot {
   /// Kinds that never have a problem of their own.
   private static let passiveKinds: Set<Int> = [
@@ -19,7 +19,7 @@ extension Snapshot {
       Catalog.workloadKinds + tables.indices.filter { !Catalog.workloadKinds.contains($0) }
     let objects: [(subject: Reason.Subject, name: String, isSystem: Bool)] =
       kinds.filter { !Self.passiveKinds.contains($0) }.flatMap { kind in
-        // A Deployment answers for its ReplicaSets.
+        // A Deployment's answer covers its ReplicaSets.
         tables[kind].records.filter { kind != Catalog.replicaSets || $0.ownerReferences.isEmpty }
           .reversed().map {
             (.object(kind: kind, $0.key), $0.name, $0.namespace.hasPrefix("kube-"))
@@ -66,7 +66,7 @@ extension Snapshot {
     return ["", "machine"].contains(prefix) ? investigation.machineSubject(named: name) : nil
   }
 
-  /// The IDs that a reason's subject may have in a picture, the best first.
+  /// Returns the picture IDs that may identify a reason's subject, best match first.
   func sceneNames(about reason: Reason) -> [String] {
     [reason.owner, reason.subject].compactMap { $0 }.flatMap {
       (subject: Reason.Subject) -> [String] in
@@ -89,7 +89,7 @@ extension Snapshot {
     }
   }
 
-  /// What to type after `why` for a subject.
+  /// Returns the arguments that make `why` explain a subject, or nil if it cannot be named.
   package func arguments(for subject: Reason.Subject) -> String? {
     switch subject {
     case .object, .custom:

@@ -2,20 +2,21 @@ import Cluster
 import Machines
 import Resources
 
-/// A subject by a name that survives its replacement: a pod's workload, or a Docker container's name.
+/// A stable identity for a subject, which survives the replacement of a pod or container: the
+/// top-level owner, or a Docker container's name.
 enum Thing: Hashable, Sendable {
   case subject(Reason.Subject)
   case dockerContainer(String)
 }
 
 extension Investigation {
-  /// Owner references can form a cycle.
-  private static let mostOwners: Int = 4
+  /// Limits the walk up the owners, because owner references can form a cycle.
+  private static let maxOwners: Int = 4
 
   /// A subject and what it belongs to, such as a container, its pod, a ReplicaSet and a Deployment.
   func lineage(of subject: Reason.Subject) -> [Reason.Subject] {
     var found: [Reason.Subject] = [subject]
-    while found.count <= Self.mostOwners, let parent = found.last.flatMap(parent) {
+    while found.count <= Self.maxOwners, let parent = found.last.flatMap(parent) {
       found.append(parent)
     }
     return found
@@ -35,6 +36,7 @@ extension Investigation {
     }
   }
 
+  /// Returns the stable identity of a subject.
   func thing(_ subject: Reason.Subject) -> Thing {
     let top: Reason.Subject = lineage(of: subject).last ?? subject
     guard case .container(let place) = top, let container = world.dockerContainer(at: place) else {
@@ -43,15 +45,15 @@ extension Investigation {
     return .dockerContainer(container.name)
   }
 
-  /// What an answer is about, the root first. The sender of a request is not part of it.
+  /// Returns what an answer is about, the root first, without the senders of requests.
   func things(in answer: Answer) -> [Thing] {
     var seen: Set<Thing> = [.subject(.command)]
     return answer.subjects.filter { if case .request = $0 { false } else { true } }.map(thing)
       .filter { seen.insert($0).inserted }
   }
 
-  /// True if the chain passes through a subject or something that belongs to it, a rule names it,
-  /// or it is an end of the request that failed.
+  /// True if the answer's chain includes the subject or something it owns, if a rule names the
+  /// subject, or if the subject is the sender or target of the failed request.
   func involves(_ answer: Answer, _ subject: Reason.Subject) -> Bool {
     let named: Setting? = record(of: subject).map { Setting($0) }
     return answer.subjects.contains { lineage(of: $0).contains(subject) }
@@ -69,7 +71,7 @@ extension Investigation {
     return senders + [.init(service)]
   }
 
-  /// Nil if the thing is gone.
+  /// Returns the subject that a thing currently refers to, or nil if it no longer exists.
   func subject(of thing: Thing) -> Reason.Subject? {
     switch thing {
     case .dockerContainer(let name):

@@ -2,9 +2,9 @@ import Cluster
 import Snapshots
 import Timeline
 
-/// What a task still lacks. While there is one, `why` starts from it.
+/// A goal of the current task that is not met yet. While there is one, `why` starts from it.
 package struct UnmetGoal: Sendable {
-  /// The goal, and then what differs.
+  /// The goal's description, followed by what the check found instead.
   package var sentences: [String] = []
   /// The known cause of its failing check.
   package var cause: Answer?
@@ -15,7 +15,7 @@ package struct UnmetGoal: Sendable {
 
   /// Where the task began.
   let start: TimelinePosition
-  /// A problem that the world had then, which may have nothing to do with the task.
+  /// A problem that already existed when the task began, which may be unrelated to it.
   private let earlierProblem: Answer?
 
   package init(since beginning: Snapshot) {
@@ -23,7 +23,9 @@ package struct UnmetGoal: Sendable {
     earlierProblem = beginning.currentProblem
   }
 
-  /// Prefers the learner's own failed command to the goal's cause, and that to a problem that is new in this task.
+  /// Chooses between the goal's cause and `general`, the answer of a bare `why`. It prefers the
+  /// cause of the learner's own failed command, then the goal's cause, then a problem that is new
+  /// in this task.
   func choose(besides general: Answer?) -> Answer? {
     guard let general else { return cause }
     if let line = general.line, line.before >= start {
@@ -35,9 +37,10 @@ package struct UnmetGoal: Sendable {
 }
 
 extension Snapshot {
-  /// The first command that is not on the screen yet, on the way from a symptom to its cause.
+  /// Returns the next evidence command, from the symptom toward the cause, that is not on the
+  /// screen yet.
   func nextObservation(toward answer: Answer?, _ goal: UnmetGoal?) -> String? {
-    // Looking at a component or a machine would name the cause.
+    // A command that inspects a component or a machine would give away the cause.
     let reasons: [Reason] = (answer?.chain ?? []).filter {
       switch $0.subject {
       case .component, .machine: false
@@ -51,7 +54,7 @@ extension Snapshot {
   }
 
   func commandsOnScreen(_ goal: UnmetGoal?) -> Set<String> {
-    // A tutor verb, such as `trace`, runs no process and so leaves no ended line.
+    // A debugger command such as `trace` runs no process, so it is not in `endedLines`.
     let recent: [String] = Array(typed.suffix(3))
     return Set(endedLines.map(\.text) + recent + (goal?.shownCommands ?? []))
   }

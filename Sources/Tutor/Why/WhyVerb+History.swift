@@ -8,7 +8,7 @@ import Store
 import Tree
 
 extension WhyVerb {
-  /// The causes of the latest change of a thing, a field or the whole world.
+  /// Explains the latest change to a subject, a field or, without arguments, the whole world.
   func history(
     _ question: Question, _ change: VisibleChange?, in snapshot: Snapshot, _ index: inout CauseIndex
   ) -> Outcome {
@@ -25,10 +25,10 @@ extension WhyVerb {
           "没有发现问题，也还没有任何变化。\nwhy 对象 说明某个对象的由来，例如 why node/node-1。\n")
         return Outcome(Reasoning(.healthy, text[snapshot.language], commands: ["why node/node-1"]))
       }
-      var told = Reasoning(
+      var output = Reasoning(
         .remark, withEvents ? snapshot.line(for: entry) : snapshot.headline(of: entry))
-      told.append(snapshot.chain(to: entry.id, withEvents: withEvents, &index))
-      return Outcome(told)
+      output.append(snapshot.chain(to: entry.id, withEvents: withEvents, &index))
+      return Outcome(output)
     }
     if let value = question.value, value.isInContainer || snapshot.object(in: arguments) == nil {
       let name: String = snapshot.arguments(for: value.owner) ?? ""
@@ -64,20 +64,20 @@ extension WhyVerb {
     let latest: VisibleChange? =
       path == nil && !withEvents
       ? CauseFinder(snapshot.world).latestChange(of: object.kind, object.key, &index) : nil
-    var told: Reasoning
+    var output: Reasoning
     if let latest, let event = latest.event {
-      told = Reasoning(
+      output = Reasoning(
         .caption, Narrator.subject(change.record) + Text(":\n", "：\n")[snapshot.language])
-      told.append(snapshot.story(of: event, change: latest, &index))
+      output.append(snapshot.story(of: event, change: latest, &index))
     } else {
-      told = snapshot.explanation(of: change, path, withEvents: withEvents, &index)
+      output = snapshot.explanation(of: change, path, withEvents: withEvents, &index)
     }
     if withEvents, object.kind == Catalog.pods, path == nil,
       let verdict = snapshot.world.scheduler.verdict(of: object.key)
     {
-      told.append(Reasoning(.preformatted, VerdictText(verdict, snapshot.language).text))
+      output.append(Reasoning(.preformatted, VerdictText(verdict, snapshot.language).text))
     }
-    return Outcome(told)
+    return Outcome(output)
   }
 }
 
@@ -85,17 +85,18 @@ extension Snapshot {
   /// A visible change with its causes.
   fileprivate func explanation(of change: VisibleChange, _ index: inout CauseIndex) -> Reasoning {
     let text: String = change.sentence[language] + Text(".\n", "。\n")[language]
-    var told = Reasoning(.remark, text, things: sceneNames(of: change.subject))
+    var output = Reasoning(.remark, text, things: sceneNames(of: change.subject))
     if let event = change.event {
-      told.append(story(of: event, change: change, listsLast: change.kind != .rejected, &index))
+      output.append(story(of: event, change: change, listsLast: change.kind != .rejected, &index))
     } else {
       let advice = Text("Type forward to see what follows from that.\n", "输入 forward 可查看随后发生的变化。\n")
-      told.append(Reasoning(.remark, advice[language], commands: ["forward"]))
+      output.append(Reasoning(.remark, advice[language], commands: ["forward"]))
     }
-    return told
+    return output
   }
 
-  /// The newest change that set or changed the field; of the whole object where there is no path.
+  /// Returns the newest write that set or changed the field at `path`, or any write to the object
+  /// if `path` is nil.
   package func lastChange(of kind: Int, _ key: ObjectKey, _ path: String?) -> Change? {
     let history = world.api.store.history
     for index in history.indices.reversed() {
@@ -109,7 +110,8 @@ extension Snapshot {
     return nil
   }
 
-  /// The oldest revision that is kept, where there is something that no kept change has set.
+  /// Returns the oldest retained revision if history has been compacted and the object or field
+  /// exists, which means that a compacted write set it. Otherwise returns nil.
   func oldestKept(for kind: Int, _ key: ObjectKey, _ path: String?) -> Int64? {
     let store = world.api.store
     guard store.history.startIndex > 0, let oldest = store.history.first,
@@ -120,18 +122,18 @@ extension Snapshot {
 
   /// The message for an object or field that no change in the kept history has set.
   package func neverSet(_ kind: Int, _ key: ObjectKey, _ name: String, _ path: String?) -> Outcome {
-    let what = name + (path.map { " " + $0 } ?? "")
+    let target = name + (path.map { " " + $0 } ?? "")
     if let oldest = oldestKept(for: kind, key, path) {
       return .refused(
         Text(
-          "\(what) was last set before revision \(oldest); earlier history has been compacted.",
-          "\(what) 最近一次设置早于资源版本 \(oldest)，更早的历史已不再保留。")[language], exit: 1)
+          "\(target) was last set before revision \(oldest); earlier history has been compacted.",
+          "\(target) 最近一次设置早于资源版本 \(oldest)，更早的历史已不再保留。")[language], exit: 1)
     }
     if path == nil, let others = others(like: name, kind, key) { return .refused(others, exit: 1) }
     let nothing =
       path == nil
-      ? Text("There has never been a \(what) here.", "这里从未有过 \(what)。")
-      : Text("\(what) has never been set here.", "\(what) 从未在此设置过。")
+      ? Text("There has never been a \(target) here.", "这里从未有过 \(target)。")
+      : Text("\(target) has never been set here.", "\(target) 从未在此设置过。")
     return .refused(nothing[language], exit: 1)
   }
 
@@ -152,13 +154,13 @@ extension Snapshot {
     if !isAtEvent,
       let change = entry.revisions.lazy.compactMap({ world.api.store.change($0) }).first
     {
-      return Narrator.subject(change.record) + place(of: change)
+      return Narrator.subject(change.record) + timeAndRevision(of: change)
     }
     return line(for: entry)
   }
 
-  /// When an object was changed.
-  private func place(of change: Change) -> String {
+  /// Returns the end of a headline, with a write's time and revision.
+  private func timeAndRevision(of change: Change) -> String {
     Text(
       " at \(clock(change.at)), revision \(change.revision)\n",
       "，\(clock(change.at))，资源版本 \(change.revision)\n")[language]
@@ -187,7 +189,7 @@ extension Snapshot {
       }
     }
     let headline = { (arrow: String) -> String in
-      text + values.joined(separator: arrow) + place(of: change)
+      text + values.joined(separator: arrow) + timeAndRevision(of: change)
     }
     let row = Reasoning.Row(
       role: .remark, text: String(headline(" → ").dropLast()),
@@ -201,14 +203,14 @@ extension Snapshot {
     ])
   }
 
-  /// A value of several lines that came or went, marked as in a unified diff.
+  /// Formats an added or removed value as YAML lines, marked as in a unified diff.
   private static func block(_ value: Value, mark: String) -> String {
     value.yaml().split(separator: "\n").map { "    \(mark) \($0)\n" }.joined()
   }
 }
 
 extension Value {
-  /// True for arrays and objects, whose changes are better told part by part.
+  /// True for arrays and objects, whose changes are shown element by element.
   fileprivate var hasParts: Bool {
     switch self {
     case .array, .object: true

@@ -11,11 +11,12 @@ extension WhyVerb {
       let owner: Reason.Subject
       let name: String
 
-      /// True for a file or a variable, which no field name looks like.
+      /// True for a file path or an environment variable. No field name starts with `/` or a
+      /// capital.
       var isInContainer: Bool { name.first.map { $0 == "/" || $0.isUppercase } ?? false }
     }
 
-    /// What a STATUS column shows. Like a kind without a name, it asks what is wrong.
+    /// Values of a STATUS column. `why STATUS`, like `why KIND`, asks what is wrong in general.
     private static let statuses: Set<String> = [
       "completed", "containercreating", "crashloopbackoff", "createcontainerconfigerror",
       "createcontainererror", "errimageneverpull", "errimagepull", "error", "evicted", "exited",
@@ -28,14 +29,15 @@ extension WhyVerb {
     let withEvents: Bool
     let subject: Reason.Subject?
     let value: NamedValue?
-    /// True if it asks what is wrong, and not about one change, a value or something that is gone.
+    /// True if the question is what is wrong now, rather than about a change, a value or a deleted
+    /// object.
     let isDiagnosis: Bool
-    /// True if it gave a kind or a status instead of a name.
+    /// True if the argument was a kind or a status instead of a name.
     private(set) var isAboutObjects: Bool = false
-    /// What a bare `why` chooses from; nil for the last command's changes.
+    /// The changes among which a bare `why` chooses; nil means the last command's changes.
     var changes: [VisibleChange]?
     var goal: UnmetGoal?
-    /// True if the answer begins with the repair of the last cause.
+    /// True if the answer begins by reporting that the previous cause is fixed.
     var followsRepair: Bool = false
 
     /// Nil if `-n` has no value.
@@ -89,8 +91,8 @@ extension Investigation {
     }
     guard let object = snapshot.object(in: question.arguments) else { return [] }
     guard let path = object.rest.first else { return choices(about: object.kind, object.key) }
-    guard let wanted = Self.chosenFields[String(path.trimmingPrefix("."))] else { return [] }
-    return choices(about: object.kind, object.key).filter { $0.question == wanted }
+    guard let fieldQuestion = Self.chosenFields[String(path.trimmingPrefix("."))] else { return [] }
+    return choices(about: object.kind, object.key).filter { $0.question == fieldQuestion }
   }
 
   /// The origin of the value in question: one for each container that has it.
@@ -112,7 +114,8 @@ extension Investigation {
     }.filter { seen.insert($0).inserted }
   }
 
-  /// Why a Docker container lacks a variable, or has another value than a source gives it.
+  /// Explains why a Docker container lacks a variable, or has a different value than its source
+  /// sets.
   func variableReason(for value: WhyVerb.Question.NamedValue) -> Reason? {
     guard let place = containers(of: value.owner).first,
       let container = world.dockerContainer(at: place),
@@ -121,7 +124,7 @@ extension Investigation {
     return ContainerSources(container, on: engine).reason(forVariable: value.name)
   }
 
-  /// A container itself, or those of one replica.
+  /// Returns the subject itself if it is a container, and otherwise the containers of one replica.
   private func containers(of subject: Reason.Subject) -> [Place] {
     switch subject {
     case .container(let place): return [place]

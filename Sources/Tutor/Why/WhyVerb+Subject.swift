@@ -5,9 +5,10 @@ import Snapshots
 import Store
 import Timeline
 
-// Finds the subject of a `why` that names none, or only part of one.
+// Resolves the subject of a `why` whose arguments are missing or incomplete.
 extension Snapshot {
-  /// The event that one has stepped to; else the latest one that a learner would ask about, nil where there is none yet.
+  /// The event that the learner has stepped to, or else the latest event worth explaining. Nil if
+  /// there is none yet.
   var eventInQuestion: JournalEntry? {
     let journal = world.journal
     if isAtEvent { return journal.last }
@@ -18,7 +19,8 @@ extension Snapshot {
     return nil
   }
 
-  /// True when an event changed more than Leases and Events, or refused a typed line's request.
+  /// True if an event changed something other than Leases and Events, is a Docker request that
+  /// modifies state, or is an error response to a process.
   private func isWorthAsking(_ entry: JournalEntry) -> Bool {
     let changes = entry.revisions.lazy.compactMap { world.api.store.change($0) }
     if changes.contains(where: { ![Catalog.leases, Catalog.events].contains($0.kind) }) {
@@ -33,10 +35,11 @@ extension Snapshot {
     }
   }
 
-  /// The arguments with the object as `NAMESPACE:KIND/NAME`; nil if `-n` has no value.
+  /// Normalizes the object in the arguments to `NAMESPACE:KIND/NAME`. Returns nil if `-n` has no
+  /// value.
   ///
-  /// The namespace comes from `-n`, `--namespace` or `NAMESPACE/KIND/NAME`. Without one, an object that
-  /// is not in `default` is found in the only other namespace that has it.
+  /// The namespace comes from `-n`, `--namespace` or `NAMESPACE/KIND/NAME`. Without one, an object
+  /// that is not in `default` is found if exactly one other namespace has it.
   func qualified(_ arguments: [String]) -> [String]? {
     var words: [String] = []
     var rest: ArraySlice<String> = arguments[...]
@@ -69,7 +72,8 @@ extension Snapshot {
     return [namespace + ":" + object.name] + object.rest
   }
 
-  /// `web` as `deployment/web`: a bare name stands for the first thing on the map that has it.
+  /// Expands a bare name such as `web` to `deployment/web`, using the first kind that has an object
+  /// with that name. Owners take precedence over what they own.
   private func withKind(_ words: [String], in namespace: String) -> [String] {
     guard let name = words.first, !name.contains("/"), kind(name) == nil else { return words }
     guard Investigation(self).dockerSubject(named: name, prefix: "container") == nil else {

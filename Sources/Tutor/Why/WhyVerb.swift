@@ -17,9 +17,10 @@ package struct WhyVerb: Sendable {
 
   package init() {}
 
-  /// The answer to a typed `why`, which also considers the last failure and other things' problems.
+  /// Answers a typed `why`, which also considers the last failure and other subjects' problems.
   ///
-  /// - Parameter given: the cause that the last answer gave; replaced by this answer's.
+  /// - Parameter given: The cause that the previous `why` reported. It is rechecked, and then
+  ///   replaced by the cause in this answer.
   package func answer(
     _ arguments: [String], in snapshot: Snapshot, goal: UnmetGoal? = nil, given: inout GivenCause?
   )
@@ -66,13 +67,13 @@ package struct WhyVerb: Sendable {
           page.add(answer)
           return page.outcome
         case .open: break
-        // What an old run left behind can still be the answer, and must not be contradicted.
+        // Leftovers of an old run can still yield the same root, so do not call it repaired.
         case .repaired where found.answer?.line == nil && found.answer?.root == last.root: break
         case .repaired(let sentence, let wait):
           given = nil
           question.followsRepair = true
           page.add(sentence, as: .repaired, label: Text("Repaired: ", "已修复："))
-          // A failure from before the repair is not news.
+          // A failure from before the repair is out of date.
           if let line = found.answer?.line, line.before <= last.place {
             found.answer = snapshot.currentProblem(&investigation)
           }
@@ -85,9 +86,10 @@ package struct WhyVerb: Sendable {
     return reply(to: question, found.answer, found.others, on: page, investigation, &index)
   }
 
-  /// The answer for a panel that stays open: only the subject's own reasons.
+  /// Answers for a details panel that stays open, using only the subject's own reasons.
   ///
-  /// - Parameter changes: what a bare `why` chooses from; by default the last command's changes.
+  /// - Parameter changes: The changes among which a bare `why` chooses. Defaults to the last
+  ///   command's changes.
   package func explain(
     _ arguments: [String], changes: [VisibleChange]? = nil, _ investigation: inout Investigation,
     _ index: inout CauseIndex
@@ -108,17 +110,19 @@ package struct WhyVerb: Sendable {
     snapshot.misused(usage, Text("-n needs a namespace.", "-n 后面需要命名空间。"))
   }
 
-  /// A fault stands alone. Otherwise the verdict comes first, then choices and origins, then the history.
+  /// Composes the output. A fault is shown alone. Otherwise the verdict comes first, then choices
+  /// and origins, then the history.
   private func reply(
     to question: Question, _ answer: Answer?, _ others: [Answer.Other], on start: AnswerPage,
     _ investigation: Investigation, _ index: inout CauseIndex
   ) -> Outcome {
     let snapshot: Snapshot = investigation.snapshot
     var page: AnswerPage = start
-    let isOpen: Bool = snapshot.hidesCauses && question.isDiagnosis && question.subject == nil
+    let isBareInHiddenTask: Bool =
+      snapshot.hidesCauses && question.isDiagnosis && question.subject == nil
     if snapshot.hidesCauses,
       answer?.severity == .fault || question.goal != nil
-        || isOpen && snapshot.eventInQuestion == nil
+        || isBareInHiddenTask && snapshot.eventInQuestion == nil
     {
       page.addRefusal()
       page.add(observation: snapshot.nextObservation(toward: answer, question.goal))
@@ -154,7 +158,7 @@ package struct WhyVerb: Sendable {
     let hasHistory: Bool = !isBare || change != nil || snapshot.eventInQuestion != nil
     if let answer {
       if !snapshot.hidesCauses { page.add(answer) }
-    } else if question.isDiagnosis, hasHistory, !isOpen {
+    } else if question.isDiagnosis, hasHistory, !isBareInHiddenTask {
       for sentence in investigation.absenceOfProblems(question.subject) {
         page.add(sentence, as: .healthy)
       }
@@ -180,8 +184,8 @@ package struct WhyVerb: Sendable {
     let history: Outcome = history(question, change, in: snapshot, &index)
     guard !page.isEmpty else { return history }
     // A field's history is the answer itself, and may be long.
-    if case .reasoning(let told)? = history.form {
-      page.add(history: told, isOptional: question.isDiagnosis)
+    if case .reasoning(let reasoning)? = history.form {
+      page.add(history: reasoning, isOptional: question.isDiagnosis)
     }
     page.add(Array(removals.prefix(1)))
     return page.outcome

@@ -6,52 +6,55 @@ import Simulation
 
 // Which rule of an Ingress or an HTTPRoute a request matched, and which of that rule's Services it went to.
 extension ControllerDecision {
+  /// Explains why the matched rule won over the others; nil if no rule matched.
   var ruleChoice: Choice? {
     guard answer.location != nil, let rule else { return nil }
     let rivals: [ProxyRule] = served.filter {
-      !$0.isCanary && !isSame($0, as: rule) && fitsPath($0)
+      !$0.isCanary && !isSame($0, as: rule) && matchesPath($0)
     }.sorted { ($0.host.count, $0.path.count) > ($1.host.count, $1.path.count) }
-    let (field, why) = advantage(of: rule, over: rivals.first)
-    // A longer rule that just misses is often the one that was expected.
-    let near: [ProxyRule] = served.filter {
-      !fitsPath($0) && !isSame($0, as: rule) && $0.stem.count > 1 && answer.path.hasPrefix($0.stem)
+    let (field, explanation) = advantage(of: rule, over: rivals.first)
+    // A rule that narrowly misses is often the one that the learner expected to match.
+    let nearMisses: [ProxyRule] = served.filter {
+      !matchesPath($0) && !isSame($0, as: rule) && $0.stem.count > 1
+        && answer.path.hasPrefix($0.stem)
+    }
+    func missReason(_ candidate: ProxyRule) -> Text {
+      if candidate.isExact { return Text("Exact, so no match", "Exact，不匹配") }
+      return candidate.stem == candidate.path
+        ? Text("a prefix matches only whole segments", "前缀只按完整的路径段匹配")
+        : Text("a pattern needs use-regex", "正则表达式需要 use-regex")
     }
     let candidates: [Choice.Candidate] =
       ([rule] + rivals).map {
         Choice.Candidate(
           $0.title, Text(name: $0.isRedirect ? "RequestRedirect" : "Service " + $0.service.name))
       }
-      + near.map {
-        Choice.Candidate(
-          $0.title,
-          $0.isExact
-            ? Text("Exact, so no match", "Exact，不匹配")
-            : $0.stem == $0.path
-              ? Text("a prefix matches only whole segments", "前缀只按完整的路径段匹配")
-              : Text("a pattern needs use-regex", "正则表达式需要 use-regex"))
-      }
+      + nearMisses.map { Choice.Candidate($0.title, missReason($0)) }
     return Choice(
       .ingressRule, by: controller.rawValue, for: answer.host + answer.path, among: candidates,
       winner: rule.title,
       .rule(
         .field(field),
-        Text(why.english + answer.rewriting.english, why.chinese + answer.rewriting.chinese)),
+        Text(
+          explanation.english + answer.rewriting.english,
+          explanation.chinese + answer.rewriting.chinese)),
       evidence: [
         .describe(rule.owner, shows: rule.isRedirect ? "RequestRedirect" : rule.service.name)
       ])
   }
 
-  private func isSame(_ one: ProxyRule, as other: ProxyRule) -> Bool {
-    one.owner.uid == other.owner.uid && one.pathField == other.pathField
+  private func isSame(_ rule: ProxyRule, as other: ProxyRule) -> Bool {
+    rule.owner.uid == other.owner.uid && rule.pathField == other.pathField
   }
 
-  private func fitsPath(_ rule: ProxyRule) -> Bool {
+  private func matchesPath(_ rule: ProxyRule) -> Bool {
     if answer.match == .expression { return answer.path.hasPrefix(rule.stem) }
-    return rule.isExact
-      ? rule.path == answer.path
-      : (answer.path + "/").hasPrefix(rule.path.hasSuffix("/") ? rule.path : rule.path + "/")
+    if rule.isExact { return rule.path == answer.path }
+    let prefix: String = rule.path.hasSuffix("/") ? rule.path : rule.path + "/"
+    return (answer.path + "/").hasPrefix(prefix)
   }
 
+  /// Returns the field that made `rule` win over the runner-up, with an explanation.
   private func advantage(of rule: ProxyRule, over rival: ProxyRule?) -> (field: String, Text) {
     if rule.isDefaultBackend {
       return (rule.pathField, Text("no rule matches that host and path", "没有规则匹配该主机名和路径"))
@@ -110,7 +113,8 @@ extension ControllerDecision {
       )
   }
 
-  /// A canary Ingress, or a route's weighted backends.
+  /// Explains how traffic was split by a canary Ingress or by a route's weighted backends; nil if
+  /// the rule has a single backend.
   var splitChoice: Choice? {
     guard let rule else { return nil }
     let others: [ProxyRule] = served.filter {
@@ -139,6 +143,7 @@ extension ControllerDecision {
       evidence: [.describe(other.owner, shows: other.service.name)])
   }
 
+  /// Explains the canary decision, in ingress-nginx's order of precedence: header, cookie, weight.
   private func canaryBasis(_ canary: ProxyRule) -> Choice.Basis {
     let title: String = canary.owner.title
     func setting(_ name: String) -> Setting {
@@ -150,11 +155,12 @@ extension ControllerDecision {
     }
     let header: String? = canary.annotation("canary-by-header")
     if let header, let value = answer.headers[header] {
-      let wanted: [String] =
+      let decisiveValues: [String] =
         canary.annotation("canary-by-header-value").map { [$0] } ?? ["always", "never"]
-      if canary.annotation("canary-by-header-pattern") == nil
-        ? wanted.contains(value) : upstreamName == canary.upstream
-      {
+      let isDecidedByHeader: Bool =
+        canary.annotation("canary-by-header-pattern") == nil
+        ? decisiveValues.contains(value) : upstreamName == canary.upstream
+      if isDecidedByHeader {
         return .rule(
           setting("canary-by-header"),
           Text(

@@ -15,7 +15,7 @@ extension Investigation {
       : serviceChoice(of: request, endpoint: pod.status.podIP) ?? headlessChoice(of: request, pod)
   }
 
-  /// The pods' names by their addresses.
+  /// Returns pod names keyed by pod IP, without host-network and finished pods.
   func podNames(in namespace: String? = nil) -> [String: String] {
     let pods: [Object<Pod>] = all(Pod.self, in: namespace).filter {
       !$0.spec.hostNetwork && !$0.body.isTerminal
@@ -23,7 +23,8 @@ extension Investigation {
     return Dictionary(pods.map { ($0.status.podIP, $0.name) }, uniquingKeysWith: { $1 })
   }
 
-  /// kube-proxy's choice; nil unless the request was for a Service that has this endpoint.
+  /// Explains why kube-proxy chose the endpoint at `address`. Returns nil unless the request was
+  /// sent to a Service that has this endpoint.
   func serviceChoice(of request: SentRequest, endpoint address: String) -> Choice? {
     guard let target = request.stages.address, let number = request.stages.port,
       let service = service(
@@ -36,7 +37,7 @@ extension Investigation {
     else { return nil }
     let pods: [String: String] = podNames(in: service.namespace)
     func name(_ endpoint: ProxyEndpoint) -> String { pods["\(endpoint.address)"] ?? endpoint.text }
-    // A node applies externalTrafficPolicy neither to pods nor to itself.
+    // `externalTrafficPolicy` does not apply to traffic from pods or from the node itself.
     let isExternal: Bool =
       request.pod == nil && request.place.machineName != chosen.node
       && (node(at: "\(target)") ?? "") != request.place.machineName
@@ -46,7 +47,8 @@ extension Investigation {
     let zone: String? = world.api.store.get(
       Catalog.nodes, ObjectKey("", node(at: "\(target)") ?? request.place.machineName))?.metadata
       .labels["topology.kubernetes.io/zone"]
-    func objection(_ other: ProxyEndpoint) -> Text? {
+    // Returns why an endpoint was not eligible, or nil if it was.
+    func exclusionReason(_ other: ProxyEndpoint) -> Text? {
       if !other.isReady, chosen.isReady || !other.isServing {
         return other.isTerminating ? Text("terminating", "正在终止") : Text("not ready", "未就绪")
       }
@@ -57,13 +59,13 @@ extension Investigation {
       return Text("for another zone", "属于其他可用区")
     }
     let others: [ProxyEndpoint] = port.endpoints.filter { $0 != chosen }
-    let equals: [ProxyEndpoint] = others.filter { objection($0) == nil }
+    let eligible: [ProxyEndpoint] = others.filter { exclusionReason($0) == nil }
     var evidence: [Evidence] = [
       .kubectl(
         "get endpointslices -l kubernetes.io/service-name=" + service.name, in: service.namespace)
     ]
     var basis: Choice.Basis = .onlyCandidate
-    if let seconds = port.affinitySeconds, !equals.isEmpty {
+    if let seconds = port.affinitySeconds, !eligible.isEmpty {
       basis = .rule(
         .field("spec.sessionAffinity"),
         Text(
@@ -77,26 +79,28 @@ extension Investigation {
           "\(policy): Local allows only the pods on \(chosen.node), the node that handled the packet",
           "\(policy): Local 只允许使用处理该数据包的节点 \(chosen.node) 上的 Pod"))
       evidence = [.yaml(service, shows: policy + ": Local")]
-    } else if others.contains(where: { $0.isReady && objection($0) != nil }) {
+    } else if others.contains(where: { $0.isReady && exclusionReason($0) != nil }) {
       basis = .rule(
         .field("hints"),
         Text("topology hints keep traffic in the client's zone", "拓扑提示让流量留在客户端所在的可用区"))
-    } else if !equals.isEmpty {
+    } else if !eligible.isEmpty {
       basis = .tie(
-        ([chosen] + equals).map(name),
+        ([chosen] + eligible).map(name),
         Text(
           "the choice was random, not round robin; it is made once for each connection",
           "结果是随机的，并非轮询；每个连接只选择一次"))
     } else if !others.isEmpty, chosen.isReady {
       basis = .rule(.field("readinessProbe"), Text("it is the only ready endpoint", "只有这个端点已就绪"))
     }
-    let ranked: [ProxyEndpoint] = [chosen] + equals + others.filter { objection($0) != nil }
+    let ranked: [ProxyEndpoint] = [chosen] + eligible + others.filter { exclusionReason($0) != nil }
     return Choice(
       .backend, by: "kube-proxy", for: service.title,
-      among: ranked.map { Choice.Candidate(name($0), objection($0)) }, winner: name(chosen), basis,
+      among: ranked.map { Choice.Candidate(name($0), exclusionReason($0)) }, winner: name(chosen),
+      basis,
       evidence: evidence)
   }
 
+  /// Explains the pod that `kubectl port-forward` chose; nil if the command named the pod itself.
   private func forwardChoice(of request: SentRequest, _ pod: Object<Pod>) -> Choice? {
     guard
       let forward = world.portForwards.last(where: {
@@ -114,6 +118,7 @@ extension Investigation {
           "它在启动时选定一个 Pod，之后所有连接都经隧道直达该 Pod，不经过 Service 的负载均衡")))
   }
 
+  /// Explains the pod reached through a headless Service; nil for any other kind of Service.
   private func headlessChoice(of request: SentRequest, _ pod: Object<Pod>) -> Choice? {
     let key = ObjectKey(pod.namespace, String(request.stages.name.prefix { $0 != "." }))
     guard let service = world.api.store.get(Service.self, key), service.spec.clusterIP == "None"

@@ -4,17 +4,19 @@ import Resources
 import Simulation
 import Store
 
+// Finds the recorded `Choice` behind a write, such as a pod's node, a claim's volume or the pod
+// that was evicted.
 extension Investigation {
-  private static let mostChoices: Int = 3
+  private static let maxChoices: Int = 3
   private static let searchedWrites: Int = 20_000
 
-  /// The choices that an event made.
+  /// Returns the choices behind a visible change.
   package func choices(at change: VisibleChange) -> [Choice] {
     guard let revision = change.revision, let write = world.api.store.change(revision) else {
       return []
     }
     if let choice = rationale(of: write)?.choice { return [choice] }
-    // A claim's status and an evicted pod's report a choice that an earlier write made.
+    // A claim's binding and a pod's eviction result from a choice recorded with an earlier write.
     let isClaim: Bool = change.kind == .bound && write.kind == Catalog.claims
     guard isClaim || change.kind == .evicted else { return [] }
     return choices(about: write.kind, write.key, until: revision).filter {
@@ -22,9 +24,11 @@ extension Investigation {
     }
   }
 
-  /// The choices that led to the state of an object, the latest first. The object may be gone.
+  /// Returns the choices that led to an object's state, newest first. The object may have been
+  /// deleted.
   ///
-  /// A workload answers with its pods' latest choices: its last scale-down, or the placements and victims since.
+  /// For a workload, these are its pods' latest choices: its last scale-down, or the placements and
+  /// evictions since then.
   func choices(about kind: Int, _ key: ObjectKey, until revision: Int64 = .max) -> [Choice] {
     let isWorkload: Bool = CauseFinder.isWorkload(kind) && kind != Catalog.pods
     guard isWorkload || [Catalog.pods, Catalog.claims, Catalog.volumes].contains(kind) else {
@@ -34,7 +38,7 @@ extension Investigation {
     var found: [Choice] = []
     for write in world.api.store.history.suffix(Self.searchedWrites).reversed()
     where write.revision <= revision {
-      if found.count == Self.mostChoices
+      if found.count == Self.maxChoices
         || write.kind == kind && write.old == nil && write.key == key
       {
         break
@@ -48,7 +52,8 @@ extension Investigation {
         return pod.map(finder.owners)?.contains { $0 == (kind, key.name) } ?? false
       }
       guard isConcerned else { continue }
-      // A workload that removed all of a ReplicaSet's pods made no choice, and the earlier ones are history.
+      // A scale-down that removed all of a ReplicaSet's pods involved no choice, and it makes
+      // earlier choices obsolete.
       guard let choice = rationale.choice else { if isWorkload { break } else { continue } }
       if isWorkload, let latest = found.first, latest.question != choice.question,
         [latest.question, choice.question].contains(.podToRemove) || choice.question == .node

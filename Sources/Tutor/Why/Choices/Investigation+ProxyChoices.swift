@@ -4,11 +4,11 @@ import Narration
 import Resources
 import Servers
 
-// nginx's choices: the server block, the location and the member of an upstream.
+// Explains nginx's choice of a server block, a location and an upstream backend.
 extension Investigation {
   func proxyChoices(of request: SentRequest) -> [Choice] {
     guard let decision = request.decision, let place = request.server?.place else { return [] }
-    guard let managed = ControllerDecision(request, self) else {
+    guard let controllerDecision = ControllerDecision(request, self) else {
       let name: String =
         "nginx (\(RequestReasons(request: request, investigation: self).title(of: place)))"
       return [
@@ -17,15 +17,15 @@ extension Investigation {
       ].compactMap { $0 }
     }
     return [
-      managed.ruleChoice, managed.splitChoice,
-      memberChoice(decision, by: managed.controller.rawValue, managed),
+      controllerDecision.ruleChoice, controllerDecision.splitChoice,
+      memberChoice(decision, by: controllerDecision.controller.rawValue, controllerDecision),
     ].compactMap { $0 }
   }
 
   private func serverChoice(_ decision: ProxyDecision, by chooser: String) -> Choice? {
     guard let server = decision.server, decision.servers.count > 1 else { return nil }
     func title(_ server: NginxServer) -> String { "server \(server.file):\(server.line)" }
-    let why: Text =
+    let explanation: Text =
       decision.isServerNamed
       ? Text("its server_name is the first best match", "它的 server_name 最匹配且最靠前")
       : Text(
@@ -39,14 +39,14 @@ extension Investigation {
           title($0),
           $0.name.isEmpty
             ? Text("no server_name", "没有 server_name") : Text(name: "server_name " + $0.name))
-      }, winner: title(server), .rule(.directive("server_name", file: server.file), why))
+      }, winner: title(server), .rule(.directive("server_name", file: server.file), explanation))
   }
 
   private func locationChoice(_ decision: ProxyDecision, by chooser: String) -> Choice? {
     guard let location = decision.location, let match = decision.match,
       !decision.otherLocations.isEmpty || decision.rewriting != .none
     else { return nil }
-    let why: Text =
+    let explanation: Text =
       switch match {
       case .exact: Text("an exact match comes first", "精确匹配优先")
       case .prefix: Text("it is the longest matching prefix", "它是最长的匹配前缀")
@@ -59,9 +59,13 @@ extension Investigation {
       winner: location.text,
       .rule(
         .directive("location", file: location.file),
-        Text(why.english + decision.rewriting.english, why.chinese + decision.rewriting.chinese)))
+        Text(
+          explanation.english + decision.rewriting.english,
+          explanation.chinese + decision.rewriting.chinese)))
   }
 
+  /// Explains how nginx chose among an upstream's backends. `managed` is set if a controller
+  /// generated the configuration.
   private func memberChoice(
     _ decision: ProxyDecision, by chooser: String, _ managed: ControllerDecision?
   ) -> Choice? {
@@ -108,15 +112,13 @@ extension Investigation {
     } else if isWeighted {
       basis = .rule(setting, Text("it was its turn in a weighted round robin", "加权轮询正好轮到它"))
     }
-    let candidates: [Choice.Candidate] = ([chosen] + upstream.backends.filter { $0 != chosen }).map
-    {
-      Choice.Candidate(
-        name($0.address),
-        $0.isDown
-          ? Text(name: "down")
-          : $0.isBackup
-            ? Text(name: "backup") : isWeighted ? Text(name: "weight=\($0.weight)") : nil)
+    func note(_ backend: NginxUpstream.Backend) -> Text? {
+      if backend.isDown { return Text(name: "down") }
+      if backend.isBackup { return Text(name: "backup") }
+      return isWeighted ? Text(name: "weight=\(backend.weight)") : nil
     }
+    let ranked: [NginxUpstream.Backend] = [chosen] + upstream.backends.filter { $0 != chosen }
+    let candidates: [Choice.Candidate] = ranked.map { Choice.Candidate(name($0.address), note($0)) }
     return Choice(
       .backend, by: chooser,
       for: rule.map { "Service " + $0.service.name } ?? "upstream " + upstream.name,
@@ -125,7 +127,7 @@ extension Investigation {
 }
 
 extension ProxyDecision {
-  /// A clause about the path that the backend got; empty if that is the client's.
+  /// A clause that gives the rewritten path; empty if the backend received the client's path.
   var rewriting: Text {
     guard let sent = forwarded?.request.path, sent != path else { return .none }
     return Text("; it rewrote the path to " + sent, "；路径被重写为 " + sent)

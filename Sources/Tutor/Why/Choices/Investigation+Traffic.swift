@@ -5,17 +5,18 @@ import Narration
 import Snapshots
 import Wire
 
+// Explains the choices made along a request's path: Service backends, proxy rules and routes.
 extension Investigation {
-  /// The most events between two hops of one packet.
-  private static let longestHop: Int = 2_000
+  /// The maximum number of events to search back for a packet's previous hop.
+  private static let maxEventsPerHop: Int = 2_000
 
-  /// The choices on the way of the last request of a line, in order.
+  /// Returns the choices along the path of a line's last request, in order.
   func trafficChoices(of line: EndedLine) -> [Choice] {
-    let then: World = line.world(in: snapshot)
-    if let query = then.lastRouteQuery, line.events.contains(query.event),
-      let space = then.networkNamespace(at: query.place)
+    let lineWorld: World = line.world(in: snapshot)
+    if let query = lineWorld.lastRouteQuery, line.events.contains(query.event),
+      let space = lineWorld.networkNamespace(at: query.place)
     {
-      return [then.routeChoice(to: query.destination, in: space)].compactMap { $0 }
+      return [lineWorld.routeChoice(to: query.destination, in: space)].compactMap { $0 }
     }
     guard let request = lastRequest(of: line), request.program != Dialer.tool.name else {
       return []
@@ -25,22 +26,22 @@ extension Investigation {
     }
     let contested: [Choice] = choices.filter { $0.basis != .onlyCandidate }
     guard choices.isEmpty else { return contested.isEmpty ? choices : contested }
-    // A route is worth reading only where nothing above it chose, and several routes matched.
+    // Mention the route only if no higher layer made a choice and several routes matched.
     guard let address = request.stages.address, request.stages.lineages.last != 0,
       request.program != "nslookup", service(at: "\(address)", 0) == nil,
-      let space = then.networkNamespace(at: request.place),
-      let route = then.routeChoice(to: address, in: space), route.basis != .onlyCandidate,
-      request.stages.port == nil || then.network?.fabric.space(space).isChangedByHand == true
+      let space = lineWorld.networkNamespace(at: request.place),
+      let route = lineWorld.routeChoice(to: address, in: space), route.basis != .onlyCandidate,
+      request.stages.port == nil || lineWorld.network?.fabric.space(space).isChangedByHand == true
     else { return [] }
     return [route]
   }
 
-  /// The choices that a change made about a packet or a request.
+  /// Returns the choices made at the hop that a packet change reports.
   package func trafficChoices(at change: VisibleChange) -> [Choice] {
     guard change.kind == .packet, let number = change.event.flatMap(world.journal.number),
       let arrival = arrival(at: number)
     else { return [] }
-    guard arrival.summary.opensExchange else { return [keptConnection(arrival)].compactMap { $0 } }
+    guard arrival.summary.opensExchange else { return [conntrackChoice(arrival)].compactMap { $0 } }
     let hops: [SentRequest] =
       world.lastRequest { $0.hops.contains { $0.stages.lineages.last == arrival.lineage } }?.hops
       ?? []
@@ -51,14 +52,18 @@ extension Investigation {
     guard let sender = earlier?.space ?? origin else { return [] }
     var choices: [Choice] = []
     if sender == origin, let index, index > 0 { choices += proxyChoices(of: hops[index - 1]) }
-    if let request,
-      sender == origin
-        ? request.stages.address != arrival.address : earlier?.address != arrival.address,
-      let choice = serviceChoice(of: request, endpoint: "\(arrival.address)")
-    {
-      choices.append(choice)
+    if let request {
+      // A changed destination means that kube-proxy's rules translated it at this hop.
+      let previousAddress: IPv4Address? =
+        sender == origin ? request.stages.address : earlier?.address
+      if previousAddress != arrival.address,
+        let choice = serviceChoice(of: request, endpoint: "\(arrival.address)")
+      {
+        choices.append(choice)
+      }
     }
-    // A bridge, or a router that carries a tunnel, leaves the packet's TTL alone.
+    // An unchanged TTL means that no route was chosen for this packet: the hop was a bridge, or a
+    // router that saw only the tunnel's outer packet.
     if sender == origin || earlier?.timeToLive != arrival.timeToLive,
       let route = world.routeChoice(to: arrival.address, in: sender), route.basis != .onlyCandidate
     {
@@ -67,12 +72,14 @@ extension Investigation {
     return choices
   }
 
-  /// A packet as it entered a network namespace, by its innermost headers.
+  /// A packet's innermost headers at the moment it entered a network namespace.
   private struct Arrival {
     let space: NamespaceID, lineage: UInt64, summary: PacketSummary
     let address: IPv4Address, timeToLive: UInt8
   }
 
+  /// Returns the packet that arrived in event `number`, optionally only if it has the given
+  /// lineage.
   private func arrival(at number: Int, of lineage: UInt64? = nil) -> Arrival? {
     guard case .fabric(.frame(let interface, let packet))? = world.journal[number]?.signal.body,
       lineage ?? packet.lineage == packet.lineage, let summary = PacketSummary(packet),
@@ -85,10 +92,11 @@ extension Investigation {
       timeToLive: packet.bytes[header.range.lowerBound + 8])
   }
 
-  /// The packet as it entered the namespace that passed it on; nil if it started there.
+  /// Returns the packet's arrival in the previous namespace on its path, or nil if it started
+  /// there.
   private func previousArrival(of last: Arrival, before number: Int) -> Arrival? {
     var found: Arrival?
-    for earlier in (max(0, number - Self.longestHop)..<number).reversed() {
+    for earlier in (max(0, number - Self.maxEventsPerHop)..<number).reversed() {
       guard let other = arrival(at: earlier, of: last.lineage), other.summary.opensExchange else {
         continue
       }
@@ -98,8 +106,8 @@ extension Investigation {
     return found
   }
 
-  /// A request's data goes where the first packet of its connection went.
-  private func keptConnection(_ arrival: Arrival) -> Choice? {
+  /// Explains that a later packet of a connection goes to the same backend as the first packet.
+  private func conntrackChoice(_ arrival: Arrival) -> Choice? {
     guard
       let request = world.lastRequest(where: { $0.process.flatMap(world.process)?.role == .typed }),
       let first = serviceChoice(of: request, endpoint: "\(arrival.address)"),
@@ -116,6 +124,7 @@ extension Investigation {
 }
 
 extension World {
+  /// Explains a routing table lookup: the longest prefix wins, then the lowest metric.
   fileprivate func routeChoice(to address: IPv4Address, in id: NamespaceID) -> Choice? {
     guard let fabric = network?.fabric else { return nil }
     let routes: [Route] = fabric.routes(to: address, in: id)

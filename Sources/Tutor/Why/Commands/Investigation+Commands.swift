@@ -5,18 +5,19 @@ import Simulation
 import Snapshots
 
 extension Investigation {
-  /// Why a command failed, unless a request or Docker explains it.
+  /// Explains a command's failure from its own recorded reasons or its error message. This is the
+  /// fallback when no request or Docker operation explains it.
   func commandReasons(of line: EndedLine) -> [Reason] {
-    let inside: [Reason] = execReasons(of: line)
-    guard inside.isEmpty else { return inside }
+    let inContainer: [Reason] = execReasons(of: line)
+    guard inContainer.isEmpty else { return inContainer }
     let stated: [Reason] = line.process.reasons.reversed().filter { $0.severity > .remark }
     let errors = line.errors.split(separator: "\n").filter {
       !$0.hasPrefix("command terminated") && !$0.hasSuffix("--help' for more information")
     }
-    // Without an error message, the exit code is the command's answer, as for grep or test.
+    // Without an error message, a nonzero exit code is an ordinary result, as for `grep` or `test`.
     guard let error = errors.last(where: { $0.lowercased().hasPrefix("error") }) ?? errors.last
     else { return [] }
-    // A wrapped error ends with its cause.
+    // Keep the end of a long message, because a wrapped error ends with its cause.
     let shown: String = error.count > 160 ? "\(error.prefix(50))…\(error.suffix(110))" : "\(error)"
     let sentence = Text("The command failed: \(shown)", "命令失败：\(shown)")
     let causes: [Reason] = stated.filter { !$0.isSymptom }
@@ -24,7 +25,8 @@ extension Investigation {
       ? [Reason(.command, .symptom, sentence).blocked(by: stated.flatMap(\.blockers))] : causes
   }
 
-  /// The program behind a request to the API server, which may have come over HTTP.
+  /// Returns the process that sent a request to the API server. It skips the helper process that
+  /// carries a request sent over HTTP.
   private func sender(of event: EventID) -> Process? {
     for id in sequence(first: event, next: { self.world.journal.cause(of: $0) }).prefix(300) {
       switch world.journal[id]?.signal.body {
@@ -37,7 +39,8 @@ extension Investigation {
     return nil
   }
 
-  /// Why a binding grants nothing, or why a pod's own program is forbidden to do something.
+  /// Explains why a role binding grants nothing, or why the API server forbids a request from a
+  /// pod's own program.
   func accessReasons(of record: any Record) -> [Reason] {
     guard let pod = record as? Object<Pod> else {
       return Authorizer(world.api.store).reasons(ofBinding: record)

@@ -8,6 +8,7 @@ import Store
 import Timeline
 import Tree
 
+// Explains the requests of a typed line that the API server rejected.
 extension Investigation {
   private struct Refusal {
     let request: Request
@@ -16,22 +17,26 @@ extension Investigation {
     let at: Instant
   }
 
-  /// Why the API server refused a line's requests, or the remarks of a line that succeeded.
+  /// Returns the reasons why the API server rejected a line's requests. For a line that succeeded,
+  /// returns its remarks instead.
   func refusalReasons(of line: EndedLine) -> [Reason] {
     let reasons: [Reason] = refusals(of: line).flatMap { refusal -> [Reason] in
       if let late = lateNamespace(refusal, line) { return [late] }
       if !isLatest(line), !isStillRefused(refusal) { return [] }
-      let own: [Reason] = world.api.reasons(for: refusal.request, refusal.response, at: refusal.at)
-        .map {
-          $0.owner == nil && $0.subject == .command
-            ? $0.from(origin(of: $0.rule, in: refusal.request, sentAt: refusal.event)) : $0
-        }
+      let serverReasons: [Reason] = world.api.reasons(
+        for: refusal.request, refusal.response, at: refusal.at
+      )
+      .map {
+        $0.owner == nil && $0.subject == .command
+          ? $0.from(origin(of: $0.rule, in: refusal.request, sentAt: refusal.event)) : $0
+      }
       guard [400, 422].contains(refusal.response.code),
-        let twice = duplicateKey(in: refusal.request, sentAt: refusal.event, of: .command)?.with(
-          .fault)
-      else { return own }
-      if case .overridden(.field("kind"), _) = twice.rule { return [twice] }
-      return own + [twice]
+        let duplicate = duplicateKey(in: refusal.request, sentAt: refusal.event, of: .command)?
+          .with(
+            .fault)
+      else { return serverReasons }
+      if case .overridden(.field("kind"), _) = duplicate.rule { return [duplicate] }
+      return serverReasons + [duplicate]
     }
     guard reasons.isEmpty, line.exit == 0 else { return reasons }
     return line.process.reasons.compactMap {
@@ -43,17 +48,20 @@ extension Investigation {
     snapshot.endedLines.last.map { $0.before == line.before && $0.text == line.text } ?? false
   }
 
-  /// Sends the request to a copy of the API server.
+  /// Repeats the request against a copy of the API server, and returns true if it fails the same
+  /// way.
   private func isStillRefused(_ refusal: Refusal) -> Bool {
     var api: APIServer = world.api
     let response: Response = api.handle(refusal.request, at: world.now, cause: nil)
     return response.isRefusal && response.code == refusal.response.code
   }
 
-  /// The refusals that a line's client neither expected nor overcame. curl exits with 0 even then.
+  /// Returns a line's rejected requests, except those that the client expected or later retried
+  /// successfully. Rejections over HTTP count even if the line succeeded, because curl exits with
+  /// 0.
   private func refusals(of line: EndedLine) -> [Refusal] {
     let world: World = line.world(in: snapshot)
-    // A read-only line that succeeded has left no events.
+    // A successful read-only line leaves no events in the journal.
     guard !line.process.endedAtLimitation, let end = line.process.output.last?.at,
       let start = line.process.startedBy,
       world.process(line.process.id)?.line == line.text
@@ -82,15 +90,18 @@ extension Investigation {
         }
         continue
       }
-      // Helm and kubeadm look before they write, and create what may exist.
+      // Helm and kubeadm check whether an object exists before writing, and create namespaces that
+      // may already exist.
       let isInstaller: Bool = request.source == nil && !isHTTP
-      // A script that goes on to another command has only tested for the object.
+      // If a script continued with another command, its request was only an existence check.
       let isProbe: Bool = pid == line.process.id && entry.at <= line.process.commandStartedAt
-      let isExpected: Bool =
+      let isExpectedAbsence: Bool =
         response.code == 404 && [.get, .delete].contains(request.verb)
         && (isInstaller || request.source?.toleratesAbsence == true || deleted.contains(target)
           || isProbe)
-        || response.code == 409 && isInstaller && request.kind == Catalog.namespaces
+      let isExpectedConflict: Bool =
+        response.code == 409 && isInstaller && request.kind == Catalog.namespaces
+      let isExpected: Bool = isExpectedAbsence || isExpectedConflict
       if !isExpected, found.count < 6,
         !found.contains(where: { $0.response.failure == response.failure })
       {
@@ -100,7 +111,8 @@ extension Investigation {
     return found
   }
 
-  /// The line of a request's manifest that has the field of a rule, or should have it.
+  /// Returns the line of a request's manifest that sets the rule's field, or where the field
+  /// belongs if it is missing.
   func origin(of rule: Reason.Rule, in request: Request, sentAt event: Int) -> Origin? {
     guard let source = request.source, let manifest = source.layers.last?.tree else { return nil }
     let query: String
@@ -129,7 +141,7 @@ extension Investigation {
     return origin
   }
 
-  /// A Namespace that a command created after the object that needed it.
+  /// Returns a reason if the line created a Namespace only after an object that needed it.
   private func lateNamespace(_ refusal: Refusal, _ line: EndedLine) -> Reason? {
     guard refusal.response.code == 404, refusal.request.verb == .create, line.trial == nil,
       record(of: refusal.request.target) == nil,
@@ -146,7 +158,8 @@ extension Investigation {
       fix: Text("Put the Namespace first, and run the command again", "把 Namespace 放在最前面，再运行一次命令"))
   }
 
-  /// Completes kubectl's remark on an empty list, if the learner's last creation was in another namespace.
+  /// Extends kubectl's remark about an empty list with a hint to use `-n`, if the learner's last
+  /// write created an object in another namespace.
   private func otherNamespace(than remark: Reason, _ line: EndedLine) -> Reason? {
     guard isLatest(line), case .object(let kind, let key) = remark.subject else { return nil }
     for change in world.api.store.history.suffix(2_000).reversed() {
@@ -181,7 +194,8 @@ extension Request {
 }
 
 extension Response {
-  /// True for a failure that is not an outage, and for an access review that says no.
+  /// True for a failure with a status from 400 to 500, which excludes outages such as 503, and for
+  /// an access review that denies access.
   fileprivate var isRefusal: Bool {
     failure.map { (400...500).contains($0.code) }
       ?? ((record as? Object<SelfSubjectAccessReview>)?.body.status.allowed == false)

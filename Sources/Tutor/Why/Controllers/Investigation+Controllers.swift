@@ -6,11 +6,14 @@ import Snapshots
 import Store
 import Timeline
 
+// Explains what the controllers are not doing. `Holds` is the result of a dry-run reconcile: what a
+// controller declines to do, and why.
 extension Investigation {
-  /// Why a controller leaves an object short of its desired state, or does not finish deleting it.
+  /// Explains why a controller has not brought an object to its desired state or finished deleting
+  /// it.
   func controllerReasons(of record: any Record) -> [Reason] {
     var holds: Holds = holds(of: record)
-    var probe: Investigation = self
+    var investigation: Investigation = self
     addRejection(of: record, to: &holds)
     switch record {
     case let pod as Object<Pod>: addReasons(of: pod, to: &holds)
@@ -21,17 +24,18 @@ extension Investigation {
     case is Object<Deployment>, is Object<StatefulSet>: addRemarks(about: record, to: &holds)
     default: break
     }
-    let inherited: [Reason] = holds.parts.flatMap { probe.reasons(for: .init($0)) }
+    let inherited: [Reason] = holds.parts.flatMap { investigation.reasons(for: .init($0)) }
     let reasons: [Reason] = inherited.filter { $0.severity == .fault }.prefix(1) + holds.reasons
     return supersession(of: record, despite: reasons).map { [$0] } ?? reasons
   }
 
-  /// Continues a pod's fault with a cause that neither the scheduler nor the kubelet knows.
+  /// Extends a pod's fault with a cause that neither the scheduler nor the kubelet knows, such as a
+  /// controller that keeps the pod on an outdated template.
   func withOwnersHold(_ reasons: [Reason], of record: any Record) -> [Reason] {
     if let newer = supersession(of: record, despite: reasons) { return [newer] }
     let reasons: [Reason] =
       (record as? Object<Pod>).map { citingCronJob(reasons, of: $0) } ?? reasons
-    var probe: Investigation = self
+    var investigation: Investigation = self
     guard !reasons.isEmpty, let pod = record as? Object<Pod>, pod.isActive, !pod.isReady else {
       return reasons
     }
@@ -39,20 +43,22 @@ extension Investigation {
     let stuck = holds.superseded?.template.keeps(reasons) == true ? nil : holds.stuck
     let hold: Reason? = stuck?.pods.contains { $0.uid == pod.uid } == true ? stuck?.reason : nil
     guard let root = MetricsScraper.distrust(of: pod, world) ?? hold,
-      let answer = probe.answers(from: reasons, past: [.init(pod)]).first,
+      let answer = investigation.answers(from: reasons, past: [.init(pod)]).first,
       answer.severity == .fault || hold == nil
     else { return reasons }
-    // A new template does not repair another object, such as a claim or a node.
+    // A new template would not fix a fault in another object, such as a claim or a node.
     if case .object = answer.root.subject, answer.root.subject != .init(pod) { return reasons }
     return [Self.linked(answer.chain, to: root)]
   }
 
+  /// Nests the reasons of `chain` as symptoms, each caused by the next and the last by `root`.
   private static func linked(_ chain: [Reason], to root: Reason) -> Reason {
     chain.reversed().reduce(root) {
       Reason($1.subject, .symptom, $1.sentence, evidence: $1.evidence).because($0)
     }
   }
 
+  /// Runs a dry-run reconcile of an object. The result is empty if the controller manager is down.
   func holds(of record: any Record) -> Holds {
     if world.faults.isAway(.controllerManager) { return Holds(record) }
     let isScaler: Bool = record is Object<HorizontalPodAutoscaler>
@@ -65,7 +71,8 @@ extension Investigation {
     world.api.controller(of: record) ?? record
   }
 
-  /// Sends a controller's creations to a copy of the API server, so that a rejection is never out of date.
+  /// Adds a reason if the API server would reject an object that the controller wants to create.
+  /// The requests go to a copy of the API server, so the reason reflects the current state.
   private func addRejection(of record: any Record, to holds: inout Holds) {
     for request in holds.requests.filter({ $0.verb == .create }).prefix(4) {
       var api: APIServer = world.api
@@ -87,7 +94,7 @@ extension Investigation {
     }
   }
 
-  /// Asks the past about the pod that a failed Job has deleted.
+  /// Explains a failed Job whose pod has been deleted, by rewinding to just before the deletion.
   private func addDeletedPod(of job: Object<Job>, to holds: inout Holds) {
     let deletion = world.api.store.history.suffix(50_000).last {
       $0.old?.isBeingDeleted == false && $0.old?.metadata.controllerUID == job.uid
@@ -95,8 +102,9 @@ extension Investigation {
     guard let deletion, let event = deletion.cause.flatMap(world.journal.number),
       holds.reasons.first?.blockers == []
     else { return }
-    var probe = Investigation(snapshot.rewound(toEvent: event - 1))
-    guard var answer = probe.answers(about: .init(deletion.record)).first, answer.severity == .fault
+    var investigation = Investigation(snapshot.rewound(toEvent: event - 1))
+    guard var answer = investigation.answers(about: .init(deletion.record)).first,
+      answer.severity == .fault
     else { return }
     for index in answer.chain.indices { answer.chain[index].evidence = [] }
     holds.add(
@@ -109,6 +117,7 @@ extension Investigation {
     holds.reasons = [Self.linked(holds.reasons + answer.chain.dropLast(), to: answer.root)]
   }
 
+  /// True if a recent failed line tried to evict a running pod that the budget covers.
   private func hasRefusedEviction(_ budget: Object<PodDisruptionBudget>) -> Bool {
     snapshot.endedLines.filter { $0.exit != 0 }.flatMap { $0.events.suffix(5_000) }.contains {
       guard case .request(let request, _)? = world.journal[$0]?.signal.body,
@@ -119,16 +128,19 @@ extension Investigation {
     }
   }
 
+  /// Explains a pod that is in its grace period, is kept from completing by a sidecar, or came back
+  /// after the learner deleted it.
   private func addReasons(of pod: Object<Pod>, to holds: inout Holds) {
     let statuses: [ContainerStatus] = pod.status.containerStatuses
     if let end = pod.metadata.deletionTimestamp?.unixSeconds, end >= world.now.unixSeconds {
-      let left: Int64 = end - world.now.unixSeconds
+      let secondsLeft: Int64 = end - world.now.unixSeconds
       holds.add(
         Reason(
           .init(pod), .applies(.field("spec.terminationGracePeriodSeconds")),
           Text(
-            "\(pod.title) is shutting down; what outlasts SIGTERM is killed when its grace period ends in \(left)s",
-            "\(pod.title) 正在终止；收到 SIGTERM 后仍未退出的进程将在 \(left) 秒后宽限期结束时被强制终止"), severity: .waiting,
+            "\(pod.title) is shutting down; what outlasts SIGTERM is killed when its grace period ends in \(secondsLeft)s",
+            "\(pod.title) 正在终止；收到 SIGTERM 后仍未退出的进程将在 \(secondsLeft) 秒后宽限期结束时被强制终止"),
+          severity: .waiting,
           evidence: [
             .yaml(
               pod,
@@ -180,6 +192,7 @@ extension Investigation {
     }
   }
 
+  /// Adds remarks about a Deployment or StatefulSet that works but may surprise the learner.
   private func addRemarks(about record: any Record, to holds: inout Holds) {
     for scaler in all(HorizontalPodAutoscaler.self, in: record.namespace)
     where scaler.spec.scaleTargetRef.name == record.name
@@ -242,7 +255,8 @@ extension Investigation {
     }
   }
 
-  /// A node that could take one of a workload's pods only after they were all placed.
+  /// Adds a remark if a node has none of a workload's pods because it became available only after
+  /// they were scheduled.
   private func addImbalance(of record: any Record, to holds: inout Holds) {
     let pods: [Object<Pod>] = holds.settled
     let unused: [String] = world.scheduler.unusedNodes(for: pods)
@@ -254,9 +268,9 @@ extension Investigation {
         && (write.old as? Object<Node>)?.spec != (write.new as? Object<Node>)?.spec
     }
     guard let latest, latest.kind == Catalog.nodes else { return }
-    let isRecent: Bool =
-      latest.cause.flatMap(world.journal.number) ?? 0 >= snapshot.endedLines.suffix(4).first?.before
-      .events ?? .max
+    let latestEvent: Int = latest.cause.flatMap(world.journal.number) ?? 0
+    let recentStart: Int = snapshot.endedLines.suffix(4).first?.before.events ?? .max
+    let isRecent: Bool = latestEvent >= recentStart
     let selector = Selector(
       (record as? Object<Deployment>)?.spec.selector
         ?? (record as? Object<StatefulSet>)?.spec.selector)

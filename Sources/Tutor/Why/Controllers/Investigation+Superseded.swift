@@ -3,9 +3,11 @@ import Messages
 import Resources
 import Tree
 
-// What an old pod template left behind is not a cause. The workload answers for its current template instead.
+// A fault in a pod from an outdated template is not a cause, because the controller will replace
+// the pod. The investigation continues with the workload and its current template instead.
 extension Investigation {
-  /// The reason that replaces the faults of a pod, a ReplicaSet or a Job; nil if they still count.
+  /// Returns the reason that replaces the faults of a pod, ReplicaSet or Job from an outdated
+  /// template, or nil if those faults still matter.
   func supersession(of record: any Record, despite reasons: [Reason]) -> Reason? {
     guard reasons.contains(where: { $0.severity == .fault || !$0.causes.isEmpty }),
       record.metadata.controller != nil, !record.isBeingDeleted
@@ -15,7 +17,7 @@ extension Investigation {
     guard top.metadata.generation > 1, let (old, template) = holds(of: top).superseded,
       old.contains(where: { $0.uid == record.uid || $0.uid == parent.uid })
     else { return nil }
-    // Its pods decide whether their faults outlive the template.
+    // If an owner only points to its pods, decide for each pod when the investigation reaches it.
     if !(record is Object<Pod>), reasons.allSatisfy({ $0.isSymptom && !$0.blockers.isEmpty }) {
       return nil
     }
@@ -37,7 +39,8 @@ extension Investigation {
     ).blocked(by: .init(top))
   }
 
-  /// A failed run never changes, so a wrong command is also shown in the CronJob, where it is repaired.
+  /// Adds the CronJob as evidence for a wrong command in one of its pods. A finished run cannot be
+  /// changed, so the fix belongs in the CronJob.
   func citingCronJob(_ reasons: [Reason], of pod: Object<Pod>) -> [Reason] {
     guard pod.metadata.controller?.kind == "Job", pod.spec.containers.count == 1,
       let cron = owner(of: owner(of: pod)) as? Object<CronJob>,
@@ -56,7 +59,7 @@ extension Investigation {
 }
 
 extension PodTemplate {
-  /// True if it still names the image or the missing object behind each of these faults.
+  /// True if the template still refers to the missing image or object behind each of these faults.
   func keeps(_ reasons: [Reason]) -> Bool {
     reasons.filter { $0.severity > .remark }.allSatisfy { reason in
       guard reason.causes.isEmpty else { return keeps(reason.causes) }
@@ -72,7 +75,8 @@ extension PodTemplate {
 }
 
 extension Value {
-  /// True if a reference has this name. The `name` of a list's item, such as a volume, is not one.
+  /// True if the tree has a non-optional reference to `name`. The `name` field of a list item, such
+  /// as a volume, is a declaration and does not count.
   fileprivate func refers(to name: String, isItem: Bool = false) -> Bool {
     if self["optional"]?.bool == true { return false }
     if let array { return array.contains { $0.refers(to: name, isItem: true) } }

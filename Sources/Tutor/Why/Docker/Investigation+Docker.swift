@@ -7,6 +7,8 @@ import Snapshots
 import Timeline
 
 extension Investigation {
+  /// Explains a Docker container: unapplied edits, kills and restarts, failures, and settings that
+  /// have no effect.
   func dockerReasons(ofContainer id: String, on host: String) -> [Reason] {
     guard let engine = world.docker.engine(on: host) else { return [] }
     let place = Place(container: id, on: host)
@@ -22,7 +24,7 @@ extension Investigation {
     } else {
       return []
     }
-    // An earlier foreground command is no longer a problem.
+    // A one-off container that has exited matters only while it is the most recent container.
     let isHistory: Bool =
       container.order.isExpectedToEnd && container.composeService == nil && !container.isRunning
       && id != engine.recentContainers.last?.id
@@ -43,7 +45,8 @@ extension Investigation {
     return engine.container(id) == nil ? all.map(\.withoutEvidence) : all
   }
 
-  /// The edits that a container has not picked up.
+  /// Returns the edits, such as to a Dockerfile or Compose file, that a container has not picked
+  /// up.
   func staleReasons(of container: DockerContainer, on engine: DockerEngine) -> [Reason] {
     let hasSources: Bool =
       !container.order.sources.files.isEmpty
@@ -56,7 +59,7 @@ extension Investigation {
     ].compactMap { $0 }
   }
 
-  /// The edits to a fault's setting that its container has not picked up.
+  /// Returns the edits to a failed request's setting that its container has not picked up yet.
   func unappliedEdits(behind fault: Reason) -> [Reason] {
     guard fault.severity == .fault, case .request(let sender) = fault.subject,
       let setting = fault.rule.setting, !world.dockers.isEmpty
@@ -79,7 +82,8 @@ extension Investigation {
     }
   }
 
-  /// What a container's sources add to its failure.
+  /// Looks for the cause of a container's failure in its sources: its `docker run` flags, Compose
+  /// file and Dockerfile.
   private func deeperCause(
     of failure: Reason, at place: Place, _ sources: ContainerSources, _ settings: [Reason]
   ) -> Reason? {
@@ -97,7 +101,7 @@ extension Investigation {
     {
       return race
     }
-    // A command that lost its arguments ends at once.
+    // A container whose entrypoint overrides its command may exit at once with code 0.
     guard world.dockerContainer(at: place)?.exitCode == 0,
       world.dockerContainer(at: place)?.isRunning == false
     else { return nil }
@@ -105,6 +109,7 @@ extension Investigation {
       .with(.fault)
   }
 
+  /// Returns a reason if a container's request failed because its server was not up yet.
   private func startRace(from place: Place, _ sources: ContainerSources) -> Reason? {
     guard let stages = world.lastRequest(where: { $0.place == place })?.stages,
       stages.failure != nil
@@ -127,7 +132,7 @@ extension Investigation {
     return sources.startRace(with: server, port: port)
   }
 
-  /// The real disk's files as the session last read them, by absolute path.
+  /// The files of the learner's real disk as the session last read them, keyed by absolute path.
   private var diskFiles: [String: FileNode.Content] {
     var files: [String: FileNode.Content] = [:]
     for item in snapshot.timeline.branch.injections.prefix(snapshot.timeline.place.injections)
@@ -136,7 +141,7 @@ extension Investigation {
       switch item.injection {
       case .file(let file) where !file.path.hasSuffix("/"):
         let path: String = FilePath.absolute(file.path, in: ShellSession.home)
-        // A build or a mount lists a file again without reading it.
+        // A build or a mount lists a file without reading it. Keep the text if it is unchanged.
         if case .text(let text)? = files[path],
           file.deferred?.metadata.digest == SHA256.hex(of: text)
         {
@@ -162,7 +167,10 @@ extension Investigation {
       .flatMap { dockerReasons(ofContainer: $0.id, on: host) }
   }
 
-  /// - Parameter prefix: `container`, `image` or `service` if the name followed one and a slash. Empty matches all three.
+  /// Finds a Docker container, Compose service or image by name.
+  ///
+  /// - Parameter prefix: `container`, `image` or `service`, as in `container/NAME`. An empty prefix
+  ///   matches all three.
   package func dockerSubject(named name: String, prefix: String) -> Reason.Subject? {
     for engine in world.dockers {
       let host: String = engine.host

@@ -3,7 +3,7 @@ import Docker
 import Messages
 import Snapshots
 
-// What a typed `docker` line ran into, looked for or caused.
+// Explains a typed `docker` line: why it failed, what it inspected, or what it caused.
 extension Investigation {
   func dockerReasons(of line: EndedLine) -> [Reason] {
     guard !world.dockers.isEmpty else { return [] }
@@ -13,7 +13,8 @@ extension Investigation {
     if let last = line.process.reasons.last,
       case .container(.container(_, "", _))? = last.blockers.first
     {
-      // Otherwise the error that it printed is the better symptom.
+      // If the line printed an error and the reason has no causes, that error is the better
+      // symptom.
       return line.errors.isEmpty || !last.causes.isEmpty ? [last] : []
     }
     guard !line.hasFailed, line.trial == nil else { return [] }
@@ -30,7 +31,7 @@ extension Investigation {
       switch item.occurrence {
       case .docker(.imageTagged(let name, true), let host):
         let isLast: Bool = item.eventCount == world.journal.occurrences.last?.eventCount
-        // A slow build does not explain a container that the line went on to start.
+        // If the line continued after the build, a slow build is only a remark.
         events += dockerReasons(ofImage: name, on: host).map {
           if !isLast, case .applies = $0.rule { $0.with(.remark) } else { $0 }
         }
@@ -54,7 +55,8 @@ extension Investigation {
     }
   }
 
-  /// Explains the variable that a line printed in a container, or the database that it queried there.
+  /// Explains the result of a `docker exec` or `docker run` line that printed an environment
+  /// variable or queried a database. It recognizes such lines heuristically, from their words.
   private func observation(by line: EndedLine) -> Reason? {
     let words: [String] = line.text.prefix(2_000).split {
       !$0.isLetter && !$0.isNumber && !"_-$".contains($0)
@@ -68,26 +70,28 @@ extension Investigation {
       return world.skippedSetup(of: container, on: engine)?.with(line.hasFailed ? .fault : .remark)
     }
     let sources = ContainerSources(container, on: engine)
+    // The index of the word `env` or `printenv`, if the line lists the environment.
     let listing: Int? = words[verb...].firstIndex(where: ["env", "printenv"].contains).flatMap {
       index in
       line.text.contains(" " + words[index]) ? words.lastIndex(of: words[index]) : nil
     }
     var names: [String] = words[verb...].filter { $0.hasPrefix("$") }.map { String($0.dropFirst()) }
     names += zip(words, words.dropFirst()).filter { $0.0 == "$" }.map(\.1)
-    // In double quotes or bare, the learner's own shell expands a variable.
+    // Without single quotes or a backslash, the learner's own shell expands the variable.
     if !line.text.contains(where: "'\\".contains) {
-      let own: String? = names.first {
+      let expanded: String? = names.first {
         container.configuration.variables[$0] != nil
           && container.configuration.variables[$0] != container.order.sources.shell[$0]
           && !line.text.contains("=$" + $0)
       }
-      if let own, words.contains("echo"), !line.hasFailed {
+      if let expanded, words.contains("echo"), !line.hasFailed {
         return Reason(
-          .command, .overridden(.variable(own), by: .command),
+          .command, .overridden(.variable(expanded), by: .command),
           Text(
-            "Your own shell expanded $\(own) before docker ran, so the container's value was never read",
-            "docker 运行之前，你自己的 shell 就展开了 $\(own)，容器中的值根本没有被读取"),
-          fix: Text("Use single quotes: sh -c 'echo $\(own)'", "使用单引号：sh -c 'echo $\(own)'"))
+            "Your own shell expanded $\(expanded) before docker ran, so the container's value was never read",
+            "docker 运行之前，你自己的 shell 就展开了 $\(expanded)，容器中的值根本没有被读取"),
+          fix: Text(
+            "Use single quotes: sh -c 'echo $\(expanded)'", "使用单引号：sh -c 'echo $\(expanded)'"))
       }
       names = []
     }
@@ -110,6 +114,8 @@ extension Investigation {
     return engine.container(container.id) == nil ? reason?.withoutEvidence : reason
   }
 
+  /// Returns the container that a `docker run` line created or a `docker exec` line named. `words`
+  /// starts at that subcommand.
   private func container(
     enteredBy line: EndedLine, _ words: ArraySlice<String>, on engine: DockerEngine
   ) -> DockerContainer? {

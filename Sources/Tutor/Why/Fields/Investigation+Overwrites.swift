@@ -4,9 +4,9 @@ import Resources
 import Tree
 
 extension Investigation {
-  /// A recent change by the learner that a controller or another command has undone.
+  /// Reports a recent change by the learner that a controller or a later command overwrote.
   ///
-  /// - Parameter writes: the newest first.
+  /// - Parameter writes: The object's writes, newest first.
   func overwrittenField(of record: any Record, _ writes: [ObjectWrite]) -> Reason? {
     for index in writes.indices.filter({ writes[$0].source != nil }).prefix(2) {
       let write: ObjectWrite = writes[index]
@@ -21,19 +21,24 @@ extension Investigation {
       where path.value(in: before) != value && path.value(in: live) != value
         && path.names.first != "metadata"
       {
-        let now: Value? = path.value(in: live)
-        guard let last = later.first(where: { $0.old.flatMap { path.value(in: $0.tree) } != now }),
-          last.old.flatMap({ path.value(in: $0.tree) }) == value,
+        let liveValue: Value? = path.value(in: live)
+        guard
+          let overwrite = later.first(where: {
+            $0.old.flatMap { path.value(in: $0.tree) } != liveValue
+          }),
+          overwrite.old.flatMap({ path.value(in: $0.tree) }) == value,
           let fix = fix(
-            for: path, of: write, overwrittenBy: last, isReverted: now == path.value(in: before)),
+            for: path, of: write, overwrittenBy: overwrite,
+            isReverted: liveValue == path.value(in: before)),
           let first = writer(of: path, in: write)?.name,
-          let second = writer(of: path, in: last)?.name
+          let second = writer(of: path, in: overwrite)?.name
         else { continue }
         let old: String = path.label(with: value, in: record.resource)
-        let new: String = path.label(with: now, in: record.resource)
+        let new: String = path.label(with: liveValue, in: record.resource)
         let end: Text = new == path.label ? Text("", "") : Text(" with " + new, "，现在是 " + new)
         return Reason(
-          .init(record), .overridden(.field(path.text), by: .program(last.request?.manager ?? "")),
+          .init(record),
+          .overridden(.field(path.text), by: .program(overwrite.request?.manager ?? "")),
           Text(
             "\(record.title) got \(old) from \(first.english), but \(second.english) then overwrote it\(end.english)",
             "\(record.title) 的 \(old) 来自 \(first.chinese)，但随后被覆盖（\(second.chinese)）\(end.chinese)"),
@@ -43,7 +48,8 @@ extension Investigation {
     return nil
   }
 
-  /// Nil if the later write is an ordinary next change.
+  /// Returns advice for keeping the overwritten value, or nil if the later write is an ordinary
+  /// next change that needs no explanation.
   private func fix(
     for path: FieldPath, of write: ObjectWrite, overwrittenBy last: ObjectWrite, isReverted: Bool
   ) -> Text? {
@@ -78,6 +84,7 @@ extension Investigation {
         "要保留新值，请把它写入清单，否则下次 apply 会恢复旧值")
   }
 
+  /// Returns who set a field in a write: a component, a command or a manifest line.
   private func writer(of path: FieldPath, in write: ObjectWrite) -> Origin.Source? {
     if write.isByComponent, let request = write.request {
       let source: Origin.Source = component(setting: path, in: write, request)

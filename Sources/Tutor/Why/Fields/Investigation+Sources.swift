@@ -20,7 +20,7 @@ extension Investigation {
     }
     var reasons: [Reason?] = [overwrittenField(of: record, writes), editedData(of: record, latest)]
     if record is Object<Deployment> {
-      // A Deployment answers for its ReplicaSets.
+      // A Deployment's answer covers its ReplicaSets.
       for set in world.api.store.tables[Catalog.replicaSets].records
       where set.ownerReferences.first?.uid == record.uid {
         reasons.append(overwrittenField(of: set, self.writes(of: set)))
@@ -52,6 +52,8 @@ extension Investigation {
 
   // MARK: Edited files
 
+  /// Explains why an edit to the manifest that defines an object has not reached the live object.
+  /// `text` is the file's current contents.
   private func editedDefinition(
     of record: any Record, _ write: ObjectWrite, _ file: SourceFile, _ text: String
   ) -> Reason? {
@@ -61,30 +63,31 @@ extension Investigation {
     guard let document = manifests.document(like: layer.tree, in: text) else {
       return removedDefinition(of: record, layer, file, text)
     }
-    let now: Value = document.value.withEncodedData
-    guard now != before else { return addedDefinition(beside: record, write, file, text) }
+    let edited: Value = document.value.withEncodedData
+    guard edited != before else { return addedDefinition(beside: record, write, file, text) }
     let live: Value = record.tree
-    let path: FieldPath? = (now.settings + before.settings).map(\.path).first {
-      $0.value(in: now) != $0.value(in: before)
-        && !$0.stores($0.value(in: now), as: $0.value(in: live))
+    let path: FieldPath? = (edited.settings + before.settings).map(\.path).first {
+      $0.value(in: edited) != $0.value(in: before)
+        && !$0.stores($0.value(in: edited), as: $0.value(in: live))
     }
     guard let path else { return nil }
-    let wanted: Value? = path.value(in: now)
+    let desired: Value? = path.value(in: edited)
     let running: Value? = path.value(in: live)
-    let new: String = path.label(with: wanted, in: record.resource)
+    let new: String = path.label(with: desired, in: record.resource)
     let old: String = path.label(with: running, in: record.resource)
     let line: Int? = document.line(of: path)
     let place: Text = Origin.Source.file(file.name, line: line).name
     let edit: Text =
-      wanted == nil
-      ? Text("\(path.label) was removed from \(file.name)", "\(file.name) 中已删除 \(path.label)")
-      : new == path.label
-        ? Text("\(new) was changed at \(place.english)", "\(place.chinese)的 \(new) 已修改")
-        : Text("\(new) is set at \(place.english)", "\(place.chinese)设置了 \(new)")
+      if desired == nil {
+        Text("\(path.label) was removed from \(file.name)", "\(file.name) 中已删除 \(path.label)")
+      } else if new == path.label {
+        Text("\(new) was changed at \(place.english)", "\(place.chinese)的 \(new) 已修改")
+      } else {
+        Text("\(new) is set at \(place.english)", "\(place.chinese)设置了 \(new)")
+      }
+    let viewer: String = desired == nil ? "cat" : line.map { "sed -n \($0)p" } ?? "cat"
     let evidence: [Evidence] =
-      file.evidence(wanted == nil ? "cat" : line.map { "sed -n \($0)p" } ?? "cat", shows: "") + [
-        liveEvidence(of: path, in: record)
-      ]
+      file.evidence(viewer, shows: "") + [liveEvidence(of: path, in: record)]
     if let overlay = write.layers.layer(setting: path), overlay.role != .definition,
       let source = manifestSource(of: path, in: write)?.name
     {
@@ -96,10 +99,13 @@ extension Investigation {
         severity: .remark, fix: Text("Change it there instead", "改为在覆盖它的地方修改"), evidence: evidence)
     }
     let state: Text =
-      running == nil
-      ? Text("lacks it", "中还没有它")
-      : old == path.label
-        ? Text("still has the old value", "中仍是旧值") : Text("still has " + old, "中仍是 " + old)
+      if running == nil {
+        Text("lacks it", "中还没有它")
+      } else if old == path.label {
+        Text("still has the old value", "中仍是旧值")
+      } else {
+        Text("still has " + old, "中仍是 " + old)
+      }
     let rule: Reason.Rule = .stale(.field(path.text), running: old, source: new)
     guard let other = namesake(of: record, appliedFrom: text) else {
       let sentence = Text(
@@ -124,12 +130,13 @@ extension Investigation {
       ])
   }
 
-  /// A patch or a kustomization that no longer has the value which it gave the object.
+  /// Reports a patch or kustomization that was edited and no longer sets a value that the live
+  /// object still has.
   private func editedOverlay(
     of record: any Record, _ write: ObjectWrite, _ index: Int, _ file: SourceFile, _ text: String
   ) -> Reason? {
     let layer: ManifestLayer = write.layers[index]
-    // A generator makes a new object for new data.
+    // Skip generated ConfigMaps and Secrets, which have no `spec`: new data gives a new object.
     guard index > 0, layer.tree["spec"] != nil, namesake(of: record, appliedFrom: text) == nil
     else { return nil }
     let live: Value = record.tree
@@ -151,6 +158,7 @@ extension Investigation {
     return applying(file, of: write, reason)
   }
 
+  /// Reports an object that was removed from its manifest but still exists in the cluster.
   private func removedDefinition(
     of record: any Record, _ layer: ManifestLayer, _ file: SourceFile, _ text: String
   ) -> Reason? {
@@ -170,7 +178,8 @@ extension Investigation {
       evidence: [.kubectl("get " + record.resource.word, in: record.namespace, shows: record.name)])
   }
 
-  /// A file's first object answers for those that were added to it.
+  /// Reports an object that was added to a manifest but not applied. The new object does not exist
+  /// yet, so the reason belongs to the file's first object.
   private func addedDefinition(
     beside record: any Record, _ write: ObjectWrite, _ file: SourceFile, _ text: String
   ) -> Reason? {
@@ -195,7 +204,7 @@ extension Investigation {
     return nil
   }
 
-  /// The object of the same name in another namespace that was made from a text.
+  /// Returns an object with the same name in another namespace that was created from `text`.
   private func namesake(of record: any Record, appliedFrom text: String) -> (any Record)? {
     guard let kind = world.api.types.firstIndex(where: { $0.resource === record.resource }) else {
       return nil
@@ -206,7 +215,7 @@ extension Investigation {
     }
   }
 
-  /// Adds the fix of applying a file again.
+  /// Returns the reason with a fix that applies the file again.
   private func applying(_ file: SourceFile, of write: ObjectWrite, _ reason: Reason) -> Reason {
     var reason: Reason = reason
     guard let source = write.source else { return reason }
@@ -215,14 +224,15 @@ extension Investigation {
         ? $0 : FilePath.absolute($0, in: source.folder)
     }
     let arguments: String = folder.map { "-k " + shellQuoted($0) } ?? "-f " + shellQuoted(file.name)
-    let isPlaced: Bool = write.manifest?[["metadata", "namespace"]] != nil
+    let hasNamespace: Bool = write.manifest?[["metadata", "namespace"]] != nil
     let command: String = Evidence.kubectl(
-      "apply " + arguments, in: isPlaced ? "" : write.new.namespace
+      "apply " + arguments, in: hasNamespace ? "" : write.new.namespace
     ).command
     reason.fix = Text("Run `\(command)`", "运行 `\(command)`")
     return reason.fixed(by: command)
   }
 
+  /// Returns a `kubectl get -o yaml` command that shows a field's live value, except in a Secret.
   func liveEvidence(of path: FieldPath, in record: any Record) -> Evidence {
     let tree: Value = record.tree
     guard let value = path.value(in: tree), let name = path.names.last, !(record is Object<Secret>)
@@ -235,7 +245,7 @@ extension Investigation {
 
   // MARK: Copied files
 
-  /// The files of `--from-file`, by their keys.
+  /// Returns the files that a write read with `--from-file`, with their data keys.
   func dataFiles(of write: ObjectWrite) -> [(key: String, file: SourceFile)] {
     guard let source = write.source else { return [] }
     return source.dataFiles.compactMap { argument in
@@ -251,6 +261,7 @@ extension Investigation {
       ?? false
   }
 
+  /// Reports a `--from-file` source that has changed since it was copied into the object.
   private func editedData(of record: any Record, _ write: ObjectWrite) -> Reason? {
     for (key, file) in dataFiles(of: write) {
       guard let copy = record.tree[["data", key]], hasChanged(file, since: copy, in: record) else {
@@ -272,7 +283,8 @@ extension Investigation {
 
   // MARK: Applied files
 
-  /// A key that a request's manifest has twice. Two of `kind` mean that a separator is missing.
+  /// Reports a duplicate key in a request's manifest. A duplicate `kind` means that a `---`
+  /// separator is missing.
   func duplicateKey(in request: Request, sentAt event: Int, of subject: Reason.Subject) -> Reason? {
     guard let source = request.source, let layer = source.layers.first,
       let duplicates = manifests.document(like: layer.tree, in: layer.text)?.duplicateKeys,
@@ -293,7 +305,7 @@ extension Investigation {
       evidence: file?.evidence("grep -n " + shellQuoted(key + ":"), shows: key + ":") ?? [])
   }
 
-  /// A duplicate key or an unknown field.
+  /// Reports a field that was silently dropped, because it is a duplicate key or is unknown.
   private func droppedField(of record: any Record, _ write: ObjectWrite) -> Reason? {
     guard let request = write.request, let manifest = write.manifest
     else { return nil }
@@ -309,7 +321,7 @@ extension Investigation {
     return reason.from(origin(of: reason.rule, in: request, sentAt: write.event))
   }
 
-  /// A field that `apply` could not remove, because the object was not created by `apply`.
+  /// Reports a field that `kubectl apply` did not remove, because `kubectl create` made the object.
   private func keptField(of record: any Record, _ write: ObjectWrite, after earlier: ObjectWrite)
     -> Reason?
   {
@@ -318,10 +330,10 @@ extension Investigation {
       let manifest = write.manifest?.withEncodedData,
       let decoded = try? world.api.type(request.kind).decode(manifest)
     else { return nil }
-    let wanted: Value = world.api.type(request.kind).withDefaults(decoded).tree
+    let desired: Value = world.api.type(request.kind).withDefaults(decoded).tree
     let live: Value = record.tree
     let field: FieldPath.Field? = earlier.manifest?.withEncodedData.settings.first {
-      $0.path.value(in: wanted) == nil && $0.path.value(in: live) == $0.value
+      $0.path.value(in: desired) == nil && $0.path.value(in: live) == $0.value
     }
     guard let (path, value) = field, earlier.request?.verb == .create else { return nil }
     let label: String = path.label(with: value, in: record.resource)

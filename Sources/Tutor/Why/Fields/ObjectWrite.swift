@@ -13,9 +13,10 @@ struct ObjectWrite {
   let revision: Int64
   /// Nil if no request made the change, or the journal has dropped it.
   let request: Request?
-  /// The number of the event, or -1.
+  /// The event's number in the journal, or -1 if it is unknown.
   let event: Int
-  /// True if it precedes the timeline, as a task's setup does. Its command is never quoted.
+  /// True if the write precedes the timeline's start, as a task's setup does. The command of such a
+  /// write is never shown.
   let isHidden: Bool
 
   var source: RequestSource? { request?.source }
@@ -32,7 +33,8 @@ struct ObjectWrite {
     }
   }
 
-  /// The command, cut to its start and the argument with a value if it is long.
+  /// Returns the command line that made the write. A long one is shortened to its first words and
+  /// the argument that contains `value`.
   func command(showing value: Value?) -> String? {
     guard let words = source?.words, !isHidden else { return nil }
     let quoted: [String] = words.map(shellQuoted)
@@ -48,13 +50,13 @@ struct ObjectWrite {
 
 extension Investigation {
   /// The most versions of one object that are searched.
-  private static let mostVersions: Int = 5_000
+  private static let maxVersions: Int = 5_000
 
-  /// The writes up to a version, the newest first.
+  /// Returns the writes that led to this version of an object, newest first.
   func writes(of record: any Record, includingStatus: Bool = false) -> [ObjectWrite] {
     var writes: [ObjectWrite] = []
     var version: (any Record)? = record
-    for _ in 0..<Self.mostVersions {
+    for _ in 0..<Self.maxVersions {
       guard let revision = version.flatMap({ Int64($0.metadata.resourceVersion) }),
         let change = world.api.store.change(revision), let new = change.new, new.uid == record.uid
       else { break }

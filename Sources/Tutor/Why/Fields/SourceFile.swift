@@ -5,24 +5,24 @@ import Snapshots
 import Timeline
 import Tree
 
-/// A file that a command has read, as it is now.
+/// The current state of a file that a command read earlier.
 struct SourceFile {
-  /// A path that works at the prompt.
+  /// A path that is valid in the learner's current directory.
   let name: String
-  /// Nil if the session has seen no newer text than the command did.
+  /// The current contents. Nil if the session has not seen the file since the command read it.
   let text: String?
   let place: Place
 
-  /// A command on the file; none if the file is in a container.
+  /// Returns `command` run on this file as evidence, or nothing if the file is in a container.
   func evidence(_ command: String, shows excerpt: String) -> [Evidence] {
     if case .container = place { return [] }
     return [.on(place.machineName, command + " " + shellQuoted(name), shows: excerpt)]
   }
 }
 
-/// Parses each text once during an investigation, however many objects it defines.
+/// Caches parsed manifests for one investigation, because one file may define many objects.
 final class ManifestCache {
-  /// Larger texts get no line numbers.
+  /// Larger manifests are not parsed, so their fields get no line numbers.
   private static let byteLimit: Int = 100_000
   private var parsed: [(text: String, documents: [ManifestDocument])] = []
 
@@ -57,18 +57,19 @@ extension ManifestDocument {
 }
 
 extension Investigation {
-  /// Never reads the disk. Nil for a file of a hidden setup, unless that was left in the home folder.
+  /// Looks up a file that a command read in event number `event`, without reading the real disk.
+  /// Returns nil for a file of a hidden setup, unless the setup left it in the home folder.
   func sourceFile(_ path: String, of source: RequestSource, readAt event: Int) -> SourceFile? {
     let isHidden: Bool = event < snapshot.timeline.start
     if path.contains("://") {
       return isHidden ? nil : SourceFile(name: path, text: nil, place: source.place)
     }
-    let whole: String = FilePath.absolute(path, in: source.folder)
+    let absolutePath: String = FilePath.absolute(path, in: source.folder)
     var text: String?
-    if let node = world.fileView(at: source.place).node(at: whole, world.files) {
+    if let node = world.fileView(at: source.place).node(at: absolutePath, world.files) {
       if case .text(let written) = node.content { text = written }
     } else if source.place == .workstation {
-      let diskPath: String = World.diskPath(whole)
+      let diskPath: String = World.diskPath(absolutePath)
       let injections = snapshot.timeline.branch.injections.prefix(
         snapshot.timeline.place.injections)
       for case (_, .file(let file)) in injections.reversed().prefix(while: { $0.events > event })
@@ -76,11 +77,12 @@ extension Investigation {
         text = text ?? file.text
       }
     }
-    if isHidden, text == nil || !FilePath.isWithin(whole, ShellSession.home) { return nil }
+    if isHidden, text == nil || !FilePath.isWithin(absolutePath, ShellSession.home) { return nil }
     let folder: String = world.memory(at: .workstation).folder + "/"
-    let isNear: Bool = source.place == .workstation && whole.hasPrefix(folder)
+    let isInWorkingFolder: Bool = source.place == .workstation && absolutePath.hasPrefix(folder)
     return SourceFile(
-      name: isNear ? String(whole.dropFirst(folder.count)) : whole, text: text, place: source.place)
+      name: isInWorkingFolder ? String(absolutePath.dropFirst(folder.count)) : absolutePath,
+      text: text, place: source.place)
   }
 
   func sourceFile(of layer: ManifestLayer, in write: ObjectWrite) -> SourceFile? {
@@ -88,7 +90,8 @@ extension Investigation {
     return sourceFile(path, of: source, readAt: write.event)
   }
 
-  /// The line at which a text sets a field as the layer did; nil if it does not, or that is ambiguous.
+  /// Returns the line of `text` that sets a field to the same value as `layer`, or nil if there is
+  /// no such line or it is ambiguous.
   func line(of path: FieldPath, in layer: ManifestLayer, text: String) -> Int? {
     let value: Value? = path.value(in: layer.tree.withEncodedData)
     if layer.role == .definition {
@@ -101,6 +104,7 @@ extension Investigation {
     let lines: [Int] = manifests.documents(in: text).flatMap { document -> [Int] in
       var paths: [FieldPath] = [path]
       if path.value(in: document.value) != value {
+        // A patch or kustomization may set the value under another path, so search by value.
         paths = FieldPath.fields(of: document.value).filter { field in
           if case .sections(let names) = layer.role, !names.contains(field.path.names.first ?? "") {
             return false
@@ -119,7 +123,7 @@ extension Investigation {
 }
 
 extension [ManifestLayer] {
-  /// The last layer that changed a field, else the definition.
+  /// Returns the last layer that changed a field, or else the base definition.
   func layer(setting path: FieldPath) -> ManifestLayer? {
     let index: Int? = indices.dropFirst().last {
       path.value(in: self[$0].tree) != path.value(in: self[$0 - 1].tree)

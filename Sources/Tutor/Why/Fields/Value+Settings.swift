@@ -5,7 +5,7 @@ import Tree
 extension Value {
   var isScalar: Bool { object == nil && array == nil && !isNull }
 
-  /// On one line and without quotes.
+  /// The value on one line, without quotes.
   var plainText: String {
     if let object {
       return "{" + object.map { "\($0.key): \($0.value.plainText)" }.joined(separator: ", ") + "}"
@@ -14,7 +14,8 @@ extension Value {
     return string ?? json()
   }
 
-  /// The scalars of an object that somebody can set.
+  /// The scalar fields that a user can set: labels, annotations, and everything outside
+  /// `apiVersion`, `kind`, `metadata` and `status`.
   var settings: [FieldPath.Field] {
     var tree: Value = self
     for name in ["apiVersion", "kind", "status", "metadata"] { tree[name] = nil }
@@ -42,7 +43,8 @@ extension Value {
 }
 
 extension FieldPath {
-  /// The end of the path, as far as it takes to recognize the field: `image`, but `limits.cpu`.
+  /// The shortest end of the path that identifies the field to a reader, such as `image` or
+  /// `limits.cpu`. For an environment variable's value, it is the variable's name.
   var label: String {
     if names.suffix(2) == ["env", "value"], case .item(_, _, let name)? = steps.dropLast().last {
       return name.plainText
@@ -52,7 +54,7 @@ extension FieldPath {
     return names.suffix(needsParent ? 2 : 1).joined(separator: ".")
   }
 
-  /// `image: nginx`. A long value is left out, and so is everything in a Secret.
+  /// Returns a label such as `image: nginx`. The value is omitted if it is long or in a Secret.
   func label(with value: Value?, in resource: Resource) -> String {
     guard let text = value?.plainText, resource !== Secret.resource, text.count <= 72,
       !text.contains(where: \.isNewline)
@@ -62,7 +64,8 @@ extension FieldPath {
     return label + ": " + (text.isEmpty ? "\"\"" : text.concealed(asValueOf: variable))
   }
 
-  /// True if the API server stores a manifest's value for this field as the other value.
+  /// True if `stored` is how the API server stores the manifest value `written`: zero values are
+  /// omitted, and quantities are compared by amount.
   func stores(_ written: Value?, as stored: Value?) -> Bool {
     guard let written, written != stored else { return written == stored }
     guard let stored else { return [.bool(false), .int(0), .string("")].contains(written) }

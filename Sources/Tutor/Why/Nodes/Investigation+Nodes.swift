@@ -5,7 +5,7 @@ import Resources
 import Snapshots
 
 extension Investigation {
-  /// Why a node is not ready, and which stopped component an object waits for.
+  /// Explains why a node is not ready, or which node problem or stopped component blocks an object.
   func nodeReasons(of record: any Record) -> [Reason] {
     if let node = record as? Object<Node> { return reasons(of: node) }
     if let pod = record as? Object<Pod>, let reason = nodeProblem(of: pod) { return [reason] }
@@ -18,8 +18,8 @@ extension Investigation {
     // A DaemonSet stops counting a node that is not ready, so its status looks complete.
     if record is Object<DaemonSet>, !record.namespace.hasPrefix("kube-") {
       let pods: [Object<Pod>] = all(Pod.self, in: record.namespace)
-      let own = pods.lazy.filter { $0.metadata.controllerUID == record.uid }
-      if let reason = own.compactMap(nodeProblem).first { return [reason] }
+      let ownedPods = pods.lazy.filter { $0.metadata.controllerUID == record.uid }
+      if let reason = ownedPods.compactMap(nodeProblem).first { return [reason] }
     }
     guard let component = nextActors(for: record).first(where: world.faults.isAway) else {
       return []
@@ -58,7 +58,8 @@ extension Investigation {
     return world.machineNames.contains(name) ? .machine(name) : nil
   }
 
-  /// Adapts a reason's evidence to an API server that is down: a container's log is read on its node.
+  /// Adapts a reason's evidence for when the API server is down. It drops kubectl commands, and
+  /// replaces `kubectl logs` with `crictl logs` on the node.
   func withoutKubectl(_ reason: Reason) -> Reason {
     var adapted: Reason = reason
     adapted.evidence = reason.evidence.compactMap { item in
@@ -115,7 +116,7 @@ extension Investigation {
     ]
   }
 
-  /// What keeps a node's kubelet from acting or reporting.
+  /// Returns the outages that keep a node's kubelet from acting or reporting.
   private func outages(on node: String) -> [Reason] {
     reasons(ofMachine: node)
       + [Component.unit("containerd", on: node), .kubelet(node)].filter {
@@ -124,7 +125,7 @@ extension Investigation {
       .flatMap(reasons(of:))
   }
 
-  /// A pod that cannot start, end or be ready because of its node.
+  /// Returns a reason if a pod cannot start, terminate or become ready because of its node.
   private func nodeProblem(of pod: Object<Pod>) -> Reason? {
     let node: String = pod.spec.nodeName
     guard !node.isEmpty, pod.isBeingDeleted || !pod.isReady && !pod.body.isTerminal else {
@@ -145,6 +146,7 @@ extension Investigation {
     return Reason(.init(pod), .symptom, sentence, evidence: [listing]).because(causes)
   }
 
+  /// Returns the control plane components that must act next on an object.
   private func nextActors(for record: any Record) -> [Component] {
     if let pod = record as? Object<Pod> {
       let isDefault: Bool = ["", "default-scheduler"].contains(pod.spec.schedulerName)

@@ -4,7 +4,7 @@ import Resources
 import Tree
 
 extension Investigation {
-  /// For a status field that follows from other fields.
+  /// Explains a status field that is computed from other fields; nil for any other field.
   func computedOrigin(of path: FieldPath, labeled label: String, in record: any Record) -> Origin? {
     if path.names == ["status", "qosClass"], let pod = record as? Object<Pod> {
       return Origin(label, from: .component(Component.apiServer.name, for: nil)).explained(

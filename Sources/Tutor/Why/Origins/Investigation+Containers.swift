@@ -3,7 +3,7 @@ import Files
 import Resources
 
 extension Investigation {
-  /// Where a variable of a container came from; nil if it is not set.
+  /// Returns the origin of a container's environment variable, or nil if it is not set.
   func origin(ofVariable name: String, in container: Place) -> Origin? {
     guard let account = account(at: container), account.variables[name] != nil else { return nil }
     let value: String = account.assignment(name)
@@ -35,7 +35,7 @@ extension Investigation {
       written?.value = value
       return written ?? Origin(value, from: .object("\(view.pod.title) (\(definition.field))"))
     }
-    // The present source may hold a newer value than the container.
+    // The ConfigMap or Secret may have changed since the container read it.
     let isStale: Bool = view.staleValue(world.api.store, among: [name]) { account } != nil
     let record: (any Record)? = world.api.store.get(kind, ObjectKey(view.pod.namespace, object))
     return Origin(
@@ -44,11 +44,12 @@ extension Investigation {
     .from(record.flatMap { origin(ofField: "data." + key, in: $0) })
   }
 
-  /// The mount or the layer that a path of a container belongs to; nil for a missing path outside its volumes.
-  func origin(ofPath given: String, in container: Place) -> Origin? {
+  /// Returns the mount or image layer that provides a path in a container. Returns nil if the path
+  /// neither exists nor is in a volume.
+  func origin(ofPath typedPath: String, in container: Place) -> Origin? {
     guard let account = account(at: container) else { return nil }
     let search: ProgramSearch = account.lookup.search
-    let path: String = FilePath.absolute(given, in: search.folder)
+    let path: String = FilePath.absolute(typedPath, in: search.folder)
     let real: String? = (try? search.view.find(path, search.disks))?.path
     let view: ContainerView? = world.container(at: container)
     if let volume = account.surroundings.volumes.holding(path)
@@ -80,11 +81,8 @@ extension Investigation {
     if let mount = search.view.mount(of: real), mount.point != "/" {
       let isKernel: Bool =
         ["proc", "sysfs", "cgroup2"].contains(mount.type) || mount.point == "/dev"
-      return Origin(
-        path,
-        from: isKernel
-          ? .mount(mount.type, host: nil)
-          : .component(view == nil ? "dockerd" : "kubelet", for: nil))
+      if isKernel { return Origin(path, from: .mount(mount.type, host: nil)) }
+      return Origin(path, from: .component(view == nil ? "dockerd" : "kubelet", for: nil))
     }
     if search.disks[DiskName.layer(container), real] != nil {
       return Origin(path, from: .writableLayer)

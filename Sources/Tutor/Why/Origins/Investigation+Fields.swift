@@ -5,7 +5,8 @@ import Resources
 import Tree
 
 extension Investigation {
-  /// Where a field of an object came from. The end of its path is enough if that is unambiguous.
+  /// Returns the origin of an object's field. `path` may be just the end of the field's path, if
+  /// that is unambiguous.
   func origin(ofField path: String, in record: any Record) -> Origin? {
     let found: [FieldPath.Field] = FieldPath.matches(path, among: FieldPath.fields(of: record.tree))
     let desired: [FieldPath.Field] = found.filter { $0.path.names.first != "status" }
@@ -13,6 +14,7 @@ extension Investigation {
     return fields.count == 1 ? origin(of: fields[0].path, in: record) : nil
   }
 
+  /// Returns the origin of a field, from the newest write that stated or changed its value.
   func origin(of path: FieldPath, in record: any Record) -> Origin? {
     guard let value = path.value(in: record.tree) else { return nil }
     let label: String = path.label(with: value, in: record.resource)
@@ -64,7 +66,7 @@ extension Investigation {
     return .earlierVersion(of: file.name, pendingLine: document.line(of: changed ?? path))
   }
 
-  /// For a field that no manifest of the write states.
+  /// Returns the origin of a field that the write changed but its manifest, if any, does not state.
   private func origin(of field: FieldPath.Field, changedBy write: ObjectWrite) -> Origin? {
     guard let request = write.request else { return nil }
     let label: String = field.path.label(with: field.value, in: write.new.resource)
@@ -88,12 +90,13 @@ extension Investigation {
     return write.command(showing: field.value).map { Origin(label, from: .command($0)) }
   }
 
-  /// False if the API server filled in the field.
+  /// True if the request contained the field, and false if the API server filled it in.
   private func isSent(_ path: FieldPath, in write: ObjectWrite) -> Bool {
     guard let body = write.body?.withEncodedData, write.request?.subresource == "" else {
       return true
     }
     guard let operations = body.array else { return path.value(in: body) != nil }
+    // The body is a JSON patch, so look for the field's name in its paths and values.
     let pointers: [String] = operations.compactMap { $0["path"]?.string }
     let names: [String] =
       FieldPath.fields(of: body).compactMap(\.path.names.last)
@@ -101,6 +104,8 @@ extension Investigation {
     return path.names.last.map(names.contains) ?? false
   }
 
+  /// Returns the source of a field that a component wrote. For `spec.replicas`, that is the
+  /// HorizontalPodAutoscaler if one targets the object.
   func component(setting path: FieldPath, in write: ObjectWrite, _ request: Request)
     -> Origin.Source
   {
@@ -121,7 +126,7 @@ extension Investigation {
 
   // MARK: Templates
 
-  /// The object from which a controller made this one, and where its template is.
+  /// Returns the object whose template produced `record`, and the path of that template.
   func template(of record: any Record) -> (owner: any Record, path: FieldPath)? {
     if record is Object<PersistentVolumeClaim> {
       let stem: Substring = record.name[..<(record.name.lastIndex(of: "-") ?? record.name.endIndex)]
@@ -144,14 +149,17 @@ extension Investigation {
     }
   }
 
+  /// Traces a field of an object that a controller created back to its owner's template.
   private func inheritedOrigin(of field: FieldPath.Field, in write: ObjectWrite) -> Origin? {
     guard let (owner, start) = template(of: write.new),
       let sent = write.body.flatMap(field.path.value)
     else { return nil }
     let path: FieldPath = start + field.path
-    let then: (any Record)? = writes(of: owner).first { $0.revision < write.revision }?.new
-    let version: any Record =
-      path.value(in: owner.tree) == path.value(in: (then ?? owner).tree) ? owner : then ?? owner
+    let ownerAtCreation: (any Record)? = writes(of: owner).first { $0.revision < write.revision }?
+      .new
+    let earlierOwner: any Record = ownerAtCreation ?? owner
+    let isUnchanged: Bool = path.value(in: owner.tree) == path.value(in: earlierOwner.tree)
+    let version: any Record = isUnchanged ? owner : earlierOwner
     guard let value = path.value(in: version.tree), value == sent || !value.isScalar else {
       return nil
     }
@@ -175,13 +183,14 @@ extension Investigation {
 
   private static let serverDefault: Origin.Source = .default(of: Component.apiServer.name)
 
-  /// For a field that the request did not contain.
+  /// Returns the origin of a field that the request did not contain: a default, an admission plugin
+  /// or a value that the API server assigns.
   private func serverOrigin(of field: FieldPath.Field, in write: ObjectWrite) -> Origin? {
     let record: any Record = write.new
     let names: [String] = field.path.names
     let label: String = field.path.label(with: field.value, in: record.resource)
     let isNewPod: Bool = write.old == nil && record is Object<Pod>
-    // A request that is not set is copied from the limit, before any admission plugin runs.
+    // An unset resource request defaults to the limit, before any admission plugin runs.
     let limit = FieldPath(
       steps: field.path.steps.map { $0 == .member("requests") ? .member("limits") : $0 })
     if isNewPod, limit != field.path, isSent(limit, in: write) {

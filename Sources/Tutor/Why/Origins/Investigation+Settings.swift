@@ -7,7 +7,7 @@ extension Investigation {
   func origin(of reason: Reason) -> Origin? {
     guard reason.origin == nil, let setting = reason.rule.setting else { return reason.origin }
     if reason.isFixedElsewhere { return nil }
-    // Such a reason names its source itself.
+    // These reasons already name their source.
     if case .stale = reason.rule { return nil }
     if case .unused(.value) = reason.rule { return nil }
     let subject: Reason.Subject = reason.owner ?? reason.subject
@@ -32,6 +32,8 @@ extension Investigation {
     }
   }
 
+  /// Finds the one field of an object that holds a setting, and returns its origin. If `container`
+  /// is set, the fields of other containers are ignored.
   private func origin(
     of setting: Setting, _ rule: Reason.Rule, in record: any Record, container: String?
   ) -> Origin? {
@@ -42,20 +44,21 @@ extension Investigation {
       ["containers", "initContainers", "ephemeralContainers"].contains($0.path.names.last)
         && $0.value.object != nil
     }
-    let own: [FieldPath] = entries.filter {
+    let ownContainers: [FieldPath] = entries.filter {
       container == nil || $0.value["name"]?.string == container
     }.map(\.path)
-    let others: [FieldPath] = entries.map(\.path).filter { !own.contains($0) }
+    let otherContainers: [FieldPath] = entries.map(\.path).filter { !ownContainers.contains($0) }
     var found: [FieldPath.Field] = setting.fields(
-      among: all.filter { !others.contains(where: $0.path.starts) }
+      among: all.filter { !otherContainers.contains(where: $0.path.starts) }
     )
     .filter { $0.path.value(in: tree) != nil }
     if case .field(let query) = setting, rule == .missing(setting) {
-      return found.isEmpty
-        ? absence(of: query, in: record, container: own.count == 1 ? own[0] : nil) : nil
+      guard found.isEmpty else { return nil }
+      let onlyContainer: FieldPath? = ownContainers.count == 1 ? ownContainers[0] : nil
+      return absence(of: query, in: record, container: onlyContainer)
     }
     if case .resource = setting {
-      // A container runs into its limits, and a pod is scheduled by its requests.
+      // A container fails because of its limits, but a pod is scheduled by its requests.
       found.removeAll { !$0.path.names.contains(container == nil ? "requests" : "limits") }
     }
     if let value = rule.settingValue {
@@ -69,10 +72,11 @@ extension Investigation {
       if equal.count == 1 { found = equal }
     }
     if found.count > 1, container != nil {
-      found.removeAll { !own.contains(where: $0.path.starts) }
+      found.removeAll { !ownContainers.contains(where: $0.path.starts) }
     }
     guard found.count == 1, let origin = origin(of: found[0].path, in: record) else { return nil }
-    // What admission adds to every pod's list says nothing about an entry that the list lacks.
+    // If the problem is a missing list entry, the admission plugin that adds other entries to every
+    // pod's list is not its origin.
     if case .admission(_, nil)? = origin.sources.last, !found[0].value.isScalar,
       rule != .applies(setting)
     {
@@ -81,13 +85,14 @@ extension Investigation {
     return origin
   }
 
-  /// The block of the learner's file in which a field that is not set belongs.
+  /// Returns the block of the learner's manifest in which an unset field belongs.
   private func absence(of query: String, in record: any Record, container: FieldPath?) -> Origin? {
     guard let type = world.api.types.first(where: { $0.resource === record.resource }) else {
       return nil
     }
     let field = FieldPath(query.split(separator: ".").map(String.init))
     let starts: [FieldPath?] = [FieldPath(), container, FieldPath(["spec"])]
+    // The first candidate path that exists in the kind's schema.
     let valid: FieldPath? = starts.compactMap { $0.map { $0 + field } }.first { path in
       path.names.reduce(Shape?.some(.structure { type.structure })) { shape, name in
         if case .map(let inner)? = shape { inner } else { shape?.innermostStructure?[name]?.shape }

@@ -10,6 +10,7 @@ extension Investigation {
     return TracedChart(run).origin(ofField: path, kind: record.resource.kind, name: record.name)
   }
 
+  /// Returns the origin of a Helm value in a release's latest revision.
   func origin(ofValue path: String, inRelease key: ObjectKey) -> Origin? {
     run(of: key)?.origin(ofValue: path)
   }

@@ -6,7 +6,8 @@ import Snapshots
 import Tree
 
 extension Investigation {
-  /// The two releases that were changed last. Each costs a rendering, so a bare `why` asks no others.
+  /// The two most recently changed releases. Investigating a release requires rendering its chart,
+  /// so a bare `why` considers only these.
   var recentReleases: [ObjectKey] {
     var seen: Set<ObjectKey> = []
     return world.clientNotes.reversed().compactMap { ($0 as? ChartRun)?.key }.filter {
@@ -20,7 +21,7 @@ extension Investigation {
     let status: [Reason] = statusReasons(of: key, secret)
     guard attempt.isEmpty, let run: ChartRun = run(of: key) else { return attempt + status }
     let stale: Reason? = run.staleFile { path, place in
-      // A file that is only on the learner's disk stays closed.
+      // Never read a file that is only on the learner's real disk.
       guard let file = try? world.fileView(at: place).find(path, world.files, as: .root),
         case .text(let text) = file.node.content
       else { return nil }
@@ -46,11 +47,11 @@ extension Investigation {
     if line.hasFailed, line.process.reasons.isEmpty {
       return TracedChart(run).incompleteDocument.map { [$0] } ?? []
     }
-    // Only the last line's preview is still of interest.
+    // Show remarks about a preview only if it was the last line.
     return !line.hasFailed && line.text == snapshot.endedLines.last?.text ? run.remarks : []
   }
 
-  /// How the latest revision of an installed release was rendered.
+  /// Returns the record of how an installed release's latest revision was rendered.
   func run(of key: ObjectKey) -> ChartRun? {
     guard let labels = revision(of: key.name, in: key.namespace)?.metadata.labels,
       labels["status"] != "uninstalled", let number = Int(labels["version"] ?? "")
@@ -58,7 +59,8 @@ extension Investigation {
     return ChartRun.find(key, revision: number, in: world.clientNotes)
   }
 
-  /// The rejected release that an object shares its name with.
+  /// Returns the release that has the same name as an object, if the API server rejected part of
+  /// it.
   func rejectedNamesake(of subject: Reason.Subject) -> Reason.Subject? {
     guard case .object(_, let key) = subject, recentReleases.contains(key),
       run(of: key)?.refusals.isEmpty == false
@@ -76,7 +78,8 @@ extension Investigation {
     }
   }
 
-  /// The last line that rendered a release, if it failed and nothing has changed since.
+  /// Returns the last line that rendered a release, if it failed and no later line changed
+  /// anything.
   private func failedAttempt(at key: ObjectKey) -> EndedLine? {
     guard
       let line = snapshot.endedLines.last(where: { ($0.process.lastNote as? ChartRun)?.key == key }
@@ -98,7 +101,9 @@ extension Investigation {
     }
   }
 
-  /// - Parameter namespace: nil to look in `default`, and then in all.
+  /// Finds a release by name, including one whose installation just failed.
+  ///
+  /// - Parameter namespace: Nil searches `default` first, and then all namespaces.
   func release(named name: String, in namespace: String?) -> ObjectKey? {
     let secret = revision(of: name, in: namespace ?? "default") ?? revision(of: name, in: namespace)
     return secret.map { ObjectKey($0.namespace, name) }
@@ -110,6 +115,7 @@ extension Investigation {
   /// The Secret of a release's latest revision.
   private func revision(of name: String, in namespace: String?) -> Object<Secret>? {
     all(Secret.self, in: namespace).filter { Helm.releases(amongSecrets: [$0.name]) == [name] }
+      // Comparing lengths first sorts `.v10` after `.v9`.
       .max { ($0.name.count, $0.name) < ($1.name.count, $1.name) }
   }
 }

@@ -6,6 +6,8 @@ import Tree
 
 // Follows an object's fault into the chart or kustomization that rendered it.
 extension Investigation {
+  /// Returns the cause of a fault in the Helm chart or kustomization that rendered its object, if
+  /// any.
   mutating func renderingCauses(behind fault: Reason) -> [Reason] {
     guard fault.severity == .fault, fault.rule.setting != nil, fault.causes.isEmpty,
       let top = lineage(of: fault.owner ?? fault.subject).last, let holder = record(of: top)
@@ -17,7 +19,7 @@ extension Investigation {
     return causes
   }
 
-  /// The changes that a release's pods have not loaded. One pod answers for each workload.
+  /// Returns the changes that a release's pods have not loaded. It checks one pod of each workload.
   func stalePods(of key: ObjectKey) -> [Reason] {
     var owners: Set<String> = []
     return all(Pod.self, in: key.namespace).filter {
@@ -29,9 +31,9 @@ extension Investigation {
   }
 
   func release(owning record: any Record) -> ObjectKey? {
-    let marks: StringMap = record.metadata.annotations
-    return marks["meta.helm.sh/release-name"].map {
-      ObjectKey(marks["meta.helm.sh/release-namespace"] ?? "", $0)
+    let annotations: StringMap = record.metadata.annotations
+    return annotations["meta.helm.sh/release-name"].map {
+      ObjectKey(annotations["meta.helm.sh/release-namespace"] ?? "", $0)
     }
   }
 
@@ -39,7 +41,7 @@ extension Investigation {
     // A hook has no annotation that names its release.
     let isHook: Bool = holder.metadata.annotations["helm.sh/hook"] != nil
     let keys: [ObjectKey] = release(owning: holder).map { [$0] } ?? (isHook ? recentReleases : [])
-    // A quantity means the same in any notation.
+    // A resource quantity means the same in any notation, so a misread value cannot explain it.
     if case .resource? = fault.rule.setting { return nil }
     for run in keys.compactMap(run(of:)) where run.refusals.isEmpty {
       let chart = TracedChart(run)
@@ -58,7 +60,8 @@ extension Investigation {
     return nil
   }
 
-  /// A reference from outside a kustomization to an object that it gave a prefix, a suffix or a hash.
+  /// Reports a reference from outside a kustomization to an object that Kustomize renamed with a
+  /// prefix, a suffix or a hash.
   private func renamedObject(of fault: Reason, in holder: any Record) -> Reason? {
     guard case .missing(.object(let kind, let name), .field?) = fault.rule,
       let index = world.api.types.firstIndex(where: { $0.resource.kind == kind })

@@ -2,15 +2,16 @@ import Cluster
 import Snapshots
 import Timeline
 
-/// A cause that `why` has given, kept so that the next `why` can check it again.
+/// The cause that `why` last reported, kept so that the next `why` can check whether it is fixed.
 package struct GivenCause: Sendable {
   let root: Reason
   /// What the chain involves, by names that outlive a pod or a container.
   let things: [Thing]
-  /// True if one of `things` reports the cause by itself, without a failed command.
+  /// True if investigating `things` finds the cause directly, without a failed command.
   let isStanding: Bool
   /// The command whose failure it explained.
   let line: EndedLine?
+  /// The timeline position and branch at which the cause was reported.
   let place: TimelinePosition
   let branch: Int
 
@@ -30,7 +31,7 @@ package struct GivenCause: Sendable {
 }
 
 extension Answer {
-  /// True if the same setting is still wrong, even if it has another value now.
+  /// True if the root is about the same setting as `earlier`, even if the wrong value differs now.
   func repeats(_ earlier: Reason) -> Bool {
     root.severity == earlier.severity && root.rule.isLike(earlier.rule)
   }

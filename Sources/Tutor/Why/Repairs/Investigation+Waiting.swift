@@ -4,13 +4,15 @@ import Simulation
 import Snapshots
 
 extension Investigation {
-  /// The seconds after which a copy of the world is examined. The last ones outlast a long startup probe.
+  /// The times, in seconds from now, at which a copy of the world is checked. The last ones outlast
+  /// a long startup probe.
   private static let waits: [Int64] = [10, 30, 60, 120, 180, 240, 300, 360, 480, 600, 660]
 
-  /// Replaces a fault that ends by itself with the time that this takes.
+  /// Runs a copy of the world forward. If the fault ends by itself, returns an answer that says how
+  /// long that takes; otherwise returns nil.
   ///
-  /// - Parameter followsEdit: true if the learner may have fixed the cause. Otherwise, only a fault without a known
-  ///   cause or in a container that is still starting is tried.
+  /// - Parameter followsEdit: True if the learner may have fixed the cause. If false, only a fault
+  ///   with no known cause, or in a container that is still starting, is checked.
   mutating func wait(inPlaceOf answer: Answer, followsEdit: Bool) -> Answer? {
     guard answer.severity == .fault,
       followsEdit || !answer.isCause || isStarting(answer.root.subject)
@@ -22,12 +24,12 @@ extension Investigation {
     for (earlier, seconds) in zip([0] + Self.waits, Self.waits) {
       future = future.later(by: .seconds(seconds - earlier))
       guard future.world.now >= world.now + .seconds(seconds) else { return nil }
-      var then = Investigation(future)
+      var investigation = Investigation(future)
       let isHealthy: Bool =
-        things.allSatisfy { then.subject(of: $0) != nil }
-        && then.answers(about: things).allSatisfy { $0.severity == .remark }
+        things.allSatisfy { investigation.subject(of: $0) != nil }
+        && investigation.answers(about: things).allSatisfy { $0.severity == .remark }
       healthySince = isHealthy ? healthySince ?? seconds : nil
-      // A crashing container also looks healthy for a while.
+      // Require 60 seconds of health, because a crashing container also looks healthy for a while.
       guard let healthySince, seconds >= healthySince + 60 else { continue }
       let symptom: Reason = answer.chain[0]
       let sentence = Text(

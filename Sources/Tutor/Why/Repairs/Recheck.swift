@@ -9,75 +9,83 @@ import Timeline
 import Tree
 import Typography
 
-/// What has become of the cause that `why` last gave.
+/// The result of checking whether the cause that `why` last reported is fixed.
 enum Recheck {
-  /// Nothing shows that it is repaired. The answer is set if a trial shows that it is not.
+  /// There is no sign of a repair. The answer is set if a trial run shows that the fault remains.
   case open(Answer?)
-  /// What changed, and what its subject still waits for.
+  /// The cause is fixed. The values say what changed, and what the subject is still waiting for.
   case repaired(Text, wait: Answer?)
-  /// Its subject is gone, or the session has moved to before it.
+  /// The subject is gone, or the session has been rewound to before the cause was reported.
   case obsolete
 }
 
 extension Investigation {
-  /// The first is enough for a default liveness probe, and all of them for the longest back-off.
+  /// The maximum length of a trial run. One minute is enough for a default liveness probe to fail,
+  /// and six for the longest restart back-off.
   private static let trialMinutes: Int = 6
-  /// One request can miss a broken backend.
+  /// How often a failed request is retried, because a single request can miss the broken backend.
   private static let trialRequests: Int = 5
 
-  mutating func recheck(_ given: GivenCause) -> Recheck {
+  mutating func recheck(_ previous: GivenCause) -> Recheck {
     let timeline: Timeline = snapshot.timeline
-    guard timeline.includes(given.place, of: given.branch), timeline.place >= given.place else {
+    guard timeline.includes(previous.place, of: previous.branch), timeline.place >= previous.place
+    else {
       return .obsolete
     }
-    guard timeline.place > given.place else { return .open(nil) }
-    if given.isStanding { return recheckState(given) }
-    return given.line.map { recheck($0, given) } ?? .obsolete
+    guard timeline.place > previous.place else { return .open(nil) }
+    if previous.isStanding { return recheckState(previous) }
+    return previous.line.map { recheck($0, previous) } ?? .obsolete
   }
 
-  private mutating func recheckState(_ given: GivenCause) -> Recheck {
-    guard let subject = given.things.compactMap(subject(of:)).first else { return .obsolete }
-    let now: [Answer] = answers(about: given.things)
-    let wait: Answer? = now.first { $0.severity == .waiting }
-    if let created = creation(repairing: given), !now.contains(where: { $0.root == given.root }) {
+  /// Rechecks a cause that shows in the cluster's state, by investigating now and after a trial
+  /// run.
+  private mutating func recheckState(_ previous: GivenCause) -> Recheck {
+    guard let subject = previous.things.compactMap(subject(of:)).first else { return .obsolete }
+    let current: [Answer] = answers(about: previous.things)
+    let wait: Answer? = current.first { $0.severity == .waiting }
+    if let created = creation(repairing: previous),
+      !current.contains(where: { $0.root == previous.root })
+    {
       return .repaired(created, wait: wait)
     }
     // Another fault may only hide this one, as a wrong image hides a missing variable.
     func leavesOpen(_ answer: Answer) -> Bool {
-      answer.repeats(given.root)
-        || answer.severity == .fault && !hasPassed(given.root.rule, in: subject)
+      answer.repeats(previous.root)
+        || answer.severity == .fault && !isCorrected(previous.root.rule, in: subject)
     }
-    guard !now.contains(where: leavesOpen) else { return .open(nil) }
-    // A pod that was only re-created, or that waits to try a wrong edit, fails again.
+    guard !current.contains(where: leavesOpen) else { return .open(nil) }
+    // Run a copy forward: a pod that was only re-created, or has not yet tried a wrong edit, will
+    // fail again.
     var future: Snapshot = snapshot
     for minute in 1...Self.trialMinutes {
       future = future.later(by: .seconds(60))
       var investigation = Investigation(future)
-      let then: [Answer] = investigation.answers(about: given.things)
-      if let again = then.first(where: { $0.repeats(given.root) }) {
+      let later: [Answer] = investigation.answers(about: previous.things)
+      if let again = later.first(where: { $0.repeats(previous.root) }) {
         return .open(Answer(chain: [again.root.withoutEvidence]))
       }
-      guard then.contains(where: \.awaitsRestart) else { break }
+      guard later.contains(where: \.awaitsRestart) else { break }
       if minute == Self.trialMinutes { return .open(nil) }
     }
     return .repaired(
-      given.root.rule.repair(
+      previous.root.rule.repair(
         of: record(of: subject)?.title ?? snapshot.arguments(for: subject) ?? ""), wait: wait)
   }
 
-  private mutating func recheck(_ line: EndedLine, _ given: GivenCause) -> Recheck {
+  /// Rechecks a cause that only a command revealed, by running the command again on a copy.
+  private mutating func recheck(_ line: EndedLine, _ previous: GivenCause) -> Recheck {
     let command: String = "`\(line.text.firstLine.truncated(to: 60))`"
-    let created: Text? = creation(repairing: given)
-    let wait: Answer? = answers(about: [thing(given.root.subject)] + given.things).first {
+    let created: Text? = creation(repairing: previous)
+    let wait: Answer? = answers(about: [thing(previous.root.subject)] + previous.things).first {
       $0.severity == .waiting
     }
     let repaired = Recheck.repaired(
       created ?? Text("\(command) works now", "\(command) 现在可以成功执行"), wait: wait)
     let isRequest: Bool =
-      if case .request = given.root.subject { true } else { !given.things.isEmpty }
-    // A command that the learner has repeated may fail a third time, as `create` does.
+      if case .request = previous.root.subject { true } else { !previous.things.isEmpty }
+    // Trust the learner's own successful retry. Another run could fail, as `create` does.
     if let repeated = snapshot.endedLines.last(where: { $0.text == line.text }),
-      repeated.before >= given.place, repeated.exit == 0, failure(of: repeated) == nil
+      repeated.before >= previous.place, repeated.exit == 0, failure(of: repeated) == nil
     {
       return repaired
     }
@@ -86,10 +94,11 @@ extension Investigation {
       guard let again = trial.retry(line) else { return created == nil ? .obsolete : repaired }
       var investigation = Investigation(trial)
       let answer: Answer? = investigation.failure(of: again)
-      if answer?.repeats(given.root) == true {
-        // A mistyped command is no problem of the cluster, and a list may cause its own failure.
+      if answer?.repeats(previous.root) == true {
+        // Do not report the failure again for a mistyped command, which is not a cluster problem,
+        // or for a command list, which may cause its own failure.
         let isList: Bool = line.text.contains(where: ";&\n".contains)
-        return .open(given.things.isEmpty || isList || hasReplaced(line) ? nil : answer)
+        return .open(previous.things.isEmpty || isList || hasReplaced(line) ? nil : answer)
       }
       if round == 0, answer != nil || again.exit != 0 {
         return created == nil ? .open(nil) : repaired
@@ -116,11 +125,12 @@ extension Investigation {
     } != nil
   }
 
-  /// Names the missing object if it has been created since.
-  private func creation(repairing given: GivenCause) -> Text? {
+  /// If the cause was a missing object that has been created since, returns a sentence that says
+  /// so.
+  private func creation(repairing previous: GivenCause) -> Text? {
     let kind: Int?
     let name: String
-    switch given.root.rule {
+    switch previous.root.rule {
     case .missing(.object(let type, let missing), _):
       kind = snapshot.kind(type.lowercased())
       name = missing
@@ -130,36 +140,36 @@ extension Investigation {
     default: return nil
     }
     guard let kind else { return nil }
-    let askers: [Reason.Subject] =
-      lineage(of: given.root.subject) + given.things.compactMap(subject(of:))
+    let referrers: [Reason.Subject] =
+      lineage(of: previous.root.subject) + previous.things.compactMap(subject(of:))
     let namespace: String? =
       world.api.type(kind).resource.isNamespaced
-      ? askers.compactMap(record(of:)).first?.namespace : ""
+      ? referrers.compactMap(record(of:)).first?.namespace : ""
     guard let namespace, let record = world.api.store.get(kind, ObjectKey(namespace, name)),
       let event = snapshot.lastChange(of: kind, record.key, nil)?.cause,
-      world.journal.number(of: event) ?? 0 >= given.place.events
+      world.journal.number(of: event) ?? 0 >= previous.place.events
     else { return nil }
     return Text("\(record.title) exists now", "\(record.title) 现在已存在")
   }
 
-  /// True if the subject no longer has the value that the rule objected to.
-  private func hasPassed(_ rule: Reason.Rule, in subject: Reason.Subject) -> Bool {
+  /// True if the subject's spec no longer contains the value that the rule found wrong.
+  private func isCorrected(_ rule: Reason.Rule, in subject: Reason.Subject) -> Bool {
     guard let spec = record(of: subject)?.tree["spec"] else { return false }
     switch rule {
     case .missing(.image(let value), _), .missing(.object(_, let value), _?),
       .invalid(.image(let value), _), .invalid(.field, let value?),
       .mismatch(.field, let value, _), .exceeded(.resource, let value, _):
-      return !spec.holds(value)
+      return !spec.containsScalar(value)
     default: return false
     }
   }
 }
 
 extension Value {
-  fileprivate func holds(_ scalar: String) -> Bool {
+  fileprivate func containsScalar(_ scalar: String) -> Bool {
     switch self {
-    case .array(let items): items.contains { $0.holds(scalar) }
-    case .object(let fields): fields.contains { $0.value.holds(scalar) }
+    case .array(let items): items.contains { $0.containsScalar(scalar) }
+    case .object(let fields): fields.contains { $0.value.containsScalar(scalar) }
     default: brief == scalar
     }
   }

@@ -3,7 +3,7 @@ import Messages
 import Narration
 
 extension Reason.Rule {
-  /// Says that the rule no longer holds for a thing.
+  /// Returns a sentence saying that this problem is fixed. `thing` is the subject's display name.
   func repair(of thing: String) -> Text {
     switch self {
     case .missing(.image(let image), _):

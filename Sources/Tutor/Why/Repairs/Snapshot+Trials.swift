@@ -5,18 +5,18 @@ import Timeline
 
 // Runs a copy of the session forward, to test a repair instead of assuming it.
 extension Snapshot {
-  private static let mostTrialEvents: Int = 4_000
-  private static let mostTrialSteps: Int = 200_000
+  private static let maxTrialEvents: Int = 4_000
+  private static let maxTrialSteps: Int = 200_000
 
-  /// Runs a line again on this copy. Nil if it needs input or does not end within the limits.
+  /// Runs a line again on this copy. Returns nil if it needs input or exceeds the trial limits.
   mutating func retry(_ line: EndedLine) -> EndedLine? {
-    guard !line.process.isRunning, line.events.count < Self.mostTrialEvents else { return nil }
+    guard !line.process.isRunning, line.events.count < Self.maxTrialEvents else { return nil }
     let before: TimelinePosition = timeline.place
     let effort: Int = world.totalEffort
     guard let pid = timeline.inject(.line(line.text, line.process.context)) else { return nil }
-    for _ in 0..<Self.mostTrialEvents {
+    for _ in 0..<Self.maxTrialEvents {
       guard let process = world.process(pid), process.wantedEdit == nil,
-        process.inputPrompt == nil, world.totalEffort - effort < Self.mostTrialSteps
+        process.inputPrompt == nil, world.totalEffort - effort < Self.maxTrialSteps
       else { return nil }
       guard process.isRunning else {
         return EndedLine(
@@ -32,21 +32,21 @@ extension Snapshot {
     return nil
   }
 
-  /// A copy in which time has passed, or as much of it as the limits allow.
+  /// Returns a copy in which `time` has passed, or less if the trial limits are reached first.
   func later(by time: Milliseconds) -> Snapshot {
     var future: Snapshot = self
     let end: Instant = world.now + time
     let effort: Int = world.totalEffort
-    // In the past, an injection starts a branch, so that the lines typed later do not run.
+    // After a rewind, this injection starts a new branch, so lines typed later are not replayed.
     future.timeline.inject(.advance(to: world.now))
     func proceeds(_ world: World) -> Bool {
-      world.now < end && world.totalEffort - effort < Self.mostTrialSteps
+      world.now < end && world.totalEffort - effort < Self.maxTrialSteps
     }
-    var left: Int = Self.mostTrialEvents
-    while left > 0, proceeds(future.world),
-      let events = future.timeline.run(atMost: left, while: { proceeds($1) })
+    var remaining: Int = Self.maxTrialEvents
+    while remaining > 0, proceeds(future.world),
+      let events = future.timeline.run(atMost: remaining, while: { proceeds($1) })
     {
-      left -= max(1, events.count)
+      remaining -= max(1, events.count)
     }
     return future
   }

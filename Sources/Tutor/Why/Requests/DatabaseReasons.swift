@@ -3,16 +3,21 @@ import Files
 import Messages
 import Servers
 
-/// Compares what a client asked a database for with its accounts and data. No sentence or rule contains a password.
+/// Explains a database server's rejection, by comparing the client's request with the server's
+/// accounts and data. No sentence or rule may contain a password.
 struct DatabaseReasons {
-  let asker: RequestReasons, place: Place, catalog: DatabaseCatalog
+  /// The explanation of the client's request, which this one is part of.
+  let asker: RequestReasons
+  /// The server's container.
+  let place: Place
+  let catalog: DatabaseCatalog
   private var world: World { _read { yield asker.world } }
   private var product: String { catalog.product.rawValue }
   private var server: Text {
     Text("\(product) in \(asker.title(of: place))", "\(asker.title(of: place)) 中的 \(product)")
   }
 
-  /// Nil if the server refused nothing.
+  /// Nil if the server did not reject anything.
   var causes: [Reason]? {
     if ["curl", "wget"].contains(asker.request.program) || asker.proxy != nil {
       return [
@@ -40,29 +45,29 @@ struct DatabaseReasons {
 
   // MARK: Logins
 
-  private func login(_ user: String, _ given: String) -> Reason? {
+  private func login(_ user: String, _ password: String) -> Reason? {
     guard let expected = catalog.accounts.first(where: { $0.user == user })?.password else {
       return unknownUser(user)
     }
-    guard given != expected else { return nil }
-    let own: String = serverVariable(
+    guard password != expected else { return nil }
+    let serverKey: String = serverVariable(
       catalog.product == .mysql && user == "root" ? "ROOT_PASSWORD" : "PASSWORD")
-    if let reason = ignored(own, given) ?? stale(given, at: place)
+    if let reason = ignored(serverKey, password) ?? stale(password, at: place)
       ?? stale(expected, at: asker.request.place)
     {
       return reason
     }
     if let reason = unsetInWordPress("PASSWORD") { return reason }
-    let sent: String? = clientVariable(given, hints: ["PASS", "PWD", "AUTH"])
-    let isFromVariable: Bool = world.variables(at: place)[own] == expected
-    let source: String = catalog.product == .redis ? "requirepass" : own
-    if let flaw = ValueFlaw(of: given, meaning: { $0 == expected }) {
-      return reason(flaw, sent, at: asker.request.place)
+    let clientKey: String? = clientVariable(password, hints: ["PASS", "PWD", "AUTH"])
+    let isFromVariable: Bool = world.variables(at: place)[serverKey] == expected
+    let source: String = catalog.product == .redis ? "requirepass" : serverKey
+    if let flaw = ValueFlaw(of: password, meaning: { $0 == expected }) {
+      return reason(flaw, clientKey, at: asker.request.place)
     }
-    if let flaw = ValueFlaw(of: expected, meaning: { $0 == given }) {
-      return reason(flaw, isFromVariable ? own : nil, at: place)
+    if let flaw = ValueFlaw(of: expected, meaning: { $0 == password }) {
+      return reason(flaw, isFromVariable ? serverKey : nil, at: place)
     }
-    let via: Text = sent.map { Text(" from " + $0, "（来自 \($0)）") } ?? .none
+    let via: Text = clientKey.map { Text(" from " + $0, "（来自 \($0)）") } ?? .none
     var sentence = Text(
       "The password that \(asker.sender) sent\(via.english) is not the one that \(server.english) has for user \(user)",
       "\(asker.sender) 发送的密码\(via.chinese)与 \(server.chinese) 为用户 \(user) 保存的密码不同")
@@ -70,7 +75,7 @@ struct DatabaseReasons {
       isFromVariable || catalog.product == .redis
       ? Text("Give the client the value of the server's \(source)", "让客户端使用服务器的 \(source) 的值")
       : Text("Use the password that the account was created with", "使用创建该账号时设置的密码")
-    if given.isEmpty {
+    if password.isEmpty {
       sentence = Text(
         "\(server.english) requires a password for user \(user), but \(asker.sender) sent none",
         "\(server.chinese) 要求用户 \(user) 提供密码，但 \(asker.sender) 没有发送密码")
@@ -81,33 +86,38 @@ struct DatabaseReasons {
       fix = Text("Send no password, or set \(source) on the server", "不要发送密码，或在服务器上设置 \(source)")
     }
     let shown: [Evidence] =
-      value(of: sent, at: asker.request.place)
-      + (isFromVariable ? value(of: own, at: place) : world.logEvidence(at: place))
+      value(of: clientKey, at: asker.request.place)
+      + (isFromVariable ? value(of: serverKey, at: place) : world.logEvidence(at: place))
     return Reason(
-      asker.subject, .denied(.object(kind: "user", name: user), by: sent.map(Setting.variable)),
+      asker.subject,
+      .denied(.object(kind: "user", name: user), by: clientKey.map(Setting.variable)),
       sentence, fix: fix, evidence: shown
     ).owned(by: asker.client).because(
-      lostPart(of: own, at: place) ?? sent.flatMap { lostPart(of: $0, at: asker.request.place) })
+      lostPart(of: serverKey, at: place)
+        ?? clientKey.flatMap { lostPart(of: $0, at: asker.request.place) })
   }
 
-  /// An input of a variable's value that Compose replaced with nothing.
+  /// Reports a part of a variable's value that Compose replaced with an empty string.
   private func lostPart(of variable: String, at holder: Place) -> Reason? {
     let reason: Reason? = asker.investigation.variableReason(
       for: .init(owner: .container(holder), name: variable))
     return if case .missing(.variable, .field?)? = reason?.rule { reason } else { nil }
   }
 
-  /// A user or database name that differs from an existing one only by a flaw on either side.
-  private func damaged(_ name: String, among existing: [String], sent: String?, own: String)
+  /// Reports a user or database name that would match an existing one but for a `ValueFlaw`, such
+  /// as stray whitespace, in the client's variable (`clientKey`) or the server's (`serverKey`).
+  private func damaged(
+    _ name: String, among existing: [String], clientKey: String?, serverKey: String
+  )
     -> Reason?
   {
     if let flaw = ValueFlaw(of: name, meaning: { existing.contains($0) }) {
-      return reason(flaw, sent, at: asker.request.place, noun: Text("name", "名称"))
+      return reason(flaw, clientKey, at: asker.request.place, noun: Text("name", "名称"))
     }
-    guard let value = world.variables(at: place)[own], existing.contains(value),
+    guard let value = world.variables(at: place)[serverKey], existing.contains(value),
       let flaw = ValueFlaw(of: value, meaning: { $0 == name })
     else { return nil }
-    var found: Reason = reason(flaw, own, at: place, noun: Text("name", "名称"))
+    var found: Reason = reason(flaw, serverKey, at: place, noun: Text("name", "名称"))
     found.fix = Text(
       flaw.fix.english + "; the server reads it only when it starts with an empty data directory",
       flaw.fix.chinese + "；服务器只在以空数据目录启动时才读取它")
@@ -129,30 +139,32 @@ struct DatabaseReasons {
   }
 
   private func unknownUser(_ user: String) -> Reason {
-    let own: String = serverVariable("USER")
-    if let reason = ignored(own, user) ?? stale(user, at: place) ?? unsetInWordPress("USER") {
+    let serverKey: String = serverVariable("USER")
+    if let reason = ignored(serverKey, user) ?? stale(user, at: place) ?? unsetInWordPress("USER") {
       return reason
     }
     let users: String = catalog.accounts.map(\.user).brief
-    let sent: String? = clientVariable(user, hints: ["USER"])
-    if let reason = damaged(user, among: catalog.accounts.map(\.user), sent: sent, own: own) {
+    let clientKey: String? = clientVariable(user, hints: ["USER"])
+    if let reason = damaged(
+      user, among: catalog.accounts.map(\.user), clientKey: clientKey, serverKey: serverKey)
+    {
       return reason
     }
     let fix: Text =
-      catalog.product == .postgres && user == "root" && sent == nil
+      catalog.product == .postgres && user == "root" && clientKey == nil
       ? Text(
         "Add -U \(users); without it, psql uses the name of the system user",
         "加上 -U \(users)；否则 psql 会使用系统用户名")
       : Text(
-        "Log in as an existing user, or set \(own) before the server's first start",
-        "改用现有用户登录，或在服务器首次启动前设置 \(own)")
+        "Log in as an existing user, or set \(serverKey) before the server's first start",
+        "改用现有用户登录，或在服务器首次启动前设置 \(serverKey)")
     return Reason(
       asker.subject,
-      .missing(.object(kind: "user", name: user), namedBy: sent.map(Setting.variable)),
+      .missing(.object(kind: "user", name: user), namedBy: clientKey.map(Setting.variable)),
       Text(
         "\(server.english) has no user \(user), only \(users)",
         "\(server.chinese) 没有用户 \(user)，只有 \(users)"), fix: fix,
-      evidence: value(of: sent, at: asker.request.place) + environment(own)
+      evidence: value(of: clientKey, at: asker.request.place) + environment(serverKey)
     ).owned(by: asker.client)
   }
 
@@ -173,15 +185,19 @@ struct DatabaseReasons {
 
   private func database(_ name: String) -> Reason? {
     guard !catalog.databases.contains(name) else { return nil }
-    let own: String = serverVariable(catalog.product == .postgres ? "DB" : "DATABASE")
-    if let reason = ignored(own, name) ?? stale(name, at: place) { return reason }
-    let sent: String? = clientVariable(name, hints: ["NAME", "DATABASE"])
-    if let reason = damaged(name, among: catalog.databases, sent: sent, own: own) { return reason }
+    let serverKey: String = serverVariable(catalog.product == .postgres ? "DB" : "DATABASE")
+    if let reason = ignored(serverKey, name) ?? stale(name, at: place) { return reason }
+    let clientKey: String? = clientVariable(name, hints: ["NAME", "DATABASE"])
+    if let reason = damaged(
+      name, among: catalog.databases, clientKey: clientKey, serverKey: serverKey)
+    {
+      return reason
+    }
     let others: Text =
       catalog.databases.isEmpty
       ? .none : Text(", only " + catalog.databases.brief, "，只有 " + catalog.databases.brief)
     let setting: Text =
-      (sent ?? (isWordPress ? "WORDPRESS_DB_NAME" : nil)).map { Text($0, " " + $0) }
+      (clientKey ?? (isWordPress ? "WORDPRESS_DB_NAME" : nil)).map { Text($0, " " + $0) }
       ?? Text("the name", "名称")
     let fix: Text =
       catalog.product == .postgres && catalog.accounts.first?.user == name
@@ -189,15 +205,15 @@ struct DatabaseReasons {
         "Add -d \(catalog.databases[0]); without it, the client uses the user's name",
         "加上 -d \(catalog.databases[0])；否则客户端会把用户名当作数据库名")
       : Text(
-        "Create it, set \(own) before the server's first start, or correct \(setting.english)",
-        "创建该数据库、在服务器首次启动前设置 \(own)，或改正\(setting.chinese)")
+        "Create it, set \(serverKey) before the server's first start, or correct \(setting.english)",
+        "创建该数据库、在服务器首次启动前设置 \(serverKey)，或改正\(setting.chinese)")
     return Reason(
       asker.subject,
-      .missing(.object(kind: "database", name: name), namedBy: sent.map(Setting.variable)),
+      .missing(.object(kind: "database", name: name), namedBy: clientKey.map(Setting.variable)),
       Text(
         "\(server.english) has no database named \(name)\(others.english)",
         "\(server.chinese) 没有名为 \(name) 的数据库\(others.chinese)"), fix: fix,
-      evidence: value(of: sent, at: asker.request.place) + environment(own)
+      evidence: value(of: clientKey, at: asker.request.place) + environment(serverKey)
     ).owned(by: asker.client).because(
       catalog.product == .mysql && !isWordPress ? absence(of: name, among: catalog.databases) : nil)
   }
@@ -247,7 +263,7 @@ struct DatabaseReasons {
             "挂载文件本身（检查来源路径或 subPath），并从空卷重新启动"),
           evidence: world.execEvidence("ls -ld " + path, at: place))
       }
-      // A file from the user's disk that has never been read has not run.
+      // A file on the learner's disk that was never read cannot have run.
       let text: String?
       if case .deferred(let file) = node.content {
         if case .whole(let whole) = file.access { text = whole } else { text = nil }
@@ -277,6 +293,7 @@ struct DatabaseReasons {
     return (world.variables(at: place)["MARIADB_" + ending] == nil ? "MYSQL_" : "MARIADB_") + ending
   }
 
+  /// Returns the name of the client's variable that holds `value` and contains one of `hints`.
   private func clientVariable(_ value: String, hints: [String]) -> String? {
     guard asker.request.place != place else { return nil }
     return world.variables(at: asker.request.place).first {
@@ -285,7 +302,8 @@ struct DatabaseReasons {
     }?.key
   }
 
-  /// The server's variable has the value that the client used, but its data is older.
+  /// Reports a server variable that has the value that the client used, but was ignored because the
+  /// data directory was already initialized.
   private func ignored(_ variable: String, _ used: String) -> Reason? {
     guard catalog.isRestored, !used.isEmpty, world.variables(at: place)[variable] == used else {
       return nil
@@ -303,7 +321,8 @@ struct DatabaseReasons {
       evidence: value(of: variable, at: place) + skippedInitialization)
   }
 
-  /// A pod's variable whose ConfigMap or Secret has changed to this value since the pod started.
+  /// Reports a pod's variable whose ConfigMap or Secret has changed to `value` since the pod
+  /// started.
   private func stale(_ value: String, at holder: Place) -> Reason? {
     guard !value.isEmpty, let view = world.container(at: holder) else { return nil }
     return view.staleValue(world.api.store, among: [value]) {

@@ -7,14 +7,15 @@ extension Investigation {
   /// The last request that a typed line sent.
   func lastRequest(of line: EndedLine) -> SentRequest? {
     let world: World = line.world(in: snapshot)
-    // Leaving an interactive shell ends the command that opened it, with all its requests.
+    // When an interactive shell exits, the line that opened it ends, so include all requests since
+    // then.
     let begin: Int = line.events.lowerBound
     let opened: Int = min(begin, line.process.startedBy.flatMap(world.journal.number) ?? begin)
     let events: Range<Int> = (line.process.isRunning ? begin : opened)..<line.events.upperBound
     return world.lastRequest { sent in
       guard events.contains(sent.event), let process = sent.process.flatMap(world.process)
       else { return false }
-      // `docker run` and `kubectl run` leave the request to a container that they start.
+      // For `docker run` and `kubectl run`, the container that they start sends the request.
       let start: Int = process.startedBy.flatMap(world.journal.number) ?? -1
       let isTyped: Bool = opened < begin && process.context.isInteractive
       return process.line == line.text
@@ -22,9 +23,10 @@ extension Investigation {
     }
   }
 
-  /// Why the last request of a typed line failed, whatever the exit code, or what is surprising about its success.
+  /// Explains why a typed line's last request failed, regardless of the exit code, or what is
+  /// surprising about its success.
   func requestReasons(of line: EndedLine) -> [Reason] {
-    // A client's connection to the API server is explained with its command.
+    // `Dialer` makes a client's connection to the API server, which `commandReasons` explains.
     guard let request = lastRequest(of: line), request.program != Dialer.tool.name else {
       return []
     }
@@ -43,12 +45,12 @@ extension Investigation {
     }
     let found: [Reason] = reasons(of: request)
     guard found.isEmpty, !line.hasFailed else { return found }
-    // The response may be the image's own page.
+    // A successful response may be the image's default page rather than the learner's files.
     let server: ContainerAccount? = request.hops.last?.server.flatMap { account(at: $0.place) }
     return server?.unreadFiles(hasFailed: false).map { [$0] } ?? admissionReasons(of: request)
   }
 
-  /// The same for the latest request from a container or a machine.
+  /// Explains the latest request from a container or a machine.
   func requestReasons(from place: Place) -> [Reason] {
     reasons(of: world.lastRequest { $0.place == place })
   }

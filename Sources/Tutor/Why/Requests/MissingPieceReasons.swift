@@ -3,23 +3,24 @@ import Machines
 import Messages
 import Wire
 
-/// Says what a hand-built network lacks, with the command that shows it and the one that fixes it.
+/// Turns a `MissingPiece` of a network that the learner built by hand into a reason, with a command
+/// that shows the problem and one that fixes it.
 struct MissingPieceReasons {
   let fabric: Fabric
   let subject: Reason.Subject
 
-  /// A namespace, as sentences and commands name it.
+  /// A network namespace, with the wording and command prefixes that refer to it.
   private struct Site {
     let space: NetworkNamespace
     let machine: String
 
     var english: String { space.ownName.map { "namespace \($0) on \(machine)" } ?? machine }
     var location: String { (space.ownName == nil ? "on " : "in ") + english }
-    /// The same at the start of a sentence.
+    /// `english` for the start of a sentence.
     var opening: String { space.ownName.map { "Namespace \($0) on \(machine)" } ?? machine }
     var chinese: String { space.ownName.map { "\(machine) 上的命名空间 \($0)" } ?? machine }
 
-    /// A command as it is typed on the machine.
+    /// Returns the command that runs `line` in this namespace when typed on its machine.
     func command(_ line: String) -> String {
       let sudo: String = machine == Place.workstationName ? "sudo " : ""
       guard let name = space.ownName.map(shellQuoted) else { return sudo + line }
@@ -115,7 +116,7 @@ struct MissingPieceReasons {
     )
   }
 
-  /// The subnet of the interface that has an address, for a fix.
+  /// Returns the subnet of the interface that has `address`, or a placeholder, for use in a fix.
   private func subnet(of address: IPv4Address) -> String {
     let all: [Device.Address] = fabric.spaces.flatMap { $0.devices.flatMap { $0?.addresses ?? [] } }
     return all.first { $0.cidr.address == address }.map { "\($0.cidr.network)" } ?? "SUBNET"
@@ -307,19 +308,19 @@ struct MissingPieceReasons {
       site.evidence("bridge fdb show dev " + name).lacking("00:00:00:00:00:00"))
   }
 
-  /// - Parameter option: the word of `ip link add` that sets the value.
+  /// - Parameter option: The option of `ip link add` that sets the value.
   private func tunnelMismatch(
     _ interface: InterfaceID, _ option: String, _ title: Text, sent: String,
     value: (Device.VXLANTunnel) -> String
   ) -> Reason {
     let (site, name) = link(interface)
-    let own: String = site.space.devices[interface.device]?.tunnel.map(value) ?? ""
+    let configured: String = site.space.devices[interface.device]?.tunnel.map(value) ?? ""
     return reason(
-      .mismatch(.flag(option), wanted: sent, found: own),
+      .mismatch(.flag(option), wanted: sent, found: configured),
       Text(
-        "The tunnel's packet has \(title.english) \(sent), but \(name) \(site.location) has \(own)",
-        "隧道数据包的\(title.chinese) 是 \(sent)，而 \(site.chinese) 的 \(name) 使用 \(own)"),
+        "The tunnel's packet has \(title.english) \(sent), but \(name) \(site.location) has \(configured)",
+        "隧道数据包的\(title.chinese) 是 \(sent)，而 \(site.chinese) 的 \(name) 使用 \(configured)"),
       fix: Text("Create both ends with the same \(option)", "用相同的 \(option) 创建隧道两端"),
-      site.evidence("ip -d link show dev " + name, shows: "\(option) \(own)"))
+      site.evidence("ip -d link show dev " + name, shows: "\(option) \(configured)"))
   }
 }

@@ -6,7 +6,7 @@ import Resources
 
 // Compares a name, an address and a port with the cluster's Services, pods and nodes.
 extension RequestReasons {
-  /// Nil if a Service could have this name.
+  /// Returns a reason if `host` is not a valid Service name, and otherwise nil.
   private func impossibleName(_ host: String, among services: [String], in namespace: String)
     -> Reason?
   {
@@ -16,7 +16,7 @@ extension RequestReasons {
     guard !host.allSatisfy(isAllowed) || host.first == "-" || host.last == "-" || host.count > 63
     else { return nil }
     let parts: [String] = name.split { !isAllowed($0) }.map(String.init)
-    let meant: String? =
+    let intended: String? =
       Spelling.nearest(to: host, among: services) ?? parts.first { services.contains($0) }
     let problem: Text =
       if host.hasPrefix("_"), name.contains("._") {
@@ -48,12 +48,14 @@ extension RequestReasons {
       ),
       fix: needsShell
         ? expansion
-        : meant.map { Text("Use the Service's name, " + $0, "改用 Service 的名称 " + $0) }
+        : intended.map { Text("Use the Service's name, " + $0, "改用 Service 的名称 " + $0) }
           ?? Text("Use a Service's name", "改用 Service 的名称"),
-      evidence: needsShell ? [] : [.kubectl("get service", in: namespace, shows: meant ?? "")]
+      evidence: needsShell ? [] : [.kubectl("get service", in: namespace, shows: intended ?? "")]
     ).owned(by: client)
   }
 
+  /// Explains a failed DNS lookup by comparing the name with the cluster's Ingresses, Services and
+  /// pods.
   var nameCauses: [Reason] {
     let ingresses: [Object<Ingress>] = investigation.all(Ingress.self)
     if let ingress = ingresses.first(where: { $0.spec.rules.contains { $0.host == name } }) {
@@ -71,13 +73,15 @@ extension RequestReasons {
     }
     let labels: [String] = name.lowercased().split(separator: ".").map(String.init)
     let namespaces: [String] = world.api.store.tables[Catalog.namespaces].records.map(\.name)
-    let given: String? = labels.dropFirst().first(where: namespaces.contains)
-    guard let host = labels.first, given != nil || !OutsideHosts.isPublic(name) else { return [] }
+    let namedNamespace: String? = labels.dropFirst().first(where: namespaces.contains)
+    guard let host = labels.first, namedNamespace != nil || !OutsideHosts.isPublic(name) else {
+      return []
+    }
     let named: [Object<Service>] = investigation.all(Service.self).filter { $0.name == host }
-    guard given != nil || labels.count == 1 || request.pod != nil else { return [] }
+    guard namedNamespace != nil || labels.count == 1 || request.pod != nil else { return [] }
     guard let pod = request.pod else { return named.first.map { unreachable($0, name) } ?? [] }
-    let namespace: String = given ?? pod.namespace
-    // A StatefulSet's pod has a name under its Service.
+    let namespace: String = namedNamespace ?? pod.namespace
+    // A StatefulSet's pod has the DNS name `POD.SERVICE`.
     let member: Object<Pod>? = world.api.store.get(Pod.self, ObjectKey(namespace, host))
     let domain: String? = member?.spec.rest["subdomain"]?.string
     let local: [Object<Service>] = investigation.all(Service.self, in: namespace)
@@ -86,8 +90,10 @@ extension RequestReasons {
       let key = ObjectKey(namespace, member.metadata.controller?.name ?? "")
       let owner: any Record = world.api.store.get(Catalog.statefulSets, key) ?? member
       let field: String = owner is Object<Pod> ? "subdomain" : "serviceName"
-      let own = local.filter { Selector(labels: $0.spec.selector).matches(member.metadata.labels) }
-      let headless: String? = (parent ?? own.first { $0.spec.clusterIP == "None" })?.name
+      let selecting = local.filter {
+        Selector(labels: $0.spec.selector).matches(member.metadata.labels)
+      }
+      let headless: String? = (parent ?? selecting.first { $0.spec.clusterIP == "None" })?.name
       return [
         Reason(
           subject, .mismatch(.field("spec." + field), wanted: domain, found: headless),
@@ -103,7 +109,7 @@ extension RequestReasons {
       ]
     }
     guard let service = local.first(where: { $0.name == domain ?? host }) ?? named.first else {
-      if let parent, given != parent.name {
+      if let parent, namedNamespace != parent.name {
         return [
           Reason(
             subject, .missing(.address(name), namedBy: targetSetting),
@@ -118,7 +124,7 @@ extension RequestReasons {
           ).owned(by: client)
         ].map { $0.blocked(by: .object(kind: Catalog.statefulSets, parent.key)) }
       }
-      guard given != nil || labels.count == 1 || labels.contains("svc") else { return [] }
+      guard namedNamespace != nil || labels.count == 1 || labels.contains("svc") else { return [] }
       if let reason = impossibleName(host, among: local.map(\.name), in: namespace) {
         return [reason]
       }
@@ -182,6 +188,7 @@ extension RequestReasons {
     ]
   }
 
+  /// Explains a DNS server that did not respond.
   var nameServerCauses: [Reason] {
     resolverCauses ?? clusterDNS.map { causes(at: $0, 53, "UDP") } ?? networkCauses()
   }
@@ -191,29 +198,30 @@ extension RequestReasons {
       ? nil : world.api.store.get(Service.self, ObjectKey("kube-system", "kube-dns"))
   }
 
-  /// Nil if the pod asks the cluster's DNS server.
+  /// Reports a pod that queries a server other than the cluster's DNS; nil if it uses cluster DNS.
   private var resolverCauses: [Reason]? {
-    guard let asked = request.stages.nameServer?.description, let spec = request.pod?.spec,
-      let wanted = clusterDNS?.spec.clusterIP, asked != wanted
+    guard let queried = request.stages.nameServer?.description, let spec = request.pod?.spec,
+      let clusterServer = clusterDNS?.spec.clusterIP, queried != clusterServer
     else { return nil }
     let setting: String = spec.dnsPolicy + (spec.hostNetwork ? ", hostNetwork: true" : "")
     let policy: String = spec.hostNetwork ? "ClusterFirstWithHostNet" : "ClusterFirst"
     return [
       Reason(
-        subject, .mismatch(.field("spec.dnsPolicy"), wanted: asked, found: wanted),
+        subject, .mismatch(.field("spec.dnsPolicy"), wanted: queried, found: clusterServer),
         Text(
-          "\(sender) (dnsPolicy: \(setting)) asks DNS server \(asked), not the cluster's \(wanted)",
-          "\(sender)（dnsPolicy: \(setting)）查询的是 DNS 服务器 \(asked)，而不是集群的 \(wanted)"),
+          "\(sender) (dnsPolicy: \(setting)) asks DNS server \(queried), not the cluster's \(clusterServer)",
+          "\(sender)（dnsPolicy: \(setting)）查询的是 DNS 服务器 \(queried)，而不是集群的 \(clusterServer)"),
         fix: policy == spec.dnsPolicy
           ? nil : Text("Set dnsPolicy: \(policy)", "设置 dnsPolicy: \(policy)"),
         evidence: world.execEvidence(
-          "cat /etc/resolv.conf", at: request.place, shows: "nameserver " + asked) + [
-            .kubectl("get service kube-dns", in: "kube-system", shows: wanted)
+          "cat /etc/resolv.conf", at: request.place, shows: "nameserver " + queried) + [
+            .kubectl("get service kube-dns", in: "kube-system", shows: clusterServer)
           ]
       ).owned(by: request.pod.map { .init($0) })
     ]
   }
 
+  /// Explains a failed connection by comparing its address and port with Services, pods and nodes.
   var connectionCauses: [Reason] {
     let services: [Object<Service>] = investigation.all(Service.self)
     let node: String? = investigation.node(at: address)
@@ -236,34 +244,40 @@ extension RequestReasons {
     let matches = candidates.filter {
       [$1.port, $1.nodePort].contains(Int32(port)) || $1.targetPort == .int(Int(port))
     }
-    if let own = isLocal ? request.pod : pod {
-      guard isLocal, let (other, _) = matches.first, !world.listeningPorts(of: own).contains(port),
-        other.spec.selector.contains(where: { own.metadata.labels[$0.key] != $0.value })
-      else { return listenerCauses(in: own, port) }
+    if let targetPod = isLocal ? request.pod : pod {
+      guard isLocal, let (other, _) = matches.first,
+        !world.listeningPorts(of: targetPod).contains(port),
+        other.spec.selector.contains(where: { targetPod.metadata.labels[$0.key] != $0.value })
+      else { return listenerCauses(in: targetPod, port) }
       let listing = Evidence("kubectl get service -A", shows: other.name)
       return localhost(instead: "\(other.name).\(other.namespace)", [listing])
     }
     guard isLocal || node != nil else { return [] }
     let ingress = [80, 443].contains(port) ? investigation.all(Ingress.self).first : nil
     if let reason = ingress.flatMap(investigation.rejection) { return [reason] }
+    // An unknown port in the node port range is probably a guess at some Service's node port.
     let isGuess: Bool = matches.isEmpty && (30000...32767).contains(port)
     let exposed = (isGuess ? candidates : matches).filter { $1.nodePort != 0 }
     let entrance = exposed.first { ingress != nil && $0.0.name.contains("ingress") }
-    guard let (other, wanted) = entrance ?? exposed.first ?? (ingress == nil ? matches.first : nil)
+    guard
+      let (other, servicePort) = entrance ?? exposed.first ?? (ingress == nil ? matches.first : nil)
     else { return [] }
-    guard wanted.nodePort != 0 else { return unreachable(other, "\(other.name):\(wanted.port)") }
+    guard servicePort.nodePort != 0 else {
+      return unreachable(other, "\(other.name):\(servicePort.port)")
+    }
     let host: String = world.kubelets[node ?? world.kubelets.names.first ?? ""]?.address ?? ""
     return [
       Reason(
-        subject, .mismatch(.port(Int(port)), wanted: "\(port)", found: "\(wanted.nodePort)"),
+        subject, .mismatch(.port(Int(port)), wanted: "\(port)", found: "\(servicePort.nodePort)"),
         Text(
-          "Nothing listens on \(name):\(port); from outside, \(other.title) is at a node's address and nodePort \(wanted.nodePort)",
-          "\(name):\(port) 上没有程序监听；从外部访问 \(other.title) 要用节点的地址和 nodePort \(wanted.nodePort)"),
-        fix: Text("Use \(host):\(wanted.nodePort)", "改用 \(host):\(wanted.nodePort)"),
-        evidence: [.yaml(other, shows: "nodePort: \(wanted.nodePort)")])
+          "Nothing listens on \(name):\(port); from outside, \(other.title) is at a node's address and nodePort \(servicePort.nodePort)",
+          "\(name):\(port) 上没有程序监听；从外部访问 \(other.title) 要用节点的地址和 nodePort \(servicePort.nodePort)"),
+        fix: Text("Use \(host):\(servicePort.nodePort)", "改用 \(host):\(servicePort.nodePort)"),
+        evidence: [.yaml(other, shows: "nodePort: \(servicePort.nodePort)")])
     ]
   }
 
+  /// Explains that a cluster-internal name or address is unreachable from the sender.
   private func unreachable(_ record: any Record, _ target: String) -> [Reason] {
     // Nodes route to cluster and pod IPs, but do not use the cluster's DNS server.
     let inside: Text = target == address ? Text("pods and nodes", "Pod 和节点") : Text("pods", "Pod ")
@@ -286,6 +300,7 @@ extension RequestReasons {
       ]
   }
 
+  /// Explains a failed connection to a Service. Port 0 means a ping, and `kind` is the protocol.
   private func causes(at service: Object<Service>, _ port: UInt16, _ kind: String) -> [Reason] {
     if port == 0 {
       return [
@@ -345,14 +360,18 @@ extension RequestReasons {
   /// Nil unless a NetworkPolicy dropped the packet.
   var policyCauses: [Reason]? {
     guard let drop = request.drop, let flow = drop.flow else { return nil }
-    let isEgress: Bool = if case .egressDenied = drop.reason { true } else { false }
-    if case .ingressDenied = drop.reason {} else if !isEgress { return nil }
+    let isEgress: Bool
+    switch drop.reason {
+    case .egressDenied: isEgress = true
+    case .ingressDenied: isEgress = false
+    default: return nil
+    }
     let reason: Reason? = world.api.store.policyDrop(
       from: "\(flow.from)", to: "\(flow.to)", flow.port, flow.transport, isEgress: isEgress)
     return (reason.map { [$0] } ?? []) + networkCauses()
   }
 
-  /// The dropped packet, and the nodes and agents that should have carried it.
+  /// Reports the dropped packet, with the nodes and network agents on its path as blockers.
   private func networkCauses() -> [Reason] {
     guard let drop = request.drop, let site = request.dropSite?.machine,
       let target = drop.flow?.to.description
@@ -360,7 +379,7 @@ extension RequestReasons {
     let sentence = Text(
       "\(site) drops the packet for \(target): \(drop.reason)",
       "\(site) 丢弃了发往 \(target) 的数据包：\(drop.reason.chinese)")
-    let home = investigation.all(Pod.self).first { $0.status.podIP == target }?.spec.nodeName
+    let targetNode = investigation.all(Pod.self).first { $0.status.podIP == target }?.spec.nodeName
     switch drop.reason {
     case .cableUnplugged, .partition, .chainPolicy, .rule, .forwardingDisabled:
       return [Reason(subject, .unavailable(.network), sentence)]
@@ -370,8 +389,9 @@ extension RequestReasons {
     default:
       // kube-proxy would have replaced a Service's address with a pod's.
       let proxy: [Component] = world.isOfServices(target) ? [.unit("kube-proxy", on: machine)] : []
-      let agents: [Component] = home.map { [.flanneld($0), .flanneld(machine)] } ?? proxy
-      let blockers: [Reason.Subject] = [.machine(home ?? machine)] + agents.map { .component($0) }
+      let agents: [Component] = targetNode.map { [.flanneld($0), .flanneld(machine)] } ?? proxy
+      let blockers: [Reason.Subject] =
+        [.machine(targetNode ?? machine)] + agents.map { .component($0) }
       return [Reason(subject, .symptom, sentence).blocked(by: blockers)]
     }
   }

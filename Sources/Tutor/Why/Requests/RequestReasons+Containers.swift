@@ -2,8 +2,11 @@ import Cluster
 import Messages
 import Resources
 
-// What listens in a container, and Docker's networks, names and published ports.
+// Explains failures that involve a container's listening ports, or Docker's networks, names and
+// published ports.
 extension RequestReasons {
+  /// Explains why no server accepted a connection on `port`. `places` are the containers that share
+  /// the target's network namespace.
   func listenerCauses(at places: [Place], _ port: UInt16) -> [Reason] {
     let servers: [RunningServer] = places.flatMap(world.servers)
     guard let place = places.first(where: { !world.servers(at: $0).isEmpty }) ?? places.first else {
@@ -50,20 +53,31 @@ extension RequestReasons {
         ).owned(by: .container(place))
       ]
     }
-    let isOwn: Bool = request.stages.address?.isLoopback == true && places.contains(request.place)
+    let isSelf: Bool = request.stages.address?.isLoopback == true && places.contains(request.place)
+    let fix: Text =
+      if isSelf {
+        Text(
+          "\(name) means \(target) itself, so reach any other server by its name",
+          "\(name) 指的是 \(target) 自己，访问其他服务器要用对方的名称")
+      } else if list.isEmpty {
+        Text("Start one there", "在其中启动服务器")
+      } else {
+        Text(
+          "Use the server's own port, not a published or Service port, or make it listen on \(port)",
+          "改用服务器自己的端口（而非发布的端口或 Service 的端口），或让它监听 \(port)")
+      }
     return [
       Reason(
         subject, .mismatch(.port(Int(port)), wanted: "\(port)", found: list.isEmpty ? nil : list),
         Text(
           "Nothing in \(target) listens on port \(port); \(list.isEmpty ? "it runs no server" : "its server listens on " + list)",
           "\(target) 中没有程序监听端口 \(port)；\(list.isEmpty ? "其中没有运行服务器" : "它的服务器监听的是 " + list)"),
-        fix: Text(
-          "\(isOwn ? "\(name) means \(target) itself, so reach any other server by its name" : list.isEmpty ? "Start one there" : "Use the server's own port, not a published or Service port, or make it listen on \(port)")",
-          "\(isOwn ? "\(name) 指的是 \(target) 自己，访问其他服务器要用对方的名称" : list.isEmpty ? "在其中启动服务器" : "改用服务器自己的端口（而非发布的端口或 Service 的端口），或让它监听 \(port)")"
-        ), evidence: evidence)
+        fix: fix, evidence: evidence)
     ].map { $0.blocked(by: list.isEmpty ? places.map { .container($0) } : []) }
   }
 
+  /// Explains that localhost is the sender itself, and suggests the server name `other`. `isApart`
+  /// is true if the two do not yet share a user-defined network.
   func localhost(instead other: String, _ evidence: [Evidence], isApart: Bool = false) -> [Reason] {
     [
       Reason(
@@ -103,7 +117,8 @@ extension RequestReasons {
     Evidence("docker ps -a --format '{{.Names}}: {{.State}}'").lacking(stopped.name + ": running")
   }
 
-  /// Nil if the target runs on one of the sender's networks.
+  /// Explains why the sender cannot reach a container, by name or by address. Returns nil if the
+  /// container is running on a suitable network that the sender shares.
   private func separation(from target: DockerContainer, byName: Bool) -> [Reason]? {
     guard target.isRunning else {
       let name: String = target.name
@@ -115,13 +130,18 @@ extension RequestReasons {
       ]
       .map { $0.blocked(by: .container(place(of: target))) }
     }
-    let own: [String] = networks(of: request.container)
-    let other: [String] = networks(of: target)
-    let shared = own.filter { other.contains($0) && !(byName && ["bridge", "host"].contains($0)) }
-    guard shared.isEmpty, byName || own != ["host"] else { return nil }
-    let names = [own[0], other[0]].map { $0 == "bridge" ? "the default bridge" : "network " + $0 }
+    let senderNetworks: [String] = networks(of: request.container)
+    let targetNetworks: [String] = networks(of: target)
+    let shared = senderNetworks.filter {
+      targetNetworks.contains($0) && !(byName && ["bridge", "host"].contains($0))
+    }
+    guard shared.isEmpty, byName || senderNetworks != ["host"] else { return nil }
+    let names = [senderNetworks[0], targetNetworks[0]].map {
+      $0 == "bridge" ? "the default bridge" : "network " + $0
+    }
     let state: String =
-      own == other ? "and \(target.name) are on" : "is on \(names[0]) and \(target.name) on"
+      senderNetworks == targetNetworks
+      ? "and \(target.name) are on" : "is on \(names[0]) and \(target.name) on"
     var fix = Text(
       "Attach both to a network from docker network create", "用 docker network create 创建网络并加入两者"
     )
@@ -130,15 +150,17 @@ extension RequestReasons {
     } else if let client = request.container?.composeService, let server = target.composeService {
       fix = Text(
         "List one network for both \(client) and \(server)", "为 \(client) 和 \(server) 列出同一个网络")
-    } else if !["bridge", "host", "none"].contains(other[0]) {
-      fix = Text("Run the client with --network " + other[0], "用 --network \(other[0]) 运行客户端")
+    } else if !["bridge", "host", "none"].contains(targetNetworks[0]) {
+      fix = Text(
+        "Run the client with --network " + targetNetworks[0],
+        "用 --network \(targetNetworks[0]) 运行客户端")
     }
     return [
       Reason(
-        subject, .mismatch(.flag("--network"), wanted: own[0], found: other[0]),
+        subject, .mismatch(.flag("--network"), wanted: senderNetworks[0], found: targetNetworks[0]),
         Text(
           "\(sender) \(state) \(names[1]), but \(byName ? "container names resolve only on a shared user-defined network" : "Docker isolates networks")",
-          "\(sender) 位于网络 \(own[0])，\(target.name) 位于 \(other[0])，但\(byName ? "容器名称只能在共同的自定义网络上解析（默认网络 bridge 不算）" : "不同的网络相互隔离")"
+          "\(sender) 位于网络 \(senderNetworks[0])，\(target.name) 位于 \(targetNetworks[0])，但\(byName ? "容器名称只能在共同的自定义网络上解析（默认网络 bridge 不算）" : "不同的网络相互隔离")"
         ), fix: fix,
         evidence: [request.container, target].compactMap { container in
           guard let container, containers.contains(where: { $0.id == container.id }) else {
@@ -152,7 +174,7 @@ extension RequestReasons {
     ]
   }
 
-  /// Nil if Docker has nothing to do with the name.
+  /// Explains a failed lookup of a container's name; nil if the name is unrelated to Docker.
   var dockerNameCauses: [Reason]? {
     let names: (DockerContainer) -> [String] = { [$0.name] + $0.endpoints.flatMap(\.aliases) }
     if let target = containers.first(where: { names($0).contains(name) }) {
@@ -182,7 +204,8 @@ extension RequestReasons {
     ]
   }
 
-  /// Nil if Docker has nothing to do with the address and port.
+  /// Explains a failed connection to a container or published port; nil if it is unrelated to
+  /// Docker.
   var dockerConnectionCauses: [Reason]? {
     if let target = containers.first(where: { $0.endpoints.contains { $0.address == address } }) {
       return separation(from: target, byName: false)
@@ -191,29 +214,32 @@ extension RequestReasons {
     guard request.stages.address?.isLoopback == true,
       request.stages.failure == .connection(.connectionRefused)
     else { return nil }
-    let meant: DockerContainer? =
+    let intended: DockerContainer? =
       containers.first { $0.order.ports.contains { $0.host == port } }
       ?? containers.first { ports(of: $0).contains(port) }
     if networks(of: request.container) != ["host"] {
-      guard let meant, meant.id != request.container?.id else {
+      guard let intended, intended.id != request.container?.id else {
         return listenerCauses(at: [request.place], port)
       }
-      let url: String = "\(meant.composeService ?? meant.name):\(ports(of: meant).first ?? port)"
+      let url: String =
+        "\(intended.composeService ?? intended.name):\(ports(of: intended).first ?? port)"
       return localhost(
         instead: url,
-        world.listenerEvidence(at: place(of: meant)).first.map { [$0] } ?? [
-          Evidence("docker ps -a", shows: meant.name)
+        world.listenerEvidence(at: place(of: intended)).first.map { [$0] } ?? [
+          Evidence("docker ps -a", shows: intended.name)
         ],
-        isApart: meant.isRunning && separation(from: meant, byName: true) != nil)
+        isApart: intended.isRunning && separation(from: intended, byName: true) != nil)
     }
-    // Without a hint from the port, only the learner's single server can be meant.
+    // If the port matches no container, assume the learner meant their only server, if there is
+    // one.
     let servers: [DockerContainer] = containers.filter { !ports(of: $0).isEmpty }
     let isAlone: Bool =
       servers.count == 1 && investigation.all(Pod.self).allSatisfy { $0.namespace == "kube-system" }
-    guard let target = meant ?? (isAlone ? servers[0] : nil) else { return nil }
+    guard let target = intended ?? (isAlone ? servers[0] : nil) else { return nil }
     if !target.isRunning { return separation(from: target, byName: false) }
     if target.ports.contains(where: { $0.host == port }) { return [] }
-    let inner: UInt16 = ports(of: target).first { $0 == port } ?? ports(of: target).first ?? port
+    let containerPort: UInt16 =
+      ports(of: target).first { $0 == port } ?? ports(of: target).first ?? port
     let options: [String] =
       networks(of: target) == ["host"]
       ? ["--network host"] : target.ports.map { "-p \($0.host):\($0.container)" }
@@ -221,34 +247,35 @@ extension RequestReasons {
       Reason(
         subject, .missing(.port(Int(port)), namedBy: .flag("-p")),
         Text(
-          "Host port \(port) is not published: \(target.name) listens on \(inner) and runs with \(options.first ?? "no -p")",
-          "主机端口 \(port) 没有发布：\(target.name) 监听 \(inner)，\(options.first.map { "运行时指定的是 " + $0 } ?? "运行时没有指定 -p")"
+          "Host port \(port) is not published: \(target.name) listens on \(containerPort) and runs with \(options.first ?? "no -p")",
+          "主机端口 \(port) 没有发布：\(target.name) 监听 \(containerPort)，\(options.first.map { "运行时指定的是 " + $0 } ?? "运行时没有指定 -p")"
         ),
         fix: target.ports.isEmpty && !options.isEmpty
           ? Text(
-            "Re-create it with the default network and -p \(port):\(inner) (HOST:CONTAINER)",
-            "不使用主机网络，用 -p \(port):\(inner)（主机:容器）重新创建它")
-          : target.fix("\(port):\(inner)", flag: "-p", key: "ports"),
+            "Re-create it with the default network and -p \(port):\(containerPort) (HOST:CONTAINER)",
+            "不使用主机网络，用 -p \(port):\(containerPort)（主机:容器）重新创建它")
+          : target.fix("\(port):\(containerPort)", flag: "-p", key: "ports"),
         evidence: [Evidence("docker ps").lacking(":\(port)->")]
       ).owned(by: .container(place(of: target)))
     ]
   }
 
   /// Why the container behind a published port closed the connection.
-  func publishedCauses(at place: Place, _ inner: UInt16) -> [Reason] {
+  func publishedCauses(at place: Place, _ containerPort: UInt16) -> [Reason] {
     let target: DockerContainer? = world.dockerContainer(at: place)
     guard let target, target.ports.contains(where: { $0.host == port }) else { return [] }
-    guard let open = ports(of: target).first, !ports(of: target).contains(inner) else {
-      return listenerCauses(at: [place], inner)
+    guard let listeningPort = ports(of: target).first, !ports(of: target).contains(containerPort)
+    else {
+      return listenerCauses(at: [place], containerPort)
     }
     return [
       Reason(
-        subject, .mismatch(.flag("-p"), wanted: "\(inner)", found: "\(open)"),
+        subject, .mismatch(.flag("-p"), wanted: "\(containerPort)", found: "\(listeningPort)"),
         Text(
-          "Host port \(port) is published to port \(inner) of \(target.name), but its server listens on \(open)",
-          "主机端口 \(port) 发布到 \(target.name) 的端口 \(inner)，但它的服务器监听的是 \(open)"),
-        fix: target.fix("\(port):\(open)", flag: "-p", key: "ports"),
-        evidence: [Evidence("docker port " + target.name, shows: "\(inner)/tcp")]
+          "Host port \(port) is published to port \(containerPort) of \(target.name), but its server listens on \(listeningPort)",
+          "主机端口 \(port) 发布到 \(target.name) 的端口 \(containerPort)，但它的服务器监听的是 \(listeningPort)"),
+        fix: target.fix("\(port):\(listeningPort)", flag: "-p", key: "ports"),
+        evidence: [Evidence("docker port " + target.name, shows: "\(containerPort)/tcp")]
           + world.listenerEvidence(at: place)
       ).owned(by: .container(place))
     ]

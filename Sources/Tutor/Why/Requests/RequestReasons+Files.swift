@@ -5,13 +5,17 @@ import Servers
 
 // Compares the file that a web server could not serve with its container's files.
 extension RequestReasons {
+  /// Explains a file that a web server did not find. `index` is the index file name that it
+  /// appended to `path`, if any.
   func missingFile(_ path: String, _ index: String, at place: Place) -> Reason? {
     let view: FileView = world.fileView(at: place)
     func exists(_ path: String) -> Bool { (try? view.find(path, world.files)) != nil }
     let file: String = FilePath.absolute(path + index, in: "/")
-    var found: String = file
-    while found != "/", !exists(found) { found = FilePath.absolute("..", in: found) }
-    guard found != file else { return nil }
+    var existingAncestor: String = file
+    while existingAncestor != "/", !exists(existingAncestor) {
+      existingAncestor = FilePath.absolute("..", in: existingAncestor)
+    }
+    guard existingAncestor != file else { return nil }
     let server: Text = serverName(at: place)
     if let decision = request.decision, let root = decision.root, root.name == "root",
       let folder = root.arguments.first,
@@ -29,7 +33,9 @@ extension RequestReasons {
         evidence: evidence(of: root, at: place) + world.execEvidence("ls " + folder, at: place))
     }
     if let reason = wrongServer(at: place) { return reason }
-    let names: [String] = view.names(in: found, world.files).filter { !$0.hasPrefix(".") }
+    let names: [String] = view.names(in: existingAncestor, world.files).filter {
+      !$0.hasPrefix(".")
+    }
     let list: String = names.prefix(5).joined(separator: ", ")
     var fix = Text(
       "Add \(file), or correct the URL, the volume mount or the server's root",
@@ -41,18 +47,20 @@ extension RequestReasons {
         "Correct the URL or add the file; a single-page application needs `try_files $uri /index.html;`",
         "改正 URL 或添加该文件；单页应用则需要 `try_files $uri /index.html;`")
     }
-    // Docker's own reason for an empty bind mount names the host's directory.
+    // For an empty bind mount, defer to the container's own reason, which names the host directory.
     let isEmptyInDocker: Bool = list.isEmpty && world.container(at: place) == nil
     var elsewhere: Reason? = investigation.fileReason(file, in: place)
     if isEmptyInDocker, case .overridden? = elsewhere?.rule { elsewhere = nil }
     elsewhere = elsewhere ?? investigation.account(at: place)?.unreadFiles(hasFailed: true)
-    let absent = String(file.dropFirst(found.count).split(separator: "/").first ?? "")
-    let listing: [Evidence] = world.execEvidence("ls " + found, at: place, shows: names.first ?? "")
+    let absent = String(file.dropFirst(existingAncestor.count).split(separator: "/").first ?? "")
+    let listing: [Evidence] = world.execEvidence(
+      "ls " + existingAncestor, at: place, shows: names.first ?? "")
     return Reason(
       subject, .missing(.file(file)),
       Text(
-        "\(server.english) finds nothing to serve at \(path): \(found) \(list.isEmpty ? "is empty" : "has " + list)",
-        "\(server.chinese)在 \(path) 找不到可提供的文件：\(found) \(list.isEmpty ? "是空的" : "中是 " + list)"),
+        "\(server.english) finds nothing to serve at \(path): \(existingAncestor) \(list.isEmpty ? "is empty" : "has " + list)",
+        "\(server.chinese)在 \(path) 找不到可提供的文件：\(existingAncestor) \(list.isEmpty ? "是空的" : "中是 " + list)"
+      ),
       fix: fix,
       evidence: (request.decision?.root.map { evidence(of: $0, at: place) } ?? [])
         + (names.contains { $0.contains(absent) } ? listing : listing.map { $0.lacking(absent) })
@@ -60,6 +68,7 @@ extension RequestReasons {
       by: isEmptyInDocker ? [.container(place)] : [])
   }
 
+  /// Reports the first component of `path` whose permissions deny the server's user.
   func unreadableFile(_ path: String, _ user: Int64, at place: Place) -> Reason? {
     let view: FileView = world.fileView(at: place)
     var prefix: String = ""
@@ -86,7 +95,8 @@ extension RequestReasons {
     return nil
   }
 
-  /// Another server block has a location for the path, but the Host header did not select it.
+  /// Reports a server block that has a location for the path but was not selected by the Host
+  /// header.
   private func wrongServer(at place: Place) -> Reason? {
     guard let decision = request.decision, let used = decision.server,
       let other = decision.serverWithLocation

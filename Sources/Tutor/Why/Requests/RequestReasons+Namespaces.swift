@@ -29,7 +29,7 @@ extension RequestReasons {
     case .unanswered?, .connection?, .nameServer?: break
     default: return nil
     }
-    // A reply that TCP cannot send leaves no drop, so a ping follows.
+    // A reply that TCP cannot send records no drop, so also probe with a ping.
     let isConnection: Bool = port != 0 && request.program != "ping" && !isLookup
     let probes: [Trace.Probe] = isConnection ? [.connect(port), .ping] : [.ping]
     let piece: MissingPiece? = probes.lazy.compactMap {

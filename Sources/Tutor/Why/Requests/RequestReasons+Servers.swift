@@ -4,11 +4,13 @@ import Machines
 import Messages
 import Servers
 
-// The last stage of a request: what its server decided, compared with that server's present state.
+// Explains the last stage of a request: the server's response, checked against the server's current
+// state.
 extension RequestReasons {
   /// This many redirects in a row are a loop.
-  private static let mostRedirects: Int = 10
+  private static let redirectLoopLength: Int = 10
 
+  /// The reasons for the request that the server, as a proxy, sent to its backend.
   var upstreamReasons: [Reason] {
     request.upstream.flatMap {
       RequestReasons(request: $0, investigation: investigation, proxy: request.decision).reasons
@@ -22,7 +24,7 @@ extension RequestReasons {
       && !servers.contains { request.decision?.isOutdated(by: $0.server) == true }
   }
 
-  /// What went wrong behind a successful response.
+  /// The faults behind a successful response, such as a wrong rewrite or a failed backend request.
   var hiddenFaults: [Reason] {
     guard !request.upstream.isEmpty, isCurrent else { return [] }
     return ControllerDecision(request, investigation)?.lostPath.map { [$0] } ?? upstreamReasons
@@ -69,14 +71,14 @@ extension RequestReasons {
     else { return nil }
     let server: String = title(of: place)
     let controller = ControllerDecision(hop, investigation)
-    if controller == nil, let (asked, own) = decision.replacedPort {
+    if controller == nil, let (clientPort, serverPort) = decision.replacedPort {
       return [
         Reason(
           .container(place),
           .missing(.directive("absolute_redirect", file: decision.server?.file ?? "")),
           Text(
-            "nginx in \(server) redirects \(decision.path) to \(target), using its own port \(own) instead of the port \(asked) that the client used",
-            "\(server) 中的 nginx 把 \(decision.path) 重定向到 \(target)，用的是它自己的端口 \(own)，而不是客户端访问的端口 \(asked)"
+            "nginx in \(server) redirects \(decision.path) to \(target), using its own port \(serverPort) instead of the port \(clientPort) that the client used",
+            "\(server) 中的 nginx 把 \(decision.path) 重定向到 \(target)，用的是它自己的端口 \(serverPort)，而不是客户端访问的端口 \(clientPort)"
           ),
           fix: Text(
             "Add `absolute_redirect off;` to the server block",
@@ -86,12 +88,13 @@ extension RequestReasons {
           })
       ]
     }
-    guard request.earlierConnections >= Self.mostRedirects, case .directive(let line)? = hop.refusal
+    guard request.earlierConnections >= Self.redirectLoopLength,
+      case .directive(let line)? = hop.refusal
     else { return nil }
     if let controller { return controller.loop(to: target).map { [$0] } }
     let isBehindTLS: Bool =
       target.hasPrefix("https:") && first.decision?.forwarded?.isSecure == false
-    let why: Text =
+    let explanation: Text =
       isBehindTLS
       ? Text("the proxy in front of it always forwards plain HTTP", "它前面的代理总是用明文 HTTP 转发")
       : Text("the new URL is redirected again", "新的 URL 又会被重定向")
@@ -99,8 +102,8 @@ extension RequestReasons {
       Reason(
         .container(place), .invalid(line.setting, value: line.text),
         Text(
-          "nginx in \(server) redirects to \(target) in a loop with \(line.citation), because \(why.english)",
-          "\(server) 中的 nginx 按 \(line.citation) 循环重定向到 \(target)，因为\(why.chinese)"),
+          "nginx in \(server) redirects to \(target) in a loop with \(line.citation), because \(explanation.english)",
+          "\(server) 中的 nginx 按 \(line.citation) 循环重定向到 \(target)，因为\(explanation.chinese)"),
         fix: isBehindTLS
           ? Text(
             "Redirect only in the proxy, or test $http_x_forwarded_proto",
@@ -175,6 +178,7 @@ extension RequestReasons {
 
   private func reason(for decision: ProxyDecision, at place: Place, _ upstream: [Reason]) -> Reason?
   {
+    // 497 is nginx's internal status for plain HTTP sent to a TLS port.
     if decision.ownStatus == 497 {
       return decision.plainHTTP(
         to: title(of: place), .container(place), world.logEvidence(at: place))

@@ -5,10 +5,14 @@ import Narration
 import Resources
 import Servers
 
-/// Explains the first stage of a request that failed, by comparing what it asked for with what exists.
+/// Explains a failed network request. It finds the first stage that failed (DNS lookup, connection,
+/// TLS or response), and compares what the client asked for with what exists.
+///
+/// An optional `…Causes` property is nil if its area does not apply, so the next area is tried. An
+/// empty array means that the area applies but found no cause.
 struct RequestReasons {
   let request: SentRequest, investigation: Investigation
-  /// What the sender decided, if it is a proxy.
+  /// The sender's routing decision, if the sender is a proxy.
   var proxy: ProxyDecision?
   var world: World { _read { yield investigation.world } }
   var name: String { request.stages.name }
@@ -16,17 +20,19 @@ struct RequestReasons {
   var port: UInt16 { request.stages.port ?? 0 }
   var machine: String { request.place.machineName }
   var sender: String { request.pod?.title ?? request.container?.name ?? machine }
-  /// Where the client got the name and the port.
+  /// The setting from which the client got the host name and port.
   var targetSetting: Setting {
-    if let pass = ownPass { return .directive(pass.name, file: pass.file) }
+    if let pass = proxyPass { return .directive(pass.name, file: pass.file) }
     return targetVariable.map(Setting.variable) ?? .address(name)
   }
+  /// The sending container; nil if a machine sent the request.
   var client: Reason.Subject? {
     request.pod == nil && request.container == nil ? nil : .container(request.place)
   }
   var subject: Reason.Subject { .request(from: request.place) }
 
-  /// A proxy's own client records no status, but the server's decision has it.
+  /// The HTTP status, or 0 if there is none. A proxy's request to its backend records no status, so
+  /// the backend's decision supplies it.
   var status: Int { request.stages.status ?? request.decision?.status ?? 0 }
 
   var reasons: [Reason] {
@@ -42,10 +48,13 @@ struct RequestReasons {
     guard failure != nil || status >= 400 || !causes.isEmpty else { return [] }
     if request.refusal == .database(.noData) { return causes }
     let end: Text =
-      failure?.text
-      ?? (status == 0
-        ? Text("the server returned an error", "服务器返回了错误")
-        : Text("the status was \(status)", "状态码为 \(status)"))
+      if let failure {
+        failure.text
+      } else if status == 0 {
+        Text("the server returned an error", "服务器返回了错误")
+      } else {
+        Text("the status was \(status)", "状态码为 \(status)")
+      }
     let service: Object<Service>? =
       request.stages.address.flatMap { investigation.service(at: "\($0)", port) }
       ?? world.api.store.get(Service.self, ObjectKey(request.pod?.namespace ?? "", name))
@@ -73,7 +82,8 @@ struct RequestReasons {
     }
   }
 
-  /// Nil unless the name is a damaged form of a Service's or a container's.
+  /// Nil unless the name is a Service's or container's name with a `ValueFlaw`, such as stray
+  /// whitespace.
   private var damagedNameCauses: [Reason]? {
     let known: [String] =
       request.pod != nil
@@ -95,12 +105,13 @@ struct RequestReasons {
     ]
   }
 
-  /// The `proxy_pass` that sent the request, unless a controller wrote it.
-  private var ownPass: ConfigurationLine? {
+  /// The `proxy_pass` directive that sent the request, unless a controller generated it.
+  private var proxyPass: ConfigurationLine? {
     ProxyController(request.pod) == nil ? proxy?.pass : nil
   }
 
-  /// The variable that gave the client the name. A typed line must refer to it.
+  /// The environment variable from which the client got the host name. For a typed command, the
+  /// line must mention the variable; otherwise it must look like an address.
   var targetVariable: String? {
     let process: Process? = request.process.flatMap(world.process)
     let typed: String? = process?.role == .typed ? process?.line : nil
@@ -117,7 +128,7 @@ struct RequestReasons {
 
   /// The client's side of a failure: its log and the setting that names the server.
   private var targetEvidence: [Evidence] {
-    if let pass = ownPass {
+    if let pass = proxyPass {
       let message: String? = proxy?.error.map {
         $0.split(separator: " ").prefix(5).joined(separator: " ")
       }
@@ -173,8 +184,13 @@ struct RequestReasons {
   func evidence(of line: ConfigurationLine, at place: Place) -> [Evidence] {
     let value: String = line.arguments.first ?? ""
     let excerpt: String =
-      value.contains("/")
-      ? value : value.contains(" ") || value.isEmpty ? line.name : line.name + " " + value
+      if value.contains("/") {
+        value
+      } else if value.contains(" ") || value.isEmpty {
+        line.name
+      } else {
+        line.name + " " + value
+      }
     return world.execEvidence("grep -n \(line.name) \(line.file)", at: place, shows: excerpt)
   }
 }

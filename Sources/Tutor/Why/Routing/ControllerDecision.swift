@@ -19,12 +19,18 @@ package enum ProxyController: String {
   }
 }
 
-/// The decision of a controller's nginx, in terms of the Ingresses or routes that configure it.
+/// Interprets a decision of a controller-managed nginx in terms of the Ingresses or HTTPRoutes that
+/// configure it.
 package struct ControllerDecision {
-  let request: SentRequest, investigation: Investigation
-  let controller: ProxyController, answer: ProxyDecision
-  /// Every rule, and those in effect for the request's host and port.
-  let all: [ProxyRule], served: [ProxyRule]
+  let request: SentRequest
+  let investigation: Investigation
+  let controller: ProxyController
+  /// What nginx did with the request. Its `ownStatus` is set if nginx responded by itself.
+  let answer: ProxyDecision
+  /// The rules of every Ingress or HTTPRoute.
+  let all: [ProxyRule]
+  /// The rules in effect for the request's host and port.
+  let served: [ProxyRule]
 
   /// Nil unless such a controller served the request.
   package init?(_ request: SentRequest, _ investigation: Investigation) {
@@ -60,15 +66,16 @@ package struct ControllerDecision {
       return ProxyRule.nearest(
         to: answer, among: served.filter { upstreamName ?? $0.upstream == $0.upstream })
     }
-    let own: [ProxyRule] = served.filter {
+    let ownerRules: [ProxyRule] = served.filter {
       $0.owner.name == owner
         && ([$0.path, "^" + $0.path, $0.path + "/"].contains(location) || $0.path == location + "/")
     }
-    let used: [ProxyRule] = own.filter { $0.upstream == upstreamName }
-    return ProxyRule.nearest(to: answer, among: used.isEmpty ? own : used)
+    let used: [ProxyRule] = ownerRules.filter { $0.upstream == upstreamName }
+    return ProxyRule.nearest(to: answer, among: used.isEmpty ? ownerRules : used)
   }
 
-  /// Why it answered with an error or a redirect. `upstream` is why its own request failed.
+  /// Explains an error or redirect response. `upstream` holds the reasons why nginx's own request
+  /// to the backend failed.
   func reasons(upstream: [Reason]) -> [Reason] {
     guard answer.status >= 300 else { return upstream }
     guard let rule else { return unmatched.map { [$0] } ?? upstream }
@@ -77,31 +84,36 @@ package struct ControllerDecision {
     }
     guard answer.status == (answer.forwarded == nil ? 503 : 502) else { return upstream }
     let used: ProxyRule = served.first { $0.isCanary && $0.upstream == upstreamName } ?? rule
-    let locked: Reason? = (rule.owner as? Object<Ingress>).flatMap(
+    let authentication: Reason? = (rule.owner as? Object<Ingress>).flatMap(
       investigation.world.ingressStore.authenticationReason)
-    return [locked ?? investigation.backend(of: used, hasFailed: true)].compactMap { $0 } + upstream
+    return [authentication ?? investigation.backend(of: used, hasFailed: true)].compactMap { $0 }
+      + upstream
   }
 
+  /// True if the rule's object has been modified since the request.
   private func hasChanged(_ rule: ProxyRule) -> Bool {
     Int64(rule.owner.metadata.resourceVersion) ?? 0 > request.revision
   }
 
+  /// Explains a request that matched no rule.
   private var unmatched: Reason? {
-    // A rule that would have matched comes before the nearest of the others.
-    let wanted: ProxyRule? = ProxyRule.nearest(
+    // Prefer a rule that would have matched the path to one that is merely similar.
+    let intended: ProxyRule? = ProxyRule.nearest(
       to: answer, among: all.filter { answer.path.hasPrefix($0.stem) })
     let isRepaired: Bool =
-      wanted.map { hasChanged($0) && (!$0.isExact || $0.path == answer.path) } ?? false
+      intended.map { hasChanged($0) && (!$0.isExact || $0.path == answer.path) } ?? false
     let miss: Reason? =
       answer.status == 404 && answer.forwarded == nil && !isRepaired
       ? ProxyRule.miss(of: answer, among: all) : nil
-    return wanted.flatMap {
+    return intended.flatMap {
       investigation.rejection(of: $0.owner) ?? miss
         ?? investigation.backend(of: $0, hasFailed: true)
     } ?? miss
   }
 
+  /// Explains a response that nginx gave by itself because of one of the rule's settings.
   private func refusal(by rule: ProxyRule) -> Reason? {
+    // 497 is nginx's internal status for plain HTTP sent to a TLS port.
     if answer.ownStatus == 497 {
       return answer.plainHTTP(
         to: rule.owner.title, .init(rule.owner), [.describe(rule.owner, shows: "")])
@@ -124,19 +136,20 @@ package struct ControllerDecision {
     return reason(rule, name, action, fix: fix)
   }
 
-  /// The annotations from which ingress-nginx writes a directive.
+  /// Maps an nginx directive to the annotations from which ingress-nginx generates it.
   private static let annotations: [String: [String]] = [
     "client_max_body_size": ["proxy-body-size"], "auth_basic": ["auth-type"],
     "deny": ["whitelist-source-range", "allowlist-source-range", "denylist-source-range"],
   ]
 
+  /// Explains a backend's 404 for a path that the rule rewrote, or forwarded with its prefix.
   private func unknownPath(of rule: ProxyRule, _ upstream: [Reason]) -> Reason? {
     let setting: String =
       controller == .ingress ? ProxyRule.annotationKey("rewrite-target") : "URLRewrite"
-    guard
+    let isUnchanged: Bool =
       controller == .ingress
-        ? rule.annotation("rewrite-target") == rewriteTarget : !hasChanged(rule),
-      let (action, fix) = answer.unknownPath(under: rule.stem, setting: setting)
+      ? rule.annotation("rewrite-target") == rewriteTarget : !hasChanged(rule)
+    guard isUnchanged, let (action, fix) = answer.unknownPath(under: rule.stem, setting: setting)
     else { return nil }
     var found: Reason = reason(rule, "rewrite-target", action, fix: fix)
     found.evidence += investigation.backendLog(of: request)
@@ -145,7 +158,7 @@ package struct ControllerDecision {
 
   private var rewriteTarget: String? { answer.rewrite?.arguments.dropFirst().first }
 
-  /// A rewrite that drops the rest of the path, whatever the backend answers.
+  /// Reports a rewrite that discards the rest of the path, regardless of the backend's response.
   var lostPath: Reason? {
     guard let target = rewriteTarget, let rule, rule.annotation("rewrite-target") == target,
       let sent = answer.forwarded?.request.path, sent != answer.path,
@@ -169,7 +182,8 @@ package struct ControllerDecision {
         ), fix: fix)
     }
     guard !target.contains("$") else { return nil }
-    // One page for every path may be intended, but not in place of a file such as a style sheet.
+    // Serving one page for every path may be intended, but not when a file such as a style sheet
+    // was requested.
     let isFile: Bool =
       answer.path.split(separator: "/").last.map { $0.contains(".") && $0 != "index.html" } ?? false
     return reason(
@@ -180,11 +194,16 @@ package struct ControllerDecision {
     ).with(isFile ? .fault : .remark)
   }
 
+  /// Reports the annotation that causes a redirect loop.
   func loop(to target: String) -> Reason? {
     let names: [String] =
-      answer.location != nil
-      ? ["temporal-redirect", "permanent-redirect", "rewrite-target"]
-      : answer.ownStatus == 308 ? ["force-ssl-redirect", "ssl-redirect"] : ["app-root"]
+      if answer.location != nil {
+        ["temporal-redirect", "permanent-redirect", "rewrite-target"]
+      } else if answer.ownStatus == 308 {
+        ["force-ssl-redirect", "ssl-redirect"]
+      } else {
+        ["app-root"]
+      }
     guard let rule, let name = names.first(where: { rule.annotation($0) != nil }) else {
       return nil
     }
@@ -198,7 +217,7 @@ package struct ControllerDecision {
         "重定向到由其他规则处理的 URL，或删除该注解"))
   }
 
-  /// The effect of an Ingress's annotation, or of a route's filters.
+  /// Builds a reason that attributes `action` to an Ingress's annotation or a route's filters.
   private func reason(_ rule: ProxyRule, _ annotation: String, _ action: Text, fix: Text) -> Reason
   {
     let value: String? = rule.annotation(annotation)

@@ -6,7 +6,8 @@ import Servers
 
 // Connects nginx's decisions with the Ingresses and routes that configure it.
 extension Investigation {
-  /// The learner's own file behind a bind-mounted configuration, with the line if only one has the directive.
+  /// Returns the learner's file behind a bind-mounted nginx configuration. The line number is
+  /// included if exactly one line has the directive.
   func origin(ofDirective name: String, in path: String, at place: Place) -> Origin? {
     guard place.machineName == Place.workstationName,
       let volume = account(at: place)?.surroundings.volumes.holding(path),
@@ -24,7 +25,7 @@ extension Investigation {
       from: .file(file.fromHome, line: found.count == 1 ? found[0] + 1 : nil))
   }
 
-  /// The log in which a proxy's backend names the path that it got.
+  /// Returns the backend's log as evidence of the path that the proxy forwarded.
   func backendLog(of request: SentRequest) -> [Evidence] {
     guard let place = request.upstream.first?.server?.place,
       request.upstream.first?.decision != nil, let sent = request.decision?.forwarded?.request
@@ -81,7 +82,7 @@ extension Investigation {
       ? nil : world.ingressStore.neglect(of: ingress)
   }
 
-  /// Why a rule leads to no server.
+  /// Explains why a rule's backend Service cannot serve requests; nil if it can.
   func backend(of rule: ProxyRule, hasFailed: Bool = false) -> Reason? {
     if rule.isRedirect { return nil }
     let title: String = rule.owner.title

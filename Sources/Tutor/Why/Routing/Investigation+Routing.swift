@@ -26,10 +26,11 @@ extension Investigation {
     -> [Reason]
   {
     let all: [ServicePort] = service.spec.ports.filter { $0.protocol == kind }
-    let own: ServicePort? = all.first { $0.port == port || $0.nodePort == port }
-    return reasons(of: service, own, named: "\(port)/\(kind)", hasFailed: true)
+    let servicePort: ServicePort? = all.first { $0.port == port || $0.nodePort == port }
+    return reasons(of: service, servicePort, named: "\(port)/\(kind)", hasFailed: true)
   }
 
+  /// Explains a Service's port. `port` is nil if the Service has no port called `name`.
   func reasons(
     of service: Object<Service>, _ port: ServicePort?, named name: String, hasFailed: Bool
   ) -> [Reason] {
@@ -47,7 +48,7 @@ extension Investigation {
     return [reason]
   }
 
-  /// The Service that has an address, or a node port if the address is a node's.
+  /// Returns the Service that has this address or, if the address is a node's, this node port.
   package func service(at address: String, _ port: UInt16) -> Object<Service>? {
     all(Service.self).first { service in
       let balancers = service.status.loadBalancer["ingress"]?.array?.map { $0["ip"]?.string } ?? []
@@ -99,6 +100,7 @@ extension Investigation {
     ]
   }
 
+  /// Explains why a LoadBalancer Service has no external IP.
   private func pending(_ service: Object<Service>) -> Reason? {
     guard service.spec.type == "LoadBalancer", service.status.loadBalancer["ingress"]?[0] == nil,
       service.spec.externalIPs.isEmpty
@@ -124,6 +126,7 @@ extension Investigation {
     return reason.blocked(by: .component(.cloudControllerManager))
   }
 
+  /// Describes what a NetworkPolicy does, or reports that the network plugin does not enforce it.
   private func effect(of policy: Object<NetworkPolicy>) -> Reason {
     let pods: [Object<Pod>] = world.api.store.pods(of: policy)
     let title = policy.title

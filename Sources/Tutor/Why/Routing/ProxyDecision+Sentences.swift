@@ -2,7 +2,8 @@ import Cluster
 import Messages
 import Servers
 
-// What nginx did, for a hand-written configuration and a controller's alike. An action lacks its subject.
+// Describes what nginx did, for both hand-written and generated configurations. An `action` is a
+// sentence without its subject, which the caller adds.
 extension ProxyDecision {
   /// - Parameter setting: the directive or annotation that the learner would change.
   func effect(of line: ConfigurationLine, setting: String) -> (action: Text, fix: Text) {

@@ -1,6 +1,7 @@
 import Narration
 
-/// The components that act on a pod, always in the same places.
+/// A fixed text diagram of the components that act on a pod, which highlights the one that made a
+/// change.
 package struct ActorDiagram {
   package static let width: Int = 60
   private let actor: String
@@ -10,7 +11,7 @@ package struct ActorDiagram {
     actor = name.hasSuffix("-controller") ? "kube-controller-manager" : name
   }
 
-  /// Brackets mark the actor without color too.
+  /// Formats a component's name. Brackets identify the actor even without color.
   private func box(_ name: String) -> TintedText {
     name == actor ? TintedText("[\(name)]", .actor) : TintedText(" \(name) ", nil)
   }

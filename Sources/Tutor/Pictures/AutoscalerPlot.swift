@@ -8,7 +8,8 @@ import Typography
 package struct AutoscalerPlot {
   package typealias Version = (at: Instant, scaler: Object<HorizontalPodAutoscaler>)
 
-  /// The values from a moment on, in seconds since the start of the plot.
+  /// The values that hold from `second` until the next sample. `second` counts from the plot's
+  /// start.
   private struct Sample {
     let second: Int64
     let metric: Int64?
@@ -19,6 +20,7 @@ package struct AutoscalerPlot {
   private static let margin: Int = 7
 
   private let samples: [Sample]
+  /// The length of the time axis, in seconds.
   private let span: Int64
   private let target: Int64
   private let unit: String
@@ -56,12 +58,20 @@ package struct AutoscalerPlot {
     self.span = span
     self.language = language
     target = max(1, amount(source?["target"]) ?? 1)
-    unit = isPercentage ? "%" : name == "memory" ? "Mi" : "m"
+    unit =
+      if isPercentage {
+        "%"
+      } else if name == "memory" {
+        "Mi"
+      } else {
+        "m"
+      }
     let kind = isPercentage ? Text("utilization", "利用率") : Text("per pod", "每 Pod 用量")
     title = "hpa/\(scaler.name) \(name) \(kind[language])"
   }
 
-  /// The part of a metric's spec or status that its type names.
+  /// Returns the field of a metric's spec or status that its type selects, such as `resource` for
+  /// the type `Resource`.
   private static func source(of metric: Value?) -> Value? {
     guard let type = metric?["type"]?.string else { return nil }
     return metric?[type.prefix(1).lowercased() + type.dropFirst()]
@@ -84,15 +94,17 @@ package struct AutoscalerPlot {
     let metrics = intervals.map { $0.compactMap(\.metric).max() }
     let replicas = intervals.map { $0.map(\.replicas).max() }
     let peak = metrics.compactMap { $0 }.max() ?? 0
+    // Choose a row height that fits the peak and puts the target exactly on a row.
     let half = target % 2 == 0 ? target / 2 : target
     let step =
       peak <= half *| Self.rows ? half : peak.dividedRoundingUp(by: target *| Self.rows) *| target
-    let most = max(1, replicas.compactMap { $0 }.max() ?? 1)
-    let replicaStep = most.dividedRoundingUp(by: Self.rows + 1)
+    let maxReplicas = max(1, replicas.compactMap { $0 }.max() ?? 1)
+    let replicaStep = maxReplicas.dividedRoundingUp(by: Self.rows + 1)
     var lines = [heading]
     lines += Self.chart(metrics, step: step, rows: Self.rows, unit: unit, target: target)
     lines.append(Text("desired replicas", "期望副本数")[language])
-    lines += Self.chart(replicas, step: replicaStep, rows: most.dividedRoundingUp(by: replicaStep))
+    lines += Self.chart(
+      replicas, step: replicaStep, rows: maxReplicas.dividedRoundingUp(by: replicaStep))
     let indent = String(repeating: " ", count: Self.margin)
     let third = Int(width) / 3
     let ticks = (0...2).map { Self.clock(span * $0 / 3).padded(to: third) }.joined()
@@ -126,7 +138,7 @@ package struct AutoscalerPlot {
 
   // MARK: Sentences
 
-  /// The latest changes in the number of replicas, the peak and the present.
+  /// The plot for a screen reader: the latest replica changes, the peak and the current values.
   package var sentences: String {
     func describe(_ sample: Sample, at second: Int64, _ label: Text = .none) -> String {
       let value = sample.metric.map { "\($0)\(unit)" } ?? Text("unknown", "未知")[language]

@@ -5,13 +5,14 @@ import Resources
 import Snapshots
 import Typography
 
-/// The programs of a cluster: which machine each runs on, which one asks which, and what is down.
+/// The diagram that `map cluster` prints: the cluster's components, their machines, their
+/// connections to the API server, and which of them are down.
 package struct ControlPlanePicture {
   @Shared private var world: World
   private let language: Language
   private let columns: Int
   private let status: ClusterStatus
-  /// More nodes than this are counted and not drawn.
+  /// The maximum number of nodes that are drawn. Further ones are counted.
   private static let shownNodes = 12
 
   package init(_ world: World, _ language: Language, columns: Int) {
@@ -59,7 +60,7 @@ package struct ControlPlanePicture {
     ]
   }
 
-  /// A machine's name, marked where no message passes between it and the API server.
+  /// Returns a machine's name, marked if it is cut off from the API server.
   private func title(_ node: String) -> TintedText {
     guard world.faults.cutOff.contains(node) else { return "\(node)" }
     return TintedText(node + "  ✗ " + ClusterStatus.cutOff[language], .health(.down))
@@ -67,7 +68,7 @@ package struct ControlPlanePicture {
 
   private var memberLines: [TintedText] { status.etcdMembers.map(line) }
 
-  /// With several control planes: each machine with its programs, and which of them lead or stand by.
+  /// For several control plane nodes: each machine with its components and their leader status.
   private var machineLines: [TintedText] {
     world.controlPlaneNodes.flatMap { (node: String) -> [TintedText] in
       [title(node)] + status.controlPlane(on: node).map { "  \(line($0))" }
@@ -82,7 +83,7 @@ package struct ControlPlanePicture {
 
   private var shownNodes: ArraySlice<String> { world.kubelets.names.prefix(Self.shownNodes) }
 
-  // MARK: Drawn
+  // MARK: Diagram
 
   package var text: TintedText {
     let store = memberLines
@@ -95,13 +96,15 @@ package struct ControlPlanePicture {
     let isShared = world.controlPlaneNodes.count > 1
     if isShared { plane = machineLines + cloudLines("") }
     let width = max(40, plane.map(\.displayWidth).max() ?? 0)
-    let place =
-      world.isManaged
-      ? say(", run by the provider", "（由云厂商管理）")
-      : isShared
-        ? say(", behind a load balancer", "（位于负载均衡器之后）")
-        : world.controlPlaneNode.map { " (\($0))" } ?? ""
-    var lines = box(say("control plane", "控制平面") + place, plane, width)
+    let location: String =
+      if world.isManaged {
+        say(", run by the provider", "（由云厂商管理）")
+      } else if isShared {
+        say(", behind a load balancer", "（位于负载均衡器之后）")
+      } else {
+        world.controlPlaneNode.map { " (\($0))" } ?? ""
+      }
+    var lines = box(say("control plane", "控制平面") + location, plane, width)
     let client = " ◀── kubectl"
     if width + 4 + client.displayWidth <= columns {
       lines[1].append(client, nil)
@@ -149,9 +152,9 @@ package struct ControlPlanePicture {
     return [top] + body + [TintedText("└\(rule(width + 2))┘", .faint)]
   }
 
-  // MARK: Told
+  // MARK: Sentences
 
-  /// The same in sentences, for those who do not see it.
+  /// The diagram as sentences, for a screen reader.
   package var sentences: String {
     let store = memberLines.concatenated(by: ", ").plain
     var lines = [

@@ -9,7 +9,7 @@ package struct HopPage {
   private let walk: TraceWalk
   private let snapshot: Snapshot
   private let hashes: NameHashes
-  /// Nil for everything.
+  /// The optional details to show; nil shows all of them.
   private let details: [HopDetail]?
 
   private var language: Language { snapshot.language }
@@ -47,7 +47,7 @@ package struct HopPage {
 
   private func shows(_ detail: HopDetail) -> Bool { details?.contains(detail) ?? true }
 
-  /// The frames so far, without the address resolution that ran ahead of the packet.
+  /// The frames up to the current hop. ARP frames are omitted unless the current frame is one.
   private var journey: [FrameObservation] {
     walk.steps[...walk.position].filter { step.isResolution || !$0.isResolution }.map(\.frame)
   }
@@ -72,7 +72,7 @@ package struct HopPage {
     let frame: FrameObservation = step.frame
     let isIn: Bool = frame.direction == .incoming
     let number: Int = walk.position + 1
-    // A lesson keeps the word hop for routers.
+    // Lessons reserve the word "hop" for routers, so they say "point".
     let point = Text(
       "\(walk.title), point \(number) of \(walk.count)", "\(walk.title)，观测点 \(number)/\(walk.count)"
     )

@@ -23,25 +23,27 @@ struct NetworkExcerpt {
     let roots = live.filter { fabric.machines[$0.machine.index].namespace == $0.id }
     let switches = roots.filter(\.isSwitch)
     let hosts = roots.filter { !$0.isSwitch }
-    // Docker's hosts come last among the machines, and would be the first to be cut off.
-    let wanted =
+    // In an overview, put Docker hosts first. They are last in the fabric and would be cut off.
+    let preferred =
       path.isEmpty
       ? (live.filter { $0.ownName != nil } + hosts.filter(\.hasDockerBridge) + hosts).map(\.machine)
       : path.map { fabric.space($0).machine }
     let candidates = Set(hosts.map(\.machine))
     var chosen: [MachineID] = []
-    for machine in wanted where chosen.count < Self.machineLimit {
+    for machine in preferred where chosen.count < Self.machineLimit {
       if candidates.contains(machine), !chosen.contains(machine) { chosen.append(machine) }
     }
     omittedMachines = hosts.count - chosen.count
     spaces = switches
-    // A path leaves less room for the namespaces that it does not visit.
+    // With a path, fewer unvisited namespaces are shown.
     let room = path.isEmpty ? Self.namespaceLimit : Self.namespaceLimit / max(1, chosen.count)
     for machine in chosen {
       add(fabric.space(fabric.machines[machine.index].namespace), live, path: path, room: room)
     }
   }
 
+  /// Adds a machine's root namespace and some of its other namespaces. Those on `path` and named
+  /// ones come first, and others fill up to `room`.
   private mutating func add(
     _ root: NetworkNamespace, _ live: [NetworkNamespace], path: [NamespaceID], room: Int
   ) {

@@ -5,17 +5,19 @@ import Resources
 import Snapshots
 import Tree
 
-// A command's changes as a page plays them: a few beats, and a sentence about the outcome.
+// Summarizes a command's changes for the web page: a few *beats* (key changes that are animated in
+// order), and a sentence about the outcome.
 extension Snapshot {
   private static let beatLimit: Int = 4
-  /// The kinds that tell most of a story come first. All others follow.
+  /// The most significant kinds of change, in order. All other kinds rank below them.
   private static let beatKinds: [VisibleChange.Kind] = [
     .fault, .configured, .dropped, .rejected, .unschedulable, .evicted, .backOff, .notReady,
     .created, .terminating, .ready, .exited, .restarted, .started, .built, .deleted, .scaled,
     .bound,
   ]
 
-  /// The indices of the changes that play, in order. Each is the last of its kind for one kind of subject.
+  /// Returns the indices of the changes to animate, in order. Each is the last change of its kind
+  /// for one kind of subject.
   package static func beats(of changes: [VisibleChange]) -> [Int] {
     let groups: [String: [Int]] = Dictionary(grouping: changes.indices) {
       "\(changes[$0].kind.rawValue) \(changes[$0].subject.objectKind ?? -1)"
@@ -25,7 +27,8 @@ extension Snapshot {
       .prefix(beatLimit).sorted()
   }
 
-  /// The result of the last request and the present state of what changed, or else the last beat.
+  /// Summarizes the result of the last request and the current state of what changed. If there is
+  /// neither, returns the sentence of the last beat.
   package func outcome(of changes: [VisibleChange], since earlier: Snapshot?) -> String {
     let sent: [RequestTally] = earlier.map { traffic(since: $0.trafficMark) } ?? []
     var states: [Text] = sent.suffix(1).map {
@@ -106,7 +109,8 @@ extension Snapshot {
 }
 
 extension Record {
-  /// True for a pod's workload and a ReplicaSet's Deployment. Other owner references may form a cycle.
+  /// True if this is a pod's workload or a ReplicaSet's Deployment. Only such owner references are
+  /// followed, because others may form a cycle.
   fileprivate func ranksAbove(_ other: any Record) -> Bool {
     other is Object<Pod>
       ? !(self is Object<Pod>) && !progress.isEmpty

@@ -7,7 +7,7 @@ import Why
 
 // The page that `forward` and `rewind` print.
 extension Snapshot {
-  /// The same text for a stop, from whichever side it is reached.
+  /// Returns the page for a stop. It is the same whether `forward` or `rewind` reached the stop.
   package func page(at cursor: ChangeCursor) -> TintedText {
     let log: ChangeLog = cursor.log
     let count: Int = cursor.count
@@ -18,7 +18,7 @@ extension Snapshot {
       text.append(row(change, number: count - command.changes.lowerBound, since: command.at))
       text.append(picture(at: change))
       let choices: TintedText = choiceLines(at: change)
-      // What came before a binding does not explain its node or volume.
+      // For a binding, the choice explains the node or volume, and the preceding change does not.
       if change.kind != .bound || choices.isEmpty, let cause = cause(of: change, in: log.world) {
         text.append(labeled(cause.label, cause.text))
       }
@@ -27,7 +27,7 @@ extension Snapshot {
       text.append(Text("Nothing has changed yet.\n", "还没有任何变化。\n")[language], nil)
       text.append(picture(at: log.changes[0]))
     }
-    // A change that has not happened yet is not given away.
+    // Do not reveal a change that has not happened yet.
     guard count < log.changes.count, log.changes[count].place <= timeline.branch.tip,
       let next = log.command(ofChange: count)
     else { return hashes.dimmed(text) }
@@ -39,13 +39,14 @@ extension Snapshot {
     return hashes.dimmed(text)
   }
 
-  /// With its sentence, its cause and the next change, a picture must fit 24 rows.
+  /// Returns the picture at a change, limited so that the whole page fits 24 rows.
   package func picture(at change: VisibleChange) -> TintedText {
     CardText(Illustrator(self, focus.at(change)).cards, for: self)
       .text(rows: focus.framing == nil ? 7 : 12)
   }
 
-  /// A lesson that waits at a walk's pause, or for a diagnosis, may be asking for exactly this.
+  /// Returns the choices behind a change. They are hidden while a lesson is paused or hides causes,
+  /// because the lesson may be asking the learner for them.
   private func choiceLines(at change: VisibleChange) -> TintedText {
     guard !hidesCauses, !isPaused else { return "" }
     let investigation = Investigation(self)

@@ -9,10 +9,11 @@ import Tree
 
 // The Packet scene of the live view.
 extension Snapshot {
-  /// The most nodes and pods for which the network is built only to be drawn.
+  /// The maximum number of nodes and pods for which a network is built just to draw it.
   private static let drawnNetworkLimit: Int = 1000
 
-  /// `PacketSceneData` in `types/packet.d.ts`; null where there is no network, or building it would take too long.
+  /// The scene as `PacketSceneData` in `types/packet.d.ts`. Null if there is no network or building
+  /// it would take too long.
   package var packetScene: Value {
     var cache = SceneCache()
     return packetScene(&cache)
@@ -37,7 +38,8 @@ extension Snapshot {
     return tree
   }
 
-  /// The model keeps no frames, so one packet is sent again in a copy. Nil if that ends differently.
+  /// Traces a ping by sending it again in a copy of the world, because frames are not recorded.
+  /// Returns nil if the result differs from the original's.
   private func path(of ping: SentRequest) -> Value? {
     var copy: World = world
     let size: Int? = ping.arguments.drop { $0 != "-s" }.dropFirst().first.flatMap { Int($0) }

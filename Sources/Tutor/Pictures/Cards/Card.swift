@@ -2,29 +2,34 @@ import Cluster
 import Narration
 import Tree
 
-/// One thing in a picture. The terminal draws it as a row (`CardText`), and the page as a box.
+/// One thing in a picture, such as a pod or a node. The terminal draws it as a row (`CardText`),
+/// and the web page as a box (`CardGraph`).
+///
+/// Cards form trees: `parts` are drawn inside a card, and `children` at the end of a link from it.
 package struct Card: Hashable, Sendable {
+  /// One detail on a card, such as a label or a restart count.
   package struct Fact: Hashable, Sendable {
     package enum Tone: String, Sendable { case match, mismatch }
 
-    /// What the text is, such as `cpu`; empty if the text speaks for itself.
+    /// The fact's name, such as `cpu`; empty if the text needs none.
     var label: String = ""
     var text: String
     var tone: Tone?
     /// True for a short token, such as a label or an image, which the page draws as a chip.
     var isTag: Bool = false
-    /// The used share of a capacity and the share that is asked for on top of it, in percent.
+    /// The segments of a bar, in percent of capacity: the used share, then any share that a pending
+    /// pod requests.
     var meter: [Int] = []
-    /// True for what a customer reads on the response, which a page draws large.
+    /// True for the heading of an HTTP response, which the web page draws large.
     var isHeading: Bool = false
-    /// True if a page shows it only on the subject.
+    /// True for an unremarkable fact, which the web page shows only on the picture's subject.
     var isRoutine: Bool = false
   }
 
-  /// A part in requests, which decides where a page puts a pod or a machine.
+  /// A card's role in a request, which determines where the web page places a pod or machine.
   enum Role: String, Sendable { case client, proxy }
 
-  /// The real requests on a link, and the link's place on their path.
+  /// The number of requests that crossed a link, and the link's index along their path.
   struct Traffic: Hashable, Sendable {
     var count: Int
     let hop: Int
@@ -32,34 +37,35 @@ package struct Card: Hashable, Sendable {
 
   /// One request of a stream.
   struct Journey: Hashable, Sendable {
-    /// The IDs of the cards that it passes, from its client on.
+    /// The IDs of the cards that the request passes, starting with its client.
     let cards: [String]
     let isServed: Bool
   }
 
-  /// The ID of a child that only says that there are none.
+  /// The ID of a placeholder child, such as "no endpoints", that says that a list is empty.
   static let absenceID: String = "None"
 
-  /// The same as the thing's ID in the scenes. Trees can repeat a thing, and `CardGraph` does not.
+  /// The thing's ID, which is the same as in the scenes, such as `Pod default/web-1`. An ID may
+  /// occur several times in card trees, but only once in a `CardGraph`.
   var id: String
-  /// Empty for a note, such as the count of what is left out.
+  /// Empty for a card without a kind label, such as the count of omitted items.
   var kind: String
   var name: String
   var state: String = ""
   var health: Health?
   var facts: [Fact] = []
-  /// What is inside it, in order: a pod's containers, a node's pods, an image's layers.
+  /// The cards inside this one, in order: a pod's containers, a node's pods or an image's layers.
   var parts: [Card] = []
-  /// What it owns or leads to.
+  /// The cards that this one owns or links to.
   var children: [Card] = []
   /// The label of the arrow from its parent, which may be empty; nil if the parent owns it.
   var arrow: String?
-  /// What its parent does to it.
+  /// The kind of the link from its parent.
   var relation: CardGraph.Link.Kind = .owns
   var traffic: Traffic?
-  /// The requests that a client sends again and again on a page.
+  /// For a client, the sample of requests that the web page animates in a loop.
   var stream: [Journey] = []
-  /// Its icon, if it stands for another thing than its ID names.
+  /// Overrides the icon that would be derived from `id`.
   var form: String?
   /// True if the arrow points back to its parent.
   var isReply: Bool = false
@@ -69,14 +75,14 @@ package struct Card: Hashable, Sendable {
   var isGoal: Bool = false
   /// True for a pod that the picture names, which keeps its details.
   var isNamed: Bool = false
-  /// True if it is only on the stage, and the step is about something else.
+  /// True for context from the `Stage`, as opposed to what the current step is about.
   var isBackdrop: Bool = false
-  /// True for a component whose state says no more than its health.
+  /// True for a component whose state adds nothing to its health, such as "running".
   var hasRoutineState: Bool = false
   var role: Role?
-  /// The ID of the card that a page puts it in, if that is in the picture.
+  /// The ID of the card that contains this one on the web page, if that card is in the picture.
   var home: String?
-  /// The root cause that `why` found, if this thing has it.
+  /// The root cause that `why` found, if it is in this thing.
   var cause: String = ""
 
   init(_ kind: String, _ name: String, id: String? = nil, state: String = "") {
@@ -86,16 +92,17 @@ package struct Card: Hashable, Sendable {
     self.state = state
   }
 
-  /// The card and all below it.
+  /// This card and all its descendants.
   var all: [Card] { [self] + (parts + children).flatMap(\.all) }
 
+  /// Applies `change` to this card and all its descendants.
   mutating func update(_ change: (inout Card) -> Void) {
     change(&self)
     for index in parts.indices { parts[index].update(change) }
     for index in children.indices { children[index].update(change) }
   }
 
-  /// Its kind in English; empty for a note.
+  /// The name of the default icon, derived from the kind or ID; empty for a note.
   private var icon: String {
     if ["container", "init", "sidecar", "ephemeral"].contains(kind) { return "Container" }
     if id == "Host " + Place.outsideName { return "Client" }
@@ -104,7 +111,7 @@ package struct Card: Hashable, Sendable {
       ?? word
   }
 
-  /// A `Card` of `Web/Data/js/types/frame.d.ts`.
+  /// The card as JSON: a `Card` in `Web/Data/js/types/frame.d.ts`.
   package var tree: Value {
     let facts: [Value] = facts.map {
       Self.object([
@@ -127,7 +134,7 @@ package struct Card: Hashable, Sendable {
     ])
   }
 
-  /// An object without its empty fields.
+  /// Builds a JSON object, omitting empty and false fields.
   private static func object(_ fields: [(String, Value)]) -> Value {
     .object(Fields(fields.filter { ![.string(""), .array([]), .bool(false)].contains($0.1) }))
   }

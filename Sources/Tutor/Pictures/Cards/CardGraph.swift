@@ -1,6 +1,7 @@
 import Tree
 
-/// A picture for a page: one card for each thing, and typed links between any two.
+/// A picture for the web page. It merges card trees into a graph with one card for each ID and
+/// typed links between cards.
 package struct CardGraph: Hashable, Sendable {
   struct Link: Hashable, Sendable {
     enum Kind: String, Sendable { case owns, selects, mounts, uses, routes, sends, blocked }
@@ -14,34 +15,37 @@ package struct CardGraph: Hashable, Sendable {
 
   /// The IDs in reading order.
   private(set) var order: [String] = []
-  /// Without their parts and children.
+  /// The cards by ID, with their `parts` and `children` removed.
   var cards: [String: Card] = [:]
-  /// The ID of the card that each part is in.
+  /// Maps each nested card's ID to the ID of the card that contains it.
   private(set) var holders: [String: String] = [:]
   private(set) var links: [Link] = []
 
-  /// Adds a tree, and returns the ID of its root. A thing that has a card already gains the new facts.
+  /// Adds a card tree and returns the ID of its root. If a card with the same ID exists, the two
+  /// are merged.
+  ///
+  /// - Parameter scope: The ID of the parent card.
   @discardableResult
   mutating func add(_ tree: Card, under scope: String = "", isPart: Bool = false) -> String {
     var card: Card = tree
     card.parts = []
     card.children = []
-    // A note belongs to one list, and a layer is drawn in each stack that shares it.
+    // Give each list's "more" note, and each stack's copy of a shared layer, a unique ID.
     if card.id == "More" || card.kind == "layer" {
       card.id += " in " + scope
       while card.kind == "layer", cards[card.id] != nil { card.id += "+" }
     }
-    if var known = cards[card.id] {
-      let facts: [Card.Fact] = card.facts.filter { !known.facts.contains($0) }
-      known.facts += facts
-      known.isMarked = known.isMarked || card.isMarked
-      if known.cause.isEmpty { known.cause = card.cause }
-      if known.state.isEmpty { known.state = card.state }
-      known.isBackdrop = known.isBackdrop && card.isBackdrop
-      known.role = known.role ?? card.role
-      if known.stream.isEmpty { known.stream = card.stream }
-      known.health = known.health ?? card.health
-      cards[card.id] = known
+    if var existing = cards[card.id] {
+      let facts: [Card.Fact] = card.facts.filter { !existing.facts.contains($0) }
+      existing.facts += facts
+      existing.isMarked = existing.isMarked || card.isMarked
+      if existing.cause.isEmpty { existing.cause = card.cause }
+      if existing.state.isEmpty { existing.state = card.state }
+      existing.isBackdrop = existing.isBackdrop && card.isBackdrop
+      existing.role = existing.role ?? card.role
+      if existing.stream.isEmpty { existing.stream = card.stream }
+      existing.health = existing.health ?? card.health
+      cards[card.id] = existing
     } else {
       order.append(card.id)
       cards[card.id] = card
@@ -68,7 +72,7 @@ package struct CardGraph: Hashable, Sendable {
         labels: [child.arrow ?? ""].filter { !$0.isEmpty }, traffic: child.traffic))
   }
 
-  /// Puts a card inside another. If it is in one already, it is linked instead.
+  /// Puts a card inside another. If it already has a container, it is linked to `holder` instead.
   mutating func nest(_ id: String, in holder: String) {
     guard holders[id] != holder, !isWithin(holder, id) else { return }
     if holders[id] == nil { holders[id] = holder } else { connect(id, .uses, holder) }
@@ -80,7 +84,7 @@ package struct CardGraph: Hashable, Sendable {
 
   /// Links two cards, if both are in the picture and nothing joins them yet.
   mutating func connect(_ from: String, _ kind: Link.Kind, _ to: String, label: String = "") {
-    // A chain of causes has only the general kind of link.
+    // An ownership link replaces the generic `uses` link that a chain of causes adds.
     if kind == .owns { links.removeAll { $0.from == from && $0.to == to && $0.kind == .uses } }
     guard cards[from] != nil, cards[to] != nil, !isWithin(from, to), !isWithin(to, from),
       !links.contains(where: { $0.from == from && $0.to == to || $0.from == to && $0.to == from })
@@ -88,7 +92,8 @@ package struct CardGraph: Hashable, Sendable {
     links.append(Link(from: from, to: to, kind: kind, labels: label.isEmpty ? [] : [label]))
   }
 
-  /// What requests did replaces what they could do, and the counts of equal links add up.
+  /// Adds a link from a card tree. A link with real traffic replaces parallel links without any,
+  /// and the counts of equal links are summed.
   private mutating func add(_ link: Link) {
     guard link.from != link.to else { return }
     let isParallel: (Link) -> Bool = { $0.from == link.from && $0.to == link.to }
@@ -108,7 +113,8 @@ package struct CardGraph: Hashable, Sendable {
     links[index].traffic?.count += link.traffic?.count ?? 0
   }
 
-  /// Only real requests are drawn as such. Without any, a Service merely selects its pods.
+  /// Turns a Service's `sends` links without traffic into `selects` links, so that only real
+  /// requests are drawn as requests.
   mutating func demoteIdleEndpoints() {
     for (index, link) in links.enumerated()
     where link.kind == .sends && link.traffic == nil && cards[link.from]?.kind == "Service" {

@@ -4,7 +4,7 @@ import Simulation
 import Snapshots
 import Typography
 
-/// Draws cards as rows of text.
+/// Draws cards as rows of text for the terminal.
 package struct CardText {
   private struct Row {
     /// The branch of a tree, before the first cell.
@@ -29,13 +29,14 @@ package struct CardText {
     for index in rows.indices { rows[index].cells = rows[index].cells.map(hashes.dimmed) }
   }
 
-  /// The picture in at most this many rows, or as sentences.
+  /// Returns the picture in at most `limit` rows, as sentences in accessible mode.
   package func text(rows limit: Int) -> TintedText {
     let rows: [Row] = trimmed(to: limit)
     guard !isAccessible else { return TintedText(sentences(rows), nil) }
     var lines: [TintedText] = Self.lines(rows) { $0 }
     let isWide: (TintedText) -> Bool = { $0.displayWidth > columns - 4 }
-    // If common columns do not fit, siblings align among themselves, as far as they can.
+    // If the shared columns are too wide, lay out each group of siblings separately, using the
+    // first layout that fits.
     let groups: [Int?: [Int]] = Dictionary(grouping: rows.indices) { rows[$0].parent }
     for group in lines.contains(where: isWide) ? Array(groups.values) : [] {
       let siblings: [Row] = group.map { rows[$0] }
@@ -46,8 +47,8 @@ package struct CardText {
       let shortened: [[TintedText]] = [siblings, pairs].map { Self.lines($0, cell: Self.short) }
       let aligned = ([Self.lines(siblings) { $0 }] + shortened)
         .first { !$0.contains(where: isWide) }
-      for (place, index) in group.enumerated() {
-        lines[index] = aligned?[place] ?? Self.lines([rows[index]], cell: Self.short)[0]
+      for (position, index) in group.enumerated() {
+        lines[index] = aligned?[position] ?? Self.lines([rows[index]], cell: Self.short)[0]
       }
     }
     return zip(rows, lines).map { (row: Row, line: TintedText) -> TintedText in
@@ -66,6 +67,8 @@ package struct CardText {
     }.joined()
   }
 
+  /// Appends the rows of a card and its descendants. `branch` is the tree prefix of the card's own
+  /// row, and `indent` that of the rows below it.
   private mutating func add(_ card: Card, branch: String, indent: String, parent: Int?) {
     let tint: Tint? = card.isMarked ? .changed : nil
     let title: TintedText = [
@@ -115,14 +118,14 @@ package struct CardText {
     for part in card.parts where !plain.contains(part) {
       add(part, branch: rail + "· ", indent: rail + "  ", parent: index)
     }
-    for (place, child) in card.children.enumerated() {
-      let isLast: Bool = place == card.children.count - 1
-      let joint: String =
-        (card.isPath ? "" : isLast ? "└" : "├")
-        + (child.arrow == nil ? " " : child.isReply ? "← " : "→ ")
+    for (position, child) in card.children.enumerated() {
+      let isLast: Bool = position == card.children.count - 1
+      let corner: String = isLast ? "└" : "├"
+      let arrow: String = child.isReply ? "← " : "→ "
+      let joint: String = (card.isPath ? "" : corner) + (child.arrow == nil ? " " : arrow)
       // A path without forks stays in one column.
-      let deeper: String =
-        card.isPath && child.isPath ? "" : (isLast ? " " : "│").padded(to: joint.count)
+      let siblingRail: String = isLast ? " " : "│"
+      let deeper: String = card.isPath && child.isPath ? "" : siblingRail.padded(to: joint.count)
       add(child, branch: indent + joint, indent: indent + deeper, parent: index)
     }
   }
@@ -131,8 +134,8 @@ package struct CardText {
     var text: String = fact.label.isEmpty ? fact.text : fact.label + " " + fact.text
     if !fact.meter.isEmpty, !isAccessible {
       let used: Int = min(10, max(0, (fact.meter[0] +| 5) / 10))
-      let asked: Int = min(10 - used, max(0, (fact.meter.dropFirst().reduce(0, +|) +| 9) / 10))
-      let cells: [(String, Int)] = [("#", used), ("+", asked), (".", 10 - used - asked)]
+      let requested: Int = min(10 - used, max(0, (fact.meter.dropFirst().reduce(0, +|) +| 9) / 10))
+      let cells: [(String, Int)] = [("#", used), ("+", requested), (".", 10 - used - requested)]
       text += " [" + cells.map { String(repeating: $0, count: $1) }.joined() + "]"
     }
     guard let tone = fact.tone else { return text }
@@ -140,6 +143,7 @@ package struct CardText {
     return text + (tone == .match ? Text(" (yes)", "（是）") : Text(" (no)", "（否）"))[language]
   }
 
+  /// Aligns rows in columns, after applying `cell` to each cell.
   private static func lines(_ rows: [Row], cell: (TintedText) -> TintedText) -> [TintedText] {
     let table: [[TintedText]] = rows.map { row in
       var cells: [TintedText] = row.cells.map(cell)
@@ -157,7 +161,7 @@ package struct CardText {
     }
   }
 
-  /// Generated names differ at their end, so a long one loses its middle.
+  /// Shortens long generated names by removing their middle, because they differ at the end.
   private static func short(_ cell: TintedText) -> TintedText {
     guard cell.plain.utf8.count > 24 else { return cell }
     var words: [ArraySlice<TintedText.Glyph>] = cell.glyphs.split(omittingEmptySubsequences: false)
@@ -172,8 +176,8 @@ package struct CardText {
     return TintedText(glyphs: words.joined(separator: space))
   }
 
-  /// Keeps the marked row with those above and directly under it, then the outline and its facts,
-  /// then those near the mark.
+  /// Selects the rows that fit `limit`, in this order of priority: the marked row and its
+  /// ancestors, its children, the tree's outline with its facts, and the rows nearest to the mark.
   private func trimmed(to limit: Int) -> [Row] {
     guard rows.count > limit else { return rows }
     let marked: Int = rows.firstIndex(where: \.isMarked) ?? 0
@@ -182,10 +186,18 @@ package struct CardText {
     var ranks: [Int] = []
     for (index, row) in rows.enumerated() {
       let isMain: Bool = parents.contains(index) || row.parent == nil || row.cells.count == 1
-      let own: Int =
-        ancestors.contains(index)
-        ? 0 : row.parent == marked ? 1 : isMain ? 2 : 2 + abs(index - marked)
-      ranks.append(max(own, row.parent.map { ranks[$0] } ?? 0))
+      // A lower rank is kept first, and no row ranks ahead of its parent.
+      let rank: Int =
+        if ancestors.contains(index) {
+          0
+        } else if row.parent == marked {
+          1
+        } else if isMain {
+          2
+        } else {
+          2 + abs(index - marked)
+        }
+      ranks.append(max(rank, row.parent.map { ranks[$0] } ?? 0))
     }
     let kept: [Int] = rows.indices.sorted { (ranks[$0], $0) < (ranks[$1], $1) }
       .prefix(max(limit - 1, ancestors.count)).sorted()
@@ -198,10 +210,12 @@ package struct CardText {
 
 extension Card {
   fileprivate var arrowhead: String {
-    isReply ? "←" : relation == .blocked && traffic != nil ? "✗" : "→"
+    if isReply { return "←" }
+    return relation == .blocked && traffic != nil ? "✗" : "→"
   }
 
-  /// True if it leads to exactly one card. The configuration that a proxy reads is no part of a path.
+  /// True if the card has exactly one outgoing arrow, other than a proxy's link to its
+  /// configuration.
   fileprivate var isPath: Bool {
     children.count == 1 && children[0].arrow != nil
       && !(role == .proxy && children[0].relation == .uses)

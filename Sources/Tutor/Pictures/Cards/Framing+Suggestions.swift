@@ -3,7 +3,8 @@ import Resources
 import Snapshots
 
 extension Framing {
-  /// The picture for a command whose idea the overview scenes do not show; nil for any other.
+  /// Suggests a picture for the last command, if the overview scenes would not show its effect.
+  /// Returns nil for any other command.
   package init?(suggestedByLastLineOf snapshot: Snapshot) {
     guard let line = snapshot.typed.last?.trimmed else { return nil }
     // The words of a here-document are not arguments.
@@ -36,6 +37,7 @@ extension Framing {
     }.prefix(2).map { $0.name }
   }
 
+  /// Returns the framing words for a command, which it recognizes heuristically from `words`.
   private static func words(for words: [String], _ line: EndedLine, _ world: World) -> [String] {
     func has(_ any: String...) -> Bool { any.contains(where: words.contains) }
     func after(_ any: String...) -> String? { words.drop { !any.contains($0) }.dropFirst().first }

@@ -4,7 +4,7 @@ import Snapshots
 import Why
 
 extension Illustrator {
-  /// The things on the chain of a `why` answer, from the symptom to the one that has the cause.
+  /// Returns the cards on the chain of a `why` answer, from the symptom to the root cause.
   func causeCards(to question: [String]) -> [Card] {
     guard !snapshot.hidesCauses, let answer = snapshot.answer(to: question), answer.isCause
     else { return [] }
@@ -15,7 +15,7 @@ extension Illustrator {
     add(answer.chain.map { illustrator.card(on: $0.subject) }, to: &path)
     let root: String = illustrator.card(on: answer.root.subject).id
     path[path.firstIndex { $0.id == root } ?? 0].cause = answer.root.sentence[language]
-    // What the cause is compared with: the nodes' capacity, or the labels of other pods.
+    // Add what the cause must be compared with: the nodes' capacity, or other pods' labels.
     let record: (any Record)? = Investigation(snapshot).record(of: answer.root.subject)
     let others = record.map { illustrator.cards(around: $0, kind: Catalog.services) } ?? []
     let isUnplaced: Bool = (record as? Object<Pod>)?.spec.nodeName == ""

@@ -6,7 +6,7 @@ import Snapshots
 import TLS
 import Tree
 
-// Whom credentials identify, and until when. Keys and tokens are never drawn.
+// Cards that show the identity and expiry of credentials. Keys and tokens are never drawn.
 extension Illustrator {
   /// A certificate file, or a kubeconfig with its users.
   func credentialCards(named subject: Framing.Subject) -> [Card] {
@@ -35,16 +35,16 @@ extension Illustrator {
     guard let certificate = Certificate.all(in: text)?.first else { return [] }
     let seconds: Int64 = certificate.notAfter - world.now.unixSeconds
     let days: Int64 = (seconds + 43_200) / 86_400
-    let left = Card.Fact(
+    let daysLeft = Card.Fact(
       label: say("days left", "剩余天数"), text: seconds < 0 ? say("expired", "已过期") : "\(days)",
       tone: seconds < 0 ? .mismatch : nil)
     let names: [Card.Fact] = certificate.subject.parts.prefix(4).map {
       Card.Fact(text: "\($0.type)=\($0.value)".oneLine.truncated(to: 48), isTag: true)
     }
-    return names + [left]
+    return names + [daysLeft]
   }
 
-  /// A simulated file. A relative path starts in the home directory.
+  /// Reads a simulated file. A relative path is resolved against the home directory.
   func text(ofFile name: String, at place: Place) -> String? {
     let path: String = FilePath.absolute(name, in: ShellSession.home)
     let file = try? world.fileView(at: place).find(path, world.files)

@@ -6,7 +6,7 @@ import Resources
 import Snapshots
 import Tree
 
-// The facts that a card has only if the framing names them.
+// Facts that a card shows only if the framing asks for them.
 extension Illustrator {
   func addDetails(of record: any Record, to card: inout Card) {
     if wants(.versions) { addVersions(of: record, to: &card) }
@@ -43,7 +43,7 @@ extension Illustrator {
   }
 
   private func lastLogLine(of pod: Object<Pod>) -> String {
-    // The store's history has no past logs.
+    // Logs exist only for the present, not for a picture rebuilt from the store's history.
     guard revision == snapshot.world.api.store.revision, let name = pod.spec.containers.first?.name,
       let log = world.log(at: .container(node: pod.spec.nodeName, pod: pod.runtimeUID, name: name))
     else { return "" }
@@ -68,9 +68,11 @@ extension Illustrator {
       let isServed: Bool = version["served"] == .bool(true)
       let isDeprecated: Bool = version["deprecated"] == .bool(true)
       let state: String = isDeprecated ? say("deprecated", "已弃用") : say("served", "提供服务")
-      card.note(
-        version.text(".name"), isServed ? state : say("not served", "不再提供"),
-        tone: !isServed ? .mismatch : isDeprecated ? nil : .match)
+      if isServed {
+        card.note(version.text(".name"), state, tone: isDeprecated ? nil : .match)
+      } else {
+        card.note(version.text(".name"), say("not served", "不再提供"), tone: .mismatch)
+      }
     }
     guard record is CustomObject else { return }
     card.note(say("written as", "写入时的版本"), tree.text(".metadata.managedFields[0].apiVersion"))
@@ -81,7 +83,7 @@ extension Illustrator {
     card.note(say("readable as", "可读取的版本"), served.map { $0.text(".name") }.joined(separator: ", "))
   }
 
-  /// The image of a static pod as its manifest has it, which is there even while the pod is not.
+  /// Reads a static pod's images from its manifest, which exists even while the pod does not.
   func images(ofComponent name: String, on node: String) -> [Card.Fact] {
     let host: String = node.isEmpty ? world.controlPlaneNodes.first ?? "" : node
     guard !host.isEmpty,
@@ -91,7 +93,7 @@ extension Illustrator {
     return pod.list(".spec.containers").map { Card.Fact(image: $0.text(".image")) }
   }
 
-  /// The last times at which a CronJob was due, since its oldest Job, and whether each has a Job.
+  /// Adds a CronJob's last six scheduled times since its oldest Job, and whether each has a Job.
   private func addRuns(of cron: Object<CronJob>, to card: inout Card) {
     // A Job's name ends with its scheduled time in minutes.
     let started: [Int64] = world.api.store.tables[Catalog.index(of: Job.self)]

@@ -10,8 +10,8 @@ extension Illustrator {
     guard !subject.kind.hasPrefix("host") else {
       return world.dockers.filter { subject.matches($0.host) }.map(card(ofHost:))
     }
-    let keeps = { subject.matches($0) || $0 == (subject.name ?? "") + ":latest" }
-    return world.dockers.flatMap { cards(subject.kind, in: $0, keeps) }
+    let isIncluded = { subject.matches($0) || $0 == (subject.name ?? "") + ":latest" }
+    return world.dockers.flatMap { cards(subject.kind, in: $0, isIncluded) }
   }
 
   func dockerCards(of subject: VisibleChange.Subject) -> [Card] {
@@ -69,7 +69,10 @@ extension Illustrator {
     return card
   }
 
-  private func cards(_ kind: String, in engine: DockerEngine, _ keeps: (String) -> Bool) -> [Card] {
+  /// Returns the cards of an engine's containers, images, networks or volumes, filtered by name.
+  private func cards(_ kind: String, in engine: DockerEngine, _ isIncluded: (String) -> Bool)
+    -> [Card]
+  {
     func card(_ prefix: String, _ name: String, _ state: String, _ parts: [Card]) -> Card {
       var card = Card(kind, name, id: "\(prefix) \(name)@\(engine.host)", state: state)
       card.parts = parts
@@ -81,19 +84,19 @@ extension Illustrator {
       engine.containers.filter(isUser).map { self.card(of: $0, in: engine) }
     }
     switch kind {
-    case "container": return users { keeps($0.name) }
+    case "container": return users { isIncluded($0.name) }
     case "image":
       return engine.images.flatMap { image in
-        image.tags.filter(keeps).map {
+        image.tags.filter(isIncluded).map {
           card("Image", $0, DockerUnits.size(image.size), layers(of: image, steps: lastBuild($0)))
         }
       }
     case "network":
-      return engine.networks.filter { !$0.subnet.isEmpty && keeps($0.name) }.map { net in
+      return engine.networks.filter { !$0.subnet.isEmpty && isIncluded($0.name) }.map { net in
         let isUser = { (one: DockerContainer) in one.endpoints.contains { $0.network == net.name } }
         return card("Network", net.name, net.subnet, users(isUser))
       }
-    default: return engine.volumes.map(\.name).filter(keeps).map { card("Volume", $0, "", []) }
+    default: return engine.volumes.map(\.name).filter(isIncluded).map { card("Volume", $0, "", []) }
     }
   }
 
@@ -133,7 +136,8 @@ extension Illustrator {
     return card
   }
 
-  /// The top layer first. Below the layers of a build, those of the base image are one card.
+  /// Returns an image's layers, top first. For a built image, the base image's layers form one
+  /// card.
   private func layers(of image: DockerImage, steps: [BuildStep] = []) -> [Card] {
     let all = image.layers.filter { !$0.isEmpty }
     var steps: [BuildStep] = all.allSatisfy(\.origin.isEmpty) ? [] : steps

@@ -4,16 +4,20 @@ import Resources
 import Snapshots
 
 extension Illustrator {
-  /// etcd's members, its keys with the latest write first, and their watchers. The word is a key
-  /// prefix or a kind. Without one, the keys are the last ones written outside system namespaces.
+  /// Returns a card for etcd with its members, its keys (latest write first) and their watchers.
+  ///
+  /// - Parameter word: A key prefix or a kind. If nil, the keys are the ones last written outside
+  ///   system namespaces.
   func etcdCards(under word: String?) -> [Card] {
     var store = Card("", "etcd", id: "Component etcd")
     store.state = say("revision \(revision)", "修订版本 \(revision)")
-    store.health = !world.etcd.hasQuorum ? .down : world.etcd.leader == nil ? .pending : .ok
+    store.health = world.etcd.leader == nil ? .pending : .ok
+    if !world.etcd.hasQuorum { store.health = .down }
     if !world.etcd.hasQuorum { store.note("", say("no quorum", "不足法定人数"), tone: .mismatch) }
     if wants(.quorum) { addQuorum(to: &store) }
     let folders: [String] = world.api.types.map { KeyPrefix($0).text }
     let prefix: String = word.map { snapshot.kind($0).map { folders[$0] } ?? $0 } ?? ""
+    // Rebuild each key's create revision, mod revision and version. Version 0 means deleted.
     var keys: [String: (id: String, first: Int64, last: Int64, count: Int)] = [:]
     for change in world.api.store.history where change.revision <= revision {
       let name: String = folders[change.kind] + change.key.text
@@ -26,7 +30,8 @@ extension Illustrator {
     }
     let all = keys.filter { $0.value.count > 0 || $0.value.id == subject.map(id(of:)) }
       .sorted { ($0.value.last, $0.key) > ($1.value.last, $1.key) }
-    let count: Int = framing.facts.contains(.plain) ? 0 : word == nil ? 3 : .max
+    let keyLimit: Int = word == nil ? 3 : .max
+    let count: Int = framing.facts.contains(.plain) ? 0 : keyLimit
     store.parts = world.etcd.members.count > 1 ? componentCards("etcd", on: "") : []
     store.parts += limited(Array(all.prefix(count)), keeping: { _ in false }) {
       var card = Card("", $0.key, id: $0.value.id)

@@ -9,7 +9,8 @@ import Why
 
 // The card of one API object: its state, and the facts that the framing asks for.
 extension Illustrator {
-  /// True if the framing names the fact, or names none and the situation suggests it.
+  /// True if a card should show a fact: the framing names it, or the framing names no facts and
+  /// `isSuggested` is true.
   func wants(_ fact: Framing.Fact, or isSuggested: Bool = false) -> Bool {
     framing.facts.isEmpty ? isSuggested : framing.facts.contains(fact)
   }
@@ -42,7 +43,7 @@ extension Illustrator {
       let text: String = card.kind == "Secret" && path != ".type" ? "" : tree.text(path)
       let keys: [Substring] = path.split(separator: ".")
       let isVague: Bool = ["name", "cpu", "memory"].contains(keys.last)
-      // A volume or a claim has no other resource, so `requests` or `capacity` says more.
+      // Label `requests.storage` as `requests`, because storage is a volume's only resource.
       let named: [Substring] = keys.last == "storage" ? keys.dropLast() : keys
       card.note(named.suffix(isVague ? 2 : 1).joined(separator: ".") + ":", text)
     }
@@ -58,15 +59,16 @@ extension Illustrator {
     "StorageClass": [".volumeBindingMode"],
   ]
 
-  /// An object's selector, or its labels compared with the picture's selector.
+  /// Returns an object's selector if it has one, and otherwise its labels, each marked by whether
+  /// it matches the picture's selector.
   private func labels(of record: any Record) -> [Card.Fact] {
     let rules: [LabelRequirement] =
       (typedSelector ?? selecting(record)?.selection)?.requirements ?? []
     let hash: String = "pod-template-hash"
     let hidden: [String] = rules.contains { $0.key == hash } ? [] : [hash]
-    if let own = record.selection, change != .labeled || !isSubject(record) {
-      let text: String = own.isEmpty ? say("all pods", "所有 Pod") : own.text
-      return own.requirements.contains { hidden.contains($0.key) }
+    if let selector = record.selection, change != .labeled || !isSubject(record) {
+      let text: String = selector.isEmpty ? say("all pods", "所有 Pod") : selector.text
+      return selector.requirements.contains { hidden.contains($0.key) }
         ? [] : [Card.Fact(label: say("selector", "选择器"), text: text, isTag: true)]
     }
     let labels: StringMap = record.metadata.labels
@@ -77,20 +79,21 @@ extension Illustrator {
       let isNoise = (hidden + ["kubernetes.io/", "beta.", "batch.", "controller-"]).contains(
         where: key.hasPrefix)
       guard !test.isEmpty || !isNoise else { return nil }
+      let tone: Card.Fact.Tone = test.matches(labels) ? .match : .mismatch
       return Card.Fact(
         text: labels[key].map { key + "=" + $0 } ?? say("no \(key)", "没有 \(key)"),
-        tone: test.isEmpty ? nil : test.matches(labels) ? .match : .mismatch, isTag: true)
+        tone: test.isEmpty ? nil : tone, isTag: true)
     }
   }
 
-  /// The subject that owns a record, else the first one that has a selector, or else the
-  /// owner that the change's pod has or had.
+  /// Returns the object whose selector a record's labels are compared with. It prefers a framed
+  /// subject that owns the record, then any framed subject, then the changed object or its owner.
   private func selecting(_ record: any Record) -> (any Record)? {
     let named = framing.subjects.filter { snapshot.kind($0.kind) != Catalog.pods }
       .flatMap(records(named:))
     let nearest = named.filter { $0.uid == record.metadata.controller?.uid }
-    let own: [(any Record)?] = [current, current.flatMap(owner), previous.flatMap(owner)]
-    return (nearest + named + own.compactMap { $0 }).first { $0.selection != nil }
+    let changed: [(any Record)?] = [current, current.flatMap(owner), previous.flatMap(owner)]
+    return (nearest + named + changed.compactMap { $0 }).first { $0.selection != nil }
   }
 
   private func isEnforced(_ policy: Object<NetworkPolicy>) -> Bool {
@@ -100,7 +103,8 @@ extension Illustrator {
       : selected.contains(where: world.isPoliced)
   }
 
-  /// A policy's rule. Both selectors of one peer must match, and any peer may.
+  /// Describes a NetworkPolicy rule. Both selectors of one peer must match (`+`), and any peer may
+  /// match (`or`).
   private func text(of peers: [NetworkPolicyPeer], _ ports: [NetworkPolicyPort]) -> String {
     let names: [String] = peers.map { peer in
       let selectors = [("Pod", peer.podSelector), ("Namespace", peer.namespaceSelector)]
@@ -119,6 +123,7 @@ extension Illustrator {
       + (numbers.isEmpty ? "" : say(" on ", "，端口 ") + numbers.joined(separator: ", "))
   }
 
+  /// Sets the state, health and kind-specific facts of any object other than a pod.
   private func describe(_ record: any Record, on card: inout Card) {
     let tree: Value = record.tree
     let progress: String = record.progress
@@ -205,7 +210,7 @@ extension Illustrator {
       for (key, value) in (tree["spec"]?.object ?? Fields()).prefix(4)
       where value.array == nil && value.object == nil { card.note(key + ":", value.brief) }
     default:
-      // The ready count lags behind the pods that are drawn below it, until a controller reports.
+      // Show only the desired count, because the ready count can lag behind the pods drawn below.
       guard let desired = progress.split(separator: "/").last else { break }
       card.state = say("wants \(desired)", "期望 \(desired) 个")
     }
@@ -223,7 +228,7 @@ extension Card {
 }
 
 extension Card.Fact {
-  /// A tag without the image's registry and path.
+  /// Creates a tag for an image, without its registry and path.
   init(image: String) {
     self.init(text: String(image.split(separator: "/").last ?? "").truncated(to: 40), isTag: true)
   }

@@ -11,13 +11,13 @@ extension Illustrator {
     let service: Object<Service>? = world.api.store.get(
       Service.self, ObjectKey(subject.namespace ?? "default", subject.name ?? ""))
     return limited(Array(world.kubelets.names), keeping: { _ in false }) { node in
-      // Rules are written when a program first asks for them.
+      // The simulation generates the rules lazily, when a program first reads them.
       _ = copy.trace(["iptables-save"], from: .host(node))
       let space = copy.networkNamespace(at: .host(node)).flatMap { copy.network?.fabric.space($0) }
       let chains = ["nat", "filter"].flatMap { space?.netfilter?.table($0)?.listed ?? [] }
       var card = Card(say("iptables rules", "iptables 规则"), node, id: "Rules \(key)@\(node)")
       for rule in chains.flatMap(\.rules) {
-        // As in a real cluster, only its comment tells whose rule it is.
+        // As in a real cluster, only a rule's comment identifies its Service.
         for case .comment(let text) in rule.matches
         where text.prefix(while: { !" :".contains($0) }) == key {
           switch rule.target {
@@ -62,11 +62,11 @@ extension Illustrator {
       let ready: Set<String> =
         Panorama.readyEndpoints(in: world.api, balancer.service.namespace)[
           "Service " + balancer.service.text] ?? []
-      let homes: [String] = ready.compactMap {
+      let endpointNodes: [String] = ready.compactMap {
         world.api.store.get(Pod.self, Panorama.parts(of: $0).key)?.spec.nodeName
       }
       card.children = nodeCards(nodes).filter { $0.id != "Unscheduled" }.map {
-        $0.health == .down || isLocal && !homes.contains($0.name)
+        $0.health == .down || isLocal && !endpointNodes.contains($0.name)
           ? $0.reached(by: say("fails health check", "健康检查失败"), .blocked) : $0.reached(by: "")
       }
       return card

@@ -23,7 +23,7 @@ extension Illustrator {
     }
   }
 
-  /// A route that the Gateway has not accepted is at the end of a blocked link.
+  /// Returns the routes that name a Gateway. A route that it has not accepted gets a blocked link.
   func routeCards(of gateway: any Record) -> [Card] {
     var cards: [Card] = []
     for route in Panorama.routes(of: world.api) {

@@ -2,7 +2,7 @@ import Cluster
 import Snapshots
 
 extension Illustrator {
-  /// Outlines of what an open task has yet to create. Only a page draws them.
+  /// Outlines of the objects that the current task still requires. Only the web page draws them.
   var goalCards: [Card] {
     let others: [String: String] = [
       "image": "Image", "container": "Container", "volume": "Volume", "network": "Network",

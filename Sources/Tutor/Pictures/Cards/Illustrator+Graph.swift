@@ -4,7 +4,7 @@ import Resources
 import Snapshots
 import Tree
 
-// Joins the trees of cards into one graph, with the links that no tree has.
+// Merges the card trees into one graph for the web page, and adds the links that cross trees.
 extension Illustrator {
   package var graph: CardGraph {
     var graph = CardGraph()
@@ -49,7 +49,8 @@ extension Illustrator {
     return graph
   }
 
-  /// A page colors the state by the health, so a Service's address gives way to its problem.
+  /// Replaces an unhealthy Service's state, normally its address, with its problem, because the web
+  /// page colors the state by health.
   private func namingProblem(of service: Object<Service>, on plain: Card) -> Card {
     guard let health = plain.health, !service.isBeingDeleted else { return plain }
     var card: Card = plain
@@ -121,7 +122,7 @@ extension Illustrator {
     if pod.isBeingDeleted || !pod.isMarkedReady, Panorama.isLost(pod, in: world.api) {
       graph.cards[id]?.state += say(", node lost", "，节点失联")
     }
-    // A node without health is only a station on a request's path.
+    // A node card without health is only a hop on a request's path, so it holds no pods.
     if graph.cards[node]?.health != nil, graph.holders[id] == nil { graph.nest(id, in: node) }
     for (target, isMounted) in Panorama.references(of: pod) {
       if isMounted, wants(.mounts), graph.cards[target] == nil {
@@ -144,7 +145,7 @@ extension Illustrator {
     let id: String = sceneID(of: record)
     let namespace: String = "Namespace " + record.namespace
     guard graph.cards[namespace]?.isBackdrop == false, graph.holders[id] == nil else { return }
-    // A request's path reads better in the open.
+    // Leave unnamed pods and Services outside the namespace box, so that request paths stay clear.
     guard !(record is Object<Pod> || record is Object<Service>) || graph.cards[id]?.isNamed == true
     else { return }
     graph.nest(id, in: namespace)
@@ -163,7 +164,7 @@ extension Illustrator {
       let words: [String] = id.split { " @".contains($0) }.map(String.init)
       guard words.count > 2, let component = graph.cards[id] else { continue }
       let machine: String = words[2]
-      // A machine with a role and no health is only a station on a request's path.
+      // A machine card with a role and no health is only a hop on a request's path.
       var holder: String? = ["Node " + machine, "Host " + machine].first { name in
         graph.cards[name].map { $0.health != nil || $0.role == nil } ?? false
       }

@@ -7,7 +7,7 @@ import Why
 
 // Follows the references between API objects.
 extension Illustrator {
-  /// An object with what it belongs to or leads to.
+  /// Returns an object's card together with its owners, dependents or targets.
   func cards(around record: any Record, kind: Int) -> [Card] {
     if kind != Catalog.services, Catalog.workloadKinds.contains(kind) {
       return [family(of: record)]
@@ -45,8 +45,8 @@ extension Illustrator {
       if !names.isEmpty { return [holders] }
     case "Ingress", "HTTPRoute": card.children = backends(of: record)
     case "Gateway":
-      for it in tree.list(".status.conditions") where it.text(".status") == "True" {
-        card.note("", it.text(".type"), tone: .match)
+      for condition in tree.list(".status.conditions") where condition.text(".status") == "True" {
+        card.note("", condition.text(".type"), tone: .match)
       }
       card.children = routeCards(of: record)
     case _ where record is CustomObject:
@@ -61,12 +61,12 @@ extension Illustrator {
     return [card]
   }
 
-  /// An arrow to an object that another one names, and that may not exist.
+  /// Returns a linked card for a referenced object, or a placeholder if the object does not exist.
   func link(_ type: String, _ name: String, in namespace: String, label: String = "") -> [Card] {
     guard !name.isEmpty, let kind = snapshot.kind(type) else { return [] }
     let key = ObjectKey(namespace, name)
     let title = world.api.type(kind).resource.kind
-    // Only an autoscaler can name itself.
+    // Do not follow a reference to an autoscaler, which could target itself and recurse forever.
     let record: (any Record)? = kind == Catalog.autoscalers ? nil : world.api.store.get(kind, key)
     let card: Card? = record.flatMap { cards(around: $0, kind: kind).first }
     let kinds: [String: CardGraph.Link.Kind] = [

@@ -4,7 +4,7 @@ import Narration
 import Snapshots
 
 extension Illustrator {
-  /// A place and its DNS server. A name is looked up in a copy of the world.
+  /// Returns a client and its DNS server. The lookup runs in a copy of the world.
   func lookupCards(named subject: Framing.Subject) -> [Card] {
     var copy: World = world
     guard let place = copy.place(named: subject.namespace ?? Place.workstationName).place,

@@ -6,7 +6,8 @@ import Snapshots
 
 // Nodes with their pods, and the components that run on them.
 extension Illustrator {
-  /// A machine among its peers: the nodes, or the Docker hosts.
+  /// Returns a machine and its peers: all nodes, or all Docker hosts. An empty name means the
+  /// nodes.
   func machineCards(around name: String) -> [Card] {
     if name.isEmpty || world.api.store.get(Node.self, ObjectKey("", name)) != nil {
       return nodeCards(world.api.store.tables[Catalog.nodes].sorted())
@@ -17,35 +18,36 @@ extension Illustrator {
     return Self.has(id, hosts) ? hosts : [Card("", name, id: id)]
   }
 
-  /// The pods that wait for a node, then the nodes with their pods.
+  /// Returns a card for the unscheduled pods, if any, followed by the nodes with their pods.
   func nodeCards(_ records: [any Record]) -> [Card] {
     let all = world.api.store.tables[Catalog.pods].sorted().compactMap { $0 as? Object<Pod> }
     let named = Set(framing.subjects.filter { $0.name != nil }.flatMap(records(named:)).map(\.uid))
-    let own = all.first(where: isSubject)
+    let subjectPod = all.first(where: isSubject)
     let live = all.filter { !$0.body.isTerminal }
     let shown = all.filter {
-      !Panorama.isSystem($0.namespace) && $0.status.phase != "Succeeded" || $0 === own
+      !Panorama.isSystem($0.namespace) && $0.status.phase != "Succeeded" || $0 === subjectPod
         || named.contains($0.uid)
     }
     let pods: [String: [Object<Pod>]] = Dictionary(grouping: shown, by: \.spec.nodeName)
-    // The pod that the scores and the asked shares are about.
+    // The pod whose scheduling scores and resource requests are shown on the nodes.
     let pod: Object<Pod>? =
-      (change == .bound || own?.spec.nodeName == "" ? own : nil)
-      ?? shown.first { named.contains($0.uid) } ?? pods[""]?.first ?? own
+      (change == .bound || subjectPod?.spec.nodeName == "" ? subjectPod : nil)
+      ?? shown.first { named.contains($0.uid) } ?? pods[""]?.first ?? subjectPod
     let isStuck: Bool = change == .unschedulable || subject == nil && pods[""] != nil
     let verdict = pod.flatMap { wants(.scores, or: isStuck) ? self.verdict(of: $0, live) : nil }
-    let asked = Amounts(pod.flatMap { $0.spec.nodeName.isEmpty ? $0.requests : nil } ?? .init())
-    let label: String = pod === own || pods[""]?.last === pod ? "" : (pod?.name ?? "") + ":"
+    let requested = Amounts(pod.flatMap { $0.spec.nodeName.isEmpty ? $0.requests : nil } ?? .init())
+    let label: String = pod === subjectPod || pods[""]?.last === pod ? "" : (pod?.name ?? "") + ":"
     let nodes: [Object<Node>?] =
       (pods[""] == nil ? [] : [nil]) + records.map { $0 as? Object<Node> }
-    return limited(nodes, keeping: { $0?.name == own?.spec.nodeName ?? subject?.name }) { node in
+    return limited(nodes, keeping: { $0?.name == subjectPod?.spec.nodeName ?? subject?.name }) {
+      node in
       var card: Card = node.map(card(ofNode:)) ?? Card("", say("no node", "未调度"), id: "Unscheduled")
       card.parts = cards(of: pods[node?.name ?? ""] ?? []) { self.card(of: $0, isOnNode: true) }
       guard let node else { return card }
-      if wants(.requests, or: isStuck && asked != Amounts()) {
+      if wants(.requests, or: isStuck && requested != Amounts()) {
         let used = live.filter { $0.spec.nodeName == node.name }.map { Amounts($0.requests) }
         let hasMemory: Bool = shown.contains { $0.requests["memory"] != nil }
-        card.facts += meters(used, asked, of: Amounts(node.status.allocatable)).prefix(
+        card.facts += meters(used, requested, of: Amounts(node.status.allocatable)).prefix(
           hasMemory ? 2 : 1)
       }
       if let verdict, verdict.feasible.contains(node.name) {
@@ -81,7 +83,7 @@ extension Illustrator {
       card.note("", ClusterStatus.cutOff[language], tone: .mismatch)
       card.health = .down
     }
-    // The state already tells what the taints of readiness and cordoning do.
+    // Omit the built-in taints for readiness and cordoning, which the state already shows.
     let showsAll: Bool =
       wants(.tolerations) || isSubject(node) && [.tainted, .untainted].contains(change)
     for taint in node.taintTexts
@@ -91,11 +93,11 @@ extension Illustrator {
     return card
   }
 
-  /// CPU, then memory.
-  private func meters(_ used: [Amounts], _ asked: Amounts, of total: Amounts) -> [Card.Fact] {
+  /// Returns bars for CPU and memory: the requests on a node, plus those of a pending pod.
+  private func meters(_ used: [Amounts], _ requested: Amounts, of total: Amounts) -> [Card.Fact] {
     [("cpu", "m"), ("memory", "Mi")].map { name, unit in
       let part: (Amounts) -> Int64 = { name == "cpu" ? $0.cpu : $0.memory >> 20 }
-      let shares: [Int64] = [used.map(part).reduce(0, +|)] + [part(asked)].filter { $0 > 0 }
+      let shares: [Int64] = [used.map(part).reduce(0, +|)] + [part(requested)].filter { $0 > 0 }
       let text: String = shares.map { "\($0)" }.joined(separator: "+") + "/\(part(total))\(unit)"
       return Card.Fact(
         label: name, text: text, meter: shares.map { Int($0.percent(of: max(1, part(total)))) })
@@ -109,8 +111,9 @@ extension Illustrator {
     // Only the running scheduler knows about volumes and its own profiles.
     guard pod.claimNames.isEmpty else { return last }
     let nodes = world.api.store.tables[Catalog.nodes].sorted().compactMap { $0 as? Object<Node> }
-    let now: Verdict = Scheduler.verdict(of: pod, nodes: nodes, pods: pods)
-    return !now.feasible.isEmpty && Set(last?.feasible ?? []) == Set(now.feasible) ? last : now
+    let current: Verdict = Scheduler.verdict(of: pod, nodes: nodes, pods: pods)
+    return !current.feasible.isEmpty && Set(last?.feasible ?? []) == Set(current.feasible)
+      ? last : current
   }
 
   func componentID(_ name: String, on host: String) -> String {
@@ -130,12 +133,13 @@ extension Illustrator {
       (plane.map(\.name) + ["etcd"])
       + world.kubelets.names.prefix(1).flatMap { status.agents(on: $0).map(\.name) }
     // Reading a component's status is slow, so a plain name rules out the others first.
-    let asked = String(subject.name?.prefix { $0 != "@" } ?? "")
-    return (names.contains(asked) ? [asked] : names).flatMap { name in
+    let requestedName = String(subject.name?.prefix { $0 != "@" } ?? "")
+    return (names.contains(requestedName) ? [requestedName] : names).flatMap { name in
       componentCards(name, on: "").filter { subject.matches(name) || subject.matches($0.name) }
     }
   }
 
+  /// The control plane's components, other than etcd. The API server is first.
   var plane: [Component] {
     [.apiServer, .scheduler, .controllerManager] + (world.hasCloud ? [.cloudControllerManager] : [])
   }
@@ -144,7 +148,7 @@ extension Illustrator {
   func componentCards(_ name: String, on host: String) -> [Card] {
     let status = ClusterStatus(world)
     func card(_ part: ComponentStatus, on node: String) -> Card {
-      // The new holder of a Lease has not seen the response yet.
+      // Read the Lease from the store, because a new leader may not have seen the response yet.
       let holder: String? = world.api.store.get(Lease.self, ObjectKey("kube-system", part.name))?
         .spec.holderIdentity
       let isElected: Bool =

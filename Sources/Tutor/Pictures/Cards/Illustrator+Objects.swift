@@ -8,12 +8,13 @@ import Snapshots
 extension Illustrator {
   static let noEndpoints = Text("no endpoints", "没有端点")
 
-  /// Without a namespace, a bare kind leaves out the system's objects.
+  /// Returns the objects that a subject names. A bare kind without a namespace omits system
+  /// objects.
   func records(named subject: Framing.Subject) -> [any Record] {
     guard let kind = snapshot.kind(subject.kind) else { return [] }
     return world.api.store.tables[kind].sorted(namespace: subject.namespace) {
       subject.matches($0.name)
-        && (subject.name != nil || subject.namespace != nil || Self.isLearners($0))
+        && (subject.name != nil || subject.namespace != nil || Self.belongsToLearner($0))
     }
   }
 
@@ -31,16 +32,18 @@ extension Illustrator {
     return cards
   }
 
-  private static func isLearners(_ record: any Record) -> Bool {
+  private static func belongsToLearner(_ record: any Record) -> Bool {
     !Panorama.isSystem(record is Object<Namespace> ? record.name : record.namespace)
       && record.key != ObjectKey("default", "kubernetes") && record.name != "kube-root-ca.crt"
   }
 
-  /// The learner's workloads and Services, the last changed first, and Docker's containers.
+  /// The learner's most recently changed workloads and Services, and Docker's containers.
   var recentCards: [Card] {
     let roots: [(kind: Int, record: any Record)] = Catalog.workloadKinds.flatMap { kind in
-      world.api.store.tables[kind].sorted { Self.isLearners($0) && $0.metadata.controller == nil }
-        .map { (kind, $0) }
+      world.api.store.tables[kind].sorted {
+        Self.belongsToLearner($0) && $0.metadata.controller == nil
+      }
+      .map { (kind, $0) }
     }
     let recent = roots.sorted {
       $0.record.metadata.resourceVersion > $1.record.metadata.resourceVersion
@@ -49,6 +52,7 @@ extension Illustrator {
       + world.dockers.filter { !$0.containers.isEmpty }.map(card(ofHost:))
   }
 
+  /// Returns the cards around a changed object, or a placeholder if it has been deleted.
   func cards(ofKind kind: Int, _ key: ObjectKey) -> [Card] {
     let name: String = world.api.type(kind).resource.kind
     let missing: Card = gone(name, key.name, id: name + " " + key.text)
@@ -63,24 +67,25 @@ extension Illustrator {
     }
     guard let last = previous, Catalog.workloadKinds.contains(kind) else { return [missing] }
     if let owner = owner(of: last) { return (isFramed ? [] : [family(of: owner)]) + [missing] }
-    // What a deleted owner leaves behind is for the garbage collector.
+    // Show a deleted owner's dependents, which the garbage collector has not removed yet.
     var card: Card = missing
     card.children = family(of: last).children
     return [card]
   }
 
-  /// The change's object.
+  /// The object that the current change concerns.
   var current: (any Record)? {
     if case .object(let kind, let key) = subject { world.api.store.get(kind, key) } else { nil }
   }
 
-  /// The change's object before its last write.
+  /// The same object before its last write.
   var previous: (any Record)? {
     guard case .object(let kind, let key) = subject else { return nil }
     return world.api.store.history.reversed().prefix(2_000)
       .first { $0.kind == kind && $0.key == key }?.old
   }
 
+  /// Returns an object's controller if that is a workload.
   func owner(of record: any Record) -> (any Record)? {
     let owner: (any Record)? = world.api.controller(of: record)
     return Catalog.workloadKinds.contains {
@@ -89,7 +94,7 @@ extension Illustrator {
       ? owner : nil
   }
 
-  /// The cards of a list of objects that may be long.
+  /// Returns the cards of a possibly long list of objects, always including the subject's.
   func cards(of records: [any Record], card: (any Record) -> Card) -> [Card] {
     limited(records, keeping: isSubject, card: card)
   }
@@ -105,7 +110,7 @@ extension Illustrator {
       }
     ) { $0.metadata.controller?.uid ?? "" }
     func tree(_ owner: any Record, depth: Int, isRolling: Bool) -> Card {
-      // A Deployment keeps its old ReplicaSets, which are empty.
+      // Hide a Deployment's old, empty ReplicaSets.
       let owned: [any Record] = (depth < 3 ? dependents[owner.uid] ?? [] : []).filter {
         $0.uid == record.uid || $0.name == subject?.name || dependents[$0.uid] != nil
           || ($0 as? Object<ReplicaSet>)?.spec.replicas != 0
@@ -113,19 +118,20 @@ extension Illustrator {
       var card: Card = card(of: owner, isRolling: isRolling)
       let isRolling: Bool = isRolling || owner is Object<Deployment> && owned.count > 1
       card.children += cards(of: owned) { tree($0, depth: depth + 1, isRolling: isRolling) }
-      // A controller's status lags behind the pods that are drawn below it.
-      guard let wanted = owner.tree.value(at: ".spec.replicas")?.int else { return card }
+      // Count the pods directly, because the controller's status can lag behind them.
+      guard let desired = owner.tree.value(at: ".spec.replicas")?.int else { return card }
       let pods = (owned + owned.flatMap { dependents[$0.uid] ?? [] }).filter { !$0.isBeingDeleted }
       let ready: Int = pods.count { ($0 as? Object<Pod>)?.status.isReady == true }
-      let hasSurplus: Bool = pods.count { $0 is Object<Pod> } > wanted
-      let isSettled: Bool = ready >= wanted && !hasSurplus && !owner.isBeingDeleted
-      card.health =
-        Panorama.rolloutHealth(of: owner) ?? (!isSettled ? .pending : wanted > 0 ? .ok : nil)
+      let hasSurplus: Bool = pods.count { $0 is Object<Pod> } > desired
+      let isSettled: Bool = ready >= desired && !hasSurplus && !owner.isBeingDeleted
+      let settledHealth: Health? = desired > 0 ? .ok : nil
+      card.health = Panorama.rolloutHealth(of: owner) ?? (isSettled ? settledHealth : .pending)
       return card
     }
     return tree(root, depth: 0, isRolling: false)
   }
 
+  /// Returns a Service's card with its endpoints as children.
   func endpoints(of service: Object<Service>) -> Card {
     let endpoints: [Endpoint] = world.api.store.tables[Catalog.endpointSlices]
       .sorted(namespace: service.namespace) {
@@ -142,7 +148,7 @@ extension Illustrator {
         endpoint.targetRef?.kind != "Pod"
         ? Card("", name) : gone("Pod", name, id: "Pod \(service.namespace)/\(name)")
       var card: Card = pod.map { self.card(of: $0, isOnNode: true) } ?? other
-      // An endpoint's readiness follows its pod's, a moment later.
+      // Show the endpoint's own readiness, which lags slightly behind its pod's.
       let state: String = isReady ? say("ready", "就绪") : say("not ready", "未就绪")
       card.facts.append(
         Card.Fact(

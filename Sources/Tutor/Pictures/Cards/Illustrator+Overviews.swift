@@ -5,7 +5,8 @@ import Snapshots
 import Timeline
 import Tree
 
-// Subjects that are not objects: a Compose file's plan, the control plane, a laboratory's hosts, and commands.
+// Subjects that are not API objects: a Compose file, the control plane, the hosts of the flannel
+// laboratory, and recent commands.
 extension Illustrator {
   /// The services of a Compose file, and a customer who can reach those that publish a port.
   func composeCards(in name: String) -> [Card] {
@@ -63,7 +64,7 @@ extension Illustrator {
         card.state = say("run \(run)", "第 \(run) 次")
       }
       for (label, text) in Self.excerpt(of: line.output) where !text.isEmpty {
-        // A count of zero is no error.
+        // Numeric output is not an error, even if the exit code is nonzero, as for a count of zero.
         let isError: Bool = line.hasFailed && line.number == nil
         card.facts.append(
           Card.Fact(label: label, text: Self.shortened(text), tone: isError ? .mismatch : nil))
@@ -82,7 +83,7 @@ extension Illustrator {
     }
   }
 
-  /// A long line without the words in its middle, because an error's cause is usually at its end.
+  /// Shortens a long line by removing its middle, because an error's cause is usually at the end.
   private static func shortened(_ text: String) -> String {
     guard text.count > 240 else { return text }
     let head: Substring = text.prefix(40)
@@ -113,7 +114,8 @@ extension EndedLine {
     return digits.allSatisfy { $0.isNumber || $0 == "." } ? Double(digits) : nil
   }
 
-  /// The command without its filters. A number keeps the pattern that says what it is.
+  /// The command without trailing filters such as `| head`. If the output is a number, `| grep` is
+  /// kept because it says what was counted.
   fileprivate var cardTitle: String {
     let filters: [String] =
       number == nil ? ["| grep", "| head", "| tail", "| cut", " 2>"] : ["| cut"]

@@ -11,14 +11,17 @@ import Why
 extension Illustrator {
   static let signalSent = Text("signal sent", "已发送信号")
 
+  /// Sets a pod card's state, health, facts and containers. `isOnNode` is true if the pod's node
+  /// need not be named, as when the card is drawn inside it.
   func describe(_ pod: Object<Pod>, on card: inout Card, isOnNode: Bool) {
     let summary: Pod.Summary = pod.body.summary(pod.metadata)
     card.health = Panorama.health(of: pod, in: world.api)
-    // A lost node's containers keep their last status.
-    card.state =
-      summary.reason == "Running" && summary.ready == summary.total && card.health != .ok
-      ? (pod.isMarkedReady ? say("node lost", "节点失联") : say("not ready", "未就绪"))
-      : "\(summary.ready)/\(summary.total) \(summary.reason)"
+    // The containers of a lost node keep their last status, so they can all look ready.
+    if summary.reason == "Running" && summary.ready == summary.total && card.health != .ok {
+      card.state = pod.isMarkedReady ? say("node lost", "节点失联") : say("not ready", "未就绪")
+    } else {
+      card.state = "\(summary.ready)/\(summary.total) \(summary.reason)"
+    }
     // An eviction sets the phase before the containers' status.
     if pod.body.isTerminal, summary.ready > 0 { card.state = summary.reason }
     let node: String = pod.spec.nodeName
@@ -33,14 +36,16 @@ extension Illustrator {
     if wants(.requests, or: change == .unschedulable || isOnNode && node.isEmpty) {
       for name in ["cpu", "memory"] { card.note(name, pod.requests[name]?.text ?? "") }
     }
-    for it in pod.spec.tolerations where wants(.tolerations) && it.tolerationSeconds == nil {
+    for toleration in pod.spec.tolerations
+    where wants(.tolerations) && toleration.tolerationSeconds == nil {
       let isCovered: Bool = pod.spec.tolerations.contains {
-        $0.key.isEmpty && $0.effect == it.effect
+        $0.key.isEmpty && $0.effect == toleration.effect
       }
-      if isCovered, !it.key.isEmpty { continue }
+      if isCovered, !toleration.key.isEmpty { continue }
       let text: String =
-        (it.key.isEmpty ? "*" : it.key) + (it.value.isEmpty ? "" : "=" + it.value) + ":"
-        + (it.effect.isEmpty ? "*" : it.effect)
+        (toleration.key.isEmpty ? "*" : toleration.key)
+        + (toleration.value.isEmpty ? "" : "=" + toleration.value) + ":"
+        + (toleration.effect.isEmpty ? "*" : toleration.effect)
       card.note(say("tolerates", "容忍"), text)
     }
     if !wants(.containers) { card.facts += usage(of: pod.spec.containers, in: pod) }
@@ -75,36 +80,38 @@ extension Illustrator {
         .first { $0.name == container.name } ?? ContainerStatus()
     }
     let name: String = container.name
-    let now: ContainerStatus = status(pod)
+    let current: ContainerStatus = status(pod)
     var kind: String = container.restartPolicy == "Always" ? "sidecar" : "init"
     if pod.spec.containers.contains(container) { kind = "container" }
     let isEphemeral: Bool = pod.spec.ephemeralContainers.contains(container)
     if isEphemeral { kind = "ephemeral" }
     var card = Card(kind, name, id: sceneID(of: pod) + "/" + name)
-    if let end = now.state.terminated {
+    if let end = current.state.terminated {
       let isFinal: Bool = kind == "init" || isEphemeral || pod.spec.restartPolicy != "Always"
       card.state = end.reason
-      card.health = end.exitCode != 0 ? .down : isFinal ? .ok : .pending
+      let successHealth: Health = isFinal ? .ok : .pending
+      card.health = end.exitCode == 0 ? successHealth : .down
       card.note(say("exit code", "退出码"), "\(end.exitCode)")
-    } else if now.state.running != nil {
-      let isReady: Bool = now.ready || kind == "init" || isEphemeral
+    } else if current.state.running != nil {
+      let isReady: Bool = current.ready || kind == "init" || isEphemeral
       card.state = isReady ? "Running" : say("Running, not ready", "Running，未就绪")
       let isStale: Bool = pod.body.isTerminal || Panorama.isLost(pod, in: world.api)
-      card.health = isStale ? nil : now.ready || isEphemeral ? .ok : .pending
+      let runningHealth: Health = current.ready || isEphemeral ? .ok : .pending
+      card.health = isStale ? nil : runningHealth
       if isStale { card.note("", say("as last reported", "最后一次上报的状态")) }
     } else {
-      let reason: String = now.state.waiting?.reason ?? ""
+      let reason: String = current.state.waiting?.reason ?? ""
       card.state = ["", "PodInitializing"].contains(reason) ? "Waiting" : reason
       card.health = Panorama.isFailure(reason) ? .down : .pending
     }
     if kind == "sidecar", framing.fields.contains(".spec.restartPolicy") {
       card.note("restartPolicy:", "Always")
     }
-    card.note("", restarts(Int(now.restartCount)))
-    if let end = now.lastState.terminated, now.state.terminated == nil {
+    card.note("", restarts(Int(current.restartCount)))
+    if let end = current.lastState.terminated, current.state.terminated == nil {
       card.note(say("last exit", "上次退出"), "\(end.exitCode) \(end.reason)")
     }
-    // The store's history has no past states of the kubelet.
+    // Probe counts exist only for the present, not for a picture rebuilt from the store's history.
     let worker = world.kubelets[pod.spec.nodeName]?.worker(pod.runtimeUID)?[container: name]
     let specs = [container.startupProbe, container.livenessProbe, container.readinessProbe]
     let probes = zip([ProbeKind.startup, .liveness, .readiness], specs)
@@ -116,19 +123,20 @@ extension Illustrator {
     card.facts += usage(of: [container], in: pod)
     if wants(.images) { card.facts.append(Card.Fact(image: container.image)) }
     if hasMounts { container.volumeMounts.forEach { add($0, of: pod, to: &card) } }
-    if now.state.running != nil, revision == snapshot.world.api.store.revision {
+    if current.state.running != nil, revision == snapshot.world.api.store.revision {
       framing.lookups.forEach { lookUp($0, in: container, of: pod, on: &card) }
     }
     // One status update can report one container's exit and the next one's start.
     let changes: [VisibleChange.Kind?] =
-      now.state.running == nil ? [.exited, .backOff] : [.started, .restarted]
+      current.state.running == nil ? [.exited, .backOff] : [.started, .restarted]
     card.isMarked =
       isSubject(pod) && changes.contains(change)
-      && (previous as? Object<Pod>).map(status)?.state != now.state
+      && (previous as? Object<Pod>).map(status)?.state != current.state
     return card
   }
 
-  /// Shows a variable or a file. Only a value that cannot come from a Secret is shown.
+  /// Adds a fact for a container's `$VARIABLE` or `/path`. A value that could come from a Secret is
+  /// never shown.
   private func lookUp(_ word: String, in spec: Container, of pod: Object<Pod>, on card: inout Card)
   {
     let place = Place.container(node: pod.spec.nodeName, pod: pod.runtimeUID, name: spec.name)
@@ -154,7 +162,7 @@ extension Illustrator {
     card.note(word, say("exists", "存在"), tone: .match)
   }
 
-  /// Leaves out the token that every container gets.
+  /// Adds a fact for a volume mount, except the service account token that every container has.
   private func add(_ mount: VolumeMount, of pod: Object<Pod>, to card: inout Card) {
     let volume: Fields? = pod.spec.volumes.first { $0.name == mount.name }?.tree.object
     guard let (type, source) = volume?.first(where: { $0.key != "name" }),

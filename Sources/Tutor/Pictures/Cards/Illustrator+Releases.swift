@@ -4,10 +4,11 @@ import Resources
 import Tree
 
 extension Illustrator {
-  /// Helm's releases with their revisions, the latest first, and their values, changed ones first.
-  func releaseCards(in namespace: String?, where isWanted: (String) -> Bool) -> [Card] {
+  /// Returns Helm releases with their revisions, latest first. Each revision lists its values,
+  /// changed ones first.
+  func releaseCards(in namespace: String?, where matches: (String) -> Bool) -> [Card] {
     let secrets = world.api.store.tables[Catalog.secrets]
-      .sorted(namespace: namespace) { $0.releaseName.map(isWanted) ?? false }
+      .sorted(namespace: namespace) { $0.releaseName.map(matches) ?? false }
     var cards: [Card] = []
     var earlier: Set<String> = []
     for secret in secrets.sorted(by: { $0.order < $1.order }) {
@@ -43,6 +44,7 @@ extension Illustrator {
 extension Record {
   /// The Helm release that a Secret records; nil for any other object.
   var releaseName: String? { Helm.releases(amongSecrets: [name]).first }
-  /// Among names of one length, a stable sort keeps the order of the revisions.
+  /// Sorts a release's Secrets by revision. Comparing lengths puts `.v10` after `.v9`, and the
+  /// stable sort keeps names of equal length in order.
   fileprivate var order: (String, Int) { (namespace + "/" + (releaseName ?? ""), name.count) }
 }

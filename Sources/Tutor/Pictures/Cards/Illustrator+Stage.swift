@@ -2,11 +2,12 @@ import Cluster
 import Narration
 import Snapshots
 
+// Adds the `Stage`: the context that the web page keeps around a picture's subject.
 extension Illustrator {
   /// True if the learner has a workload, a Service or a container.
   package var hasWorkloads: Bool { !recentCards.isEmpty }
 
-  /// Adds the stage to a picture. What only the stage has is its backdrop.
+  /// Adds the stage to a picture. Cards that only the stage contributes are marked as backdrop.
   func addStage(to graph: inout CardGraph) {
     var plain: Illustrator = self
     plain.framing = Framing(words: ["plain"])
@@ -15,7 +16,7 @@ extension Illustrator {
     }
     let hasSubject: Bool = !graph.order.isEmpty
     let subjects: [Framing.Subject] = stage.subjects ?? defaultStage(around: graph)
-    // The learner's or the step's own requests come first.
+    // Requests that the learner or the step sent take precedence over the stage's.
     if !graph.links.contains(where: { $0.traffic != nil }), snapshot.traceWalk == nil {
       for card in requestCards(onStage: subjects) { graph.add(card) }
     }
@@ -26,7 +27,7 @@ extension Illustrator {
         card.parts.removeAll { $0.kind == "layer" || graph.cards[$0.id] == nil && $0.isRow }
         if stage.hidesCauses {
           card.children.removeAll { $0.state == goneState || $0.id == Card.absenceID }
-          // Nodes and pods keep their state, which is the symptom.
+          // Nodes and pods keep their state, because that is the symptom.
           if !["Node ", "Host ", "Pod "].contains(where: card.id.hasPrefix) {
             card.health = nil
             card.state = ""
@@ -43,15 +44,17 @@ extension Illustrator {
     if graph.order.isEmpty { for card in plain.emptyMachines(for: framing) { graph.add(card) } }
   }
 
-  /// An unmet goal's requests displace those of the stage, which displace a met goal's.
+  /// Returns the requests to draw: those of an unmet goal, else the stage's own, else those of a
+  /// met goal.
   private func requestCards(onStage subjects: [Framing.Subject]) -> [Card] {
     let goal: [Card] = stage.goal.map { cards(of: $0.requests, verdict: $0.isMet) } ?? []
     if stage.goal?.isMet == false { return goal }
-    let own: [Card] = pickedStreamCards + subjects.filter(\.sendsRequest).flatMap(cards(named:))
-    return own.isEmpty ? goal : own
+    let staged: [Card] = pickedStreamCards + subjects.filter(\.sendsRequest).flatMap(cards(named:))
+    return staged.isEmpty ? goal : staged
   }
 
-  /// Where subjects that do not exist yet will appear. Docker starts only with its first command.
+  /// Returns the machines on which subjects will appear, for a picture that is still empty. The
+  /// Docker host is a placeholder, because its engine starts with the first command.
   private func emptyMachines(for picture: Framing) -> [Card] {
     let docker: [String] = ["host", "hosts", "container", "image", "network", "volume"]
     guard (picture.subjects + framing.subjects).contains(where: { docker.contains($0.kind) }) else {
@@ -69,7 +72,8 @@ extension Illustrator {
     return (nodes + hosts + kinds).map(Framing.Subject.init)
   }
 
-  /// Of many subjects, only their own cards are drawn.
+  /// Returns the cards of the subjects that still exist. With more than three subjects, their
+  /// children are omitted.
   private func existingCards(of subjects: [VisibleChange.Subject]) -> [Card] {
     subjects.compactMap { (subject: VisibleChange.Subject) -> Card? in
       let trees: [Card] = cards(of: subject)

@@ -2,15 +2,17 @@ import Cluster
 import Resources
 import Snapshots
 
-// A stream of customers: a sample of real requests in a copy of the world, which a page loops.
+// A *stream* is a sample of requests, sent in a copy of the world, that the web page animates in a
+// loop to show customer traffic.
 extension Illustrator {
   private static let sampleSize: Int = 12
-  /// Servers that answer with their own name would each add a heading.
+  /// Limits the distinct response headings, because each server may respond with its own name.
   private static let headingLimit: Int = 3
 
-  /// The paths of the sample. Their client has the responses' headings and the counts.
+  /// Sends the sample and returns its paths. The client's card shows the response headings and the
+  /// numbers of served and failed requests.
   ///
-  /// - Parameter customer: replaces the card of the machine that sends the requests.
+  /// - Parameter customer: Replaces the card of the machine that sends the requests.
   func streamCards(of command: [String], from place: Place, as customer: Card? = nil) -> [Card] {
     var copy: World = world
     let sample = copy.sample(command, count: Self.sampleSize, from: place)
@@ -67,7 +69,7 @@ extension Illustrator {
     return streamCards(of: command, from: .host(node), as: customer)
   }
 
-  /// What the customers see, in a fixed order.
+  /// Returns the distinct response headings and errors, errors first.
   private func headings(of sample: [(request: SentRequest, output: String)]) -> [Card.Fact] {
     let facts: [Card.Fact] = sample.map { sent, output in
       let status: String = "HTTP \(sent.stages.status ?? 0)"
@@ -112,7 +114,7 @@ extension Illustrator {
 }
 
 extension Card {
-  /// The IDs along the one request that leaves this card.
+  /// The card IDs along the path of the single request that leaves this card.
   fileprivate var trafficPath: [String] {
     [id] + (children.first { $0.traffic != nil }?.trafficPath ?? [])
   }

@@ -9,11 +9,13 @@ import Wire
 
 // The path of a traced packet, up to its current hop.
 extension Illustrator {
-  /// The places that the packet has reached, without the machines that only forwarded it.
+  /// Returns the cards that a traced packet has reached, without machines that only forwarded it.
   func cards(of walk: TraceWalk) -> [Card] {
     var path: [Card] = []
+    // The current source and destination, as `ADDRESS:PORT`.
     var ends: [String] = []
     var target: String = ""
+    // True if the last card in `path` is a machine that has so far only forwarded the packet.
     var isTransit: Bool = false
     var host: String = walk.steps[0].frame.host
     var source: String = ""
@@ -22,7 +24,7 @@ extension Illustrator {
     var translations: [Translation] = []
     for step in walk.steps[...walk.position] {
       let layers = Array(step.dissection.layers.drop { $0.name != "IPv4" })
-      // ARP, tunnels and DNS are below this picture's level.
+      // This picture omits ARP, tunnels and DNS.
       guard layers.count > 1, layers[1].name != "UDP" else { continue }
       host = step.frame.host
       ends = ["source", "destination"].map {
@@ -30,13 +32,13 @@ extension Illustrator {
       }
       isReply = clients.contains(ends[1])
       guard layers[1].value("flags") ?? "SYN" == "SYN" else {
-        // The next SYN opens a proxy's own connection, whose source is no translation.
+        // The next SYN opens a proxy's own connection, so its new source address is not SNAT.
         source = ""
         continue
       }
       if !isReply { clients.insert(ends[0]) }
       if target != ends[1], host == path.last?.name, let service = service(at: target) {
-        // A Service is a rule on this node, and no place that the packet goes to.
+        // A Service is a rule on this node, not a hop on the path.
         path[path.count - 1].note("Service", service.name)
         translations.append(Translation(host: host, isOfSource: false, old: target, new: ends[1]))
         isTransit = false
@@ -47,13 +49,13 @@ extension Illustrator {
       }
       source = sender
       target = ends[1]
-      var place: Card = card(ofHop: host)
-      if path.isEmpty { place.role = .client } else if place.kind.isEmpty { place.role = .proxy }
-      if Self.has(place.id, path) { continue }
+      var hop: Card = card(ofHop: host)
+      if path.isEmpty { hop.role = .client } else if hop.kind.isEmpty { hop.role = .proxy }
+      if Self.has(hop.id, path) { continue }
       if isTransit { path.removeLast() }
       if path.count == 1 { path += balancer(walk.address) }
-      isTransit = !path.isEmpty && place.kind.isEmpty
-      path.append(path.isEmpty ? place : place.reached(by: target))
+      isTransit = !path.isEmpty && hop.kind.isEmpty
+      path.append(path.isEmpty ? hop : hop.reached(by: target))
     }
     for translation in translations {
       guard let index = path.firstIndex(where: { $0.name == translation.host }) else { continue }
@@ -61,9 +63,9 @@ extension Illustrator {
     }
     if path.count > 1, !walk.location.isEmpty { path[1].arrow = walk.location }
     let here: Card = card(ofHop: host)
-    if isReply, let place = path.firstIndex(where: { $0.id == here.id }) {
+    if isReply, let currentIndex = path.firstIndex(where: { $0.id == here.id }) {
       // A reply goes back to the nearest proxy, or else to the client.
-      let start: Int = path.dropLast().prefix(place + 1).lastIndex { $0.kind == "Pod" } ?? 0
+      let start: Int = path.dropLast().prefix(currentIndex + 1).lastIndex { $0.kind == "Pod" } ?? 0
       for index in path.indices.dropFirst(start + 1) {
         path[index].isReply = true
         path[index].arrow = say("reply", "应答")
@@ -118,7 +120,7 @@ extension Illustrator {
   }
 }
 
-/// An address that a machine rewrote in a request.
+/// An address translation (SNAT or DNAT) that a machine applied to a request.
 private struct Translation {
   let host: String
   let isOfSource: Bool

@@ -7,13 +7,18 @@ import Snapshots
 import Why
 import Wire
 
-// The requests that the model recorded, each from its client to where it arrived or stopped.
+// Draws recorded requests, each from its client to where it arrived or stopped. A `RequestTally`
+// counts requests that took the same path.
 extension Illustrator {
-  /// A customer accepts any certificate, and waits for two seconds.
+  /// The command that a simulated customer runs. It accepts any certificate and times out after two
+  /// seconds.
   static let curl: [String] = ["curl", "-sk", "-m", "2"]
 
-  /// The last requests, or the trace so far. A URL is requested in a copy of the world, from the
-  /// place that the subject has as its namespace. `HOST@ADDRESS` needs no DNS record.
+  /// Returns the cards for a `request` or `traffic` subject.
+  ///
+  /// Without a name, these are the latest requests or the current trace. Otherwise the name is a
+  /// URL, which is requested in a copy of the world from the place given as the subject's
+  /// namespace. `HOST@ADDRESS` sends a Host header and needs no DNS record.
   func requestCards(named subject: Framing.Subject) -> [Card] {
     guard let url = subject.name else {
       if let walk = snapshot.traceWalk { return cards(of: walk) }
@@ -51,12 +56,12 @@ extension Illustrator {
       let sent: SentRequest = tally.request
       var client: Card = sender(tally.client)
       guard count > 0 else {
-        // On the slider, a goal's client stays in the picture before it sends.
+        // When the timeline slider is before the request, a goal's client stays in the picture.
         if verdict != nil { add([client], to: &trees) }
         continue
       }
       client.facts += outcome(of: sent, verdict: verdict)
-      // Past the limit, only further backends of a request that is drawn already are added, as one card.
+      // Past the limit, add only further backends of a request that is already drawn, as one card.
       let isFolded: Bool = index >= Self.siblingLimit
       if isFolded,
         !trees.contains(where: { $0.id == client.id && Set($0.facts).isSuperset(of: client.facts) })
@@ -87,7 +92,8 @@ extension Illustrator {
     return trees + policies + (others > 0 ? [Card("", note, id: "More requests")] : [])
   }
 
-  /// The workstation's shell has its own card, apart from the Docker host that it may send to.
+  /// Returns a client's card. The workstation's shell has a card separate from its Docker host,
+  /// which it may send requests to.
   func sender(_ party: RequestTally.Party) -> Card {
     var card: Card = card(of: party)
     if party.place == .workstation {
@@ -98,7 +104,8 @@ extension Illustrator {
     return card
   }
 
-  /// Adds a path to the trees, sharing the stations that it has in common with earlier ones.
+  /// Adds a path to the trees, reusing the leading cards that it shares with earlier paths. `hop`
+  /// is -1 for the client, which has no incoming link.
   private static func merge(_ path: [Card], count: Int, hop: Int = -1, into trees: inout [Card]) {
     guard let card = path.first else { return }
     let index: Int =
@@ -116,7 +123,7 @@ extension Illustrator {
     merge(Array(path.dropFirst()), count: count, hop: hop + 1, into: &trees[index].children)
   }
 
-  /// What the client asked for and got, and where the network dropped it.
+  /// Returns facts for a request's result and, if the network dropped it, for where and why.
   func outcome(of sent: SentRequest, verdict: Bool? = nil) -> [Card.Fact] {
     let problem: String? = problem(of: sent)
     let answer: String? =
@@ -155,7 +162,7 @@ extension Illustrator {
     problem(of: sent) == nil && (sent.stages.status ?? 0) < 400
   }
 
-  /// Nothing gets a check mark while a task is unsolved.
+  /// Returns the tone of a result. Successes get no check mark while a task is unsolved.
   func tone(isSuccess: Bool) -> Card.Fact.Tone? {
     guard isSuccess else { return .mismatch }
     return stage.hasOpenTask ? nil : .match
@@ -175,32 +182,38 @@ extension Illustrator {
     }
   }
 
-  /// What one connection reaches after its client.
+  /// Returns the cards that one connection reaches after its client: a load balancer, a Service and
+  /// the server. A failure marks the last link as blocked.
   private func stations(of sent: SentRequest, to server: RequestTally.Party?, isProxied: Bool)
     -> [Card]
   {
     let stages: RequestStages = sent.stages
-    let finder = Investigation(snapshot)
+    let investigation = Investigation(snapshot)
     let policies: String = denyingPolicies(of: sent).map(\.name).joined(separator: ", ")
     // A proxy that waits for its backend has received the request.
     let problem: String? =
-      !sent.upstream.isEmpty
-      ? nil : policies.isEmpty ? problem(of: sent) : "NetworkPolicy " + policies
+      if !sent.upstream.isEmpty {
+        nil
+      } else if policies.isEmpty {
+        problem(of: sent)
+      } else {
+        "NetworkPolicy " + policies
+      }
     if sent.isLookup {
       let card: Card = nameServer(of: sent)
       return [problem.map { card.reached(by: $0, .blocked) } ?? card]
     }
     let address: String = stages.address?.description ?? stages.name
-    let service: Object<Service>? = finder.service(at: address, stages.port ?? 0)
+    let service: Object<Service>? = investigation.service(at: address, stages.port ?? 0)
     var target: Card? = server.map { card(of: $0) }
     let dropped: IPv4Address? = sent.drop?.flow?.to
     if target == nil, let last = dropped ?? stages.address, service == nil || last != stages.address
     {
       target = holder(of: last, seenFrom: sent)
     }
-    // The model serves every site of the internet from one machine.
+    // One simulated machine serves all internet sites, so show the site's name instead.
     if target?.id == id(of: .machine(Place.outsideName)), service == nil { target = nil }
-    let decision: ControllerDecision? = ControllerDecision(sent, finder)
+    let decision: ControllerDecision? = ControllerDecision(sent, investigation)
     var path: [Card] = balancer(stages.address)
     // A provider's firewall drops a packet before it is translated.
     let isFiltered: Bool = dropped == stages.address && sent.dropSite?.machine == Place.outsideName
@@ -227,19 +240,22 @@ extension Illustrator {
     if decision != nil, let status = sent.decision?.ownStatus, status >= 400 {
       path[path.count - 1].note("", "HTTP \(status)", tone: .mismatch)
     }
-    if let rule = decision?.rule { path[path.count - 1].children = [configuration(rule, finder)] }
+    if let rule = decision?.rule {
+      path[path.count - 1].children = [configuration(rule, investigation)]
+    }
     return path
   }
 
-  /// The route that a proxy applied, and the Service whose endpoints it read. No request passes them.
-  private func configuration(_ rule: ProxyRule, _ finder: Investigation) -> Card {
+  /// Returns the route that a proxy applied and the Service whose endpoints it read. These are
+  /// configuration, so no request passes through them.
+  private func configuration(_ rule: ProxyRule, _ investigation: Investigation) -> Card {
     var route: Card = card(of: rule.owner).reached(by: say("reads", "读取"), .uses)
     // It is in effect, even if its address is not published yet.
     if route.health != nil {
       route.state = ""
       route.health = nil
     }
-    let isSplit: Bool = finder.rules(of: rule.owner).contains {
+    let isSplit: Bool = investigation.rules(of: rule.owner).contains {
       $0.path == rule.path && $0.weight != rule.weight
     }
     let label: String = isSplit ? say("weight ", "权重 ") + "\(rule.weight)" : rule.host + rule.path
@@ -250,7 +266,8 @@ extension Illustrator {
     return route
   }
 
-  /// A request that stays in its client goes to another container of the pod, or to a port.
+  /// Returns the path of a loopback request: to another container of the pod, or to a port of the
+  /// client itself.
   private func loopback(of sent: SentRequest, in client: Card, arrival: Card) -> [Card] {
     let name: String = sent.stages.name + (sent.stages.port.map { ":\($0)" } ?? "")
     let ends: [Card] = [sent.place, sent.server?.place].compactMap { (place: Place?) -> Card? in
@@ -289,14 +306,17 @@ extension Illustrator {
     default: return []
     }
     let names: [String] = list.split { ", ".contains($0) }.map(String.init)
-    let finder = Investigation(snapshot)
-    let pod: Object<Pod>? = finder.all(Pod.self).first { $0.status.podIP == address.description }
-    return finder.all(NetworkPolicy.self).filter {
+    let investigation = Investigation(snapshot)
+    let pod: Object<Pod>? = investigation.all(Pod.self).first {
+      $0.status.podIP == address.description
+    }
+    return investigation.all(NetworkPolicy.self).filter {
       names.contains($0.key.text) || names.contains($0.name) && $0.namespace == pod?.namespace
     }
   }
 
-  /// The pod, container or machine with an address. Docker hosts reuse addresses, so the client's own comes first.
+  /// Returns the pod, container or machine that has an address. Docker hosts reuse addresses, so
+  /// one on the client's machine is preferred.
   func holder(of address: IPv4Address, seenFrom sent: SentRequest) -> Card? {
     if CIDR(.loopback, 8).contains(address) { return card(at: sent.place) }
     let fabric: Fabric? = world.network?.fabric

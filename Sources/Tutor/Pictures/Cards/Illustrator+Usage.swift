@@ -7,7 +7,7 @@ import Tree
 extension Illustrator {
   /// The CPU that the Metrics API reports, and the memory in use against the limit or the request.
   func usage(of containers: [Container], in pod: Object<Pod>) -> [Card.Fact] {
-    // The store's history has no past usage.
+    // Usage exists only for the present, not for a picture rebuilt from the store's history.
     guard revision == snapshot.world.api.store.revision else { return [] }
     var facts: [Card.Fact] = []
     if wants(.metrics), case .pods(let pods) = world.api.podMetrics {

@@ -5,9 +5,23 @@ import Resources
 import Snapshots
 import Timeline
 
-/// Chooses the cards of a picture, from the world as it is at one moment.
+/// Builds the cards of a picture from the world at one moment.
+///
+/// A `Framing` names the picture's subjects and the facts to show, and a `Focus` adds the current
+/// change, whose subject is marked. `cards` returns card trees for the terminal, and `graph` a
+/// `CardGraph` for the web page. Anything that needs a request or a lookup runs in a copy of the
+/// world.
+///
+/// `cards(named:)` dispatches each subject to an extension:
+///
+/// - API objects: `Objects`, `Links`, `Facts`, `Details`, `Pods`, `Usage`, `Gateways` and
+///   `Selectors`.
+/// - Machines and tools: `Machines`, `Docker`, `Etcd`, `Releases`, `Credentials` and `Overviews`.
+/// - Requests: `Traffic`, `Stream`, `Traces`, `Lookups` and `Forwarding`.
+/// - The chain of a `why` answer: `Causes`.
+/// - Only for the web page: `Graph`, `Stage` and `Goals`.
 package struct Illustrator {
-  /// The most cards side by side. The others are counted.
+  /// The maximum number of sibling cards. Further ones are replaced by a count.
   static let siblingLimit: Int = 12
 
   let snapshot: Snapshot
@@ -27,7 +41,8 @@ package struct Illustrator {
   let goals: [Framing.Subject]
   let stage: Stage
 
-  /// - Parameter past: a change whose objects come from the store's history instead of a replay.
+  /// - Parameter past: An earlier change to draw. Its API objects are rebuilt from the store's
+  ///   history instead of by a replay, and all other state remains that of the present.
   package init(_ snapshot: Snapshot, _ focus: Focus, revertedTo past: VisibleChange? = nil) {
     let world: World =
       past.flatMap(snapshot.store(at:)).map(snapshot.world.showing) ?? snapshot.world
@@ -47,7 +62,7 @@ package struct Illustrator {
     commands = focus.commands
   }
 
-  /// The named subjects, and the subject of the change if they lack it.
+  /// The cards of the framing's subjects, plus the changed subject if they do not include it.
   package var cards: [Card] {
     var cards: [Card] = namedCards
     if let subject, !Self.has(id(of: subject), cards) { add(self.cards(of: subject), to: &cards) }
@@ -72,7 +87,7 @@ package struct Illustrator {
       || cards(of: subject).flatMap(\.all).contains { $0.id == id && $0.state == goneState }
   }
 
-  /// True if a word of a framing names something that exists.
+  /// True if a framing's subject matches something that exists.
   package func finds(_ subject: Framing.Subject) -> Bool { !cards(named: subject).isEmpty }
 
   var namedCards: [Card] {
@@ -144,7 +159,7 @@ package struct Illustrator {
     }
   }
 
-  /// Cards of which each leads to the next.
+  /// Links the cards into a path, each a child of the previous one. Returns the root, if any.
   static func chain(_ cards: [Card], _ kind: CardGraph.Link.Kind = .sends) -> [Card] {
     guard var first = cards.first else { return [] }
     first.children += chain(Array(cards.dropFirst()), kind).map {
@@ -166,7 +181,8 @@ package struct Illustrator {
     limited(cards, keeping: { $0.all.contains(where: \.isMarked) }, card: { $0 })
   }
 
-  /// The cards of the first items and of those to keep, and a note that counts the rest.
+  /// Returns at most `siblingLimit` cards for a list. A longer list yields its first items, the
+  /// first later item that satisfies `isKept`, and a note that counts the rest.
   func limited<Item>(_ items: [Item], keeping isKept: (Item) -> Bool, card: (Item) -> Card)
     -> [Card]
   {
@@ -197,7 +213,7 @@ extension Card {
     facts += (texts.prefix(6) + (texts.count > 6 ? ["…"] : [])).map { Fact(text: $0, isTag: true) }
   }
 
-  /// The card at the end of an arrow.
+  /// Returns this card as the target of a labeled link from its parent.
   func reached(by label: String, _ kind: CardGraph.Link.Kind = .sends) -> Card {
     var card: Card = self
     card.arrow = label

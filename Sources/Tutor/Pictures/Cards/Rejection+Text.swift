@@ -2,7 +2,7 @@ import Cluster
 import Messages
 
 extension Rejection {
-  /// The scheduler's own words in English, and their gist in Chinese.
+  /// The scheduler's message in English, and a summary of it in Chinese.
   var text: Text {
     let english: String = reasons.joined(separator: ", ")
     let resources: String = reasons.compactMap { $0.split(separator: " ").last }.joined(

@@ -9,7 +9,7 @@ import Simulation
 package struct ClusterScene {
   typealias Thing = Panorama.Thing
 
-  /// More nodes than this are counted and not listed.
+  /// The maximum number of nodes that are listed. Further ones are counted.
   static let nodeLimit: Int = 100
   package static let clientID: String = "Client kubectl"
   package static let controlPlaneID: String = "ControlPlane"
@@ -20,7 +20,7 @@ package struct ClusterScene {
   private let status: ClusterStatus
   let isAboutDocker: Bool
   package private(set) var panorama = Panorama()
-  /// The ids of the components that are shown.
+  /// The scene IDs of the components that are shown.
   private(set) var ids: [Component: String] = [:]
   /// The components by id.
   package private(set) var components: [String: Component] = [:]
@@ -86,7 +86,7 @@ package struct ClusterScene {
 
   private mutating func addCluster() {
     var client = Thing(id: Self.clientID, kind: "Client", name: "kubectl")
-    // The list of those who are cut off has the workstation under the empty name.
+    // `cutOff` lists the workstation under the empty name.
     let isCutOff = world.faults.cutOff.contains("")
     client.state = isCutOff ? ClusterStatus.cutOff[language] : ""
     client.health = isCutOff ? .down : nil
@@ -155,7 +155,8 @@ package struct ClusterScene {
     }
   }
 
-  /// A container is in its first user-defined network, and tied to any further ones.
+  /// Adds an engine's networks and containers. A container is placed in its first user-defined
+  /// network and linked to any others.
   private mutating func add(_ engine: DockerEngine, to host: String) {
     let networks = engine.networks.filter { !$0.isPredefined }
     let id = { (network: String) in "Network " + network + "@" + engine.host }
@@ -190,7 +191,7 @@ package struct ClusterScene {
 
   private mutating func addLaboratory() {
     guard let fabric = world.network?.fabric else { return }
-    // The switch between the machines runs nothing.
+    // Skip the switch between the machines, which runs no programs.
     for member in fabric.machines where world.isLaboratoryMachine(member.name) {
       let host = machine(member.name, kind: "Host")
       panorama.things.append(host)

@@ -13,7 +13,7 @@ struct ComponentStatus {
     /// An etcd member that runs, but does not reach the others.
     case cannotVote
 
-    /// Empty for a component that simply runs.
+    /// Empty for a component that is running normally.
     var text: Text {
       switch self {
       case .running: Text("", "")
@@ -38,7 +38,7 @@ struct ComponentStatus {
   }
 
   let name: String
-  /// Nil where the machine has no such process.
+  /// Nil if the machine has no such process.
   let component: Component?
   let condition: Condition
 }
@@ -57,7 +57,7 @@ struct ClusterStatus {
   init(_ world: World) {
     sharedWorld = Shared(wrappedValue: world)
     hasFlannel = world.kubelets.names.prefix(Self.sampledNodes).contains { node in
-      // The services are quicker to list than all programs.
+      // Check the systemd units first, because they are quicker to list than all programs.
       world.units(of: node).contains { $0.name == "flanneld" }
         || !world.components(named: "flanneld", on: node).isEmpty
     }
@@ -95,14 +95,15 @@ struct ClusterStatus {
   }
 
   var etcdMembers: [ComponentStatus] {
-    world.etcd.members.enumerated().map { place, member in
+    world.etcd.members.enumerated().map { index, member in
       ComponentStatus(
-        name: world.etcd.members.count == 1 ? "etcd" : member.name, component: .etcd(place),
-        condition: condition(of: .etcd(place)))
+        name: world.etcd.members.count == 1 ? "etcd" : member.name, component: .etcd(index),
+        condition: condition(of: .etcd(index)))
     }
   }
 
-  /// The static pods of a control plane node. With several such nodes, they lead or stand by.
+  /// Returns the static pods of a control plane node. Leader status is shown only if there are
+  /// several such nodes.
   func controlPlane(on node: String) -> [ComponentStatus] {
     world.controlPlaneParts(on: node).map { name, component in
       var condition = standing(name, component)
@@ -111,6 +112,7 @@ struct ClusterStatus {
     }
   }
 
+  /// Returns a control plane component's condition, including whether it leads or stands by.
   private func standing(_ name: String, _ component: Component) -> ComponentStatus.Condition {
     guard world.faults.state(of: component) == .running, !isLostMember(component) else {
       return condition(of: component)
@@ -133,7 +135,7 @@ struct ClusterStatus {
   /// A machine's processes by name; one that is missing is down.
   func processes(_ names: [String], on machine: String) -> [ComponentStatus] {
     let units = world.units(of: machine)
-    // Listing all programs visits every container, so it is done only if the services do not suffice.
+    // Listing all programs visits every container, so do it only if a name is not a systemd unit.
     let areUnits = names.allSatisfy { name in units.contains { $0.name == name } }
     let programs = areUnits ? [] : world.namedPrograms(on: machine)
     return names.map { name in

@@ -3,7 +3,8 @@ import Narration
 import Resources
 import Tree
 
-// The objects around workloads: configuration, storage, autoscalers, network policies and role bindings.
+// *Attachments* are the objects around workloads: configuration, storage, autoscalers, network
+// policies and role bindings.
 extension Panorama {
   private static let attachedKinds: [Int] = [
     "horizontalpodautoscalers.autoscaling", "networkpolicies.networking.k8s.io", "configmaps",
@@ -11,7 +12,7 @@ extension Panorama {
     "rolebindings.rbac.authorization.k8s.io", "roles.rbac.authorization.k8s.io",
   ].compactMap { name in Catalog.builtIn.lastIndex { $0.resource.groupResource == name } }
 
-  /// The users' own objects of these kinds, kind by kind.
+  /// Returns the attachments that users created, grouped by kind.
   static func attachments(of api: APIServer) -> [[any Record]] {
     attachedKinds.map { kind in
       api.store.tables[kind].sorted { record in
@@ -21,7 +22,8 @@ extension Panorama {
     }
   }
 
-  /// An ingress controller's pods and Service are worth seeing, but not its configuration.
+  /// False for system namespaces and for ingress-nginx, whose pods and Service are shown but not
+  /// its configuration.
   private static func hasAttachments(_ namespace: String) -> Bool {
     !isSystem(namespace) && namespace != "ingress-nginx"
   }
@@ -54,9 +56,9 @@ extension Panorama {
     switch thing.kind {
     case "HorizontalPodAutoscaler":
       let tree = record.tree
-      let least = tree["spec"]?["minReplicas"]?.int
-      let most = tree["spec"]?["maxReplicas"]?.int
-      thing.state = "\(least ?? 1)–\(most ?? 1)"
+      let minReplicas = tree["spec"]?["minReplicas"]?.int
+      let maxReplicas = tree["spec"]?["maxReplicas"]?.int
+      thing.state = "\(minReplicas ?? 1)–\(maxReplicas ?? 1)"
       let conditions = tree["status"]?["conditions"]?.array ?? []
       if conditions.contains(where: { $0["status"] == "False" && $0["type"] != "ScalingLimited" }) {
         thing.health = .pending

@@ -61,7 +61,8 @@ extension Record {
     }
   }
 
-  /// `2/3` ready, `Running`, `Complete`.
+  /// A short status for the kind: `2/3` ready or completed, a pod's status such as `Running`, or a
+  /// Service's external address.
   var progress: String {
     switch self {
     case let pod as Object<Pod>: pod.body.summary(pod.metadata).reason

@@ -2,24 +2,25 @@ import Cluster
 import Narration
 
 extension Panorama {
-  /// Docker's containers on the learner's own machine, each in the network that was made for it.
+  /// Adds the workstation's Docker containers, each inside its first network other than the default
+  /// bridge.
   package mutating func addContainers(of world: World) {
     guard let engine = world.workstationEngine else { return }
-    var mine = Panorama()
+    var docker = Panorama()
     for container in engine.containers {
       var thing = Thing(container)
       let network = container.endpoints.map(\.network).first { $0 != "bridge" }
       if let network {
         let id = "Network " + network
-        if !mine.things.contains(where: { $0.id == id }) {
-          mine.things.append(Thing(id: id, kind: "Network", name: network))
+        if !docker.things.contains(where: { $0.id == id }) {
+          docker.things.append(Thing(id: id, kind: "Network", name: network))
         }
         thing.parent = id
       }
-      mine.things.append(thing)
+      docker.things.append(thing)
     }
     // Things on the learner's own machine are listed before the cluster.
-    things = mine.things + things
+    things = docker.things + things
   }
 }
 

@@ -3,7 +3,7 @@ import Narration
 import Resources
 import Tree
 
-// The one place that decides an object's health, for `map`, `picture`, `why`'s picture and the page.
+// Decides an object's health. All pictures use this: `map`, `picture`, `why` and the web page.
 extension Panorama {
   /// Nil for an object that runs nothing and has nothing wrong with it.
   static func health(of record: any Record, in api: APIServer) -> Health? {
@@ -56,7 +56,7 @@ extension Panorama {
     return service.progress == "<pending>" ? .pending : nil
   }
 
-  /// A Gateway or a route is unhealthy whenever `why` has a reason against it.
+  /// A Gateway or route is unhealthy whenever `why` has a reason for it.
   private static func health(ofGatewayObject object: CustomObject, in api: APIServer) -> Health? {
     guard let reason = object.gatewayReason(api) else {
       let isGateway: Bool = object.resource.kind == "Gateway"
@@ -85,12 +85,14 @@ extension Panorama {
       .contains { $0.type == "Ready" && $0.status == "Unknown" } == true
   }
 
+  /// True if a pod's status text, such as `CrashLoopBackOff`, indicates a failure.
   static func isFailure(_ state: String) -> Bool {
     ["Err", "BackOff", "Invalid", "Signal", "ExitCode", "OOMKilled", "Unknown"]
       .contains { state.contains($0) }
   }
 
-  /// Nil unless a Deployment's rollout is under way or has failed. Old pods can keep its ready count full.
+  /// Returns nil unless a Deployment's rollout is in progress or has failed. The ready count cannot
+  /// show this, because old pods can keep it full.
   static func rolloutHealth(of record: any Record) -> Health? {
     guard let status = (record as? Object<Deployment>)?.body.status else { return nil }
     if status.conditions.contains(where: { $0.type == "Progressing" && $0.status == "False" }) {

@@ -1,16 +1,17 @@
 import Machines
 
 extension Panorama {
-  /// Machines with their devices, pods and containers, and the cables between them.
+  /// Builds the network map: machines with their devices, pods and containers, and the links
+  /// between them.
   ///
-  /// - Parameter containers: the names of Docker's containers, by those of their network namespaces.
+  /// - Parameter containers: Docker container names, keyed by network namespace name.
   package init(of fabric: Fabric, containers: [String: String] = [:]) {
     self.init(of: fabric.spaces, in: fabric, containers: containers)
   }
 
-  /// The same for some of the fabric's namespaces.
+  /// Builds the network map of some of the fabric's namespaces.
   ///
-  /// - Parameter isClosed: true to omit the veths that lead to any other namespace.
+  /// - Parameter isClosed: True to omit the veths that lead to any other namespace.
   package init(
     of spaces: [NetworkNamespace], in fabric: Fabric, containers: [String: String],
     isClosed: Bool = false
@@ -26,10 +27,10 @@ extension Panorama {
         Thing(
           id: name(space), kind: isRoot ? "" : kind, name: space.ownName ?? name(space),
           parent: isRoot ? nil : machine.name))
-      for (place, device) in space.devices.enumerated() {
+      for (index, device) in space.devices.enumerated() {
         guard let device, device.kind != .loopback else { continue }
         if isClosed, let peer = device.peer, !shown.contains(peer) { continue }
-        add(device, InterfaceID(space.id, place), in: space, fabric, name)
+        add(device, InterfaceID(space.id, index), in: space, fabric, name)
       }
     }
   }
@@ -39,7 +40,7 @@ extension Panorama {
     _ name: (NetworkNamespace) -> String
   ) {
     let id = name(space) + "/" + device.name
-    var thing = Thing(id: id, kind: device.word, name: device.name)
+    var thing = Thing(id: id, kind: device.typeName, name: device.name)
     let addresses = device.addresses.map { "\($0.cidr)" }
     let loose: [String] = space.ownName == nil && space.isLoose(interface.device) ? ["loose"] : []
     thing.state = (addresses + loose + (device.isUp ? [] : ["DOWN"])).joined(separator: " ")
@@ -60,7 +61,7 @@ extension Device {
   var peer: NamespaceID? { if case .veth(let peer) = kind { peer.namespace } else { nil } }
 
   /// The device type as `ip -d link` shows it, unless the name already says it.
-  fileprivate var word: String {
+  fileprivate var typeName: String {
     switch kind {
     case .bridge: "bridge"
     case .vxlan: "vxlan"

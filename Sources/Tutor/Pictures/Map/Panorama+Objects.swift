@@ -6,7 +6,8 @@ import Tree
 
 // The objects scene of the web view: what `map` shows, for all namespaces and with each object's health.
 extension Panorama {
-  /// More objects of one kind than this are counted and not listed. Pods have their own limit.
+  /// The maximum number of listed objects of one kind. Further ones are counted. Pods have their
+  /// own limit, `PodCensus.limit`.
   static let objectLimit: Int = 500
 
   package init(objectsOf api: APIServer, _ census: PodCensus, _ language: Language) {
@@ -37,7 +38,7 @@ extension Panorama {
     }
   }
 
-  /// The IDs of the pods that get traffic, by the ID of their Service.
+  /// Returns the IDs of the pods that are ready endpoints, keyed by the ID of their Service.
   static func readyEndpoints(in api: APIServer, _ namespace: String? = nil) -> [String: Set<String>]
   {
     var pods: [String: Set<String>] = [:]

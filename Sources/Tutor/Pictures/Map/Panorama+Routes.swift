@@ -3,9 +3,9 @@ import Narration
 import Resources
 import Tree
 
-// How requests come in: Ingresses, and Gateways with their routes, each with the Services that it leads to.
+// Ingresses, Gateways and HTTPRoutes, with links to their backend Services.
 extension Panorama {
-  /// The kinds of these things, whose labels are hosts.
+  /// The kinds through which requests enter a cluster. Their `labels` field holds host names.
   static let entrances = ["Ingress", "Gateway", "HTTPRoute"]
 
   /// The Ingresses, Gateways and HTTPRoutes of all namespaces.
@@ -27,7 +27,7 @@ extension Panorama {
         ingress.spec.rules.flatMap { $0.http?.paths ?? [] }.map(\.backend)
         + [ingress.spec.defaultBackend].compactMap { $0 }
       things.append(thing)
-      lead(thing.id, to: backends.compactMap { $0.service?.name }, in: ingress.namespace)
+      link(thing.id, to: backends.compactMap { $0.service?.name }, in: ingress.namespace)
     }
     let custom = records.compactMap { $0 as? CustomObject }
     let gateways = custom.filter { $0.resource.kind == "Gateway" }
@@ -50,14 +50,14 @@ extension Panorama {
       thing.parent = gateways.first { $0.key == key }.map { sceneID(of: $0) }
       things.append(thing)
       let rules = route.content[path: ["spec", "rules"]]?.array ?? []
-      lead(
+      link(
         thing.id,
         to: rules.flatMap { $0["backendRefs"]?.array ?? [] }.compactMap { $0["name"]?.string },
         in: route.namespace)
     }
   }
 
-  private mutating func lead(_ id: String, to services: [String], in namespace: String) {
+  private mutating func link(_ id: String, to services: [String], in namespace: String) {
     var seen: [String] = []
     for name in services where !seen.contains(name) {
       seen.append(name)
@@ -67,7 +67,7 @@ extension Panorama {
 }
 
 extension Object where K == Service {
-  /// How a Service is reached from outside; empty where it is not.
+  /// A Service's node ports or load balancer address; empty if it is not exposed externally.
   var exposure: String {
     switch spec.type {
     case "NodePort": "NodePort " + spec.ports.map { "\($0.nodePort)" }.joined(separator: ",")

@@ -2,27 +2,30 @@ import Narration
 import Resources
 import Tree
 
-/// All that `map` shows of a world: things, where they are and whom they belong to, and what joins them.
+/// The model of an overview that `map` shows: things, their owners and locations, and the links
+/// between them.
 ///
-/// Text is drawn from it, and so can any other picture be: `tree` is the same as JSON.
+/// `PanoramaText` draws it for the terminal, and `tree` encodes it as JSON for the web page.
 package struct Panorama: Hashable, Sendable {
   package struct Thing: Hashable, Sendable {
-    /// `Pod default/web-1`: stays the same as long as the thing is there.
+    /// A stable ID, such as `Pod default/web-1`.
     package let id: String
     package var kind: String
     package var name: String
     /// The thing's state: `2/2`, `Running`, an address.
     package var state = ""
-    /// Its selector, or the labels that others select it by; for an Ingress, a Gateway or a route the hosts.
+    /// Its selector, or a pod's labels that some selector uses. For an Ingress, a Gateway or a
+    /// route, its hosts; for a Docker container, its image and ports.
     package var labels = ""
-    /// All labels of a pod, including those that no selector on the map uses.
+    /// All labels, including those that no selector on the map uses.
     package var carried = StringMap()
     /// The id of the thing that owns or holds it.
     package var parent: String?
-    /// The node that a pod is on; nil where it has none, or needs none.
+    /// The node of a scheduled pod; otherwise nil.
     package var place: String?
 
-    // The rest is unset when `map` compares panoramas, which must not see changes that it cannot show.
+    // The remaining fields are unset when `map` compares panoramas, so that it reports only changes
+    // that it can show.
     package var namespace: String = ""
     package var health: Health?
     /// The creation time in Unix milliseconds.
@@ -37,6 +40,7 @@ package struct Panorama: Hashable, Sendable {
 
   /// A link between two things other than ownership.
   package struct Tie: Hashable, Sendable {
+    /// `leads` means that requests are routed to the target, and `cable` is a network link.
     package enum Kind: String, Sendable { case selects, leads, cable, uses, scales }
     package let kind: Kind
     package let from: String
@@ -48,7 +52,7 @@ package struct Panorama: Hashable, Sendable {
   package var keys: Set<String> = []
   package var ties: [Tie] = []
 
-  /// The number of things of each kind that are only counted.
+  /// The number of things of each kind that are counted but not listed.
   package var omitted: [String: Int] = [:]
 
   package var tree: Value {
@@ -72,7 +76,7 @@ package struct Panorama: Hashable, Sendable {
 }
 
 extension Panorama {
-  /// Of a pod's labels those that are shown here.
+  /// Formats the labels of a pod that this map shows.
   func shown(_ labels: StringMap) -> String {
     labels.filter { keys.isEmpty || keys.contains($0.key) }.map { $0.key + "=" + $0.value }
       .joined(separator: ",")

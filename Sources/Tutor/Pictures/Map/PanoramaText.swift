@@ -2,15 +2,15 @@ import Messages
 import Narration
 import Typography
 
-/// Draws a panorama as trees of text, marked with what has changed since another one.
+/// Draws a panorama as trees of text, marking what has changed since the previous one.
 package struct PanoramaText {
-  /// A panorama whose things and ties are found by id: a namespace may hold 100,000 pods.
+  /// A panorama indexed by ID, because a namespace may hold 100,000 pods.
   private struct Index {
     let all: [Panorama.Thing]
     let things: [String: Panorama.Thing]
-    /// By the id of the thing that owns or holds them.
+    /// Keyed by the ID of their parent.
     let parts: [String: [Panorama.Thing]]
-    /// By the id of the thing that they lead from.
+    /// Keyed by the ID of their source.
     let ties: [String: [Panorama.Tie]]
     let hasCables: Bool
 
@@ -25,12 +25,12 @@ package struct PanoramaText {
 
   private let now: Index
   private let panorama: Panorama
-  /// The panorama that was seen the time before; nil where none was.
+  /// The panorama that the previous `map` showed, if any.
   private let before: Index?
   private let language: Language
   private let isAccessible: Bool
   private let columns: Int
-  private static let mostThings = 300
+  private static let maxChildren = 300
 
   package init(
     now: Panorama, before: Panorama?, language: Language, isAccessible: Bool, columns: Int
@@ -54,8 +54,8 @@ package struct PanoramaText {
     return text
   }
 
-  /// The change of a thing since the previous map; nil when it is unchanged.
-  private func news(of thing: Panorama.Thing) -> String? {
+  /// Describes how a thing has changed since the previous map; nil if it has not.
+  private func changeNote(of thing: Panorama.Thing) -> String? {
     guard let before else { return nil }
     guard let old = before.things[thing.id] else { return Text("new", "新增")[language] }
     let was = { (text: String) in Text("was \(text)", "原为 \(text)")[language] }
@@ -78,32 +78,34 @@ package struct PanoramaText {
   private func lines(
     _ thing: Panorama.Thing, prefix: String, branch: String, depth: Int
   ) -> TintedText {
-    var text = line(thing, prefix, branch, news(of: thing))
+    var text = line(thing, prefix, branch, changeNote(of: thing))
     let parts = now.parts[thing.id] ?? []
-    let inner = depth == 0 ? prefix : prefix + (branch.hasPrefix("└") ? "   " : "│  ")
-    for (place, part) in parts.enumerated() {
-      guard place < Self.mostThings else {
-        let rest = parts.count - place
+    let rail: String = branch.hasPrefix("└") ? "   " : "│  "
+    let inner = depth == 0 ? prefix : prefix + rail
+    for (index, part) in parts.enumerated() {
+      guard index < Self.maxChildren else {
+        let rest = parts.count - index
         text.append(inner + Text("… and \(rest) more\n", "……另有 \(rest) 个\n")[language], .faint)
         break
       }
       text.append(
         lines(
-          part, prefix: inner, branch: place == parts.count - 1 ? "└─ " : "├─ ",
+          part, prefix: inner, branch: index == parts.count - 1 ? "└─ " : "├─ ",
           depth: depth + 1))
     }
     return text
   }
 
   private func line(
-    _ thing: Panorama.Thing, _ prefix: String, _ branch: String, _ news: String?
+    _ thing: Panorama.Thing, _ prefix: String, _ branch: String, _ changeNote: String?
   ) -> TintedText {
-    if isAccessible { return "\(sentence(thing, news))\n" }
+    if isAccessible { return "\(sentence(thing, changeNote))\n" }
     let head = prefix + branch
-    let tail = news.map { "  ◂ " + $0 } ?? ""
+    let tail = changeNote.map { "  ◂ " + $0 } ?? ""
     let text: TintedText = "\(head, .faint)\(description(thing))\(tail, .changed)"
-    // The lines to the next sibling and to the thing's own parts go on beside a wrapped row.
-    let toSibling = branch.isEmpty ? "" : branch.hasPrefix("└") ? "   " : "│  "
+    // Continue the tree's lines, to the next sibling and to the children, beside a wrapped row.
+    let rail: String = branch.hasPrefix("└") ? "   " : "│  "
+    let toSibling = branch.isEmpty ? "" : rail
     let indent = prefix + toSibling + (now.parts[thing.id] == nil ? "    " : "│   ")
     let rows: [String] = text.plain.folded(width: columns, continuation: indent)
     let parts: [String] =
@@ -119,7 +121,7 @@ package struct PanoramaText {
       words.append(TintedText(text, health.map(Tint.health)))
     }
     add([thing.kind, thing.name].filter { !$0.isEmpty }.joined(separator: " "))
-    // The color alone must not be what tells a ready pod from one that only runs.
+    // Say "not ready" in words, so that color is not the only sign of it.
     let isUnready: Bool = thing.state == "Running" && thing.health == .pending
     add(thing.state + (isUnready ? Text(", not ready", "，未就绪")[language] : ""), thing.health)
     if thing.kind == "Pod", !now.hasCables {
@@ -147,7 +149,7 @@ package struct PanoramaText {
       : ids.compactMap { now.things[$0]?.name }.joined(separator: ", ")
   }
 
-  /// The Services that a thing leads to; a missing Service answers no requests.
+  /// Lists the Services among `ids` that exist.
   private func services(_ ids: [String]) -> String {
     let found = ids.compactMap { now.things[$0]?.name }
     return found.isEmpty
@@ -156,10 +158,10 @@ package struct PanoramaText {
 
   // MARK: For screen readers
 
-  private func sentence(_ thing: Panorama.Thing, _ news: String?) -> String {
+  private func sentence(_ thing: Panorama.Thing, _ changeNote: String?) -> String {
     let isEnglish = language == .english
     var parts: [String] = []
-    if let news { parts.append(news) }
+    if let changeNote { parts.append(changeNote) }
     if !thing.state.isEmpty { parts.append(thing.state) }
     if let place = thing.place { parts.append(Text("on \(place)", "在 \(place) 上")[language]) }
     if let parent = thing.parent {

@@ -5,9 +5,9 @@ import Tree
 
 /// Turns journal entries into arrows between the things of a cluster scene.
 struct RequestLog {
-  /// Of a long cascade, this many requests are kept from its start and from its end.
+  /// For a long cascade of requests, the numbers kept from its start and from its end.
   private static let kept: (first: Int, last: Int) = (10, 30)
-  /// The most journal entries that are read from each end.
+  /// The maximum number of journal entries that are read from each end.
   private static let searched: Int = 5_000
 
   private let snapshot: Snapshot
@@ -24,14 +24,15 @@ struct RequestLog {
     shown = Set(scene.panorama.things.map(\.id))
   }
 
-  /// The latest event, whatever it is; empty if it involves nothing in the scene.
+  /// The arrow for the latest event of any kind; empty if it involves nothing in the scene.
   var current: [Value] { arrows(ofEvent: world.journal.count - 1) }
 
   func arrows(ofEvent number: Int) -> [Value] {
     world.journal[number].flatMap(arrow).map { [$0] } ?? []
   }
 
-  /// The requests from an event number on, without the routine ones.
+  /// Returns arrows for the requests since event number `start`, without routine ones such as Lease
+  /// renewals.
   func requests(since start: Int) -> [Value] {
     let journal = world.journal
     let request = { (number: Int) in journal[number].flatMap { isNotable($0) ? arrow($0) : nil } }
@@ -39,7 +40,7 @@ struct RequestLog {
     var last: [Value] = []
     var low = start
     var high = journal.count
-    // While time is paused, the event that it is paused at comes last.
+    // If the world is paused mid-command, the current event comes last, whatever its kind.
     if !world.isSettled {
       last = current
       high -= 1
@@ -68,10 +69,16 @@ struct RequestLog {
 
   private func arrow(_ entry: JournalEntry) -> Value? {
     let server = components[.apiServer]
-    let (kind, from, to, label): (String, String?, String?, String)
+    let kind: String
+    let from: String?
+    let to: String?
+    let label: String
     switch entry.signal.body {
     case .request(let request, _):
-      (kind, from, to, label) = ("request", id(of: request.client), server, self.label(request))
+      kind = "request"
+      from = id(of: request.client)
+      to = server
+      label = self.label(request)
     case .response(let response, let client, _):
       kind = "response"
       from = server
@@ -118,7 +125,7 @@ struct RequestLog {
     return tree
   }
 
-  /// `create pods/binding web-1`.
+  /// Returns an arrow's label, such as `create pods/binding web-1`.
   private func label(_ request: Request) -> String {
     guard request.path.isEmpty else { return "get " + request.path }
     let resource = world.api.type(request.kind).resource.groupResource.prefix { $0 != "." }
@@ -131,7 +138,7 @@ struct RequestLog {
     return [request.verb.rawValue, path, name].filter { !$0.isEmpty }.joined(separator: " ")
   }
 
-  /// The name of the container with this ID; any other word stays as it is.
+  /// Returns the container's name if `word` is a container ID, and otherwise `word` itself.
   private func containerName(_ word: String, on host: String) -> String {
     world.dockers.first { $0.host == host }?.containers.first { $0.id == word }?.name ?? word
   }

@@ -1,8 +1,9 @@
 import Cluster
 
-/// What the scenes of one branch share, from one frame or visible change to the next.
+/// Caches the networks that are built for drawing, across the frames and changes of one branch.
 package struct SceneCache {
-  /// A frame's scenes come before those of its changes, so more than one topology is in use.
+  /// A frame's scenes are drawn before those of its earlier changes, so several topologies are in
+  /// use at once.
   private static let networkLimit: Int = 8
 
   /// Networks that were built only to be drawn, the newest last.

@@ -8,8 +8,8 @@ import Tree
 
 // Visible changes for the web view.
 extension Snapshot {
-  /// The most events that are read for one frame's changes. It bounds the time that a frame takes.
-  private static let mostEventsRead: Int = 200_000
+  /// The maximum number of events read for one frame's changes, which bounds the time per frame.
+  private static let maxEventsRead: Int = 200_000
 
   /// The change that the last `forward` or `rewind` stopped at.
   package var steppedChange: VisibleChange? { isAtEvent ? shownChange : nil }
@@ -25,7 +25,7 @@ extension Snapshot {
       return Array(log.changes.prefix(count - 1).dropFirst(start))
     }
     guard hasMoved(since: earlier),
-      timeline.branch.tip.events - earlier.eventCount <= Self.mostEventsRead
+      timeline.branch.tip.events - earlier.eventCount <= Self.maxEventsRead
     else { return [] }
     return ChangeLog(timeline, from: earlier.timeline.place, longestList: longestChangeList).changes
       .filter { $0.place <= timeline.place }
@@ -90,7 +90,7 @@ extension Snapshot {
     return world.api.store.reverted(to: entry.revisions.upperBound - 1)
   }
 
-  /// False if an overview scene has no place for this kind of subject.
+  /// False if the overview scenes cannot show this subject.
   package func draws(_ subject: VisibleChange.Subject, in scene: SceneKind) -> Bool {
     guard scene != .focus, scene != .packet else { return true }
     switch subject {

@@ -16,7 +16,8 @@ package enum SceneKind: String, Sendable, CaseIterable {
   package static let allCases: [SceneKind] = [.cluster, .objects, .packet, .docker]
 }
 
-/// The cluster scene, the objects scene, and the requests that are drawn on the first.
+/// The cluster scene, the objects scene, and the request arrows that are drawn on the cluster
+/// scene.
 package struct Scenes {
   package let cluster: Panorama
   package let objects: Panorama
@@ -26,7 +27,8 @@ package struct Scenes {
 
   package var thingCount: Int { cluster.things.count + objects.things.count }
 
-  /// True if the machines, components and containers stayed the same all the way from earlier scenes.
+  /// True if the machines, components and containers have stayed the same since `earlier`,
+  /// including at each of the changes in between.
   package func keepsMachines(of earlier: Scenes, through changes: [VisibleChange]) -> Bool {
     machines.panorama == earlier.machines.panorama
       && changes.allSatisfy { change in
@@ -41,9 +43,9 @@ package struct Scenes {
 
 // The scenes of the web view.
 extension Snapshot {
-  /// The scenes, with the requests since an earlier state of the session.
+  /// Returns the scenes, with the requests since an earlier state of the session.
   ///
-  /// - Parameter earlier: nil at the start, or when what led here is hidden from the learner.
+  /// - Parameter earlier: Nil at the start, or if the preceding events are hidden from the learner.
   package func scenes(since earlier: Snapshot?, isAboutDocker: Bool) -> Scenes {
     let census = PodCensus(world.api)
     let objects = Panorama(objectsOf: world.api, census, language)
@@ -66,7 +68,8 @@ extension Snapshot {
       line.contains("kubectl") || line.hasPrefix("k ") || line.contains("docker"),
       scene.panorama.omitted.isEmpty, world.reader == nil
     {
-      // A read-only line ran in a copy of the world and left no events, so it is run in another.
+      // A read-only line ran in a copy of the world and left no events, so run it again in a new
+      // copy to collect its requests.
       var look = Look(line, context, in: world)
       if case .seen = look.run() {
         let requests = RequestLog(self, in: look.world, scene).requests(since: start)
@@ -95,7 +98,7 @@ extension Snapshot {
       }
   }
 
-  /// The scene that shows most of this world.
+  /// The scene that best shows what this world contains.
   package var suitableScene: SceneKind {
     if world.isLaboratory { return .packet }
     let hasWorkloads = Catalog.workloadKinds.contains { kind in
@@ -109,7 +112,7 @@ extension Snapshot {
 }
 
 extension Panorama {
-  /// True for an objects scene that has nothing of the learner's.
+  /// True for an objects scene that contains only system objects.
   func isIdle(_ census: PodCensus) -> Bool {
     census.listed.count == census.total && things.allSatisfy(\.isSystem)
   }
@@ -123,8 +126,11 @@ extension SceneKind {
     case "on" where words.dropFirst(2).first == "docker": self = .cluster
     case "trace": self = .packet
     case "map":
-      let scope = words.dropFirst().first
-      self = scope == "cluster" ? .cluster : scope == "network" ? .packet : .objects
+      switch words.dropFirst().first {
+      case "cluster": self = .cluster
+      case "network": self = .packet
+      default: self = .objects
+      }
     case "docker", "docker-compose", "stop", "start", "crash", "hang", "slow", "unplug", "plug",
       "partition", "heal", "kubeadm", "minikube", "gcloud":
       self = .cluster

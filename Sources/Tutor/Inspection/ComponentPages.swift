@@ -5,13 +5,13 @@ import Simulation
 import Snapshots
 import Tree
 
-// The inside of the control plane's programs: whether they work, what they watch, what waits, what they did last and why.
+// The `inspect` pages of components: their state, watches, queues, and last write with its causes.
 extension Snapshot {
   private func say(_ english: String, _ chinese: String) -> String {
     Text(english, chinese)[language]
   }
 
-  /// `kube-scheduler: running, leads as cp-1_…`.
+  /// Returns a page's first line, such as `kube-scheduler: running, leads as cp-1_…`.
   func head(_ component: Component, _ elector: Elector? = nil, name: String? = nil) -> String {
     var text = (name ?? component.shortName) + say(": ", "：")
     switch world.state(of: component) {
@@ -31,7 +31,7 @@ extension Snapshot {
     return text + "\n"
   }
 
-  /// The kinds that a program is told of.
+  /// Returns a line that lists the kinds that a component watches.
   func watches(of component: Component) -> String {
     let names = world.api.watches.kinds(of: component).map {
       world.api.type($0).resource.groupResource
@@ -43,7 +43,7 @@ extension Snapshot {
     return say("watches: ", "监视：") + list + more + "\n"
   }
 
-  /// The page of any program, under the name that was typed for it.
+  /// Returns the page of any component. `name` is the name that the learner typed.
   func page(of component: Component, _ name: String, _ index: inout CauseIndex) -> String {
     switch component {
     case .etcd: return storeText()
@@ -64,7 +64,8 @@ extension Snapshot {
     }
   }
 
-  /// The last object that a client (nil for any) has written, with its causes. Leases and events do not count.
+  /// Describes a client's last write and its causes, ignoring Leases and Events. A nil `client`
+  /// matches every client.
   func lastWrite(by client: Component?, _ index: inout CauseIndex) -> String {
     guard let entry = index.lastWrite(by: client, in: world.journal) else { return "" }
     return say(
@@ -138,9 +139,9 @@ extension Snapshot {
   func storeText() -> String {
     let store = world.api.store
     var text = ""
-    for (place, member) in world.etcd.members.enumerated() {
+    for (index, member) in world.etcd.members.enumerated() {
       let role =
-        world.etcd.leader == place ? say("leader", "领导者") : say("follower", "跟随者")
+        world.etcd.leader == index ? say("leader", "领导者") : say("follower", "跟随者")
       text +=
         "etcd \(String(member.id, radix: 16)) "
         + (member.isUp ? role : say("down", "已停止"))

@@ -8,14 +8,18 @@ import Store
 import Timeline
 import Why
 
-/// Follows a session from frame to frame, and says whose details have to be computed again.
+/// Tracks a session across the web view's frames, and reports which things' details must be
+/// computed again. A frame is the state of the session after one input line.
 ///
-/// Details also mention things that change all the time, such as ages and etcd's revision. The
-/// tracker ignores those, so a caller that keeps details must say when they were computed.
+/// Details are recomputed only when this tracker reports a change. If you make `inspect` or the
+/// details depend on more state, add that state here, in `state(of:_:in:)`.
+///
+/// Details also mention values that change constantly, such as ages and etcd's revision. The
+/// tracker ignores those, so a caller that caches details must show when they were computed.
 package struct DetailsTracker {
-  /// What a thing's details mostly depend on.
+  /// The state that a thing's details depend on. The details are outdated when it changes.
   private struct Version: Equatable {
-    /// As each scene shows it.
+    /// The thing as each scene shows it.
     var things: [Panorama.Thing] = []
     var record: (any Record)?
     var state: [AnyHashable] = []
@@ -30,8 +34,9 @@ package struct DetailsTracker {
   /// The IDs of the frame's things.
   private var ids: [String] = []
   private var versions: [String: Version] = [:]
-  /// Pairs of IDs: the details of `dependent` describe `source` too.
+  /// Pairs of IDs. The details of `dependent` also describe `source`, so they change with it.
   private var links: [(source: String, dependent: String)] = []
+  /// The lines that injected faults, newest first.
   private var faults: [String] = []
 
   package init() {}
@@ -49,11 +54,12 @@ package struct DetailsTracker {
     return details
   }
 
-  /// Moves to the next frame, and returns the IDs of the things that changed, came or went.
+  /// Moves to the next frame, and returns the IDs of the things that changed, appeared or
+  /// disappeared.
   ///
   /// - Parameters:
-  ///   - earlier: the previous frame's snapshot; nil if that had another world.
-  ///   - changes: the visible changes since then.
+  ///   - earlier: The previous frame's snapshot; nil if it belongs to a different world.
+  ///   - changes: The visible changes since then.
   package mutating func advance(
     to snapshot: Snapshot, from earlier: Snapshot?, scenes: Scenes, changes: [VisibleChange]
   ) -> [String] {
@@ -75,7 +81,8 @@ package struct DetailsTracker {
     for change in changes where change.subject.objectKind != nil {
       outdated.formUnion(snapshot.sceneNames(of: change.subject))
     }
-    // An Ingress leads to a Service, which selects a pod; a Deployment owns pods through a ReplicaSet.
+    // Propagate over two links: from a pod to its Service and Ingress, or to its ReplicaSet and
+    // Deployment.
     for _ in 0..<2 {
       outdated.formUnion(
         (oldLinks + links).filter { outdated.contains($0.source) }.map(\.dependent))
@@ -85,7 +92,7 @@ package struct DetailsTracker {
     }
     if earlier.map(snapshot.mayHaveEditedKubeconfig) == true { cache.kubeconfig = nil }
     if snapshot.isAtEvent || cache.kubeconfig == nil { outdated.insert(ClusterScene.clientID) }
-    // An object may wait for a broken component.
+    // A new fault outdates every object, because any of them may be waiting for that component.
     return gone
       + ids.filter { outdated.contains($0) || versions[$0]?.record != nil && faults != oldFaults }
   }
@@ -101,7 +108,8 @@ package struct DetailsTracker {
         let record: (any Record)? = cache.record(of: thing.id, in: snapshot)
         var state: [AnyHashable] = state(
           of: thing, scenes.machines.components[thing.id], in: snapshot)
-        // What is wrong with a thing can depend on anything else, so its answer is compared.
+        // A thing's problems can depend on any other state, so compare the `why` answers
+        // themselves.
         if let subject = record.map(Reason.Subject.init) ?? Self.subject(of: thing, investigation) {
           state += [investigation.answers(about: subject), snapshot.hidesCauses]
         }
@@ -121,7 +129,7 @@ package struct DetailsTracker {
       named: Panorama.parts(of: thing.id).key.name, prefix: "container")
   }
 
-  /// What a thing's details depend on, apart from its record and its picture.
+  /// Returns the state that a thing's details depend on, besides its record and its scene entries.
   private mutating func state(
     of thing: Panorama.Thing, _ component: Component?, in snapshot: Snapshot
   )
@@ -137,7 +145,7 @@ package struct DetailsTracker {
       let spaces = fabric.spaces.filter { $0.name == thing.name }
       return [Panorama(of: spaces, in: fabric, containers: [:])]
     default:
-      // What holds an object up can be anywhere in the cluster.
+      // An unhealthy object can be blocked by anything in the cluster, so any write outdates it.
       return thing.health == .ok ? [] : [snapshot.world.api.store.revision]
     }
   }
@@ -159,7 +167,7 @@ package struct DetailsTracker {
       guard let write = cache.causes.lastWrite(by: client, in: snapshot.world.journal) else {
         continue
       }
-      // Another branch uses the same IDs for other events.
+      // Event IDs are reused on other branches, so compare the time and revisions too.
       state += [write.id, write.at, write.revisions]
     }
     return state

@@ -7,7 +7,7 @@ import Snapshots
 import Tree
 import Why
 
-/// `inspect THING`: the inside of a component, or an object's history.
+/// `inspect THING`: shows a component's internal state or an object's revisions.
 package struct InspectVerb: Sendable {
   package let names = ["inspect"]
   package let summary = Text("show the internal state of a component or object", "组件、存储或对象的内部")
@@ -36,8 +36,13 @@ package struct InspectVerb: Sendable {
     if let page = snapshot.controllerPage(named: thing) { return Outcome(out: page) }
     if thing.hasPrefix("flanneld@") { return snapshot.flanneldText(String(thing.dropFirst(9))) }
     let node =
-      thing.hasPrefix("kubelet@")
-      ? String(thing.dropFirst(8)) : thing.hasPrefix("node/") ? String(thing.dropFirst(5)) : thing
+      if thing.hasPrefix("kubelet@") {
+        String(thing.dropFirst("kubelet@".count))
+      } else if thing.hasPrefix("node/") {
+        String(thing.dropFirst("node/".count))
+      } else {
+        thing
+      }
     if let kubelet = snapshot.world.kubelets[node] {
       return Outcome(out: snapshot.kubeletText(kubelet, &index))
     }
@@ -57,6 +62,7 @@ package struct InspectVerb: Sendable {
 }
 
 extension Snapshot {
+  /// Lists the next 20 pending events. `*` marks a foreground event and `·` a background one.
   func queueText() -> String {
     let due = world.queue.upcoming(limit: 20)
     guard !due.isEmpty else { return Text("no events are pending\n", "没有待处理的事件\n")[language] }
@@ -91,12 +97,17 @@ extension Snapshot {
     let history = world.api.store.history
     var text = ""
     for change in history where change.kind == kind && change.key == key {
-      let what =
-        change.old == nil
-        ? Text("created", "创建") : change.new == nil ? Text("deleted", "删除") : Text("changed", "更改")
+      let action: Text =
+        if change.old == nil {
+          Text("created", "创建")
+        } else if change.new == nil {
+          Text("deleted", "删除")
+        } else {
+          Text("changed", "更改")
+        }
       text +=
         Text("revision \(change.revision)", "资源版本 \(change.revision)")[language]
-        + "  \(clock(change.at))  \(what[language])\n"
+        + "  \(clock(change.at))  \(action[language])\n"
       if let old = change.old, let new = change.new {
         for line in TreeDifference.lines(old.tree, new.tree).prefix(8) { text += "    \(line)\n" }
       }

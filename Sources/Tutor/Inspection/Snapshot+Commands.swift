@@ -8,16 +8,17 @@ import Why
 
 // The commands that a click on a card offers.
 extension Snapshot {
+  /// The commands that may apply to a thing, before they are tested.
   private struct Candidates {
     let name: String
     var describe: String?
     var logs: String?
-    /// What follows `why`.
+    /// The arguments for `why`.
     var subject: String?
   }
 
-  /// `ThingCommands` in `Web/Data/js/types/viewer.d.ts`, with only the lines that work at the
-  /// prompt now. Nil for a thing that commands have no name for.
+  /// Returns the commands for a card as `ThingCommands` in `Web/Data/js/types/viewer.d.ts`,
+  /// omitting those that would fail now. Returns nil if commands cannot name the thing.
   package func commands(about id: String) -> Value? {
     guard let found = machineCandidates(id) ?? objectCandidates(id) else { return nil }
     var tree: Value = ["name": .string(shellQuoted(found.name))]
@@ -27,7 +28,7 @@ extension Snapshot {
       if case .seen = look.run(), look.exitStatus != 0 { continue }
       tree[key] = .string(line)
     }
-    // The tutor's own commands take no quotes.
+    // The tutor's own commands do not support quoting.
     if let words = found.subject, shellQuoted(found.name) == found.name {
       var given: GivenCause?
       let arguments: [String] = words.split(separator: " ").map(String.init)
@@ -38,7 +39,7 @@ extension Snapshot {
     return tree
   }
 
-  /// For `KIND NAMESPACE/NAME`, and a pod's container as `Pod NAMESPACE/NAME/CONTAINER`.
+  /// Handles an ID of the form `KIND NAMESPACE/NAME`, or `Pod NAMESPACE/NAME/CONTAINER`.
   private func objectCandidates(_ id: String) -> Candidates? {
     let (title, key): (String, ObjectKey) = Panorama.parts(of: id)
     let names: [String] = key.name.split(separator: "/").map(String.init)
@@ -75,7 +76,7 @@ extension Snapshot {
     return name.isEmpty ? "default" : name
   }
 
-  /// For `KIND NAME@HOST`, `Host NAME` and `Container ID`.
+  /// Handles an ID of the form `KIND NAME@HOST`, `Host NAME` or `Container ID`.
   private func machineCandidates(_ id: String) -> Candidates? {
     let title = String(id.prefix { $0 != " " })
     let rest = String(id.dropFirst(title.count + 1))

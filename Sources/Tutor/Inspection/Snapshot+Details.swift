@@ -24,17 +24,21 @@ package struct ThingDetails: Sendable {
   }
 }
 
-/// What the details of many things share, in one frame and from one frame to the next.
+/// Caches the work that the details of different things share, within a frame and across frames.
 package struct DetailsCache {
+  /// The things of a cluster scene that are not API objects, such as hosts, components and Docker
+  /// containers, by ID.
   fileprivate typealias Machinery = [String: (thing: Panorama.Thing, component: Component?)]
 
-  /// The machines' things by ID: without and with the workstation's Docker, and under nil as a frame shows them.
+  /// Keyed by the `isAboutDocker` value with which the scene was built. The key nil holds the scene
+  /// that the current frame shows.
   fileprivate var machinery: [Bool?: Machinery] = [:]
   fileprivate var earlierMachinery: [Bool?: Machinery] = [:]
   fileprivate var manifests: [String: (record: any Record, yaml: String)] = [:]
-  /// The indices of kinds, by the names that IDs have for them.
+  /// Caches `Snapshot.kind` for the kind names that occur in IDs.
   private var kinds: [String: Int?] = [:]
-  /// The changes of the latest input that had any, for the client's `why`. Nil has it read the branch.
+  /// The changes of the latest input that had any, for the kubectl card's bare `why`. If nil, `why`
+  /// reads them from the branch.
   fileprivate var changes: [VisibleChange]?
   /// What `kubectl config view` prints.
   var kubeconfig: String?
@@ -80,7 +84,7 @@ package struct DetailsCache {
     }
   }
 
-  /// The stored object with an ID; nil for a machine's things.
+  /// Returns the stored object with an ID; nil for things that are not API objects.
   mutating func record(of id: String, in snapshot: Snapshot) -> (any Record)? {
     let (name, key) = Panorama.parts(of: id)
     guard !snapshot.isMachinery(kind: name), let kind = kind(name, in: snapshot) else { return nil }
@@ -138,6 +142,7 @@ extension Snapshot {
     return details
   }
 
+  /// True for the kinds of scene things that are not API objects.
   func isMachinery(kind: String) -> Bool {
     ["Client", "ControlPlane", "Host", "Component", "Container", "Network"].contains(kind)
       || world.isLaboratory
@@ -162,17 +167,17 @@ extension Snapshot {
 
   // MARK: Machines, components and containers
 
-  private func machinery(_ id: String, _ known: inout [Bool?: DetailsCache.Machinery]) -> (
+  private func machinery(_ id: String, _ cache: inout [Bool?: DetailsCache.Machinery]) -> (
     thing: Panorama.Thing, component: Component?
   )? {
-    if let shown = known[nil]?[id] { return shown }
+    if let shown = cache[nil]?[id] { return shown }
     let isWorkstation =
       id.hasSuffix(" " + Place.workstationName)
       || id.hasSuffix("@" + Place.workstationName)
-    if known[isWorkstation] == nil {
-      known[isWorkstation] = ClusterScene(world, language, isAboutDocker: isWorkstation).machinery
+    if cache[isWorkstation] == nil {
+      cache[isWorkstation] = ClusterScene(world, language, isAboutDocker: isWorkstation).machinery
     }
-    return known[isWorkstation]?[id]
+    return cache[isWorkstation]?[id]
   }
 
   private func machineDetails(of id: String, since earlier: Snapshot?, _ cache: inout DetailsCache)
@@ -254,7 +259,7 @@ extension Snapshot {
     return lastWrite(by: component == .apiServer ? nil : component, &index)
   }
 
-  /// The typed line that has broken a component; empty where it has gone down in another way.
+  /// Returns the typed line that injected a component's fault; empty if it failed in another way.
   func faultLine(of component: Component) -> String {
     for injection in timeline.injections(before: .max) {
       guard case .fault(component, let fault, _) = injection else { continue }

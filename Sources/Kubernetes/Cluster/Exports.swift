@@ -1,4 +1,4 @@
-// A world exposes its parts, so whoever imports Cluster needs these types too.
+// `World` exposes its components, so importers of Cluster need these targets too.
 @_exported import APIServing
 @_exported import Addons
 @_exported import ClusterAPI

@@ -3,9 +3,10 @@ import Simulation
 import Store
 import Tree
 
-/// The classes, roles and slices that a new cluster has.
+/// Creates the PriorityClasses, RBAC policy and EndpointSlice of a new cluster.
 extension World {
-  /// Identities of these objects come from a sequence of their own, so that what follows keeps its names.
+  /// The UIDs come from a separate generator, so that the generated names of later objects do not
+  /// depend on these objects.
   mutating func createPolicy(seed: UInt64) {
     var random = Random(seed: seed).derived(7)
     for (name, value, description) in PriorityClass.builtIn {
@@ -36,10 +37,10 @@ extension World {
     createServerSlice(&random)
   }
 
-  /// The slice of the Service by which pods find the API server; the server itself looks after it.
+  /// Creates the EndpointSlice of the `kubernetes` Service, which the API server manages itself.
   private mutating func createServerSlice(_ random: inout Random) {
-    guard let known = api.store.get(Endpoints.self, ObjectKey("default", "kubernetes")),
-      let slice = known.body.slices.first
+    guard let endpoints = api.store.get(Endpoints.self, ObjectKey("default", "kubernetes")),
+      let slice = endpoints.body.slices.first
     else { return }
     var metadata = Metadata(
       name: "kubernetes", namespace: "default", labels: [EndpointSlice.serviceLabel: "kubernetes"])

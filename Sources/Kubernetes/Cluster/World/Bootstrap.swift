@@ -10,7 +10,8 @@ import struct Wire.CIDR
 import struct Wire.IPv4Address
 
 extension World {
-  /// A new world, run until nothing more is due.
+  /// Builds the machines and the cluster of a setup, and runs the world until it is `setup.age`
+  /// seconds old.
   package init(
     _ setup: WorldSetup, interpreter: any Interpreter
   ) {
@@ -27,7 +28,7 @@ extension World {
     if !setup.looksAhead { speculation = .disabled }
     setNetwork(seed: setup.seed, podRange: setup.podRange)
     if let laboratory = setup.laboratory {
-      // Machines alone: nothing of a cluster runs, so nothing listens at the API server's port.
+      // A network lab has no cluster, so nothing listens on the API server's port.
       network = WorldNetwork(laboratory.fabric(seed: setup.seed))
       faults.set(.apiServer, down: true)
       return
@@ -52,19 +53,24 @@ extension World {
     let balancer: String? = KubeadmObjects.loadBalancer(of: setup, interpreter)
     installation.wrappedValue.loadBalancer = balancer
     installation.wrappedValue.endpoint = ControlPlaneEndpoint(host: balancer)
-    let planes = setup.controlPlanes
-    if planes.count > 1 || planes.count == setup.storeMembers {
+    let controlPlaneNodes = setup.controlPlanes
+    if controlPlaneNodes.count > 1 || controlPlaneNodes.count == setup.storeMembers {
       etcd = Etcd(
-        names: planes,
-        addresses: planes.map { name in setup.nodes.first { $0.name == name }?.address ?? "" })
+        names: controlPlaneNodes,
+        addresses: controlPlaneNodes.map { name in
+          setup.nodes.first { $0.name == name }?.address ?? ""
+        })
     }
-    let first = setup.nodes.indices.filter {
-      planes.isEmpty || planes.contains(setup.nodes[$0].name)
+    // Control plane nodes start first, and the others join once the setup's objects exist.
+    let initialNodes = setup.nodes.indices.filter {
+      controlPlaneNodes.isEmpty || controlPlaneNodes.contains(setup.nodes[$0].name)
     }
-    for index in first { createNode(setup, index) }
+    for index in initialNodes { createNode(setup, index) }
     schedule(.wake(.controllerManager, .start), cause: nil)
     schedule(.wake(.scheduler, .start), cause: nil)
-    for index in first { schedule(.wake(.kubelet(setup.nodes[index].name), .start), cause: nil) }
+    for index in initialNodes {
+      schedule(.wake(.kubelet(setup.nodes[index].name), .start), cause: nil)
+    }
     beginControlPlane(setup)
     identifyServer(cause: nil)
     if hasCloud { schedule(.wake(.cloudControllerManager, .start), cause: nil) }
@@ -73,7 +79,7 @@ extension World {
       create(KubeadmObjects.adding(endpoint: balancer, to: object, interpreter))
     }
     settle()
-    for index in setup.nodes.indices where !first.contains(index) {
+    for index in setup.nodes.indices where !initialNodes.contains(index) {
       join { world in world.createNode(setup, index) }
       schedule(.wake(.kubelet(setup.nodes[index].name), .start), cause: nil)
     }
@@ -82,6 +88,7 @@ extension World {
     seedKubeadmObjects()
   }
 
+  /// Writes a new object directly to the store, without admission or watch events.
   mutating func put<K: Kind>(_ metadata: Metadata, _ body: K, uid: String? = nil) {
     var metadata = metadata
     metadata.uid = uid ?? api.random.uuid()
@@ -101,7 +108,7 @@ extension World {
     }
   }
 
-  /// The Service by which pods find the API server, and its one endpoint.
+  /// Creates the `kubernetes` Service and its Endpoints, through which pods reach the API server.
   private mutating func createServices(_ setup: WorldSetup) {
     var service = Service()
     var port = ServicePort()
@@ -115,15 +122,15 @@ extension World {
     var metadata = Metadata(name: "kubernetes", namespace: "default", labels: labels)
     service.setDefaults(&metadata)
     guard let allocated = try? api.services.allocate(for: Object(metadata, service), old: nil),
-      let made = allocated as? Object<Service>
+      let allocatedService = allocated as? Object<Service>
     else { preconditionFailure("the first Service has no address") }
-    put(metadata, made.body)
+    put(metadata, allocatedService.body)
     var endpoints = Endpoints()
     var subset = EndpointSubset()
-    let planes = setup.controlPlanes
-    let machines = setup.nodes.filter { planes.contains($0.name) && !$0.address.isEmpty }
-    let given = machines.isEmpty ? ["\(Self.remoteServerAddress)"] : machines.map(\.address)
-    subset.addresses = given.map { text in
+    let controlPlaneNodes = setup.controlPlanes
+    let machines = setup.nodes.filter { controlPlaneNodes.contains($0.name) && !$0.address.isEmpty }
+    let addresses = machines.isEmpty ? ["\(Self.remoteServerAddress)"] : machines.map(\.address)
+    subset.addresses = addresses.map { text in
       var address = EndpointAddress()
       address.ip = text
       return address
@@ -140,6 +147,8 @@ extension World {
         labels: ["endpointslice.kubernetes.io/skip-mirror": "true"]), endpoints)
   }
 
+  /// Creates the kubelet, Node, Lease and static pod manifests of the setup's node at `index`. Each
+  /// node gets the `index`th /24 of the pod range.
   mutating func createNode(_ setup: WorldSetup, _ index: Int) {
     let machine = setup.nodes[index]
     let range = CIDR(parsing: setup.podRange) ?? CIDR(IPv4Address(10, 244, 0, 0), 16)
@@ -152,9 +161,9 @@ extension World {
       images: machine.images ?? ImageRegistry.preloaded,
       random: api.random.derived(UInt64(index) + 100))
     if index > 0, setup.nodes[index - 1].images == machine.images,
-      let alike = kubelets[setup.nodes[index - 1].name]
+      let previousKubelet = kubelets[setup.nodes[index - 1].name]
     {
-      kubelet.reports = alike.reports.ofImages
+      kubelet.reports = previousKubelet.reports.ofImages
     } else {
       kubelet.listImages(registry, now)
     }
@@ -217,6 +226,7 @@ extension World {
   }
 
   private func nodeInfo(of machine: WorldSetup.NodeSetup) -> NodeInfo {
+    // Seeding with the name gives a machine the same IDs in every world.
     var identity = Random(seed: machine.name.utf8.reduce(7) { $0 &* 31 &+ UInt64($1) })
     var info = NodeInfo()
     info.machineID =
@@ -238,16 +248,16 @@ extension World {
     _ = (ImageRegistry(), CertificateAuthority.clusterCertificate, Catalog.builtIn)
   }
 
-  /// Creates an object of the world's file by the same path as any other request.
+  /// Creates one of the setup's objects with an ordinary API request, and lets the world settle.
   private mutating func create(_ tree: Value) {
     guard let apiVersion = tree["apiVersion"]?.string, let kind = tree["kind"]?.string,
-      let place = api.types.firstIndex(where: {
+      let kindIndex = api.types.firstIndex(where: {
         $0.resource.apiVersion == apiVersion && $0.resource.kind == kind
       })
     else { return }
-    let isNamespaced = api.types[place].resource.isNamespaced
+    let isNamespaced = api.types[kindIndex].resource.isNamespaced
     let namespace = isNamespaced ? tree["metadata"]?["namespace"]?.string ?? "default" : ""
-    var request = Request(.create, place, namespace: namespace)
+    var request = Request(.create, kindIndex, namespace: namespace)
     request.body = .tree(tree)
     schedule(.request(request, Ticket(0)), cause: nil)
     settle()

@@ -2,14 +2,15 @@ import Messages
 import Resources
 import Tree
 
-/// The roles and bindings that the API server makes at its start (`plugin/pkg/auth/authorizer/rbac/bootstrappolicy`), as far as a learner meets them.
+/// The default RBAC roles and bindings that the API server creates at startup, limited to those
+/// that a learner encounters (`plugin/pkg/auth/authorizer/rbac/bootstrappolicy`).
 enum BootstrapRoles {
-  /// One role, with the roles that it adds to.
+  /// The definition of a default ClusterRole.
   struct Entry {
     let name: String
     let rules: [PolicyRule]
     var labels: StringMap = [:]
-    /// The label by which other roles add to this one.
+    /// The label that the role's aggregation rule selects, if it has one.
     var aggregates: String?
   }
 
@@ -54,17 +55,17 @@ enum BootstrapRoles {
   }
 
   /// A stored role or binding with its missing default rules or subjects; nil if it needs no update.
-  static func reconciled(_ stored: any Record, with wanted: any Record) -> (any Record)? {
+  static func reconciled(_ stored: any Record, with defaults: any Record) -> (any Record)? {
     guard stored.metadata.annotations[autoUpdate] != "false" else { return nil }
     if var role = (stored as? Object<ClusterRole>)?.body, role.aggregationRule == nil,
-      let rules = (wanted as? Object<ClusterRole>)?.body.rules
+      let rules = (defaults as? Object<ClusterRole>)?.body.rules
     {
       let missing: [PolicyRule] = rules.filter { !role.rules.contains($0) }
       role.rules += missing
       return missing.isEmpty ? nil : Object(stored.metadata, role)
     }
     guard var binding = (stored as? Object<ClusterRoleBinding>)?.body,
-      let subjects = (wanted as? Object<ClusterRoleBinding>)?.body.subjects
+      let subjects = (defaults as? Object<ClusterRoleBinding>)?.body.subjects
     else { return nil }
     let missing: [Subject] = subjects.filter { !binding.subjects.contains($0) }
     binding.subjects += missing

@@ -7,32 +7,32 @@ import struct Machines.ServiceRequest
 /// The payload of an event in a world.
 package struct EventPayload: Sendable {
   package indirect enum Body: Sendable {
-    /// A request reaches the API server.
+    /// A request arrives at the API server.
     case request(Request, Ticket)
-    /// An answer reaches whoever asked.
+    /// A response arrives at the component that sent the request.
     case response(Response, Component, Ticket)
-    /// A watch tells its client of a change.
+    /// A watch event arrives at its client.
     case watchEvent(WatchEvent, Component)
-    /// A component's own timer is up.
+    /// A component's timer fires.
     case wake(Component, TimerReason)
-    /// A program starts, or goes on with what it waited for.
+    /// The process with this ID starts or resumes.
     case resume(Int)
-    /// A frame arrives, or something else happens on the byte-level network.
+    /// An event of the packet-level network, such as the arrival of a frame.
     case fabric(FabricSignal)
-    /// A container's server has worked out its answer to what reached it as frames.
+    /// A server's delayed response is sent on the packet-level network.
     case answer(ServiceRequest, [UInt8], closes: Bool, SecureSession?)
-    /// A request of a program reaches a machine's Docker engine.
+    /// A process's request arrives at a machine's Docker engine.
     case dockerRequest(DockerRequest, host: String, pid: Int)
-    /// An engine comes to something that it has waited for.
+    /// A Docker engine's timer fires.
     case docker(DockerWake, host: String)
   }
 
   package let body: Body
-  /// True when the signal only repeats (leases, probes) or waits out a back-off or a deadline: a settled world still
-  /// has these.
+  /// True for periodic work (leases, probes), back-offs and deadlines. A settled world still has
+  /// such events pending.
   package let isBackground: Bool
 
-  /// True when the signal only advances a program or a packet, without involving the cluster.
+  /// True if the event only advances a process or a packet, without involving the cluster.
   package var isTraffic: Bool {
     switch body {
     case .fabric, .answer, .resume, .wake(.process, _): true

@@ -1,7 +1,7 @@
 import Machines
 
 extension MachineFault {
-  /// The machines whose cables and walls it is about.
+  /// The names of the machines that the fault applies to.
   var machines: [String] {
     switch self {
     case .unplug(let host), .plug(let host): [host]
@@ -12,21 +12,22 @@ extension MachineFault {
 }
 
 extension Fabric {
+  /// Applies a network fault. Returns false if it names an unknown machine.
   mutating func apply(_ fault: MachineFault) -> Bool {
     switch fault {
     case .unplug(let host), .plug(let host):
       guard let machine = machine(named: host) else { return false }
       if case .plug = fault { setPlugged(machine, true) } else { setPlugged(machine, false) }
     case .partition(let hosts):
-      let apart = hosts.compactMap { machine(named: $0) }
-      guard apart.count == hosts.count else { return false }
-      partition(apart)
+      let members = hosts.compactMap { machine(named: $0) }
+      guard members.count == hosts.count else { return false }
+      partition(members)
     case .heal: heal()
     }
     return true
   }
 
-  /// The hosts that have no path to a machine.
+  /// Returns the hosts among `names` that cannot reach `target`.
   func hosts(_ names: [String], cutOffFrom target: MachineID) -> [String] {
     names.filter { name in machine(named: name).map { !reaches($0, target) } ?? false }
   }

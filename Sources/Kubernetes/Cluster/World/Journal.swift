@@ -1,6 +1,6 @@
 import Simulation
 
-/// One event that has happened: what, when, why, and which revisions it wrote.
+/// A handled event, with its time, its cause and the store revisions that it wrote.
 package struct JournalEntry: Sendable {
   package let id: EventID
   package let at: Instant
@@ -28,29 +28,32 @@ package struct JournalEntry: Sendable {
   }
 }
 
-/// Everything that has happened, in order; of very long histories only the newest part is kept, and of the rest what led
-/// to what.
+/// The handled events, in order.
+///
+/// To bound memory, only the two newest generations of entries are kept. The cause of every event
+/// is kept. An entry's *number* is its position in the order of handling, whereas an `EventID` is
+/// assigned when the event is scheduled.
 package struct Journal: Sendable {
-  /// Entries that a generation holds before the one before it is forgotten.
+  /// When `newer` reaches this size, it replaces `older`, whose entries are dropped.
   private let generationSize: Int
 
   private var older = PagedArray<JournalEntry>()
   private var newer = PagedArray<JournalEntry>()
   /// The number of the first entry of `older`.
   private var firstNumber = 0
-  /// By event number: the entry's number, or -1 while the event is still to come.
+  /// The entry number of each event, indexed by event ID; -1 until the event is handled.
   private var places = PagedArray<Int32>()
-  /// By event number: the number of its cause; 0 where it has none or is still to come.
+  /// The ID of each event's cause, indexed by event ID; 0 if it has none or is not yet handled.
   private var causes = PagedArray<UInt32>()
 
-  /// In order. Those of forgotten events are dropped with them.
+  /// Oldest first. An occurrence is dropped together with the entry of its event.
   package private(set) var occurrences = PagedArray<JournaledOccurrence>()
   /// True from the start of an event until its entry is appended.
   var isDuringEvent: Bool = false
 
   package init(generationSize: Int = 500_000) { self.generationSize = generationSize }
 
-  /// How many events have happened.
+  /// The number of events handled so far, including those whose entries were dropped.
   package var count: Int { firstNumber + older.count + newer.count }
   package var firstKept: Int { firstNumber }
 
@@ -79,19 +82,19 @@ package struct Journal: Sendable {
       JournaledOccurrence(eventCount: count, isDuringEvent: isDuringEvent, occurrence: occurrence))
   }
 
-  /// The n-th event that happened, from 0; nil when it is forgotten or yet to come.
+  /// The entry with a zero-based number; nil if it was dropped or does not exist yet.
   package subscript(number: Int) -> JournalEntry? {
-    let place = number - firstNumber
-    guard place >= 0 else { return nil }
-    if place < older.count { return older[place] }
-    return place - older.count < newer.count ? newer[place - older.count] : nil
+    let offset = number - firstNumber
+    guard offset >= 0 else { return nil }
+    if offset < older.count { return older[offset] }
+    return offset - older.count < newer.count ? newer[offset - older.count] : nil
   }
 
   /// The index of an event in the order in which events happened.
   package func number(of id: EventID) -> Int? {
     guard id.number < UInt64(places.count) else { return nil }
-    let place = places[Int(id.number)]
-    return place < 0 ? nil : Int(place)
+    let entryNumber = places[Int(id.number)]
+    return entryNumber < 0 ? nil : Int(entryNumber)
   }
 
   /// The cause of an event, even if its entry is no longer kept; nil for events from outside or at the world's start.

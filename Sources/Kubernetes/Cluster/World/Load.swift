@@ -1,6 +1,7 @@
 import Tree
 
-/// Many requests, one after the other: who answered them, and how the others ended.
+/// The results of a load test: how many of a series of requests each server answered, and how the
+/// others failed.
 package struct Load: Sendable {
   /// One outcome, and the number of requests that had it.
   package struct Share: Hashable, Sendable {
@@ -8,11 +9,12 @@ package struct Load: Sendable {
     package fileprivate(set) var count: Int
   }
 
-  /// By the host whose server answered first: behind a proxy the last one in the row. Most first.
+  /// Counts by the host that responded first, which behind a proxy is the final backend. The
+  /// largest count comes first.
   package fileprivate(set) var answered: [Share] = []
-  /// By HTTP status, where it is no success.
+  /// Counts by HTTP status, for statuses other than 2xx.
   package fileprivate(set) var statuses: [Share] = []
-  /// By curl's exit status: 7 nobody took the connection, 28 nobody answered in time.
+  /// Counts by curl's exit code, such as 7 (connection failed) and 28 (timeout).
   package fileprivate(set) var failures: [Share] = []
 
   /// Counts a request by curl's exit status, the HTTP status and the host that answered.
@@ -29,9 +31,10 @@ package struct Load: Sendable {
   }
 }
 
-/// A page to ask for, and where its host is: `HOST:PORT:ADDRESS`.
+/// The URL that a load test requests, and the address to send the requests to.
 package struct LoadTarget: Sendable {
   let url: String
+  /// The argument of curl's `--resolve`: `HOST:PORT:ADDRESS`.
   let place: String
 
   package init(_ url: String, host: String, port: UInt16, address: String) {
@@ -50,8 +53,8 @@ package struct LoadTarget: Sendable {
 
 extension [Load.Share] {
   fileprivate mutating func count(_ name: String) {
-    if let place = firstIndex(where: { $0.name == name }) {
-      self[place].count += 1
+    if let index = firstIndex(where: { $0.name == name }) {
+      self[index].count += 1
     } else {
       append(Load.Share(name: name, count: 1))
     }

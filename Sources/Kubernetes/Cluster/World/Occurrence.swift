@@ -3,7 +3,7 @@ import Machines
 /// Something that happened outside the API server's store, so that no revision records it.
 package enum Occurrence: Sendable {
   indirect case docker(DockerOccurrence, host: String)
-  /// A system service started, or ended. `exitCode` is nil unless it ended by itself.
+  /// A system service started or stopped. `exitCode` is nil unless it exited by itself.
   case service(String, host: String, isRunning: Bool, exitCode: Int32?)
   /// A node's kube-proxy started or stopped following Services.
   case proxy(host: String, isRunning: Bool)
@@ -24,7 +24,7 @@ package struct JournaledOccurrence: Sendable {
   package let occurrence: Occurrence
 }
 
-/// Where parts of the model that cannot see `World` record their occurrences.
+/// Lets types that have no access to `World` record occurrences in its journal.
 protocol OccurrenceRecorder {
   mutating func record(_ occurrence: Occurrence)
 }
@@ -32,7 +32,7 @@ protocol OccurrenceRecorder {
 extension World: OccurrenceRecorder {
   mutating func record(_ occurrence: Occurrence) { journal.record(occurrence) }
 
-  /// Records a container's start or exit if no pod status can show it now.
+  /// Records a container's start or exit if the kubelet cannot report it to the API server now.
   mutating func recordIfUnreported(at place: Place, hasEnded: Bool) {
     guard case .container(let node, let uid, let name) = place else { return }
     let endsAPI: Bool =

@@ -3,6 +3,7 @@ import Wire
 
 /// The arguments of `ssh`: `[OPTION…] [USER@]HOST [OPTION…] [COMMAND…]`.
 package struct SSHLogin {
+  /// The option letters that take a value.
   private static let valueOptions: String = "BbcDEeFIiJLlmOoPpQRSWw"
 
   package private(set) var user: String?
@@ -35,7 +36,7 @@ package struct SSHLogin {
     command = Array(words)
   }
 
-  /// The subject of the note for a user other than root, who is the only one on a machine.
+  /// The subject of the limitation note for a login other than root, a machine's only user.
   package var otherUser: String? { user.flatMap { $0 == "root" ? nil : "ssh \($0)@HOST" } }
 
   /// ssh's message if no machine has the name or the address.
@@ -57,7 +58,8 @@ package struct SSHLogin {
 }
 
 extension World {
-  /// The machine that an address or a name in a place's `/etc/hosts` leads to; otherwise the name itself.
+  /// Resolves an address, or a name in the `/etc/hosts` of `place`, to a machine's name. Returns
+  /// `host` unchanged if it already names a host or cannot be resolved.
   package func machineName(for host: String, from place: ProcessContext.Place) -> String {
     guard hosts(named: host).isEmpty else { return host }
     let table: String = (try? fileView(at: place).find("/etc/hosts", files))?.node.text ?? ""
@@ -65,8 +67,8 @@ extension World {
       return host
     }
     if address.isLoopback {
-      guard case .host(let own) = place else { return host }
-      return own
+      guard case .host(let localMachine) = place else { return host }
+      return localMachine
     }
     // The network is built only when something needs it.
     guard let fabric = network?.fabric else {

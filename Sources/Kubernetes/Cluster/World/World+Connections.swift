@@ -14,7 +14,7 @@ extension World {
     }
   }
 
-  /// Delivers what has waited for clients that are reachable again.
+  /// Delivers the queued messages of clients that are reachable again.
   mutating func resumeConnections() {
     let waiting: [(client: Component, message: EventPayload.Body)] = faults.undelivered
     faults.undelivered = waiting.filter { isCutOff($0.client) }
@@ -28,7 +28,8 @@ extension World {
     faults.undelivered.removeAll { $0.client == client }
   }
 
-  /// Ends the commands that print a watch, when the API server exits. Commands that wait for a condition watch again.
+  /// Ends the commands that print a watch, because the API server has exited. Commands that wait
+  /// for a condition keep waiting.
   mutating func endWatchStreams(cause: EventID?) {
     for pid in guests {
       guard case .nextEvent(_, _, .changes)? = processes[pid].tape.pending else { continue }
@@ -38,8 +39,8 @@ extension World {
     }
   }
 
-  /// Delivers what a slow component has sent so far. A connection keeps its order, so later messages with a shorter
-  /// delay must not overtake them.
+  /// Delivers a slow component's in-flight messages immediately. A connection preserves order, so
+  /// later messages with a shorter delay must not overtake them.
   mutating func flushMessages(from sender: Component) {
     func client(of signal: EventPayload) -> Component? {
       switch signal.body {

@@ -13,19 +13,19 @@ extension World: ControlPlaneEnvironment {
     }
   }
 
-  /// Brings something into a cluster that runs already: everybody who watches is told.
+  /// Runs `work`, which writes directly to the store, and sends watch events for its changes.
   mutating func join(_ work: (inout World) -> Void) {
-    let place = api.store.history.endIndex
+    let historyIndex = api.store.history.endIndex
     work(&self)
-    announce(since: place, cause: EventID(0), background: false)
+    announce(since: historyIndex, cause: EventID(0), background: false)
   }
 
-  /// The program of a name on one of the control plane's machines; without a machine the one that works.
+  /// The control plane component with this name on a node, or the active instance if `node` is nil.
   package func component(named name: String, on node: String?) -> Component? {
     controlPlane?.component(named: name, on: node)
   }
 
-  /// The machines of the control plane; none where it runs out of sight.
+  /// The nodes that run the control plane; empty if the control plane is external.
   package var controlPlaneNodes: [String] { controlPlane?.nodes ?? [] }
 
   /// The control plane components on a machine, in start order.
@@ -57,7 +57,11 @@ extension World: ControlPlaneEnvironment {
 
   // MARK: Lifecycle
 
-  /// Applies the consequences of a component's latest action.
+  /// Updates the control plane, the node agents and the pod network to match a node, after its
+  /// kubelet has handled an event. Does nothing for other components.
+  ///
+  /// The update is skipped unless the node's version has changed, so any new state that it reads
+  /// must increase `changeCount` when it changes.
   mutating func follow(_ component: Component, cause: EventID?) {
     guard case .kubelet(let node) = component else { return }
     guard controlPlane != nil || network != nil || !calico.isEmpty else { return }
@@ -68,7 +72,7 @@ extension World: ControlPlaneEnvironment {
     {
       return
     }
-    // What follows may change the node again, and then the next event looks at it once more.
+    // The calls below may change the node again, in which case the next event repeats them.
     followedVersions[TextKey(node)] = version
     if controlPlane != nil {
       if controlPlane?.nodes.contains(node) == true {
@@ -102,7 +106,8 @@ extension World: ControlPlaneEnvironment {
 
   mutating func isolate(_ nodes: [String]) { ControlPlaneFailover.isolate(nodes, &self) }
 
-  /// Ends the program of a part that runs in a container: its kubelet sees the end. False where no container has it.
+  /// Makes the container of a control plane component exit, through an event for its kubelet.
+  /// Returns false if the component is not running in a container.
   mutating func killContainer(of component: Component, status: Int32) -> Bool {
     guard let part = controlPlane?.runningPart(component) else { return false }
     schedule(
@@ -194,7 +199,8 @@ extension World: ControlPlaneEnvironment {
 
   // MARK: Node agents
 
-  /// flanneld runs while its container does; a start writes the node's annotations and lists the others.
+  /// Starts or stops flanneld along with its container. On a start, it annotates its Node and lists
+  /// the other Nodes.
   private mutating func followFlannel(on node: String, cause: EventID?) {
     let container = systemContainer(running: "flanneld", on: node)
     let isUp = container != nil
@@ -210,7 +216,8 @@ extension World: ControlPlaneEnvironment {
     if isUp { startFlanneld(on: node, cause: cause) } else { stopFlanneld(on: node) }
   }
 
-  /// kube-proxy's unit runs while its container does. One that ends leaves the rules as they are, so they are written first.
+  /// Starts or stops kube-proxy along with its container. Its rules outlast it, so the network is
+  /// built before it stops.
   private mutating func followProxy(on node: String, cause: EventID?) {
     let container = systemContainer(running: "kube-proxy", on: node)
     let isUp = container != nil
@@ -234,10 +241,10 @@ extension World: ControlPlaneEnvironment {
   }
 
   private mutating func announceFlannel(on node: String, cause: EventID?) {
-    guard let place = kubelets.names.firstIndex(of: node), let address = kubelets[node]?.address
+    guard let nodeIndex = kubelets.names.firstIndex(of: node), let address = kubelets[node]?.address
     else { return }
     let request = NodeAgents.flannelPatch(
-      of: node, address: address, vtep: vtepText(place), at: now)
+      of: node, address: address, vtep: vtepText(nodeIndex), at: now)
     schedule(.request(request, Ticket(0)), afterMicroseconds: Effects.messageDelay, cause: cause)
   }
 }

@@ -2,11 +2,11 @@ import Resources
 import Store
 import Tree
 
-/// A fingerprint of what a world has been made to hold: equal inputs give equal digests in every process.
+/// A hash of a world's store changes and files. Equal inputs give equal digests in every process.
 package struct WorldDigest: Hashable, Sendable {
   private var low: UInt64 = 0xCBF2_9CE4_8422_2325
   private var high: UInt64 = 0x9AE1_6A3B_2F90_404F
-  /// Changes up to this revision are in it.
+  /// The last store revision that the digest includes.
   private(set) var revision: Int64 = 0
 
   mutating func mix(_ text: String) {
@@ -19,7 +19,7 @@ package struct WorldDigest: Hashable, Sendable {
 
   mutating func take(_ change: Change) {
     revision = change.revision
-    // Signs of life say nothing about what the learner did.
+    // Lease renewals say nothing about what the learner did.
     guard change.kind != Catalog.leases else { return }
     mix(change.key.text)
     mix(change.new?.tree.json() ?? "gone")
@@ -34,18 +34,19 @@ package struct WorldDigest: Hashable, Sendable {
 }
 
 extension World {
-  /// The digest of everything that was committed so far and of the files that were written.
+  /// Returns the digest of all store changes so far, the workstation's files and any manual changes
+  /// to the network.
   package mutating func updatedDigest() -> String {
     let from = max(digest.revision, api.store.compactedRevision)
     if let changes = try? api.store.changes(since: from) {
       for change in changes { digest.take(change) }
     }
-    var whole = digest
+    var combined = digest
     for (path, entry) in files[DiskName.workstation]?.all(below: "") ?? [] {
-      whole.mix("//home" + path)
-      if case .node(let node) = entry, let text = node.fingerprint { whole.mix(text) }
+      combined.mix("//home" + path)
+      if case .node(let node) = entry, let text = node.fingerprint { combined.mix(text) }
     }
-    if let changed = network?.fabric.changeDigest, changed != 0 { whole.mix(String(changed)) }
-    return whole.text
+    if let changed = network?.fabric.changeDigest, changed != 0 { combined.mix(String(changed)) }
+    return combined.text
   }
 }

@@ -11,19 +11,19 @@ extension World {
     network?.noteMachineLeases(of: nodes)
   }
 
-  /// The first list of every flanneld, when the network comes into being; each watches from there on.
+  /// Gives every flanneld its initial list of Nodes and opens its watch, when the network is built.
   mutating func recordAllLeases() {
     let nodes = kubelets.names
     network?.recordAllLeases(in: api.store, for: nodes)
     for name in nodes { _ = api.watches.open(Catalog.nodes, .flanneld(name), Selection()) }
   }
 
-  mutating func recordLeases(since place: Int) {
-    network?.recordLeases(in: api.store, since: place)
+  mutating func recordLeases(since historyIndex: Int) {
+    network?.recordLeases(in: api.store, since: historyIndex)
   }
 
-  mutating func flanneldReceives(_ notice: WatchEvent, on host: String, cause: EventID) {
-    perform(Flanneld(host: host).receive(notice, &network, api.store), on: host, cause: cause)
+  mutating func flanneldReceives(_ watchEvent: WatchEvent, on host: String, cause: EventID) {
+    perform(Flanneld(host: host).receive(watchEvent, &network, api.store), on: host, cause: cause)
   }
 
   mutating func flanneldReceives(_ response: Response, on host: String, cause: EventID) {
@@ -51,9 +51,10 @@ extension World {
     }
   }
 
-  // MARK: Its life
+  // MARK: Lifecycle
 
-  func vtepText(_ place: Int) -> String { Fabric.vtep(place).description }
+  /// The MAC address of a node's VXLAN tunnel endpoint.
+  func vtepText(_ nodeIndex: Int) -> String { Fabric.vtep(nodeIndex).description }
 
   mutating func startFlanneld(on host: String, cause: EventID?) {
     change(cause: cause) { fabric, now, out in

@@ -2,7 +2,8 @@ import Resources
 import Store
 
 extension World {
-  /// The hosts that `on` can mean by a name; more than one when the name is ambiguous.
+  /// The hosts that a name in `on NAME` can refer to, as `node/NAME` or `NAMESPACE/POD`. More than
+  /// one means that the name is ambiguous.
   package func hosts(named name: String) -> [String] {
     if name.hasPrefix("node/") {
       let node = String(name.dropFirst(5))
@@ -21,7 +22,7 @@ extension World {
     return found
   }
 
-  /// ssh's message where a machine's sshd is down or hangs; nil where it answers.
+  /// ssh's error if a machine's sshd is down or hung; nil if it responds.
   package func loginProblem(of host: String) -> String? {
     switch faults.state(of: .unit("ssh", on: host)) {
     case .down: "ssh: connect to host \(host) port 22: Connection refused"
@@ -38,13 +39,14 @@ extension World {
         && Place.host(name).machineOfNamespace == nil
   }
 
-  /// True when there is a machine of this name with a cable to pull.
+  /// True if a machine has this name, so that `unplug` can apply to it.
   package func hasMachine(_ name: String) -> Bool {
     network?.fabric.machine(named: name) != nil || kubelets[name] != nil
       || docker.engines.contains { $0.host == name }
   }
 
-  /// True when a machine's program waits for something that will not come, or has run for 15 s with no end in sight.
+  /// True if a network tool waits for something that cannot happen, or has no bound and has run for
+  /// longer than `toolTimeout`.
   package func isEndless(tool number: Int) -> Bool {
     guard let process = network?.fabric.processes[number] else { return false }
     if process.name == "ping" || process.name == "arping" {
@@ -79,10 +81,11 @@ extension World {
     return network?.fabric.processes[tool]?.output.text.isEmpty == true
   }
 
-  /// Machines alone, without a cluster.
+  /// True for a network lab, which has machines but no cluster.
   package var isLaboratory: Bool { network != nil && kubelets.names.isEmpty }
 
-  /// True when an address is a Service's cluster IP: no interface has it, so it means nothing outside the cluster.
+  /// True if an address is a Service's cluster IP. No interface has such an address, so it is
+  /// unreachable from outside the cluster.
   package func isOfServices(_ address: String) -> Bool {
     api.store.tables[Catalog.services].records.contains {
       ($0 as? Object<Service>)?.spec.clusterIP == address
@@ -114,7 +117,7 @@ extension World {
 }
 
 extension World {
-  /// How many pods are bound to a node and not over.
+  /// The number of pods that are bound to a node and have not terminated.
   package func podCount(on node: String) -> Int {
     api.store.tables[Catalog.pods].records.count { record in
       guard let pod = record as? Object<Pod> else { return false }

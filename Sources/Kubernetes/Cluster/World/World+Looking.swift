@@ -2,15 +2,17 @@ import Files
 import Machines
 import Simulation
 
-// Copies of a world for inspection, and the marks that show whether a copy was changed.
+// Operations on the copy of a world in which a read-only command is tried, and the markers that
+// show whether the command changed anything.
 extension World {
-  /// Forgets what is due: only what is done from now on happens, and what follows from that.
+  /// Drops all pending events, so that only later input and its consequences happen.
   package mutating func standStill() {
     queue.removeAll()
     discardForecast()
   }
 
-  /// Shows the machines as they were at a moment of another run of the network, such as a packet's present hop.
+  /// Replaces the network with a state from another run, such as one hop of a packet trace, and
+  /// drops all pending events.
   package mutating func show(_ fabric: Fabric, at instant: Instant) {
     materialiseNetwork()
     standStill()
@@ -18,8 +20,8 @@ extension World {
     network?.fabric = fabric
   }
 
-  /// Markers of the state that a program changes unless it only reads: objects, files, other programs, tables of
-  /// machines, frames sent.
+  /// Counters that change unless a command only reads. They cover objects, files, other processes,
+  /// the machines' network tables, and the frames sent.
   package struct Marks: Hashable, Sendable {
     let revision: Int64
     package let sideEffectCount: Int
@@ -34,38 +36,43 @@ extension World {
       frames: network?.fabric.frameCount ?? 0)
   }
 
-  /// The text of a file that was written at the learner's own machine; nil where only the disk may have one.
+  /// The text of a workstation file that the simulation holds; nil if only the real disk may have
+  /// it.
   package func writtenText(_ path: String) -> String? {
-    let whole = FilePath.absolute(path, in: session(at: .workstation).folder)
-    return fileView(at: .workstation).node(at: whole, files)?.text
+    let absolutePath = FilePath.absolute(path, in: session(at: .workstation).folder)
+    return fileView(at: .workstation).node(at: absolutePath, files)?.text
   }
 
-  /// The path on the disk that a written file hides, if that is where it was saved; else nil.
+  /// The path on the real disk for a workstation path, if it names the same file as `target`, which
+  /// is relative to the home directory.
   package func diskPath(of path: String, savedAs target: String) -> String? {
-    let whole = FilePath.absolute(path, in: session(at: .workstation).folder)
-    return whole == FilePath.absolute(target, in: ShellSession.home) ? Self.diskPath(whole) : nil
+    let absolutePath = FilePath.absolute(path, in: session(at: .workstation).folder)
+    return absolutePath == FilePath.absolute(target, in: ShellSession.home)
+      ? Self.diskPath(absolutePath) : nil
   }
 
-  /// Drops the world's copy of a file, so that the one on the disk is seen.
+  /// Drops the simulation's copy of a workstation file, so that reads see the file on the real
+  /// disk.
   package mutating func uncover(diskFile path: String) {
-    let whole: String = FilePath.absolute(path, in: ShellSession.home)
+    let absolutePath: String = FilePath.absolute(path, in: ShellSession.home)
     // In a folder that was removed and created again, the disk's file would stay hidden.
-    guard !fileView(at: .workstation).isHidden(whole, files) else { return }
-    files.forget(whole, of: DiskName.workstation)
+    guard !fileView(at: .workstation).isHidden(absolutePath, files) else { return }
+    files.forget(absolutePath, of: DiskName.workstation)
   }
 
   /// The shell session of a machine or container where lines can be typed.
   package func memory(at place: ProcessContext.Place) -> ShellSession { session(at: place) }
 
-  /// Has the shell remember something, as after a line that did nothing else.
+  /// Stores the shell state of a place, as a line that changed nothing else would.
   package mutating func remember(_ session: ShellSession, at place: ProcessContext.Place) {
     sessions[place] = session
   }
 }
 
-// The pending work that a watching user still waits for.
+// Tells whether a user who watches a command still has something to wait for.
 extension World {
-  /// The program that another one waits for in the end, as `fg` does for its job; itself where it waits for none.
+  /// Follows a chain of processes that each wait for another's exit, as `fg` does for its job, and
+  /// returns the last one. Returns `pid` if it waits for no process.
   package func worker(of pid: Int) -> Int {
     guard case .end(let other)? = processes[pid].tape.pending, processes.indices.contains(other)
     else { return pid }

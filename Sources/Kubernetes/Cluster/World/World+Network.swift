@@ -2,7 +2,8 @@ import Files
 import Machines
 import Simulation
 
-// The byte-level network within the world: its signals are events, its programs run for the world's.
+// Connects the packet-level network (`Fabric`) to the world. The fabric's signals become events,
+// and its tools, such as curl and ping, run on behalf of processes.
 extension World {
   mutating func handle(_ signal: FabricSignal, cause: EventID) {
     tellOfServices()
@@ -14,7 +15,7 @@ extension World {
     }
   }
 
-  /// Does something to the fabric and schedules what follows from it.
+  /// Runs `work` on the fabric and processes its output. Returns nil if the network is not built.
   @discardableResult
   mutating func change<Result>(
     cause: EventID?, _ work: (inout Fabric, Instant, inout FabricOutput) -> Result
@@ -27,6 +28,8 @@ extension World {
     return result
   }
 
+  /// Schedules and records the output of a fabric operation, serves the requests that arrived, and
+  /// passes on the results of tools that exited.
   private mutating func take(_ out: FabricOutput, cause: EventID?) {
     for (signal, delay) in out.scheduled {
       schedule(
@@ -37,7 +40,7 @@ extension World {
     for drop in out.drops { record(.packetDropped(drop)) }
     for edit in out.edits where switches.recordsNetworkEdits { record(.networkEdited(edit)) }
     if network?.firstServer == nil { network?.firstServer = out.served.first }
-    for question in out.questions { serve(question, cause: cause) }
+    for request in out.questions { serve(request, cause: cause) }
     for id in out.exits { finishExchange(id.number, cause: cause) }
     guard let cause else { return }
     for id in out.exits {
@@ -46,7 +49,7 @@ extension World {
     }
   }
 
-  /// Begins to keep frames anew, or stops.
+  /// Starts a new recording of frames, or stops recording.
   package mutating func observeFrames(_ isObserved: Bool) {
     if isObserved { materialiseNetwork() }
     if isObserved { network?.frames = PagedArray() }
@@ -55,15 +58,15 @@ extension World {
     network?.isObserved = isObserved
   }
 
-  /// Where a place's frames come from; nil where there is no network.
+  /// The network namespace of a place; nil if it has none or the network is not built.
   package func networkNamespace(at place: ProcessContext.Place) -> NamespaceID? {
     switch place {
     case .workstation: return network?.fabric.namespace(named: Place.workstationName)
     case .host(let name): return network?.fabric.namespace(named: name)
     case .container:
-      if let order = runtime.standaloneContainer(at: place)?.spec {
+      if let spec = runtime.standaloneContainer(at: place)?.spec {
         return network?.fabric.namespace(
-          named: order.network.isEmpty ? order.machine : order.network)
+          named: spec.network.isEmpty ? spec.machine : spec.network)
       }
       return container(at: place).flatMap { view in
         network?.fabric.namespace(named: view.pod.namespace + "/" + view.pod.name)
@@ -71,36 +74,44 @@ extension World {
     }
   }
 
-  // MARK: Programs of machines
+  // MARK: Network tools
 
+  /// Starts a network tool for process `pid`, and resumes that process with the tool's number, or
+  /// with -1 if the tool cannot start.
   mutating func startTool(
     _ arguments: [String], _ input: String, at place: ProcessContext.Place, as account: FileUser?,
     for pid: Int, cause: EventID
   ) {
-    guard let space = prepareNetwork(for: arguments, at: place, cause: cause),
+    guard let namespace = prepareNetwork(for: arguments, at: place, cause: cause),
       let tool = arguments.first.flatMap(HostTools.find)
     else { return resolve(pid, .number(-1), cause: cause) }
     if let note = docker.virtualIPNote(for: arguments, at: place) { limitations.report(note) }
-    let held: Capabilities = capabilities(of: account, at: processes[pid].place)
-    var rights: NetworkRights =
-      held == .all ? .all : held.contains(.netAdmin) ? .administration : .none
-    if rights == .none, processes[pid].place == .workstation { rights = .user }
-    if tool.showsHolders { nameHolders(in: space, seenFrom: place) }
+    let granted: Capabilities = capabilities(of: account, at: processes[pid].place)
+    var rights: NetworkRights = .none
+    if granted == .all {
+      rights = .all
+    } else if granted.contains(.netAdmin) {
+      rights = .administration
+    } else if processes[pid].place == .workstation {
+      rights = .user
+    }
+    if tool.showsHolders { nameHolders(in: namespace, seenFrom: place) }
     let id = change(cause: cause) { fabric, now, out in
       fabric.within(now, &out) { fabric in
-        fabric.start(tool, arguments: arguments, input: input, in: space, rights: rights)
+        fabric.start(tool, arguments: arguments, input: input, in: namespace, rights: rights)
       }
     }
     guard let number = id?.number else { return resolve(pid, .number(-1), cause: cause) }
     network?.owners[number] = pid
     processes[pid].tool = number
     beginRequest(of: number, from: place, by: pid, for: nil)
-    // A program's start and end take a millisecond or two.
+    // Starting and ending a process costs about 1.5 ms of CPU time.
     if meter != nil, case .container = place { note(work: 1_500, at: place) }
     resolve(pid, .number(number), cause: cause)
   }
 
-  /// Builds the parts of the network that a command needs, and returns its namespace; nil where there is no network.
+  /// Builds the parts of the network that a command needs, and returns the namespace in which it
+  /// runs; nil if the place has no network.
   package mutating func prepareNetwork(
     for arguments: [String], at place: ProcessContext.Place, cause: EventID?
   ) -> NamespaceID? {
@@ -117,19 +128,20 @@ extension World {
     if !isLaboratory {
       DockerNetworking.prepareHost(for: arguments, at: place, cause: cause, &self)
     }
-    guard let space = networkNamespace(at: place) else { return nil }
-    provideNames(at: place, in: space)
-    return space
+    guard let namespace = networkNamespace(at: place) else { return nil }
+    provideNames(at: place, in: namespace)
+    return namespace
   }
 
-  /// Gives the programs of a namespace the files by which a place finds names.
-  mutating func provideNames(at place: ProcessContext.Place, in space: NamespaceID) {
+  /// Copies the name resolution files of a place, such as `/etc/resolv.conf`, into a namespace.
+  mutating func provideNames(at place: ProcessContext.Place, in namespace: NamespaceID) {
     for (path, text) in nameFiles(at: place) {
-      network?.change { $0.setFile(path, text, in: space) }
+      network?.change { $0.setFile(path, text, in: namespace) }
     }
   }
 
-  /// The output of a machine's program after the first `seen` bytes; nil when there is nothing new.
+  /// Returns a tool's output after its first `seen` bytes, and reaps the tool if it has exited.
+  /// Returns nil if it is still running and has no new output.
   mutating func toolAnswer(_ number: Int, seen: Int) -> SyscallResult? {
     guard let process = network?.fabric.processes[number] else { return .toolOutput([], 255) }
     for limitation in process.output.limitations { report(toolNote: limitation) }
@@ -153,7 +165,7 @@ extension World {
     run(pid, cause: cause)
   }
 
-  /// Ends the machine's program that a process no longer waits for.
+  /// Kills a process's network tool, unless the process still waits for it.
   mutating func abandonTool(of pid: Int) {
     guard let number = processes[pid].tool else { return }
     if processes[pid].isRunning {
@@ -171,10 +183,11 @@ extension World {
     network?.fabric.reap(ProcessID(number))
   }
 
-  /// Ctrl-C: a program of a machine says its last words; any other just ends.
+  /// Handles Ctrl-C. A network tool can first print its summary, as ping does. The process is then
+  /// killed, unless it runs an interactive shell, in which case only the shell's command ends.
   package mutating func interrupt(_ pid: Int) {
     let cause = processes[pid].startedBy ?? EventID(0)
-    // It may have an answer that it has not looked at yet.
+    // Let the process consume any results that it has already received.
     for _ in 0..<4 where processes[pid].isRunning && processes[pid].tool != nil {
       if !processes[pid].isUsingTool { run(pid, cause: cause) }
     }
@@ -198,30 +211,30 @@ extension World {
 
   // MARK: Generated requests
 
-  /// Sends requests from a namespace until all are over; meant for a copy of the world.
+  /// Sends `count` requests from a namespace, one after another. Call it on a copy of the world.
   package mutating func load(
-    _ count: Int, from space: NamespaceID, _ page: LoadTarget
+    _ count: Int, from namespace: NamespaceID, _ target: LoadTarget
   ) -> Load {
     var load = Load()
-    let sender: Place? = network.map { Place(machine: $0.fabric.space(space).name) }
+    let sender: Place? = network.map { Place(machine: $0.fabric.space(namespace).name) }
     for _ in 0..<count {
-      guard let (exit, status) = request(page, from: space, as: sender) else { return load }
+      guard let (exit, status) = request(target, from: namespace, as: sender) else { return load }
       load.record(exit: exit, status: status, server: network?.firstServer)
     }
     load.sortServers()
     return load
   }
 
-  /// Asks for a page and runs until that is over; gives back curl's exit status and the HTTP status.
+  /// Runs curl and steps the world until it exits. Returns curl's exit code and the HTTP status.
   ///
   /// - Parameter sender: the place to record the request for, if any.
   mutating func request(
-    _ page: LoadTarget, from space: NamespaceID, as sender: Place? = nil
+    _ target: LoadTarget, from namespace: NamespaceID, as sender: Place? = nil
   ) -> (exit: Int32, status: String)? {
     guard let tool = HostTools.find("curl") else { return nil }
     network?.firstServer = nil
     let id = change(cause: nil) { fabric, now, out in
-      fabric.within(now, &out) { $0.start(tool, arguments: page.command, in: space) }
+      fabric.within(now, &out) { $0.start(tool, arguments: target.command, in: namespace) }
     }
     guard let id else { return nil }
     if let sender { beginRequest(of: id.number, from: sender, by: nil, for: nil) }
@@ -234,11 +247,11 @@ extension World {
 
   // MARK: Faults
 
-  /// Breaks or mends something; false where there is no such machine.
+  /// Injects or repairs a network fault. Returns false if it names an unknown machine.
   @discardableResult
   package mutating func apply(_ fault: MachineFault) -> Bool {
     materialiseNetwork()
-    // Machines with Docker alone are built when something happens on them.
+    // A machine that only has Docker joins the network on first use.
     for host in fault.machines where docker.engines.contains(where: { $0.host == host }) {
       _ = DockerNetworking.ensureMachine(of: host, cause: nil, &self)
     }

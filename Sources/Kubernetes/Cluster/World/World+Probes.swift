@@ -4,42 +4,45 @@ import Simulation
 import TLS
 import Wire
 
-// A probe is one message while nobody watches the wire and nobody has changed it, and frames otherwise. Both come to the same
-// verdict, log line and next date, so that watching changes nothing (`ProbeTests`).
+// A probe is normally a direct call to the server. It is sent as frames once the network is
+// observed or was changed by hand. Both forms give the same result, log line and next probe time,
+// so observing changes nothing (`ProbeTests`).
 extension World: ProbeEnvironment {
 
-  /// Sends the network probe that a kubelet's timer stands for; false for any other timer.
+  /// Starts the network probe that a kubelet's timer is for. Returns false for any other timer.
   mutating func startsProbe(_ wake: TimerReason, on node: String, cause: EventID) -> Bool {
     Prober.start(wake, on: node, cause: cause, &self)
   }
 
-  /// Sends what a hook asks; any answer will do.
+  /// Sends the request of a lifecycle hook. Any response counts as success.
   mutating func runHook(
     _ check: NetworkCheck, _ kind: HookKind, at place: ProcessContext.Place, cause: EventID
   ) {
     Prober.runHook(check, kind, at: place, cause: cause, &self)
   }
 
-  /// True when probes are sent as frames. `startFrameProbe` must not hold the network itself: changing it would then
-  /// copy it.
+  /// True if probes are sent as frames. This is a separate property because `startFrameProbe` must
+  /// not bind `network`, which its changes would then copy.
   private var showsProbes: Bool {
     guard let network else { return false }
     return network.isObserved || network.fabric.changeDigest != 0 || network.fabric.hasTaps
   }
 
-  /// Sends a due probe as frames; false where it stays a message.
+  /// Sends a probe as frames. Returns false if the probe must be a direct call instead.
   package mutating func startFrameProbe(
     _ check: NetworkCheck, _ probe: RunningProbe, cause: EventID
   ) -> Bool {
     guard showsProbes, !check.isSecure, !check.isGRPC, IPv4Address(parsing: check.host) != nil,
       !servers(at: .container(node: probe.node, pod: probe.pod, name: probe.container)).contains(
         where: \.servesOnlyTLS),
-      let space = network?.fabric.namespace(named: probe.node)
+      let namespace = network?.fabric.namespace(named: probe.node)
     else { return false }
-    var words = ["kubelet", check.address, "\(check.port)", "\(Int64(check.seconds) * 1_000_000)"]
-    if let path = check.path { words += [path] + check.headers }
+    var arguments = [
+      "kubelet", check.address, "\(check.port)", "\(Int64(check.seconds) * 1_000_000)",
+    ]
+    if let path = check.path { arguments += [path] + check.headers }
     let id = change(cause: nil) { fabric, now, out in
-      fabric.within(now, &out) { $0.start(KubeletProbe.tool, arguments: words, in: space) }
+      fabric.within(now, &out) { $0.start(KubeletProbe.tool, arguments: arguments, in: namespace) }
     }
     guard let number = id?.number else { return false }
     network?.probes[number] = probe
@@ -47,7 +50,7 @@ extension World: ProbeEnvironment {
     return true
   }
 
-  /// A check has ended: its kubelet takes in what came of it.
+  /// Reports a probe's result to its kubelet, if the probe's tool has exited.
   mutating func finishFrameProbe(_ number: Int, cause: EventID?) {
     guard let probe = network?.probes[number], let process = network?.fabric.processes[number],
       let status = process.exitStatus
@@ -70,6 +73,7 @@ extension World: ProbeEnvironment {
       && (faults.isHung(.container(place)) || faults.delay(of: .container(place)) >= timeout)
   }
 
+  /// The failure of a probe on a control plane container that is hung or has no working etcd.
   package func controlPlaneFailure(at place: Place, prefix: String) -> Prober.Failure? {
     guard let plane = controlPlane, case .container(let node, let pod, _) = place,
       let part = plane.parts.first(where: { $0.pod == pod && $0.node == node })

@@ -3,7 +3,8 @@ import Simulation
 import Store
 
 extension World {
-  /// Starts a program; what a learner types comes in here. Its first step is an event of its own.
+  /// Creates a process and schedules its first run. Returns its ID. Typed lines enter the world
+  /// here, with no `cause`.
   @discardableResult
   package mutating func start(_ process: Process, cause: EventID? = nil) -> Int {
     if cause == nil { discardForecast() }
@@ -50,8 +51,9 @@ extension World {
       cpu: process.cpu + work, memory: process.memory)
   }
 
-  /// Runs a program over the answers that it has had, as far as it gets.
-  /// - Parameter endsEvent: true when the event does nothing after this call, so that a copy of the world can step on.
+  /// Replays a process over its tape and continues until it suspends or exits.
+  /// - Parameter endsEvent: true if the event does nothing after this call, which allows a
+  ///   `Lookahead` to continue on a copy of the world.
   mutating func run(_ pid: Int, cause: EventID, endsEvent: Bool = false) {
     guard processes[pid].isRunning else { return }
     guard !processes[pid].isFrozen else {
@@ -62,6 +64,7 @@ extension World {
     apply(result, to: pid, cause: cause)
   }
 
+  /// Applies the effects of a run, then ends the process or starts the call that it waits for.
   mutating func apply(_ run: RunResult, to pid: Int, cause: EventID) {
     processes[pid].tape.apply(run.tape)
     processes[pid].parsedInputs = run.parsedInputs
@@ -118,7 +121,7 @@ extension World {
     if !attachments.isEmpty, processes[pid].isRunning { tellAttached(to: pid, cause: cause) }
   }
 
-  /// Puts what a program printed into its container's log, or into its own output.
+  /// Appends output to the log of the process's container, or else to the process's own output.
   mutating func keep(_ piece: Process.Piece, of pid: Int) {
     if isLogged(processes[pid]) {
       runtime.logs[processes[pid].context.place, default: ContainerLog()].append(piece)
@@ -150,12 +153,12 @@ extension World {
         background: isRepetition(pid, time))
     case .nextEvent(let watch, let until, _)?:
       if !flushExchange(pid, cause: cause) { return end(pid, 0, cause: cause) }
-      if let place = processes[pid].inbox.firstIndex(where: { $0.watch == watch }) {
-        let notice = processes[pid].inbox.remove(at: place)
-        processes[pid].tape.resolve(.event(notice))
+      if let index = processes[pid].inbox.firstIndex(where: { $0.watch == watch }) {
+        let watchEvent = processes[pid].inbox.remove(at: index)
+        processes[pid].tape.resolve(.event(watchEvent))
         run(pid, cause: cause)
       } else if let until {
-        // A deadline: the cluster may be settled while it runs.
+        // The timeout is a background event, so the world can settle before it fires.
         let delay = max(0, until.microseconds - now.microseconds)
         schedule(
           .wake(.process(pid), .start), afterMicroseconds: delay, cause: cause, background: true)
@@ -173,10 +176,10 @@ extension World {
       resolve(pid, .flag(signal(other, name, cause: cause)), cause: cause)
     case .startTool(let arguments, let input, let place, let account)?:
       if isLogged(processes[pid]), !processes[pid].hadItsTurn {
-        let pause = toolPace.delay(at: now)
-        processes[pid].hadItsTurn = pause > 0
-        if pause > 0 {
-          schedule(.resume(pid), afterMicroseconds: pause, cause: cause, background: true)
+        let startDelay = toolPace.delay(at: now)
+        processes[pid].hadItsTurn = startDelay > 0
+        if startDelay > 0 {
+          schedule(.resume(pid), afterMicroseconds: startDelay, cause: cause, background: true)
           return
         }
       }
@@ -203,7 +206,7 @@ extension World {
       sideEffectCount += 1
       install(change, cause: cause)
       resolve(pid, .flag(true), cause: cause)
-    case .open(let door)?: open(door, for: pid, cause: cause)
+    case .open(let listener)?: open(listener, for: pid, cause: cause)
     case .stay?: break
     case .fileChange?: fileWatchers.append(pid)
     case .serve(let words, let place, let session, let isRedirected)?:
@@ -216,7 +219,7 @@ extension World {
       if role != .typed, role != .container { resolve(pid, .input(nil), cause: cause) }
     case .attach(let other, _, _)?:
       if !attachments.contains(where: { $0 == (pid, other) }) { attachments.append((pid, other)) }
-      if let news = attachedNews(of: pid) { resolve(pid, .attached(news), cause: cause) }
+      if let update = attachedNews(of: pid) { resolve(pid, .attached(update), cause: cause) }
     case .feed(let other, let text)?:
       sideEffectCount += 1
       resolve(pid, .flag(supply(input: text, to: other, cause: cause)), cause: cause)
@@ -235,18 +238,20 @@ extension World {
     }
   }
 
-  /// True when a sleep is in a loop that has already repeated, or is long: the cluster may count as settled meanwhile.
+  /// True if a container's sleep is long, or is in a loop that has already repeated. The world
+  /// counts as settled during such a sleep.
   private func isRepetition(_ pid: Int, _ time: Milliseconds) -> Bool {
     guard case .container = processes[pid].context.place else { return false }
     return processes[pid].checkpoint != nil || time > .seconds(10)
   }
 
-  mutating func resolve(_ pid: Int, _ answer: SyscallResult, cause: EventID) {
-    processes[pid].tape.resolve(answer)
+  /// Completes a process's pending call, and schedules the process to resume.
+  mutating func resolve(_ pid: Int, _ result: SyscallResult, cause: EventID) {
+    processes[pid].tape.resolve(result)
     schedule(.resume(pid), cause: cause)
   }
 
-  /// The file of the real disk that a background program needs.
+  /// The path of a file on the real disk that a running process, such as a job, waits for.
   package var fileWantedBehind: String? {
     for pid in guests.prefix(100) where processes[pid].tape.pending?.isExternal == true {
       if let path = processes[pid].wantedFile { return path }
@@ -254,7 +259,7 @@ extension World {
     return nil
   }
 
-  /// Gives a waiting program what the outside read for it.
+  /// Delivers the result of reading the real disk to every process that waits for `path`.
   package mutating func supply(
     file path: String, _ text: String?, problem: String = "", deferred: DeferredFile? = nil
   ) {
@@ -266,29 +271,33 @@ extension World {
     }
   }
 
-  /// Gives a waiting program what the learner's editor made of its text.
+  /// Delivers the text from the learner's editor to the process that waits for it.
   package mutating func supply(edited text: String?, problem: String, to pid: Int) {
     guard let process = process(pid), process.isRunning, process.wantedEdit != nil else { return }
     processes[pid].tape.resolve(.edited(text, problem: problem))
     schedule(.resume(pid), cause: process.startedBy)
   }
 
+  /// Resumes a process with the response to its API request.
   mutating func answer(_ pid: Int, _ answer: SyscallResult, cause: EventID) {
     guard processes[pid].isRunning, case .request? = processes[pid].tape.pending else { return }
     processes[pid].tape.resolve(answer)
     run(pid, cause: cause, endsEvent: true)
   }
 
-  mutating func deliver(_ notice: WatchEvent, to pid: Int, cause: EventID) {
+  /// Resumes a process that waits on the event's watch, or else queues the event in its inbox.
+  mutating func deliver(_ watchEvent: WatchEvent, to pid: Int, cause: EventID) {
     guard processes[pid].isRunning else { return }
-    if case .nextEvent(let watch, _, _)? = processes[pid].tape.pending, watch == notice.watch {
-      processes[pid].tape.resolve(.event(notice))
+    if case .nextEvent(let watch, _, _)? = processes[pid].tape.pending, watch == watchEvent.watch {
+      processes[pid].tape.resolve(.event(watchEvent))
       run(pid, cause: cause, endsEvent: true)
     } else {
-      processes[pid].inbox.append(notice)
+      processes[pid].inbox.append(watchEvent)
     }
   }
 
+  /// Handles a process's timer, which ends a sleep, an etcd request or a wait for a watch event.
+  /// Timers left over from earlier waits are ignored.
   mutating func timeOut(_ pid: Int, cause: EventID) {
     guard processes[pid].isRunning else { return }
     switch processes[pid].tape.pending {

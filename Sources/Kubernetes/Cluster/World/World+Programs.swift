@@ -1,19 +1,21 @@
 import Simulation
 import Store
 
-// The programs that run now. The list of all that ever ran grows with the session, so nobody goes over that one.
+// Queries and signals for running processes. `processes` grows throughout a session, so these
+// functions search only `guests` and the containers' main processes.
 extension World: ProcessLifecycleEnvironment {
-  /// The programs that were started at a place, by their numbers.
+  /// The IDs of the running processes that were started at a place.
   func programs(of place: ProcessContext.Place) -> [Int] {
     withMain(of: place, guests.filter { processes[$0].context.place == place })
   }
 
-  /// The programs that are at work at a place; `kubectl exec` is one of the container that it went into.
+  /// The IDs of the processes whose current command runs at a place. A `kubectl exec` counts for
+  /// the container that it entered.
   package func programs(at place: ProcessContext.Place) -> [Int] {
     withMain(of: place, guests.filter { processes[$0].place == place })
   }
 
-  /// The programs that were started at a place, and those that are at work there.
+  /// The IDs of the processes that were started at a place or run any command there.
   func everyProgram(of place: ProcessContext.Place) -> [Int] {
     withMain(
       of: place,
@@ -32,7 +34,7 @@ extension World: ProcessLifecycleEnvironment {
     if processes[pid].role != .container { guests.append(pid) }
   }
 
-  /// As many programs as a machine of this size lets run at a time.
+  /// False once the limit on concurrent processes is reached.
   var canFork: Bool { guests.count < 1_000 }
 
   // MARK: Exits and signals
@@ -41,29 +43,30 @@ extension World: ProcessLifecycleEnvironment {
     ProcessLifecycle.end(pid, status, isOutOfMemory: isOutOfMemory, cause: cause, &self)
   }
 
-  /// Tells a program that waits for another one how it ended, now or when it does.
+  /// Resumes `pid` with the exit code and output of `other`, now or when `other` exits.
   mutating func answerEnd(of other: Int, to pid: Int, cause: EventID) {
     ProcessLifecycle.answerEnd(of: other, to: pid, cause: cause, &self)
   }
 
-  /// Sends a signal; false when there is no such program.
+  /// Sends a signal by name. Returns false if the process is not running.
   @discardableResult
   package mutating func signal(_ pid: Int, _ name: String, cause: EventID?) -> Bool {
     ProcessLifecycle.signal(pid, name, cause: cause, &self)
   }
 
-  /// SIGSTOP and SIGCONT: what comes meanwhile is taken up afterwards.
+  /// Suspends or continues a process (SIGSTOP, SIGCONT). A resume that arrives in between is
+  /// deferred.
   package mutating func freeze(_ pid: Int, _ isFrozen: Bool, cause: EventID?) {
     ProcessLifecycle.freeze(pid, isFrozen, cause: cause, &self)
   }
 
-  /// Tells a container's program to end.
+  /// Sends SIGTERM to a container's main process.
   mutating func stopProgram(in place: ProcessContext.Place, cause: EventID) {
     guard let pid = runtime.mainProcesses[place] else { return }
     signal(pid, "TERM", cause: cause)
   }
 
-  /// Takes a container's programs away.
+  /// Kills all processes of a container.
   package mutating func removePrograms(in place: ProcessContext.Place) {
     ProcessLifecycle.removePrograms(in: place, &self)
   }
@@ -77,7 +80,7 @@ extension World: ProcessLifecycleEnvironment {
     queue.cancel { if case .wake(.process(pid), _) = $0.body { true } else { false } }
   }
 
-  /// True when a watching program has set a deadline.
+  /// True if a process runs under `timeout`, or waits for a watch event with a timeout.
   package func hasDeadline(of pid: Int) -> Bool {
     // Each field is read on its own, because this runs after every event and a whole process is costly to copy.
     if processes[pid].deadline != nil { return true }
@@ -92,13 +95,14 @@ extension World: ProcessLifecycleEnvironment {
 
   // MARK: Input and attachments
 
-  /// Gives a program the line that it waits for, or the end of its input; false where it waits for none.
+  /// Delivers a line of input, or end of input for nil. Returns false if the process is not
+  /// reading.
   @discardableResult
   package mutating func supply(input text: String?, to pid: Int, cause: EventID? = nil) -> Bool {
     ProcessAttachments.supply(input: text, to: pid, cause: cause, &self)
   }
 
-  /// The typed program that waits for a line, the latest one where there are several.
+  /// The most recently started typed command that waits for a line of input.
   package var reader: Int? {
     guests.last { processes[$0].role == .typed && processes[$0].inputPrompt != nil }
   }
@@ -109,12 +113,12 @@ extension World: ProcessLifecycleEnvironment {
     ProcessAttachments.isWatching(pid, self)
   }
 
-  /// The news that a program waits for; nil while there is none.
+  /// The update that an attached process waits for; nil if there is none yet.
   func attachedNews(of pid: Int) -> AttachedNews? {
     ProcessAttachments.attachedNews(of: pid, self)
   }
 
-  /// Answers those that wait for news of a program which has just run; where it has ended, nobody types for it any more.
+  /// Sends the new output or the exit of `other` to the processes that are attached to it.
   mutating func tellAttached(to other: Int, cause: EventID?) {
     ProcessAttachments.notify(attachedTo: other, cause: cause, &self)
   }

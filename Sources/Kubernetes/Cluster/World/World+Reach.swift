@@ -2,11 +2,11 @@ import Machines
 import Simulation
 import Wire
 
-// Messages between machines pass where frames would: cables and walls hold for both.
+// API messages are not sent as frames, but they obey the same unplugged cables and partitions.
 extension World {
-  /// Three ARP requests stay unanswered before a connection attempt gives up.
+  /// The microseconds until a connection attempt fails, after three unanswered ARP requests.
   private static let arpTime: Int64 = 3_060_000
-  /// The workstation in the list of those who are cut off.
+  /// The workstation's name in `Faults.cutOff`.
   private static let workstation = ""
 
   /// True when a client and the API server cannot talk to each other.
@@ -28,7 +28,7 @@ extension World {
     }
   }
 
-  /// A request that never arrives: its sender notices after a while.
+  /// Drops a request from a client that is cut off. The client gets an error after `arpTime`.
   mutating func lose(_ request: Request, _ ticket: Ticket, cause: EventID) {
     let failure = Response(.failure(.unreachable(controlPlaneAddress)))
     let isProgram = request.client.isProgramOfCluster
@@ -37,7 +37,8 @@ extension World {
       background: isProgram)
   }
 
-  /// A response as its client gets it. One that opens a watch counts only while that watch exists.
+  /// The response that a client actually receives. It becomes a connection error if the client is
+  /// cut off, or if the watch that it opened has since been closed.
   func delivered(_ response: Response, _ ticket: Ticket, to client: Component) -> Response {
     var isLost: Bool = isCutOff(client)
     if network != nil, case .watching = response.body, let kind = ticket.watchedKind {
@@ -50,10 +51,10 @@ extension World {
   /// True when a provider runs the control plane and hides it from users.
   package var isManaged: Bool { controlPlane == nil && isGKE }
 
-  /// The node that the API server runs on; nil where it runs out of sight.
+  /// The node of the active API server; nil if the control plane is external.
   package var controlPlaneNode: String? { controlPlane?.node }
 
-  /// Where the cluster's own programs find the API server.
+  /// The API server's URL for kubelets and other components.
   var serverURL: String {
     "https://\(installation.wrappedValue.endpoint.host ?? controlPlaneAddress):6443"
   }
@@ -62,18 +63,19 @@ extension World {
     controlPlane.flatMap { kubelets[$0.node]?.address } ?? "127.0.0.1"
   }
 
-  /// Why the API server cannot reach a node's kubelet, as `logs` and `exec` need; nil where it can.
+  /// The API server's error when it dials a node's kubelet for `logs` or `exec`; nil on success.
   package func kubeletProblem(of node: String) -> String? {
     let local: SocketAddress = (kubelets[node]?.settings ?? KubeletSettings()).server
-    let place = "\(kubelets[node]?.address ?? node):\(local.port)"
-    if faults.cutOff.contains(node) { return "dial tcp \(place): connect: no route to host" }
+    let endpoint = "\(kubelets[node]?.address ?? node):\(local.port)"
+    if faults.cutOff.contains(node) { return "dial tcp \(endpoint): connect: no route to host" }
     if faults.isDown(.kubelet(node)) || local.address.isLoopback {
-      return "dial tcp \(place): connect: connection refused"
+      return "dial tcp \(endpoint): connect: connection refused"
     }
     return nil
   }
 
-  /// Finds out anew who is cut off, after a cable or a wall has changed; connections that break are watches that end.
+  /// Recomputes which machines are cut off from the API server after a network fault or repair.
+  /// Ends the watches of newly isolated nodes, and resumes the connections of the others.
   mutating func updateReach() {
     guard let fabric = network?.fabric else { return }
     let outside = fabric.machine(named: Place.outsideName)

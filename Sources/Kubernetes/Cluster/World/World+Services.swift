@@ -17,8 +17,8 @@ extension World {
     network?.installProxies(podRange: range, api.store)
   }
 
-  mutating func noteServices(since place: Int) {
-    network?.noteServices(in: api.store, since: place)
+  mutating func noteServices(since historyIndex: Int) {
+    network?.noteServices(in: api.store, since: historyIndex)
   }
 
   func zone(of node: String) -> String {
@@ -42,7 +42,8 @@ extension World {
     }
   }
 
-  /// Tells the kube-proxies and CoreDNS which Services have changed since somebody last needed to know.
+  /// Passes the changed Services on to kube-proxy, CoreDNS and the cloud's load balancers. Changes
+  /// are collected until a packet or a command needs them.
   mutating func tellOfServices() {
     defer { if network?.areBalancersStale == true { updateBalancers() } }
     guard network?.changedServices.isEmpty == false,
@@ -59,23 +60,24 @@ extension World {
     return try ProxyProgram(&host, configuration: text.flatMap { interpreter.manifest($0).value })
   }
 
-  /// Opens the port for a Service's health checks on every node, or closes the one that it had.
+  /// Opens a Service's health check port on every node, and closes its previous one.
   private mutating func openHealthCheck(of key: ObjectKey) {
     let service = api.store.get(Service.self, key)
-    let wanted = service?.spec.healthCheckPort
-    let before = network?.healthChecks[key]
-    guard wanted != before else { return }
-    network?.healthChecks[key] = wanted
+    let newPort = service?.spec.healthCheckPort
+    let oldPort = network?.healthChecks[key]
+    guard newPort != oldPort else { return }
+    network?.healthChecks[key] = newPort
     for name in kubelets.names {
-      guard let space = network?.fabric.namespace(named: name) else { continue }
+      guard let namespace = network?.fabric.namespace(named: name) else { continue }
       changeFabric(cause: nil) {
-        ProxyServer.moveHealthCheck(from: before, to: wanted, in: space, &$0)
+        ProxyServer.moveHealthCheck(from: oldPort, to: newPort, in: namespace, &$0)
       }
     }
   }
 
-  func proxyPage(for question: ServiceRequest) -> HTTPResponse? {
-    guard kubelets[question.request.host] != nil else { return nil }
-    return ProxyServer.page(for: question, healthChecks: network?.healthChecks ?? [:], api.store)
+  /// kube-proxy's response to a health check; nil if the request is for something else.
+  func proxyPage(for request: ServiceRequest) -> HTTPResponse? {
+    guard kubelets[request.request.host] != nil else { return nil }
+    return ProxyServer.page(for: request, healthChecks: network?.healthChecks ?? [:], api.store)
   }
 }

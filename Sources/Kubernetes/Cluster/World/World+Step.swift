@@ -3,13 +3,13 @@ import Simulation
 import Store
 
 extension World {
-  /// Handles exactly one event and gives back what happened; nil when nothing will ever happen again.
+  /// Handles the next event and returns its journal entry; nil if the queue is empty.
   @discardableResult
   package mutating func step() -> JournalEntry? {
     advance() ? journal.last : nil
   }
 
-  /// The same without a copy of what happened; false when nothing will ever happen again.
+  /// Like `step`, without copying the journal entry. Returns false if the queue is empty.
   @discardableResult
   mutating func advance() -> Bool {
     guard let event = queue.next() else { return false }
@@ -24,7 +24,8 @@ extension World {
     return true
   }
 
-  /// Steps of a program that a frame on its way counts as: two bridges that are joined twice pass one on for ever.
+  /// The effort steps charged for each network event. Frames must cost something, because a loop
+  /// between two bridges forwards one forever.
   private static let costOfFrame = 10
 
   private mutating func handle(_ event: Event<EventPayload>, _ effects: inout Effects) {
@@ -36,8 +37,8 @@ extension World {
       // The process that sent the request may have ended since.
       if faults.hasEnded(component, since: event.cause ?? event.id) { return }
       receive(response, component, ticket, &effects)
-    case .watchEvent(let notice, let component):
-      receive(notice, component, &effects)
+    case .watchEvent(let watchEvent, let component):
+      receive(watchEvent, component, &effects)
     case .wake(let component, let wake):
       self.wake(component, wake, &effects)
     case .resume(let pid):
@@ -45,9 +46,9 @@ extension World {
     case .fabric(let signal):
       effort += Self.costOfFrame
       handle(signal, cause: event.id)
-    case .answer(let question, let bytes, let closes, let session):
+    case .answer(let request, let bytes, let closes, let session):
       change(cause: event.id) { fabric, now, out in
-        fabric.within(now, &out) { $0.reply((bytes, closes), to: question, session: session) }
+        fabric.within(now, &out) { $0.reply((bytes, closes), to: request, session: session) }
       }
     case .dockerRequest(let request, let host, let pid):
       carryOut(request, on: host, for: pid, cause: event.id)
@@ -60,7 +61,7 @@ extension World {
   private mutating func serve(_ request: Request, _ ticket: Ticket, _ event: Event<EventPayload>) {
     let background = event.signal.isBackground
     if isCutOff(request.client) { return lose(request, ticket, cause: event.id) }
-    // The connection that a watch would use went with the process.
+    // The client has exited since it sent the request, so the watch would have no connection.
     if request.verb == .watch, faults.hasEnded(request.client, since: event.id) { return }
     let response: Response
     if faults.isDown(.apiServer) {
@@ -68,21 +69,24 @@ extension World {
     } else if holdsBack(request, ticket, event) {
       return
     } else {
-      let before = api.store.history.endIndex
-      let kinds = api.types.count
+      let historyIndex = api.store.history.endIndex
+      let knownKindCount = api.types.count
       if case .cloudControllerManager = request.client {
         response = handleCloudRequest(request, cause: event.id)
       } else {
         let answer: Response = api.handle(request, at: now, cause: event.id)
         response = api.release.adjusted(answer, to: request)
       }
-      if !request.client.isProgramOfCluster { reportLimitations(of: request, changesFrom: before) }
-      if network != nil {
-        recordLeases(since: before)
-        noteServices(since: before)
+      if !request.client.isProgramOfCluster {
+        reportLimitations(of: request, changesFrom: historyIndex)
       }
-      announce(since: before, cause: event.id, background: background)
-      for kind in kinds..<api.types.count where api.types[kind].resource.verbs.contains("watch") {
+      if network != nil {
+        recordLeases(since: historyIndex)
+        noteServices(since: historyIndex)
+      }
+      announce(since: historyIndex, cause: event.id, background: background)
+      for kind in knownKindCount..<api.types.count
+      where api.types[kind].resource.verbs.contains("watch") {
         schedule(
           .wake(.controllerManager, .discovered(kind: kind)),
           afterMicroseconds: Effects.messageDelay, cause: event.id)
@@ -91,7 +95,8 @@ extension World {
         sendBacklog(of: request, watch: id, cause: event.id, background: background)
       }
     }
-    // client-go's event broadcaster looks at no answer but a failure, and no component of ours looks at that.
+    // client-go's event broadcaster ignores every response but a failure, and the simulated
+    // components ignore failures too.
     if request.kind == Catalog.events, ticket.number == 0, request.client.isProgramOfCluster {
       return
     }
@@ -100,17 +105,21 @@ extension World {
       cause: event.id, background: background)
   }
 
-  /// Tells every watch of what has been committed.
-  mutating func announce(since place: Int, cause: EventID, background: Bool) {
-    for index in place..<api.store.history.endIndex {
+  /// Notifies the watchers and provisioners of the store's changes from a history index on.
+  mutating func announce(since historyIndex: Int, cause: EventID, background: Bool) {
+    for index in historyIndex..<api.store.history.endIndex {
       let change = api.store.history[index]
       if change.kind != Catalog.leases { changeCount += 1 }
       let watches = api.watches.interested(in: change)
       // Iterate by index: most events end here, and copying a watch costs more than checking it.
-      for place in watches.all.indices { tell(watches.all[place], change, cause, background) }
-      for place in watches.after.indices { tell(watches.after[place], change, cause, background) }
-      for place in watches.before.indices {
-        tell(watches.before[place], change, cause, background)
+      for watchIndex in watches.all.indices {
+        tell(watches.all[watchIndex], change, cause, background)
+      }
+      for watchIndex in watches.after.indices {
+        tell(watches.after[watchIndex], change, cause, background)
+      }
+      for watchIndex in watches.before.indices {
+        tell(watches.before[watchIndex], change, cause, background)
       }
       if change.kind == Catalog.claims || change.kind == Catalog.volumes
         || change.kind == Catalog.storageClasses
@@ -125,23 +134,24 @@ extension World {
   private mutating func tell(
     _ watch: Watch, _ change: Change, _ cause: EventID, _ background: Bool
   ) {
-    guard let notice = watch.event(for: change, in: api.store) else { return }
+    guard let watchEvent = watch.event(for: change, in: api.store) else { return }
     let delay = Effects.messageDelay + faults.delay(of: .apiServer)
     schedule(
-      .watchEvent(notice, watch.client), afterMicroseconds: delay, cause: cause,
+      .watchEvent(watchEvent, watch.client), afterMicroseconds: delay, cause: cause,
       background: background)
   }
 
+  /// Sends the initial events of a new watch, just after the response that opens it.
   private mutating func sendBacklog(
     of request: Request, watch: WatchID, cause: EventID, background: Bool
   ) {
     guard let backlog = try? api.backlog(of: request) else { return }
     for item in backlog {
-      let notice = WatchEvent(
+      let watchEvent = WatchEvent(
         watch: watch, kind: request.kind, type: item.type, record: item.record,
         revision: item.revision)
       schedule(
-        .watchEvent(notice, request.client), afterMicroseconds: Effects.messageDelay + 1,
+        .watchEvent(watchEvent, request.client), afterMicroseconds: Effects.messageDelay + 1,
         cause: cause,
         background: background)
     }
@@ -158,15 +168,15 @@ extension World {
     case .apiServer, .etcd, .metricsServer, .standby, .unit, .container: break
     case .provisioner: DynamicProvisioning.receive(response, ticket, &effects, &self)
     case .controllerManager:
-      let hasLed = controllers.elector?.isLeading
+      let wasLeading = controllers.elector?.isLeading
       controllers.receive(response, ticket, &effects)
-      if hasLed == false, controllers.elector?.isLeading == true { logLead(of: component) }
+      if wasLeading == false, controllers.elector?.isLeading == true { logLead(of: component) }
     case .cloudControllerManager:
       sharedCloudManager?.wrappedValue.receive(response, ticket, &effects)
     case .scheduler:
-      let hasLed = scheduler.elector?.isLeading
+      let wasLeading = scheduler.elector?.isLeading
       scheduler.receive(response, ticket, &effects)
-      if hasLed == false, scheduler.elector?.isLeading == true { logLead(of: component) }
+      if wasLeading == false, scheduler.elector?.isLeading == true { logLead(of: component) }
     case .kubelet(let node): kubelets.receive(response, ticket, node: node, &effects)
     case .flanneld(let node): return flanneldReceives(response, on: node, cause: effects.event)
     case .controller: controllerReceives(response, ticket, &effects)
@@ -177,24 +187,24 @@ extension World {
   }
 
   private mutating func receive(
-    _ notice: WatchEvent, _ component: Component, _ effects: inout Effects
+    _ watchEvent: WatchEvent, _ component: Component, _ effects: inout Effects
   ) {
     if faults.hasEnded(component, since: effects.event) { return }
     if isCutOff(component) {
       // A component lists again, while a command's watch resumes where it stopped.
       if component.isProgramOfCluster { return }
-      return faults.undelivered.append((component, .watchEvent(notice, component)))
+      return faults.undelivered.append((component, .watchEvent(watchEvent, component)))
     }
     effects.sender = component
     switch component {
     case .apiServer, .etcd, .metricsServer, .provisioner, .standby, .unit, .container: break
-    case .controllerManager: controllers.receive(notice, &effects)
-    case .cloudControllerManager: sharedCloudManager?.wrappedValue.receive(notice, &effects)
-    case .scheduler: scheduler.receive(notice, &effects)
-    case .kubelet(let node): kubelets.receive(notice, node: node, &effects)
-    case .flanneld(let node): return flanneldReceives(notice, on: node, cause: effects.event)
-    case .controller: controllerReceives(notice, &effects)
-    case .process(let pid): return deliver(notice, to: pid, cause: effects.event)
+    case .controllerManager: controllers.receive(watchEvent, &effects)
+    case .cloudControllerManager: sharedCloudManager?.wrappedValue.receive(watchEvent, &effects)
+    case .scheduler: scheduler.receive(watchEvent, &effects)
+    case .kubelet(let node): kubelets.receive(watchEvent, node: node, &effects)
+    case .flanneld(let node): return flanneldReceives(watchEvent, on: node, cause: effects.event)
+    case .controller: controllerReceives(watchEvent, &effects)
+    case .process(let pid): return deliver(watchEvent, to: pid, cause: effects.event)
     }
     apply(effects)
     follow(component, cause: effects.event)

@@ -6,12 +6,12 @@ extension World {
   package mutating func trace(_ command: [String], from place: Place) -> (
     trace: Trace, request: SentRequest
   )? {
-    guard let space = prepareNetwork(for: command, at: place, cause: nil),
+    guard let namespace = prepareNetwork(for: command, at: place, cause: nil),
       let tool = command.first.flatMap(HostTools.find)
     else { return nil }
     observeFrames(true)
     let id: ProcessID? = change(cause: nil) { fabric, now, out in
-      fabric.within(now, &out) { $0.start(tool, arguments: command, in: space) }
+      fabric.within(now, &out) { $0.start(tool, arguments: command, in: namespace) }
     }
     guard let number = id?.number else { return nil }
     beginRequest(of: number, from: place, by: nil, for: nil)
@@ -24,23 +24,23 @@ extension World {
     record.drops = network.drops
     record.relays = network.relays
     record.stages = request.stages
-    return (Trace(record, from: space), request)
+    return (Trace(record, from: namespace), request)
   }
 
   /// Runs several copies of a client, and waits for all. Call it on a copy of the world.
   ///
-  /// Each starts when the one before has ended, but at most 5 ms after it. Waiting for timeouts would
-  /// sample a later and later world.
+  /// Each starts when the previous one has ended, but at most 5 ms after it. Waiting for timeouts
+  /// would sample a later and later world.
   package mutating func sample(_ command: [String], count: Int, from place: Place) -> [(
     request: SentRequest, output: String
   )] {
-    guard let space = prepareNetwork(for: command, at: place, cause: nil),
+    guard let namespace = prepareNetwork(for: command, at: place, cause: nil),
       let tool = command.first.flatMap(HostTools.find)
     else { return [] }
     var clients: [Int] = []
     for _ in 0..<count {
       let id: ProcessID? = change(cause: nil) { fabric, now, out in
-        fabric.within(now, &out) { $0.start(tool, arguments: command, in: space) }
+        fabric.within(now, &out) { $0.start(tool, arguments: command, in: namespace) }
       }
       guard let number = id?.number else { break }
       beginRequest(of: number, from: place, by: nil, for: nil)

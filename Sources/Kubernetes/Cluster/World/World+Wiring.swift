@@ -5,9 +5,11 @@ import Store
 import Tree
 import Wire
 
-// A cluster's machines and their links, built on the first look: a world that nobody looks into has none.
+// Builds the packet-level network of a cluster, and keeps it in sync with the pods. The network is
+// built on first use, so a world that sends no packets never pays for it.
 extension World {
-  /// Builds what the nodes and pods stand for; from then on it follows them.
+  /// Builds the network for the current nodes and pods. If it already exists, only applies pending
+  /// Service changes.
   package mutating func materialiseNetwork() {
     guard network == nil, !kubelets.names.isEmpty else { return tellOfServices() }
     var out = FabricOutput()
@@ -17,7 +19,7 @@ extension World {
     let range = CIDR(parsing: podRange) ?? CIDR(IPv4Address(10, 244, 0, 0), 16)
     let areAgentsPods = controlPlane != nil
     let zones = machines.map { zone(of: $0.node) }
-    // Where Calico's plugin came first, no pod needs a bridge.
+    // A node that has had Calico from the start needs no bridge.
     let bridged = names.filter { calico[$0]?.since != .zero }
     let lacksDNS: Bool = lacksCoreDNS
     let isHosted: Bool = hasHostedDNS
@@ -49,7 +51,7 @@ extension World {
     }
   }
 
-  /// What decides the machines, devices and addresses that `materialiseNetwork` builds.
+  /// A description of the state that determines the machines, devices and addresses of the network.
   package var topology: [String] {
     kubelets.names.flatMap { name -> [String] in
       guard let kubelet = kubelets[name] else { return [] }
@@ -81,7 +83,8 @@ extension World {
     schedule(.wake(.flanneld(kubelet.node), .start), cause: cause)
   }
 
-  /// Brings the network to what a node's kubelet has: the CNI plugin's ADD and DEL, and what its containers serve.
+  /// Updates the network to match a kubelet's pods: the CNI plugin's ADD and DEL operations, and
+  /// the ports that the containers listen on.
   mutating func wirePods(of component: Component, cause: EventID?) {
     if !docker.engines.isEmpty, case .kubelet(let host) = component {
       DockerNetworking.updateListeners(on: host, cause: cause, &self)
@@ -89,42 +92,42 @@ extension World {
     guard network != nil, case .kubelet(let node) = component, let kubelet = kubelets[node] else {
       return
     }
-    let wanted = wiredPods(of: kubelet)
-    let before = network?.wired[node] ?? []
-    guard wanted != before else { return }
-    network?.wired[node] = wanted
-    let known = Set(before.map(\.name))
-    if wanted.contains(where: {
-      !known.contains($0.name) && fabric?.namespace(named: $0.name) != nil
+    let desired = wiredPods(of: kubelet)
+    let current = network?.wired[node] ?? []
+    guard desired != current else { return }
+    network?.wired[node] = desired
+    let currentNames = Set(current.map(\.name))
+    if desired.contains(where: {
+      !currentNames.contains($0.name) && fabric?.namespace(named: $0.name) != nil
     }) {
-      // A pod that was deleted by force still has the name, on a node that has not learned of that.
+      // The name still belongs to a force-deleted pod on a node that has not seen the deletion.
       for other in kubelets.names where other != node {
         wirePods(of: .kubelet(other), cause: cause)
       }
     }
     change(cause: cause) { fabric, now, out in
-      fabric.within(now, &out) { $0.wire(wanted, over: before, on: node) }
+      fabric.within(now, &out) { $0.wire(desired, over: current, on: node) }
     }
   }
 
-  /// Brings the ports of a container's namespace to what its servers listen on.
+  /// Updates the open ports of a place's network namespace to match its servers.
   package mutating func wireServers(at place: ProcessContext.Place, cause: EventID?) {
     if place.machineOfNamespace != nil {
       let listeners: [PodService] = servers(at: place).flatMap(\.listeners)
       return changeFabric(cause: cause) { $0.setServices(listeners, of: place.machineName) }
     }
-    // Docker's have its name server too.
+    // Docker's containers also have a listener for the embedded DNS server.
     if case .container(let host, _, let id) = place, docker.engine(on: host)?.container(id) != nil {
       return DockerNetworking.updateListeners(on: host, cause: cause, &self)
     }
-    guard let order = runtime.standaloneContainer(at: place)?.spec else {
+    guard let spec = runtime.standaloneContainer(at: place)?.spec else {
       if case .container(let node, _, _) = place { wirePods(of: .kubelet(node), cause: cause) }
       return
     }
     let servers: [PodService] = servers(at: place).flatMap(\.listeners)
     change(cause: cause) { fabric, now, out in
       fabric.within(now, &out) { fabric in
-        fabric.setServices(servers, of: order.network.isEmpty ? order.machine : order.network)
+        fabric.setServices(servers, of: spec.network.isEmpty ? spec.machine : spec.network)
       }
     }
   }
@@ -135,7 +138,7 @@ extension World {
       let uid = worker.pod.uid
       let isOver = worker.pod.body.isTerminal || worker.isStopping && worker.isQuiet
       guard worker.hasSandbox, !worker.address.isEmpty, !isOver else { continue }
-      // The network finds a pod by its name, which belongs to the newest one.
+      // The network identifies pods by name, and a reused name belongs to the newest pod.
       if let stored = self.pod(worker.pod.key), stored.uid != uid, stored.runtimeUID == stored.uid {
         continue
       }
@@ -172,28 +175,31 @@ extension World {
       chain: "CNI-DN-" + SHA256.hex(of: PortMap.network + sandbox).prefix(21),
       address: address,
       ports: ports.compactMap { port in
-        guard let outer = UInt16(exactly: port.hostPort),
-          let inner = UInt16(exactly: port.containerPort)
+        guard let hostPort = UInt16(exactly: port.hostPort),
+          let containerPort = UInt16(exactly: port.containerPort)
         else { return nil }
         return PortMap.Port(
           transport: port.protocol == "UDP" ? "udp" : "tcp",
-          address: port.hostIP == "0.0.0.0" ? "" : port.hostIP, outer: outer, inner: inner)
+          address: port.hostIP == "0.0.0.0" ? "" : port.hostIP, outer: hostPort,
+          inner: containerPort)
       })
   }
 }
 
 extension Fabric {
-  /// A LAN of machines; each node with flannel's vxlan backend over its podCIDR and the bridge cni0.
+  /// Builds the nodes' LAN. Each node gets the bridge cni0, and flannel's VXLAN backend for its
+  /// podCIDR.
   fileprivate mutating func build(
     _ kubelets: [Kubelet], _ zones: [String], _ range: CIDR, supervised: Bool, bridged: [String]
   ) {
-    // The nodes' own addresses are loopback ones in the recordings: the machines have a LAN of their own.
+    // A node may be configured with a loopback address, so the LAN can assign it a different one.
     let router = Self.router(kubelets)
     let lan = addUnderlay(router)
     addOutsideHosts(behind: lan)
     for (index, kubelet) in kubelets.enumerated() {
-      let own = CIDR(Self.address(of: kubelet, index, behind: router), router.length)
-      addMachine(kubelet, address: own, range, on: lan, hasBridge: bridged.contains(kubelet.node))
+      let nodeAddress = CIDR(Self.address(of: kubelet, index, behind: router), router.length)
+      addMachine(
+        kubelet, address: nodeAddress, range, on: lan, hasBridge: bridged.contains(kubelet.node))
     }
     for (index, kubelet) in kubelets.enumerated() {
       installAgents(kubelet, index, zone: zones[index], range, supervised: supervised)
@@ -213,7 +219,8 @@ extension Fabric {
       on: node, bridgeMAC: MACAddress(0x0A58_0000_0000 | gateway), hasBridge: hasBridge)
   }
 
-  /// Installs flanneld and kube-proxy on a node's machine.
+  /// Installs flanneld and kube-proxy on a node's machine. If `supervised`, they are systemd units
+  /// that restart after a crash; otherwise their pods restart them.
   fileprivate mutating func installAgents(
     _ kubelet: Kubelet, _ index: Int, zone: String, _ range: CIDR, supervised: Bool
   ) {
@@ -229,17 +236,21 @@ extension Fabric {
     installProxy(proxy, subnet: subnet, restart: restart, on: node)
   }
 
-  /// The address of a node on the LAN: its own where that fits, or else one by its index.
+  /// A node's address on the LAN: the configured one if it is in the router's subnet, or else one
+  /// derived from the node's index.
   static func address(of kubelet: Kubelet, _ index: Int, behind router: CIDR) -> IPv4Address {
-    let given = IPv4Address(parsing: kubelet.address).flatMap { router.contains($0) ? $0 : nil }
-    return given ?? address(at: index, behind: router)
+    let configured = IPv4Address(parsing: kubelet.address).flatMap {
+      router.contains($0) ? $0 : nil
+    }
+    return configured ?? address(at: index, behind: router)
   }
 
   static func address(at index: Int, behind router: CIDR) -> IPv4Address {
     router.network.host(UInt32(router.length == 24 ? 11 + index : 257 + index))
   }
 
-  /// The router of the nodes' LAN: the first address of the network that they were given, or of one that has room.
+  /// The address and prefix of the LAN's router: `.1` of the /24 that the nodes' configured
+  /// addresses share, or else a default subnet that is large enough.
   static func router(_ kubelets: [Kubelet]) -> CIDR {
     if let first = kubelets.first.flatMap({ IPv4Address(parsing: $0.address) }),
       first.bits >> 24 != 127, kubelets.count <= 200 || !router(kubelets.count).contains(first),
@@ -254,30 +265,32 @@ extension Fabric {
     count <= 200 ? CIDR(IPv4Address(192, 168, 56, 1), 24) : CIDR(IPv4Address(172, 30, 0, 1), 16)
   }
 
+  /// The MAC address of the VXLAN tunnel endpoint of the node at `index`.
   static func vtep(_ index: Int) -> MACAddress {
     MACAddress(0x0EF1_A000_0000 | UInt64(index + 1))
   }
 
+  /// Removes, adds and updates a node's pods so that `current` becomes `desired`.
   fileprivate mutating func wire(
-    _ wanted: [WiredPod], over before: [WiredPod], on node: String
+    _ desired: [WiredPod], over current: [WiredPod], on node: String
   ) {
     func services(_ server: WiredPod.Server) -> [PodService] {
       let service = PodService(
         server.port,
         SocketService(answeredOutside: server.program, reservedPorts: server.reservedPorts),
         address: server.address)
-      // Names are asked for by UDP as well.
+      // CoreDNS also listens on UDP, except on its health, readiness and metrics ports.
       guard server.program == "coredns", ![8080, 8181, 9153].contains(server.port) else {
         return [service]
       }
       return [PodService(server.port, service.service, kind: .udp), service]
     }
     guard let machine = machine(named: node) else { return }
-    for pod in before where !wanted.contains(where: { $0.uid == pod.uid }) {
+    for pod in current where !desired.contains(where: { $0.uid == pod.uid }) {
       pod.usesHostNetwork ? removeAlias(pod.name) : removePod(pod.name)
     }
-    for pod in wanted {
-      let old = before.first { $0.uid == pod.uid }
+    for pod in desired {
+      let old = current.first { $0.uid == pod.uid }
       if old == nil {
         if pod.usesHostNetwork {
           alias(pod.name, for: machines[machine.index].namespace)
@@ -293,11 +306,11 @@ extension Fabric {
         setServices(pod.servers.flatMap(services), of: pod.name)
       }
     }
-    let own = wanted.filter(\.usesHostNetwork).flatMap(\.servers)
-    if own != before.filter(\.usesHostNetwork).flatMap(\.servers) {
-      setServices(own.flatMap(services), of: node, sparing: World.machinePorts)
+    let hostServers = desired.filter(\.usesHostNetwork).flatMap(\.servers)
+    if hostServers != current.filter(\.usesHostNetwork).flatMap(\.servers) {
+      setServices(hostServers.flatMap(services), of: node, sparing: World.machinePorts)
     }
-    let maps = wanted.compactMap(\.portMap)
-    if maps != before.compactMap(\.portMap) { mapPorts(maps, on: machine) }
+    let maps = desired.compactMap(\.portMap)
+    if maps != current.compactMap(\.portMap) { mapPorts(maps, on: machine) }
   }
 }

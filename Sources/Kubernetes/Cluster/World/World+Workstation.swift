@@ -2,9 +2,9 @@ import Machines
 import Simulation
 import Wire
 
-// The learner's own machine as one of the LAN: it is there from when a program of it needs a network.
+// The workstation joins the LAN when one of its commands first needs a network.
 extension World {
-  /// Connects a machine that is no node to the LAN of the nodes.
+  /// Connects a machine that is not a node to the nodes' LAN, and creates the LAN if necessary.
   package mutating func joinLAN(_ host: String, cause: EventID?) {
     if network == nil {
       var fabric = Fabric(seed: networkSeed)
@@ -25,17 +25,17 @@ extension World {
         else { return }
         let count = fabric.machines.count
         let range = CIDR(router, length)
-        let own = range.network.host(count < 90 ? UInt32(100 + count) : 250)
-        _ = fabric.addNode(host, address: CIDR(own, length), on: lan)
+        let address = range.network.host(count < 90 ? UInt32(100 + count) : 250)
+        _ = fabric.addNode(host, address: CIDR(address, length), on: lan)
       }
     }
     openUnitPorts(on: host)
   }
 
-  /// True when a program only waits for connections: the user continues at another prompt meanwhile.
+  /// True if a process only waits for connections, so that the user continues at another prompt.
   package func isServing(_ pid: Int) -> Bool {
     if case .stay? = processes[pid].tape.pending { return true }
-    // All that it has printed must have been taken over.
+    // A process that waits for tool output has already consumed all earlier output.
     guard processes[pid].isUsingTool, let tool = processes[pid].tool,
       let process = network?.fabric.processes[tool]
     else { return false }

@@ -6,7 +6,35 @@ import Store
 import TLS
 import Tree
 
-/// A cluster and everything around it as one value, which advances one event at a time.
+/// The whole simulation as one value: the machines, the cluster, the processes and their event
+/// queue. It advances one event at a time, and a copy is a complete snapshot.
+///
+/// Invariants:
+/// - The same setup and inputs produce the same events and output, byte for byte.
+/// - Time passes only in `queue`, and every handled event gets an entry in `journal`.
+/// - `processes` only grows, and a process's ID is its index there.
+/// - `network` is built on first use and then kept in sync with the nodes and pods.
+/// - A change from outside, other than stepping, must call `discardForecast`.
+/// - State that `follow` reads must increase `changeCount` when it changes.
+///
+/// `World` mostly routes events. The behavior of a node is in types such as `ContainerRuntime` and
+/// `Prober`, which have no access to `World` and take plain values or a narrow protocol, usually as
+/// `env`. For each area, a file named `World+AREA.swift` routes events to them. Their operations
+/// are reentrant, because a container can exit and restart within one event. Do not keep a copy of
+/// their state across a call, because the copy can become stale.
+///
+/// The extensions, by folder:
+/// - `World`: construction (`Bootstrap`), the event loop (`+Step`), starting and resuming processes
+///   (`+Processes`), and building and driving the network (`+Wiring`, `+Network`)
+/// - `Processes`: deadlines, polling loops and lookahead
+/// - `ControlPlane`, `Installation`, `Cloud`: etcd, the API server's timers, installers and the
+///   cloud provider
+/// - `Runtime`, `Containers`, `Docker`, `Storage`, `Usage`, `PodControllers`: containers, their
+///   volumes and resource usage, and the controllers that run in them
+/// - `Supervision`: systemd units, injected faults, reboots and the reasons for outages
+/// - `Files`, `Linux`, `Namespaces`: file systems, process tables and network namespaces
+/// - `Connections`, `HTTP`, `Internet`, `Names`, `CNI`: requests to servers, DNS and pod networking
+/// - `Limitations`: notes about features that are not simulated
 package struct World: Sendable {
   package internal(set) var queue = EventQueue<EventPayload>()
   package internal(set) var journal = Journal()
@@ -16,26 +44,30 @@ package struct World: Sendable {
   var sharedScheduler: Shared<Scheduler>
   var sharedCloudManager: Shared<ControllerManager>?
   package internal(set) var kubelets: Kubelets
+  /// Every process that has ever run, indexed by its ID.
   package internal(set) var processes = PagedArray<Process>()
   package var runtime = ContainerRuntime()
-  /// All other programs that run, in the order of their numbers.
+  /// The IDs of the running processes other than containers' main processes, in ascending order.
   var guests: [Int] = []
   /// Containers' main processes that have entered another container.
   var visitors: [Int] = []
-  /// Ports of machines behind which the API server answers.
+  /// The open ports that lead to the API server, such as those of `kubectl proxy`.
   var apiListeners: [BoundListener] = []
+  /// Rate limits for starting background jobs and network tools.
   var forkPace = StartPace.forks
   var toolPace = StartPace.tools
   var speculation: Speculation = .idle
-  /// The log of actions on machines' services.
+  /// The systemd journal of all machines.
   var unitLog = UnitLog()
-  /// Programs that wait for a file to be written to.
+  /// The processes that wait for a write to a file.
   var fileWatchers: [Int] = []
-  /// Programs attached to a container's program, as pairs of process IDs.
+  /// Each process `pid` that is attached to a container's main process `other`.
   var attachments: [(pid: Int, other: Int)] = []
-  /// How often a program has written a file, or started, told or ended another one.
+  /// Counts the actions of processes that are not reads, such as writing a file or starting,
+  /// signaling or feeding another process.
   package internal(set) var sideEffectCount = 0
-  /// Those of the last typed line. Older transcripts rely on simple servers while a world's objects are created.
+  /// The rule switches of the last typed line. Older transcripts rely on simple servers while a
+  /// world's objects are created.
   package internal(set) var switches = Switches(hasRealisticServers: false)
   /// The files that were written in the world.
   package var files = Disks() { didSet { changeCount += 1 } }
@@ -51,29 +83,29 @@ package struct World: Sendable {
   package internal(set) var faults = Faults()
   package internal(set) var etcd = Etcd()
   var storeAccess = StoreAccess()
-  /// Programs that watch the store itself.
+  /// The processes that watch etcd directly.
   var storeWatchers: [Int] = []
   /// The snapshots that `etcdctl snapshot save` has written, the newest last.
   var snapshots: [StoreSnapshot] = []
   package internal(set) var digest = WorldDigest()
-  /// The machines on the byte-level network; nil until somebody looks at them.
+  /// The packet-level network; nil until something needs it.
   package internal(set) var network: WorldNetwork?
   var requests = RecentRequests()
-  /// The control plane that runs in static pods; nil where it runs out of sight.
+  /// The control plane that runs in static pods; nil if the control plane is external.
   var controlPlane: ControlPlane? { didSet { changeCount += 1 } }
   var installation: Shared<Installation>
   /// The seed and pod range from which the network is built on demand.
   package private(set) var networkSeed: UInt64 = 1
   private(set) var podRange = ""
-  /// Steps that programs have taken so far.
+  /// The effort steps that all processes have taken so far.
   var effort = 0
   package var docker = DockerState()
   package var registry: ImageRegistry { didSet { changeCount += 1 } }
   /// Increases with every change to the state that `follow` reads for all nodes, including any object but a Lease.
   var changeCount: Int = 0
-  /// Each node's `version` when `follow` last looked at it.
+  /// Each node's `version` when `follow` last ran for it.
   var followedVersions = PagedDictionary<TextKey, Int>()
-  /// What the world adds to the simulated internet.
+  /// The pages that this world's setup adds to the simulated internet.
   let pages: OwnPages
   package var limitations = LimitationLog()
   package internal(set) var clientNotes: [any ClientNote] = []
@@ -91,7 +123,8 @@ package struct World: Sendable {
 
   package var now: Instant { queue.now }
 
-  /// The work of all programs so far: whoever drives the world can tell from it how much its last events did.
+  /// The effort steps of all processes and network tools so far. A caller compares two readings to
+  /// measure the work of the events between them.
   package var totalEffort: Int { effort + 4 * (network?.fabric.effort ?? 0) }
 
   mutating func setNetwork(seed: UInt64, podRange: String) {
@@ -117,24 +150,25 @@ extension World {
   /// True when only background events are due: periodic work, back-offs and deadlines.
   package var isSettled: Bool { queue.nextForegroundInstant == nil }
 
-  /// Carries out what an actor asked for while it handled an event.
+  /// Carries out the effects that a component requested while it handled an event.
   mutating func apply(_ effects: Effects) {
     let actions = effects.runtimeActions
     for case .spawn(let process) in actions { spawn(Process(process), cause: effects.event) }
     let delay = Effects.messageDelay + faults.delay(of: effects.sender)
-    for place in effects.sends.indices {
-      let send = effects.sends[place]
+    for index in effects.sends.indices {
+      let send = effects.sends[index]
       schedule(
         .request(send.request, send.ticket), afterMicroseconds: delay, cause: effects.event,
         background: send.isBackground)
     }
-    for place in effects.timers.indices {
-      let timer = effects.timers[place]
+    for index in effects.timers.indices {
+      let timer = effects.timers[index]
       schedule(
         .wake(timer.component, timer.wake), afterMicroseconds: timer.delay, cause: effects.event,
         background: timer.isBackground)
     }
-    // Programs end before anything is done to their containers, in whatever order it was asked for.
+    // Processes are stopped before their containers change, regardless of the order of the
+    // requests.
     for case .stop(let place) in actions { stopProgram(in: place, cause: effects.event) }
     for case .change(let change) in actions { make(change, cause: effects.event) }
     for case .ask(let check, let kind, let place) in actions {
@@ -150,7 +184,7 @@ extension World {
 }
 
 extension World {
-  /// A copy with the objects of another moment. It can be read but not stepped.
+  /// Returns a copy with the store of another moment. The copy can be read but not stepped.
   package func showing(_ store: Store) -> World {
     var world: World = self
     world.api.store = store

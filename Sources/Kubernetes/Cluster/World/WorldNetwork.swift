@@ -3,40 +3,43 @@ import Resources
 import Simulation
 import Wire
 
-/// The machines of a world on the byte-level network, and what is noticed of their frames.
+/// A world's packet-level network (`Fabric`), with the state that links it to the cluster and to
+/// processes. Tools are identified by their process number in the fabric.
 package struct WorldNetwork: Sendable {
   package internal(set) var fabric: Fabric
   /// True when frames are recorded.
   package internal(set) var isObserved = false
   /// The frames at every interface since the observation began.
   package internal(set) var frames = PagedArray<FrameObservation>()
-  /// The packets that got lost in that time, and the connections that proxies opened.
+  /// The packets dropped since the observation began.
   var drops: [DropObservation] = []
+  /// The connections that proxies opened since the observation began.
   var relays: [RequestRecord.Relay] = []
-  /// The world's program that each program of a machine runs for.
+  /// The ID of the process that started each network tool, by tool.
   var owners: [Int: Int] = [:]
 
-  /// The checks of kubelets that are under way, by their program.
+  /// The kubelets' probes that are in progress, by the tool that performs each.
   var probes = PagedDictionary<Int, RunningProbe>()
 
-  /// The upstream requests that servers wait for, by the program that performs each.
+  /// The upstream requests that servers wait for, by the tool that performs each.
   var exchanges: [Int: PendingExchange] = [:]
 
   /// The pods that each node's CNI plugin has wired.
   var wired = PagedDictionary<String, [WiredPod]>()
 
-  /// The host whose server has answered a connection first since this was last emptied.
+  /// The first host that answered a connection since this was last cleared.
   var firstServer: String?
-  /// The Services that the kube-proxies have not heard the latest of.
+  /// The Services whose latest changes have not reached kube-proxy and CoreDNS.
   var changedServices: [ObjectKey] = []
-  /// The ports of nodes at which load balancers ask for a Service's endpoints.
+  /// The health check node port of each Service that has one.
   var healthChecks: [ObjectKey: UInt16] = [:]
-  /// True when the router may be behind the cloud's load balancers or their health checks.
+  /// True if the router's configuration may lag behind the cloud's load balancers or their health
+  /// checks.
   var areBalancersStale: Bool = true
 
   /// The lease attributes that each node's flanneld reports for its own machine.
   var machineLeases = PagedDictionary<String, MachineLease>()
-  /// Watch events that wait for a flanneld which is stopped by a signal.
+  /// The watch events that are queued for a suspended flanneld.
   var unread: [UnreadLease] = []
 
   init(_ fabric: Fabric) { self.fabric = fabric }
@@ -44,17 +47,17 @@ package struct WorldNetwork: Sendable {
   mutating func change<Result>(_ work: (inout Fabric) -> Result) -> Result { work(&fabric) }
 }
 
-/// A pod as the network knows it.
+/// The network state of a pod that a CNI plugin has connected.
 struct WiredPod: Hashable, Sendable {
   let uid: String
   /// `NAMESPACE/NAME`.
   let name: String
   let address: String
   let usesHostNetwork: Bool
-  /// Its device on the node, where Calico's plugin made it; nil on flannel's bridge.
+  /// Its veth device on the node if Calico created it; nil on flannel's bridge.
   let device: String?
   var servers: [Server] = []
-  /// Ports of the node that lead to it.
+  /// Its `hostPort` mappings.
   var portMap: PortMap?
 
   /// A port on which a container's program listens.
@@ -73,18 +76,18 @@ struct MachineLease: Hashable, Sendable {
   let vtep: MACAddress
 }
 
-/// A watch event that a flanneld has not looked at.
+/// A Node watch event that the flanneld on `host` has not processed yet.
 struct UnreadLease: Hashable, Sendable {
   let host: String
   let node: String
   let revision: Int64
 }
 
-/// A fault of the cables between machines, or its repair.
+/// A fault in the links between machines, or its repair.
 package enum MachineFault: Hashable, Sendable {
   case unplug(String)
   case plug(String)
-  /// These machines reach each other and nobody else.
+  /// These machines can reach only each other.
   case partition([String])
   case heal
 }

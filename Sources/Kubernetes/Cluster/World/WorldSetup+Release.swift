@@ -16,7 +16,8 @@ extension WorldSetup {
 }
 
 extension Release {
-  /// A manifest of `kube-system` with this release's images in place of another's.
+  /// Returns a manifest with the images of release `old` replaced by this release's. Only manifests
+  /// in `kube-system` change.
   package func version(_ manifest: Value, from old: Release) -> Value {
     guard self != old, manifest["metadata"]?["namespace"] == "kube-system" else { return manifest }
     func convert(_ value: Value) -> Value {
@@ -30,7 +31,8 @@ extension Release {
     return convert(manifest)
   }
 
-  /// An image reference or kubeadm's ClusterConfiguration, with this release's versions in place of another's.
+  /// Replaces the versions of release `old` in an image reference or in kubeadm's
+  /// ClusterConfiguration.
   fileprivate func version(_ string: String, from old: Release) -> String {
     let registry: String = "registry.k8s.io/"
     if string.hasPrefix(registry + "kube-") || string.hasPrefix("apiServer:") {

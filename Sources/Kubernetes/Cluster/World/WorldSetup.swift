@@ -7,7 +7,7 @@ import enum Machines.Laboratory
 
 /// The initial configuration of a world: machines, ranges, images, objects, a seed and a clock.
 package struct WorldSetup: Sendable {
-  /// One node with what its machine has.
+  /// The initial configuration of a node and its machine.
   package struct NodeSetup: Sendable {
     package var name: String
     package var cpu = "4"
@@ -18,9 +18,9 @@ package struct WorldSetup: Sendable {
     package var labels = StringMap()
     package var annotations = StringMap()
     package var taints: [Taint] = []
-    /// Manifests of the pods that the kubelet runs of its own accord: the files of `/etc/kubernetes/manifests`.
+    /// The manifests in `/etc/kubernetes/manifests`.
     package var staticPods: [Value] = []
-    /// Images that are there from the start; nil means the standard set.
+    /// The preloaded images; nil means the standard set.
     package var images: [String]?
 
     package init(_ name: String) { self.name = name }
@@ -33,25 +33,25 @@ package struct WorldSetup: Sendable {
   package var nodes: [NodeSetup] = []
   package var podRange = "10.244.0.0/16"
   package var serviceRange = "10.96.0.0/12"
-  /// The machine whose static pods are the control plane; the others join it when the objects are there. Empty where
-  /// the control plane runs somewhere out of sight.
+  /// The node whose static pods are the control plane, or empty for an external control plane. The
+  /// other nodes join after `objects` have been created.
   package var controlPlane = ""
-  /// How many members the store has.
+  /// The number of etcd members.
   package var storeMembers = 1
-  /// True when a cloud hands out addresses for Services of type LoadBalancer.
+  /// True if a cloud provider assigns addresses to Services of type LoadBalancer.
   package var hasCloud = false
-  /// True when a cluster with a hidden control plane and no CoreDNS gets its DNS from outside too.
+  /// True if a cluster with an external control plane and no CoreDNS also has external cluster DNS.
   package var hostedDNS: Bool = false
-  /// Machines beside the cluster that have Docker; the learner's own always has.
+  /// The machines outside the cluster that have Docker. The workstation always has it.
   package var dockerHosts: [String] = []
-  /// Machines of the laboratory alone, without a cluster.
+  /// If set, the world is this network lab and has no cluster.
   package var laboratory: Laboratory?
-  /// Manifests that are created before the learner comes, in order.
+  /// The manifests to create, in order, before the session starts.
   package var objects: [Value] = []
   /// The catalog with the world's own images; nil if it has none.
   package var registry: ImageRegistry?
   package var pages = OwnPages()
-  /// Seconds that the cluster has been running when the learner comes.
+  /// The age of the cluster when the session starts, in seconds.
   package var age: Int64 = 10
   /// False turns `Lookahead` off, so that tests can compare it with plain replay.
   package var looksAhead: Bool = true
@@ -71,7 +71,8 @@ package struct WorldSetup: Sendable {
     hostedDNS && !objects.contains { $0["metadata"]?["name"] == "kube-dns" }
   }
 
-  /// The machines of the control plane: the one that it began on, and those that have an API server of their own.
+  /// The names of the control plane nodes: `controlPlane`, then the others with a kube-apiserver
+  /// static pod.
   package var controlPlanes: [String] {
     guard !controlPlane.isEmpty else { return [] }
     let others = nodes.filter { node in
@@ -81,10 +82,11 @@ package struct WorldSetup: Sendable {
     return [controlPlane] + others.map(\.name)
   }
 
-  /// The world of the recordings: three nodes of 4 CPU and 8 GiB.
+  /// The default setup: three nodes, each with 4 CPUs and 8 GiB.
   package static let standard: WorldSetup = .numbered(3)
 
-  /// Nodes `node-1` to `node-N`; more than 256 take a wider range of pod addresses, which misses the Services'.
+  /// A setup with the nodes `node-1` to `node-N`. More than 256 nodes get a wider pod range, which
+  /// does not overlap the Service range.
   package static func numbered(_ count: Int) -> WorldSetup {
     var setup = WorldSetup()
     setup.nodes = (1...max(1, count)).map { NodeSetup("node-\($0)") }

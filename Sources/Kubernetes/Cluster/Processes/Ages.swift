@@ -21,6 +21,7 @@ package enum Ages {
     return kept.joined(separator: " ")
   }
 
+  /// True for an age in kubectl's format, such as `2m30s`.
   private static func isAge(_ word: Substring) -> Bool {
     word.first?.isNumber == true && word.last?.isNumber == false
       && word.allSatisfy { $0.isNumber || "smhd".contains($0) }

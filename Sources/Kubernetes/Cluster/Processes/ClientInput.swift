@@ -1,6 +1,7 @@
 import Tree
 
-/// The input that is piped to a client, as far as it has not been passed to a container's program.
+/// The piped input of a client, such as `kubectl run -i`, that has not yet been forwarded to the
+/// container.
 package struct ClientInput: Sendable {
   private let text: String
   private var lines: ArraySlice<String>
@@ -12,7 +13,8 @@ package struct ClientInput: Sendable {
 
   package var isEmpty: Bool { lines.isEmpty }
 
-  /// The next line, or all the rest for a program that waits at `System.pipePrompt`; nil at the end.
+  /// Returns the next line, or all remaining input if `prompt` is `System.pipePrompt`. Returns nil
+  /// at the end of input.
   package mutating func next(for prompt: String) -> String? {
     guard prompt == System.pipePrompt, !isEmpty else { return lines.popFirst() }
     defer { lines = [] }

@@ -1,8 +1,7 @@
-/// What a client knows about its own work and stores nowhere, such as the flag behind a Helm value.
-///
-/// Only explanations use it.
+/// A fact that a client knows about its own work but stores nowhere, such as the flag that set a
+/// Helm value. Only explanations use it.
 package protocol ClientNote: Sendable {
-  /// False if it matters only for the line that left it.
+  /// False if the note matters only for the line that created it.
   var outlivesProcess: Bool { get }
 }
 
@@ -10,7 +9,7 @@ extension System {
   /// The notes that outlive their processes, oldest first. A program's output must not depend on them.
   package var clientNotes: [any ClientNote] { world.clientNotes + newNotes }
 
-  /// Leaves a note once, however often the program is replayed.
+  /// Records a note once, however often the program is replayed.
   package mutating func leave(note: any ClientNote) {
     var isNew: Bool = false
     _ = tape.perform(at: {

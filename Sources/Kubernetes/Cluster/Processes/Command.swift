@@ -3,11 +3,11 @@ import Tree
 /// A program that the shell can run: kubectl, ip, grep.
 package protocol Command: Sendable {
   var name: String { get }
-  /// True when images have this command beside their own program.
+  /// True if container images have this command in addition to their own program.
   var isInContainers: Bool { get }
-  /// The words that can follow those of a line: `status` after `rollout`.
+  /// The subcommands that can follow `path`, for completion: `status` after `rollout`.
   func words(after path: [String]) -> [String]
-  /// Runs with arguments (the name is not among them) and standard input, and gives back the exit status.
+  /// Runs the command and returns its exit code. `arguments` does not include the command's name.
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32
@@ -17,7 +17,7 @@ extension Command {
   package func words(after path: [String]) -> [String] { [] }
 }
 
-/// A program that knows how manifests are written.
+/// A command that can parse a manifest's text, returning its value or an error message.
 package protocol ManifestReader: Sendable {
   func manifest(_ text: String) -> (value: Value?, problem: String)
 }

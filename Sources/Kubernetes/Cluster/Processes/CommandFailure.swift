@@ -11,7 +11,8 @@ package struct CommandFailure: Hashable, Sendable {
   package var isTested: Bool = false
 }
 
-/// A directory of a container that `ls` has listed, in which the learner may miss a file.
+/// A directory that `ls` has listed in a container, in case the learner expected another file
+/// there.
 package struct DirectoryListing: Sendable {
   package let place: Place
   package let path: String
@@ -31,7 +32,8 @@ extension System {
     }
   }
 
-  /// Records a failed read of a file that the command names. Programs also try files that they do not need.
+  /// Records a failed read, but only of a file in the command's arguments, because programs also
+  /// try to read optional files.
   mutating func recordRead(of path: String, _ problem: FileProblem) {
     if context.place == .workstation { return }
     if case .write? = failure?.call { return }
@@ -49,7 +51,8 @@ extension System {
     commandHasNote = false
   }
 
-  /// Says that the real image or machine may have the file that the last command failed on.
+  /// Reports a note if the real image or machine may have the file that the last command did not
+  /// find.
   package mutating func reportMissingSystemFile() {
     if let path = missingMachinePath?.wrappedValue {
       // Some paths have a more specific note.
@@ -62,11 +65,12 @@ extension System {
       RealSystemFiles.advice(about: failure?.call, in: world.fileView(at: context.place), disks))
   }
 
-  /// The user for a record. Unlike `fileUser`, it adds nothing to the tape.
+  /// The user to name in a `FailedCall`. It adds nothing to the tape.
   package var actingUser: FileUser { context.account ?? world.fileUser(at: context.place) }
 }
 
 extension World {
+  /// Stores a run's failure and directory listing, for `why`.
   mutating func keepFailures(of run: RunResult, by pid: Int) {
     processes[pid].failure = run.failure.map { Shared(wrappedValue: $0) }
     processes[pid].listing = run.listing.map { Shared(wrappedValue: $0) }
@@ -76,7 +80,7 @@ extension World {
     runtime.notes[untested.place, default: ContainerNotes()].untestedFailure = untested.call
   }
 
-  /// Passes the failure of a container's main process, probe or hook on to its runtime.
+  /// Passes the failed call of an exited main process, probe or hook on to the container runtime.
   mutating func recordEnd(of pid: Int, status: Int32) {
     let place: Place = processes[pid].context.place
     let failure: CommandFailure? = processes[pid].failure?.wrappedValue

@@ -1,11 +1,14 @@
 import Messages
 
-/// The options of `~/.vimrc` or `~/.nanorc` that the real editor gets. No text of the file is passed on: each
-/// option is rebuilt from a name in these tables and a small number.
+/// The options of `~/.vimrc` or `~/.nanorc` that are passed to the learner's real editor. No text
+/// from the file is passed on: each option is rebuilt from a name in these tables and a small
+/// number.
 package struct EditorOptions: Hashable, Sendable {
+  /// The full Vim name of each supported numeric option, by its abbreviation or nano name.
   private static let numbers: [String: String] = [
     "ts": "tabstop", "sw": "shiftwidth", "sts": "softtabstop", "tabsize": "tabstop",
   ]
+  /// The same for Boolean options.
   private static let flags: [String: String] = [
     "ai": "autoindent", "cuc": "cursorcolumn", "cul": "cursorline", "et": "expandtab",
     "list": "list", "nu": "number", "paste": "paste", "rnu": "relativenumber", "si": "smartindent",
@@ -16,6 +19,7 @@ package struct EditorOptions: Hashable, Sendable {
   /// Arguments of Vim's `:set`, such as `tabstop=2` and `noexpandtab`.
   package private(set) var vim: [String] = []
 
+  /// The equivalent command-line flags of nano.
   package var nano: [String] {
     vim.compactMap {
       $0.hasPrefix("tabstop=")
@@ -23,7 +27,8 @@ package struct EditorOptions: Hashable, Sendable {
     }
   }
 
-  /// Applies a line of the configuration to a file. False if any of it is ignored.
+  /// Applies a configuration line for editing `file`. Returns false if any part of it is
+  /// unsupported.
   mutating func apply(_ line: Substring, to file: String) -> Bool {
     var words = line.prefix { $0 != "\"" && $0 != "#" }.drop { $0 == ":" }.replacing(
       "tabsize ", with: "tabsize="
@@ -45,16 +50,23 @@ package struct EditorOptions: Hashable, Sendable {
     return isComplete
   }
 
-  private mutating func set(_ word: String) -> Bool {
-    let parts: [String] = word.trimmingPrefix("no").split(separator: "=", maxSplits: 1).map(
+  /// Applies one argument of `:set`. Returns false if the option or its value is unsupported.
+  private mutating func set(_ argument: String) -> Bool {
+    let parts: [String] = argument.trimmingPrefix("no").split(separator: "=", maxSplits: 1).map(
       String.init)
-    let table: [String: String] = parts.count == 2 ? Self.numbers : Self.flags
+    let hasValue: Bool = parts.count == 2
+    let table: [String: String] = hasValue ? Self.numbers : Self.flags
     guard let key = parts.first, let name = table[key] ?? table.values.first(where: { $0 == key }),
-      let number = parts.count == 2 ? Int(parts[1]) : 1,
-      ((name == "tabstop" ? 1 : 0)...32).contains(number)
+      let number = hasValue ? Int(parts[1]) : 1
     else { return false }
+    let minimum: Int = name == "tabstop" ? 1 : 0
+    guard (minimum...32).contains(number) else { return false }
     vim.removeAll { $0.trimmingPrefix("no").prefix { $0 != "=" } == name }
-    vim.append(parts.count == 2 ? "\(name)=\(number)" : word.hasPrefix("no") ? "no" + name : name)
+    if hasValue {
+      vim.append("\(name)=\(number)")
+    } else {
+      vim.append(argument.hasPrefix("no") ? "no" + name : name)
+    }
     return true
   }
 }
@@ -63,9 +75,10 @@ extension System {
   /// Reads the simulated machine's configuration of an editor, never the one on the real disk.
   mutating func editorOptions(of program: String, for file: String) -> EditorOptions {
     var options = EditorOptions()
-    for name in [
+    let configurationFiles: [String: [String]] = [
       "": [".vimrc", ".nanorc"], "vi": [".vimrc"], "vim": [".vimrc"], "nano": [".nanorc"],
-    ][program] ?? [] {
+    ]
+    for name in configurationFiles[program] ?? [] {
       guard let text = worldFile((session.variables["HOME"] ?? "") + "/" + name) else {
         continue
       }

@@ -40,14 +40,16 @@ struct Forecast: Sendable {
   }
 }
 
-/// A world's role in looking ahead. One program looks ahead at a time, so that many do not each simulate the same events.
+/// A world's role in a `Lookahead`. Only one program looks ahead at a time, so that several
+/// programs do not each simulate the same events.
 enum Speculation: Sendable {
   case idle
   /// No program looks ahead: each replays its tape whenever it resumes.
   case disabled
-  /// The real world, with results that it has yet to reach.
+  /// This is the real world, and it has precomputed results that it has not reached yet.
   indirect case following(Forecast)
-  /// A program's private copy, which records when that program is due instead of running it.
+  /// This is a program's private copy. It records in `due` where that program resumes, instead of
+  /// running it.
   indirect case awaiting(pid: Int, due: ResumePoint?, isTransparent: Bool)
   /// The private copy of a transparent lookahead, which ends because another long program has resumed in it.
   case preempted
@@ -103,6 +105,7 @@ extension World {
     processes[pid].nextLookahead = processes[pid].resumeCount + Lookahead.threshold
   }
 
+  /// Takes the forecast's next result, and drops the forecast if it is exhausted or out of date.
   private mutating func follow(_ forecast: Forecast, cause: EventID) -> RunResult? {
     var forecast = forecast
     let result = forecast.next(at: ResumePoint(self, cause: cause))

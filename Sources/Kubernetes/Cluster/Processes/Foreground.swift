@@ -1,9 +1,9 @@
 import Messages
 import Simulation
 
-/// Commands that hold a real terminal until Ctrl-C.
+/// Messages about commands that would occupy a real terminal until Ctrl-C.
 package enum Foreground {
-  /// The tutor's message for one that ends by itself here.
+  /// The message for such a command when the simulation ends it early.
   package static let notice = Text(
     "(On a real machine this command keeps running until you press Ctrl-C. Here the prompt returns, and its later output is not shown.)\n",
     "（在真实的机器上，这条命令会一直运行，按 Ctrl-C 才会停止。这里直接回到提示符，不再显示它之后的输出。）\n")
@@ -15,7 +15,8 @@ package enum Foreground {
 }
 
 extension System {
-  /// Says that a command returns where the real one would follow more output. Redirections do not apply.
+  /// Tells the user that a command exits where the real one would keep following its output. The
+  /// message ignores redirections.
   package mutating func stopFollowing(saying notice: Text = Foreground.notice) {
     guard deadline == nil else { return }
     if world.process(pid)?.role == .typed {
@@ -37,7 +38,7 @@ extension System {
 }
 
 extension World {
-  /// The container's shell whose next prompt a client waits for.
+  /// The ID of the container shell whose next prompt an attached client waits for.
   package func attachedShell(of pid: Int) -> Int? {
     guard case .attach(let other, _, true)? = processes[pid].tape.pending,
       processes[other].isConversing

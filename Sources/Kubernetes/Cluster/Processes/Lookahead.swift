@@ -3,17 +3,23 @@ import Simulation
 
 /// The state of a run that continues past its waits, which keeps the cost of a long program linear.
 ///
-/// Replaying the tape at each of N answers would cost N². Instead, a program that has resumed often steps its private copy
-/// of the world until the answer arrives, and continues without suspending. The world is deterministic, so the real one
-/// reaches the same states, and there it applies the recorded results (a `Forecast`) without running the program. Each
-/// lookahead is several times as long as the tape, so all replays together cost a constant multiple of one run.
+/// Replaying the tape after each of N results would cost N². Shell loops avoid that by saving their
+/// state at each iteration (`System.checkpoint`, `NestedLoop`). Any other program that has resumed
+/// many times looks ahead: instead of suspending, it steps a private copy of the world until the
+/// result arrives, and continues. The world is deterministic, so the real world reaches the same
+/// states, and there it applies the recorded results (a `Forecast`) without running the program,
+/// unless outside input has invalidated them. Each lookahead is several times as long as the tape,
+/// so all replays together cost a constant multiple of one run. A few cases remain quadratic; see
+/// "Growth" in docs/reference/performance.md.
 ///
-/// Container programs and interactive shells often loop forever, and the budget of a line is what ends them. Their
-/// lookahead is transparent: it charges each result as a replay would, so the budget runs out at the same event with or
-/// without it. It also stops when it costs more than it saves, or when another long program resumes.
+/// Container programs and interactive shells often loop forever, and only the effort budget of a
+/// line ends them. Their lookahead is *transparent*: it charges each result as a replay would, so
+/// the budget runs out at the same event with or without it. It also stops when it costs more than
+/// it saves, or when another long program resumes.
 ///
-/// Code that changes `System` while `Halt.suspended` unwinds must declare that change beforehand, because a wait may not
-/// unwind: see `visibleRunning`, `outerTraps` and `pipeReaders`.
+/// A wait does not always unwind the stack. Code that changes `System` while `Halt.suspended`
+/// unwinds must therefore declare that change beforehand: see `visibleRunning`, `outerTraps` and
+/// `pipeReaders`.
 struct Lookahead: Sendable {
   /// The number of resumes before the first lookahead, and the minimum between two. Short replays are cheaper than
   /// simulating events twice.
@@ -22,7 +28,8 @@ struct Lookahead: Sendable {
   static let containerThreshold: Int = 48
   /// The approximate cost of simulating an event, in steps.
   fileprivate static let costOfEvent: Int = 100
-  /// The copy runs other programs on top of this one's stack.
+  /// The maximum command nesting for a lookahead, because the copy runs other programs on top of
+  /// this program's stack.
   fileprivate static let levelLimit: Int = 16
 
   fileprivate var forecast: Forecast
@@ -32,14 +39,14 @@ struct Lookahead: Sendable {
   fileprivate var eventsLeft: Int
   /// A wait that takes more events than this costs more than the replay that it saves.
   fileprivate let eventsPerWait: Int
-  /// Bounds the work of all programs in the copy.
+  /// The value of the copy's `totalEffort` at which the lookahead ends.
   fileprivate var effortLimit: Int
   fileprivate let isInContainer: Bool
   /// Set at the first wait.
   fileprivate var isTransparent: Bool = false
   /// The steps of the replays avoided so far, less the cost of the events in the copy.
   fileprivate var savings: Int = 0
-  /// True when the copy did not deliver an answer; the rest of the run is discarded.
+  /// True if the copy did not deliver a result. The rest of the run is then discarded.
   fileprivate(set) var isAbandoned: Bool = false
 
   init(for process: Process, in world: World, cause: EventID) {
@@ -54,7 +61,8 @@ struct Lookahead: Sendable {
 }
 
 extension System {
-  /// Gets the answer to the pending call from the private copy of the world, or suspends the program.
+  /// Gets the result of the pending call from the private copy of the world, or suspends the
+  /// program.
   mutating func lookAhead(past call: Syscall) throws(Halt) -> SyscallResult {
     guard canLookAhead(past: call), previewPipes(during: call), var state = lookahead.take()
     else { throw .suspended }
@@ -67,7 +75,8 @@ extension System {
       state.forecast.append(result, at: state.point)
       state.waitsLeft -= 1
       guard sharedWorld.wrappedValue.advance(past: result, &state) else { break }
-      // A container that starts tools too quickly is resumed without an answer, and repeats its call.
+      // A container that starts tools too quickly is resumed without a result, and repeats its
+      // call.
       if state.isInContainer, case .startTool? = world.processes[pid].tape.pending { continue }
       guard world.processes[pid].tape.pending == nil,
         let answer = world.processes[pid].tape.answers.last
@@ -98,7 +107,7 @@ extension System {
     }
   }
 
-  /// The results of a run that ended with `last`; nil when it did not look past any wait.
+  /// The forecast of a run whose final result is `last`; nil if it did not look past any wait.
   func forecast(endingWith last: RunResult) -> Forecast? {
     guard let lookahead, !lookahead.forecast.isEmpty else { return nil }
     var forecast = lookahead.forecast
@@ -111,7 +120,8 @@ extension System {
 }
 
 extension World {
-  /// Applies a result to this private copy and steps until the program is due again; false when the lookahead must end.
+  /// Applies a result to this private copy, and steps until the program is due to resume. Returns
+  /// false if the lookahead must end.
   fileprivate mutating func advance(past result: RunResult, _ state: inout Lookahead) -> Bool {
     let pid = state.forecast.pid
     speculation = .awaiting(pid: pid, due: nil, isTransparent: state.isTransparent)

@@ -31,12 +31,12 @@ extension System {
   ) throws(Failure) -> Parsed {
     var hash = TextHash()
     hash.mix(text)
-    let known = parsedInputs?.entries[hash.value] ?? earlierInputs?.entries[hash.value]
+    let cached = parsedInputs?.entries[hash.value] ?? earlierInputs?.entries[hash.value]
     let entry: ParsedInputs.Entry<Options, Parsed>
-    if let known = known as? ParsedInputs.Entry<Options, Parsed>, known.options == options,
-      known.text.hasSameBytes(as: text), Shortcut.parsedInputs.isEnabled
+    if let cached = cached as? ParsedInputs.Entry<Options, Parsed>, cached.options == options,
+      cached.text.hasSameBytes(as: text), Shortcut.parsedInputs.isEnabled
     {
-      entry = known
+      entry = cached
     } else {
       entry = ParsedInputs.Entry(text: text, options: options, parsed: try parse())
     }

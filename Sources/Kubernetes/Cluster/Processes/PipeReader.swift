@@ -1,4 +1,8 @@
-/// The later stages of a pipeline, which show their output so far whenever the writing stage waits.
+/// The later stages of a pipeline.
+///
+/// The shell runs stages one after another, so a stage that waits, such as `kubectl get -w`, would
+/// hold back all output. Whenever it waits, the later stages therefore run on a copy of `System`
+/// and show their output so far. That trial run is a *preview*.
 package struct PipeReader: Sendable {
   fileprivate let pipe: Sink
   fileprivate let canClose: Bool
@@ -33,7 +37,8 @@ package struct PipeReader: Sendable {
 }
 
 extension System {
-  /// Shows the output of pipelines at a wait that does not suspend the program; false when a reader closes its pipe.
+  /// Previews all open pipelines at a wait that does not suspend the program. Returns false if a
+  /// reader has closed its pipe.
   mutating func previewPipes(during call: Syscall) -> Bool {
     guard outputSink == innermostBuffer else { return true }
     let size = capturedSoFar.utf8.count

@@ -3,7 +3,7 @@ import Resources
 import Simulation
 import Tree
 
-/// A loop that polls, with the counters from which its work is measured.
+/// A shell loop that polls for a condition, with the counters that measure its work.
 package struct Poll: Sendable {
   /// The work after which a loop counts as a long wait, in events.
   fileprivate static let limit: Int = 30_000
@@ -16,7 +16,9 @@ package struct Poll: Sendable {
 
   fileprivate(set) var loop: RunningLoop
   package let start: Instant
+  /// The journal's event count when polling began.
   fileprivate let events: Int
+  /// The process's effort when polling began.
   fileprivate let effort: Int
   fileprivate var waits: Int = 0
 
@@ -45,7 +47,8 @@ package struct Poll: Sendable {
 }
 
 extension World {
-  /// The process that polls on behalf of a command: its own, its job's, or that of the container that it waits for.
+  /// The process that polls on behalf of a command: the command itself, its job, or the container
+  /// that it waits for.
   package func poller(for pid: Int) -> Int? {
     let worker: Int = worker(of: pid)
     guard processes[worker].context.switches.limitsPolling else { return nil }
@@ -60,9 +63,10 @@ extension World {
     return other.flatMap { processes[$0].poll == nil ? nil : $0 }
   }
 
-  /// True when a command's polling loop has done too much work. Only the latest `events` and `steps` count, because a job
-  /// or a container may have polled long before the command began.
-  /// - Parameter reports: the loop that has reached the limit before, and how often. Each time doubles its limit.
+  /// True if a command's polling loop has done too much work. Only the latest `events` and `steps`
+  /// count, because a job or a container may have polled long before the command began.
+  /// - Parameter reports: the start time of a loop that has reached the limit before, and how often
+  ///   it did. Each time doubles that loop's limit.
   package func isOverPollingLimit(
     _ pid: Int, events: Int, steps: Int, reports: (loop: Instant, count: Int)?
   ) -> Bool {
@@ -70,10 +74,10 @@ extension World {
       let pid = poller(for: pid),
       let poll = processes[pid].poll?.wrappedValue, processes[pid].deadline == nil
     else { return false }
-    let work: Int =
-      min(events, journal.count - poll.events) + min(events, poll.waits) * Poll.eventsPerWait + min(
-        steps, processes[pid].effort - poll.effort)
-      / Poll.stepsPerEvent
+    let eventWork: Int = min(events, journal.count - poll.events)
+    let waitWork: Int = min(events, poll.waits) * Poll.eventsPerWait
+    let stepWork: Int = min(steps, processes[pid].effort - poll.effort) / Poll.stepsPerEvent
+    let work: Int = eventWork + waitWork + stepWork
     let doublings: Int = reports?.loop == poll.start ? reports?.count ?? 0 : 0
     return work >> doublings > Poll.limit + Poll.limitPerPod * processes[pid].peakPodCount
   }

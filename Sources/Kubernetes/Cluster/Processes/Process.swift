@@ -4,34 +4,38 @@ import Simulation
 import Store
 import Tree
 
-/// A program that runs in the world; its whole state is this value.
+/// The complete state of a running or exited command line. A whole line or script is one process.
+/// See `System` for how it runs.
 package struct Process: Sendable {
   package typealias Piece = OutputPiece
   package typealias Stream = OutputPiece.Stream
 
-  /// Why a program runs, which decides what its end means.
+  /// Why a process was started, which determines what its exit means.
   package enum Role: Hashable, Sendable {
-    /// Typed at a prompt: variables and the working folder stay for the next line.
+    /// Typed at a prompt. Its variables and working directory carry over to the next line.
     case typed
     /// Started with `&` by another program.
     case job
-    /// The main program of a container: its output is the container's log, its end the container's.
+    /// A container's main process. Its output is the container's log, and its exit ends the
+    /// container.
     case container
-    /// A check that a kubelet makes inside of a container.
+    /// A kubelet's exec probe, or a Docker health check.
     case probe(ProbeKind)
-    /// A lifecycle hook that a kubelet runs inside of a container after its start or before its end.
+    /// A postStart or preStop hook that a kubelet runs in a container.
     case hook(HookKind)
-    /// Sees to a request that came to the API server over HTTP.
+    /// Handles an HTTP request to the API server.
     case exchange(APIExchange)
   }
 
-  /// Given by the world when it starts.
+  /// Its index in `World.processes`, assigned when it starts.
   package internal(set) var id = 0
   package internal(set) var line: String
   package internal(set) var role: Role
   package let context: ProcessContext
+  /// The results of its system calls so far, and the call that it waits for.
   var tape = Tape<Syscall, SyscallResult>()
-  /// Where the program goes on instead of from its start; the tape then begins there.
+  /// The saved state from which a replay starts, instead of the beginning. The tape starts there
+  /// too.
   var checkpoint: (any ProgramState)?
   /// The inputs that its last run parsed; nil once it has ended.
   var parsedInputs: ParsedInputs?
@@ -41,7 +45,7 @@ package struct Process: Sendable {
   package internal(set) var onlyPrinted: Bool = false
   /// The shell session at the time when the program started.
   package internal(set) var session = ShellSession()
-  /// The amount of output and file changes from replaying the tape that has been applied already.
+  /// How much of the output and file changes of a replay has already been applied.
   var progress = Progress()
   /// The number of times that the program has resumed since its tape was last short.
   var resumeCount: Int = 0
@@ -49,16 +53,17 @@ package struct Process: Sendable {
   var nextLookahead: Int = Lookahead.threshold
   /// The largest number of pods that the program has seen, which sets its effort limit.
   var peakPodCount: Int = 0
-  /// Signals that were sent and not taken yet.
+  /// The trapped signals that it has received, in order.
   var signals: [String] = []
+  /// The number of `signals` that were handled before the start of the tape.
   var signalsTaken = 0
   /// True when the process handles SIGTERM itself.
   package internal(set) var isTrapping = false
   /// True when the process is, or contains, an interactive shell: Ctrl-C ends the command that runs in that shell.
   package internal(set) var isConversing = false
-  /// The machine or container of the command that the process waits for; with `kubectl exec` not where it started.
+  /// Where its current command runs. During `kubectl exec`, this differs from `context.place`.
   var place: ProcessContext.Place
-  /// The processes that it consists of, as of its last step.
+  /// The chain of commands that it was running at the end of its last run, outermost first.
   var running: [RunningProgram] = []
   /// The outermost loop that it polls in.
   package internal(set) var poll: Shared<Poll>?
@@ -68,37 +73,38 @@ package struct Process: Sendable {
   package internal(set) var commandStartedAt = Instant.zero
   /// When its sleep ends. Timers of earlier waits may fire before then.
   package internal(set) var wakeTime = Instant.zero
-  /// Watch events that have come and were not asked for yet.
+  /// Watch events that have arrived but have not been read.
   var inbox: [WatchEvent] = []
   package internal(set) var output = PagedArray<Piece>()
   package internal(set) var exitStatus: Int32?
-  /// Why it failed, as far as it stated that, or its remarks if it succeeded; the latest last.
+  /// The reasons that it stated for its failure, or its remarks if it succeeded, oldest first.
   package internal(set) var reasons: [Reason] = []
   package internal(set) var failure: Shared<CommandFailure>?
   package internal(set) var listing: Shared<DirectoryListing>?
   package internal(set) var lastNote: (any ClientNote)?
   /// The event that started it.
   package internal(set) var startedBy: EventID?
-  /// The program of a machine that runs for it, by the fabric's number.
+  /// The fabric's process number of the network tool that runs on its behalf.
   package internal(set) var tool: Int?
-  /// When it was started.
   package internal(set) var startedAt = Instant.zero
-  /// Stopped by SIGSTOP or the freezer of its container, and whether it has something to go on with.
+  /// True while SIGSTOP or its container's freezer suspends it.
   package internal(set) var isFrozen = false
   /// The moment at which `timeout` ends the command that it waits in.
   var deadline: Instant?
-  /// The time that the whole program may take, and the message with which it then fails.
+  /// The time limit of the whole process, and the error message for exceeding it.
   var timeout: (time: Milliseconds, message: String)?
+  /// True if a resume arrived while it was frozen.
   var isHeld = false
   var hasReadInput: Bool = false
-  /// True when the process has waited for its turn to start a program of the machine.
+  /// True if it has already waited out the rate limit for the tool that it is about to start.
   var hadItsTurn = false
-  /// Bytes of memory and thousandths of a processor that it uses beyond what every program does.
+  /// The bytes of memory that it uses beyond the baseline of every process.
   package internal(set) var memory: Int64 = 0
+  /// Its CPU usage, in millicores.
   package internal(set) var cpu: Int64 = 0
   /// The steps of all its runs.
   package internal(set) var effort = 0
-  /// The programs that wait for its end.
+  /// The processes that wait for its exit.
   var waiters: [Int] = []
 
   package init(line: String, context: ProcessContext, role: Role = .typed) {
@@ -119,7 +125,7 @@ package struct Process: Sendable {
     timeout = spec.timeout
   }
 
-  /// Counts of pieces and file changes of the present tape.
+  /// The bytes of each stream and the number of file changes, counted from the start of the tape.
   struct Progress: Hashable, Sendable {
     var output = 0
     var error = 0
@@ -135,9 +141,9 @@ package struct Process: Sendable {
     default: false
     }
   }
-  /// How many answers would have to be gone over to resume it.
+  /// The number of results on its tape, all of which a resume must replay.
   package var answersKept: Int { tape.answers.count }
-  /// True when the process waits for a program of a machine.
+  /// True if the process waits for a network tool.
   package var isUsingTool: Bool { if case .toolOutput? = tape.pending { true } else { false } }
   /// True when the process only waits for time to pass.
   package var isSleeping: Bool { if case .sleep? = tape.pending { true } else { false } }
@@ -149,7 +155,7 @@ package struct Process: Sendable {
   func isInside(_ other: ProcessContext.Place) -> Bool {
     place == other || running.contains { $0.place == other }
   }
-  /// The file of the disk that it needs, which only the outside can give.
+  /// The path on the real disk that it waits for. Only the driver can supply the file.
   package var wantedFile: String? {
     switch tape.pending {
     case .diskFile(let path)?: path
@@ -165,7 +171,7 @@ package struct Process: Sendable {
     if case .input(let prompt)? = tape.pending { prompt } else { nil }
   }
 
-  /// The text that it wants the learner to edit, which only the outside can have done.
+  /// The text that it waits for the learner to edit. Only the driver can supply the result.
   package var wantedEdit: Edit? {
     if case .edit(let edit)? = tape.pending { edit } else { nil }
   }
@@ -175,12 +181,12 @@ package struct Process: Sendable {
   }
 }
 
-/// A text that a program hands to the learner's own editor.
+/// A request to open text in the learner's real editor.
 package struct Edit: Hashable, Sendable {
-  /// The file's name, whose ending tells the editor what it is.
+  /// The file name, whose extension tells the editor the file type.
   package let name: String
   package let text: String
-  /// The editor that was asked for by name (`nano`); empty for whichever the learner is used to.
+  /// The editor that the command named, such as `nano`; empty for the learner's default.
   package var program = ""
   package var options = EditorOptions()
 }
@@ -188,12 +194,13 @@ package struct Edit: Hashable, Sendable {
 /// The state that a program saves at a checkpoint to resume from.
 package protocol ProgramState: Sendable {}
 
-/// Why a program stops before its end: it waits, or it has failed.
+/// The error that unwinds a program when it must wait or exit early.
 package enum Halt: Error, Sendable {
+  /// The program waits for the result of a system call. Programs must let this error propagate.
   case suspended
-  /// Ends with a status; the message, if any, goes to standard error with a newline.
+  /// The program exits with a code. A nonempty message is printed to standard error as a line.
   case exit(Int32, String)
-  /// It has done too much in one go and is ended, whatever it would still do.
+  /// The program has exceeded its effort limit and is killed.
   case spent
 
   /// The exit of a program that writes to a pipe without a reader (SIGPIPE).
@@ -203,12 +210,12 @@ package enum Halt: Error, Sendable {
   package static func failure(_ message: String) -> Halt { .exit(1, message) }
 }
 
-/// Runs a line of text as a program; the shell, which stands above the cluster, is one.
+/// Runs a command line. The shell implements this protocol, because its target depends on this one.
 package protocol Interpreter: Sendable {
   func run(_ line: String, _ system: inout System) throws(Halt) -> Int32
   /// True when a container with a shell has a program of this name.
   func hasContainerProgram(_ name: String) -> Bool
-  /// A manifest's text as a value, or what is wrong with it.
+  /// Parses a YAML or JSON manifest. Returns its value, or nil and an error message.
   func manifest(_ text: String) -> (value: Value?, problem: String)
 }
 
@@ -220,7 +227,8 @@ extension Interpreter {
 extension Process {
   /// A cheap test that rules out `ContainerView.execProblem` for most processes.
   func mayRunScript(_ registry: ImageRegistry) -> Bool {
-    role == .container
-      && (registry.hasBuilds || line.utf8.prefix(while: { $0 != 32 }).contains(UInt8(ascii: "/")))
+    guard role == .container else { return false }
+    let firstWord = line.utf8.prefix { $0 != UInt8(ascii: " ") }
+    return registry.hasBuilds || firstWord.contains(UInt8(ascii: "/"))
   }
 }

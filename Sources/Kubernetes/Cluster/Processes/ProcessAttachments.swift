@@ -2,7 +2,8 @@ import Simulation
 
 /// Typed input for processes, and processes that are attached to the output of a container's main process.
 enum ProcessAttachments {
-  /// Gives a program the line that it waits for, or the end of its input; false where it waits for none.
+  /// Delivers a line of input, or end of input for nil. Returns false if the process is not
+  /// reading.
   @discardableResult
   static func supply(
     input text: String?, to pid: Int, cause: EventID? = nil,
@@ -13,7 +14,7 @@ enum ProcessAttachments {
     }
     env.processes[pid].tape.resolve(.input(text))
     env.processes[pid].hasReadInput = true
-    // Without a cause in the world, what follows is led back to the line.
+    // Typed input has no cause within the world, so its consequences trace back to that line.
     env.scheduleResume(of: pid, cause: cause)
     return true
   }
@@ -25,21 +26,21 @@ enum ProcessAttachments {
     case .nextEvent?, .fileChange?: true
     case .store(let query)?: query.isWatch
     case .attach(let other, _, _)?: !env.processes[other].isConversing
-    // A container's server ends when somebody ends it.
+    // A container's server runs until it is stopped.
     case .docker(.wait(let id), let host)?:
       !env.servers(at: .container(node: host, pod: "", name: id)).isEmpty
     default: false
     }
   }
 
-  /// The news that a program waits for; nil while there is none.
+  /// The update that an attached process waits for; nil if there is none yet.
   static func attachedNews(of pid: Int, _ env: some ProcessLifecycleEnvironment) -> AttachedNews? {
     guard case .attach(let other, let seen, let forInput)? = env.processes[pid].tape.pending else {
       return nil
     }
     let process = env.processes[other]
     let log = env.runtime.logs[process.context.place]
-    // A run that is over may have been followed by another, whose log is in its place.
+    // If the container has restarted, its current log belongs to the new main process.
     let isCurrent = env.runtime.mainProcesses[process.context.place] == other || !process.isRunning
     let pieces = isCurrent ? Array((log?.current ?? PagedArray()).dropFirst(seen)) : []
     let prompt = process.isRunning ? process.inputPrompt : nil
@@ -47,14 +48,15 @@ enum ProcessAttachments {
     return AttachedNews(pieces: pieces, prompt: prompt, isOver: !process.isRunning)
   }
 
-  /// Answers those that wait for news of a program which has just run; where it has ended, nobody types for it any more.
+  /// Sends the new output or the exit of `other` to the processes that are attached to it. If it
+  /// has exited, attached processes that are reading input get end of input.
   static func notify(
     attachedTo other: Int, cause: EventID?, _ env: inout some ProcessLifecycleEnvironment
   ) {
     env.attachments = env.attachments.filter { env.processes[$0.pid].isRunning }
     for pid in env.attachments.lazy.filter({ $0.other == other }).map(\.pid) {
-      if let news = attachedNews(of: pid, env) {
-        env.processes[pid].tape.resolve(.attached(news))
+      if let update = attachedNews(of: pid, env) {
+        env.processes[pid].tape.resolve(.attached(update))
         env.scheduleResume(of: pid, cause: cause)
       } else if !env.processes[other].isRunning {
         supply(input: nil, to: pid, cause: cause, &env)

@@ -1,8 +1,10 @@
 import Simulation
 import Store
 
-/// How processes end, by themselves and by signals.
+/// Process exits and signal delivery.
 enum ProcessLifecycle {
+  /// Records a process's exit, releases its resources, and notifies its waiters and its container's
+  /// owner.
   static func end(
     _ pid: Int, _ status: Int32, isOutOfMemory: Bool = false, cause: EventID?,
     _ env: inout some ProcessLifecycleEnvironment
@@ -54,7 +56,7 @@ enum ProcessLifecycle {
     }
   }
 
-  /// Tells a program that waits for another one how it ended, now or when it does.
+  /// Resumes `pid` with the exit code and output of `other`, now or when `other` exits.
   static func answerEnd(
     of other: Int, to pid: Int, cause: EventID, _ env: inout some ProcessLifecycleEnvironment
   ) {
@@ -72,7 +74,7 @@ enum ProcessLifecycle {
     env.scheduleResume(of: pid, cause: cause)
   }
 
-  /// Ends whatever runs in a container whose main program is gone.
+  /// Kills the remaining processes of a container whose main process is gone.
   private static func endJobs(
     at place: ProcessContext.Place, _ env: inout some ProcessLifecycleEnvironment
   ) {
@@ -98,7 +100,7 @@ enum ProcessLifecycle {
     }
   }
 
-  /// Sends a signal; false when there is no such program.
+  /// Sends a signal by name, such as `TERM`. Returns false if the process is not running.
   @discardableResult
   static func signal(
     _ pid: Int, _ name: String, cause: EventID?, _ env: inout some ProcessLifecycleEnvironment
@@ -109,7 +111,7 @@ enum ProcessLifecycle {
       freeze(pid, name == "STOP", cause: cause, &env)
       return true
     }
-    // A shell that has become a server (`exec`) takes signals as that server does.
+    // A shell that has replaced itself with a server (`exec`) handles signals as that server does.
     if name != "KILL", process.role == .container, process.running.count == 1,
       case .serve(_, let place, _, _)? = process.tape.pending,
       let index = env.servers(at: place).firstIndex(where: { $0.process == pid })
@@ -125,7 +127,8 @@ enum ProcessLifecycle {
       }
       return true
     }
-    // A container's first program has no default actions: the kernel drops what it does not handle.
+    // A container's PID 1 has no default signal actions, so the kernel drops unhandled signals.
+    // With `docker run --init`, the program is not PID 1.
     if process.role == .container, name != "KILL" {
       guard env.runtime.standaloneContainer(at: process.context.place)?.spec.usesInit == true,
         let status = DockerSignal.exitStatus(name)
@@ -135,11 +138,19 @@ enum ProcessLifecycle {
       return true
     }
     env.cancelTimers(of: pid)
-    end(pid, name == "KILL" ? 137 : name == "INT" ? 130 : 143, cause: cause, &env)
+    // The exit code is 128 plus the signal's number. Any other signal counts as SIGTERM.
+    let exitCode: Int32 =
+      switch name {
+      case "KILL": 137
+      case "INT": 130
+      default: 143
+      }
+    end(pid, exitCode, cause: cause, &env)
     return true
   }
 
-  /// SIGSTOP and SIGCONT: what comes meanwhile is taken up afterwards.
+  /// Suspends or continues a process (SIGSTOP, SIGCONT). A resume that arrives in between is
+  /// deferred.
   static func freeze(
     _ pid: Int, _ isFrozen: Bool, cause: EventID?, _ env: inout some ProcessLifecycleEnvironment
   ) {
@@ -149,7 +160,7 @@ enum ProcessLifecycle {
     env.scheduleResume(of: pid, cause: cause)
   }
 
-  /// Takes a container's programs away.
+  /// Kills all processes of a container.
   static func removePrograms(
     in place: ProcessContext.Place, _ env: inout some ProcessLifecycleEnvironment
   ) {

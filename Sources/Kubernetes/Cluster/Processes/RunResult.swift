@@ -103,7 +103,8 @@ extension Process {
         if !message.isEmpty { system.printError(message) }
         status = code
       case .spent where role == .typed && resumeCount > Self.longRun && !system.hasCheckpointed:
-        // The effort accumulated over many waits, so this is the limit of a line, with its status.
+        // The effort accumulated over many waits, so report the line's limit and exit like
+        // timeout(1).
         let message = Text(
           "This line was ended: it exceeded the work limit for one command. Its changes so far are kept. Split it into smaller commands, or limit the number of iterations.\n",
           "此行已终止：超出了单条命令的工作量上限。已完成的更改会保留。请拆成几条命令，或限制循环次数。\n")
@@ -111,7 +112,7 @@ extension Process {
         system.pieces.append(.error, (inLoop ?? message)[context.language])
         status = 124
       case .spent:
-        // As the kernel ends what takes all of a machine's memory.
+        // Exit as if the kernel's OOM killer had ended the process.
         system.pieces.append(.error, system.spentText() + "\n")
         status = 137
       }

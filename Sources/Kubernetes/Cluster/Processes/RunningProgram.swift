@@ -1,5 +1,5 @@
-/// A process that runs for a program of the world: the first is the program itself, each further one was started by the one
-/// before it and is waited for (`sh`, in it `sleep 5`).
+/// One command in the chain that a `Process` is running, which `ps` shows as a process of its own.
+/// The first is the outermost, and each waits for the next, as `sh` waits for `sleep 5`.
 package struct RunningProgram: Hashable, Sendable {
   package let words: [String]
   package let place: ProcessContext.Place
@@ -12,7 +12,7 @@ extension System {
     return visibleRunning
   }
 
-  /// A program starts where this one stands, which waits for it or has become it (`exec`).
+  /// Adds a child command to `running`, or replaces the current command with it, as `exec` does.
   package mutating func begin(program words: [String], replacing: Bool) {
     if replacing, running.last?.place == context.place { running.removeLast() }
     running.append(RunningProgram(words: words, place: context.place))

@@ -1,32 +1,34 @@
 import Simulation
 
-/// The pace of programs that start others without a pause: the first ones start at once, and then one a turn. So neither a
-/// fork bomb nor an endless loop can hold the clock at one moment for ever.
+/// Rate-limits process starts. After an initial burst, one process starts per interval, so neither
+/// a fork bomb nor an endless loop can keep the clock from advancing. All times are in
+/// microseconds.
 struct StartPace: Hashable, Sendable {
-  static let forks = StartPace(turn: 10_000, atOnce: 500)
-  /// For programs of the machine that a container's program starts, such as `curl`.
-  static let tools = StartPace(turn: 100_000, atOnce: 200)
+  static let forks = StartPace(interval: 10_000, burst: 500)
+  /// For network tools, such as `curl`, that a container's program starts.
+  static let tools = StartPace(interval: 100_000, burst: 200)
 
-  /// In microseconds, as all times here.
-  private let turn: Int64
-  private let atOnce: Int64
-  /// The moment by which the machine has caught up.
+  private let interval: Int64
+  /// The number of starts that are allowed without a delay.
+  private let burst: Int64
+  /// The time at which all starts so far would be done, at one per interval.
   private var busyUntil: Int64 = 0
-  /// How long the latest start had to wait.
+  /// The delay of the latest start.
   private var delay: Int64 = 0
 
-  private init(turn: Int64, atOnce: Int64) {
-    self.turn = turn
-    self.atOnce = atOnce
+  private init(interval: Int64, burst: Int64) {
+    self.interval = interval
+    self.burst = burst
   }
 
-  /// Counts one more start, and gives the time that it waits.
+  /// Counts a start, and returns how long it must wait.
   mutating func delay(at now: Instant) -> Int64 {
-    busyUntil = max(busyUntil, now.microseconds) + turn
-    delay = max(0, busyUntil - now.microseconds - turn * atOnce)
+    busyUntil = max(busyUntil, now.microseconds) + interval
+    delay = max(0, busyUntil - now.microseconds - interval * burst)
     return delay
   }
 
-  /// How many small requests the latest start stands for: a real machine would have made them while it waited.
+  /// The number of small requests that the latest start represents, because a real machine would
+  /// have made that many during the delay.
   var weight: Int64 { 1 + delay / 12_000 }
 }

@@ -5,61 +5,64 @@ import Servers
 import Simulation
 import Store
 
-/// A program's request to the world, like a system call.
+/// A call that suspends a program until the world, or the driver, supplies a `SyscallResult`.
 package enum Syscall: Sendable {
+  /// Sends a request to the API server.
   case request(Request)
-  /// The next event of a watch; `until` is when waiting ends.
+  /// Waits for the next event of a watch, at most until `until`.
   case nextEvent(WatchID, until: Instant?, WatchPurpose)
   /// Lets time pass, idle or computing.
   case sleep(Milliseconds, isWork: Bool)
-  /// A file outside of the world, relative to where the session was started; a path that ends in `/` is a folder,
-  /// whose text is its names, one a line, those of folders with a `/`.
+  /// Reads a file on the real disk, relative to the session's starting directory. A path that ends
+  /// in `/` lists a directory, with one name per line and a `/` after each subdirectory.
   case diskFile(String)
-  /// Several such files, answered together.
+  /// Reads several such files with a single wait.
   case diskFiles([String], DiskWalk?)
-  /// A text for the learner's own editor.
+  /// Opens text in the learner's real editor.
   case edit(Edit)
-  /// A line that is typed for the program.
+  /// Reads a typed line.
   case input(prompt: String)
-  /// News of a container's program: output beyond so many pieces, its end, and where asked for that it reads a line.
+  /// Waits until a container's process has more than `seen` pieces of output or exits, or, if
+  /// `forInput` is set, until it reads a line.
   case attach(Int, seen: Int, forInput: Bool)
-  /// A line for a program that reads one, or the end of its input.
+  /// Sends a line, or end of input for nil, to a process that is reading.
   case feed(Int, String?)
-  /// Starts another program beside this one.
+  /// Starts a background job.
   indirect case spawn(line: String, ProcessContext, ShellSession)
-  /// The end of another program, or a signal that this one traps.
+  /// Waits for another process to exit, or for a signal that the caller traps.
   case end(of: Int)
-  /// A signal to another program, by name (`TERM`).
+  /// Sends a signal, such as `TERM`, to another process.
   case signal(Int, String)
-  /// Starts a program of a machine beside this one: ping, ip.
+  /// Starts a network tool, such as ping or ip, in the fabric.
   case startTool([String], input: String, ProcessContext.Place, account: FileUser?)
-  /// Starts or stops a service of a machine.
+  /// Starts or stops a systemd unit.
   case unit(String, host: String, running: Bool)
-  /// A signal to whatever has a number at a place.
+  /// Sends a signal to the process that has this PID in the process table of a place.
   case signalNumber(Int, ProcessContext.Place, String)
-  /// Ends a container, as a runtime's client may.
+  /// Stops a container, as `crictl stop` does.
   case stopContainer(ProcessContext.Place)
-  /// Removes every sandbox that a machine's kubelet has had made, with its containers.
+  /// Removes all pod sandboxes of a machine, with their containers.
   case clearRuntime(host: String)
   /// Creates, stops or removes a cluster's machines.
   case install(InstallationChange)
-  /// The program uses so much memory, and so many thousandths of a processor, from now on.
+  /// Sets the caller's memory usage in bytes and its CPU usage in millicores.
   case use(memory: Int64, cpu: Int64)
-  /// Waits for a write to a file; waits for ever when the file's location is unknown.
+  /// Waits for a write to a file, or forever if the file's location is unknown.
   case fileChange(FileLocation?)
-  /// Starts a server in a container; answered when it ends, or goes into the background.
+  /// Starts a server, and waits until it exits or daemonizes.
   case serve([String], ProcessContext.Place, ShellSession, isRedirected: Bool)
-  /// The output of a machine's program after the first `seen` bytes, or its exit.
+  /// Waits for a network tool's output after the first `seen` bytes, or for its exit.
   case toolOutput(Int, seen: Int)
-  /// The store itself, past the API server.
+  /// Sends a request directly to etcd, bypassing the API server.
   case store(StoreQuery)
-  /// Opens a port behind which the API server answers.
+  /// Opens a port that leads to the API server.
   case open(APIListener)
   /// Waits until the program is killed.
   case stay
   /// A request to a machine's Docker engine.
   indirect case docker(DockerRequest, host: String)
 
+  /// True for a wait for another process's exit.
   var isWait: Bool { if case .end = self { true } else { false } }
 
   /// True for a wait for a watch event that ends at a set time.
@@ -84,20 +87,22 @@ package enum WatchPurpose: Sendable {
   case log
 }
 
-/// The world's answer to a call.
+/// An entry of a process's tape: the result of a `Syscall`, or a value that `System` read from the
+/// world without waiting.
 package enum SyscallResult: Sendable {
   case response(Response)
   case event(WatchEvent)
   case timeout
   case slept
-  /// A file's text; nil where there is none, with the reason that the system gave.
+  /// A file's text, or nil and the operating system's error.
   case file(String?, problem: String)
   case deferredFile(DeferredFile)
   /// One `file` for each path of `diskFiles`.
   case batch([SyscallResult])
-  /// The text as the learner left it; nil where there is no editor, with what went wrong with one that there is.
+  /// The edited text. Nil means that there is no editor, or, with a `problem`, that the editor
+  /// failed.
   case edited(String?, problem: String)
-  /// The line without its end; nil at the end of input.
+  /// A line without its newline; nil at the end of input.
   case input(String?)
   case attached(AttachedNews)
   /// Values that were read from the world at the time of the call.
@@ -108,8 +113,9 @@ package enum SyscallResult: Sendable {
   case pieces([Process.Piece]?)
   case names([String]?)
   case files(FileAnswer)
-  /// Another program's end with what it printed.
+  /// The exit code and output of another process.
   case ended(Int32, output: String, error: String, failure: FailedCall? = nil)
+  /// A signal, a deadline or a closed pipe has interrupted the call.
   case interrupted
   /// Ctrl-C has ended the whole line of an interactive shell.
   case cancelled
@@ -117,14 +123,14 @@ package enum SyscallResult: Sendable {
   case stopped(Int32)
   /// The container that the program had entered is gone.
   case lost(ProcessContext.Place)
-  /// The shell and the container that a program finds at a place that it enters.
+  /// The shell state and the container of a place that the program enters.
   case session(ShellSession, Shared<RuntimeContainer>?)
   case table([ProcessEntry])
   case units([MachineUnit])
   case installation(Shared<Installation>)
   case runtime(RuntimeListing)
   case numbers([Int64])
-  /// The new output of a machine's program, and its exit status when it is over.
+  /// A network tool's new output, and its exit code if it has exited.
   case toolOutput([ToolPiece], Int32?)
   case store(StoreReply)
   indirect case docker(DockerResponse)
@@ -135,7 +141,7 @@ package enum SyscallResult: Sendable {
   case connection(ConnectionFailure?, milliseconds: Int64)
 }
 
-/// News for a program that is attached to a container's.
+/// An update for a process that is attached to a container's main process.
 package struct AttachedNews: Sendable {
   package let pieces: [Process.Piece]
   /// The prompt of the container's program; nil when it is not waiting for a line.
@@ -143,10 +149,10 @@ package struct AttachedNews: Sendable {
   package let isOver: Bool
 }
 
-/// A piece of a machine's program's output.
+/// A chunk of a network tool's output.
 package struct ToolPiece: Hashable, Sendable {
   package let isError: Bool
   package let text: String
-  /// The file that it is written to; nil for the screen.
+  /// The file to write it to; nil for standard output or standard error.
   package let file: String?
 }

@@ -1,7 +1,8 @@
 import Files
 
 extension System {
-  /// The user that the program runs as: its place's own, unless it was started as somebody else.
+  /// The user that the program runs as: the account that it was started with, or else the default
+  /// user of its place.
   package var fileUser: FileUser {
     context.account ?? container(at: context.place)?.user ?? world.fileUser(at: context.place)
   }

@@ -1,7 +1,8 @@
 import Files
 
 extension System {
-  /// True when the program has a part of root's power, most of which no runtime leaves a container unless it is asked to.
+  /// True if the program has a Linux capability. Container runtimes drop most capabilities by
+  /// default.
   package mutating func has(_ capability: Capabilities) -> Bool {
     let has: Bool = world.capabilities(of: context.account, at: context.place).contains(capability)
     if case .flag(let flag) = tape.perform(at: { .flag(has) }) { return flag }
@@ -12,9 +13,9 @@ extension System {
 extension World {
   /// The capabilities of an account, or of the place's own user. The workstation's user has root's rights only for files and signals.
   func capabilities(of account: FileUser?, at place: ProcessContext.Place) -> Capabilities {
-    let own: FileUser = fileUser(at: place)
-    let user: FileUser = account ?? own
-    if user.user == 0 { return user.bounds.intersection(own.bounds) }
+    let defaultUser: FileUser = fileUser(at: place)
+    let user: FileUser = account ?? defaultUser
+    if user.user == 0 { return user.bounds.intersection(defaultUser.bounds) }
     return user.has(.kill) ? .kill : []
   }
 }

@@ -1,30 +1,34 @@
 import Simulation
 
 extension System {
-  /// Runs `work` for a time at most, as timeout(1) does; false where the time has run out.
+  /// Runs `work` with a time limit, as timeout(1) does. Returns false if the time ran out.
   package mutating func limit(
     to time: Milliseconds, _ work: (inout System) throws(Halt) -> Void
   ) throws(Halt) -> Bool {
-    let outer = deadline
-    let own = now() + time
-    let level = depth
-    deadline = min(outer ?? own, own)
+    let outerDeadline = deadline
+    let newDeadline = now() + time
+    let outerDepth = depth
+    deadline = min(outerDeadline ?? newDeadline, newDeadline)
     depth += 1
     var halt: Halt?
     do throws(Halt) { try work(&self) } catch {
-      // A program that waits keeps its deadline, for the world to set the timer.
+      // A suspended program keeps its deadline, so that the world can set the timer.
       guard case .exit = error else { throw error }
       halt = error
     }
     let hasRunOut = isOverdue
-    (deadline, depth, isOverdue) = (outer, level, hasRunOut && deadline == outer)
+    // If the deadline that expired was the outer one, the outer limit has run out too.
+    isOverdue = hasRunOut && deadline == outerDeadline
+    deadline = outerDeadline
+    depth = outerDepth
     if !hasRunOut, let halt { throw halt }
     return !hasRunOut
   }
 }
 
 extension World {
-  /// Sets the timer for a waiting program's deadline, where that is new or has passed between two waits.
+  /// Sets the timer for a suspended process's deadline, if the deadline is new or has already
+  /// passed.
   mutating func setDeadline(_ deadline: Instant?, of pid: Int, cause: EventID) {
     defer { processes[pid].deadline = deadline }
     guard let deadline, deadline != processes[pid].deadline || deadline <= now else { return }
@@ -34,6 +38,8 @@ extension World {
       background: true)
   }
 
+  /// Handles a process's `giveUp` timer: ends its command if the deadline has passed or its
+  /// container is gone.
   mutating func reachDeadline(of pid: Int, cause: EventID) {
     if processes[pid].isRunning, let place = processes[pid].lostPlace {
       return leave(place, pid, cause: cause)
@@ -59,7 +65,8 @@ extension World {
     breakOff(pid, with: .lost(place), cause: cause)
   }
 
-  /// Ends the command that a process waits in; its shell continues.
+  /// Ends a process's current command by completing its pending call with `result`. The process's
+  /// shell continues.
   mutating func breakOff(_ pid: Int, with result: SyscallResult = .interrupted, cause: EventID) {
     // The next command must not receive the response to this one's request.
     queue.cancel { payload in

@@ -1,14 +1,15 @@
 extension System {
   /// The permission bits of a folder's entries on the real disk, by name, where they differ from `FileNode`'s defaults.
   ///
-  /// This is a read of its own, of `FOLDER//`. A transcript that lacks it replays with the defaults.
+  /// This is a separate read, of the path `FOLDER//`. A transcript that lacks it replays with the
+  /// defaults.
   package mutating func diskModes(in folder: String) throws(Halt) -> [String: UInt16] {
     guard context.place == .workstation else { return [:] }
     let path = World.diskPath(absolute(folder))
     let request: String = path + (path == "/" ? "/" : "//")
     let answer: SyscallResult =
-      if let known = prefetched[request] { known } else { try perform(.diskFile(request)) }
-    // A walk asks for each of a folder's files, and clears these when it ends.
+      if let cached = prefetched[request] { cached } else { try perform(.diskFile(request)) }
+    // A walk needs the modes once for each file, so cache them until it ends.
     if diskWalk != nil { prefetched[request] = answer }
     guard case .file(let text?, _) = answer else { return [:] }
     var modes: [String: UInt16] = [:]

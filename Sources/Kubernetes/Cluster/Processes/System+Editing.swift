@@ -1,14 +1,14 @@
-/// The result of handing a text to the learner's own editor.
+/// The result of opening text in the learner's real editor.
 package enum Edited: Hashable, Sendable {
   case text(String)
-  /// The editor could not be started, or ended badly.
+  /// The editor could not be started, or exited with an error.
   case failed(String)
   /// No user with an editor is available.
   case noEditor
 }
 
 extension System {
-  /// Has the learner edit a text; the program waits meanwhile, and no model time passes.
+  /// Opens text in the learner's editor and waits for the result. No simulated time passes.
   package mutating func edit(
     _ text: String, named name: String, with program: String = ""
   ) throws(Halt) -> Edited {

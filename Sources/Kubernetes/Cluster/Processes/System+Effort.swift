@@ -2,7 +2,8 @@ import Messages
 import Patterns
 
 extension System {
-  /// Counts steps and ends a program that has done too much in one go; call it wherever a program may loop.
+  /// Counts steps, and throws if the run has exceeded its effort limit. Call it in every loop whose
+  /// length depends on input.
   package mutating func spend(_ steps: Int = 1) throws(Halt) {
     effort.spend(steps)
     try checkEffort()
@@ -19,6 +20,8 @@ extension System {
     try checkEffort()
   }
 
+  /// Throws if the current command must end: its effort is spent, its container is gone, Ctrl-C was
+  /// pressed, or its deadline has passed.
   package func checkEffort() throws(Halt) {
     if effort.isSpent { throw .spent }
     if lostPlace != nil { throw .killed }
@@ -26,7 +29,7 @@ extension System {
     if isOverdue { throw .exit(143, "") }
   }
 
-  /// Enters a command within a command (`env`, `xargs`, `sh -c`, `on HOST`); `leaveLevel` goes with it.
+  /// Enters a nested command (`env`, `xargs`, `sh -c`, `on HOST`). Pair it with `leaveLevel`.
   package mutating func enterLevel() throws(Halt) {
     guard levels < Self.levelLimit else { throw .exit(2, "sh: too many levels of nesting") }
     levels += 1
@@ -34,7 +37,7 @@ extension System {
 
   package mutating func leaveLevel() { levels -= 1 }
 
-  /// Each level takes stack, of which a thread has half a megabyte.
+  /// Each level uses stack space, and a thread has only half a megabyte.
   private static let levelLimit = 60
 
   /// The error message of a program that was ended for exceeding its effort limit.

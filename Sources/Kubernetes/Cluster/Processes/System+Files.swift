@@ -7,7 +7,7 @@ import Tree
 package enum FileLookup: Sendable {
   case text(String)
   case folder
-  /// With the reason that the system gave; empty where there simply is nothing.
+  /// With the operating system's error, or empty if the path simply does not exist.
   case missing(String)
 }
 
@@ -18,11 +18,11 @@ package enum ContentLookup: Sendable {
   case missing(String)
 }
 
-/// The state of a path in the world's own files.
+/// The state of a path in the simulated file system, without consulting the real disk.
 package enum KnownFile: Hashable, Sendable {
   case file(FileNode)
   case folder
-  /// Not there, whatever the disk outside has.
+  /// The path does not exist, even if the real disk has it.
   case removed
 
   package var isFile: Bool { self != .folder && self != .removed }
@@ -36,11 +36,11 @@ package enum FileAnswer: Sendable {
   case change(FileChange)
   case spot(FileLocation)
   case problem(FileProblem)
-  /// Only the disk outside can tell.
+  /// Only the real disk can tell.
   case unknown
 }
 
-/// The file tree that a run of a program sees at a place.
+/// The file system and user that a program has in a context, cached for the current run.
 struct SeenFiles: Sendable {
   private let place: ProcessContext.Place
   private let account: FileUser?
@@ -53,7 +53,7 @@ struct SeenFiles: Sendable {
     account = context.account
     network = context.network
     var mounts = world.fileView(at: place).mounts
-    // Only programs look there, so the kubelet's own reads do not pay for them.
+    // Only commands read the pods' mounts, so the kubelet's own reads do not pay for them.
     if case .host(let name) = place {
       mounts += world.podMounts(on: name, in: Shared(wrappedValue: world))
     }
@@ -61,9 +61,9 @@ struct SeenFiles: Sendable {
       mounts = world.mounts(mounts, inNamespace: network, on: place)
     }
     view = FileView(mounts)
-    let own = world.fileUser(at: place)
-    var user = account ?? own
-    user.bounds = own.bounds
+    let defaultUser = world.fileUser(at: place)
+    var user = account ?? defaultUser
+    user.bounds = defaultUser.bounds
     self.user = user
   }
 
@@ -72,12 +72,14 @@ struct SeenFiles: Sendable {
   }
 }
 
+// Reading files and directories. `System+FileWriting.swift` has the functions that change them.
 extension System {
   package func absolute(_ path: String) -> String {
     FilePath.absolute(path, in: session.folder)
   }
 
-  /// Asks the file tree of the place; the answer stays the same when the program is resumed.
+  /// Runs a query on the file system of the program's place. The result is recorded on the tape, so
+  /// a replay gets the same one.
   mutating func ask(
     _ work: (FileView, Disks, FileUser) throws(FileProblem) -> FileAnswer
   ) -> FileAnswer {
@@ -103,9 +105,7 @@ extension System {
     preconditionFailure("a file was answered by something else")
   }
 
-  // MARK: Reading
-
-  /// Reads a path: in the world, else on the disk that the session was started on.
+  /// Reads a path from the simulated file system, falling back to the real disk on the workstation.
   package mutating func find(_ path: String) throws(Halt) -> FileLookup {
     switch try content(at: path) {
     case .file(let content):
@@ -119,18 +119,18 @@ extension System {
 
   /// Like `find`, for a program that only copies the file or needs to know its type.
   package mutating func content(at path: String) throws(Halt) -> ContentLookup {
-    let whole = absolute(path)
-    if whole == "/dev/null" { return .file(.text("")) }
-    if let text = try readKernelParameter(at: whole) { return .file(.text(text)) }
-    switch look(at: whole) {
+    let absolutePath = absolute(path)
+    if absolutePath == "/dev/null" { return .file(.text("")) }
+    if let text = try readKernelParameter(at: absolutePath) { return .file(.text(text)) }
+    switch look(at: absolutePath) {
     case .found(let real, let node):
       report(PathLimitations.abridgedFile(real))
       return node.isFile ? .file(node.content) : .folder
     case .problem(let problem): return .missing(problem == .missing ? "" : problem.text)
     default: break
     }
-    if let diskCopy { return diskCopy[whole].map { .file($0) } ?? .missing("") }
-    let response: SyscallResult = try diskFile(World.diskPath(whole))
+    if let diskCopy { return diskCopy[absolutePath].map { .file($0) } ?? .missing("") }
+    let response: SyscallResult = try diskFile(World.diskPath(absolutePath))
     if let content = response.fileContent { return .file(content) }
     guard case .file(_, let problem) = response else {
       preconditionFailure("a file was answered by something else")
@@ -138,16 +138,17 @@ extension System {
     return problem == "is a directory" ? .folder : .missing(problem)
   }
 
-  /// Like `content(at:)` outside a walk, where the disk would otherwise record the file's text.
+  /// Like `content(at:)`, but inside a copying walk, so that the transcript does not record the
+  /// file's text.
   package mutating func probe(_ path: String) throws(Halt) -> ContentLookup {
     try walking(path, for: .copying) { system throws(Halt) in try system.content(at: path) }
   }
 
-  /// The same without the disk; nil where only the disk can tell.
+  /// Looks up a path in the simulated file system only. Returns nil if only the real disk can tell.
   package mutating func known(_ path: String) -> KnownFile? {
-    let whole = absolute(path)
-    if whole == "/dev/null" { return .file(FileNode(.text(""))) }
-    switch look(at: whole) {
+    let absolutePath = absolute(path)
+    if absolutePath == "/dev/null" { return .file(FileNode(.text(""))) }
+    switch look(at: absolutePath) {
     case .found(_, let node): return node.isFile ? .file(node) : .folder
     case .unknown: return nil
     default: return .removed
@@ -165,23 +166,25 @@ extension System {
     }
   }
 
-  /// The path of a file without links; nil where there is none.
+  /// The path with its symbolic links resolved; nil if it does not exist.
   package mutating func realPath(_ path: String) -> String? {
     if case .found(let real, _) = look(at: absolute(path), isRead: false) { return real }
     return nil
   }
 
+  /// Looks up an absolute path, and reports a note if a real machine would have the missing file.
+  /// - Parameter isRead: true to require read permission for a file.
   private mutating func look(
     at path: String, followsLast: Bool = true, isRead: Bool = true
   ) -> FileAnswer {
-    let isOutside = context.place == .workstation
+    let usesRealDisk = context.place == .workstation
     let answer = ask { view, disks, user throws(FileProblem) in
       do throws(FileProblem) {
         let found = try view.find(path, disks, as: user, followsLast: followsLast)
         guard !isRead || found.node.isFolder || user.may(.read, found.node) else { throw .denied }
         return .found(path: found.path, found.node)
       } catch {
-        if error == .missing, isOutside, !view.isHidden(path, disks) { return .unknown }
+        if error == .missing, usesRealDisk, !view.isHidden(path, disks) { return .unknown }
         throw error
       }
     }
@@ -202,7 +205,7 @@ extension System {
     return answer
   }
 
-  /// A file's text: the world's own, else the disk's.
+  /// Returns a file's text, or exits with kubectl's error message.
   package mutating func readFile(_ path: String) throws(Halt) -> String {
     switch try find(path) {
     case .text(let text): return text
@@ -214,33 +217,34 @@ extension System {
     }
   }
 
-  /// Names in a folder as far as the world knows them, in byte order; nil where it knows no such folder.
+  /// The names in a simulated directory, in byte order; nil if the simulation has no such
+  /// directory.
   package mutating func names(in path: String) -> [String]? {
-    let whole = absolute(path)
+    let absolutePath = absolute(path)
     let answer = ask { view, disks, user throws(FileProblem) in
-      .names(try view.list(whole, disks, as: user))
+      .names(try view.list(absolutePath, disks, as: user))
     }
     if case .names(let names) = answer { return names }
     return nil
   }
 
-  /// Names in a folder in byte order: the world's own over those of the disk.
+  /// The entries of a directory in byte order. Simulated entries override those on the real disk.
   package mutating func entries(
     in path: String
   ) throws(Halt) -> [(name: String, isFolder: Bool)] {
-    let whole = absolute(path)
+    let absolutePath = absolute(path)
     var entries: [(name: String, isFolder: Bool)] = []
-    for name in names(in: whole) ?? [] {
-      entries.append((name, known(whole + "/" + name) == .folder))
+    for name in names(in: absolutePath) ?? [] {
+      entries.append((name, known(absolutePath + "/" + name) == .folder))
     }
     guard context.place == .workstation else { return entries }
-    let below = World.diskPath(whole)
-    guard case .file(let text, _) = try perform(.diskFile(below + (below == "/" ? "" : "/")))
+    let diskPath = World.diskPath(absolutePath)
+    guard case .file(let text, _) = try perform(.diskFile(diskPath + (diskPath == "/" ? "" : "/")))
     else { preconditionFailure("a folder was answered by something else") }
     for line in (text ?? "").split(separator: "\n").map(String.init) {
       let name = line.hasSuffix("/") ? String(line.dropLast()) : line
       if entries.contains(where: { $0.name == name }) { continue }
-      if case .removed? = known(whole + "/" + name) { continue }
+      if case .removed? = known(absolutePath + "/" + name) { continue }
       entries.append((name, line.hasSuffix("/")))
     }
     return entries.sorted { $0.name.precedes($1.name) }
@@ -252,185 +256,5 @@ extension System {
       return mounts
     }
     return []
-  }
-
-  // MARK: Writing
-
-  /// Writes a file anew; gives back why it cannot be.
-  @discardableResult
-  package mutating func writeFile(_ path: String, _ text: String) -> FileProblem? {
-    writeFile(path, content: .text(text))
-  }
-
-  @discardableResult
-  package mutating func writeFile(_ path: String, content: FileNode.Content) -> FileProblem? {
-    let whole = absolute(path)
-    let time = world.now.unixSeconds
-    return change(at: whole, content) { view, disks, user throws(FileProblem) in
-      try view.write(whole, content: content, disks, as: user, time: time)
-    }
-  }
-
-  @discardableResult
-  package mutating func makeFolder(_ path: String) -> FileProblem? { make(.folder, at: path) }
-
-  /// Makes a folder and those above it, as far as they are not there.
-  @discardableResult
-  package mutating func makeFolders(_ path: String) -> FileProblem? {
-    var folder = ""
-    for part in absolute(path).split(separator: "/") {
-      folder += "/" + part
-      if known(folder) != .folder, let problem = makeFolder(folder) { return problem }
-    }
-    return nil
-  }
-
-  /// Makes a folder or a link where nothing stands.
-  package mutating func make(_ content: FileNode.Content, at path: String) -> FileProblem? {
-    let whole = absolute(path)
-    let time = world.now.unixSeconds
-    return change(at: whole, content) { view, disks, user throws(FileProblem) in
-      try view.make(content, at: whole, disks, as: user, time: time)
-    }
-  }
-
-  @discardableResult
-  package mutating func removeFile(_ path: String) -> FileProblem? {
-    let whole = absolute(path)
-    return change(at: whole, nil) { view, disks, user throws(FileProblem) in
-      try view.remove(whole, disks, as: user)
-    }
-  }
-
-  /// Changes owner, group or mode; gives back why it cannot be.
-  package mutating func changeNode(
-    at path: String, _ work: (inout FileNode) -> Void
-  ) -> FileProblem? {
-    let whole = absolute(path)
-    return change(at: whole, nil) { view, disks, user throws(FileProblem) in
-      try view.change(whole, disks, as: user, work)
-    }
-  }
-
-  package mutating func appendFile(_ path: String, _ text: String) throws(Halt) -> FileProblem? {
-    switch try open(path, appending: true) {
-    case .success(let spot):
-      append(text, to: spot)
-      return nil
-    case .failure(let problem): return problem
-    }
-  }
-
-  /// Opens a file to write into it from its beginning, or on from its end.
-  package mutating func open(
-    _ path: String, appending: Bool
-  ) throws(Halt) -> Result<FileLocation, FileProblem> {
-    var before = ""
-    // Before appending, copy up the existing content from the layer or disk below.
-    if appending {
-      switch try find(path) {
-      case .text(let text): before = text
-      case .folder: return .failure(.isFolder)
-      case .missing: break
-      }
-    }
-    if let problem = writeFile(path, before) { return .failure(problem) }
-    let whole = absolute(path)
-    let isOutside = context.place == .workstation
-    let answer = ask { view, disks, user throws(FileProblem) in
-      do throws(FileProblem) {
-        return .spot(try view.place(for: whole, disks, as: user).spot)
-      } catch {
-        guard isOutside else { throw error }
-        return .spot(FileLocation(disk: DiskName.workstation, path: whole))
-      }
-    }
-    switch answer {
-    case .spot(let spot): return .success(spot)
-    case .problem(let problem): return .failure(problem)
-    default: return .failure(.missing)
-    }
-  }
-
-  /// Where a file lies; nil where there is no folder for it.
-  mutating func spot(of path: String) -> FileLocation? {
-    let whole = absolute(path)
-    let answer = ask { view, disks, _ throws(FileProblem) in
-      let (folder, name) = FilePath.split(whole)
-      do throws(FileProblem) {
-        return .spot(try view.place(for: whole, disks).spot)
-      } catch {
-        guard error == .readOnly else { throw error }
-      }
-      // The file can still change through another mount of the same disk.
-      let parent = try view.find(folder.isEmpty ? "/" : folder, disks).path
-      let real = (try? view.find(whole, disks))?.path ?? FilePath.absolute(name, in: parent)
-      guard let mount = view.mount(of: real), let disk = mount.disk else { throw .readOnly }
-      return .spot(FileLocation(disk: disk, path: mount.inside(real)))
-    }
-    if case .spot(let spot) = answer { return spot }
-    return nil
-  }
-
-  mutating func append(_ text: String, to spot: FileLocation) {
-    if isPreview || effort.isSpent { return }
-    if case .node(let node)? = disks[spot.disk, spot.path], let before = node.text,
-      before.utf8.count + text.utf8.count > 1 << 20
-    {
-      report(PathLimitations.truncatedFile(FilePath.split(spot.path).name))
-    }
-    make(.append(spot, text, time: world.now.unixSeconds))
-  }
-
-  /// Makes a change that the file tree allows. The workstation's folders are known to the disk outside alone: there a new
-  /// file needs none.
-  private mutating func change(
-    at path: String, _ content: FileNode.Content?,
-    _ work: (FileView, Disks, FileUser) throws(FileProblem) -> FileChange
-  ) -> FileProblem? {
-    if case .text(let text)? = content {
-      // A file that is filled with zeros (`dd`, `truncate`) is made much faster than a text.
-      effort.spend(bytes: text.utf8.count / (text.utf8.suffix(64).allSatisfy { $0 == 0 } ? 16 : 1))
-    }
-    if isPreview || effort.isSpent { return nil }
-    reportRootRights(at: path, work)
-    let isOutside = context.place == .workstation
-    let time = world.now.unixSeconds
-    let answer = ask { view, disks, user throws(FileProblem) in
-      do throws(FileProblem) {
-        return .change(try work(view, disks, user))
-      } catch {
-        guard isOutside, error == .missing else { throw error }
-        let entry = content.map {
-          FileEntry.node(FileNode($0, user: user.user, group: user.group, changed: time))
-        }
-        return .change(
-          .set(FileLocation(disk: DiskName.workstation, path: path), entry ?? .hidden))
-      }
-    }
-    switch answer {
-    case .change(let change):
-      make(change)
-      if case .open(path, _, _)? = failure?.call { failure = nil }
-      return nil
-    case .problem(let problem):
-      if problem == .missing, content == nil {
-        recordRead(of: path, problem)
-      } else if problem != .exists {
-        record(.write(path, problem, actingUser))
-      }
-      return problem
-    default: return .missing
-    }
-  }
-
-  /// Notes a change; one that this run makes for the first time is seen from now on.
-  mutating func make(_ change: FileChange) {
-    if writeCount >= progress.writes {
-      disks.make(change)
-      writes.append(change)
-      if !writtenPlaces.contains(context.place) { writtenPlaces.append(context.place) }
-    }
-    writeCount += 1
   }
 }

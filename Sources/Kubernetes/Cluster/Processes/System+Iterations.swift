@@ -1,22 +1,29 @@
 import Simulation
 
-/// A loop at the start of an iteration. On the tape, it replaces the answers of all earlier iterations.
+/// A loop's state at the start of an iteration. On the tape, it replaces the results of all earlier
+/// iterations.
 package struct SavedIteration: Sendable {
-  /// Tells the loop from others that begin at the same position of the tape.
+  /// Distinguishes the loop from others that begin at the same position of the tape.
   fileprivate let number: Int
   fileprivate let state: any Sendable
-  /// Repeats what the earlier iterations have done to the `System`.
+  /// Restores the changes that the earlier iterations made to the `System`.
   fileprivate let restore: @Sendable (inout System) -> Void
 }
 
-/// A loop that cannot make checkpoints, because the program around it, such as `timeout` or `kubectl exec`, has to run again.
+/// A shell loop inside a program that must be replayed, such as `timeout` or `kubectl exec`.
+///
+/// A top-level loop saves its state at each iteration with `System.checkpoint` and resumes from
+/// there, which keeps the tape short. A nested loop cannot, because the outer program has to run
+/// again. It stores a `SavedIteration` on the tape instead, and a replay skips to that iteration.
+/// Neither kind can save its state while a pipe or a command substitution captures its output.
 package struct NestedLoop {
-  /// The most steps before a loop for which a replay costs less than a `Lookahead`.
+  /// If fewer steps than this precede a loop, a replay costs less than a `Lookahead`.
   fileprivate static let shortReplay: Int = 2_000
 
   fileprivate let number: Int
-  /// The loop's first answer on the tape, and the first one of the current iteration.
+  /// The tape position at which the loop starts.
   fileprivate let start: Int
+  /// The tape position at which the current iteration starts.
   fileprivate var iterationStart: Int
   fileprivate let replacesLookahead: Bool
   /// The state that an earlier run saved, from which this one continues.
@@ -24,7 +31,8 @@ package struct NestedLoop {
 }
 
 extension System {
-  /// Enters a loop, and skips to its last saved iteration. Nil where a replay has to produce all of the output again.
+  /// Enters a loop, and skips to its last saved iteration. Returns nil if the loop cannot save its
+  /// state, as when a replay must reproduce all of its output.
   package mutating func enterNestedLoop() -> NestedLoop? {
     guard captured.isEmpty, printedInPart == nil, context.switches.savesIterations else {
       return nil
@@ -43,7 +51,8 @@ extension System {
     return loop
   }
 
-  /// Call it before an iteration, with every variable that the loop changes outside the `System`.
+  /// Saves a loop's state. Call it before each iteration, with every variable outside `System` that
+  /// the loop changes.
   package mutating func save(_ state: @autoclosure () -> any Sendable, in nested: inout NestedLoop?)
   {
     guard let loop = nested, tape.position > loop.iterationStart, captured.isEmpty,
@@ -57,7 +66,8 @@ extension System {
     if loop.replacesLookahead { hasShortTape = true }
   }
 
-  /// It must not capture `self`, which holds a world.
+  /// Returns a closure that restores the present state in a replay. The closure must not capture
+  /// `self`, which holds a world.
   private func restoration() -> @Sendable (inout System) -> Void {
     let done = Process.Progress(
       output: pieces.count(.output) - base.output, error: pieces.count(.error) - base.error,
@@ -65,19 +75,28 @@ extension System {
     return {
       [
         context, session, outputSink, errorSink, standardInput, running, loops, depth,
-        conversations, reasons, failure, untestedFailure, listing, lastLimitation, prefetched,
-        hasWaited, signalsTaken, nestedLoopCount, skippedAnswers
+        shellDepth = conversations, reasons, failure, untestedFailure, listing, lastLimitation,
+        prefetched, hasWaited, signalsTaken, nestedLoopCount, skippedAnswers
       ] system in
-      (system.context, system.session, system.prefetched) = (context, session, prefetched)
-      (system.outputSink, system.errorSink, system.standardInput) = (
-        outputSink, errorSink, standardInput
-      )
-      (system.running, system.loops) = (running, loops)
-      (system.depth, system.conversations) = (depth, conversations)
-      (system.reasons, system.failure, system.untestedFailure) = (reasons, failure, untestedFailure)
-      (system.listing, system.lastLimitation) = (listing, lastLimitation)
-      (system.hasWaited, system.signalsTaken) = (hasWaited, signalsTaken)
-      (system.nestedLoopCount, system.skippedAnswers) = (nestedLoopCount, skippedAnswers)
+      system.context = context
+      system.session = session
+      system.prefetched = prefetched
+      system.outputSink = outputSink
+      system.errorSink = errorSink
+      system.standardInput = standardInput
+      system.running = running
+      system.loops = loops
+      system.depth = depth
+      system.conversations = shellDepth
+      system.reasons = reasons
+      system.failure = failure
+      system.untestedFailure = untestedFailure
+      system.listing = listing
+      system.lastLimitation = lastLimitation
+      system.hasWaited = hasWaited
+      system.signalsTaken = signalsTaken
+      system.nestedLoopCount = nestedLoopCount
+      system.skippedAnswers = skippedAnswers
       system.pieces.skip(to: (system.base.output + done.output, system.base.error + done.error))
       system.writeCount = system.base.writes + done.writes
     }

@@ -6,7 +6,7 @@ extension System {
   /// The prefix of the disks that hold redirected output until its command ends.
   private static let parameterDisk: String = "sysctl:"
 
-  /// The parameter that a path stands for, whether or not it exists; nil for any other path.
+  /// The sysctl name for a path in `/proc/sys`, whether or not it exists; nil for any other path.
   private mutating func kernelParameter(at path: String) -> String? {
     guard machineName != nil, let name = KernelParameterFiles.name(at: absolute(path)),
       known(path) != .folder
@@ -43,36 +43,38 @@ extension System {
     guard try readKernelParameter(at: path) != nil else { return .failure(.missing) }
     // The workstation's user may write other files without sudo, but not these.
     if context.place == .workstation, context.account == nil { return .failure(.denied) }
-    let whole = absolute(path)
+    let absolutePath = absolute(path)
     let answer = ask { view, disks, user throws(FileProblem) in
-      guard user.may(.write, try view.find(whole, disks, as: user).node) else { throw .denied }
+      guard user.may(.write, try view.find(absolutePath, disks, as: user).node) else {
+        throw .denied
+      }
       return .unknown
     }
     if case .problem(let problem) = answer { return .failure(problem) }
-    let spot = FileLocation(disk: Self.parameterDisk + host, path: "/" + name)
-    empty(spot)
-    return .success(spot)
+    let location = FileLocation(disk: Self.parameterDisk + host, path: "/" + name)
+    empty(location)
+    return .success(location)
   }
 
   /// Sets the parameter that a sink writes to, if any; false when the kernel rejects the value.
   package mutating func flushKernelParameter(_ sink: Sink) throws(Halt) -> Bool {
-    guard case .file(let spot) = sink, spot.disk.hasPrefix(Self.parameterDisk), !isPreview
+    guard case .file(let location) = sink, location.disk.hasPrefix(Self.parameterDisk), !isPreview
     else { return true }
     let answer = ask { _, disks, _ throws(FileProblem) in
-      guard case .node(let node)? = disks[spot.disk, spot.path] else { return .unknown }
-      return .found(path: spot.path, node)
+      guard case .node(let node)? = disks[location.disk, location.path] else { return .unknown }
+      return .found(path: location.path, node)
     }
     guard case .found(_, let node) = answer, let text = node.text, !text.isEmpty
     else { return true }
-    empty(spot)
+    empty(location)
     guard text.first(where: { !$0.isWhitespace }).map({ $0.isNumber || $0 == "-" }) == true
     else { return false }
     let value = text.split(whereSeparator: \.isWhitespace).joined(separator: "\t")
-    return try sysctl(["-qw", "\(spot.path.dropFirst())=\(value)"]) != nil
+    return try sysctl(["-qw", "\(location.path.dropFirst())=\(value)"]) != nil
   }
 
-  private mutating func empty(_ spot: FileLocation) {
+  private mutating func empty(_ location: FileLocation) {
     if isPreview || effort.isSpent { return }
-    make(.set(spot, .node(FileNode(.text("")))))
+    make(.set(location, .node(FileNode(.text("")))))
   }
 }

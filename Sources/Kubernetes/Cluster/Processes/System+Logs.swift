@@ -1,7 +1,7 @@
 import Simulation
 
 extension System {
-  /// The lines that a container has printed in its present run, or in the one before; nil when there was none.
+  /// The log lines of a container's current or previous run; nil if there was no such run.
   package mutating func containerLog(
     node: String, pod: String, container: String, previous: Bool
   ) -> [Process.Piece]? {

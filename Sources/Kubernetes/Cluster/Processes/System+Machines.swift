@@ -1,7 +1,8 @@
 import Machines
 
 extension System {
-  /// Runs a program of a machine at this place to its end; nil where there is no network.
+  /// Runs a network tool, such as curl, at the program's place, and relays its output. Returns its
+  /// exit code, or nil if the place has no network.
   package mutating func runTool(
     _ arguments: [String], input: String
   ) throws(Halt) -> Int32? {
@@ -45,7 +46,7 @@ extension System {
     return host
   }
 
-  /// The hosts that `on` can mean by a name: `node/NAME`, `NAMESPACE/POD`, or a machine's own name.
+  /// See `World.hosts(named:)`.
   package mutating func hosts(named name: String) -> [String] {
     let world = world
     let answer = tape.perform(at: { .names(world.hosts(named: name)) })
@@ -53,7 +54,7 @@ extension System {
     return []
   }
 
-  /// Takes what was put on standard input for the line that begins now.
+  /// Returns and clears the standard input for the line that is starting.
   package mutating func takeStandardInput() -> String {
     defer { standardInput = "" }
     return standardInput
@@ -61,7 +62,7 @@ extension System {
 }
 
 extension System {
-  /// The node whose own files are mounted whole at a folder of the container; nil where none is.
+  /// The node whose root file system is mounted at a folder of the container, if any.
   package mutating func node(mountedAt folder: String) -> String? {
     let world = world
     let place = context.place
@@ -77,7 +78,7 @@ extension System {
     return nil
   }
 
-  /// The error of a kubelet's call to its runtime; nil where the runtime answers.
+  /// The error of a kubelet's call to its container runtime; nil if the runtime responds.
   package mutating func runtimeProblem(of node: String) throws(Halt) -> String? {
     let state = world.state(of: .unit("containerd", on: node))
     if case .flag(true) = tape.perform(at: { .flag(state == .hung) }) {
@@ -92,7 +93,7 @@ extension System {
       "rpc error: code = Unavailable desc = connection error: desc = \"transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: no such file or directory\""
   }
 
-  /// Why the API server cannot ask a node's kubelet; nil where it can.
+  /// See `World.kubeletProblem(of:)`.
   package mutating func kubeletProblem(of node: String) -> String? {
     let world = world
     let answer = tape.perform(at: { .names(world.kubeletProblem(of: node).map { [$0] } ?? []) })

@@ -1,9 +1,9 @@
 import Files
 
-/// Where a stream goes.
+/// The destination of an output stream.
 package enum Sink: Hashable, Sendable {
   case screen(Process.Stream)
-  /// Kept for a pipe or a substitution, by number.
+  /// The capture buffer at this index, for a pipe or a command substitution.
   case buffer(Int)
   /// Appended to a file.
   case file(FileLocation)
@@ -11,9 +11,11 @@ package enum Sink: Hashable, Sendable {
   indirect case both(Sink, Sink)
 }
 
-/// The output of a run that the world has not seen yet, in order, each piece with its stream.
+/// A run's screen output. A replay prints everything again, so this type counts bytes and keeps
+/// only the output that has not been shown yet.
 struct Pieces: Sendable {
   private var unseen: [(stream: Process.Stream, text: String)] = []
+  /// The bytes that this run has written to each stream, including replayed ones.
   private var outputs = 0
   private var errors = 0
   /// The bytes of each stream that this run, an earlier one or a pipe's preview has shown.
@@ -22,16 +24,23 @@ struct Pieces: Sendable {
   init(after progress: Process.Progress) { shown = (progress.output, progress.error) }
 
   mutating func append(_ stream: Process.Stream, _ text: String) {
-    let known = stream == .output ? shown.output - outputs : shown.error - errors
+    let alreadyShown = stream == .output ? shown.output - outputs : shown.error - errors
     if stream == .output { outputs += text.utf8.count } else { errors += text.utf8.count }
-    guard known < text.utf8.count else { return }
+    guard alreadyShown < text.utf8.count else { return }
     shown = (max(shown.output, outputs), max(shown.error, errors))
     unseen.append(
-      (stream, known == 0 ? text : String(decoding: text.utf8.dropFirst(known), as: UTF8.self)))
+      (
+        stream,
+        alreadyShown == 0
+          ? text : String(decoding: text.utf8.dropFirst(alreadyShown), as: UTF8.self)
+      ))
   }
 
   /// Continues after output that an earlier run has shown.
-  mutating func skip(to counts: (output: Int, error: Int)) { (outputs, errors) = counts }
+  mutating func skip(to counts: (output: Int, error: Int)) {
+    outputs = counts.output
+    errors = counts.error
+  }
 
   /// Shows what a preview appended to a copy. The program prints the same bytes later.
   mutating func include(preview: Pieces) {
@@ -44,7 +53,8 @@ struct Pieces: Sendable {
     return unseen
   }
 
-  /// How many bytes went to a stream: what a pipe shows line by line is later printed at once.
+  /// The bytes written to a stream. Progress is counted in bytes rather than pieces, because a
+  /// pipe's preview shows line by line what the program later prints at once.
   func count(_ stream: Process.Stream) -> Int { stream == .output ? outputs : errors }
 }
 
@@ -69,12 +79,12 @@ extension System {
     switch sink {
     case .screen(let stream): pieces.append(stream, text)
     case .buffer(let number): buffers[number] += text
-    case .file(let spot): if !text.isEmpty { append(text, to: spot) }
+    case .file(let location): if !text.isEmpty { append(text, to: location) }
     case .nowhere, .both: break
     }
   }
 
-  /// From here on, standard output is kept; `endCapture` gives it back.
+  /// Redirects standard output to a new buffer, until `endCapture` returns its contents.
   package mutating func beginCapture() {
     captured.append(outputSink)
     buffers.append("")
@@ -97,7 +107,7 @@ extension System {
   /// Where output went before the innermost capture began.
   package var sinkBelowCapture: Sink { captured.last ?? outputSink }
 
-  /// Prints a line past the innermost capture, for a pipe whose start still waits.
+  /// Prints a line of a pipe's preview to `sink`, unless that is a file.
   package mutating func show(_ line: String, beside sink: Sink) {
     if case .file = sink { return }
     write(line + "\n", to: sink)

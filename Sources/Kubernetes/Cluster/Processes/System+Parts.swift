@@ -1,9 +1,10 @@
 import Simulation
 
-/// A part of a program as far as it has come, as the tape keeps it: its outcome stands for all the answers that it has had.
+/// The saved progress of a part of a program. On the tape, it replaces the results of all calls
+/// that the part has made.
 package struct FinishedPart: Sendable {
   let outcome: any Sendable
-  /// In pages: every copy of the world that is made while the part goes on holds what had been printed by then.
+  /// Paged, because every copy of the world that is made during the part holds its output so far.
   let printed: PagedArray<Printed>
 
   struct Printed: Sendable {
@@ -12,13 +13,14 @@ package struct FinishedPart: Sendable {
   }
 }
 
-/// Parts that are done once.
+/// A *part* is a section of a program that a replay skips: the replay takes the saved outcome,
+/// prints the saved output, and continues from there. Parts cannot be nested.
 ///
-/// A loop that waits for the world needs no parts: see `Lookahead`. They are for loops that read the real disk, which no
-/// run can look past, and for steps that each need an effort limit of their own. A part that keeps its outcome goes on
-/// from there, and only prints again. No part has parts of its own.
+/// A loop that waits for the world needs no parts: see `Lookahead`. They are for loops that read
+/// the real disk, which no run can look past, and for steps that each need their own effort limit.
 extension System {
-  /// Begins a part, which may capture no output of its own; gives back where its answers begin.
+  /// Begins a part, and returns its starting position on the tape. The part must not capture
+  /// output.
   package mutating func beginPart() -> Int {
     assert(printedInPart == nil, "a part of a program began within another")
     printedInPart = PagedArray()
@@ -27,7 +29,8 @@ extension System {
     return tape.position
   }
 
-  /// The outcome that earlier runs have kept of the part that has just begun; its output is printed.
+  /// Returns the outcome that an earlier run saved for the part that has just begun, and prints the
+  /// part's output again. Returns nil if nothing was saved.
   package mutating func keptOutcome() -> (any Sendable)? {
     guard case .part(let part)? = tape.next else { return nil }
     _ = tape.perform(at: { .part(part) })
@@ -35,7 +38,7 @@ extension System {
     return part.outcome
   }
 
-  /// Lets an outcome stand for all that the part has asked and printed so far.
+  /// Saves a part's outcome and output so far, in place of its results on the tape.
   package mutating func keep(_ outcome: any Sendable, ofPartFrom start: Int) {
     let part = FinishedPart(outcome: outcome, printed: printedInPart ?? PagedArray())
     tape.fold(from: start, into: .part(part))
@@ -45,7 +48,8 @@ extension System {
 
   private static let shortPiece = 1_000
 
-  /// Remembers output of the part that runs. Short pieces are joined, but for a file's: there each is a change of its own.
+  /// Records the output of the current part. Short pieces are merged, except for writes to a file,
+  /// each of which counts as a separate change.
   mutating func notePrinted(_ text: String, to sink: Sink) {
     guard let count = printedInPart?.count else { return }
     var isFile = false

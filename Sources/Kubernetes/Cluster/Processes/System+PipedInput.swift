@@ -2,8 +2,8 @@ import Files
 
 // Input that a client pipes to the main process of a container (`docker run -i`, `kubectl run -i`).
 //
-// A command gets its whole input when it starts, so the process has to wait for the client. The client
-// says so before the container starts, by leaving its process ID in a file that no mount shows.
+// A command gets its whole input when it starts, so the process has to wait for the client. The
+// client announces itself before the container starts, by writing its process ID to a hidden file.
 extension System {
   /// The prompt of a main process that waits for all of its input rather than a line. It is never shown.
   package static let pipePrompt: String = "<stdin>"
@@ -13,9 +13,11 @@ extension System {
 
   /// In a container's main process, waits for the input that a client pipes to it; nil without such a client.
   package mutating func readPipedInput() throws(Halt) -> String? {
-    guard hasOpenInput, let spot = Self.pipe(of: context.place) else { return nil }
+    guard hasOpenInput, let location = Self.pipe(of: context.place) else { return nil }
     var isOpen: Bool = false
-    if case .node(let node)? = disks[spot.disk, spot.path], let client = Int(node.text ?? "") {
+    if case .node(let node)? = disks[location.disk, location.path],
+      let client = Int(node.text ?? "")
+    {
       isOpen = world.process(client)?.isRunning == true
     }
     guard case .flag(true) = tape.perform(at: { .flag(isOpen) }) else { return nil }
@@ -33,11 +35,12 @@ extension System {
   }
 
   private mutating func setPipe(of place: ProcessContext.Place, _ client: String) {
-    guard let spot = Self.pipe(of: place) else { return }
-    make(.set(spot, .node(FileNode(.text(client)))))
+    guard let location = Self.pipe(of: place) else { return }
+    make(.set(location, .node(FileNode(.text(client)))))
   }
 
-  /// Leaves out the node, because a pod has none when its client opens the pipe.
+  /// The location of the hidden file. It omits the node, because a pod has none yet when its client
+  /// opens the pipe.
   private static func pipe(of place: ProcessContext.Place) -> FileLocation? {
     guard case .container(_, let pod, let name) = place else { return nil }
     return FileLocation(disk: "pipes", path: "/\(pod).\(name)")

@@ -9,8 +9,8 @@ extension System {
   /// A program cannot look ahead past the disk, so one wait per file would cost quadratic time.
   package mutating func prefetch(_ paths: [String]) throws(Halt) {
     guard paths.count >= Self.smallestBatch else { return }
-    let wanted = paths.filter { known($0) == nil }.map { World.diskPath(absolute($0)) }
-    for (path, file) in zip(wanted, try diskFiles(wanted)) { prefetched[path] = file }
+    let diskPaths = paths.filter { known($0) == nil }.map { World.diskPath(absolute($0)) }
+    for (path, file) in zip(diskPaths, try diskFiles(diskPaths)) { prefetched[path] = file }
   }
 
   mutating func diskFile(_ path: String) throws(Halt) -> SyscallResult {

@@ -19,7 +19,7 @@ extension System {
     return []
   }
 
-  /// ssh's message where a host cannot be logged in to; nil where it can.
+  /// See `World.loginProblem(of:)`.
   package mutating func loginProblem(of host: String) -> String? {
     let world = world
     let answer = tape.perform(at: { .text(world.loginProblem(of: host)) })
@@ -27,23 +27,23 @@ extension System {
     return nil
   }
 
-  /// The processes that one sees here.
+  /// The processes that are visible at the program's place.
   package mutating func processTable() -> [ProcessEntry] {
     let world = world
     let place = context.place
     let pid = pid
     let running = running
     let answer = tape.perform(at: {
-      var seen = world
-      // The record of this program is from before it came here.
-      seen.processes[pid].running = running
-      return .table(seen.processTable(at: place))
+      var copy = world
+      // The world has this process's commands only as of its previous run.
+      copy.processes[pid].running = running
+      return .table(copy.processTable(at: place))
     })
     if case .table(let table) = answer { return table }
     return []
   }
 
-  /// The services of the machine.
+  /// The systemd units of the program's machine.
   package mutating func units() -> [MachineUnit] {
     guard let name = machineName else { return [] }
     let world = world
@@ -52,13 +52,13 @@ extension System {
     return []
   }
 
-  /// Starts or stops a service of the machine.
+  /// Starts or stops a systemd unit of the program's machine.
   package mutating func set(unit: String, running: Bool) throws(Halt) {
     guard let name = machineName else { return }
     _ = try perform(.unit(unit, host: name, running: running))
   }
 
-  /// Sends a signal to a process by the number that it has here; false where there is none.
+  /// Sends a signal to a PID in this place's process table. Returns false if there is no such PID.
   package mutating func signal(number: Int, _ name: String) throws(Halt) -> Bool {
     if case .flag(let flag) = try perform(.signalNumber(number, context.place, name)) {
       return flag
@@ -66,7 +66,7 @@ extension System {
     return false
   }
 
-  /// Memory of the machine: all of it, and what is used.
+  /// The machine's total and used memory, in bytes.
   package mutating func memory() -> (total: Int64, used: Int64) {
     let world = world
     let place = context.place
@@ -78,7 +78,7 @@ extension System {
     return (numbers[0], min(numbers[0], numbers[1]))
   }
 
-  /// The log lines of a machine's service, and of the supervisor about it, each with its time.
+  /// The journal of a unit on the program's machine, including systemd's lines about it.
   package mutating func log(ofUnit unit: String) -> [(at: Instant, text: String)] {
     guard let host = machineName else { return [] }
     let world = world
@@ -89,14 +89,14 @@ extension System {
 }
 
 extension World {
-  /// Memory of the machine that a place is on, which a container sees all of whatever its limit.
+  /// The total and used bytes of a place's machine. A container sees these, whatever its limit.
   func machineMemory(at place: ProcessContext.Place) -> (total: Int64, used: Int64) {
     let table = processTable(at: Place(machine: place.machineName))
     let used = table.reduce(Int64(180 << 20)) { $0 + $1.memory }
     return (capacity("memory", at: place) ?? 16 << 30, used)
   }
 
-  /// The processors of the machine that a place is on.
+  /// The number of CPUs of a place's machine.
   func processors(at place: ProcessContext.Place) -> Int64 {
     capacity("cpu", at: place) ?? 4
   }
@@ -109,6 +109,7 @@ extension World {
     }
   }
 
+  /// Builds a unit's journal in time order, as `journalctl -u` shows it.
   func log(ofUnit name: String, on host: String) -> [Process.Piece] {
     guard let unit = UnitTable.units(of: host, self).first(where: { $0.name == name }) else {
       return []
@@ -127,16 +128,16 @@ extension World {
       lines += kubeletLog(host, pid: pid)
       lines += unitLog.runtimeComplaints(on: host, pid: pid, until: now)
     }
-    for said in unitLog.lines where said.unit == name && said.host == host {
-      if said.isWhole {
-        lines.append(line(said.text, said.at))
+    for entry in unitLog.lines where entry.unit == name && entry.host == host {
+      if entry.isWhole {
+        lines.append(line(entry.text, entry.at))
         continue
       }
-      let stamp = Timestamp(microseconds: said.at.unixMicroseconds).klogText
+      let stamp = Timestamp(microseconds: entry.at.unixMicroseconds).klogText
       lines.append(
         line(
-          "\(name)[\(pid(said.at))]: E\(stamp)    \(pid(said.at)) file.go:104] \(said.text)",
-          said.at)
+          "\(name)[\(pid(entry.at))]: E\(stamp)    \(pid(entry.at)) file.go:104] \(entry.text)",
+          entry.at)
       )
     }
     return lines.enumerated().sorted {

@@ -5,7 +5,8 @@ extension System {
   /// How long a client such as kubectl takes to start and send its first request.
   private static let startUpTime = Milliseconds(100)
 
-  /// Lets the cluster react to the line's earlier commands while a client starts. The time is skipped if nothing is due in it.
+  /// Lets the cluster react to the line's earlier commands while a client starts. The delay is
+  /// skipped if no event is due during it.
   package mutating func startClient() throws(Halt) {
     guard context.switches.hasRealisticDelays else { return }
     let isDue: Bool =
@@ -13,7 +14,7 @@ extension System {
     if case .flag(true) = tape.perform(at: { .flag(isDue) }) { try sleep(Self.startUpTime) }
   }
 
-  /// Runs another line to its end at another place: `kubectl exec`, `on HOST`.
+  /// Runs a line to completion in another context, as `kubectl exec` and `on HOST` do.
   ///
   /// - Parameter isChild: true to pass on the current folder and the exported variables.
   package mutating func run(_ line: String, in other: ProcessContext, isChild: Bool = false)
@@ -53,46 +54,51 @@ extension System {
     guard case .session(let fresh, let container) = answer else {
       preconditionFailure("no session")
     }
-    let beforeEntered = entered
+    let outerEntered = entered
     entered = container.map { (place, $0) }
-    let before = context
-    let beforeSession = session
-    let beforeRunning = running
+    let outerContext = context
+    let outerSession = session
+    let outerRunning = running
     context = other
     self.place = place
-    let outer = (outputSink, errorSink, depth: depth, conversations, captures: captured.count)
-    let beforeTraps = outerTraps
-    outerTraps = beforeTraps ?? session.traps
+    let outer = (
+      outputSink: outputSink, errorSink: errorSink, depth: depth, conversations: conversations,
+      captures: captured.count
+    )
+    let savedTraps = outerTraps
+    outerTraps = savedTraps ?? session.traps
     session = fresh
     depth += 1
     defer {
       depth = outer.depth
-      outerTraps = beforeTraps
-      context = before
-      session = beforeSession
-      entered = beforeEntered
+      outerTraps = savedTraps
+      context = outerContext
+      session = outerSession
+      entered = outerEntered
     }
     do throws(Halt) {
       let result = try work(&self)
       if lostPlace != nil { throw .killed }
-      self.place = before.place
-      running = beforeRunning
+      self.place = outerContext.place
+      running = outerRunning
       return result
     } catch {
       // Restore only on exit: a suspended program is still on the other machine or in the other container.
       guard case .exit = error else { throw error }
-      self.place = before.place
-      running = beforeRunning
-      guard lostPlace == place, before.place != place else { throw error }
-      // A killed program restores nothing itself.
+      self.place = outerContext.place
+      running = outerRunning
+      guard lostPlace == place, outerContext.place != place else { throw error }
+      // A killed program cannot clean up, so restore its redirections here.
       while captured.count > outer.captures { _ = endCapture() }
-      (outputSink, errorSink, _, conversations, _) = outer
+      outputSink = outer.outputSink
+      errorSink = outer.errorSink
+      conversations = outer.conversations
       lostPlace = nil
       throw .killed
     }
   }
 
-  /// Starts a program in the background and gives back its number.
+  /// Starts a background job and returns its process ID.
   package mutating func spawn(_ line: String) throws(Halt) -> Int {
     // A job does not inherit the jobs or the exit trap of its shell.
     var session = session
@@ -105,7 +111,7 @@ extension System {
     return pid
   }
 
-  /// Waits for a program's end; nil when a signal came first.
+  /// Waits for a process to exit. Returns nil if a signal interrupts the wait.
   package mutating func end(
     of pid: Int
   ) throws(Halt) -> (status: Int32, output: String, error: String)? {
@@ -115,14 +121,14 @@ extension System {
     return nil
   }
 
-  /// True while a program runs, as of this point of the caller.
+  /// True if a process is running at this point of the caller's run.
   package mutating func isRunning(_ pid: Int) -> Bool {
     let isRunning = world.processes.indices.contains(pid) && world.processes[pid].isRunning
     if case .flag(let flag) = tape.perform(at: { .flag(isRunning) }) { return flag }
     return false
   }
 
-  /// The end of a program, without a wait for it; nil while it runs.
+  /// The exit code and output of a process, without waiting; nil while it runs.
   package mutating func pastEnd(of pid: Int) -> (status: Int32, output: String, error: String)? {
     if isRunning(pid) { return nil }
     guard world.processes.indices.contains(pid) else { return (127, "", "") }
@@ -130,7 +136,7 @@ extension System {
     return (process.exitStatus ?? 0, process.text(.output), process.text(.error))
   }
 
-  /// A signal that came since the last look, by name; only for programs that trap.
+  /// The name of the next unhandled signal. Only signals that the program traps are queued.
   package mutating func nextSignal() -> String? {
     let world = world
     let pid = pid
@@ -151,10 +157,10 @@ extension System {
     return world.visibleNumber(of: pid, level: max(0, levels - 1), at: context.place)
   }
 
-  /// The number by which a program is known at its place.
+  /// The PID that a process has in the process table of this place.
   package func visibleNumber(of pid: Int) -> Int { world.visibleNumber(of: pid, at: context.place) }
 
-  /// Sends a signal to another program; false when there is none.
+  /// Sends a signal to another process. Returns false if it is not running.
   package mutating func signal(_ pid: Int, _ name: String) throws(Halt) -> Bool {
     if case .flag(let flag) = try perform(.signal(pid, name)) { return flag }
     return false

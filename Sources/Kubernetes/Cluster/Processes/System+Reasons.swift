@@ -1,10 +1,10 @@
 extension System {
-  /// States why the program is about to fail, where it knows more than its error says.
+  /// Records why the program is about to fail, for `why`, if it knows more than its error says.
   package mutating func explain(_ reason: Reason?) {
     if let reason { reasons = reasons.suffix(5) + [reason] }
   }
 
-  /// States that the cause of the failure is whatever is wrong with these subjects.
+  /// Records that the failure is caused by whatever is wrong with these subjects.
   package mutating func explain(blockedBy subjects: Reason.Subject...) {
     explain(Reason(.command, .symptom, .none).blocked(by: subjects))
   }

@@ -3,7 +3,7 @@ import Servers
 import Simulation
 
 extension System {
-  /// Runs a server in the container until it ends; gives back at once where it goes on in the background.
+  /// Runs a server until it exits or daemonizes, and returns the exit code.
   package mutating func serve(_ words: [String]) throws(Halt) -> Int32 {
     let isRedirected: Bool = [outputSink, errorSink].contains {
       if case .screen = $0 { false } else { true }
@@ -25,7 +25,7 @@ extension System {
     return world.runtimeContainer(at: place)
   }
 
-  /// True when a program is the one that the container's image is made for.
+  /// True if `name` is the main program of the container's image.
   package func hasOwnProgram(_ name: String) -> Bool {
     container(at: context.place)?.image?.owns(FilePath.split(name).name) ?? false
   }
@@ -67,12 +67,12 @@ extension System {
       .map(SystemRelease.init)
   }
 
-  /// True in the main process of a container, outside a shell prompt, where nobody presses Ctrl-C.
+  /// True in a container's main process outside an interactive shell, where Ctrl-C cannot occur.
   package var isUnattended: Bool { world.process(pid)?.role == .container && conversations == 0 }
 }
 
 extension World {
-  /// Starts a server for a program, which waits until it ends.
+  /// Starts a server for process `pid`, which waits until the server exits or daemonizes.
   mutating func startServer(
     _ words: [String], at place: ProcessContext.Place, _ session: ShellSession,
     isRedirected: Bool, for pid: Int, cause: EventID
@@ -111,7 +111,7 @@ extension World {
     tell(start.log, of: pid)
   }
 
-  /// Puts what a server says where the program that waits for it prints.
+  /// Adds a server's log lines to the output of the process that waits for it.
   mutating func tell(_ lines: [ServerHost.LogPiece], of pid: Int) {
     for line in lines {
       keep(

@@ -53,7 +53,7 @@ extension System {
     _ folders: [String], into disk: inout DiskSurvey, matching glob: String, search: String = ""
   ) throws(Halt) -> [String] {
     guard context.place == .workstation else { return [] }
-    // `/`, `/tmp` and their like belong to the workstation, so the real ones are not listed.
+    // Top-level directories such as `/tmp` are simulated, so the real ones are not listed.
     let all: [String] = folders.map(absolute).filter { $0.dropFirst().contains("/") }
     var pending: ArraySlice<String> = all[...]
     var subfolders: [String] = []
@@ -80,21 +80,22 @@ extension System {
   package mutating func node(
     at path: String, followsLast: Bool = true, or disk: DiskSurvey
   ) -> Result<FileNode, FileProblem> {
-    let own: Result<FileNode, FileProblem> = node(at: path, followsLast: followsLast)
-    guard case .failure(.missing) = own, let found = disk.nodes[absolute(path)], known(path) == nil
-    else { return own }
+    let simulated: Result<FileNode, FileProblem> = node(at: path, followsLast: followsLast)
+    guard case .failure(.missing) = simulated, let found = disk.nodes[absolute(path)],
+      known(path) == nil
+    else { return simulated }
     return found
   }
 
   /// Like `names(in:)`, with the disk's entries that have not been removed.
   package mutating func names(in path: String, or disk: DiskSurvey) -> [String]? {
-    let whole: String = absolute(path)
-    let own: [String]? = names(in: path)
-    guard let found = disk.names[whole] else {
-      return own ?? ((try? disk.nodes[whole]?.get())?.isFolder == true ? [] : nil)
+    let absolutePath: String = absolute(path)
+    let simulated: [String]? = names(in: path)
+    guard let found = disk.names[absolutePath] else {
+      return simulated ?? ((try? disk.nodes[absolutePath]?.get())?.isFolder == true ? [] : nil)
     }
-    let present: [String] = found.filter { known(whole + "/" + $0) != .removed }
-    return Array(Set(present + (own ?? []))).sortedByBytes()
+    let present: [String] = found.filter { known(absolutePath + "/" + $0) != .removed }
+    return Array(Set(present + (simulated ?? []))).sortedByBytes()
   }
 
   /// Keeps the disk's files out of a removed folder, even if it is created again.

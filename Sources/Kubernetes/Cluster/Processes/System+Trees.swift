@@ -1,22 +1,23 @@
 import Files
 
-// Whole folders, as `tar` and `docker cp` read and write them.
+// Reading and writing directory trees, for `tar` and `docker cp`.
 extension System {
-  /// The file or folder at a path with all that is below it, by paths within it (its own is empty); none where there is
-  /// nothing.
+  /// The file or directory at a path and everything below it. Entries have relative paths, so the
+  /// root's path is empty. The result is empty if the path does not exist.
   package mutating func files(below path: String) throws(Halt) -> [TarArchive.Entry] {
-    let whole = absolute(path)
+    let absolutePath = absolute(path)
     var found: [TarArchive.Entry] = []
-    let (folder, name) = FilePath.split(whole)
-    let mode = known(whole) == nil ? try diskModes(in: folder)[name] : nil
-    try walking(whole, for: .copying) { system throws(Halt) in
-      try system.collect(whole, "", &found, depth: 0, mode: mode)
+    let (folder, name) = FilePath.split(absolutePath)
+    let mode = known(absolutePath) == nil ? try diskModes(in: folder)[name] : nil
+    try walking(absolutePath, for: .copying) { system throws(Halt) in
+      try system.collect(absolutePath, "", &found, depth: 0, mode: mode)
     }
     return found
   }
 
   private mutating func collect(
-    _ path: String, _ inside: String, _ found: inout [TarArchive.Entry], depth: Int, mode: UInt16?
+    _ path: String, _ relativePath: String, _ found: inout [TarArchive.Entry], depth: Int,
+    mode: UInt16?
   ) throws(Halt) {
     guard depth < 40, found.count < 20_000 else { return }
     try spend()
@@ -24,7 +25,7 @@ extension System {
     if case .success(let known) = self.node(at: path, followsLast: false) {
       node = known
     } else {
-      // On the learner's machine it may lie on the disk outside.
+      // On the workstation, the path may exist on the real disk.
       switch try content(at: path) {
       case .file(let content): node = FileNode(content, mode: mode)
       case .folder: node = FileNode(.folder, mode: mode)
@@ -34,7 +35,7 @@ extension System {
         node = FileNode(.folder, mode: mode)
       }
     }
-    found.append(TarArchive.Entry(inside, node))
+    found.append(TarArchive.Entry(relativePath, node))
     guard node.isFolder else { return }
     let children = try entries(in: path)
     let modes = try diskModes(in: path)
@@ -42,28 +43,34 @@ extension System {
     for entry in children {
       let next = (path == "/" ? "" : path) + "/" + entry.name
       try collect(
-        next, inside.isEmpty ? entry.name : inside + "/" + entry.name, &found, depth: depth + 1,
+        next, relativePath.isEmpty ? entry.name : relativePath + "/" + entry.name, &found,
+        depth: depth + 1,
         mode: modes[entry.name])
     }
   }
 
-  /// Puts files under a path; those that are there already are written anew. Gives back what went wrong, and where.
+  /// Writes entries below a path, replacing existing files. Returns the first path that failed,
+  /// with its error.
+  /// - Parameters:
+  ///   - keepsOwners: true to give the files the owners of the entries.
+  ///   - keepsModes: true to leave the modes of existing files unchanged.
   package mutating func write(
     _ entries: [TarArchive.Entry], below path: String, keepsOwners: Bool, keepsModes: Bool = false
   ) -> (path: String, problem: FileProblem)? {
-    let whole = absolute(path)
+    let root = absolute(path)
+    let prefix = root == "/" ? "" : root
     for entry in entries {
-      let place = entry.path.isEmpty ? whole : (whole == "/" ? "" : whole) + "/" + entry.path
-      let keepsMode: Bool = keepsModes && realPath(place) != nil
+      let destination = entry.path.isEmpty ? root : prefix + "/" + entry.path
+      let keepsMode: Bool = keepsModes && realPath(destination) != nil
       let problem: FileProblem? =
         switch entry.node.content {
-        case .text, .deferred: writeFile(place, content: entry.node.content)
-        case .folder: makeFolder(place)
-        case .link: make(entry.node.content, at: place)
+        case .text, .deferred: writeFile(destination, content: entry.node.content)
+        case .folder: makeFolder(destination)
+        case .link: make(entry.node.content, at: destination)
         }
-      if let problem, problem != .exists { return (place, problem) }
+      if let problem, problem != .exists { return (destination, problem) }
       if case .link = entry.node.content { continue }
-      _ = changeNode(at: place) { node in
+      _ = changeNode(at: destination) { node in
         if !keepsMode { node.mode = entry.node.mode }
         if keepsOwners {
           node.user = entry.node.user

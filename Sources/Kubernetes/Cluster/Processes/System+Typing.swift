@@ -1,7 +1,8 @@
 import Simulation
 
 extension System {
-  /// The next line that is typed for the program, after a prompt; nil at the end of input, and where nobody types.
+  /// Shows a prompt and reads a typed line. Returns nil at the end of input, or if the program is
+  /// not interactive.
   package mutating func readLine(prompt: String) throws(Halt) -> String? {
     guard context.isInteractive else { return nil }
     guard case .input(let text) = try perform(.input(prompt: prompt)) else {
@@ -10,7 +11,8 @@ extension System {
     return text
   }
 
-  /// The number of the program that a container was started for; nil where none of it runs.
+  /// The ID of a container's main process, and the number of output pieces in its log so far; nil
+  /// if it has no running main process.
   package mutating func mainProgram(
     of place: ProcessContext.Place
   ) -> (pid: Int, printed: Int)? {
@@ -36,21 +38,22 @@ extension System {
     return false
   }
 
-  /// Waits for what another program prints beyond so many pieces, for its end, or until it reads a line.
+  /// Waits until a process has more than `seen` pieces of output or exits, or, if `forInput` is
+  /// set, until it reads a line.
   package mutating func attached(
     to pid: Int, seen: Int, forInput: Bool
   ) throws(Halt) -> AttachedNews {
-    guard case .attached(let news) = try perform(.attach(pid, seen: seen, forInput: forInput))
+    guard case .attached(let update) = try perform(.attach(pid, seen: seen, forInput: forInput))
     else { preconditionFailure("an attachment was answered by something else") }
-    return news
+    return update
   }
 
-  /// Gives another program the line that it waits for, or the end of its input.
+  /// Sends a line, or end of input for nil, to a process that is reading.
   package mutating func feed(_ text: String?, to pid: Int) throws(Halt) {
     _ = try perform(.feed(pid, text))
   }
 
-  /// Why a container's runtime cannot start a program; nil where the container has it (runc's words).
+  /// runc's error if it cannot execute a program in a container; nil if it can.
   package mutating func startProblem(
     of program: String, at place: ProcessContext.Place
   ) -> String? {
@@ -82,14 +85,15 @@ extension System {
     return false
   }
 
-  /// The system whose tools the program runs among: its container's image decides, machines have Debian.
+  /// The base system that provides the program's tools: that of its container's image, or Debian on
+  /// a machine.
   package var imageBase: ImageBase {
     container(at: context.place)?.image?.base ?? .debian
   }
 }
 
 extension World {
-  /// Why runc cannot run a further program in a container; nil if it can.
+  /// runc's error if it cannot execute a program in a container; nil if it can.
   fileprivate func startProblem(of program: String, at place: ProcessContext.Place) -> String? {
     let lookup: ProgramLookup = programLookup(at: place)
     if let (path, problem) = lookup.problem(program) {

@@ -6,15 +6,58 @@ import Simulation
 import Store
 import Tree
 
-/// The system calls of a program: call the API server, wait, read and write files, print.
+/// The system calls of a simulated program, and the state of one run of that program.
 ///
-/// A program may be run many times over the same answers, so everything it learns comes through here.
+/// A program, such as kubectl or sh, is sequential code with no thread or stack of its own. Its
+/// state is its arguments plus a *tape*, the list of results that its calls have received, so it
+/// can be copied, rewound or stopped at any point. To resume it, the world creates a new `System`
+/// and runs the program again from the beginning. Each call that has a result on the tape returns
+/// at once, and the first call without one throws `Halt.suspended`. A program that sends two
+/// requests therefore runs three times. `Lookahead` and `NestedLoop` explain how long programs
+/// avoid quadratic cost.
+///
+/// Every program must follow these rules:
+/// - Get all information through `System`, including the time. Given the same tape, a run must make
+///   the same calls. To read `world`, use `tape.perform(at:)`, which records the value.
+/// - Let `Halt.suspended` propagate. `System` recognizes the output and file writes of earlier runs
+///   and does not repeat them.
+/// - Parse input with `parsed`, which reuses the result of the previous run.
+/// - Do not rely on stack unwinding, because a program that looks ahead waits without throwing. If
+///   a `defer` or `catch` around a call changes `System`, declare that change before the call, as
+///   the users of `visibleRunning` and `pipeReaders` do.
+///
+/// A whole line or script is one process. To end a single command in it, the world completes the
+/// command's pending call with `.stopped`, or with `.lost` if the command's container is gone.
+/// Before the console stops a waiting command, it runs a copy of the world forward to see whether
+/// the command would end by itself.
+///
+/// On the workstation, a path that the simulation lacks is read from the learner's *real disk*:
+/// - A program cannot look ahead past such a read, so use `prefetch` to read many files with a
+///   single wait.
+/// - To get only names and sizes, use `survey`, which puts no file contents in the transcript.
+/// - Read a folder inside `walking`, which tells the read policy why the files are needed.
+/// - A copied disk file becomes a `DeferredFile`, whose contents enter the transcript only when
+///   `FileNode.text` or `find` reads them. Code that only copies, measures or compares files must
+///   therefore use `content`, or a `FileNode`'s `size`, `isFile` or `fingerprint`. A `DeferredFile`
+///   is the only mutable object that copies of a world share. Replay stays deterministic because
+///   every read returns the same result as the first.
+///
+/// The extensions, by group:
+/// - Replay: `+Effort`, `+Deadline`, `+Iterations`, `+Parts`, `Lookahead`, `ParsedInputs`
+/// - Streams: `+Output`, `+Typing`, `+PipedInput`, `+Editing`, `PipeReader`
+/// - Files: `+Files` (reading), `+FileWriting`, `+Trees`, and, for the real disk, `+Survey`,
+///   `+Prefetch` and `DiskWalk`
+/// - Processes and machines: `+Programs`, `+Processes`, `+Servers`, `+Machines`, `+Accounts`
+/// - Records for `why`: `+Reasons`, `CommandFailure`, `ClientNote`
+/// - Calls for one client or area: the folders `Docker`, `ControlPlane`, `Installation`, `Runtime`,
+///   `HTTP`, `Internet` and `Usage`
 package struct System: Sendable {
-  /// Where it runs; `run(_:in:)` runs another line elsewhere.
+  /// The place and user of the current command. `within` and `run(_:in:)` switch to another
+  /// context.
   package var context: ProcessContext
   /// The shell's state; kept for the next line typed on the same machine or in the same container.
   package var session: ShellSession
-  /// The world as it is now, for what is answered on the spot and kept on the tape.
+  /// The current world. It differs between replays, so record on the tape whatever is read from it.
   var world: World { _read { yield sharedWorld.wrappedValue } }
   var sharedWorld: Shared<World>
   var tape: Tape<Syscall, SyscallResult>
@@ -24,40 +67,43 @@ package struct System: Sendable {
   /// Where standard output and standard error go now.
   package var outputSink = Sink.screen(.output)
   package var errorSink = Sink.screen(.error)
+  /// The contents of the open captures, outermost first.
   var buffers: [String] = []
+  /// The output sink that each open capture replaced.
   var captured: [Sink] = []
   var pieces: Pieces
-  /// Reported since the previous result.
+  /// The limitations reported since the previous `RunResult`.
   var limitations: [Limitation] = []
-  /// Left since the previous result.
+  /// The client notes recorded since the previous `RunResult`.
   var newNotes: [any ClientNote] = []
-  /// What the program has stated about its failures in this run.
+  /// The reasons that the program has given for its failures in this run.
   package var reasons: [Reason] = []
   package var failure: CommandFailure?
-  /// The latest failure that a script has shown and not tested.
+  /// The latest failure whose error a script has shown without testing the command's exit code.
   package var untestedFailure: CommandFailure?
   package var listing: DirectoryListing?
   /// The arguments of the command that runs now.
   package var operands: ArraySlice<String> = []
   /// A path that the current command on a node has named and not found.
   package var missingMachinePath: Shared<String>?
-  /// The limitation that was reported since the last call: the program has not gone on past it.
+  /// The limitation reported since the last system call, if any. A failure now is attributed to it.
   var lastLimitation: Shared<Limitation>?
   /// The readers of the pipes that the program writes to, outermost first.
   package var pipeReaders: [PipeReader] = []
   /// Nil when the run stops at its first unanswered call.
   var lookahead: Lookahead?
-  /// The output of the part that is to be done once and runs now; nil outside of such parts.
+  /// The output of the current part (see `beginPart`); nil outside a part.
   var printedInPart: PagedArray<FinishedPart.Printed>?
-  /// New changes of files in order; the world makes them when the run stops.
+  /// The file changes that are new in this run, in order. The world applies them when the run
+  /// stops.
   var writes: [FileChange] = []
   /// The number of file changes in this run, including replayed ones.
   var writeCount: Int = 0
   /// The places at which this run has made new changes.
   var writtenPlaces: [ProcessContext.Place] = []
-  /// The world's disks with what this run has changed.
+  /// The world's disks, including this run's changes.
   var disks: Disks
-  /// The file tree that was looked at last.
+  /// A cache of the file system view that was used last.
   var seenFiles: SeenFiles?
   /// Disk files that were read in a batch and not used yet, by path.
   var prefetched: [String: SyscallResult] = [:]
@@ -65,21 +111,24 @@ package struct System: Sendable {
   let earlierInputs: ParsedInputs?
   var parsedInputs: ParsedInputs?
   var diskWalk: DiskWalk?
-  /// If set, these files stand in for the real disk, by absolute path.
+  /// If set, these files replace the real disk, by absolute path.
   var diskCopy: [String: FileNode.Content]?
+  /// The output and file changes that earlier runs have already applied.
   var progress: Process.Progress
-  /// Signals that were taken, since the world's beginning.
+  /// The number of signals that the process has handled.
   var signalsTaken: Int
+  /// The value of `signalsTaken` at the start of the tape.
   private(set) var baseSignals: Int
   /// The effort that this run has spent so far.
   package var effort: Effort
   /// The steps of `effort` that earlier results of this run account for.
   var reportedEffort: Int = 0
-  /// The moment at which `timeout` ends the command that runs, and whether it has come.
+  /// The time at which `timeout` ends the current command.
   var deadline: Instant?
-  /// Commands that run within others at this point.
+  /// The nesting depth of commands, which `enterLevel` limits.
   var levels = 0
-  /// Programs inside of programs, whose loops are `NestedLoop`s.
+  /// The number of enclosing `limit` and `within` calls. If it is not zero, a loop cannot make a
+  /// checkpoint and must use a `NestedLoop`.
   package var depth = 0
   /// The number of nested interactive shells.
   package var conversations = 0
@@ -97,10 +146,11 @@ package struct System: Sendable {
   var commandHasNote: Bool = false
   /// True during a preview, which has no effects: a pipe's last command shows output while its first still waits.
   package var isPreview = false
+  /// True once `deadline` has passed.
   var isOverdue = false
   /// True after Ctrl-C has ended a line of an interactive shell. Every command fails until its next prompt.
   package var isCancelled: Bool = false
-  /// The processes that this program consists of now, outermost first.
+  /// The chain of commands that the program is running, outermost first.
   package var running: [RunningProgram] = []
   /// The `while` and `until` loops that the program is in, outermost first.
   package var loops: [RunningLoop] = []
@@ -115,9 +165,11 @@ package struct System: Sendable {
   private(set) var hasCheckpointed: Bool = false
   /// True when this run has made the next replay short, so that it needs no `Lookahead`.
   var hasShortTape: Bool = false
-  /// The nested loops that were entered since the checkpoint, and the answers that their saved iterations replace.
+  /// The number of nested loops entered since the checkpoint.
   var nestedLoopCount: Int = 0
+  /// The number of results by which saved iterations have shortened the tape.
   var skippedAnswers: Int = 0
+  /// The output and file changes that this run produced before its latest checkpoint.
   private(set) var base = Process.Progress()
 
   init(_ process: Process, _ world: World) {
@@ -140,6 +192,8 @@ package struct System: Sendable {
     effort = Effort(pods: process.peakPodCount)
   }
 
+  /// Returns the result of a call from the tape or from a lookahead, or suspends the program. Also
+  /// throws if the result ends the current command.
   mutating func perform(_ call: Syscall) throws(Halt) -> SyscallResult {
     if isPreview || lookahead?.isAbandoned == true { throw .suspended }
     effort.ask()
@@ -165,13 +219,15 @@ package struct System: Sendable {
     return answer
   }
 
-  /// Ends what waits, because nobody reads its output any more; the program goes on behind it.
+  /// Interrupts the pending call because its output has no reader anymore. The program continues
+  /// after the interrupted command.
   package mutating func breakPipe() {
     if tape.pending?.isExternal == false { hasWaited = true }
     tape.settle(.interrupted)
   }
 
-  /// Sends a request and waits for the answer.
+  /// Sends a request to the API server and waits for the response. The default user, admin, is
+  /// replaced by the context's user.
   package mutating func request(_ request: Request) throws(Halt) -> Response {
     var request = request
     request.user = request.user == .admin ? context.user : request.user
@@ -181,21 +237,21 @@ package struct System: Sendable {
     return response
   }
 
-  /// Waits for the next event of a watch; nil when the instant has come first.
+  /// Waits for the next event of a watch. Returns nil if `until` passes first.
   package mutating func nextEvent(
     _ watch: WatchID, until: Instant? = nil, for purpose: WatchPurpose = .condition
   ) throws(Halt) -> WatchEvent? {
-    guard case .event(let notice) = try perform(.nextEvent(watch, until: until, purpose)) else {
+    guard case .event(let event) = try perform(.nextEvent(watch, until: until, purpose)) else {
       return nil
     }
-    return notice
+    return event
   }
 
   package mutating func sleep(_ time: Milliseconds) throws(Halt) {
     _ = try perform(.sleep(time, isWork: false))
   }
 
-  /// Keeps a processor busy for a while.
+  /// Like `sleep`, but uses a CPU meanwhile.
   package mutating func work(_ time: Milliseconds) throws(Halt) {
     _ = try perform(.sleep(time, isWork: true))
   }
@@ -209,9 +265,9 @@ package struct System: Sendable {
     return instant
   }
 
-  /// The kinds that the API server knows at this point; custom ones come and go.
+  /// The kinds that the API server serves at this point of the program, including custom resources.
   package mutating func kinds() -> [any KindType] {
-    // A copy of the world would cost more than all the rest: this is called for every object of a line.
+    // This runs for every object of a line, so it avoids copying the world.
     let changes = world.api.discovery.count
     guard case .number(let count) = tape.perform(at: { .number(changes) }) else {
       preconditionFailure("discovery was answered by something else")
@@ -228,7 +284,7 @@ package struct System: Sendable {
     container(at: context.place)?.address ?? world.address(of: context.place)
   }
 
-  /// A file that was written in the world; nil where only the disk may have it.
+  /// The text of a file in the simulated file system. It never reads the real disk.
   package mutating func worldFile(_ path: String) -> String? {
     guard case .file(let node)? = known(path) else { return nil }
     return node.text
@@ -236,13 +292,13 @@ package struct System: Sendable {
 
   // MARK: Checkpoints
 
-  /// The state to go on from, where the program has left one.
+  /// The saved state to resume from, if any. Only the outermost program gets it.
   package mutating func takeCheckpoint() -> (any ProgramState)? { depth == 0 ? checkpoint : nil }
 
   /// True when a checkpoint here would be valid (no output is being captured for another program) and useful.
   package var canCheckpoint: Bool { captured.isEmpty && depth == 0 && tape.hasUsed }
 
-  /// From here on the program goes on from `state` when it is resumed; earlier answers are dropped.
+  /// Saves `state` as the point from which later runs start, and drops the tape up to here.
   package mutating func checkpoint(_ state: any ProgramState) {
     guard canCheckpoint else { return }
     checkpoint = state

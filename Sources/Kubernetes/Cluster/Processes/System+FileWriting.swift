@@ -1,0 +1,184 @@
+import Files
+
+// Changing files and directories. Changes affect only the simulated disks, never the real disk.
+extension System {
+  /// Creates or replaces a file. Like the other functions that change files, it returns the error,
+  /// or nil on success.
+  @discardableResult
+  package mutating func writeFile(_ path: String, _ text: String) -> FileProblem? {
+    writeFile(path, content: .text(text))
+  }
+
+  @discardableResult
+  package mutating func writeFile(_ path: String, content: FileNode.Content) -> FileProblem? {
+    let absolutePath = absolute(path)
+    let time = world.now.unixSeconds
+    return change(at: absolutePath, content) { view, disks, user throws(FileProblem) in
+      try view.write(absolutePath, content: content, disks, as: user, time: time)
+    }
+  }
+
+  @discardableResult
+  package mutating func makeFolder(_ path: String) -> FileProblem? { make(.folder, at: path) }
+
+  /// Creates a directory and any missing parents, as `mkdir -p` does.
+  @discardableResult
+  package mutating func makeFolders(_ path: String) -> FileProblem? {
+    var folder = ""
+    for part in absolute(path).split(separator: "/") {
+      folder += "/" + part
+      if known(folder) != .folder, let problem = makeFolder(folder) { return problem }
+    }
+    return nil
+  }
+
+  /// Creates a directory or a link. Fails if the path exists.
+  package mutating func make(_ content: FileNode.Content, at path: String) -> FileProblem? {
+    let absolutePath = absolute(path)
+    let time = world.now.unixSeconds
+    return change(at: absolutePath, content) { view, disks, user throws(FileProblem) in
+      try view.make(content, at: absolutePath, disks, as: user, time: time)
+    }
+  }
+
+  @discardableResult
+  package mutating func removeFile(_ path: String) -> FileProblem? {
+    let absolutePath = absolute(path)
+    return change(at: absolutePath, nil) { view, disks, user throws(FileProblem) in
+      try view.remove(absolutePath, disks, as: user)
+    }
+  }
+
+  /// Changes a file's owner, group or mode.
+  package mutating func changeNode(
+    at path: String, _ work: (inout FileNode) -> Void
+  ) -> FileProblem? {
+    let absolutePath = absolute(path)
+    return change(at: absolutePath, nil) { view, disks, user throws(FileProblem) in
+      try view.change(absolutePath, disks, as: user, work)
+    }
+  }
+
+  package mutating func appendFile(_ path: String, _ text: String) throws(Halt) -> FileProblem? {
+    switch try open(path, appending: true) {
+    case .success(let location):
+      append(text, to: location)
+      return nil
+    case .failure(let problem): return problem
+    }
+  }
+
+  /// Opens a file for writing, and truncates it unless `appending` is set. Returns its location.
+  package mutating func open(
+    _ path: String, appending: Bool
+  ) throws(Halt) -> Result<FileLocation, FileProblem> {
+    var existing = ""
+    // Before appending, copy up the existing content from the layer or disk below.
+    if appending {
+      switch try find(path) {
+      case .text(let text): existing = text
+      case .folder: return .failure(.isFolder)
+      case .missing: break
+      }
+    }
+    if let problem = writeFile(path, existing) { return .failure(problem) }
+    let absolutePath = absolute(path)
+    let usesRealDisk = context.place == .workstation
+    let answer = ask { view, disks, user throws(FileProblem) in
+      do throws(FileProblem) {
+        return .spot(try view.place(for: absolutePath, disks, as: user).spot)
+      } catch {
+        guard usesRealDisk else { throw error }
+        return .spot(FileLocation(disk: DiskName.workstation, path: absolutePath))
+      }
+    }
+    switch answer {
+    case .spot(let location): return .success(location)
+    case .problem(let problem): return .failure(problem)
+    default: return .failure(.missing)
+    }
+  }
+
+  /// The disk and path at which a file is or would be stored; nil if its directory does not exist.
+  mutating func spot(of path: String) -> FileLocation? {
+    let absolutePath = absolute(path)
+    let answer = ask { view, disks, _ throws(FileProblem) in
+      let (folder, name) = FilePath.split(absolutePath)
+      do throws(FileProblem) {
+        return .spot(try view.place(for: absolutePath, disks).spot)
+      } catch {
+        guard error == .readOnly else { throw error }
+      }
+      // The file can still change through another mount of the same disk.
+      let parent = try view.find(folder.isEmpty ? "/" : folder, disks).path
+      let real = (try? view.find(absolutePath, disks))?.path ?? FilePath.absolute(name, in: parent)
+      guard let mount = view.mount(of: real), let disk = mount.disk else { throw .readOnly }
+      return .spot(FileLocation(disk: disk, path: mount.inside(real)))
+    }
+    if case .spot(let location) = answer { return location }
+    return nil
+  }
+
+  mutating func append(_ text: String, to location: FileLocation) {
+    if isPreview || effort.isSpent { return }
+    if case .node(let node)? = disks[location.disk, location.path], let existing = node.text,
+      existing.utf8.count + text.utf8.count > 1 << 20
+    {
+      report(PathLimitations.truncatedFile(FilePath.split(location.path).name))
+    }
+    make(.append(location, text, time: world.now.unixSeconds))
+  }
+
+  /// Makes the change that `work` computes, if the file system allows it. On the workstation, a
+  /// missing parent directory is not an error, because it may exist on the real disk.
+  /// - Parameter content: the new content, or nil for a removal or a change of metadata.
+  private mutating func change(
+    at path: String, _ content: FileNode.Content?,
+    _ work: (FileView, Disks, FileUser) throws(FileProblem) -> FileChange
+  ) -> FileProblem? {
+    if case .text(let text)? = content {
+      // A file of zeros (`dd`, `truncate`) is much cheaper to create than other text.
+      effort.spend(bytes: text.utf8.count / (text.utf8.suffix(64).allSatisfy { $0 == 0 } ? 16 : 1))
+    }
+    if isPreview || effort.isSpent { return nil }
+    reportRootRights(at: path, work)
+    let usesRealDisk = context.place == .workstation
+    let time = world.now.unixSeconds
+    let answer = ask { view, disks, user throws(FileProblem) in
+      do throws(FileProblem) {
+        return .change(try work(view, disks, user))
+      } catch {
+        guard usesRealDisk, error == .missing else { throw error }
+        let entry = content.map {
+          FileEntry.node(FileNode($0, user: user.user, group: user.group, changed: time))
+        }
+        return .change(
+          .set(FileLocation(disk: DiskName.workstation, path: path), entry ?? .hidden))
+      }
+    }
+    switch answer {
+    case .change(let change):
+      make(change)
+      if case .open(path, _, _)? = failure?.call { failure = nil }
+      return nil
+    case .problem(let problem):
+      if problem == .missing, content == nil {
+        recordRead(of: path, problem)
+      } else if problem != .exists {
+        record(.write(path, problem, actingUser))
+      }
+      return problem
+    default: return .missing
+    }
+  }
+
+  /// Records a file change, and applies it to `disks` unless an earlier run already made it.
+  mutating func make(_ change: FileChange) {
+    if writeCount >= progress.writes {
+      disks.make(change)
+      writes.append(change)
+      if !writtenPlaces.contains(context.place) { writtenPlaces.append(context.place) }
+    }
+    writeCount += 1
+  }
+}

@@ -3,7 +3,7 @@ import Resources
 import Store
 import Wire
 
-/// The cloud's load balancers on the byte-level network.
+/// The cloud's load balancers on the packet-level network.
 struct CloudLoadBalancers {
   let cloud: Cloud
   let store: Store

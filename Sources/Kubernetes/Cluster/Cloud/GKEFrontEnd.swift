@@ -7,7 +7,7 @@ import Wire
 
 /// The HTTP load balancer of an Ingress on GKE. It sends requests straight to ready pods (container-native load balancing).
 struct GKEFrontEnd {
-  /// Sends bytes to a pod and returns its response; nil where nothing listens.
+  /// Sends bytes to a pod and returns its response; nil if nothing listens.
   typealias Transport = (_ address: String, _ port: UInt16, _ bytes: [UInt8]) -> [UInt8]?
 
   /// An address from the range that Google's front ends connect from, 35.191.0.0/16.
@@ -17,27 +17,27 @@ struct GKEFrontEnd {
   let store: Store
 
   /// The response to a request; nil while the request is incomplete.
-  func respond(to question: ServiceRequest, send: Transport) -> [UInt8]? {
-    switch HTTPRequest.read(question.request.bytes) {
+  func respond(to incoming: ServiceRequest, send: Transport) -> [UInt8]? {
+    switch HTTPRequest.read(incoming.request.bytes) {
     case .incomplete: return nil
     case .malformed: return Self.page(400, "Bad Request\n").bytes()
     case .request(let request, _):
-      var response = forward(request, of: question, send: send)
+      var response = forward(request, of: incoming, send: send)
       response.headers["Connection"] = "close"
       return response.bytes(toHead: request.method == "HEAD")
     }
   }
 
   private func forward(
-    _ original: HTTPRequest, of question: ServiceRequest, send: Transport
+    _ original: HTTPRequest, of incoming: ServiceRequest, send: Transport
   ) -> HTTPResponse {
     guard let backend = ingress.spec.backend(for: original) else {
       return Self.page(
         404, "response 404 (backend NotFound), service rules for the path non-existent \n")
     }
     var request = original
-    let chain = [request.headers["X-Forwarded-For"], "\(question.request.peer)"].compactMap { $0 }
-    request.headers["X-Forwarded-For"] = (chain + ["\(question.request.local)"])
+    let chain = [request.headers["X-Forwarded-For"], "\(incoming.request.peer)"].compactMap { $0 }
+    request.headers["X-Forwarded-For"] = (chain + ["\(incoming.request.local)"])
       .joined(separator: ",")
     request.headers["X-Forwarded-Proto"] = "http"
     request.headers["Via"] = "1.1 google"
@@ -48,7 +48,7 @@ struct GKEFrontEnd {
     else { return failure }
     let pods = store.slices(of: service).ready(on: port)
     guard !pods.isEmpty else { return failure }
-    var random = Random(seed: UInt64(question.socket.number))
+    var random = Random(seed: UInt64(incoming.socket.number))
     let pod = pods[random.below(pods.count)]
     guard
       let bytes = send(pod.address, UInt16(truncatingIfNeeded: pod.port), request.bytes),

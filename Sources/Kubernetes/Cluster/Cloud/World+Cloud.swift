@@ -4,13 +4,14 @@ import Simulation
 
 // The cloud provider and its controller manager.
 extension World {
-  /// Nil where the cluster has no cloud provider.
+  /// Nil if the cluster has no cloud provider.
   package var cloudManager: ControllerManager? { sharedCloudManager?.wrappedValue }
   package var cloud: Cloud? { sharedCloudManager?.wrappedValue.cloud }
   package var hasCloud: Bool { sharedCloudManager != nil }
   package var isGKE: Bool { cloud?.isGKE == true }
 
-  /// The machine whose systemd runs the cloud controller manager; nil where there is none, or the provider runs it.
+  /// The machine whose systemd runs the cloud controller manager; nil if there is none or the
+  /// provider runs it.
   var cloudManagerHost: String? {
     hasCloud && !isManaged ? controlPlane?.nodes.first ?? Self.host : nil
   }
@@ -48,17 +49,18 @@ extension World {
     network?.change { balancers.configure(router, in: &$0) }
   }
 
-  /// Answers a request to an Ingress's address; false where the request is for something else.
-  mutating func serveGKEIngress(_ question: ServiceRequest, cause: EventID?) -> Bool {
-    guard question.request.host == Place.outsideName,
+  /// Serves a request to a GKE Ingress's address. Returns false if the request is for something
+  /// else.
+  mutating func serveGKEIngress(_ incoming: ServiceRequest, cause: EventID?) -> Bool {
+    guard incoming.request.host == Place.outsideName,
       let ingress = cloud?.httpLoadBalancers
-        .first(where: { $0.address == "\(question.request.local)" })?.ingress
+        .first(where: { $0.address == "\(incoming.request.local)" })?.ingress
     else { return false }
     let frontEnd = GKEFrontEnd(ingress: ingress, store: api.store)
-    let response = frontEnd.respond(to: question) {
+    let response = frontEnd.respond(to: incoming) {
       roundTrip($0, $1, $2, from: .workstation, peer: GKEFrontEnd.sourceAddress)
     }
-    if let response { schedule(.answer(question, response, closes: true, nil), cause: cause) }
+    if let response { schedule(.answer(incoming, response, closes: true, nil), cause: cause) }
     return true
   }
 }

@@ -4,7 +4,7 @@ import Simulation
 import Store
 import Tree
 
-/// Each API server holds a Lease that tells the others of it (KEP-1965).
+/// The Lease by which each API server announces itself to the others (KEP-1965).
 enum APIServerIdentity {
   /// The microseconds between two renewals.
   static let renewalInterval: Int64 = 10_000_000
@@ -36,11 +36,12 @@ enum APIServerIdentity {
     api.store.put(Object(metadata, body), kind: Catalog.leases, at: now, cause: cause)
   }
 
-  /// The requests that keep the endpoints of the Service `kubernetes` at the API servers that are there (the lease endpoint reconciler).
+  /// The patches that keep the endpoints of the `kubernetes` Service equal to the running API
+  /// servers (the lease endpoint reconciler).
   static func endpointPatches(for addresses: [String], in api: APIServer) -> [Request] {
     let key = ObjectKey("default", "kubernetes")
-    guard let known = api.store.get(Endpoints.self, key)?.body.subsets.first,
-      !addresses.isEmpty, known.addresses.map(\.ip) != addresses
+    guard let subset = api.store.get(Endpoints.self, key)?.body.subsets.first,
+      !addresses.isEmpty, subset.addresses.map(\.ip) != addresses
     else { return [] }
     let lists: [(kind: Int, path: String, items: [Value])] = [
       (

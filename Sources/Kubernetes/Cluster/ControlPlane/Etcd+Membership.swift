@@ -54,7 +54,7 @@ extension Etcd {
     }
   }
 
-  /// Commits a change at a Unix time, and returns etcd's error if it is invalid.
+  /// Commits a change at a Unix time. Returns etcd's error if it is invalid.
   mutating func apply(_ change: MembershipChange, at time: Int64) -> String? {
     switch change {
     case .add(let urls, let isLearner):
@@ -82,7 +82,8 @@ extension Etcd {
     return nil
   }
 
-  /// Starts a removed process as the added member that has its peer URL; false if there is none.
+  /// Starts a removed etcd process as the newly added member with the same peer URL. Returns false
+  /// if no such member was added.
   mutating func join(_ index: Int) -> Bool {
     let url = members[index].peerURL
     guard let entry = unstarted.firstIndex(where: { $0.peerURLs.contains(url) }) else {

@@ -2,7 +2,11 @@ import Hashing
 import Simulation
 import Wire
 
-/// The members of the store: while most of them can speak to each other, one leads, and only then is anything written.
+/// The state of the etcd cluster: its members, leader, leases, and the keys that are not API
+/// objects. API objects and the revision are in the API server's `Store`.
+///
+/// Raft is not simulated. A leader exists only while a majority of the voting members is up, and
+/// writes need a leader.
 package struct Etcd: Sendable {
   package struct Member: Sendable {
     package let name: String
@@ -35,42 +39,44 @@ package struct Etcd: Sendable {
   package internal(set) var members: [Member]
   /// Members that have been added but have not started.
   package internal(set) var unstarted: [UnstartedMember] = []
-  /// The leader's place; nil while there is none.
+  /// The leader's index in `members`; nil while there is no leader.
   package private(set) var leader: Int? = 0
-  /// Grows with every election.
+  /// The Raft term, which increases with every election.
   package private(set) var term: Int64 = 2
   /// The last term whose election is in the members' logs.
   var loggedTerm: Int64 = 0
   var leases: [StoreLease] = []
   /// The number of leases that have been granted.
   var grantCount: Int64 = 0
-  /// The text of the database file that the store works on, and the keys of those that it has worked on before.
+  /// The text of the database file in use, which identifies the store (see `EtcdDataDirectory`).
   var openDatabase = "etcd database 0\n" {
     // A restore discards the membership that the snapshot recorded.
     didSet { resetMembership() }
   }
+  /// The databases that were used before, by the text of their file.
   var closedDatabases: [(name: String, keys: [StoredKey])] = []
-  /// The oldest revision that clients can still read. The model keeps older ones, for `why`.
+  /// The oldest revision that clients can still read. The store keeps older ones, for `why`.
   package internal(set) var compacted: Int64 = 0
-  /// The API server's last compaction, with the revision of that time: the next one goes up to there.
+  /// The time of the API server's last compaction, and the revision then, up to which the next one
+  /// compacts.
   var lastCompaction = (at: Instant.zero, revision: Int64(0))
-  /// The writes to keys that are no object's.
+  /// The history of `keys`.
   private(set) var log = PagedArray<KeyChange>()
-  /// Keys that are no object's, in byte order.
+  /// The keys that are not API objects, in byte order.
   private(set) var keys: [StoredKey] = []
 
   package init(addresses: [String] = ["127.0.0.1"]) {
-    members = addresses.enumerated().map { place, address in
-      Member(name: addresses.count == 1 ? "default" : "etcd-\(place + 1)", address: address)
+    members = addresses.enumerated().map { index, address in
+      Member(name: addresses.count == 1 ? "default" : "etcd-\(index + 1)", address: address)
     }
   }
 
-  /// A member on each machine of a control plane, with its name.
+  /// Creates one member for each control plane node, named after the node.
   package init(names: [String], addresses: [String]) {
     members = zip(names, addresses).map { Member(name: $0, address: $1, scheme: "https") }
   }
 
-  /// `computeMemberId`.
+  /// Derives a member's ID from a hash, as etcd's `computeMemberId` does.
   static func memberID(_ text: String) -> UInt64 {
     SHA1.bytes(of: Array(text.utf8)).prefix(8).reduce(0) { $0 << 8 | UInt64($1) }
   }
@@ -79,45 +85,46 @@ package struct Etcd: Sendable {
     members.count(where: \.isVoter) + unstarted.count { !$0.isLearner }
   }
   package var activeVoterCount: Int { members.count { $0.isVoter && $0.isUp } }
-  /// The member that stands for the next election.
+  /// The index of the member that will win the next election.
   var candidate: Int? { members.firstIndex { $0.isVoter && $0.isUp } }
   package var hasQuorum: Bool { activeVoterCount > voterCount / 2 }
   package var isReachable: Bool { members.contains(where: \.isUp) }
 
   mutating func set(_ key: String, _ value: String, revision: Int64) {
-    let place = keys.firstIndex { !$0.key.precedes(key) } ?? keys.count
-    let old = place < keys.count && keys[place].key == key ? keys.remove(at: place) : nil
+    let index = keys.firstIndex { !$0.key.precedes(key) } ?? keys.count
+    let old = index < keys.count && keys[index].key == key ? keys.remove(at: index) : nil
     keys.insert(
       StoredKey(
         key: key, value: value, createRevision: old?.createRevision ?? revision,
-        modRevision: revision, version: (old?.version ?? 0) + 1), at: place)
-    log.append(KeyChange(key: key, revision: revision, old: old, new: keys[place]))
+        modRevision: revision, version: (old?.version ?? 0) + 1), at: index)
+    log.append(KeyChange(key: key, revision: revision, old: old, new: keys[index]))
   }
 
-  /// False where there is no such key.
+  /// Deletes a key. Returns false if it does not exist.
   mutating func remove(_ key: String, revision: Int64) -> Bool {
-    guard let place = keys.firstIndex(where: { $0.key == key }) else { return false }
-    log.append(KeyChange(key: key, revision: revision, old: keys.remove(at: place), new: nil))
+    guard let index = keys.firstIndex(where: { $0.key == key }) else { return false }
+    log.append(KeyChange(key: key, revision: revision, old: keys.remove(at: index), new: nil))
     return true
   }
 
-  mutating func set(_ place: Int, up isUp: Bool) {
-    guard members.indices.contains(place) else { return }
-    members[place].isRunning = isUp
+  mutating func set(_ index: Int, up isUp: Bool) {
+    guard members.indices.contains(index) else { return }
+    members[index].isRunning = isUp
     checkLeader()
   }
 
   /// Ends the leadership of a member that is down or has lost its quorum.
   mutating func checkLeader() {
-    if let place = leader, !members[place].isUp || !hasQuorum { leader = nil }
+    if let index = leader, !members[index].isUp || !hasQuorum { leader = nil }
   }
 
-  mutating func elect(_ place: Int) {
-    leader = place
+  mutating func elect(_ index: Int) {
+    leader = index
     term += 1
   }
 
-  /// Every five minutes the API server has the history dropped that was there the time before (`--etcd-compaction-interval`).
+  /// Every five minutes, the API server compacts the history up to the revision at its previous
+  /// compaction (`--etcd-compaction-interval`).
   mutating func compactWhenDue(at now: Instant, revision: Int64) {
     guard now - lastCompaction.at >= .seconds(300) else { return }
     compacted = max(compacted, lastCompaction.revision)

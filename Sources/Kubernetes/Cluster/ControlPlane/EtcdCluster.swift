@@ -3,22 +3,22 @@ import Simulation
 
 /// Changes etcd's members and leader.
 enum EtcdCluster {
-  /// A member of the store has ended, or is back; where no leader is left, the others choose one.
+  /// Marks a member as up or down. If no leader is left, schedules an election.
   static func setMember(
-    _ place: Int, up isUp: Bool, cause: EventID?, _ env: inout some EtcdEnvironment
+    _ index: Int, up isUp: Bool, cause: EventID?, _ env: inout some EtcdEnvironment
   ) {
-    guard env.etcd.members.indices.contains(place) else { return }
+    guard env.etcd.members.indices.contains(index) else { return }
     let leader = env.etcd.leader
-    let wasUp = env.etcd.members[place].isUp
-    env.etcd.set(place, up: isUp)
-    if isUp, env.etcd.members[place].isRemoved, !rejoin(place, &env) {
-      return exitRemovedMember(place, cause: cause, &env)
+    let wasUp = env.etcd.members[index].isUp
+    env.etcd.set(index, up: isUp)
+    if isUp, env.etcd.members[index].isRemoved, !rejoin(index, &env) {
+      return exitRemovedMember(index, cause: cause, &env)
     }
-    if !wasUp, env.etcd.members[place].isUp { env.writeEtcdLog(env.etcdLog.knownLeader(at: place)) }
+    if !wasUp, env.etcd.members[index].isUp { env.writeEtcdLog(env.etcdLog.knownLeader(at: index)) }
     followMembers(formerLeader: leader, cause: cause, &env)
   }
 
-  /// A member's timer fires: the members elect a leader if they have none, and the leader revokes expired leases.
+  /// Handles a member's timer: elects a leader if there is none, and revokes expired leases.
   static func electLeader(cause: EventID, _ env: inout some EtcdEnvironment) {
     if env.etcd.leader == nil, env.etcd.hasQuorum, let candidate = env.etcd.candidate {
       makeLeader(candidate, cause: cause, &env)
@@ -115,7 +115,8 @@ enum EtcdCluster {
     for lease in env.etcd.leases.indices { EtcdLessor.renewLease(at: lease, cause: cause, &env) }
   }
 
-  /// Lets a removed member join again. That takes `member add` and an empty data directory, which holds the old ID.
+  /// Lets a removed member rejoin. That requires `member add` and an empty data directory, because
+  /// the old one holds the old member ID.
   private static func rejoin(_ index: Int, _ env: inout some EtcdEnvironment) -> Bool {
     guard let node = env.controlPlane?.part(.etcd(index))?.node else { return env.etcd.join(index) }
     let disk = DiskName.host(node)

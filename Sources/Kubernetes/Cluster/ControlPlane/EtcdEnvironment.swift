@@ -21,7 +21,7 @@ protocol EtcdEnvironment: OccurrenceRecorder {
     _ body: EventPayload.Body, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
   ) -> EventID
   mutating func resolve(_ pid: Int, _ answer: SyscallResult, cause: EventID)
-  mutating func announce(since place: Int, cause: EventID, background: Bool)
+  mutating func announce(since historyIndex: Int, cause: EventID, background: Bool)
   mutating func exit(_ component: Component, _ status: Int32, cause: EventID?)
   mutating func answerWaiting(cause: EventID?)
   mutating func writeEtcdLog(_ lines: [EtcdLog.Line])

@@ -2,7 +2,8 @@ import Servers
 import Simulation
 import Tree
 
-/// What etcd's members log about elections and membership. The callers are those of etcd 3.5.16.
+/// The log lines of etcd's members about elections and membership. The source locations are those
+/// of etcd 3.5.16.
 struct EtcdLog {
   struct Line {
     /// The index of the member that logs it.

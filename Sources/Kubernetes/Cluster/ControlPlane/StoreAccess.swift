@@ -12,7 +12,7 @@ struct StoreAccess: Sendable {
     let failure: Status
   }
 
-  /// Since when no member of the store can be reached; nil while one can.
+  /// When the API server lost its connection to etcd; nil while it is connected.
   var lostAt: Instant?
   private(set) var waiting: [Waiting] = []
   private var issued = 0
@@ -41,8 +41,8 @@ struct StoreAccess: Sendable {
     return waiting
   }
 
-  /// When the store is tried again: after one second, and then 1.6 times as long each time, two minutes at most
-  /// (gRPC's connection backoff protocol; its jitter is left out).
+  /// The time of the next reconnection attempt; nil while connected. The delay starts at one second
+  /// and grows by a factor of 1.6, up to two minutes (gRPC's connection backoff, without jitter).
   func nextTry(after now: Instant) -> Instant? {
     guard var next = lostAt else { return nil }
     var delay: Int64 = 1000

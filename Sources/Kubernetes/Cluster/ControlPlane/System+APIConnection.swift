@@ -13,8 +13,8 @@ package enum APIConnection: Sendable {
 }
 
 extension System {
-  /// Connects from the program's own network. A machine's usual route to the API server needs no frames, because
-  /// `isCutOff` covers it.
+  /// Connects from the program's network namespace. A machine's usual route to the API server is
+  /// not simulated with frames, because `World.isCutOff` already covers its failures.
   package mutating func connect(
     toAPIServer host: String, _ port: UInt16, timeout: Milliseconds
   ) throws(Halt) -> APIConnection {
@@ -44,6 +44,7 @@ extension System {
     return holds { $0.session(at: place).environment["KUBECONFIG"] == value }
   }
 
+  /// Evaluates a condition on the world, and records the result on the tape for later replays.
   mutating func holds(_ condition: (World) -> Bool) -> Bool {
     let shared: Shared<World> = sharedWorld
     guard case .flag(let flag) = tape.perform(at: { .flag(condition(shared.wrappedValue)) }) else {
@@ -54,10 +55,10 @@ extension System {
 }
 
 extension World {
-  /// The address of an API server that runs on no node: the endpoint of the Service `kubernetes`.
+  /// The address of an external API server, which is the endpoint of the `kubernetes` Service.
   static let remoteServerAddress = IPv4Address(192, 168, 49, 2)
 
-  /// Lets pods and nodes reach an API server that runs on no node, or the load balancer of several.
+  /// Adds an external API server, or the load balancer of several API servers, to the network.
   func addRemoteAPIServer(to fabric: inout Fabric) {
     let address: IPv4Address? =
       controlPlane == nil

@@ -16,7 +16,8 @@ extension World {
 
   // MARK: Waiting requests
 
-  /// Lets a request wait that cannot be answered now; false where it can.
+  /// Queues a request while the API server is hung or has no etcd, and sets its timeout. Returns
+  /// false if the request can be served now.
   mutating func holdsBack(_ request: Request, _ ticket: Ticket, _ event: Event<EventPayload>)
     -> Bool
   {
@@ -40,7 +41,7 @@ extension World {
       afterMicroseconds: Effects.messageDelay, cause: cause, background: item.isBackground)
   }
 
-  /// Takes up the requests that have waited, in their order; those whose sender has gone are dropped.
+  /// Resubmits the queued requests in order, except those of processes that have exited.
   mutating func answerWaiting(cause: EventID?) {
     guard hasStore, !faults.isHung(.apiServer) else { return }
     for item in storeAccess.takeAll() {
@@ -49,7 +50,7 @@ extension World {
     }
   }
 
-  /// The API server has ended, and with it every connection.
+  /// Fails the queued requests and ends the watch streams, because the API server has exited.
   mutating func refuseWaiting(cause: EventID?) {
     endWatchStreams(cause: cause)
     for item in storeAccess.takeAll() {
@@ -59,7 +60,7 @@ extension World {
     }
   }
 
-  /// A new API server looks for the store at once.
+  /// Connects a newly started API server to etcd, without any backoff.
   mutating func connectToStore(cause: EventID?) {
     storeAccess.lostAt = etcd.isReachable ? nil : now
     ensureServerObjects(cause: cause)
@@ -77,7 +78,7 @@ extension World {
 
   private var serverHosts: [String] { controlPlane?.apiServerHosts ?? [Self.host] }
 
-  /// A new API server takes its Lease over from the one before.
+  /// Takes over the identity Leases for a newly started API server, and schedules their renewal.
   mutating func identifyServer(cause: EventID?) {
     var random = api.random.derived(UInt64(bitPattern: now.microseconds) &+ 77)
     for host in serverHosts { renewServerLease(of: host, holder: random.uuid(), cause: cause) }
@@ -91,11 +92,12 @@ extension World {
       background: true)
   }
 
+  /// Does the API server's periodic work: Lease renewal, compaction and endpoint reconciliation.
   mutating func keepServerLease(cause: EventID) {
     if hasStore {
       for host in serverHosts { renewServerLease(of: host, holder: nil, cause: cause) }
       etcd.compactWhenDue(at: now, revision: api.store.revision)
-      // The first election precedes the containers that log it.
+      // The first election happens before the containers that log it have started.
       EtcdCluster.logElection(&self)
       if controlPlaneNodes.count > 1 { publishServers(cause: cause) }
     }

@@ -13,10 +13,10 @@ extension World: EtcdEnvironment {
 
   mutating func tellStoreWatchers(cause: EventID) { EtcdServer.notifyWatchers(cause: cause, &self) }
 
-  mutating func setMember(_ place: Int, up isUp: Bool, cause: EventID?) {
-    let node: String? = controlPlane?.part(.etcd(place))?.node
+  mutating func setMember(_ index: Int, up isUp: Bool, cause: EventID?) {
+    let node: String? = controlPlane?.part(.etcd(index))?.node
     let isIsolated: Bool = controlPlane?.isolated.contains { $0 == node } ?? false
-    EtcdCluster.setMember(place, up: isUp && !isIsolated, cause: cause, &self)
+    EtcdCluster.setMember(index, up: isUp && !isIsolated, cause: cause, &self)
   }
 
   mutating func electLeader(cause: EventID) { EtcdCluster.electLeader(cause: cause, &self) }

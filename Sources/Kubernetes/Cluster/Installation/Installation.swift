@@ -14,7 +14,7 @@ package struct Installation: Sendable {
   /// The address of the load balancer in front of a world's control plane nodes.
   package internal(set) var loadBalancer: String?
   package internal(set) var endpoint = ControlPlaneEndpoint()
-  /// The objects that the API server puts into an empty store.
+  /// The objects that the API server creates in an empty store.
   var serverObjects: [any Record] = []
 
   init(_ setup: WorldSetup) {

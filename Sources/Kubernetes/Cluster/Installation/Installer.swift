@@ -4,7 +4,7 @@ import Simulation
 import Store
 import Tree
 
-/// What kubeadm, minikube, gcloud and reboot do to a cluster and its machines.
+/// A change that kubeadm, minikube, gcloud or reboot makes to a cluster and its machines.
 package enum InstallationChange: Sendable {
   /// Powers minikube's machine off or on.
   case power(isOn: Bool)
@@ -98,7 +98,8 @@ enum Installer {
     }
   }
 
-  /// The machine stays powered off for good: its index still determines the addresses of later ones.
+  /// Deletes a node. Its machine is only powered off, because its index still determines the
+  /// addresses of later machines.
   private static func remove(
     node name: String, cause: EventID, _ env: inout some InstallerEnvironment
   ) {

@@ -55,7 +55,8 @@ enum KubeadmObjects {
     return kubeconfig?["clusters"]?[0]?["cluster"]?["server"]?.string
   }
 
-  /// The endpoint's host, if the setup has several control plane nodes and it is none of them.
+  /// The host of the control plane endpoint, if the setup has several control plane nodes and the
+  /// host is not one of the nodes.
   static func loadBalancer(of setup: WorldSetup, _ interpreter: any Interpreter) -> String? {
     guard setup.controlPlanes.count > 1, let url = endpoint(of: setup, interpreter) else {
       return nil

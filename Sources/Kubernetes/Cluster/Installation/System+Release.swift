@@ -1,7 +1,8 @@
 import ClusterAPI
 
 extension System {
-  /// The release that the world started with, which its workstation's programs belong to.
+  /// The Kubernetes release that the world started with, which is also that of the workstation's
+  /// programs.
   package var worldRelease: Release { world.initialRelease }
 
   /// The release that the API server runs now. kubeadm upgrades etcd along with it.

@@ -2,8 +2,8 @@ import Resources
 import Simulation
 import Store
 
-// The objects that the API server and kubeadm ensure. Their UIDs come from separate generators, so
-// that the names of later objects do not depend on them.
+// The objects that the API server and kubeadm create if they are missing. Their UIDs come from
+// separate generators, so that the names of later objects do not depend on them.
 extension World {
   private var kubeadmObjects: [any Record] {
     KubeadmObjects.all(
@@ -11,8 +11,8 @@ extension World {
       kubeletSettings: KubeletStartup.configuration(self), release: api.release)
   }
 
-  /// Completes a prebuilt cluster. The objects share the revision of `kubeadm-config`, because
-  /// recorded inputs name later revisions.
+  /// Adds kubeadm's objects to a prebuilt cluster. They share the revision of `kubeadm-config`,
+  /// because recorded inputs name later revisions.
   mutating func seedKubeadmObjects() {
     guard controlPlane != nil else { return }
     let sibling: Metadata? = api.store.get(ConfigMap.self, KubeadmObjects.clusterConfig)?.metadata

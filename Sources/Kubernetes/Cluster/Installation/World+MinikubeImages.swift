@@ -4,7 +4,8 @@ import Simulation
 
 // minikube's node has one set of images, which its kubelet and its Docker engine share.
 extension World {
-  /// Runs an operation of the engine that a name or address means. minikube's is added on its first request.
+  /// Runs `work` for the Docker engine with a name or address. minikube's engine is created on its
+  /// first request, and its images are synchronized with the kubelet's around `work`.
   mutating func withEngine(
     at host: String, cause: EventID, _ work: (inout World, _ host: String) -> Void
   ) {
@@ -28,7 +29,8 @@ extension World {
     }
   }
 
-  /// How to get a pod's image onto minikube's node; nil in other worlds, and for a pull of somebody else's image.
+  /// Advice on getting a pod's image onto minikube's node; nil in other worlds, and for the pull of
+  /// an image that the learner did not build or load.
   package func minikubeAdvice(for reference: String, isPulled: Bool) -> Limitation? {
     guard installation.wrappedValue.minikube != nil, !isPulled || registry.find(reference) == nil
     else { return nil }

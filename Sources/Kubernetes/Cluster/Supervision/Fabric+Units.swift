@@ -1,7 +1,7 @@
 import Machines
 import Simulation
 
-// What units do in the byte-level network.
+// Applies the faults and ports of systemd units in the packet-level network.
 extension Fabric {
   /// Injects a fault into a unit. `process` is nil if the unit is not running.
   mutating func apply(
@@ -20,13 +20,13 @@ extension Fabric {
     }
   }
 
-  mutating func setPorts(of unit: MachineUnit, in space: NamespaceID, open isOpen: Bool) {
+  mutating func setPorts(of unit: MachineUnit, in namespace: NamespaceID, open isOpen: Bool) {
     let service = SocketService(answeredOutside: ProcessEntry.program(of: unit.command))
     for port in unit.ports {
       if isOpen {
-        _ = listen(for: service, on: port.local.address, port.local.port, in: space)
+        _ = listen(for: service, on: port.local.address, port.local.port, in: namespace)
       } else {
-        stopServing(port.local.port, in: space)
+        stopServing(port.local.port, in: namespace)
       }
     }
   }

@@ -38,7 +38,7 @@ enum FaultInjector {
     case .stop:
       keepDown(true, place, cause: cause, &env)
       env.signal(container: place, "TERM", cause: cause)
-      // A container's first program may ignore SIGTERM.
+      // A container's PID 1 may ignore SIGTERM.
       env.signal(container: place, "KILL", cause: cause)
     case .crash: env.signal(container: place, "KILL", cause: cause)
     case .start where !isRunning: keepDown(false, place, cause: cause, &env)
@@ -57,7 +57,7 @@ enum FaultInjector {
     }
   }
 
-  /// The faults of a container end with its programs.
+  /// Clears a container's faults and queued requests when its processes end.
   static func endFaults(at place: ProcessContext.Place, _ env: inout some FaultEnvironment) {
     _ = env.faults.takeQuestions(for: place)
     guard env.faults.impairsAny, env.faults.state(of: .container(place)) != .running else { return }
@@ -66,7 +66,7 @@ enum FaultInjector {
     }
   }
 
-  /// Keeps a container's supervisor from starting it again, or has it started.
+  /// Prevents a container's supervisor from restarting it, or allows and triggers the restart.
   private static func keepDown(
     _ isDown: Bool, _ place: ProcessContext.Place, cause: EventID?,
     _ env: inout some FaultEnvironment
@@ -86,7 +86,7 @@ enum FaultInjector {
     }
   }
 
-  /// Nothing supervises a command: once it has ended, it stays so.
+  /// Injects a fault into a command. Nothing supervises a command, so it is never restarted.
   static func inflict(
     _ fault: ComponentFault, onProcess pid: Int, cause: EventID?, _ env: inout some FaultEnvironment
   ) {

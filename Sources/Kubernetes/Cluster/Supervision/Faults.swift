@@ -3,41 +3,42 @@ import Simulation
 
 /// A fault that is injected into a cluster component.
 package enum ComponentFault: Hashable, Sendable {
-  /// SIGTERM by whoever supervises it: down until start.
+  /// A graceful stop (SIGTERM). The component stays down until `start`.
   case stop
-  /// Up again; awake after `hang`, quick after `slow`.
+  /// Starts a stopped component, or ends `hang` and `slow`.
   case start
-  /// SIGKILL: whoever supervises it decides what follows.
+  /// SIGKILL. The component's supervisor decides whether to restart it.
   case crash
-  /// SIGSTOP, until start.
+  /// SIGSTOP, until `start`.
   case hang
-  /// Whatever it sends leaves so many microseconds later, until start.
+  /// Delays everything that the component sends by this many microseconds, until `start`.
   case slow(Int64)
 }
 
 /// The current faults: components that are down, hung or slow, and those that have restarted after being down.
 package struct Faults: Sendable {
   private var down: [Component] = []
-  /// The event with which a program began that had been down.
+  /// The start event of each component that has restarted. Earlier events belong to its old
+  /// process.
   private var starts: [(component: Component, event: EventID)] = []
-  /// Programs that a signal holds still, each with what has come for it meanwhile.
+  /// The hung components, each with the events that have arrived for it meanwhile.
   private var held: [(component: Component, signals: [EventPayload])] = []
-  /// By how many microseconds what a program sends is late.
+  /// The delay of each slow component, in microseconds.
   private var delays: [(component: Component, time: Int64)] = []
-  /// Nodes that no message passes to or from.
+  /// The nodes that cannot reach the API server. An empty name means the workstation.
   package internal(set) var cutOff: [String] = []
   /// Messages that reach clients on those nodes once they are connected again.
   var undelivered: [(client: Component, message: EventPayload.Body)] = []
 
-  /// Requests that wait in the sockets of containers whose servers are held still.
+  /// The requests that wait in the sockets of suspended servers.
   private var questions: [(place: ProcessContext.Place, question: ServiceRequest)] = []
 
   package init() {}
 
-  /// True when any program is held still or slow.
+  /// True if any component is hung or slow.
   var impairsAny: Bool { !held.isEmpty || !delays.isEmpty }
 
-  /// Takes `hang` and `slow` off a program, and drops what has waited for it.
+  /// Ends `hang` and `slow` for a component, and drops its queued events.
   mutating func forget(_ component: Component) {
     _ = release(component)
     set(component, delay: 0)
@@ -45,7 +46,8 @@ package struct Faults: Sendable {
 
   package func isDown(_ component: Component) -> Bool { !down.isEmpty && down.contains(component) }
 
-  /// True when the process for which an event started some work has ended since that event.
+  /// True if a component is down, or has restarted since an event, so that work from that event is
+  /// obsolete.
   func hasEnded(_ component: Component, since event: EventID) -> Bool {
     isDown(component)
       || !starts.isEmpty && starts.contains { $0.component == component && event < $0.event }
@@ -72,7 +74,7 @@ package struct Faults: Sendable {
     }
   }
 
-  // MARK: Held still
+  // MARK: Hung
 
   package func isHung(_ component: Component) -> Bool {
     !held.isEmpty && held.contains { $0.component == component }
@@ -85,16 +87,17 @@ package struct Faults: Sendable {
     if !isHung(component) { held.append((component, [])) }
   }
 
-  /// Keeps what comes for a program that is held still; false where it is not.
+  /// Queues an event for a hung component. Returns false if the component is not hung.
   mutating func keep(_ signal: EventPayload, for component: Component) -> Bool {
-    guard !held.isEmpty, let place = held.firstIndex(where: { $0.component == component }) else {
+    guard !held.isEmpty, let index = held.firstIndex(where: { $0.component == component }) else {
       return false
     }
-    held[place].signals.append(signal)
+    held[index].signals.append(signal)
     return true
   }
 
-  /// Keeps an event for a program that is held still; requests wait at the API server's own door.
+  /// Queues an event if its recipient is hung, and returns whether it did. Requests to a hung API
+  /// server are queued in `StoreAccess` instead.
   mutating func keepIfHung(_ signal: EventPayload) -> Bool {
     switch signal.body {
     case .response(_, let component, _), .watchEvent(_, let component):
@@ -110,17 +113,18 @@ package struct Faults: Sendable {
 
   /// Resumes a hung component and returns the signals that were queued for it, in order.
   mutating func release(_ component: Component) -> [EventPayload] {
-    guard let place = held.firstIndex(where: { $0.component == component }) else { return [] }
-    return held.remove(at: place).signals
+    guard let index = held.firstIndex(where: { $0.component == component }) else { return [] }
+    return held.remove(at: index).signals
   }
 
-  /// Keeps a request until its server goes on. A connection's newest one holds all of its bytes.
-  mutating func keep(_ question: ServiceRequest, for place: ProcessContext.Place) {
-    if !question.isDatagram {
-      questions.removeAll { $0.place == place && $0.question.socket == question.socket }
+  /// Queues a request for a suspended server. A connection's newest request holds all of its bytes,
+  /// so it replaces earlier ones.
+  mutating func keep(_ request: ServiceRequest, for place: ProcessContext.Place) {
+    if !request.isDatagram {
+      questions.removeAll { $0.place == place && $0.question.socket == request.socket }
     }
-    // As a socket's buffer, this has an end.
-    if questions.count < 512 { questions.append((place, question)) }
+    // The queue is bounded, like a socket's buffer.
+    if questions.count < 512 { questions.append((place, request)) }
   }
 
   mutating func takeQuestions(for place: ProcessContext.Place) -> [ServiceRequest] {
@@ -141,13 +145,13 @@ package struct Faults: Sendable {
   }
 }
 
-/// How a program of the cluster is at the moment.
+/// The current state of a component.
 package enum Wellbeing: Hashable, Sendable {
   case running, down, hung, slow
 }
 
 extension Faults {
-  /// True when a program is down or hangs.
+  /// True if a component is down or hung.
   package func isAway(_ component: Component) -> Bool { isDown(component) || isHung(component) }
 
   package func state(of component: Component) -> Wellbeing {

@@ -1,6 +1,6 @@
 import Messages
 
-/// Why a kubelet that systemd starts does not work.
+/// Why a kubelet fails to start or to register its node.
 struct KubeletFault: Sendable {
   let rule: Reason.Rule
   /// The outer errors that the kubelet wraps around `error`.

@@ -37,7 +37,7 @@ extension KubeletStartup {
     }
   }
 
-  /// The settings in effect, and a note for each other one that differs from what kubeadm wrote.
+  /// The settings in effect, and a note for each unsimulated setting that differs from kubeadm's.
   static func read(on host: String, _ env: some UnitEnvironment) -> (KubeletSettings, [Limitation])
   {
     let tree =
@@ -46,15 +46,15 @@ extension KubeletStartup {
       }
       ?? .emptyObject
     let original = env.interpreter.manifest(configuration(env)).value ?? .emptyObject
-    let given = flags(on: host, env)
-    let usual = flags(in: start) + flags(in: originalText(of: kubeadmFlags, on: host) ?? "")
+    let actualFlags = flags(on: host, env)
+    let originalFlags = flags(in: start) + flags(in: originalText(of: kubeadmFlags, on: host) ?? "")
     var notes = (tree.object ?? Fields()).compactMap { key, value in
       original[key] == value ? nil : KubeletLimitations.fields[key]
     }
-    notes += given.compactMap { flag in
-      usual.contains { $0 == flag } ? nil : KubeletLimitations.flags[flag.name]
+    notes += actualFlags.compactMap { flag in
+      originalFlags.contains { $0 == flag } ? nil : KubeletLimitations.flags[flag.name]
     }
-    return ((try? KubeletSettings(tree, flags: given)) ?? KubeletSettings(), notes)
+    return ((try? KubeletSettings(tree, flags: actualFlags)) ?? KubeletSettings(), notes)
   }
 
   static func originalText(of path: String, on host: String) -> String? {

@@ -5,15 +5,16 @@ import Store
 import Tree
 import Wire
 
-/// A node's kubelet begins with files that people edit: how it is started, its settings, and where the API server is.
+/// The files that a kubelet needs to start, which are its systemd drop-in, its configuration and
+/// its kubeconfig, and the startup failures that editing them can cause.
 enum KubeletStartup {
   private static let access = "/etc/kubernetes/kubelet.conf"
   private static let bootstrap = "/etc/kubernetes/bootstrap-kubelet.conf"
   static let dropIn = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf"
 
-  /// The files that kubeadm has left on every machine for its kubelet.
+  /// The files that kubeadm writes on every node for its kubelet.
   static func kubeletFiles(of host: String, _ env: Shared<some UnitEnvironment>) -> GeneratedFiles {
-    // A control plane has its certificates among others.
+    // On a control plane node, `CertificateFiles` supplies ca.crt.
     if env.wrappedValue.controlPlane?.nodes.contains(host) == true {
       return GeneratedFiles([
         NodePaths.kubeletConfig: { configuration(env.wrappedValue) }, Self.dropIn: { Self.start },
@@ -29,7 +30,7 @@ enum KubeletStartup {
     ])
   }
 
-  /// The files that a kubelet and its runtime have beside those.
+  /// The remaining files of a node's kubelet and container runtime.
   static func agentFiles(of host: String) -> GeneratedFiles {
     GeneratedFiles(deferring: [
       "/var/lib/kubelet/pki/kubelet-client-current.pem": {
@@ -49,19 +50,22 @@ enum KubeletStartup {
     ])
   }
 
-  /// The programs of a node's packages, for whoever looks for them.
+  /// Stub executables for a node's packages, so that commands such as `which` find them.
   static let agentPrograms = FileTree(
     System.nodePrograms.map {
       ("/usr/bin/" + $0, FileNode(.text("\u{7F}ELF"), mode: 0o755))
     })
 
-  /// The text that kubeadm gives one of those files when the machine joins; nil where it has no such file.
+  /// The text that `kubeadm join` writes to one of those files; nil for any other path.
   static func kubeletFile(_ path: String, of host: String, _ env: some UnitEnvironment) -> String? {
-    let own: GeneratedFiles = kubeletFiles(of: host, Shared(wrappedValue: env))
-    guard case .node(let file)? = own[path] ?? agentFiles(of: host)[path] else { return nil }
+    let kubeadmFiles: GeneratedFiles = kubeletFiles(of: host, Shared(wrappedValue: env))
+    guard case .node(let file)? = kubeadmFiles[path] ?? agentFiles(of: host)[path] else {
+      return nil
+    }
     return file.text
   }
 
+  /// The original text of `dropIn`.
   static let start = """
     # How kubeadm has the kubelet started.
     [Service]
@@ -74,6 +78,7 @@ enum KubeletStartup {
 
     """
 
+  /// The text of the kubelet's kubeconfig.
   private static func kubeletAccess(_ host: String, _ env: some UnitEnvironment) -> String {
     let certificate = "/var/lib/kubelet/pki/kubelet-client-current.pem"
     let user = "system:node:" + host
@@ -153,13 +158,15 @@ enum KubeletStartup {
         error: "failed to parse kubelet flag: unknown flag: --" + $0.name)
     }
     let isRuntimeDown: Bool = env.isDown(.unit("containerd", on: host))
-    let runtimeFault: KubeletFault? =
-      isRuntimeDown || !env.containerdSettings(on: host).servesCRI
-      ? KubeletFault(
+    var runtimeFault: KubeletFault?
+    if isRuntimeDown || !env.containerdSettings(on: host).servesCRI {
+      let cause: String = isRuntimeDown ? UnitLog.runtimeError : ContainerdSettings.disabledError
+      runtimeFault = KubeletFault(
         rule: .unavailable(.program("containerd")),
         error:
           "failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint \"unix:///var/run/containerd/containerd.sock\": "
-          + (isRuntimeDown ? UnitLog.runtimeError : ContainerdSettings.disabledError)) : nil
+          + cause)
+    }
     // Without kubeadm's files, only the flags, the settings and the runtime can be wrong.
     guard env.controlPlane != nil else {
       if let flagFault { return flagFault }
@@ -174,7 +181,7 @@ enum KubeletStartup {
     let program = String(command.prefix { $0 != " " })
     if program != "/usr/bin/kubelet" { return KubeletFault(rule: .missing(.program(program))) }
     if let flagFault { return flagFault }
-    let hasAccess = text(Self.access) != nil || text(Self.bootstrap) != nil
+    let hasKubeconfig = text(Self.access) != nil || text(Self.bootstrap) != nil
     guard let settings = text(NodePaths.kubeletConfig) else {
       return KubeletFault(
         rule: .missing(.file(NodePaths.kubeletConfig)),
@@ -193,7 +200,7 @@ enum KubeletStartup {
           "failed to construct kubelet dependencies: unable to load client CA file \(file): open \(file): no such file or directory"
       )
     }
-    if !hasAccess {
+    if !hasKubeconfig {
       return KubeletFault(
         rule: .missing(.file(Self.access)),
         error:
@@ -201,15 +208,15 @@ enum KubeletStartup {
       )
     }
     if let runtimeFault { return runtimeFault }
-    let server = text(Self.access).flatMap { env.interpreter.manifest($0).value }?["clusters"]?[0]?[
-      "cluster"]?["server"]?.string
+    let kubeconfig: Value? = text(Self.access).flatMap { env.interpreter.manifest($0).value }
+    let server = kubeconfig?["clusters"]?[0]?["cluster"]?["server"]?.string
     guard let server, !env.isServerURL(server) else { return nil }
-    let place = server.split(separator: "/").last.map(String.init) ?? server
+    let endpoint = server.split(separator: "/").last.map(String.init) ?? server
     return KubeletFault(
       rule: .mismatch(
         .directive("server", file: Self.access), wanted: server, found: env.serverURL),
       error:
-        "\"Unable to register node with API server\" err=\(goQuoted("Post \"\(server)/api/v1/nodes\": dial tcp \(place): connect: connection refused")) node=\(goQuoted(host))",
+        "\"Unable to register node with API server\" err=\(goQuoted("Post \"\(server)/api/v1/nodes\": dial tcp \(endpoint): connect: connection refused")) node=\(goQuoted(host))",
       isAlive: true)
   }
 
@@ -259,7 +266,8 @@ extension UnitLog {
   static let runtimeError: String =
     "rpc error: code = Unavailable desc = connection error: desc = \"transport: Error while dialing: dial unix /var/run/containerd/containerd.sock: connect: no such file or directory\""
 
-  /// What a running kubelet logged while containerd was down, for the last minute of each outage.
+  /// The errors that a running kubelet logs every five seconds while containerd is down. Only the
+  /// last minute of each outage is generated.
   func runtimeComplaints(on host: String, pid: (Instant) -> Int, until now: Instant) -> [Process
     .Piece]
   {
@@ -290,7 +298,7 @@ extension UnitLog {
     return pieces
   }
 
-  /// The supervisor has tried to start a kubelet, in vain: it tries again after ten seconds.
+  /// Logs the kubelet's and systemd's lines for a failed start.
   mutating func note(_ fault: KubeletFault, on host: String, pid: Int, at now: Instant) {
     let stamp = Timestamp(microseconds: now.unixMicroseconds).klogText
     let unit = "systemd[1]: kubelet.service: "

@@ -1,6 +1,6 @@
 import Simulation
 
-/// A service of a machine's supervisor, as `systemctl` shows it.
+/// A systemd service, as `systemctl` shows it.
 package struct MachineUnit: Hashable, Sendable {
   package let name: String
   package let description: String
@@ -14,7 +14,8 @@ package struct MachineUnit: Hashable, Sendable {
   let ports: [UnitPort]
   package var isRunning = true
   package var isHung = false
-  /// The reason for which the service waits for its restart, in systemd's word: `exit-code`, `signal`, `success`.
+  /// systemd's result for a service that exited and waits to restart: `exit-code`, `signal` or
+  /// `success`.
   package var result: String?
   /// The exit status of the main process, if the service is not running.
   package var exitStatus: Int32 = 0

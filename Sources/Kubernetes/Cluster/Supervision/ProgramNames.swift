@@ -3,7 +3,8 @@ import Store
 
 /// Something that runs on a host, or has run there and can be started again.
 package struct NamedProgram: Sendable {
-  /// The names that it goes by, the usual one first: a service's or container's own, and its program's.
+  /// The names that select it, the usual one first: those of its service or container and of its
+  /// program.
   package let names: [String]
   package let component: Component
 }

@@ -7,7 +7,7 @@ enum StartupFiles {
     "kubelet": ["/var/lib/kubelet/pods", "/var/log/pods", "/var/log/containers"],
   ]
 
-  /// Files whose text a layer below the disk generates.
+  /// Generated files, which reappear when the record of their deletion is dropped.
   private static let generated: [String: [String]] = [
     "kubelet": ["/var/lib/kubelet/pki/kubelet.crt", "/var/lib/kubelet/pki/kubelet.key"]
   ]

@@ -24,7 +24,7 @@ protocol SupervisorEnvironment: UnitStatusEnvironment {
   mutating func movesManifest(of component: Component, away isAway: Bool) -> Bool
   mutating func killContainer(of component: Component, status: Int32) -> Bool
   mutating func setHealth(of component: Component, isHung: Bool)
-  mutating func setMember(_ place: Int, up isUp: Bool, cause: EventID?)
+  mutating func setMember(_ index: Int, up isUp: Bool, cause: EventID?)
   mutating func giveUpLease(of component: Component)
   mutating func logLostLease(of component: Component)
   mutating func chooseWorkers(cause: EventID?)
@@ -33,7 +33,7 @@ protocol SupervisorEnvironment: UnitStatusEnvironment {
 
 /// Stops, starts, suspends and restarts units and control plane components.
 enum Supervisor {
-  /// How long the API server needs until it listens.
+  /// The microseconds that the API server takes to start listening.
   private static let serverStart: Int64 = 3_000_000
 
   static func inflict(
@@ -53,7 +53,7 @@ enum Supervisor {
       }
     case .start:
       env.faults.set(component, delay: 0)
-      if env.faults.isHung(component) { return goOn(component, &env) }
+      if env.faults.isHung(component) { return resume(component, &env) }
       if env.movesManifest(of: component, away: false) { return }
       guard env.faults.isDown(component) else { return }
       env.cancelTimers(of: component)
@@ -67,7 +67,7 @@ enum Supervisor {
     }
   }
 
-  /// A program ends by itself; whatever supervises it starts it again.
+  /// Handles a component's unrequested exit. Its supervisor, systemd or the kubelet, restarts it.
   static func exit(
     _ component: Component, _ status: Int32, cause: EventID?,
     _ env: inout some SupervisorEnvironment
@@ -90,7 +90,7 @@ enum Supervisor {
   ) {
     env.log(.started, of: component)
     if component == .apiServer, !env.etcd.isReachable {
-      // It tries for twenty seconds to reach its store, and ends.
+      // The API server tries to reach etcd for twenty seconds, exits, and is restarted.
       env.schedule(
         .wake(component, .restart), afterMicroseconds: 25_000_000, cause: cause, background: true)
       return
@@ -125,8 +125,8 @@ enum Supervisor {
     env.chooseWorkers(cause: nil)
   }
 
-  /// SIGCONT: what has come meanwhile is taken in, in order.
-  private static func goOn(_ component: Component, _ env: inout some SupervisorEnvironment) {
+  /// Continues a hung component (SIGCONT), and delivers its queued events in order.
+  private static func resume(_ component: Component, _ env: inout some SupervisorEnvironment) {
     for signal in env.faults.release(component) {
       env.schedule(signal.body, afterMicroseconds: 0, cause: nil, background: signal.isBackground)
     }

@@ -1,6 +1,6 @@
 import Files
 
-/// The files by which a machine's supervisor knows its services, and the links that say which of them start with it.
+/// A machine's systemd unit files, and the links that enable the units at boot.
 package struct UnitFiles: FileLayer {
   package static let folder = "/usr/lib/systemd/system"
   package static let wants = "/etc/systemd/system/multi-user.target.wants"
@@ -10,7 +10,8 @@ package struct UnitFiles: FileLayer {
 
   let units: @Sendable () -> [MachineUnit]
 
-  /// The files with their text. Every lookup on a machine asks this layer, so only a unit's path makes them.
+  /// The files with their text. Every lookup on a machine consults this layer, so they are built
+  /// only for a unit's path.
   private var files: FileTree {
     FileTree(
       units().flatMap { unit in

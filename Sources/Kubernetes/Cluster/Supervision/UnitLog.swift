@@ -1,10 +1,11 @@
 import Simulation
 
-/// The supervisors' log: the starts and ends of services, and the lines that services print.
+/// The systemd journal of all machines: the starts and exits of services, and the lines that they
+/// print.
 struct UnitLog: Sendable {
   enum Change: Hashable, Sendable {
     case started, stopped
-    /// The service has ended without being told to, with an exit status.
+    /// The service exited by itself, with this exit code.
     case ended(Int32)
   }
 
@@ -15,13 +16,13 @@ struct UnitLog: Sendable {
     let change: Change
   }
 
-  /// A line of a service's log that no event tells of.
+  /// A line of a service's log that cannot be derived from a Kubernetes Event or an `Entry`.
   struct Line: Sendable {
     let host: String
     let unit: String
     let at: Instant
     let text: String
-    /// True when the line is printed as it is, without the program's name before it.
+    /// True if the line is printed verbatim, without the program's name and log header.
     let isWhole: Bool
   }
 
@@ -34,7 +35,8 @@ struct UnitLog: Sendable {
     lines.append(Line(host: host, unit: unit, at: at, text: text, isWhole: isWhole))
   }
 
-  /// Notes a change, unless the service is in that state already. Every service begins as started.
+  /// Records a change, unless the service is already in that state. Every service begins as
+  /// started.
   mutating func note(_ entry: Entry) {
     let before = lastIndex(entry.unit, on: entry.host).map { entries[$0].change } ?? .started
     if before != entry.change { entries.append(entry) }
@@ -46,10 +48,14 @@ struct UnitLog: Sendable {
 }
 
 extension UnitLog.Change {
-  /// systemd's word for the way in which a service has ended; nil for a start and a stop.
+  /// systemd's result for a service's exit; nil for a start or a stop.
   var result: String? {
     guard case .ended(let status) = self else { return nil }
-    return status == 0 ? "success" : status == 137 ? "signal" : "exit-code"
+    switch status {
+    case 0: return "success"
+    case 137: return "signal"
+    default: return "exit-code"
+    }
   }
 
   /// systemd's lines about the change.

@@ -4,7 +4,7 @@ import Simulation
 import TLS
 import Wire
 
-/// A port on which a service of a machine listens while it runs.
+/// A port on which a systemd service listens while it runs.
 struct UnitPort: Hashable, Sendable {
   enum Role: Hashable, Sendable { case ssh, kubeletHealth, proxyMetrics, kubelet }
 
@@ -22,7 +22,7 @@ struct UnitPort: Hashable, Sendable {
   }
 }
 
-// What the services answer.
+// The services' responses.
 extension UnitPort {
   struct Reply: Sendable {
     var bytes: [UInt8]
@@ -34,8 +34,8 @@ extension UnitPort {
     Reply(bytes: Array("SSH-2.0-OpenSSH_9.2p1\r\nInvalid SSH identification string.\r\n".utf8))
   }
 
-  static func healthReply(to question: ServiceRequest) -> Reply {
-    Reply(bytes: (question.path == "/healthz" ? HTTPResponse(200, "ok") : .goNotFound).bytes())
+  static func healthReply(to request: ServiceRequest) -> Reply {
+    Reply(bytes: (request.path == "/healthz" ? HTTPResponse(200, "ok") : .goNotFound).bytes())
   }
 
   static func kubeletGreeting(on host: String) -> TLSHandshakeReply {
@@ -49,12 +49,12 @@ extension UnitPort {
     case .reply(let bytes, let session, let closes):
       return Reply(bytes: bytes, closes: closes, session: session)
     case .request(_, nil, _): return Reply(bytes: HTTPResponse.goPlainToSecure)
-    case .request(_, var session?, let before):
-      // Anonymous requests are turned off, and the model lets nobody in but the API server.
+    case .request(_, var session?, let handshakeBytes):
+      // Anonymous requests are disabled, and the simulation accepts no client but the API server.
       var refusal = HTTPResponse(401, "Unauthorized")
       refusal.headers.add("Content-Length", String(refusal.body.count))
       let sealed = session.seal(refusal.bytes())
-      return Reply(bytes: before + sealed, closes: false, session: session)
+      return Reply(bytes: handshakeBytes + sealed, closes: false, session: session)
     }
   }
 }
@@ -67,7 +67,7 @@ extension ServiceRequest {
   }
 }
 
-// The answers that Go's net/http gives by itself.
+// The built-in responses of Go's net/http.
 extension HTTPResponse {
   static let goNotFound = HTTPResponse(404, "404 page not found\n")
   static let goPlainToSecure = Array(

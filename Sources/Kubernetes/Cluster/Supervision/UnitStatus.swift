@@ -13,10 +13,11 @@ protocol UnitStatusEnvironment: UnitEnvironment {
 }
 
 extension UnitLog {
-  /// The first process ID of a service that was started again; containers have lower ones.
+  /// The first PID for restarted services. Containers have lower PIDs.
   private static let firstLaterNumber: Int = 40_007
 
-  /// The main PID of a unit from `UnitTable`, now or at an earlier time. Events have only whole seconds.
+  /// The main PID of a unit from `UnitTable`, now or at an earlier time. Times are compared in
+  /// whole seconds, the precision of Kubernetes Events.
   func pid(of unit: MachineUnit, on host: String, at time: Instant? = nil) -> Int {
     let limit: Int64 = time?.unixSeconds ?? .max
     let start: Int? = entries.lastIndex {
@@ -28,7 +29,7 @@ extension UnitLog {
 
 /// Derives the current status of units and other components.
 enum UnitStatus {
-  /// The program that serves in each pod of a laboratory.
+  /// The name of the program that serves in each pod of a network lab.
   static let laboratoryProgram: String = "app"
 
   /// The services of a machine, whether they run or not.
@@ -55,7 +56,7 @@ enum UnitStatus {
     }
   }
 
-  /// The service that a component is, and its machine; nil for one that runs in a container.
+  /// The systemd unit of a component, and its machine; nil if the component runs in a container.
   static func unit(of component: Component, _ env: some UnitStatusEnvironment) -> (
     unit: MachineUnit, host: String
   )? {
@@ -68,7 +69,7 @@ enum UnitStatus {
     return UnitTable.units(of: host, env).first { $0.component == component }.map { ($0, host) }
   }
 
-  /// The present state of anything that runs.
+  /// The current state of a unit, container, process or control plane component.
   static func state(of component: Component, _ env: some UnitStatusEnvironment) -> Wellbeing {
     switch component {
     case .unit(let name, let host) where env.isOfNetwork(name, on: host):
@@ -78,7 +79,8 @@ enum UnitStatus {
       guard let id = fabric.process(named: name, on: machine),
         let process = fabric.processes[id.number]
       else { return .down }
-      return process.isHung ? .hung : process.delay > 0 ? .slow : .running
+      if process.isHung { return .hung }
+      return process.delay > 0 ? .slow : .running
     case .container(let place) where env.runtimeContainer(at: place)?.isRunning != true:
       return .down
     case .process(let pid) where !env.processes[pid].isRunning: return .down

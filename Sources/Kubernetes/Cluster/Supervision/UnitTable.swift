@@ -1,8 +1,10 @@
 import Simulation
 
-/// The table of services. A row here gives a service its unit file, its place in `ps` and `ss`, its log, and every fault.
+/// The systemd services of each machine. A row here gives a service its unit file, its entries in
+/// `ps` and `ss`, its log, and support for every fault.
 enum UnitTable {
-  /// The services that a machine is made with, by name; none where the name is no machine with a supervisor.
+  /// The services that are installed on a machine, sorted by name and without their current status.
+  /// Empty if `host` is not a machine with systemd.
   static func units(of host: String, _ env: some UnitEnvironment) -> [MachineUnit] {
     let isNode = env.kubelets[host] != nil
     let isOfLaboratory = env.isLaboratory && env.isOfNetwork("flanneld", on: host)

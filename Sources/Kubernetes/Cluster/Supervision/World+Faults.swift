@@ -1,7 +1,7 @@
 import Resources
 import Simulation
 
-// Routes faults to whatever supervises their target, and starts and exits to the components.
+// Routes faults to the supervisor of their target, and starts and stops components.
 extension World: FaultEnvironment, SupervisorEnvironment {
 
   package mutating func inflict(
@@ -21,18 +21,18 @@ extension World: FaultEnvironment, SupervisorEnvironment {
     }
   }
 
-  /// A program ends by itself; whatever supervises it starts it again.
+  /// Handles a component's unrequested exit. Its supervisor, systemd or the kubelet, restarts it.
   mutating func exit(_ component: Component, _ status: Int32, cause: EventID?) {
     Supervisor.exit(component, status, cause: cause, &self)
   }
 
-  /// Ends a program, or begins it anew; one that begins lists and watches anew.
+  /// Stops a component or starts it afresh. A started component lists and watches again.
   mutating func set(_ component: Component, down isDown: Bool, cause: EventID? = nil) {
     guard faults.isDown(component) != isDown else { return }
     if isDown, faults.delay(of: component) > 0 { flushMessages(from: component) }
     faults.set(component, down: isDown)
     for signal in faults.release(component) {
-      // The clients of an engine that hung find out that it is gone.
+      // Resubmit the requests of a hung Docker engine, so that its clients learn that it is gone.
       if case .dockerRequest = signal.body { schedule(signal.body, cause: cause) }
     }
     api.health.set(component, listens: !isDown)
@@ -67,7 +67,7 @@ extension World: FaultEnvironment, SupervisorEnvironment {
     faults.note(start: schedule(.wake(component, .start), cause: cause), of: component)
   }
 
-  /// The connections and timers of a process go with it.
+  /// Closes the connections and cancels the timers of a component that has exited.
   private mutating func end(_ component: Component) {
     closeConnection(of: component)
     cancelTimers(of: component)
@@ -79,31 +79,32 @@ extension World: FaultEnvironment, SupervisorEnvironment {
     }
   }
 
-  // MARK: Held still
+  // MARK: Hung components
 
   mutating func setHealth(of component: Component, isHung: Bool) {
     api.health.set(component, isHung: isHung)
   }
 
-  /// Keeps an event for a program that is held still; requests wait at the API server's own door.
+  /// Queues an event if its recipient is hung, and returns whether it did.
   mutating func isHeld(_ signal: EventPayload) -> Bool {
     faults.keepIfHung(signal)
   }
 
   // MARK: Containers and commands
 
-  /// The component that a container is: a part of the control plane has a name of its own.
+  /// The component that represents a container. A control plane container has a specific one, such
+  /// as `.scheduler`.
   package func component(ofContainer place: ProcessContext.Place) -> Component {
     controlPlane?.parts.first { controlPlane?.place(of: $0) == place }?.component
       ?? .container(place)
   }
 
-  /// The faults of a container end with its programs.
+  /// Clears a container's faults and queued requests when its processes end.
   package mutating func endFaults(at place: ProcessContext.Place) {
     FaultInjector.endFaults(at: place, &self)
   }
 
-  /// The work that a container's program does for the cluster; it stands still when the program does.
+  /// The cluster components that a container's program implements, which share its faults.
   package func roles(ofContainer place: ProcessContext.Place) -> [Component] {
     var roles = podControllers.filter { $0.home.place == place }.map(\.component)
     roles += provisioners.filter { $0.place == place }.map { .provisioner($0.name) }
@@ -117,16 +118,16 @@ extension World: FaultEnvironment, SupervisorEnvironment {
     return roles
   }
 
-  /// The microseconds by which `slow` holds back a command's next request or wake-up.
+  /// The microseconds by which `slow` delays a process's next request or timer.
   func delay(ofProcess pid: Int) -> Int64 {
     guard faults.impairsAny else { return 0 }
     return faults.delay(of: .process(pid)) + faults.delay(of: .container(processes[pid].place))
   }
 }
 
-// How the parts of the control plane begin.
+// The startup and timers of control plane components.
 extension World {
-  /// Where the control plane runs that is out of sight: a machine that is no Node.
+  /// The machine that runs an external control plane. It is not a Node.
   static let host = "control-plane"
 
   mutating func restart(_ component: Component, cause: EventID) {
@@ -134,7 +135,7 @@ extension World {
     Supervisor.restart(component, cause: cause, &self)
   }
 
-  /// Gives a program that works only as a leader its name for the Lease.
+  /// Gives a starting component its leader election identity and its settings.
   mutating func enrol(_ component: Component, _ event: EventID) {
     let host = controlPlane?.part(component)?.node ?? Self.host
     let random = api.random.derived(event.number)
@@ -152,7 +153,8 @@ extension World {
     applySettings(of: component)
   }
 
-  /// A scheduler that is told to end gives its Lease back; the controller manager leaves it to run out.
+  /// Releases the scheduler's Lease on a graceful stop. The controller manager lets its Lease
+  /// expire.
   mutating func giveUpLease(of component: Component) {
     guard component == .scheduler, let request = scheduler.elector?.release(at: now) else { return }
     schedule(.request(request, Ticket(0)), afterMicroseconds: Effects.messageDelay + 1, cause: nil)
@@ -167,7 +169,8 @@ extension World {
     }
   }
 
-  /// How long an answer takes: a component's health is asked for until it is found to say nothing.
+  /// The microseconds until the API server responds, including `slow` faults and the timeouts of
+  /// health checks on unresponsive components.
   func answerTime(for request: Request) -> Int64 {
     var time = Effects.messageDelay + faults.delay(of: .apiServer)
     if let leader = etcd.leader { time += faults.delay(of: .etcd(leader)) }

@@ -69,8 +69,9 @@ extension World {
 
   /// A VXLAN device that was deleted while its flanneld ran.
   package func missingFlannelDevice(on node: String) -> Reason? {
-    guard let fabric = network?.fabric, let space = fabric.namespace(named: node).map(fabric.space),
-      space.flannel?.backend == .vxlan, space.device(named: "flannel.1") == nil
+    guard let fabric = network?.fabric,
+      let namespace = fabric.namespace(named: node).map(fabric.space),
+      namespace.flannel?.backend == .vxlan, namespace.device(named: "flannel.1") == nil
     else { return nil }
     return Reason(
       .component(.unit("flanneld", on: node)), .missing(.object(kind: "device", name: "flannel.1")),

@@ -16,7 +16,7 @@ extension World {
       + machineNames.flatMap(standingUnits).filter { names.contains($0.name) }.map(\.component)
   }
 
-  /// Nil while the component works.
+  /// Explains why a component does not work; nil if it works.
   package func outage(of component: Component) -> Reason? {
     if case .flanneld(let node) = component { return outage(of: .unit("flanneld", on: node)) }
     let state: Wellbeing = state(of: component)
@@ -100,7 +100,7 @@ extension World {
     ).blocked(by: component == .apiServer ? [.component(.etcd(0))] : [])
   }
 
-  /// A kubelet has nothing to run until kubeadm has made its machine a node.
+  /// Explains a stopped kubelet whose machine has not joined a cluster.
   private func idleKubelet(on machine: String) -> Reason? {
     guard api.store.get(Node.self, ObjectKey("", machine)) == nil,
       case .missing(.file(NodePaths.kubeletConfig), _)? = kubeletFault(on: machine)?.rule,
@@ -141,7 +141,7 @@ extension World {
       evidence: [.on(node, "sudo crictl version", shows: "unknown service")])
   }
 
-  /// A static pod's component that does not serve.
+  /// Explains why the component of a static pod is not serving.
   private func outage(of part: ControlPlane.Part, _ title: Text) -> Reason {
     let subject = Reason.Subject.component(part.component)
     let path: String = "\(StaticPodManifests.directory)/\(part.container).yaml"

@@ -1,7 +1,7 @@
 import Files
 import Simulation
 
-// A machine's reboot. In the unit log, the service `systemd` stands for the machine itself.
+// Reboots of machines. In the unit log, the pseudo-service `systemd` represents the machine itself.
 extension World {
   /// The microseconds from the shutdown to the start of the enabled units.
   private static let bootDuration: Int64 = 10_000_000
@@ -30,12 +30,12 @@ extension World {
     }
     for folder in ["/dev", "/run", "/tmp"] { files.remove(folder, of: disk) }
     for (path, entry) in kept { files[disk, path] = entry }
-    guard let space = network?.fabric.namespace(named: host) else { return }
+    guard let namespace = network?.fabric.namespace(named: host) else { return }
     changeFabric(cause: nil) { fabric in
-      fabric.resetSettings(in: space)
-      fabric.removeHandMadeNetwork(of: fabric.space(space).machine)
+      fabric.resetSettings(in: namespace)
+      fabric.removeHandMadeNetwork(of: fabric.space(namespace).machine)
     }
-    if network?.fabric.space(space).isChangedByHand == true,
+    if network?.fabric.space(namespace).isChangedByHand == true,
       let note = KubeletLimitations.reboot["network changes"]
     {
       limitations.report(note)

@@ -4,7 +4,7 @@ import Simulation
 import TLS
 import Wire
 
-// The state of machines' services, and the effects of their ends and starts.
+// The state of the machines' systemd services, and the effects of their starts and exits.
 extension World: UnitStatusEnvironment, ProgramNameSource {
   /// The services of a machine, whether they run or not.
   package func units(of host: String) -> [MachineUnit] {
@@ -23,7 +23,7 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
     if network != nil { setPorts(of: unit, on: host, open: change == .started) }
   }
 
-  /// `systemctl start` and `stop`; false where the machine has no such service.
+  /// Runs `systemctl start` or `stop`. Returns false if the machine has no such service.
   @discardableResult
   mutating func set(unit name: String, on host: String, running: Bool, cause: EventID?) -> Bool {
     guard let unit = units(of: host).first(where: { $0.name == name }) else { return false }
@@ -33,7 +33,7 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
     return true
   }
 
-  /// Tells a node's kubelet how its runtime is.
+  /// Tells a node's kubelet whether containerd is down or slow. Does nothing for other components.
   mutating func followRuntime(_ component: Component) {
     guard case .unit("containerd", let host) = component else { return }
     kubelets.setRuntime(
@@ -43,7 +43,8 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
 
   // MARK: Services that work on packets
 
-  /// True for a program whose work is done in the byte-level network: flanneld, kube-proxy, and those of a laboratory.
+  /// True for a service that runs inside the packet-level network: flanneld, kube-proxy, and those
+  /// of a network lab.
   func isOfNetwork(_ name: String, on host: String) -> Bool {
     if name == UnitStatus.laboratoryProgram, isLaboratoryPod(host) { return true }
     guard let fabric = network?.fabric, let machine = fabric.machine(named: host) else {
@@ -52,7 +53,7 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
     return fabric.machines[machine.index].units.contains { $0.name == name }
   }
 
-  /// False for the switch between the machines, which runs nothing.
+  /// True for a machine of a network lab, other than the workstation and the switch.
   package func isLaboratoryMachine(_ host: String) -> Bool {
     guard isLaboratory, let machine = network?.fabric.machine(named: host) else { return false }
     return machine != network?.fabric.router && host != Place.workstationName
@@ -97,7 +98,7 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
     if name == "flanneld" { flanneldFollows(fault, on: host) }
   }
 
-  /// The supervisor has come to a service of the network that had crashed.
+  /// Records that systemd has restarted a crashed service of the packet-level network.
   mutating func networkUnitRestarts(_ name: String, on machine: MachineID, cause: EventID) {
     guard let host = network?.fabric.machines[machine.index].name,
       network?.fabric.process(named: name, on: machine) != nil
@@ -106,12 +107,13 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
     if name == "flanneld" { flanneldStarts(on: machine, cause: cause) }
   }
 
-  /// The present state of anything that runs.
+  /// The current state of a unit, container, process or control plane component.
   package func state(of component: Component) -> Wellbeing {
     UnitStatus.state(of: component, self)
   }
 
-  /// True for the machine that is no Node and runs the control plane as services. A provider's is out of reach.
+  /// True for the machine that runs an external control plane as systemd services. A managed
+  /// cluster has no such machine.
   func isControlPlaneMachine(_ host: String) -> Bool {
     host == Self.host && controlPlane == nil && !isManaged && !kubelets.names.isEmpty
   }
@@ -130,15 +132,15 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
   static let machinePorts: [UInt16] =
     ([.ssh] + UnitPort.kubelet(KubeletSettings())).map(\.local.port) + [minikubePort]
 
-  /// Opens the ports of a machine that has come onto the byte-level network.
+  /// Opens the service ports of a machine that has joined the packet-level network.
   mutating func openUnitPorts(on host: String) {
     for unit in units(of: host) where unit.isRunning { setPorts(of: unit, on: host, open: true) }
   }
 
   mutating func setPorts(of unit: MachineUnit, on host: String, open isOpen: Bool) {
-    // The learner's own machine keeps its ports for the learner.
+    // Leave all ports of the workstation free for the learner.
     guard !unit.ports.isEmpty, host != Place.workstationName,
-      let space = network?.fabric.namespace(named: host)
+      let namespace = network?.fabric.namespace(named: host)
     else { return }
     // A kubelet whose configuration is broken ends before it listens.
     let isOpen =
@@ -147,15 +149,16 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
         && kubeletFault(on: host)?.isAlive == false)
     change(cause: nil) { fabric, now, out in
       fabric.within(now, &out) { fabric in
-        fabric.setPorts(of: unit, in: space, open: isOpen)
+        fabric.setPorts(of: unit, in: namespace, open: isOpen)
       }
     }
   }
 
-  /// Answers at the port of a machine's service; false where the request is for something else.
-  mutating func serveUnit(_ question: ServiceRequest, cause: EventID?) -> Bool {
-    let host = question.request.host
-    let number: UInt16 = question.request.localPort
+  /// Serves a request to a systemd service's port. Returns false if the request is for something
+  /// else.
+  mutating func serveUnit(_ incoming: ServiceRequest, cause: EventID?) -> Bool {
+    let host = incoming.request.host
+    let number: UInt16 = incoming.request.localPort
     let isUnitPort: Bool =
       [UnitPort.ssh, .proxyMetrics].contains { $0.local.port == number }
       || kubelets[host].map {
@@ -169,21 +172,21 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
     else { return false }
     if unit.isHung { return true }
     if port.role == .proxyMetrics,
-      let note = ComponentLimitations.endpoints[String(question.path ?? "")]
+      let note = ComponentLimitations.endpoints[String(incoming.path ?? "")]
     {
       limitations.report(note)
     }
     let reply: UnitPort.Reply? =
       switch port.role {
       case .ssh: UnitPort.sshReply
-      case .proxyMetrics: UnitPort.Reply(bytes: ProxyServer.metricsPage(at: question.path).bytes())
-      case .kubeletHealth: UnitPort.healthReply(to: question)
+      case .proxyMetrics: UnitPort.Reply(bytes: ProxyServer.metricsPage(at: incoming.path).bytes())
+      case .kubeletHealth: UnitPort.healthReply(to: incoming)
       case .kubelet:
-        UnitPort.kubeletReply(to: open(question) { _, _ in UnitPort.kubeletGreeting(on: host) })
+        UnitPort.kubeletReply(to: open(incoming) { _, _ in UnitPort.kubeletGreeting(on: host) })
       }
     guard let reply else { return true }
     schedule(
-      .answer(question, reply.bytes, closes: reply.closes, reply.session),
+      .answer(incoming, reply.bytes, closes: reply.closes, reply.session),
       afterMicroseconds: faults.delay(of: unit.component), cause: cause)
     return true
   }
@@ -193,13 +196,13 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
   mutating func configureKubelet(on node: String) {
     let (settings, notes) = KubeletStartup.read(on: node, self)
     for note in notes { limitations.report(note) }
-    let moves: Bool =
+    let portsChange: Bool =
       kubelets[node].map { UnitPort.kubelet($0.settings) } != UnitPort.kubelet(settings)
-    if moves { setKubeletPorts(on: node, open: false) }
+    if portsChange { setKubeletPorts(on: node, open: false) }
     kubelets.change(node) { $0.adopt(settings) }
-    if moves { setKubeletPorts(on: node, open: true) }
-    guard let space = network?.fabric.namespace(named: node) else { return }
-    changeFabric(cause: nil) { $0.kubeletStarts(in: space) }
+    if portsChange { setKubeletPorts(on: node, open: true) }
+    guard let namespace = network?.fabric.namespace(named: node) else { return }
+    changeFabric(cause: nil) { $0.kubeletStarts(in: namespace) }
   }
 
   private mutating func setKubeletPorts(on node: String, open isOpen: Bool) {

@@ -3,17 +3,17 @@ import Simulation
 import TLS
 import Tree
 
-/// The files in which a control plane keeps its certificates.
+/// The certificate and kubeconfig files of a control plane node, generated when they are read.
 struct CertificateFiles: FileLayer {
   let certificates: ClusterCertificates
-  /// `https://192.168.56.10:6443`.
+  /// The API server's URL, such as `https://192.168.56.10:6443`.
   let server: String
   /// The release of the kubeadm that wrote them.
   let release: Release
 
   private static let home = "/etc/kubernetes"
   private static let folder = home + "/pki"
-  /// The pair with which tokens of service accounts are signed.
+  /// The key pair that signs ServiceAccount tokens.
   private static let signer = ["sa.key", "sa.pub"]
 
   private static let names: [String] =
@@ -30,8 +30,8 @@ struct CertificateFiles: FileLayer {
 
   subscript(path: String) -> FileEntry? {
     guard Self.names.contains(path) else { return nil }
-    let isOpen = path.hasSuffix(".crt") || path.hasSuffix(".pub")
-    let file = FileNode(mode: isOpen ? 0o644 : 0o600, changed: Instant.epochUnixSeconds) {
+    let isPublic = path.hasSuffix(".crt") || path.hasSuffix(".pub")
+    let file = FileNode(mode: isPublic ? 0o644 : 0o600, changed: Instant.epochUnixSeconds) {
       text(path) ?? ""
     }
     return .node(file)
@@ -49,10 +49,10 @@ struct CertificateFiles: FileLayer {
   }
 
   private func kubeconfig(_ name: String) -> String? {
-    guard let own = certificates.certificate(name), let key = certificates.key(name),
+    guard let clientCertificate = certificates.certificate(name), let key = certificates.key(name),
       let authority = certificates.certificate("ca")
     else { return nil }
-    let user = own.subject.commonName ?? ""
+    let user = clientCertificate.subject.commonName ?? ""
     // The scheduler and the controller manager use the API server on their own node.
     let shared: String? = name.hasSuffix("admin.conf") ? certificates.endpoint.host : nil
     let server: String = shared.map { "https://\($0):6443" } ?? server
@@ -74,7 +74,7 @@ struct CertificateFiles: FileLayer {
       users:
       - name: \(user)
         user:
-          client-certificate-data: \(data(own.pem))
+          client-certificate-data: \(data(clientCertificate.pem))
           client-key-data: \(data(key.traditionalPEM))
 
       """

@@ -4,15 +4,16 @@ import TLS
 import Tree
 import Wire
 
-/// The keys and certificates of a control plane, as kubeadm makes them (`/etc/kubernetes/pki`).
+/// The keys and certificates of a control plane, as kubeadm creates them (`/etc/kubernetes/pki`).
 ///
-/// Each follows from its name and its machine: so nothing is kept of them, and they are made when somebody looks.
+/// Each is derived from its name and its machine, so none is stored and each is generated on
+/// demand.
 package struct ClusterCertificates: Hashable, Sendable {
   private let host: String
   private let address: String
   /// The address of the Service `kubernetes`.
   private let service: String
-  /// When they were made, in seconds.
+  /// The start of their validity, in Unix seconds.
   var since = Instant.epochUnixSeconds
   var endpoint = ControlPlaneEndpoint()
   /// The machine whose authorities and service account key this one shares; nil if they are its own.
@@ -24,12 +25,14 @@ package struct ClusterCertificates: Hashable, Sendable {
     self.service = service
   }
 
-  /// One of the certificates, as far as it is the same on every control plane.
+  /// The parts of a certificate's definition that are the same on every control plane.
   package struct Item: Hashable, Sendable {
-    /// The file below `/etc/kubernetes/pki` without its end, or the kubeconfig file that carries it.
+    /// Its path below `/etc/kubernetes/pki` without the extension, or the kubeconfig file that
+    /// embeds it.
     package let name: String
+    /// Empty if the subject is the node's name.
     let subject: String
-    /// Who signs it; an authority signs itself.
+    /// The name of the issuer's item. A certificate authority signs itself.
     package let authority: String
     let purposes: String
     package var isAuthority: Bool { name == authority }
@@ -104,19 +107,19 @@ package struct ClusterCertificates: Hashable, Sendable {
     try? DistinguishedName.parse(item.subject.isEmpty ? "/CN=\(host)" : item.subject).name
   }
 
-  /// The names and addresses that a server's certificate is good for.
+  /// The subject alternative names of a server's certificate.
   private func hosts(_ item: Item) -> [String] {
     if item.name == "apiserver" {
-      let own: [String] = [
+      let standard: [String] = [
         "DNS:kubernetes", "DNS:kubernetes.default", "DNS:kubernetes.default.svc",
         "DNS:kubernetes.default.svc.cluster.local", "DNS:localhost", "DNS:\(host)",
         "IP:\(service)", "IP:127.0.0.1", "IP:\(address)",
       ]
-      let shared: [String] = [endpoint.host].compactMap { $0 } + endpoint.otherNames
-      return own
-        + shared.map { (IPv4Address(parsing: $0) == nil ? "DNS:" : "IP:") + $0 }.filter {
-          !own.contains($0)
-        }
+      let endpointNames: [String] = [endpoint.host].compactMap { $0 } + endpoint.otherNames
+      let extra: [String] = endpointNames.map {
+        (IPv4Address(parsing: $0) == nil ? "DNS:" : "IP:") + $0
+      }
+      return standard + extra.filter { !standard.contains($0) }
     }
     return item.subject.isEmpty
       ? ["DNS:\(host)", "DNS:localhost", "IP:\(address)", "IP:127.0.0.1"] : []
@@ -124,25 +127,25 @@ package struct ClusterCertificates: Hashable, Sendable {
 
   // MARK: The API server
 
-  /// Where the API server runs in most worlds, and where it is said to run when nobody sees it.
+  /// The certificates of most worlds, including those with an external control plane.
   private static let usual = ClusterCertificates(service: "10.96.0.1")
-  /// Made once: each costs a signature.
+  /// Cached, because signing a certificate is expensive.
   private static let usualServer = usual.makeServer()
 
   /// The certificate that the API server presents in a TLS handshake.
   var server: SecureIdentity? { self == Self.usual ? Self.usualServer : makeServer() }
 
   private func makeServer() -> SecureIdentity? {
-    guard let own = certificate("apiserver"), let key = key("apiserver"),
-      let pair = try? KeyPair(certificate: own.pem, key: key.pem)
+    guard let serving = certificate("apiserver"), let key = key("apiserver"),
+      let pair = try? KeyPair(certificate: serving.pem, key: key.pem)
     else { return nil }
     return SecureIdentity(pair)
   }
 }
 
 extension ClusterCertificates {
-  /// A kubelet's certificate for its own port, which no authority of the cluster has signed: it makes one up (client-go's
-  /// `GenerateSelfSignedCertKey`). The model gives all kubelets one key, since each key takes a moment.
+  /// A kubelet's self-signed serving certificate (client-go's `GenerateSelfSignedCertKey`). All
+  /// kubelets share one key, because generating a key is slow.
   static func kubeletCertificate(_ node: String) -> Certificate? {
     let since = Instant.epochUnixSeconds
     guard let key = kubeletKey,
@@ -159,16 +162,16 @@ extension ClusterCertificates {
     { SecureIdentity($0) }
   }
 
-  /// The certificate and key with which a kubelet speaks to the API server, in one file.
+  /// A kubelet's client certificate and key, as one PEM file.
   static func kubeletClient(_ node: String) -> String {
     guard let key = kubeletKey,
       let subject = try? DistinguishedName.parse("/O=system:nodes/CN=system:node:\(node)").name,
-      let own = CertificateAuthority.cluster?.sign(
+      let signed = CertificateAuthority.cluster?.sign(
         subject, key.open, purpose: "clientAuth", hosts: "", from: Instant.epochUnixSeconds,
         seconds: 31_536_000,
         serial: SHA256.bytes(of: Array(node.utf8)).prefix(8).map { $0 & 0x7F })
     else { return "" }
-    return own.pem + key.traditionalPEM
+    return signed.pem + key.traditionalPEM
   }
 
   static let kubeletKey = RSAKey(bits: 2048, seed: Array("kubelet".utf8))

@@ -5,7 +5,8 @@ import TLS
 import Tree
 
 extension System {
-  /// The text of one of a control plane's certificate files, made anew; nil where the machine has no such file.
+  /// Returns a certificate file's text, reissued at the current time; nil if the machine has no
+  /// such file.
   package mutating func renewedCertificate(inFile path: String) -> String? {
     guard case .host(let name) = context.place, var certificates = world.certificates(of: name)
     else { return nil }
@@ -21,7 +22,7 @@ extension System {
     return text.isEmpty ? nil : text
   }
 
-  /// The fingerprint by which somebody who joins knows the cluster (`--discovery-token-ca-cert-hash`).
+  /// The hash of the cluster CA's public key (`--discovery-token-ca-cert-hash`).
   package var authorityFingerprint: String? {
     CertificateAuthority.cluster.map { authority in
       SHA256.bytes(of: authority.key.open.encoded).map { hexadecimal(UInt64($0), digits: 2) }

@@ -25,15 +25,16 @@ struct ComponentManifest {
       enabled: flags.list("enable-admission-plugins"),
       disabled: flags.list("disable-admission-plugins"))
     api.admissions = AdmissionCache()
-    let ends = (flags["service-node-port-range"] ?? "").split(separator: "-").compactMap {
+    let bounds = (flags["service-node-port-range"] ?? "").split(separator: "-").compactMap {
       UInt16($0)
     }
     api.services.nodePorts =
-      ends.count == 2 && ends[0] <= ends[1]
-      ? Int32(ends[0])...Int32(ends[1]) : ServiceAllocator.usualNodePorts
+      bounds.count == 2 && bounds[0] <= bounds[1]
+      ? Int32(bounds[0])...Int32(bounds[1]) : ServiceAllocator.usualNodePorts
   }
 
-  /// The controllers that `--controllers` leaves out: `*,-deployment`, or `deployment-controller` alone.
+  /// The controllers that `--controllers` disables, as in `*,-deployment`. Without `*`, only the
+  /// listed controllers are enabled.
   var disabledControllers: [ControllerName] {
     let words = flags.list("controllers")
     guard !words.isEmpty else { return [] }
@@ -46,16 +47,17 @@ struct ComponentManifest {
     }
   }
 
-  /// The folder on its machine behind etcd's `--data-dir`; nil where that lies in the container and ends with it.
+  /// The host directory behind etcd's `--data-dir`; nil if it is not on a hostPath volume, and so
+  /// is lost with the container.
   var dataDirectory: String? {
-    let inner = FilePath.absolute(flags["data-dir"] ?? "default.etcd", in: "/")
+    let containerPath = FilePath.absolute(flags["data-dir"] ?? "default.etcd", in: "/")
     for mount in container.volumeMounts {
       let point = FilePath.absolute(mount.mountPath, in: "/")
-      guard FilePath.isWithin(inner, point),
-        let outer = pod.spec.volumes.first(where: { $0.name == mount.name })?.hostPath["path"]?
+      guard FilePath.isWithin(containerPath, point),
+        let hostPath = pod.spec.volumes.first(where: { $0.name == mount.name })?.hostPath["path"]?
           .string
       else { continue }
-      return FilePath.absolute(outer + inner.dropFirst(point.count), in: "/")
+      return FilePath.absolute(hostPath + containerPath.dropFirst(point.count), in: "/")
     }
     return nil
   }

@@ -22,8 +22,10 @@ enum ComponentSettings {
 
   static func apply(_ program: ClusterProgram, to scheduler: inout Scheduler) {
     scheduler.elector?.timing = electionTiming(program.durations)
-    if let tree = program.configuration, let read = try? SchedulerConfiguration(tree, text: "") {
-      scheduler.configure(read)
+    if let tree = program.configuration,
+      let configuration = try? SchedulerConfiguration(tree, text: "")
+    {
+      scheduler.configure(configuration)
     }
   }
 
@@ -63,14 +65,17 @@ enum ComponentSettings {
     if parsed.value == nil, !parsed.problem.isEmpty { return .invalid(parsed.problem) }
     let tree = parsed.value ?? .emptyObject
     do throws(SchedulerConfiguration.Problem) {
-      let read = try SchedulerConfiguration(tree, text: text)
-      for setting in read.ignored { host.report(ComponentLimitations.schedulerSetting(setting)) }
+      let configuration = try SchedulerConfiguration(tree, text: text)
+      for setting in configuration.ignored {
+        host.report(ComponentLimitations.schedulerSetting(setting))
+      }
       var durations = ComponentDurations()
-      durations.lease = read.durations["leaseDuration"] ?? durations.lease
-      durations.renewDeadline = read.durations["renewDeadline"] ?? durations.renewDeadline
-      durations.retryPeriod = read.durations["retryPeriod"] ?? durations.retryPeriod
+      durations.lease = configuration.durations["leaseDuration"] ?? durations.lease
+      durations.renewDeadline = configuration.durations["renewDeadline"] ?? durations.renewDeadline
+      durations.retryPeriod = configuration.durations["retryPeriod"] ?? durations.retryPeriod
       // An ordinary pod can use its ServiceAccount instead.
-      let kubeconfig = needsKubeconfig || !read.kubeconfig.isEmpty ? read.kubeconfig : nil
+      let kubeconfig =
+        needsKubeconfig || !configuration.kubeconfig.isEmpty ? configuration.kubeconfig : nil
       return .valid(tree, kubeconfig: kubeconfig, durations)
     } catch {
       return .invalid(error.message)

@@ -1,26 +1,28 @@
 import Files
 import Tree
 
-/// A control plane whose programs are containers of static pods, on one machine or several, and agents that are containers too.
+/// A control plane that runs as static pods on one or more nodes, as kubeadm sets it up, and the
+/// state of the agents that run in pods on every node.
 struct ControlPlane: Sendable {
+  /// One instance of a control plane component.
   struct Part: Sendable {
-    /// The kubelet's name for the pod.
+    /// The static pod's UID on its kubelet.
     var pod: String
     let node: String
     let container: String
-    /// Of several API servers, schedulers and controller managers one works: the others are its standbys.
+    /// Only one API server, scheduler and controller manager is active. The others are `.standby`.
     var component: Component
     var isUp = true
-    /// The pod's manifest while it is not in the kubelet's folder.
+    /// The pod's manifest while the `stop` command has moved it out of the manifest directory.
     var file: (path: String, node: FileNode)?
   }
 
-  /// The machines that it runs on, the first one first.
+  /// The control plane nodes, starting with the one that the cluster was created on.
   let nodes: [String]
   var parts: [Part] = []
-  /// The containers of API servers that wait for a store that is not there yet.
+  /// The containers of API servers that wait for etcd to start.
   var waiting: [ProcessContext.Place] = []
-  /// Those of its machines that nothing reaches.
+  /// The control plane nodes that a network fault has cut off.
   var isolated: [String] = []
   /// The nodes whose kube-flannel container runs.
   var flannels: [String] = []
@@ -33,7 +35,7 @@ struct ControlPlane: Sendable {
   /// Each node's CNI files when they were last checked.
   var cniFiles: [String: [FileEntry?]] = [:]
 
-  /// The machine of the API server that everybody speaks to.
+  /// The node of the active API server.
   var node: String { part(.apiServer)?.node ?? nodes[0] }
 
   func part(_ component: Component) -> Part? { parts.first { $0.component == component } }
@@ -56,22 +58,27 @@ extension ControlPlane {
   init?(nodes: [String], kubelets: Kubelets) {
     guard !nodes.isEmpty else { return nil }
     self.init(nodes: nodes)
-    for (place, node) in nodes.enumerated() {
+    for (index, node) in nodes.enumerated() {
       let pods = (kubelets[node]?.statics.values.map(\.pod) ?? []).sorted {
         $0.name.precedes($1.name)
       }
       for (name, component) in Self.components {
         guard let pod = pods.first(where: { $0.spec.containers.contains { $0.name == name } })
         else { continue }
-        let own: Component =
-          place == 0 ? component : name == "etcd" ? .etcd(place) : .standby(name, on: node)
-        parts.append(
-          Part(pod: pod.uid, node: node, container: name, component: own))
+        let instance: Component
+        if index == 0 {
+          instance = component
+        } else if name == "etcd" {
+          instance = .etcd(index)
+        } else {
+          instance = .standby(name, on: node)
+        }
+        parts.append(Part(pod: pod.uid, node: node, container: name, component: instance))
       }
     }
   }
 
-  /// The machines on which an API server runs.
+  /// The nodes with a running, reachable API server.
   var apiServerHosts: [String] {
     parts.filter { $0.container == "kube-apiserver" && $0.isUp && !isolated.contains($0.node) }
       .map(\.node)
@@ -81,7 +88,7 @@ extension ControlPlane {
     parts.first { $0.component == component && $0.isUp }
   }
 
-  /// The component of a name on a machine; without a machine, the active one.
+  /// The component with this name on a node, or the active instance if `node` is nil.
   func component(named name: String, on node: String?) -> Component? {
     let named = parts.filter { $0.container == name && (node ?? $0.node) == $0.node }
     return (named.first { Self.singletons.contains($0.component) } ?? named.first)?.component
@@ -92,14 +99,14 @@ extension ControlPlane {
     guard part.isUp, !faults.isHung(part.component),
       !isolated.contains(part.node)
     else { return false }
-    let needed =
-      part.container == "kube-apiserver"
-      ? "etcd" : part.container == "etcd" ? "" : "kube-apiserver"
-    guard
-      let other = parts.first(where: { other in
-        other.node == part.node && other.container == needed
-      })
-    else { return true }
-    return other.isUp && !faults.isHung(other.component)
+    let dependencyName: String =
+      switch part.container {
+      case "kube-apiserver": "etcd"
+      case "etcd": ""
+      default: "kube-apiserver"
+      }
+    let dependency = parts.first { $0.node == part.node && $0.container == dependencyName }
+    guard let dependency else { return true }
+    return dependency.isUp && !faults.isHung(dependency.component)
   }
 }

@@ -27,7 +27,7 @@ protocol ControlPlaneEnvironment {
   ) -> EventID
   mutating func set(_ component: Component, down isDown: Bool, cause: EventID?)
   mutating func updateReach()
-  mutating func setMember(_ place: Int, up isUp: Bool, cause: EventID?)
+  mutating func setMember(_ index: Int, up isUp: Bool, cause: EventID?)
   mutating func giveUpLease(of component: Component)
   mutating func startServer(at place: ProcessContext.Place, cause: EventID)
   mutating func cancelExit(ofContainer name: String, pod uid: String, on node: String)

@@ -17,7 +17,7 @@ enum ControlPlaneFailover {
       let old = plane.parts.firstIndex(where: { $0.component == component }),
       !plane.isHealthy(plane.parts[old], env.faults)
     else { return }
-    // The next machine's turn comes first.
+    // Try the nodes in order, starting after the failed one.
     let order = plane.parts.indices.map { (old + $0) % plane.parts.count }
     guard
       let next = order.first(where: {
@@ -25,22 +25,23 @@ enum ControlPlaneFailover {
           && plane.isHealthy(plane.parts[$0], env.faults)
       })
     else { return }
-    let waiting = Component.standby(component.name, on: plane.parts[old].node)
+    let standby = Component.standby(component.name, on: plane.parts[old].node)
     let isHung = env.faults.isHung(component)
     let delay = env.faults.delay(of: component)
+    // The instances swap identities, and each keeps its injected faults.
     env.set(component, down: true, cause: cause)
     env.faults.set(plane.parts[next].component, down: false)
-    env.faults.set(waiting, down: !plane.parts[old].isUp)
-    if isHung { env.faults.hold(waiting) }
+    env.faults.set(standby, down: !plane.parts[old].isUp)
+    if isHung { env.faults.hold(standby) }
     env.faults.set(component, delay: env.faults.delay(of: plane.parts[next].component))
     env.faults.set(plane.parts[next].component, delay: 0)
-    env.faults.set(waiting, delay: delay)
-    env.controlPlane?.parts[old].component = waiting
+    env.faults.set(standby, delay: delay)
+    env.controlPlane?.parts[old].component = standby
     env.controlPlane?.parts[next].component = component
     env.set(component, down: false, cause: cause)
   }
 
-  /// Takes in which of the control plane's machines are cut off from all others.
+  /// Records which control plane nodes are cut off, updates their etcd members, and fails over.
   static func isolate(_ nodes: [String], _ env: inout some ControlPlaneEnvironment) {
     guard let plane = env.controlPlane, plane.isolated != nodes else { return }
     env.controlPlane?.isolated = nodes

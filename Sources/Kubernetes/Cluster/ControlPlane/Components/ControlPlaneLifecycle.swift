@@ -5,19 +5,19 @@ import Tree
 
 /// Starts and stops the control plane's components as their containers start and stop.
 enum ControlPlaneLifecycle {
-  /// A program of the control plane is up while its container runs.
+  /// Marks each control plane component on a node as up or down, to match its container.
   static func sync(on node: String, cause: EventID?, _ env: inout some ControlPlaneEnvironment) {
     if env.controlPlane?.waiting.isEmpty == false { resumeServer(on: node, cause: cause, &env) }
     guard let plane = env.controlPlane, let kubelet = env.kubelets[node] else { return }
-    for place in plane.parts.indices where plane.parts[place].node == node {
-      // Another one may have taken its turn meanwhile.
-      let part = env.controlPlane?.parts[place] ?? plane.parts[place]
+    for index in plane.parts.indices where plane.parts[index].node == node {
+      // A failover in an earlier iteration may have changed this part.
+      let part = env.controlPlane?.parts[index] ?? plane.parts[index]
       let container = kubelet.workers[part.pod]?[container: part.container]
-      // Before its first start there is nothing to say of it; without a manifest it is gone.
+      // Skip a container that has not started yet, unless its manifest is gone.
       if container?.startedAt == nil, kubelet.statics[part.pod] != nil { continue }
-      let spot = plane.place(of: part)
-      if plane.waiting.contains(spot) { continue }
-      let isRunning = container?.isRunning == true && serves(part, at: spot, env)
+      let place = plane.place(of: part)
+      if plane.waiting.contains(place) { continue }
+      let isRunning = container?.isRunning == true && serves(part, at: place, env)
       guard isRunning != part.isUp else { continue }
       let isOnlyServer: Bool = part.container == "kube-apiserver" && plane.apiServerHosts.isEmpty
       if isRunning, part.component == .apiServer || isOnlyServer,
@@ -25,8 +25,8 @@ enum ControlPlaneLifecycle {
       {
         env.api.release = Self.release(of: pod, part.container) ?? env.api.release
       }
-      env.controlPlane?.parts[place].isUp = isRunning
-      // Its kubelet has told it to end.
+      env.controlPlane?.parts[index].isUp = isRunning
+      // Its manifest was moved away, so the kubelet has stopped it gracefully.
       if part.file != nil { env.giveUpLease(of: part.component) }
       env.set(part.component, down: !isRunning, cause: cause)
       if plane.nodes.count > 1 { ControlPlaneFailover.chooseWorkers(cause: cause, &env) }
@@ -36,15 +36,16 @@ enum ControlPlaneLifecycle {
   /// Ends the components of a machine whose containers were all removed.
   static func stop(on node: String, cause: EventID, _ env: inout some ControlPlaneEnvironment) {
     guard let plane = env.controlPlane else { return }
-    for place in plane.parts.indices.reversed() where plane.parts[place].node == node {
-      env.controlPlane?.parts[place].isUp = false
-      env.controlPlane?.waiting.removeAll { $0 == plane.place(of: plane.parts[place]) }
-      env.set(plane.parts[place].component, down: true, cause: cause)
+    for index in plane.parts.indices.reversed() where plane.parts[index].node == node {
+      env.controlPlane?.parts[index].isUp = false
+      env.controlPlane?.waiting.removeAll { $0 == plane.place(of: plane.parts[index]) }
+      env.set(plane.parts[index].component, down: true, cause: cause)
     }
     if plane.nodes.count > 1 { ControlPlaneFailover.chooseWorkers(cause: cause, &env) }
   }
 
-  /// A server waits in vain for the store: where that is still to come up, it goes on as soon as it does.
+  /// Records that an API server could not reach etcd. If the local etcd is not serving yet, the
+  /// server continues as soon as it is.
   static func awaitStore(at place: ProcessContext.Place, _ env: inout some ControlPlaneEnvironment)
   {
     guard case .container(let node, _, _) = place, !isStoreServing(on: node, env) else { return }

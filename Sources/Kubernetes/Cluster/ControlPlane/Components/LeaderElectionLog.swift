@@ -1,7 +1,7 @@
 import Simulation
 import Tree
 
-/// What the scheduler and the controller manager log about their Lease.
+/// The log lines of the scheduler and the controller manager about their leader election.
 struct LeaderElectionLog {
   let component: Component
   let now: Instant

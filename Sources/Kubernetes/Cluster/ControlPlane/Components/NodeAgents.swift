@@ -6,22 +6,23 @@ import Tree
 
 /// The agents that run in a container on every node: flanneld and kube-proxy.
 enum NodeAgents {
-  /// The running container of the cluster's own namespaces whose program has a name.
+  /// Finds the running container of an agent in `kube-system` or `kube-flannel`, by container name
+  /// or program name. Of several pods, the one with the lowest UID wins.
   static func container(
     running program: String, on kubelet: Kubelet, registry: ImageRegistry
   ) -> (pod: String, container: String)? {
-    // This is asked after every change to a node: the cheap questions come first.
+    // This runs after every change to a node, so the cheap tests come first.
     var found: (pod: String, container: String)?
     for worker in kubelet.workers.values
     where worker.pod.namespace == "kube-system" || worker.pod.namespace == "kube-flannel" {
       if let found, !worker.pod.uid.precedes(found.pod) { continue }
       let specs: [Container] = worker.pod.body.sharedSpec.wrappedValue.containers
-      for place in worker.containers.indices where worker.containers[place].isRunning {
-        if specs[place].name != program {
-          let line = specs[place].command.first ?? registry.find(specs[place].image)?.program ?? ""
+      for index in worker.containers.indices where worker.containers[index].isRunning {
+        if specs[index].name != program {
+          let line = specs[index].command.first ?? registry.find(specs[index].image)?.program ?? ""
           guard line.hasSuffix(program), FilePath.split(line).name == program else { continue }
         }
-        found = (worker.pod.uid, worker.containers[place].name)
+        found = (worker.pod.uid, worker.containers[index].name)
         break
       }
     }

@@ -8,14 +8,15 @@ import Tree
 enum StaticPodManifests {
   static let directory: String = "/etc/kubernetes/manifests"
 
-  /// The folder that a kubelet of kubeadm's watches.
+  /// Creates the manifest directory on a node.
   static func createDirectory(on node: String, in files: inout Disks) {
     for folder in ["/etc/kubernetes", directory] {
       files[DiskName.host(node), folder] = .node(.folder)
     }
   }
 
-  /// Puts a manifest into a machine's folder, and gives the pod that its kubelet makes of it.
+  /// Writes a manifest into a node's manifest directory, and returns the static pod that it
+  /// defines.
   static func write(
     _ manifest: Value, on node: String, etcdDatabase: String,
     _ env: inout some ControlPlaneEnvironment
@@ -29,51 +30,52 @@ enum StaticPodManifests {
       env.interpreter.manifest(text).value ?? manifest)
   }
 
-  /// Tells a kubelet of a change in its folder of manifests.
+  /// Notifies a kubelet if a file change is in its manifest directory.
   static func fileChanged(
     _ change: FileChange, cause: EventID, _ env: inout some ControlPlaneEnvironment
   ) {
-    let spot =
+    let location =
       switch change {
-      case .set(let spot, _), .append(let spot, _, _): spot
+      case .set(let location, _), .append(let location, _, _): location
       }
-    guard spot.path.hasPrefix(directory), spot.disk.hasPrefix(DiskName.host("")) else {
+    guard location.path.hasPrefix(directory), location.disk.hasPrefix(DiskName.host("")) else {
       return
     }
-    let node = String(spot.disk.dropFirst(DiskName.host("").count))
+    let node = String(location.disk.dropFirst(DiskName.host("").count))
     guard env.kubelets[node] != nil else { return }
-    readManifests(of: node, changed: spot.path, cause: cause, &env)
+    readManifests(of: node, changed: location.path, cause: cause, &env)
   }
 
-  /// Takes the manifest of a part out of its kubelet's folder, or puts it back; false where it has none.
+  /// Moves a component's manifest out of the manifest directory, or back. Returns false if the
+  /// component is not a static pod.
   static func moveManifest(
     of component: Component, away isAway: Bool, _ env: inout some ControlPlaneEnvironment
   ) -> Bool {
     guard let plane = env.controlPlane,
-      let place = plane.parts.firstIndex(where: { $0.component == component })
+      let index = plane.parts.firstIndex(where: { $0.component == component })
     else { return false }
-    let node = plane.parts[place].node
+    let node = plane.parts[index].node
     let disk = DiskName.host(node)
     if isAway {
       let found = env.staticPodReader(on: node).paths.first { path in
         guard let pod = try? env.staticPodReader(on: node).staticPod(inFile: path) else {
           return false
         }
-        return pod.uid == plane.parts[place].pod
+        return pod.uid == plane.parts[index].pod
       }
       guard let path = found, case .node(let file)? = env.files[disk, path] else { return true }
-      env.controlPlane?.parts[place].file = (path, file)
+      env.controlPlane?.parts[index].file = (path, file)
       env.files[disk, path] = .hidden
     } else {
-      guard let file = plane.parts[place].file else { return true }
-      env.controlPlane?.parts[place].file = nil
+      guard let file = plane.parts[index].file else { return true }
+      env.controlPlane?.parts[index].file = nil
       env.files[disk, file.path] = .node(file.node)
     }
     readManifests(of: node, cause: nil, &env)
     return true
   }
 
-  /// Why the kubelet refuses a file of its folder; nil if it does not.
+  /// Why the kubelet rejects a manifest file; nil if it accepts the file.
   static func problem(inFile path: String, on node: String, _ env: some ControlPlaneEnvironment)
     -> String?
   {
@@ -108,6 +110,8 @@ enum StaticPodManifests {
     return references.first { $0.keys.contains(where: found.contains) }?.resource
   }
 
+  /// Rereads a node's manifest directory, and passes the pods to its kubelet. A parse error is
+  /// logged only for the file that `changed`.
   private static func readManifests(
     of node: String, changed: String = "", cause: EventID?,
     _ env: inout some ControlPlaneEnvironment
@@ -141,15 +145,15 @@ enum StaticPodManifests {
     }
     env.kubelets.setStatics(pods, node: node)
     if env.controlPlane?.nodes.contains(node) == true {
-      for place in env.controlPlane?.parts.indices ?? 0..<0 {
-        guard let part = env.controlPlane?.parts[place], part.node == node,
+      for index in env.controlPlane?.parts.indices ?? 0..<0 {
+        guard let part = env.controlPlane?.parts[index], part.node == node,
           let pod = pods.first(where: { pod in
             pod.spec.containers.contains { $0.name == part.container }
           }), pod.uid != part.pod
         else { continue }
-        // Another manifest is another pod: the old one ends first.
-        env.controlPlane?.parts[place].pod = pod.uid
-        env.controlPlane?.parts[place].isUp = false
+        // A changed manifest defines a new pod, so the old one stops first.
+        env.controlPlane?.parts[index].pod = pod.uid
+        env.controlPlane?.parts[index].isUp = false
         env.set(part.component, down: true, cause: cause)
       }
     }

@@ -4,7 +4,7 @@ import Simulation
 import Store
 import Tree
 
-/// Why a manifest is no pod, in the kubelet's words.
+/// The kubelet's error for an invalid static pod manifest.
 struct ManifestProblem: Error { let text: String }
 
 /// Decodes the static pod manifests of a node.
@@ -15,13 +15,13 @@ struct StaticPodReader {
   let interpreter: any Interpreter
   let now: Instant
 
-  /// The files of a machine's folder that its kubelet reads.
+  /// The manifest files that the kubelet reads, which excludes hidden files.
   var paths: [String] {
     let names = files[DiskName.host(node)]?.names(in: StaticPodManifests.directory) ?? []
     return names.filter { !$0.hasPrefix(".") }.map { StaticPodManifests.directory + "/" + $0 }
   }
 
-  /// The pod that a file of the folder holds; nil where there is no such file.
+  /// Decodes the pod in a manifest file; nil if there is no such file.
   func staticPod(
     inFile path: String
   ) throws(ManifestProblem) -> Object<Pod>? {
@@ -33,7 +33,7 @@ struct StaticPodReader {
     return try staticPod(manifest)
   }
 
-  /// The pod that a kubelet makes of a manifest.
+  /// Decodes a manifest and adds the kubelet's defaults. The UID is a hash of the manifest.
   func staticPod(
     _ manifest: Value
   ) throws(ManifestProblem) -> Object<Pod> {

@@ -1,15 +1,16 @@
 import Files
 import Simulation
 
-/// etcd's data directory. The text of its database file names the keys that it holds: those of the running store, those of a
-/// store that ran there before, or a snapshot's.
+/// etcd's data directory. Its database file holds only a short text that identifies a set of keys:
+/// those of the running store, of a store that ran there before, or of a snapshot.
 enum EtcdDataDirectory {
   static let defaultPath: String = "/var/lib/etcd"
   private static let databaseFile: String = "/member/snap/db"
 
-  /// A member starts, and knows what its folder holds. One of several gets missing data from the others.
+  /// Loads a starting member's data directory, and replaces the store's keys if it holds a
+  /// different database. A member with peers gets missing data from them instead.
   static func open(_ dataFolder: String?, cause: EventID, _ env: inout some EtcdEnvironment) {
-    let own = DiskName.host(env.controlPlane?.nodes.first ?? World.host)
+    let nodeDisk = DiskName.host(env.controlPlane?.nodes.first ?? World.host)
     let path = dataFolder.map { $0 + Self.databaseFile }
     func text(on disk: String) -> String? {
       guard let path, case .node(let file)? = env.files[disk, path] else { return nil }
@@ -22,41 +23,43 @@ enum EtcdDataDirectory {
     }
     // etcdctl reaches the store from the learner's machine too, so a snapshot restored there counts.
     let disk =
-      [own, DiskName.workstation].first { snapshot(on: $0) != nil }
-      ?? [own, DiskName.workstation].first { text(on: $0) != nil } ?? own
+      [nodeDisk, DiskName.workstation].first { snapshot(on: $0) != nil }
+      ?? [nodeDisk, DiskName.workstation].first { text(on: $0) != nil } ?? nodeDisk
     var keys = snapshot(on: disk)?.keys
     if keys == nil {
-      let isOpen = [own, DiskName.workstation].contains { text(on: $0) == env.etcd.openDatabase }
+      let isOpen = [nodeDisk, DiskName.workstation].contains {
+        text(on: $0) == env.etcd.openDatabase
+      }
       guard !isOpen, env.controlPlane?.nodes.count == 1 else { return }
       keys = env.etcd.closedDatabases.last { $0.name == text(on: disk) }?.keys
     }
-    let present = env.keyspace.storedKeys(in: .all)
-    env.etcd.closedDatabases.append((env.etcd.openDatabase, present))
+    let current = env.keyspace.storedKeys(in: .all)
+    env.etcd.closedDatabases.append((env.etcd.openDatabase, current))
     env.etcd.openDatabase = "etcd database \(env.etcd.closedDatabases.count)\n"
     if let path {
       env.files.restoreFolder(FilePath.split(path).folder, of: disk)
       env.files[disk, path] = .node(FileNode(.text(env.etcd.openDatabase), mode: 0o600))
     }
-    let wanted = keys ?? present.filter(env.keyspace.isMadeByServer)
-    replace(present, by: wanted, cause: cause, &env)
+    let desired = keys ?? current.filter(env.keyspace.isMadeByServer)
+    replace(current, by: desired, cause: cause, &env)
   }
 
-  /// Leaves only what the store of a new cluster has.
+  /// Deletes every key except those that the API server creates in a new cluster.
   static func emptyStore(cause: EventID, _ env: inout some EtcdEnvironment) {
-    let present = env.keyspace.storedKeys(in: .all)
-    let wanted = present.filter(env.keyspace.isMadeByServer)
-    replace(present, by: wanted, cause: cause, &env)
+    let current = env.keyspace.storedKeys(in: .all)
+    let desired = current.filter(env.keyspace.isMadeByServer)
+    replace(current, by: desired, cause: cause, &env)
   }
 
   private static func replace(
-    _ present: [StoredKey], by wanted: [StoredKey], cause: EventID,
+    _ current: [StoredKey], by desired: [StoredKey], cause: EventID,
     _ env: inout some EtcdEnvironment
   ) {
     let before = env.api.store.history.endIndex
     defer { env.storeWasRestored(since: before) }
-    var missing = Dictionary(wanted.map { ($0.key, $0.value) }, uniquingKeysWith: { $1 })
-    for key in present {
-      if missing[key.key] == nil {
+    var toWrite = Dictionary(desired.map { ($0.key, $0.value) }, uniquingKeysWith: { $1 })
+    for key in current {
+      if toWrite[key.key] == nil {
         if let (kind, name) = env.keyspace.place(of: key.key),
           let record = env.api.store.get(kind, name)
         {
@@ -64,9 +67,9 @@ enum EtcdDataDirectory {
         }
         EtcdKV.remove(key.key, cause: cause, &env)
       }
-      if missing[key.key] == key.value { missing[key.key] = nil }
+      if toWrite[key.key] == key.value { toWrite[key.key] = nil }
     }
-    for key in wanted where missing[key.key] != nil {
+    for key in desired where toWrite[key.key] != nil {
       EtcdKV.put(key.key, key.value, cause: cause, &env)
     }
   }

@@ -75,20 +75,21 @@ enum EtcdKV {
     }
   }
 
-  /// Writes a key. Keys that are no object's share one revision if the write began at the same `start` revision.
+  /// Writes a key, as an API object if it decodes as one. Other keys that are written with the same
+  /// `start` revision share one new revision, as in a transaction.
   static func put(
     _ key: String, _ value: String, since start: Int64? = nil, cause: EventID,
     _ env: inout some EtcdEnvironment
   ) {
-    guard let place = env.keyspace.place(of: key), let tree = try? Value(json: value),
-      let record = try? env.api.types[place.kind].decode(tree), record.key == place.key
+    guard let object = env.keyspace.place(of: key), let tree = try? Value(json: value),
+      let record = try? env.api.types[object.kind].decode(tree), record.key == object.key
     else {
       if env.api.store.revision == start ?? env.api.store.revision { env.api.store.passRevision() }
       env.etcd.set(key, value, revision: env.api.store.revision)
       return
     }
     let before = env.api.store.history.endIndex
-    _ = env.api.store.put(record, kind: place.kind, at: env.now, cause: cause)
+    _ = env.api.store.put(record, kind: object.kind, at: env.now, cause: cause)
     env.announce(since: before, cause: cause, background: false)
   }
 
@@ -101,9 +102,9 @@ enum EtcdKV {
       if isFirst { env.api.store.passRevision() }
       return
     }
-    guard let place = env.keyspace.place(of: key) else { return }
+    guard let object = env.keyspace.place(of: key) else { return }
     let before = env.api.store.history.endIndex
-    _ = env.api.store.delete(place.kind, place.key, at: env.now, cause: cause)
+    _ = env.api.store.delete(object.kind, object.key, at: env.now, cause: cause)
     env.announce(since: before, cause: cause, background: false)
   }
 }

@@ -4,15 +4,15 @@ import Tree
 
 /// Answers the requests that clients such as etcdctl send directly to etcd.
 enum EtcdServer {
-  /// A client gives up after five seconds (`--command-timeout`).
-  private static let patience: Int64 = 5_000_000
+  /// The microseconds after which a client gives up (`--command-timeout`).
+  private static let commandTimeout: Int64 = 5_000_000
 
   private static func canAnswer(_ query: StoreQuery, _ env: some EtcdEnvironment) -> Bool {
-    // A snapshot is a file: no member is asked.
+    // Reading a snapshot file needs no running member.
     if case .snapshot = query { return true }
-    // A provider's store is out of reach.
+    // A managed cluster's etcd is not reachable.
     if env.isManaged { return false }
-    // The member that is asked runs the strict reconfiguration check by itself.
+    // A single member can refuse a change, because the strict reconfiguration check is local.
     if case .reconfigure(let change) = query, env.etcd.refusal(of: change) != nil {
       return env.etcd.isReachable
     }
@@ -24,7 +24,8 @@ enum EtcdServer {
     return query.isLocal ? env.etcd.isReachable : env.etcd.leader != nil
   }
 
-  /// Sets about a program's question: a disk is written to before a proposal counts as committed.
+  /// Starts handling a process's request. A watch returns or waits for changes. Any other request
+  /// is answered by `reply` after a disk write's latency, or after the client's timeout.
   static func receive(
     _ query: StoreQuery, for pid: Int, cause: EventID, _ env: inout some EtcdEnvironment
   ) {
@@ -40,13 +41,14 @@ enum EtcdServer {
       if !env.storeWatchers.contains(pid) { env.storeWatchers.append(pid) }
       return
     }
-    let disk = 900 + Int64(cause.number &* 2_654_435_761 % 3_600)
+    // Pseudorandom, from 0.9 to 4.5 ms.
+    let diskLatency = 900 + Int64(cause.number &* 2_654_435_761 % 3_600)
+    let delay = canAnswer(query, env) ? diskLatency : Self.commandTimeout
     env.schedule(
-      .wake(.process(pid), .start), afterMicroseconds: canAnswer(query, env) ? disk : Self.patience,
-      cause: cause, background: false)
+      .wake(.process(pid), .start), afterMicroseconds: delay, cause: cause, background: false)
   }
 
-  /// The answer when it is due.
+  /// Executes a request whose delay has passed, and returns the reply.
   static func reply(to query: StoreQuery, cause: EventID, _ env: inout some EtcdEnvironment)
     -> StoreReply
   {
@@ -92,7 +94,7 @@ enum EtcdServer {
     }
   }
 
-  /// Tells those who watch the store of what has been committed.
+  /// Resumes the processes whose watched keys have changed.
   static func notifyWatchers(cause: EventID, _ env: inout some EtcdEnvironment) {
     for pid in env.storeWatchers {
       guard env.processes[pid].isRunning,

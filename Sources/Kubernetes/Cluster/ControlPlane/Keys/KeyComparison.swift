@@ -27,13 +27,18 @@ package struct KeyComparison: Sendable {
     self.target = target
   }
 
-  /// The numbers of a missing key are 0, and every comparison of its value fails.
+  /// Evaluates the condition. A missing key has version and revisions 0, and fails every comparison
+  /// of its value.
   func holds(for stored: StoredKey?) -> Bool {
     let order: Int64
     switch target {
     case .value(let text):
       guard let value = stored?.value else { return false }
-      order = value.precedes(text) ? -1 : text.precedes(value) ? 1 : 0
+      if value.precedes(text) {
+        order = -1
+      } else {
+        order = text.precedes(value) ? 1 : 0
+      }
     case .version(let number): order = (stored?.version ?? 0) -| number
     case .createRevision(let number): order = (stored?.createRevision ?? 0) -| number
     case .modRevision(let number): order = (stored?.modRevision ?? 0) -| number

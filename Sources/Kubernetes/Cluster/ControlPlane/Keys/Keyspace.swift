@@ -9,7 +9,8 @@ struct Keyspace {
   let etcd: Etcd
   let api: APIServer
 
-  /// The size of a database file that holds these keys, in whole pages: bbolt begins with five of them.
+  /// The size of a database file that holds these keys, in whole pages. bbolt starts with five
+  /// pages.
   static func size(of keys: [StoredKey]) -> Int {
     let bytes = keys.reduce(0) { $0 + $1.key.utf8.count + $1.value.utf8.count + 32 }
     return max(5, (bytes * 3 / 2 + 4095) / 4096) * 4096
@@ -17,44 +18,44 @@ struct Keyspace {
 
   func storedKeys(in range: KeyRange) -> [StoredKey] {
     var keys = etcd.keys.filter { range.contains($0.key) }
-    var places: [(kind: Int, prefix: KeyPrefix)] = []
+    var prefixes: [(kind: Int, prefix: KeyPrefix)] = []
     for (kind, table) in api.store.tables.enumerated() where table.count > 0 {
       let prefix = KeyPrefix(api.types[kind])
       guard range.mayHold(prefix.text) else { continue }
-      places.append((kind, prefix))
+      prefixes.append((kind, prefix))
       for record in table.records {
         let key = prefix.key(of: record.key)
         guard range.contains(key) else { continue }
         keys.append(StoredKey(key, record))
       }
     }
-    keys = dated(keys, places).sorted { $0.key.precedes($1.key) }
+    keys = addingVersions(to: keys, prefixes).sorted { $0.key.precedes($1.key) }
     for index in keys.indices {
       keys[index].lease = etcd.leases.first { $0.keys.contains(keys[index].key) }?.id ?? 0
     }
     return keys
   }
 
-  /// Adds when each key was created and how often it was written, as the history has it.
-  private func dated(
-    _ keys: [StoredKey], _ places: [(kind: Int, prefix: KeyPrefix)]
+  /// Fills in each key's `createRevision` and `version` from the store's history.
+  private func addingVersions(
+    to keys: [StoredKey], _ prefixes: [(kind: Int, prefix: KeyPrefix)]
   ) -> [StoredKey] {
-    var found: [String: (created: Int64, version: Int64)] = [:]
+    var versions: [String: (created: Int64, version: Int64)] = [:]
     for change in api.store.history {
-      guard let place = places.first(where: { $0.kind == change.kind }) else { continue }
-      let key = place.prefix.key(of: change.key)
-      let before = change.old == nil ? nil : found[key]
-      found[key] = (before?.created ?? change.revision, (before?.version ?? 0) + 1)
+      guard let entry = prefixes.first(where: { $0.kind == change.kind }) else { continue }
+      let key = entry.prefix.key(of: change.key)
+      let previous = change.old == nil ? nil : versions[key]
+      versions[key] = (previous?.created ?? change.revision, (previous?.version ?? 0) + 1)
     }
     return keys.map { key in
-      guard let date = found[key.key] else {
-        var undated: StoredKey = key
-        if key.createRevision == 0 { undated.createRevision = key.modRevision }
-        return undated
+      guard let found = versions[key.key] else {
+        var completed: StoredKey = key
+        if key.createRevision == 0 { completed.createRevision = key.modRevision }
+        return completed
       }
       return StoredKey(
-        key: key.key, value: key.value, createRevision: date.created, modRevision: key.modRevision,
-        version: date.version)
+        key: key.key, value: key.value, createRevision: found.created, modRevision: key.modRevision,
+        version: found.version)
     }
   }
 
@@ -89,7 +90,7 @@ struct Keyspace {
     return revision < max(etcd.compacted, api.store.compactedRevision) ? .compacted : nil
   }
 
-  /// The kind and name that a key stands for; nil for one that is no object's.
+  /// The kind and name of the API object that an etcd key refers to; nil for any other key.
   func place(of key: String) -> (kind: Int, key: ObjectKey)? {
     for (kind, type) in api.types.enumerated() {
       if let object = KeyPrefix(type).object(of: key) { return (kind, object) }

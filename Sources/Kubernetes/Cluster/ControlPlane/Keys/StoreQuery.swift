@@ -2,7 +2,7 @@ import Simulation
 
 /// A client's direct request to the store, bypassing the API server.
 package enum StoreQuery: Sendable {
-  /// `isSerializable` takes a member's own word for it, without asking whether most agree.
+  /// Reads keys. A serializable read is served by one member, without a quorum.
   case range(KeyRange, isSerializable: Bool)
   /// The keys as they were at a revision.
   case past(KeyRange, Int64)
@@ -17,16 +17,17 @@ package enum StoreQuery: Sendable {
   case reconfigure(MembershipChange)
   /// Transfers the leadership to the member with an ID.
   case moveLeader(UInt64)
-  /// Changes after a revision, as soon as there are any.
+  /// Waits for changes after a revision.
   case watch(KeyRange, after: Int64)
   /// The store's members and their status.
   case members
-  /// The same with the size of the database, which takes encoding every object.
+  /// Like `members`, with the size of the database, which requires encoding every object.
   case status
   /// A health check: can the store accept writes now?
   case health
+  /// Takes a snapshot.
   case save
-  /// The contents of a snapshot, by its number.
+  /// Looks up a saved snapshot by its hash.
   case snapshot(String)
 
   var isWatch: Bool { if case .watch = self { true } else { false } }
@@ -47,7 +48,7 @@ package enum StoreReply: Sendable {
   case changes([KeyChange], revision: Int64)
   case members(Etcd, revision: Int64, size: Int?)
   case transaction(succeeded: Bool, [StoreReply], revision: Int64)
-  /// The leases that the query concerned; none if there is no such lease.
+  /// The leases that the query matched; empty if there is no such lease.
   case leases([StoreLease], revision: Int64)
   /// The cluster after a change of its members or its leader.
   case reconfigured(Etcd)
@@ -60,7 +61,7 @@ package enum StoreReply: Sendable {
   static let compacted = refused("etcdserver: mvcc: required revision has been compacted")
 }
 
-/// All that the store held at a moment.
+/// The contents of etcd at one revision, from `etcdctl snapshot save`.
 package struct StoreSnapshot: Sendable {
   package let hash: String
   package let revision: Int64
@@ -68,7 +69,7 @@ package struct StoreSnapshot: Sendable {
   package let size: Int
   let keys: [StoredKey]
 
-  /// The prefix of a file that stands for a snapshot.
+  /// A snapshot file holds only this prefix and the snapshot's hash.
   package static let mark = "etcd snapshot "
 
   package static func hash(in text: String) -> String? {
@@ -78,14 +79,14 @@ package struct StoreSnapshot: Sendable {
 }
 
 extension System {
-  /// Asks the store itself, and exits with the error if it refuses.
+  /// Sends a request directly to etcd, and exits with the error if etcd refuses it.
   package mutating func store(_ query: StoreQuery) throws(Halt) -> StoreReply {
     let reply = try storeReply(query)
     if case .refused(let reason) = reply { throw .exit(1, "Error: " + reason) }
     return reply
   }
 
-  /// Asks the store itself, and returns a refusal like any other reply.
+  /// Sends a request directly to etcd, and returns a refusal like any other reply.
   package mutating func storeReply(_ query: StoreQuery) throws(Halt) -> StoreReply {
     guard case .store(let reply) = try perform(.store(query)) else {
       preconditionFailure("the store was answered for by something else")
@@ -93,7 +94,7 @@ extension System {
     return reply
   }
 
-  /// True when the store asks its clients for a certificate, as kubeadm sets it up.
+  /// True if etcd requires client certificates, as it does under kubeadm.
   package var storeAsksForCertificate: Bool { world.controlPlane != nil }
   /// True when several etcd processes exist, so that it matters which one a client asks.
   package var storeHasPeers: Bool { world.etcd.members.count > 1 }

@@ -2,7 +2,7 @@ import Resources
 import Store
 import Tree
 
-/// One key of the store as etcd has it.
+/// An etcd key with its value and metadata.
 package struct StoredKey: Hashable, Sendable {
   package let key: String
   package let value: String
@@ -22,9 +22,9 @@ package struct KeyChange: Sendable {
   package let new: StoredKey?
 }
 
-/// Where the API server keeps the objects of a kind: `/registry/pods/default/web`.
+/// The etcd key prefix of a kind, such as `/registry/pods/` in `/registry/pods/default/web`.
 ///
-/// After `pkg/registry/registrytest` and `SpecialDefaultResourcePrefixes` of pkg/kubeapiserver.
+/// Follows `pkg/registry/registrytest` and `SpecialDefaultResourcePrefixes` in pkg/kubeapiserver.
 package struct KeyPrefix: Sendable {
   private static let special: [(resource: String, folder: String)] = [
     ("nodes", "minions"), ("services", "services/specs"), ("endpoints", "services/endpoints"),
@@ -51,7 +51,7 @@ package struct KeyPrefix: Sendable {
     text + (key.namespace.isEmpty ? "" : key.namespace + "/") + key.name
   }
 
-  /// The object that a key is about; nil for keys of another kind.
+  /// The namespace and name in a key; nil for a key of another kind.
   func object(of key: String) -> ObjectKey? {
     guard key.hasPrefix(text) else { return nil }
     let parts = key.dropFirst(text.count).split(
@@ -65,10 +65,10 @@ package struct KeyPrefix: Sendable {
   }
 }
 
-/// Keys from one on: that one alone, those up to an end, or all that follow (`\0` as the end, as etcd has it).
+/// A single key or a half-open range of keys, as in etcd's API.
 package struct KeyRange: Hashable, Sendable {
   package let start: String
-  /// The first key that is no longer meant; nil for one key alone, empty for all that follow.
+  /// The exclusive end. Nil means only `start`, and empty means no upper bound (`\0` in etcd).
   package let end: String?
 
   package init(_ start: String, until end: String? = nil) {
@@ -78,7 +78,7 @@ package struct KeyRange: Hashable, Sendable {
 
   static let all = KeyRange("", until: "")
 
-  /// Every key that begins with a text.
+  /// The range of all keys with a prefix.
   package static func prefix(_ text: String) -> KeyRange {
     var scalars = Array(text.unicodeScalars)
     while let last = scalars.popLast() {

@@ -2,7 +2,8 @@ import Resources
 import Tree
 
 extension PlaceholderServer.Task {
-  /// The task for a process with this role; nil is the container itself.
+  /// Decides what a placeholder image does when a process with this role runs it. A nil role means
+  /// the container's own start.
   init(
     role: Process.Role?, at place: ProcessContext.Place, _ container: RuntimeContainer?,
     _ view: ContainerView?, _ docker: DockerState
@@ -18,10 +19,11 @@ extension PlaceholderServer.Task {
   }
 
   private static func mainTask(
-    at place: ProcessContext.Place, ports given: [Int32], _ view: ContainerView?,
+    at place: ProcessContext.Place, ports imagePorts: [Int32], _ view: ContainerView?,
     _ docker: DockerState
   ) -> Kind {
-    var ports: [UInt16] = given.compactMap { UInt16(exactly: $0) }
+    var ports: [UInt16] = imagePorts.compactMap { UInt16(exactly: $0) }
+    // The placeholder answers on every port except these. With nil, it answers only on `ports`.
     var reserved: [UInt16]? = []
     if let view {
       let pod: Object<Pod> = view.pod

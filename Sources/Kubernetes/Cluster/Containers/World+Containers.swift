@@ -4,13 +4,13 @@ import Resources
 import Simulation
 import Tree
 
-// Routes questions about a container to its kubelet's or its runtime's view of it.
+// Looks up a container's properties, from its kubelet for a pod or from the runtime for Docker.
 extension World: VolumeEnvironment {
   package func container(at place: ProcessContext.Place) -> ContainerView? {
     ContainerView(at: place, kubelets, registry)
   }
 
-  /// The name of the machine that a place is on: what `hostname` prints.
+  /// The output of `hostname` at a place.
   func hostName(of place: ProcessContext.Place) -> String {
     switch place {
     case .workstation: "workstation"
@@ -19,7 +19,7 @@ extension World: VolumeEnvironment {
     }
   }
 
-  /// The address by which a place is reached; nil for the workstation.
+  /// The IP address of a place; nil for the workstation.
   func address(of place: ProcessContext.Place) -> String? {
     switch place {
     case .workstation: nil
@@ -57,7 +57,7 @@ extension World: VolumeEnvironment {
     return container(at: place)?.workingDirectory ?? "/"
   }
 
-  /// The variables of a container: the image's, the Services', and the pod's own over them.
+  /// A container's environment: the image's variables, then the Services', overridden by the pod's.
   package func environment(of view: ContainerView) -> StringMap {
     ContainerEnvironment.all(of: view, api.store)
   }
@@ -83,12 +83,13 @@ extension World: VolumeEnvironment {
     return container(at: place).map(environment) ?? StringMap()
   }
 
-  /// The other containers with which one shares its network.
+  /// The containers that share a container's network namespace, including itself.
   package func networkPeers(of place: ProcessContext.Place) -> [ProcessContext.Place] {
     container(at: place)?.podContainers ?? [place]
   }
 
-  /// The container whose processes a debugging one sees beside its own; nil where it sees only these.
+  /// The name of the container whose processes an ephemeral container can see
+  /// (`targetContainerName`).
   func debugTarget(of place: ProcessContext.Place) -> String? {
     container(at: place)?.debugTarget
   }
@@ -98,7 +99,8 @@ extension World: VolumeEnvironment {
   package func containerView(
     _ container: ContainerView, _ place: ProcessContext.Place, withVolumes: Bool = true
   ) -> FileView {
-    // A copy for all files that are made when somebody reads them: each request to a server comes by here.
+    // The generated files share one copy of the world, because every request to a server calls
+    // this.
     let world = Shared(wrappedValue: self)
     let disk = DiskName.layer(place)
     let isIngress = container.image?.repository == "registry.k8s.io/ingress-nginx/controller"
@@ -123,7 +125,11 @@ extension World: VolumeEnvironment {
 
   // MARK: Accounts
 
-  /// The runtime's part of a container's account, with the log of its current or previous run.
+  /// Collects what the runtime knows about a container, with the log of its current or previous
+  /// run, so that `why` can explain a failure.
+  /// - Parameters:
+  ///   - inspect: the command that describes the container.
+  ///   - logs: the command that shows its log.
   package func account(
     at place: Place, title: Text, inspect: String, logs: String, isPrevious: Bool = false
   ) -> ContainerAccount {
@@ -154,7 +160,7 @@ extension World: VolumeEnvironment {
     return account
   }
 
-  /// True if the runtime has seen nothing in a container that its account would mention.
+  /// True if the runtime has recorded nothing about a container that `account` would mention.
   package func isPlain(_ place: Place) -> Bool {
     guard case .container(_, let pod, _) = place else { return true }
     return runtime.notes[place] == nil && limitations.affecting(pod).isEmpty
@@ -162,14 +168,15 @@ extension World: VolumeEnvironment {
       && changedFile(at: place) == nil
   }
 
-  /// The mistake with one of the learner's images, or the limit of the simulation, that makes a pod's pull fail.
+  /// The note that explains why a pod's image pull fails: a mistake with one of the learner's
+  /// images, or a limit of the simulation.
   package func note(onImage reference: String, isPulled: Bool) -> Limitation? {
     minikubeAdvice(for: reference, isPulled: isPulled) ?? limitation(pulling: reference)
   }
 
   // MARK: Placeholders
 
-  /// Makes images pullable as placeholders. Pods that wait out a pull back-off for them retry at once.
+  /// Makes images pullable as placeholders. Pods in a pull back-off for them retry immediately.
   package mutating func addPlaceholders(_ references: [String], as standIn: ImageStandIn) {
     for reference in references { registry.add(standIn, for: reference) }
     for (node, uid) in kubelets.resetPullBackOff(for: references) {
@@ -182,7 +189,8 @@ extension World: VolumeEnvironment {
     registry.placeholderProblem(reference)
   }
 
-  /// What a placeholder does for the program that starts it; nil is the container itself.
+  /// What a placeholder image does for the process that starts it, or for the container's own start
+  /// if `process` is nil.
   package func placeholderTask(at place: ProcessContext.Place, process: Int?)
     -> PlaceholderServer.Task
   {

@@ -4,7 +4,8 @@ import Resources
 import Simulation
 import Store
 
-// What a container's account needs from the rest of the world.
+// Adds context from the rest of the world to a `ContainerAccount`, the facts from which `why`
+// explains a container: its volumes, related containers and last request.
 extension World {
   func addSurroundings(to account: inout ContainerAccount) {
     let place: Place = account.place
@@ -39,6 +40,8 @@ extension World {
     id.flatMap { id in dockers.flatMap(\.images).first { $0.id == id } }?.layers ?? []
   }
 
+  /// The containers in which a missing file might be: the others in the pod, earlier containers of
+  /// the same workload, and up to eight replicas.
   private func relatives(of view: ContainerView, at place: Place) -> [RelatedContainer] {
     let name: String = view.spec.name
     func workload(_ pod: Object<Pod>) -> String {
@@ -77,10 +80,11 @@ extension World {
     }
     let pods: [Object<Pod>] = api.store.tables[Catalog.pods].sorted(namespace: view.pod.namespace)
       .compactMap { $0 as? Object<Pod> }
+    let replicas = pods.filter {
+      $0.uid != view.pod.uid && $0.name != view.pod.name && isRelated($0)
+    }
     return found
-      + pods.filter { $0.uid != view.pod.uid && $0.name != view.pod.name && isRelated($0) }.prefix(
-        8
-      ).map { live($0, name, $0.isBeingDeleted ? .earlier : .replica) }
+      + replicas.prefix(8).map { live($0, name, $0.isBeingDeleted ? .earlier : .replica) }
   }
 
   /// The containers of the same image on its machine, the latest first.
@@ -116,21 +120,23 @@ extension World {
 
   // MARK: Requests
 
+  /// Adds the container's last network request to its account, if that request failed.
   func addRequest(to account: inout ContainerAccount, lastOutput: OutputPiece?) {
     let place: Place = account.place
-    let own: SentRequest? = lastRequest {
-      $0.place == place && $0.process.flatMap(process)?.context.place ?? place == place
+    // Ignore requests from processes that only entered the container, as `kubectl exec` does.
+    let ownRequest: SentRequest? = lastRequest {
+      $0.place == place && ($0.process.flatMap(process)?.context.place ?? place) == place
     }
-    guard let sent = own else { return }
+    guard let sent = ownRequest else { return }
     let isError: Bool =
-      sent.stages.failure != nil || sent.stages.status ?? 0 >= 400 && lastOutput?.stream == .error
+      sent.stages.failure != nil || (sent.stages.status ?? 0) >= 400 && lastOutput?.stream == .error
     guard isError || account.notes.failure == .request else { return }
     let time: Instant = journal[max(0, sent.event - 1)]?.at ?? now
     account.request = ContainerAccount.Request(
       host: sent.stages.name, isLookup: sent.stages.failure == .unknownName,
       isRepaired: isRepaired(sent, since: time))
     let end: Instant = runtimeContainer(at: place)?.isRunning == true ? now : lastOutput?.at ?? now
-    // A request that is still under way follows the output of the attempt before it.
+    // A request that is still in progress comes after the output of the previous attempt.
     account.logsNetworkError =
       isError && end - time < .seconds(180)
       && lastOutput.map { time - $0.at < .seconds(60) } == true

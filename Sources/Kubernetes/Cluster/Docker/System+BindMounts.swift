@@ -5,8 +5,8 @@ extension System {
   private static let mostSharedFiles: Int = 2_000
   private static let mostSharedBytes: Int = 16 << 20
 
-  /// Updates the files that the bind mounts of a container have on the real disk.
-  /// Returns the sources that are too large to be copied in full.
+  /// Copies the files of a container's bind mounts from the real disk to the engine. Returns the
+  /// sources that are too large to be copied in full.
   package mutating func shareBindMounts(
     ofContainer name: String, on machine: String
   ) throws(Halt) -> [String] {
@@ -59,13 +59,14 @@ extension System {
     return truncated
   }
 
-  /// Lets the engine check that the sources of `--mount type=bind` exist.
-  package mutating func shareBindSources(of order: DockerCreateOptions, on machine: String)
+  /// Sends the roots of `--mount type=bind` sources to the engine, so that it can check that they
+  /// exist.
+  package mutating func shareBindSources(of options: DockerCreateOptions, on machine: String)
     throws(Halt)
   {
     guard usesOwnDisk(machine) else { return }
     var files: [TarArchive.Entry] = []
-    for mount in order.mounts where !mount.createsSource && Self.isOnRealDisk(mount) {
+    for mount in options.mounts where !mount.createsSource && Self.isOnRealDisk(mount) {
       files += try readDisk(below: mount.source, isRecursive: false).files
     }
     if !files.isEmpty { _ = try ask(docker: .shareFiles(files, replacing: []), on: machine) }

@@ -14,7 +14,7 @@ extension System {
     return answer
   }
 
-  /// The repositories of the model's registries, in full.
+  /// The full names of the repositories in the simulated registries.
   package var repositories: [String] { ImageRegistry.repositories }
 
   /// The place at which a container's programs run.
@@ -80,9 +80,9 @@ extension System {
     let world = world
     func total(_ count: (Device) -> UInt64) -> SyscallResult {
       guard let fabric = world.network?.fabric,
-        let space = fabric.namespace(named: container.networkNamespace)
+        let namespace = fabric.namespace(named: container.networkNamespace)
       else { return .number(0) }
-      let devices = fabric.space(space).devices.compactMap { $0 }.filter { $0.name != "lo" }
+      let devices = fabric.space(namespace).devices.compactMap { $0 }.filter { $0.name != "lo" }
       return .number(devices.reduce(0) { $0 + Int(clamping: count($1)) })
     }
     guard case .number(let received) = tape.perform(at: { total(\.statistics.receivedBytes) }),
@@ -91,7 +91,7 @@ extension System {
     return (Int64(received), Int64(sent))
   }
 
-  /// The number of a container's main program on its machine.
+  /// The PID of a container's main process on its machine.
   package mutating func hostProcess(of container: DockerContainer) -> Int {
     processes(ofContainer: place(of: container)).first?.number ?? 0
   }
@@ -107,7 +107,7 @@ extension System {
     }
   }
 
-  /// The memory (bytes), processor time (thousandths) and processes that a container uses now.
+  /// A container's current memory usage in bytes, CPU usage in millicores, and process count.
   package mutating func use(
     of container: DockerContainer
   ) -> (memory: Int64, processor: Int64, processes: Int) {

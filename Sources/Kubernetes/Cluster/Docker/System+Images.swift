@@ -1,7 +1,7 @@
 import Files
 
 extension System {
-  /// True for an image that is, or is built on, a stand-in for one outside the catalogue.
+  /// True if an image is, or is built on, a placeholder for an image outside the catalog.
   package func isPlaceholder(_ image: DockerImage) -> Bool {
     world.registry.find(image.base)?.isPlaceholder ?? false
   }

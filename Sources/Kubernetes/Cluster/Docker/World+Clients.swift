@@ -2,7 +2,8 @@ import Files
 import Machines
 
 extension World {
-  /// A system in which `why` reads a container's source files again. It finds only `disk` on the real disk.
+  /// Creates a `System` in which `why` can read a container's source files again. The files in
+  /// `disk` replace the real disk.
   package func system(rereading sources: DockerSources, disk: [String: FileNode.Content]) -> System
   {
     var context = ProcessContext()
@@ -15,6 +16,7 @@ extension World {
 }
 
 extension DockerSources {
+  /// Records where the Docker client ran, with its working directory and environment.
   package mutating func describe(client system: System) {
     place = system.context.place
     folder = system.session.folder
@@ -39,7 +41,7 @@ extension System {
     !world.registry.hasRepository(reference) && !DockerEngine.isInLocalRegistry(reference)
   }
 
-  /// What the main process of a container that has just ended stated about its failure.
+  /// The last failure reason given by the main process of a container that has just exited.
   package func statedReason(at place: Place) -> Reason? {
     world.processes.suffix(200).last { $0.context.place == place && $0.role == .container }?.reasons
       .last

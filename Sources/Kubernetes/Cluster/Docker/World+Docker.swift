@@ -50,20 +50,22 @@ extension World: DockerEnvironment {
     change(cause: cause) { fabric, now, out in fabric.within(now, &out) { work(&$0) } }
   }
 
-  /// True when a program shows the output of running containers, and would end with them.
+  /// True if a process shows the output of running containers, and would exit with them.
   package func showsContainers(_ pid: Int) -> Bool {
     !docker.engines.isEmpty && !docker.foregroundContainers(of: pid).isEmpty
   }
 
-  /// True when a program is attached to containers with no end in sight: a user would wait until Ctrl-C.
-  package func isHeldByContainers(_ pid: Int, patience: Milliseconds) -> Bool {
+  /// True if a process is attached to containers that are not about to exit, so that a user would
+  /// wait until Ctrl-C.
+  /// - Parameter timeout: how long the containers may run before they count as endless.
+  package func isHeldByContainers(_ pid: Int, patience timeout: Milliseconds) -> Bool {
     guard !docker.engines.isEmpty, isWatching(pid) else { return false }
     let starts = docker.foregroundContainers(of: pid).compactMap(\.container.startedAt)
     guard let first = starts.min() else { return false }
-    return isSettled && !hasWorkAhead || now - first > patience
+    return isSettled && !hasWorkAhead || now - first > timeout
   }
 
-  /// True when a program waits for an engine that hangs: only `start` will end that.
+  /// True if a process waits for a hung Docker engine, which only the `start` command can resume.
   package func waitsForHungEngine(_ pid: Int) -> Bool {
     guard faults.holdsAny, case .docker(_, let host)? = processes[pid].tape.pending else {
       return false

@@ -8,9 +8,9 @@ import Tree
 package struct DiskQuery: Sendable {
   /// Unlike `*`, this glob also matches names that start with a dot.
   package static let everything: String = "**"
-  /// What `ls` asks for without `-a`.
+  /// The glob for `ls` without `-a`.
   package static let visible: String = "[!.]*"
-  /// The most entries of one response, and of one walk.
+  /// The maximum number of entries in one response, and in one walk.
   package static let entryLimit: Int = 5_000
   /// The last row of a response that is incomplete.
   static let truncationMark: String = "+"
@@ -19,7 +19,8 @@ package struct DiskQuery: Sendable {
   package let path: String
   /// Empty to ask about `path` itself.
   package var glob: String = ""
-  /// grep's syntax flag, `i` or `-`, then a pattern on each line. A file with no match gets size 0.
+  /// Empty, or a content filter for grep: a syntax letter (`E`, `F`, `P` or other for basic), then
+  /// `i` to ignore case or `-`, then one pattern per line. A file with no match gets size 0.
   var search: String = ""
 
   var request: String { "\(path)///\(glob)/\(search)" }
@@ -72,7 +73,11 @@ package struct DiskQuery: Sendable {
   private var expressions: [Regex] {
     let foldsCase: Bool = search.dropFirst().first == "i"
     let syntax: Expression.Syntax =
-      search.first == "P" ? .perl : search.first == "E" ? .extended : .basic
+      switch search.first {
+      case "P": .perl
+      case "E": .extended
+      default: .basic
+      }
     return search.dropFirst(2).split(separator: "\n", omittingEmptySubsequences: false).compactMap {
       search.first == "F"
         ? try? Regex(literal: String($0), foldsCase: foldsCase)

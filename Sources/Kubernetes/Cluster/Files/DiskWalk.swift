@@ -1,6 +1,7 @@
 import Simulation
 
-/// Why a program reads files that it found in a folder. The read policy uses it; it is not recorded.
+/// Why a program reads the files of a folder on the real disk. The driver's read policy uses it to
+/// decide which files to allow. It is not recorded in the transcript.
 package struct DiskWalk: Sendable {
   package enum Purpose: Sendable {
     /// Helm needs the file to load or render a chart.
@@ -9,7 +10,7 @@ package struct DiskWalk: Sendable {
     case chartData
     /// The command uses each file, as `kubectl apply -f` does.
     case reading
-    /// The command takes whatever is there, as `tar` and bind mounts do.
+    /// The command copies every file without reading it, as `tar` and bind mounts do.
     case copying
     /// Like `copying`, after Docker has applied `.dockerignore`.
     case building
@@ -18,7 +19,7 @@ package struct DiskWalk: Sendable {
     /// A build may mount the file `root` as a secret.
     case secret
 
-    /// True if the files reach the model as `DeferredFile`s.
+    /// True if the files enter the simulation as `DeferredFile`s.
     package var defersContents: Bool { !isForChart && self != .reading }
     package var isForChart: Bool { self == .chart || self == .chartData }
     /// True if the command names the file itself, which may hold secrets.

@@ -1,7 +1,7 @@
-/// A request for a page of `docs`. It travels as a disk read does, so the transcript holds the page
-/// and a replay does not depend on the installed course.
+/// A request for a page of the `docs` command. It is sent as a read of the real disk, so the
+/// transcript holds the page and a replay does not depend on the installed course.
 package struct DocsRequest: Sendable {
-  /// No path starts like this.
+  /// No real path has this prefix.
   private static let prefix: String = "//docs "
 
   /// Empty for the list of topics.

@@ -6,9 +6,9 @@ import Files
 package struct InstalledPackages: Hashable, Sendable {
   package struct Item: Hashable, Sendable {
     package let name: String
-    /// `1.32.13-1.1`.
+    /// For example, `1.32.13-1.1`.
     package var version: String
-    /// Held packages stay as they are until somebody lets go of them.
+    /// True after `apt-mark hold`, which prevents upgrades.
     package var isHeld: Bool
   }
 
@@ -39,8 +39,8 @@ package struct InstalledPackages: Hashable, Sendable {
   package subscript(name: String) -> Item? {
     get { items.first { $0.name == name } }
     set {
-      guard let place = items.firstIndex(where: { $0.name == name }), let newValue else { return }
-      items[place] = newValue
+      guard let index = items.firstIndex(where: { $0.name == name }), let newValue else { return }
+      items[index] = newValue
     }
   }
 
@@ -58,11 +58,11 @@ package struct InstalledPackages: Hashable, Sendable {
   }
 }
 
-/// The files by which apt and dpkg know a node's packages.
+/// The apt and dpkg files that describe a node's packages.
 package enum PackageFiles {
-  /// Where apt finds the packages of Kubernetes: the address names their series.
+  /// The apt source for Kubernetes. Its URL names the minor release.
   package static let source = "/etc/apt/sources.list.d/kubernetes.list"
-  /// The series of the packages that `apt-get update` found last.
+  /// Holds the minor release that the last `apt-get update` found.
   package static let lists = "/var/lib/apt/updated"
 
   static func layer(_ release: Release) -> GeneratedFiles {
@@ -77,7 +77,7 @@ package enum PackageFiles {
 }
 
 extension System {
-  /// The packages of Kubernetes that a machine has; nil where it is no node.
+  /// The Kubernetes packages of the program's machine; nil if it is not a node.
   package mutating func packages() -> InstalledPackages? {
     guard case .host = context.place, let text = worldFile(InstalledPackages.path) else {
       return nil
@@ -85,7 +85,7 @@ extension System {
     return InstalledPackages(text)
   }
 
-  /// The release of a node's program; nil where it is no node.
+  /// The installed release of a package, such as `kubelet`; nil if the machine is not a node.
   package mutating func release(of package: String) -> Release? {
     packages()?[package].flatMap { Release($0.version) }
   }

@@ -56,7 +56,7 @@ enum MachineFiles {
     return view
   }
 
-  /// A machine's disk, or a folder of it, mounted somewhere.
+  /// Mounts a machine's disk, or one `folder` of it, at `point`.
   static func mount(
     _ point: String, of name: String, folder: String = "",
     _ shared: Shared<some MachineFileSource>
@@ -121,7 +121,8 @@ enum MachineFiles {
       .joined()
   }
 
-  /// File systems that are no disk; what is written to them goes with the machine or container.
+  /// The mounts for `/proc`, `/dev`, `/sys` and `/sys/fs/cgroup`. Writes to `/dev` are stored on
+  /// `disk`, so they last as long as the machine or container.
   static func kernelMounts(
     over disk: String, at place: ProcessContext.Place, _ shared: Shared<some MachineFileSource>
   ) -> [Mount] {

@@ -21,7 +21,7 @@ struct PodLogFiles<Source: PodLogSource>: FileLayer {
 
   private struct Entry {
     let container: ListedContainer
-    /// Of the run that the file is of.
+    /// The restart count of the container run that the file belongs to.
     let attempt: Int32
 
     var folder: String {
@@ -73,7 +73,7 @@ struct PodLogFiles<Source: PodLogSource>: FileLayer {
 }
 
 extension ContainerLog {
-  /// A line each: when, which stream, whether it is whole, and the text.
+  /// The log in the CRI format: `TIME STREAM F TEXT`, where `F` marks a full line.
   fileprivate func fileText(isCurrent: Bool) -> String {
     guard let pieces = isCurrent ? current : previous else { return "" }
     return ContainerLog.lines(pieces).map { line in

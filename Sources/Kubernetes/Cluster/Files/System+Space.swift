@@ -1,8 +1,8 @@
 import Files
 
 extension System {
-  /// Size and use of what is mounted, in bytes: a node's disk holds its system, its images twice (packed and unpacked),
-  /// and what was written.
+  /// The size and usage of a mounted file system, in bytes. A node's disk holds the operating
+  /// system, each image twice (packed and unpacked), and the written files.
   package mutating func space(of mount: Mount) -> (size: Int64, used: Int64) {
     let space = currentSpace(of: mount)
     guard case .numbers(let bytes) = tape.perform(at: { .numbers([space.size, space.used]) })
@@ -24,7 +24,7 @@ extension System {
     return world.diskSpace(of: node)
   }
 
-  /// The processors of the machine, which a container sees all of whatever its limit.
+  /// The number of CPUs of the program's machine. A container sees them all, whatever its limit.
   package mutating func processors() -> Int64 {
     let world = world
     let place = context.place

@@ -55,7 +55,8 @@ package enum WorkstationFiles {
 }
 
 extension System {
-  /// The workstation's user has root's rights, which scripts rely on. Reports a change that needs them.
+  /// Reports a note if a change would need root on a real machine. The change still succeeds,
+  /// because scripts rely on the workstation's user having root's rights.
   mutating func reportRootRights(
     at path: String, _ work: (FileView, Disks, FileUser) throws(FileProblem) -> FileChange
   ) {

@@ -4,7 +4,7 @@ import Resources
 import Simulation
 import Tree
 
-// The file tree of each place: one for the workstation, one a machine, one a container.
+// Builds the file system of each place: the workstation, a machine or a container.
 extension World: MachineFileSource {
   package func fileView(at place: ProcessContext.Place) -> FileView {
     switch place.machineOfNamespace ?? place {
@@ -27,7 +27,7 @@ extension World: MachineFileSource {
     }
   }
 
-  /// Whom programs of a place act as when they touch files.
+  /// The default user of a place, for file access.
   func fileUser(at place: ProcessContext.Place) -> FileUser {
     switch place {
     case .workstation: FileUser(user: 1000, group: 1000, mayAll: true)
@@ -38,12 +38,12 @@ extension World: MachineFileSource {
 
   // MARK: Machines
 
-  /// A machine's disk, or a folder of it, mounted somewhere.
+  /// Mounts a machine's disk, or one `folder` of it, at `point`.
   package func hostMount(_ point: String, of name: String, folder: String = "") -> Mount {
     MachineFiles.mount(point, of: name, folder: folder, Shared(wrappedValue: self))
   }
 
-  /// The certificates of a machine that kubeadm has made a control plane; nil for any other.
+  /// The certificates of a kubeadm control plane node; nil for any other machine.
   func certificates(of host: String) -> ClusterCertificates? {
     guard controlPlane?.nodes.contains(host) == true, let address = kubelets[host]?.address else {
       return nil
@@ -55,7 +55,7 @@ extension World: MachineFileSource {
     return certificates
   }
 
-  /// The certificates of the API server's machine; where a provider runs it out of sight, those of the usual one.
+  /// The certificates of the API server's node, or the default ones for an external control plane.
   var serverCertificates: ClusterCertificates {
     controlPlaneNode.flatMap { certificates(of: $0) }
       ?? ClusterCertificates(service: api.services.serverAddress)
@@ -72,7 +72,7 @@ extension World: MachineFileSource {
     MachineFiles.kernelMounts(over: disk, at: place, world ?? Shared(wrappedValue: self))
   }
 
-  /// The release that a package brought to a machine.
+  /// The installed release of a package on a machine.
   func release(of package: String, on host: String) -> Release {
     guard case .node(let file)? = files[DiskName.host(host), InstalledPackages.path],
       let text = file.text, let item = InstalledPackages(text)[package]
@@ -80,21 +80,24 @@ extension World: MachineFileSource {
     return Release(item.version) ?? initialRelease
   }
 
-  /// Puts a file into the home of the learner's own machine, as if it had always been there.
+  /// Creates a file on the workstation without any event. A relative path starts at the home
+  /// directory.
   package mutating func place(file path: String, _ text: String) {
     files[DiskName.workstation, FilePath.absolute(path, in: ShellSession.home)] = .node(
       FileNode(.text(text), user: 1000, group: 1000, changed: now.unixSeconds))
   }
 
-  /// Goes on with the programs that wait for a file which was written to.
+  /// Resumes the processes that watch the changed file or a directory above it.
   mutating func tellWatchers(of change: FileChange, cause: EventID) {
-    let touched =
+    let changed =
       switch change {
-      case .set(let spot, _), .append(let spot, _, _): spot
+      case .set(let location, _), .append(let location, _, _): location
       }
     for pid in fileWatchers {
-      guard processes[pid].isRunning, case .fileChange(let spot?)? = processes[pid].tape.pending,
-        spot == touched || spot.disk == touched.disk && touched.path.hasPrefix(spot.path + "/")
+      guard processes[pid].isRunning,
+        case .fileChange(let location?)? = processes[pid].tape.pending,
+        location == changed
+          || location.disk == changed.disk && changed.path.hasPrefix(location.path + "/")
       else { continue }
       resolve(pid, .flag(true), cause: cause)
     }
@@ -103,7 +106,8 @@ extension World: MachineFileSource {
     }
   }
 
-  /// The path by which the outside finds a file: relative to where the session was started.
+  /// Converts a workstation path to a path on the real disk. The simulated home directory maps to
+  /// the directory in which the session was started.
   package static func diskPath(_ path: String) -> String {
     let home = ShellSession.home + "/"
     if path == ShellSession.home { return "." }

@@ -1,7 +1,7 @@
 import Files
 
 extension World {
-  /// Puts an executable file on every machine, as if it had always been there.
+  /// Creates an executable file on every machine, without any event.
   package mutating func install(script: String, at path: String) {
     for name in machineNames {
       let disk: String = name == Place.workstationName ? DiskName.workstation : DiskName.host(name)

@@ -3,7 +3,8 @@ import Messages
 import Resources
 import Tree
 
-/// Kinds, fields and annotations that the API server stores but that nothing in the model acts on.
+/// Notes for kinds, fields and annotations that the API server stores but that nothing in the
+/// simulation acts on.
 package enum APILimitations {
   package static let tables: [LimitationTable] = [
     kinds, customKinds, versions, allFields, NewerPodFields.table, annotations, gkeIngress,
@@ -42,7 +43,7 @@ package enum APILimitations {
       }
   }
 
-  /// The versions that a definition serves besides the one that the model does.
+  /// The notes for versions that a CustomResourceDefinition serves but the simulation does not.
   private static func unservedVersions(of record: any Record) -> [Limitation] {
     guard let spec = (record as? Object<CustomResourceDefinition>)?.spec,
       spec.versions.count(where: \.served) > 1

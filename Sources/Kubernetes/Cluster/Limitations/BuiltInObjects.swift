@@ -2,7 +2,10 @@ import Messages
 import Resources
 import Tree
 
-/// The objects that a real control plane creates. The model has only some of them.
+/// The objects that a real control plane creates, of which the simulation has only some.
+///
+/// An absence must be true or have a note. These notes are *advice*, which no check or script sees,
+/// like those that `RealSystemFiles` gives for missing files.
 enum BuiltInObjects {
   static let table = LimitationTable("Built-in objects", in: .api)
 
@@ -10,12 +13,12 @@ enum BuiltInObjects {
   private static let rows: Set<String> = RowFile("built-in-objects.txt", text: EmbeddedFiles.text)
     .read(into: []) { rows, row in rows.insert(row.text) }
 
-  /// The model's versions of these have only the rules that it needs. Two are also users' names.
+  /// Roles that are simulated with only the rules that are needed. Two are also user names.
   private static let abridgedRoles: [String] = [
     "system:kube-controller-manager", "system:kube-scheduler", "system:node",
   ]
 
-  /// The note for a request that gets such an object, if the model lacks it or a part of it.
+  /// The note for a request that gets such an object, if the simulation lacks it or a part of it.
   static func advice(about request: Request, _ api: APIServer) -> Limitation? {
     let name: String = request.verb == .get ? request.name : request.user.name
     if abridgedRoles.contains(name) {
@@ -26,7 +29,7 @@ enum BuiltInObjects {
     return advice(kind: request.kind, ObjectKey(namespace, request.name), api)
   }
 
-  /// The note for a binding to such a role, if the model lacks it.
+  /// The note for a binding to a default role that the simulation lacks.
   static func advice(aboutRoleOf record: any Record, _ api: APIServer) -> Limitation? {
     guard record is Object<RoleBinding> || record is Object<ClusterRoleBinding> else { return nil }
     let tree: Value = record.tree
@@ -50,7 +53,7 @@ enum BuiltInObjects {
     return table["other default objects", shownAs: resource.kind + " " + name]?.asAdvice
   }
 
-  /// The model creates these too, so one is missing only if the learner has deleted it.
+  /// True for objects that the simulation also creates, so one is missing only if it was deleted.
   private static func isSimulated(_ name: String, in release: Release) -> Bool {
     let others: [String] = ["kube-root-ca.crt", "system-cluster-critical", "system-node-critical"]
     return others.contains(name) || BootstrapRoles.roles(of: release).contains { $0.name == name }

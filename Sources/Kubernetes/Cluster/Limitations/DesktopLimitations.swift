@@ -3,7 +3,8 @@ import Resources
 import Store
 import Tree
 
-/// What a tutorial can assume of a desktop cluster or of a dump, and the worlds lack.
+/// Notes for features that tutorials assume of a desktop cluster or of a cluster dump, but that the
+/// simulated worlds lack.
 package enum DesktopLimitations {
   package static let tables: [LimitationTable] = [table]
 
@@ -25,7 +26,7 @@ package enum DesktopLimitations {
 }
 
 extension World {
-  /// Reports what a user's change cannot do here, although it is stored.
+  /// Reports a note for a new object that is stored but has no effect in this world.
   mutating func reportDesktopDifference(of change: Change) {
     guard switches.notesDifferences, change.old == nil else { return }
     var note: Limitation?

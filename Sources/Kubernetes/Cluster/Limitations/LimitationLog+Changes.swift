@@ -3,7 +3,7 @@ import Resources
 import Store
 
 extension LimitationLog {
-  /// Reports what a change has added to an object that has no effect.
+  /// Reports the unsimulated settings that a change adds to an object.
   mutating func report(
     addedBy change: Change, _ type: any KindType, _ release: Release, isGKE: Bool
   ) {
@@ -14,7 +14,7 @@ extension LimitationLog {
     }
     let found = limitations(of: change.record)
     if found.isEmpty { return }
-    let known = change.old.map { limitations(of: $0) } ?? []
-    for limitation in found where !known.contains(limitation) { report(limitation) }
+    let existing = change.old.map { limitations(of: $0) } ?? []
+    for limitation in found where !existing.contains(limitation) { report(limitation) }
   }
 }

@@ -3,7 +3,7 @@ import Messages
 import Resources
 import Tree
 
-/// Pod fields of releases after 1.32 that the API server stores but that the model does not act on.
+/// Pod fields of releases after 1.32 that the API server stores but the simulation does not act on.
 enum NewerPodFields {
   static let table = LimitationTable("Pod fields of newer releases", in: .api)
 

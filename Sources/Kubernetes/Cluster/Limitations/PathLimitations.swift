@@ -1,7 +1,8 @@
 import Messages
 import Wire
 
-/// Standard endpoints, kernel files and documentation examples whose real content the model lacks.
+/// Notes for standard endpoints, kernel files and documentation examples whose real content the
+/// simulation lacks.
 package enum PathLimitations {
   package static let tables: [LimitationTable] = [
     endpoints, kernelFiles, machineFiles, RealSystemFiles.table, abridgedViews, examples, providers,
@@ -23,7 +24,7 @@ package enum PathLimitations {
     abridgedViews["a Kubernetes component's log"]?.asAdvice
   }
 
-  /// The note for a kernel file that the model has only in part.
+  /// The note for a kernel file that is simulated only in part.
   static func abridgedFile(_ path: String) -> Limitation? {
     guard path.hasPrefix("/proc/"), path.hasSuffix("/status") else { return nil }
     return abridgedViews["/proc/PID/status"]?.asAdvice
@@ -91,20 +92,20 @@ package enum PathLimitations {
     guard path.hasPrefix("/proc/") || path.hasPrefix("/sys/") else { return nil }
     let parts: [Substring] = path.split(separator: "/")
     guard parts.count > 1, let name = parts.last else { return nil }
-    let below: Substring = parts.count > 2 ? parts[2] : ""
+    let child: Substring = parts.count > 2 ? parts[2] : ""
     let isStandard: Bool =
       switch (parts[0], parts[1]) {
-      case ("sys", "fs") where below == "cgroup":
+      case ("sys", "fs") where child == "cgroup":
         cgroupFiles.contains(name) && exists("/" + parts.dropLast().joined(separator: "/"))
-      case ("sys", "fs"): ["bpf", "ext4", "fuse", "pstore"].contains(below)
-      // A device that is missing there does not exist.
-      case ("sys", "class") where below == "net":
+      case ("sys", "fs"): ["bpf", "ext4", "fuse", "pstore"].contains(child)
+      // A device that is missing from `/sys/class/net` really does not exist.
+      case ("sys", "class") where child == "net":
         parts.count > 4 && exists("/" + parts.prefix(4).joined(separator: "/"))
       case ("sys", let folder): systemFolders.contains(folder)
-      // Machines have this folder, and sysctl's own notes for what it lacks.
+      // On a machine, `/proc/sys` exists, and sysctl has its own notes for missing parameters.
       case (_, "sys"): !exists("/proc/sys/net")
       case (_, let entry) where entry == "self" || Int(entry) != nil:
-        processEntries.contains(below) && !(below == "fd" && ["0", "1", "2"].contains(name))
+        processEntries.contains(child) && !(child == "fd" && ["0", "1", "2"].contains(name))
           && exists("/proc/" + entry)
       case (_, let entry): procEntries.contains(entry)
       }

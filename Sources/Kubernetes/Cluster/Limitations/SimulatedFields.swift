@@ -2,11 +2,16 @@ import Messages
 import Resources
 import Tree
 
-/// The API fields that the model acts on, or that are purely descriptive. Any other field of a built-in kind gets a note.
+/// The API fields that the simulation acts on, or that are purely descriptive, as listed in
+/// `Data/simulated-fields.txt`.
+///
+/// The file lists what is simulated, so any other field of a built-in kind gets a `Limitation`,
+/// which the tutor shows as a note. All code that reads input follows this pattern: it lists the
+/// fields or options that it acts on, and calls `report` for the others.
 enum SimulatedFields {
   /// How much of a field is simulated.
   private enum Support: Sendable {
-    /// Everything in it. If it holds a struct with its own entry, that entry decides.
+    /// The whole field. If its type is a struct with its own entry, that entry decides.
     case full
     /// Only these values. Every enumeration lists its values, so that a new one gets a note.
     case values([String])
@@ -61,7 +66,8 @@ enum SimulatedFields {
     }
   }
 
-  /// What a listed struct leaves open: a struct in it that has no entry, or an enumeration without its values.
+  /// The omissions in a struct's entry: nested structs that have no entry, and enumerations that do
+  /// not list their values.
   static func gaps(in structure: Structure) -> [String] {
     guard let listed = support[structure.name] else { return [] }
     return structure.fields.compactMap { field -> String? in

@@ -5,7 +5,8 @@ import Store
 
 // Routes limitations to the log, with the pod or container that each affects.
 extension World {
-  /// Reports a limitation that a program has run into. What is typed into a container does not affect it.
+  /// Reports a limitation that a program has run into. It counts as affecting a container only if
+  /// the container's own program or probe caused it, rather than a typed command.
   package mutating func report(
     _ limitation: Limitation, at place: ProcessContext.Place, process: Int?
   ) {
@@ -34,7 +35,8 @@ extension World {
     }
   }
 
-  /// Reports what a user's request runs into. `index` is the first of the changes that it committed.
+  /// Reports the limitations that a user's request runs into. `index` is the history index of the
+  /// first change that it committed.
   mutating func reportLimitations(of request: Request, changesFrom index: Int) {
     if let limitation = AddOnLimitations.limitation(of: request, api) {
       limitations.report(limitation)
@@ -62,7 +64,7 @@ extension World {
     }
   }
 
-  /// Outside the sandbox, a value that breaks the `ValueRules` is stored.
+  /// Reports a stored value that breaks the `ValueRules`. Only the sandbox refuses such values.
   private mutating func reportInvalidValue(in change: Change) {
     guard !switches.refusesInvalidValues, let record = change.new,
       let first = api.invalidValues(in: record, api.types[change.kind]).complaints.first,
@@ -78,7 +80,7 @@ extension World {
 }
 
 extension System {
-  /// Has the tutor show a note, which pipes and redirections do not see. Nil reports nothing.
+  /// Reports a note for the tutor to show, outside any pipe or redirection. Does nothing for nil.
   package mutating func report(_ limitation: Limitation?) {
     guard let limitation else { return }
     limitations.append(limitation)

@@ -33,7 +33,7 @@ enum CgroupFiles {
     return texts.map { (folder + "/" + $0, FileNode(.text($1 + "\n"))) }
   }
 
-  /// `cpu.stat`, of the processes that are still there. A period is 100 ms.
+  /// The text of `cpu.stat`, counting only processes that still run. A period is 100 ms.
   private static func processorStatistics(
     of members: [ProcessEntry], limit: Int64, _ env: some ProcessTableSource
   ) -> String {
@@ -47,21 +47,24 @@ enum CgroupFiles {
       "usage_usec \(used)\nuser_usec \(used)\nsystem_usec 0\nnr_periods \(periods)\nnr_throttled \(waited > 0 ? periods : 0)\nthrottled_usec \(waited)"
   }
 
-  /// Shares a container's limit among its processes, where they want more.
+  /// Divides a container's CPU limit among its processes in proportion to their demand, if they
+  /// exceed it.
   static func throttle(
     _ entries: inout [ProcessEntry], at place: ProcessContext.Place, _ env: some ProcessTableSource
   ) {
-    let wanted = entries.reduce(0) { $0 +| $1.cpu }
-    guard wanted > 0, case let limit = limits(of: place, env).cpu, limit > 0, wanted > limit else {
+    let demand = entries.reduce(0) { $0 +| $1.cpu }
+    guard demand > 0, case let limit = limits(of: place, env).cpu, limit > 0, demand > limit else {
       return
     }
     for index in entries.indices {
-      let share = entries[index].cpu.multiplied(by: limit, dividedBy: wanted)
-      (entries[index].cpu, entries[index].throttled) = (share, entries[index].cpu - share)
+      let share = entries[index].cpu.multiplied(by: limit, dividedBy: demand)
+      entries[index].throttled = entries[index].cpu - share
+      entries[index].cpu = share
     }
   }
 
-  /// Thousandths of a processor and bytes, zero for no limit; and the share of a busy machine.
+  /// A cgroup's CPU limit in millicores and memory limit in bytes, each zero if unlimited, and its
+  /// `cpu.weight`.
   private struct Limits {
     var cpu: Int64 = 0
     var memory: Int64 = 0

@@ -13,11 +13,13 @@ package struct Isolation: Hashable, Sendable {
   /// The path below `/sys/fs/cgroup` on its machine.
   package var cgroup = "/user.slice"
   package var container: ProcessContext.Place?
-  /// A container whose network the process has; nil for the machine's network.
+  /// A container whose network namespace the process shares; nil for the machine's namespace.
   package var network: ProcessContext.Place?
-  /// The ID of the container or sandbox that each namespace was made for; the others are the machine's.
+  /// The ID of the container or sandbox for which each namespace was created. A missing kind means
+  /// the machine's namespace.
   var owners: [Kind: String] = [:]
 
+  /// The inode number that identifies a namespace, as in `/proc/PID/ns`.
   package func inode(_ kind: Kind) -> Int64 {
     guard let owner = owners[kind] else { return kind.rawValue }
     var hash = TextHash()
@@ -30,7 +32,7 @@ extension Isolation {
   init(unit: String) { self.init(cgroup: "/system.slice/\(unit).service") }
 }
 
-// The paths are those of the cgroup driver systemd.
+// The cgroup paths follow the systemd cgroup driver.
 extension ProcessTable {
   /// The pause process holds the namespaces that a pod's containers share.
   static func sandboxIsolation(of worker: PodWorker) -> Isolation {
@@ -68,13 +70,13 @@ extension ProcessTable {
       (view.worker[container: name]?.containerID ?? "").replacing("containerd://", with: "")
     }
     var isolation = sandboxIsolation(of: view.worker)
-    let own = id(view.spec.name)
+    let containerID = id(view.spec.name)
     isolation.container = place
-    isolation.cgroup = view.worker.cgroup(of: own)
-    isolation.owners[.mnt] = own
-    isolation.owners[.cgroup] = own
+    isolation.cgroup = view.worker.cgroup(of: containerID)
+    isolation.owners[.mnt] = containerID
+    isolation.owners[.cgroup] = containerID
     if isolation.owners[.pid] != nil, view.pod.spec.rest["shareProcessNamespace"]?.bool != true {
-      isolation.owners[.pid] = env.debugTarget(of: place).map(id) ?? own
+      isolation.owners[.pid] = env.debugTarget(of: place).map(id) ?? containerID
     }
     return isolation
   }

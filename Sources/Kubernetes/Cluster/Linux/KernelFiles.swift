@@ -27,7 +27,7 @@ enum KernelFiles {
     ])
   }
 
-  /// The kernel's view of processors and memory: the machine's, in containers too.
+  /// The files about mounts, CPUs and memory. A container sees its machine's CPUs and memory.
   static func hardware(
     _ source: Shared<some HardwareSource>, _ place: ProcessContext.Place
   ) -> GeneratedFiles {

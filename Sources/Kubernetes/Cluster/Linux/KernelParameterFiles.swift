@@ -9,7 +9,7 @@ struct KernelParameterFiles: FileLayer {
   /// The parameters' names, as `sysctl` spells them.
   let parameters: @Sendable () -> [String]
 
-  /// The name of the parameter that a path stands for; nil outside `/proc/sys`.
+  /// The sysctl name for a path; nil outside `/proc/sys`.
   static func name(at path: String) -> String? {
     guard path.hasPrefix(root + "/") else { return nil }
     return path.dropFirst(root.count).split(separator: "/").joined(separator: ".")

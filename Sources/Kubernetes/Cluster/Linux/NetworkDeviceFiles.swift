@@ -27,12 +27,12 @@ struct NetworkDeviceFiles: FileLayer {
 }
 
 extension World {
-  /// Reading a file changes nothing, so a network that no command has needed yet is built on a copy.
+  /// A read must not change the world, so a network that does not exist yet is built on a copy.
   func deviceFiles(at place: ProcessContext.Place) -> [(path: String, text: String)] {
     var copy: World = self
-    guard let space = copy.prepareNetwork(for: ["ip", "link"], at: place, cause: nil) else {
+    guard let namespace = copy.prepareNetwork(for: ["ip", "link"], at: place, cause: nil) else {
       return []
     }
-    return copy.network?.fabric.deviceFiles(in: space) ?? []
+    return copy.network?.fabric.deviceFiles(in: namespace) ?? []
   }
 }

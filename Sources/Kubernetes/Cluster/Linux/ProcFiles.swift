@@ -59,13 +59,13 @@ struct ProcFiles<Source: ProcFileSource>: FileLayer {
     Int(name).flatMap { number in env.processTable(at: place).first { $0.number == number } }
   }
 
-  /// The process that `/proc/self` stands for: the newest one that runs right here.
+  /// The target of `/proc/self`: the newest process that runs directly at this place.
   private var reader: ProcessEntry? {
-    let own = env.processTable(at: place).filter { ($0.isolation.container ?? place) == place }
-    return own.last { $0.target.program != nil } ?? own.first
+    let local = env.processTable(at: place).filter { ($0.isolation.container ?? place) == place }
+    return local.last { $0.target.program != nil } ?? local.first
   }
 
-  /// The current load stands for all three averages.
+  /// The text of `/proc/loadavg`, with the current load as all three averages.
   private var loadAverage: String {
     let table = env.processTable(at: Place(machine: place.machineName))
     let hundredths = table.reduce(0) { $0 + $1.cpu } / 10
@@ -88,14 +88,15 @@ struct ProcFiles<Source: ProcFileSource>: FileLayer {
     }
   }
 
-  /// Where a path through `root` or `cwd` leads if the process has another mount namespace than the reader.
+  /// Resolves a path through `/proc/PID/root` or `/proc/PID/cwd` if the process is in another mount
+  /// namespace than the reader. Returns that namespace's view and the path in it.
   private func foreignPath(_ parts: [Substring], _ entry: ProcessEntry) -> (FileView, String)? {
     let home = entry.isolation.container ?? Place(machine: place.machineName)
     guard home != place, parts[2] != "exe", parts.count < 40,
       let start = linkTarget(parts[2], of: entry)
     else { return nil }
     let inner = parts.dropFirst(3).joined(separator: "/")
-    // `/.` at the end asks for the folder behind a link of the other `/proc`.
+    // Keep a trailing `/.`, which follows a link in the other namespace's `/proc`.
     let suffix = parts.count > 4 && parts.last == "." ? "/." : ""
     return (env.fileView(at: home), FilePath.absolute(inner, in: start) + suffix)
   }
@@ -120,7 +121,7 @@ struct ProcFiles<Source: ProcFileSource>: FileLayer {
     let user = env.fileUser(at: place)
     let group = entry.user == 0 ? 0 : user.group
     let bounds = env.fileUser(at: entry.isolation.container ?? place).bounds.rawValue
-    let own = entry.user == 0 ? bounds : 0
+    let effective = entry.user == 0 ? bounds : 0
     func hex(_ mask: UInt64) -> String {
       let digits = String(mask, radix: 16)
       return String(repeating: "0", count: 16 - digits.count) + digits
@@ -128,7 +129,14 @@ struct ProcFiles<Source: ProcFileSource>: FileLayer {
     let numbers = { (number: Int64) in
       Array(repeating: String(number), count: 4).joined(separator: "\t")
     }
-    let state = entry.isStopped ? "T (stopped)" : entry.cpu > 0 ? "R (running)" : "S (sleeping)"
+    let state: String
+    if entry.isStopped {
+      state = "T (stopped)"
+    } else if entry.cpu > 0 {
+      state = "R (running)"
+    } else {
+      state = "S (sleeping)"
+    }
     return """
       Name:\t\(entry.name)
       Umask:\t0022
@@ -141,8 +149,8 @@ struct ProcFiles<Source: ProcFileSource>: FileLayer {
       VmRSS:\t\(entry.memory / 1024) kB
       Threads:\t1
       CapInh:\t\(hex(0))
-      CapPrm:\t\(hex(own))
-      CapEff:\t\(hex(own))
+      CapPrm:\t\(hex(effective))
+      CapEff:\t\(hex(effective))
       CapBnd:\t\(hex(bounds))
       CapAmb:\t\(hex(0))
 

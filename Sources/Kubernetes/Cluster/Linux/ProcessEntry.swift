@@ -4,25 +4,26 @@ import Simulation
 package struct ProcessEntry: Hashable, Sendable {
   /// The target of a signal sent to this process.
   package enum Target: Hashable, Sendable {
-    /// A program of the world, by its number.
+    /// A `Process`, by its ID in the world.
     case program(Int)
-    /// A child process that such a program has started and waits for.
+    /// A child command that such a `Process` is waiting for.
     case child(of: Int)
+    /// The server at this index of `World.servers(at:)`.
     case server(ProcessContext.Place, Int)
-    /// A service of the machine's supervisor.
+    /// A systemd unit.
     case unit(Component)
-    /// The process that holds a pod's sandbox, or keeps watch over its containers.
+    /// A pod's pause process or its containerd shim.
     case sandbox(pod: String)
     /// docker-init, which forwards signals to its container's program.
     case initProcess(ProcessContext.Place)
     /// A server's worker, which its master replaces when it ends.
     case worker
-    /// The shell at which a machine's lines are typed.
+    /// The shell that runs the lines typed on a machine.
     case loginShell
-    /// Part of the kernel, or the supervisor itself.
+    /// A kernel thread, or systemd.
     case kernel
 
-    /// The program of the world that it belongs to.
+    /// The ID of the `Process` that it belongs to, if any.
     package var program: Int? {
       switch self {
       case .program(let pid), .child(of: let pid): pid
@@ -31,18 +32,20 @@ package struct ProcessEntry: Hashable, Sendable {
     }
   }
 
+  /// The PID in the table's PID namespace.
   package var number: Int
   package var parent: Int
   package let user: Int64
   package let command: String
   package let startedAt: Instant
-  /// Thousandths of a processor, and bytes.
+  /// CPU usage, in millicores.
   package var cpu: Int64 = 0
+  /// Memory usage, in bytes.
   package var memory: Int64 = 0
   package var isStopped = false
   package let target: Target
   package var isolation = Isolation()
-  /// Thousandths of a processor that it wants and does not get.
+  /// The millicores of demand that exceed its cgroup's limit.
   var throttled: Int64 = 0
   /// The ports that it listens on.
   var ports: [UInt16] = []
@@ -53,7 +56,10 @@ package struct ProcessEntry: Hashable, Sendable {
   }
 
   /// The letter for its state in `ps` and `top`.
-  package var state: String { isStopped ? "T" : cpu > 0 ? "R" : "S" }
+  package var state: String {
+    if isStopped { return "T" }
+    return cpu > 0 ? "R" : "S"
+  }
 
   /// The name of the program in a command line: `sshd` for `sshd: /usr/sbin/sshd -D`.
   package static func program(of command: String) -> String {

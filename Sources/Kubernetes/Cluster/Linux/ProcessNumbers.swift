@@ -1,13 +1,15 @@
 import Tree
 
-/// The process IDs of one PID namespace. Each follows from what the process is, so it stays the same from look to look.
+/// Assigns the PIDs of one PID namespace. Each PID is derived from the process's identity, so it
+/// stays the same each time the table is built.
 ///
-/// Every program of the world owns eight IDs: the first is its own, the others are for what it starts and waits for.
+/// Every `Process` has a block of eight PIDs: the first for itself, and the others for its nested
+/// commands.
 struct ProcessNumbers {
   static let block = 8
-  /// The shell at which a machine's lines are typed.
+  /// The PID of the shell that runs the lines typed on a machine.
   static let loginShell = 1207
-  /// The first child of a container's process 1; the runtime's threads have had the IDs between.
+  /// The first child of a container's PID 1. The runtime's threads have used the PIDs in between.
   static let firstChild = 7
   static let firstInContainer = 40
   static let firstOnMachine = 50_000
@@ -17,9 +19,9 @@ struct ProcessNumbers {
 
   init(isMachine: Bool) { firstBlock = isMachine ? Self.firstOnMachine : Self.firstInContainer }
 
-  /// The first free ID from the wanted one on; never that of a program itself.
-  mutating func take(from wanted: Int) -> Int {
-    var number = wanted
+  /// Takes the first free PID from `preferred` on. It skips the first PID of each block.
+  mutating func take(from preferred: Int) -> Int {
+    var number = preferred
     while number >= firstBlock && number.isMultiple(of: Self.block)
       || !taken.insert(number).inserted
     {
@@ -28,8 +30,8 @@ struct ProcessNumbers {
     return number
   }
 
-  /// A machine's ID for a process of the container or sandbox with this ID.
-  /// An early process gets one of four digits.
+  /// Takes a machine PID for a process of the container or sandbox with this ID. With `isEarly`,
+  /// the PID has four digits.
   mutating func take(for id: String, offset: Int = 0, isEarly: Bool = false) -> Int {
     var hash = TextHash()
     hash.mix(id)
@@ -39,7 +41,7 @@ struct ProcessNumbers {
 }
 
 extension ProcessTable {
-  /// The ID at a place of a program, or of the process so many levels below it.
+  /// The PID that a place shows for process `pid`, or for its nested command `level` levels down.
   static func visibleNumber(
     of pid: Int, level: Int = 0, at place: ProcessContext.Place, _ env: some ProcessTableSource
   ) -> Int {

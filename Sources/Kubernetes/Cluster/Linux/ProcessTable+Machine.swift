@@ -80,7 +80,7 @@ extension ProcessTable {
     return entries
   }
 
-  /// The process by which containerd watches over a pod, or over one of Docker's containers.
+  /// The containerd shim of a pod or of a Docker container.
   private static func shim(
     _ number: Int, _ id: String, in namespace: String, _ since: Instant,
     _ target: ProcessEntry.Target
@@ -92,20 +92,23 @@ extension ProcessTable {
       startedAt: since, memory: 10 << 20, target: target, isolation: Isolation(unit: "containerd"))
   }
 
-  /// A container's processes with the machine's IDs in place of the container's own.
+  /// A container's processes, with the machine's PIDs instead of the container's.
+  /// - Parameter runID: identifies this run of the container, and seeds its PIDs.
   private static func table(
-    of place: ProcessContext.Place, _ run: String, below shim: ProcessEntry, isEarly: Bool = false,
+    of place: ProcessContext.Place, _ runID: String, below shim: ProcessEntry,
+    isEarly: Bool = false,
     _ numbers: inout ProcessNumbers, _ env: some ProcessTableSource
   ) -> [ProcessEntry] {
-    var own = ProcessNumbers(isMachine: false)
-    let inner = containerTable(place, &own, env)
-    var outer: [Int: Int] = [:]
+    var containerNumbers = ProcessNumbers(isMachine: false)
+    let inner = containerTable(place, &containerNumbers, env)
+    var machinePIDs: [Int: Int] = [:]
     for entry in inner {
-      outer[entry.number] = numbers.take(for: run, offset: entry.number, isEarly: isEarly)
+      machinePIDs[entry.number] = numbers.take(for: runID, offset: entry.number, isEarly: isEarly)
     }
     return inner.map { entry in
       var entry = entry
-      (entry.number, entry.parent) = (outer[entry.number] ?? 0, outer[entry.parent] ?? shim.number)
+      entry.number = machinePIDs[entry.number] ?? 0
+      entry.parent = machinePIDs[entry.parent] ?? shim.number
       return entry
     }
   }

@@ -2,9 +2,9 @@ import Servers
 import Simulation
 import Tree
 
-/// One table of processes for each place, put together when somebody looks.
+/// Builds the process table of a place on demand, for `ps`, `top`, `kill` and `/proc`.
 enum ProcessTable {
-  /// The processes that one sees at a place, by their numbers.
+  /// The processes that are visible at a place.
   static func entries(
     at place: ProcessContext.Place, _ env: some ProcessTableSource
   ) -> [ProcessEntry] {
@@ -24,7 +24,8 @@ enum ProcessTable {
     return (target ?? []) + containerTable(place, &numbers, env)
   }
 
-  /// The programs that were started at a place or have come there (`kubectl exec`), with what they have started.
+  /// The entries for processes that were started at a place or entered it (`kubectl exec`), with
+  /// their nested commands.
   static func programEntries(
     at place: ProcessContext.Place, parent: Int, _ numbers: inout ProcessNumbers,
     _ env: some ProcessTableSource
@@ -33,24 +34,24 @@ enum ProcessTable {
     return env.everyProgram(of: place).flatMap { pid -> [ProcessEntry] in
       let process = env.processes[pid]
       let isMain = process.role == .container
-      let isAtHome = process.context.place == place
+      let startedHere = process.context.place == place
       var titles = process.running.filter { $0.place == place }.map { Self.title($0.words) }
-      if titles.isEmpty, isAtHome {
+      if titles.isEmpty, startedHere {
         // A login shell runs a typed line itself, so that text is no process's command line.
         let isShell: Bool =
           parent == ProcessNumbers.loginShell
           && process.role == .typed
         titles = [isShell ? "-bash" : process.line]
       }
-      // A runtime's children have their parent outside of the namespace.
-      var above = parent != ProcessNumbers.loginShell && (isMain || !isAtHome) ? 0 : parent
+      // A process that the runtime started has its parent outside the namespace, shown as PID 0.
+      var parentPID = parent != ProcessNumbers.loginShell && (isMain || !startedHere) ? 0 : parent
       return titles.enumerated().map { level, title in
         let isLast = level == titles.count - 1
-        let wanted = visibleNumber(of: pid, level: level, at: place, env)
-        let number = level == 0 && wanted != 1 ? wanted : numbers.take(from: wanted)
-        defer { above = number }
+        let preferred = visibleNumber(of: pid, level: level, at: place, env)
+        let number = level == 0 && preferred != 1 ? preferred : numbers.take(from: preferred)
+        defer { parentPID = number }
         return ProcessEntry(
-          number: number, parent: above,
+          number: number, parent: parentPID,
           user: process.context.account?.user ?? user, command: title,
           startedAt: process.startedAt, cpu: isLast ? process.cpu : 0,
           memory: (isLast ? process.memory : 0) + ResourceUsage.programMemory,
@@ -85,7 +86,7 @@ enum ProcessTable {
   }
 
   /// The programs and servers of a container.
-  /// - Parameter first: the ID of the server that the container is made for.
+  /// - Parameter first: the PID of the container's main server.
   static func containerTable(
     _ place: ProcessContext.Place, first: Int = 1, _ numbers: inout ProcessNumbers,
     _ env: some ProcessTableSource
@@ -107,10 +108,11 @@ enum ProcessTable {
       var master = 0
       var parent = 0
       var since = container.startedAt ?? env.now
-      if let pid = server.process, let own = entries.lastIndex(where: { $0.target.program == pid })
+      if let pid = server.process,
+        let starterIndex = entries.lastIndex(where: { $0.target.program == pid })
       {
-        // The command that started it has become the server.
-        let command = entries.remove(at: own)
+        // The command that started the server has become the server.
+        let command = entries.remove(at: starterIndex)
         master = command.number
         parent = command.parent
         since = command.startedAt

@@ -3,7 +3,7 @@ import Messages
 import Sites
 import Wire
 
-/// Addresses on the internet that the model has no copy of.
+/// Notes for internet URLs that the simulation has no copy of.
 package enum URLLimitations {
   package static let tables: [LimitationTable] = [addresses]
 

@@ -4,6 +4,7 @@ import Wire
 
 // Derives the long-lived connections between cluster components, for netstat, ss and lsof.
 extension World {
+  /// `count` TCP connections from a client to a control plane component.
   private struct ComponentLink {
     let client: (program: String, node: String)
     let server: ControlPlane.Part
@@ -11,19 +12,19 @@ extension World {
     var count: Int = 1
   }
 
-  /// The ends of those connections that are on a node.
+  /// The sockets that a node has for the connections between components.
   func componentSockets(on node: String) -> [Socket] {
     guard let plane = controlPlane else { return [] }
     var sockets: [Socket] = []
     for link in apiLinks(plane) + etcdLinks(plane)
     where link.client.node == node || link.server.node == node {
-      guard let own = nodeAddress(link.client.node) else { continue }
-      let seed: Int = "\(link.client.program) \(own) \(link.target)".utf8.reduce(0) {
+      guard let clientAddress = nodeAddress(link.client.node) else { continue }
+      let seed: Int = "\(link.client.program) \(clientAddress) \(link.target)".utf8.reduce(0) {
         ($0 * 31 + Int($1)) % 28_000
       }
       for index in 0..<link.count {
         let source = SocketAddress(
-          link.target.address.isLoopback ? .loopback : own,
+          link.target.address.isLoopback ? .loopback : clientAddress,
           UInt16(32_768 + (seed + 2 * index) % 28_000))
         if link.client.node == node {
           sockets.append(Socket(of: link.client.program, from: source, to: link.target))

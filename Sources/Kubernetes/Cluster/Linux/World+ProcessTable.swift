@@ -11,7 +11,7 @@ extension World: ProcessTableSource {
     ProcessTable.visibleNumber(of: pid, level: level, at: place, self)
   }
 
-  /// Sends a signal to a process by its number at a place; false where there is none.
+  /// Sends a signal to a PID in a place's process table. Returns false if there is no such PID.
   mutating func signal(
     number: Int, at place: ProcessContext.Place, _ name: String, cause: EventID
   ) -> Bool {
@@ -57,9 +57,10 @@ extension World: ProcessTableSource {
     return true
   }
 
-  /// Gives each socket of a network namespace the ID of its process as seen from a place, for `ss -p` and its like.
-  mutating func nameHolders(in space: NamespaceID, seenFrom place: ProcessContext.Place) {
-    guard let machine = network?.fabric.view(of: space).machine else {
+  /// Labels each socket of a network namespace with its process's PID as seen from a place, for
+  /// commands such as `ss -p`.
+  mutating func nameHolders(in namespace: NamespaceID, seenFrom place: ProcessContext.Place) {
+    guard let machine = network?.fabric.view(of: namespace).machine else {
       return
     }
     var table = processTable(at: place)
@@ -67,13 +68,13 @@ extension World: ProcessTableSource {
     if case .host(let name) = place, name != machine {
       table += ProcessTable.machineTable(machine, self)
     }
-    let isOfMachine = network?.fabric.namespace(named: machine) == space
+    let isOfMachine = network?.fabric.namespace(named: machine) == namespace
     let near = table.filter { entry in
-      entry.isolation.network.map { networkNamespace(at: $0) == space } ?? isOfMachine
+      entry.isolation.network.map { networkNamespace(at: $0) == namespace } ?? isOfMachine
     }
     let apiListeners = apiListeners.filter { $0.host == machine && isOfMachine }
     let connections: [Socket] = isOfMachine ? componentSockets(on: machine) : []
     network?.nameHolders(
-      in: space, table: table, near: near, apiListeners: apiListeners, connections: connections)
+      in: namespace, table: table, near: near, apiListeners: apiListeners, connections: connections)
   }
 }

@@ -9,7 +9,7 @@ extension WorldNetwork {
   ///   - apiListeners: The namespace's ports behind which the API server answers.
   ///   - connections: The namespace's nominal connections.
   mutating func nameHolders(
-    in space: NamespaceID, table: [ProcessEntry], near: [ProcessEntry],
+    in namespace: NamespaceID, table: [ProcessEntry], near: [ProcessEntry],
     apiListeners: [BoundListener], connections: [Socket]
   ) {
     let owners = owners
@@ -17,7 +17,7 @@ extension WorldNetwork {
       first, _ in first
     }
     change { fabric in
-      fabric.nameHolders(in: space, connections: connections) { socket in
+      fabric.nameHolders(in: namespace, connections: connections) { socket in
         if socket.tcp?.state == .timeWait { return nil }
         let pid =
           socket.owner.flatMap { owners[$0.number] }

@@ -9,21 +9,21 @@ extension World {
     IngressStore(store: api.store, controllers: podControllers)
   }
 
-  /// The place of a component's controller; nil where its container has ended.
-  private func place(ofController component: Component) -> Int? {
+  /// The index in `podControllers` of a component; nil if its container has exited.
+  private func index(ofController component: Component) -> Int? {
     podControllers.firstIndex { $0.component == component }
   }
 
   /// The node that a pod's controller runs on.
   func node(ofController component: Component) -> String? {
-    guard let place = place(ofController: component),
-      case .container(let node, _, _) = podControllers[place].home.place
+    guard let index = index(ofController: component),
+      case .container(let node, _, _) = podControllers[index].home.place
     else { return nil }
     return node
   }
 
-  /// Begins the controller that a container was made for, if it is one. False where it ends at once, since the API
-  /// server does not know what it is to watch.
+  /// Starts the controller that a container runs, if any. Returns false if the controller exits
+  /// immediately, because the API server lacks a kind that it must watch.
   mutating func beginController(at place: ProcessContext.Place, cause: EventID) -> Bool {
     guard let view = container(at: place), let words = runtimeContainer(at: place)?.words,
       let type = PodController.program(words)
@@ -62,32 +62,34 @@ extension World {
 
   // MARK: Inputs
 
-  mutating func controllerReceives(_ notice: WatchEvent, _ effects: inout Effects) {
-    guard let place = place(ofController: effects.sender) else { return }
-    podControllers[place].receive(notice, &effects)
+  mutating func controllerReceives(_ event: WatchEvent, _ effects: inout Effects) {
+    guard let index = index(ofController: effects.sender) else { return }
+    podControllers[index].receive(event, &effects)
   }
 
   mutating func controllerReceives(
     _ response: Response, _ ticket: Ticket, _ effects: inout Effects
   ) {
-    guard let place = place(ofController: effects.sender) else { return }
-    let line = podControllers[place].receive(response, ticket, &effects)
-    if let line { log([line], at: podControllers[place].home.place) }
+    guard let index = index(ofController: effects.sender) else { return }
+    let line = podControllers[index].receive(response, ticket, &effects)
+    if let line { log([line], at: podControllers[index].home.place) }
   }
 
   mutating func controllerWakes(_ wake: TimerReason, _ effects: inout Effects) {
-    guard let place = place(ofController: effects.sender) else { return }
-    if case .start = wake { return podControllers[place].start(&effects) }
-    guard let look = podControllers[place].wake(wake, &effects) else { return }
-    log(look.lines, at: look.home.place)
-    if let rules = look.rules { enforce(rules, on: look.home.pod.spec.nodeName) }
-    if let scrape = look.scrape { log(collect(scrape, as: look.home.user), at: look.home.place) }
-    for configuration in look.configurations { configure(configuration, cause: effects.event) }
+    guard let index = index(ofController: effects.sender) else { return }
+    if case .start = wake { return podControllers[index].start(&effects) }
+    guard let result = podControllers[index].wake(wake, &effects) else { return }
+    log(result.lines, at: result.home.place)
+    if let rules = result.rules { enforce(rules, on: result.home.pod.spec.nodeName) }
+    if let scrape = result.scrape {
+      log(collect(scrape, as: result.home.user), at: result.home.place)
+    }
+    for configuration in result.configurations { configure(configuration, cause: effects.event) }
   }
 
   // MARK: Effects on containers
 
-  /// Gives the nginx of a container its files, and has it read them where they have changed.
+  /// Writes a container's nginx configuration, and reloads nginx if any file has changed.
   private mutating func configure(_ configuration: ContainerConfiguration, cause: EventID) {
     let place = configuration.place
     guard runtimeContainer(at: place)?.isRunning == true else { return }

@@ -4,7 +4,7 @@ import Tree
 package struct ContainerdSettings: Sendable {
   package private(set) var servesCRI: Bool = true
   package private(set) var usesSystemdCgroups: Bool = true
-  /// True when the file changes something else, on which the model does not act.
+  /// True if the file changes other settings, which are not simulated.
   private(set) var hasOtherSettings: Bool = false
 
   /// The error of every CRI call while the plugin is disabled.
@@ -47,13 +47,13 @@ package struct ContainerdSettings: Sendable {
                 SystemdCgroup = false
     """
 
-  /// The settings of a node that the world has prepared.
+  /// The settings of a node that starts out as part of the cluster.
   init() {}
 
   init(_ text: String) {
     usesSystemdCgroups = false
-    let usual: [String] = Self.entries(Self.defaults)
-    for entry in Self.entries(text) where !usual.contains(entry) {
+    let defaultEntries: [String] = Self.entries(Self.defaults)
+    for entry in Self.entries(text) where !defaultEntries.contains(entry) {
       switch entry {
       case "disabled_plugins=[\"cri\"]", "disabled_plugins=[\(Self.plugin)]": servesCRI = false
       case "[\(Self.runc).options]SystemdCgroup=true": usesSystemdCgroups = true
@@ -62,7 +62,7 @@ package struct ContainerdSettings: Sendable {
     }
   }
 
-  /// Each line after its table's header, without blanks and comments.
+  /// Each line prefixed with its table's header, without whitespace or comments.
   private static func entries(_ text: String) -> [String] {
     var table: String = ""
     return text.split(whereSeparator: \.isNewline).compactMap { line in

@@ -1,5 +1,6 @@
 /// How a container's files change the meaning of a simulated program's name.
 package enum ProgramOverride: Hashable, Sendable {
+  /// The program is no longer found, because its file is gone or is not on the `PATH`.
   case lost
   /// An executable script at this path is found first.
   case script(String)

@@ -1,7 +1,7 @@
 import Simulation
 
 extension System {
-  /// Removes all that the machine's runtime has for a kubelet (`kubeadm reset`).
+  /// Removes all pod sandboxes and containers from the machine's runtime (`kubeadm reset`).
   package mutating func clearRuntime() throws(Halt) {
     guard case .host(let name) = context.place else { return }
     _ = try perform(.clearRuntime(host: name))
@@ -21,7 +21,7 @@ extension System {
     return RuntimeListing()
   }
 
-  /// Ends a container of the machine's runtime; whoever had it made decides what follows.
+  /// Stops a container. Its kubelet or dockerd decides whether to restart it.
   package mutating func stop(container place: ProcessContext.Place) throws(Halt) {
     _ = try perform(.stopContainer(place))
   }

@@ -1,7 +1,8 @@
 import Servers
 import Simulation
 
-// Scripts that sleep or have timers. As for the shell's `sleep`, only a first, short wait holds the prompt.
+// Timers of Python and Node.js scripts. As with the shell's `sleep`, only a first, short wait
+// delays the prompt.
 extension World {
   /// True if a script will soon continue, and can be expected to end or to start listening.
   var hasScriptAhead: Bool {
@@ -16,7 +17,7 @@ extension World {
   mutating func scheduleAlarms(at place: Place, cause: EventID) {
     for (index, server) in servers(at: place).enumerated() where server.wakeTime == nil {
       guard let alarm = server.server.alarm else { continue }
-      // A paused script looks again each second.
+      // A paused script checks again each second.
       let delay: Int64 = server.isFrozen ? 1_000_000 : max(0, alarm.time - now.unixMicroseconds)
       let time: Instant = now.after(microseconds: delay)
       runtime.servers[place]?[index].wakeTime = time

@@ -1,11 +1,14 @@
 import Resources
 import Simulation
 
-// Servers that take time to listen. Their timers are in the foreground, so the next prompt finds them ready.
+// Servers that initialize before they listen. Their timers are foreground events, so the servers
+// are ready by the next prompt.
 extension World {
   /// Covers a short retry loop, and a back-off of 10 seconds that began when the server started.
   private static let retryTime: Milliseconds = .seconds(7)
 
+  /// Checks a new server against the memory limit and sets its timers. Returns false if its
+  /// container was killed.
   package mutating func admit(_ server: RunningServer, at place: Place, cause: EventID) -> Bool {
     guard enforceMemoryLimit(at: place, cause: cause) else { return false }
     if let end = server.initialization?.end {
@@ -33,6 +36,7 @@ extension World {
       let untilReady: Int64 =
         probe.map { Int64($0.periodSeconds) * Int64($0.successThreshold) } ?? 0
       let delay: Milliseconds = max(Self.retryTime, .seconds(min(untilReady + 1, 40)))
+      // This timer only keeps the world unsettled while clients retry and probes pass.
       schedule(
         .wake(.container(place), .retriesDue), afterMicroseconds: delay.count * 1000, cause: cause)
     }

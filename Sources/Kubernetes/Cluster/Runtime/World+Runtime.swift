@@ -81,7 +81,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
     ContainerLifecycle.remove(container: place, &self)
   }
 
-  /// A server has started that the cluster counts on.
+  /// Starts metrics collection or volume provisioning for a server that provides it.
   package mutating func clusterServerStarted(
     _ server: RunningServer, at place: ProcessContext.Place, cause: EventID
   ) {
@@ -92,7 +92,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
     }
   }
 
-  /// Writes what a server has written, and tells those who wait for it.
+  /// Applies a server's file changes, and resumes the processes that watch those files.
   package mutating func writeFiles(_ changes: [FileChange]) {
     for change in changes {
       files.make(change)
@@ -100,7 +100,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
     }
   }
 
-  /// Ends the server that a program waited for.
+  /// Removes the server that process `pid` runs in the foreground.
   mutating func endServer(of pid: Int) {
     guard case .serve(_, let place, _, _)? = processes[pid].tape.pending else { return }
     runtime.servers[place]?.removeAll { $0.process == pid }
@@ -123,6 +123,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
 
   // MARK: Requests from kubelets
 
+  /// Carries out a kubelet's request to the container runtime.
   mutating func make(_ change: ContainerChange, cause: EventID) {
     switch change {
     case .noteServers(let place):
@@ -137,7 +138,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
       ContainerLifecycle.renew(place, &self)
       recordIfUnreported(at: place, hasEnded: false)
     case .serve(let place, let image):
-      // The first container of the image has done the work for all.
+      // Containers of an image share one server, so only the first one has to start it.
       if let image, runtime.sharedServers[image]?.isShared == true { return }
       if beginController(at: place, cause: cause) { startServer(at: place, cause: cause) }
     case .terminateServer(let place, let grace):
@@ -149,7 +150,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
           .runtime(pod: pod, container: name, exits ? .exited(ContainerExit(0)) : .killed)),
         afterMicroseconds: exits ? 100_000 : min(max(0, grace), 1 << 32) * 1_000_000, cause: cause)
     case .end(let place):
-      // Its log stays, whoever runs there next.
+      // Keep the log for the container's next run.
       if container(at: place)?.worker.isStopping == false { keepLog(at: place) }
       recordIfUnreported(at: place, hasEnded: true)
       endAll(in: place)
@@ -158,7 +159,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
     }
   }
 
-  /// Ends whatever runs in a container, and what it did for the cluster.
+  /// Ends everything in a container: its faults, servers, provisioner, controller and processes.
   package mutating func endAll(in place: ProcessContext.Place) {
     endFaults(at: place)
     runtime.servers[place] = nil
@@ -168,7 +169,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
     removePrograms(in: place)
   }
 
-  /// Answers a kubelet within the event in which it asked.
+  /// Calls into a kubelet within the current event, and applies the effects that it requests.
   mutating func answerKubelet(
     of node: String, cause: EventID, _ work: (inout Kubelet, inout Effects) -> Void
   ) {
@@ -186,7 +187,8 @@ extension World: LifecycleEnvironment, ServerEnvironment {
     follow(component, cause: cause)
   }
 
-  /// Tells whoever had a container made that its program has ended.
+  /// Reports the exit of a container's main process to its owner: the kubelet for a pod, or else
+  /// dockerd.
   package mutating func notifyOwner(
     of place: ProcessContext.Place, ended status: Int32, isOutOfMemory: Bool = false,
     afterMicroseconds delay: Int64 = 0, cause: EventID?
@@ -268,6 +270,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
     start(process, cause: cause)
   }
 
+  /// Returns a view in which the generated certificate files exist but are empty.
   package func emptyingCertificates(in view: FileView) -> FileView {
     let folders = ["/etc/kubernetes", "/etc/kubernetes/pki", "/etc/kubernetes/pki/etcd"]
     return FileView(
@@ -290,7 +293,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
   }
 
   package mutating func serveQueuedRequests(at place: Place, cause: EventID?) {
-    for question in faults.takeQuestions(for: place) { serve(question, answers: [], cause: cause) }
+    for request in faults.takeQuestions(for: place) { serve(request, answers: [], cause: cause) }
   }
 
   @discardableResult

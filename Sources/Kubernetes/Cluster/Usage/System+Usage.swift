@@ -11,14 +11,14 @@ extension System {
     return counts
   }
 
-  /// Uses so much memory, and so many thousandths of a processor, until the program ends.
+  /// Sets the process's memory usage in bytes and CPU usage in millicores, until it exits.
   package mutating func use(memory: Int64, cpu: Int64 = 0) throws(Halt) {
     _ = try perform(.use(memory: memory, cpu: cpu))
   }
 
   /// Allocates memory until the kernel kills the program; returns the exit for a program that survives.
   package mutating func exhaustMemory() throws(Halt) -> Halt {
-    // As fast as pages are cleared.
+    // The time that the kernel needs to zero the pages.
     try sleep(.seconds(1))
     try use(memory: ContainerNotes.endlessMemory, cpu: 1000)
     return .exit(1, "memory exhausted")
@@ -27,12 +27,12 @@ extension System {
   /// Waits until a file, or one below a folder, is written to (inotify(7)).
   package mutating func awaitChange(of path: String) throws(Halt) {
     var path: String = absolute(path)
-    var spot: FileLocation? = spot(of: path)
+    var location: FileLocation? = spot(of: path)
     // If its folder does not exist yet, the first missing folder is watched instead.
-    while spot == nil, let slash = path.lastIndex(of: "/"), slash != path.startIndex {
+    while location == nil, let slash = path.lastIndex(of: "/"), slash != path.startIndex {
       path = String(path[..<slash])
-      spot = self.spot(of: path)
+      location = spot(of: path)
     }
-    _ = try perform(.fileChange(spot))
+    _ = try perform(.fileChange(location))
   }
 }

@@ -20,8 +20,8 @@ extension World: MonitoringEnvironment {
 
   // MARK: Limits
 
-  /// A program takes more memory or processor; one that goes beyond the limit ends, and its container with it
-  /// (`memory.oom.group` of cgroup v2).
+  /// Sets a process's memory (bytes) and CPU usage (millicores). A process that exceeds the memory
+  /// limit is killed with its whole container (`memory.oom.group` of cgroup v2).
   mutating func use(_ memory: Int64, _ cpu: Int64, _ pid: Int, cause: EventID) {
     let place = processes[pid].place
     processes[pid].memory = memory
@@ -40,7 +40,7 @@ extension World: MonitoringEnvironment {
     resolve(pid, .stopped(137), cause: cause)
   }
 
-  /// Kills a container that does not fit its limit, and then returns false.
+  /// Kills a container that exceeds its memory limit. Returns true if the container survives.
   @discardableResult
   package mutating func enforceMemoryLimit(at place: Place, cause: EventID) -> Bool {
     guard switches.hasRealisticServers, let shortage = MemoryLimit.fit(place, &self) else {
@@ -49,7 +49,7 @@ extension World: MonitoringEnvironment {
     return !killContainer(at: place, for: shortage, cause: cause)
   }
 
-  /// Returns false if the place has no main process.
+  /// Ends a container as out of memory. Returns false if the place has no main process or server.
   private mutating func killContainer(
     at place: Place, for shortage: MemoryLimit.Shortage, cause: EventID
   ) -> Bool {
@@ -72,7 +72,7 @@ extension World: MonitoringEnvironment {
     answerKubelet(of: node, cause: cause) { $0.handlePressure(shortages, &$1) }
   }
 
-  /// Tells a pod's kubelet that the pod has gone over a limit, or is below it again; called when a container has written.
+  /// Tells the kubelet if a write has taken a pod over or back under its ephemeral storage limit.
   mutating func checkStorage(at place: ProcessContext.Place, cause: EventID) {
     guard case .container(let node, let uid, _) = place, let worker = kubelets[node]?.worker(uid)
     else { return }
@@ -88,7 +88,8 @@ extension World: MonitoringEnvironment {
 
   // MARK: metrics-server
 
-  /// A metrics-server has started: its first look comes at once, or with that of one that runs already.
+  /// Registers a metrics-server that has started. The first one scrapes immediately, and later ones
+  /// share its schedule.
   mutating func beginMetering(at place: ProcessContext.Place, cause: EventID?) {
     guard meter == nil else {
       meter?.places.removeAll { $0 == place }
@@ -99,39 +100,39 @@ extension World: MonitoringEnvironment {
     schedule(.wake(.metricsServer, .measure), cause: cause, background: true)
   }
 
-  /// metrics-server asks every kubelet what its containers use.
+  /// Runs metrics-server's periodic scrape of all kubelets.
   mutating func measure(cause: EventID) {
-    guard var meter else { return }
-    meter.places.removeAll { !(runtime.servers[$0]?.first?.server is MetricsServer) }
-    if meter.places.isEmpty { return self.meter = nil }
-    self.meter = meter
+    guard var state = meter else { return }
+    state.places.removeAll { !(runtime.servers[$0]?.first?.server is MetricsServer) }
+    if state.places.isEmpty { return meter = nil }
+    meter = state
     schedule(
       .wake(.metricsServer, .measure), afterMicroseconds: MetricsScraper.resolution, cause: cause,
       background: true)
-    meter.places.removeAll { faults.isHung(.container($0)) }
-    if meter.places.isEmpty { return }
-    let span = max(1, now.microseconds - meter.last.microseconds)
-    let writes = api.store.revision - meter.revision
-    self.meter = MetricsServerState(
-      places: self.meter?.places ?? [], last: now, revision: api.store.revision)
-    let found = MetricsScraper.collect(from: meter.places, span: span, writes: writes, &self)
+    state.places.removeAll { faults.isHung(.container($0)) }
+    if state.places.isEmpty { return }
+    let span = max(1, now.microseconds - state.last.microseconds)
+    let writes = api.store.revision - state.revision
+    meter = MetricsServerState(places: meter?.places ?? [], last: now, revision: api.store.revision)
+    let found = MetricsScraper.collect(from: state.places, span: span, writes: writes, &self)
     api.take(found.nodes, found.pods)
   }
 
-  // MARK: Processor time of servers
+  // MARK: CPU time of servers
 
-  /// Counts what a server has computed for an answer.
+  /// Charges a server for the microseconds of CPU time that a response took.
   package mutating func note(work: Int64, at place: ProcessContext.Place) {
     // The cost of small requests matters only while metrics-server runs.
     guard work > 0 || meter != nil else { return }
     // A paced request also counts for the requests that were skipped; slow requests limit their own rate.
-    let small = 150 * toolPace.weight
+    let baseCost = 150 * toolPace.weight
     let limit = ResourceUsage.processorLimit(of: place, self)
     runtime.cpuShares[place, default: CPUQuota()].compute(
-      work + small, at: now.microseconds, limit: limit)
+      work + baseCost, at: now.microseconds, limit: limit)
   }
 
-  /// How long a server is still busy with what it was asked, in microseconds.
+  /// The delay of a server's next response in microseconds, from its CPU backlog and any `slow`
+  /// fault.
   func wait(for place: ProcessContext.Place) -> Int64 {
     let delay = faults.impairsAny ? faults.delay(of: .container(place)) : 0
     guard !runtime.cpuShares.isEmpty, let share = runtime.cpuShares[place] else { return delay }

@@ -2,7 +2,7 @@ import Files
 import Messages
 import Tree
 
-/// What containerd and the CNI plugins make of the files on a node.
+/// A node's CNI configuration and plugin files, checked as containerd and the plugins would.
 struct CNIConfiguration {
   private static let folder: String = "/etc/cni/net.d"
   private static let programFolder: String = "/opt/cni/bin"

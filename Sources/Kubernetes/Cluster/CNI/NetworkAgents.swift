@@ -7,7 +7,7 @@ import Simulation
 import Tree
 import Wire
 
-/// What flanneld and kube-proxy read and write when they start.
+/// The state that flanneld and kube-proxy read and write when they start.
 protocol NetworkAgentEnvironment: RuntimeEnvironment {
   var podRange: String { get }
   var interpreter: any Interpreter { get }
@@ -17,7 +17,8 @@ protocol NetworkAgentEnvironment: RuntimeEnvironment {
   mutating func writeFiles(_ changes: [FileChange])
 }
 
-/// flanneld and kube-proxy read their configuration when their containers start.
+/// The startup of flanneld and kube-proxy, which read their configuration when their containers
+/// start.
 enum NetworkAgents {
   static let subnetFile: String = "/run/flannel/subnet.env"
 
@@ -67,12 +68,12 @@ enum NetworkAgents {
     guard let settings = try? Value(json: text) else {
       return failure + "error parsing subnet config: invalid JSON in \(path)"
     }
-    guard let given = settings["Network"]?.string else {
+    guard let network = settings["Network"]?.string else {
       return failure
         + "error parsing subnet config: please define a correct Network parameter in the flannel config"
     }
-    guard given.contains("/"), let range = CIDR(parsing: given)?.network else {
-      return failure + "error parsing subnet config: invalid CIDR address: \(given)"
+    guard network.contains("/"), let range = CIDR(parsing: network)?.network else {
+      return failure + "error parsing subnet config: invalid CIDR address: \(network)"
     }
     let backend = settings["Backend"].map { $0["Type"]?.string ?? "" } ?? "udp"
     let otherBackend = NetworkAgentLimitations.backends[backend.lowercased()]
@@ -100,8 +101,8 @@ enum NetworkAgents {
     where ![nil, "eth0"].contains(flag(name, at: place, env)) {
       if let note = NetworkAgentLimitations.flags[name] { env.limitations.report(note) }
     }
-    let usual = ["Network": env.podRange, "Backend.VNI": "1", "Backend.Port": "8472"]
-    for (name, value) in Self.settings(in: settings) where usual[name] != value {
+    let defaults = ["Network": env.podRange, "Backend.VNI": "1", "Backend.Port": "8472"]
+    for (name, value) in Self.settings(in: settings) where defaults[name] != value {
       if let note = NetworkAgentLimitations.flannel[name] { env.limitations.report(note) }
     }
     log("I", "main.go:469] Found network config - Backend type: vxlan", at: place, &env)
@@ -128,11 +129,11 @@ enum NetworkAgents {
       guard let text = Self.text(of: path, at: place, env) else {
         return failure("failed complete: open \(path): no such file or directory")
       }
-      let read = env.interpreter.manifest(text)
-      if read.value == nil, !read.problem.isEmpty {
-        return failure("failed complete: " + read.problem)
+      let parsed = env.interpreter.manifest(text)
+      if parsed.value == nil, !parsed.problem.isEmpty {
+        return failure("failed complete: " + parsed.problem)
       }
-      settings = read.value ?? settings
+      settings = parsed.value ?? settings
     }
     let mode = settings["mode"]?.string ?? ""
     if let note = NetworkAgentLimitations.modes[mode] {
@@ -142,11 +143,11 @@ enum NetworkAgents {
         "failed validate: KubeProxyConfiguration.Mode.ProxyMode: Invalid value: \"\(mode)\": must be iptables,ipvs,nftables or blank (blank means the best-available proxy [currently iptables])"
       )
     }
-    let usual = [
+    let defaults = [
       "bindAddress": "0.0.0.0", "clusterCIDR": env.podRange,
       "clientConnection.kubeconfig": "/var/lib/kube-proxy/kubeconfig.conf",
     ]
-    for (name, value) in Self.settings(in: settings) where usual[name] != value {
+    for (name, value) in Self.settings(in: settings) where defaults[name] != value {
       let section = String(name.prefix { $0 != "." })
       if let note = NetworkAgentLimitations.proxy[section, shownAs: name] {
         env.limitations.report(note)
@@ -164,7 +165,7 @@ enum NetworkAgents {
       }
     }
     let text = value.string ?? value.json()
-    // This one is on by default.
+    // This setting defaults to true.
     if path == "iptables.localhostNodePorts" { return text == "false" ? [(path, text)] : [] }
     return ["", "0", "0s", "false", "null", "[]"].contains(text) ? [] : [(path, text)]
   }

@@ -52,10 +52,11 @@ extension World: NetworkAgentEnvironment {
 
   // MARK: Calico
 
-  /// Calico's CNI plugin is there: new pods of the node are wired by it. A restarted agent restores its rules and routes.
+  /// Installs Calico's CNI plugin, which connects the node's new pods from now on. A restarted
+  /// agent restores its rules and routes.
   mutating func installCalico(on node: String) {
     if calico[node] == nil { calico[node] = CalicoNode(since: now) }
-    guard calico[node]?.rules != nil, let space = network?.fabric.namespace(named: node) else {
+    guard calico[node]?.rules != nil, let namespace = network?.fabric.namespace(named: node) else {
       return
     }
     writePolicyRules(on: node)
@@ -63,7 +64,7 @@ extension World: NetworkAgentEnvironment {
       guard let device = pod.device, let address = IPv4Address(parsing: pod.address) else {
         continue
       }
-      changeFabric(cause: nil) { $0.ensureRoute(to: address, device: device, in: space) }
+      changeFabric(cause: nil) { $0.ensureRoute(to: address, device: device, in: namespace) }
     }
   }
 
@@ -77,14 +78,14 @@ extension World: NetworkAgentEnvironment {
     isRouted(pod) && calico[pod.spec.nodeName]?.rules != nil
   }
 
-  /// The name of a pod's device on its node, where Calico's plugin made it.
+  /// The name of a pod's veth device on its node, if Calico created it.
   package func routedDevice(of pod: Object<Pod>) -> String? {
     isRouted(pod) ? CalicoName.device(of: pod.name, in: pod.namespace) : nil
   }
 
   mutating func announceRoutedPods(on node: String, cause: EventID?) {
-    guard let own = calico[node], let kubelet = kubelets[node],
-      let (pods, patches) = own.announcements(for: kubelet, on: node)
+    guard let calicoNode = calico[node], let kubelet = kubelets[node],
+      let (pods, patches) = calicoNode.announcements(for: kubelet, on: node)
     else { return }
     calico[node]?.announced = pods
     for patch in patches {
@@ -92,7 +93,7 @@ extension World: NetworkAgentEnvironment {
     }
   }
 
-  /// The rules that an agent wants on its node; they are written as soon as there is a network.
+  /// Sets the policy rules for a node. They are installed as soon as the network exists.
   mutating func enforce(_ rules: PolicyRules, on node: String) {
     guard calico[node]?.rules != rules else { return }
     calico[node]?.rules = rules

@@ -2,8 +2,8 @@ import Resources
 import Tree
 import Wire
 
-// The effect of the node IPAM controller. Each machine's range is fixed when the world is built, so
-// all that the controller decides is whether the machine's Node has it.
+// The effect of the node IPAM controller. Each machine's pod range is fixed when the world is
+// built, so the controller only decides whether the range appears in the Node.
 extension World {
   mutating func setAllocation(ofPodRanges isOn: Bool) {
     for name in kubelets.names {

@@ -9,8 +9,9 @@ import Wire
 struct PendingExchange: Sendable {
   let question: ServiceRequest
   let place: ProcessContext.Place
-  /// The answers that it had before.
+  /// The responses to the server's earlier upstream requests for this client.
   let answers: [UpstreamResponse]
+  /// True for a DNS lookup.
   let isName: Bool
 }
 
@@ -21,106 +22,109 @@ enum ConnectionHandler {
   /// The most concurrent upstream requests of a server: half of nginx's `worker_connections`.
   private static let mostExchanges: Int = 512
 
-  /// Answers what a server was asked, now or when it has asked others.
+  /// Passes a request to a container's server. If the server needs an upstream response, this
+  /// starts that request and is called again with the response appended to `answers`.
   static func serve(
-    _ question: ServiceRequest, at place: ProcessContext.Place, port: UInt16,
+    _ incoming: ServiceRequest, at place: ProcessContext.Place, port: UInt16,
     answers: [UpstreamResponse], cause: EventID?, _ env: inout some ConnectionEnvironment
   ) {
-    let (content, before): ([UInt8], [UInt8])
+    let content: [UInt8]
+    let handshakeBytes: [UInt8]
     var session: SecureSession?
-    let opened = TLSTermination.open(question, now: env.now) { hello in
+    let opened = TLSTermination.open(incoming, now: env.now) { hello in
       ServerRunner.greet(hello, at: place, port: port, cause: cause, &env)
     }
     switch opened {
     case .incomplete: return
     case .reply(let bytes, let session, let closes):
       return env.changeFabric(cause: cause) {
-        $0.reply((bytes, closes), to: question, session: session, isHandshake: true)
+        $0.reply((bytes, closes), to: incoming, session: session, isHandshake: true)
       }
-    case .request(let bytes, let opened, let first):
+    case .request(let bytes, let established, let pending):
       content = bytes
-      session = opened
-      before = first
+      session = established
+      handshakeBytes = pending
     }
-    let proxy: String? = env.docker.proxyAddress(acceptedOn: question.request.host, for: place)
+    let proxy: String? = env.docker.proxyAddress(acceptedOn: incoming.request.host, for: place)
     let request = ServerRequest(
-      connection: UInt64(question.socket.number) << 32 | UInt64(question.namespace.index),
-      port: port, peer: proxy ?? "\(question.request.peer)", bytes: content, session: session)
+      connection: UInt64(incoming.socket.number) << 32 | UInt64(incoming.namespace.index),
+      port: port, peer: proxy ?? "\(incoming.request.peer)", bytes: content, session: session)
     var decision: ServerDecision?
     let outcome = ServerRunner.ask(place, request, answers: answers, cause: cause, &env) {
       decision = $0
     }
-    if decision != nil { env.noteServer(of: question, at: place, port: port, decision) }
+    if decision != nil { env.noteServer(of: incoming, at: place, port: port, decision) }
     switch outcome {
     case .answered(.bytes(let bytes, let closes)):
       var sealed = bytes
       if session != nil {
-        sealed = before
+        sealed = handshakeBytes
         if !bytes.isEmpty { sealed += session?.seal(bytes) ?? [] }
         if closes { sealed += session?.farewell() ?? [] }
       }
       env.reply(
-        sealed, to: question, closes: closes, session: session,
+        sealed, to: incoming, closes: closes, session: session,
         afterMicroseconds: env.wait(for: place), cause: cause)
     case .answered(.more): break
     case .waits where answers.count >= mostQuestions, .refused:
-      env.reply([], to: question, closes: true, cause: cause)
-    case .waits(let other):
-      startExchange(other, for: question, at: place, answers: answers, cause: cause, &env)
+      env.reply([], to: incoming, closes: true, cause: cause)
+    case .waits(let upstream):
+      startExchange(upstream, for: incoming, at: place, answers: answers, cause: cause, &env)
     }
   }
 
   /// True for a connection to a published port whose server is bound to the container's loopback
   /// address. It fails, because docker-proxy connects to eth0.
   static func refusesPublished(
-    _ question: ServiceRequest, at place: ProcessContext.Place, _ port: UInt16,
+    _ incoming: ServiceRequest, at place: ProcessContext.Place, _ port: UInt16,
     _ env: some RuntimeEnvironment
   ) -> Bool {
     guard let spec = env.runtime.standaloneContainer(at: place)?.spec else { return false }
-    return !spec.network.isEmpty && spec.network != question.request.host
+    return !spec.network.isEmpty && spec.network != incoming.request.host
       && env.servers(at: place).contains { $0.loopbackPorts.contains(port) }
   }
 
   // MARK: Upstream requests
 
   private static func startExchange(
-    _ other: UpstreamRequest, for question: ServiceRequest, at place: ProcessContext.Place,
+    _ upstream: UpstreamRequest, for incoming: ServiceRequest, at place: ProcessContext.Place,
     answers: [UpstreamResponse], cause: EventID?, _ env: inout some ConnectionEnvironment
   ) {
     // A server that proxies to itself opens two connections for each request.
-    if let open = env.network?.exchanges.values.count(where: { $0.place == place }),
-      open >= Self.mostExchanges
+    if let openCount = env.network?.exchanges.values.count(where: { $0.place == place }),
+      openCount >= Self.mostExchanges
     {
-      return env.serve(question, answers: answers + [.noRoom], cause: cause)
+      return env.serve(incoming, answers: answers + [.noRoom], cause: cause)
     }
-    var words = ["exchange"]
+    var arguments = ["exchange"]
     var input = ""
     var isName = false
-    switch other {
+    switch upstream {
     case .name(let name):
-      words.append(name)
+      arguments.append(name)
       isName = true
     case .connection(let host, let port, let bytes, let isSecure):
-      words += [host, String(port)] + (isSecure ? [Exchange.secure] : [])
+      arguments += [host, String(port)] + (isSecure ? [Exchange.secure] : [])
       input = Exchange.text(bytes)
-      env.network?.noteRelay(of: question, to: "\(host):\(port)", bytes)
+      env.network?.noteRelay(of: incoming, to: "\(host):\(port)", bytes)
     }
-    // A published port's question came to the machine; the server asks from its own network.
-    let space = env.networkNamespace(at: place) ?? question.namespace
-    // Most proxies ask by address.
-    if IPv4Address(parsing: words[1]) == nil { env.provideNames(at: place, in: space) }
+    // A request to a published port arrived on the machine, but the server connects from its own
+    // namespace.
+    let namespace = env.networkNamespace(at: place) ?? incoming.namespace
+    // Most proxies connect to an address and need no resolver files.
+    if IPv4Address(parsing: arguments[1]) == nil { env.provideNames(at: place, in: namespace) }
     var id: ProcessID?
     env.changeFabric(cause: cause) {
-      id = $0.start(Exchange.tool, arguments: words, input: input, in: space)
+      id = $0.start(Exchange.tool, arguments: arguments, input: input, in: namespace)
     }
     guard let number = id?.number else { return }
     env.network?.exchanges[number] = PendingExchange(
-      question: question, place: place, answers: answers, isName: isName)
-    env.beginRequest(of: number, from: place, by: nil, for: question)
+      question: incoming, place: place, answers: answers, isName: isName)
+    env.beginRequest(of: number, from: place, by: nil, for: incoming)
     finishExchange(number, cause: cause, &env)
   }
 
-  /// Tells a server what it has asked for, when that is there.
+  /// Passes an upstream response to the server that waits for it, if the request has finished.
   static func finishExchange(
     _ number: Int, cause: EventID?, _ env: inout some ConnectionEnvironment
   ) {
@@ -151,12 +155,12 @@ enum ConnectionHandler {
 }
 
 extension WorldNetwork {
-  /// Notes a proxy's request to another server, when somebody looks at frames.
+  /// Records a proxy's upstream request, if frames are being observed.
   fileprivate mutating func noteRelay(
-    of question: ServiceRequest, to target: String, _ bytes: [UInt8]
+    of incoming: ServiceRequest, to target: String, _ bytes: [UInt8]
   ) {
     guard isObserved else { return }
     relays.append(
-      RequestRecord.Relay(in: question.namespace, after: frames.count, request: bytes, to: target))
+      RequestRecord.Relay(in: incoming.namespace, after: frames.count, request: bytes, to: target))
   }
 }

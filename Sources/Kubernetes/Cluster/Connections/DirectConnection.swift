@@ -3,16 +3,16 @@ import Servers
 import TLS
 import Wire
 
-/// Questions between servers that pass as messages, without frames.
+/// Requests between servers that are made as direct calls, without frames or simulated time.
 enum DirectConnection {
   typealias Observer = (ProcessContext.Place, _ port: UInt16, ServerDecision) -> Void
 
-  /// One server's question, answered by another.
+  /// Performs a server's DNS lookup or upstream request. `depth` counts the proxies so far.
   static func answer(
-    _ question: UpstreamRequest, from place: ProcessContext.Place, depth: Int,
+    _ request: UpstreamRequest, from place: ProcessContext.Place, depth: Int,
     _ env: inout some ConnectionEnvironment, decided: Observer = { _, _, _ in }
   ) -> UpstreamResponse {
-    switch question {
+    switch request {
     case .name(let name): return .addresses(EndpointResolver.addresses(of: name, from: place, env))
     case .connection(let host, let port, let bytes, let isSecure):
       guard let address = EndpointResolver.addresses(of: host, from: place, env).first else {
@@ -25,13 +25,13 @@ enum DirectConnection {
     }
   }
 
-  /// Sends bytes to an address and gives back the answer; nil where nothing listens.
+  /// Sends bytes to an address and returns the response; nil if nothing listens there.
   static func roundTrip(
     _ address: String, _ port: UInt16, _ bytes: [UInt8], from place: ProcessContext.Place,
     peer: String? = nil, isSecure: Bool = false, depth: Int,
     _ env: inout some ConnectionEnvironment, decided: Observer = { _, _, _ in }
   ) -> [UInt8]? {
-    // Two servers that pass everything on to each other would never end.
+    // Limit the depth, because two servers may proxy to each other forever.
     guard depth < 8, let target = EndpointResolver.listener(on: address, port, from: place, env)
     else { return nil }
     let request = ServerRequest(
@@ -46,9 +46,9 @@ enum DirectConnection {
       case .answered(.bytes(let bytes, _)): return bytes
       case .answered(.more): return []
       case .refused: return nil
-      case .waits(let question):
+      case .waits(let upstream):
         guard answers.count < 100 else { return [] }
-        answers.append(answer(question, from: target.place, depth: depth + 1, &env))
+        answers.append(answer(upstream, from: target.place, depth: depth + 1, &env))
       }
     }
   }

@@ -34,7 +34,7 @@ enum EndpointResolver {
       guard worker.pod.spec.hostNetwork, let others = env.kubelets[node]?.workers.values else {
         return nil
       }
-      // The pods of a machine's own network reach each other as its programs do.
+      // Host network pods share their node's ports.
       for other in others where other.pod.spec.hostNetwork {
         if let found = listener(in: other, node, address, port, env) { return (found, port) }
       }
@@ -44,11 +44,12 @@ enum EndpointResolver {
       $0 as? Object<Service>
     }
     guard let service = services.first(where: { $0.spec.clusterIP == address }),
-      let wanted = service.spec.ports.first(where: { $0.port == Int32(port) })
+      let servicePort = service.spec.ports.first(where: { $0.port == Int32(port) })
     else { return nil }
     let slices: [Object<EndpointSlice>] = env.slices(of: service)
     let endpoint =
-      slices.ready(on: wanted).first ?? slices.ready(on: wanted, orTerminating: true).first
+      slices.ready(on: servicePort).first
+      ?? slices.ready(on: servicePort, orTerminating: true).first
     return endpoint.flatMap {
       listener(on: $0.address, UInt16(truncatingIfNeeded: $0.port), from: place, env)
     }
@@ -84,7 +85,8 @@ enum EndpointResolver {
     return nil
   }
 
-  /// The addresses of a name, as a pod's resolver finds them: itself, `/etc/hosts`, CoreDNS with the search list.
+  /// Resolves a name as a container would: as a literal address, then in `/etc/hosts`, then with
+  /// Docker's DNS, and then with CoreDNS and the search list.
   static func addresses(
     of name: String, from place: ProcessContext.Place, _ env: some EndpointSource
   ) -> [String] {
@@ -93,8 +95,8 @@ enum EndpointResolver {
     let hosts = (try? env.fileView(at: place).find("/etc/hosts", env.files))?.node.text ?? ""
     if let address = HostsFile.address(of: name, in: hosts) { return ["\(address)"] }
     if let found = env.docker.addresses(of: name, from: place) { return found }
-    let own = env.container(at: place)?.pod.namespace ?? "default"
-    for domain in [".\(own).svc.cluster.local", ".svc.cluster.local", ".cluster.local", ""] {
+    let namespace = env.container(at: place)?.pod.namespace ?? "default"
+    for domain in [".\(namespace).svc.cluster.local", ".svc.cluster.local", ".cluster.local", ""] {
       let found = clusterAddresses(of: name + domain, env)
       if !found.isEmpty { return found }
     }
@@ -115,9 +117,9 @@ enum EndpointResolver {
     return query.answer(DNS.Message(question: name, identifier: 0)).addresses.map { "\($0)" }
   }
 
-  /// CoreDNS' answer to a full name, from the one Service that it speaks of.
+  /// CoreDNS's answer for a fully qualified name, computed from only the Service that it names.
   private static func clusterAddresses(of name: String, _ env: some EndpointSource) -> [String] {
-    // `web.shop.svc.cluster.local`, or a pod's own name before it.
+    // The name is `web.shop.svc.cluster.local`, possibly preceded by a pod's hostname.
     let labels = name.split(separator: ".").map(String.init)
     guard labels.count >= 5 else { return [] }
     let key = ObjectKey(labels[labels.count - 4], labels[labels.count - 5])

@@ -5,9 +5,10 @@ import Wire
 
 /// A client's request, and what the server and the network did with it.
 package struct SentRequest: Sendable {
-  /// The sender as it was, since it may be gone when `why` asks.
+  /// The sender when it sent the request, since it may be gone when `why` runs.
   package let place: Place, pod: Object<Pod>?, container: DockerContainer?
-  /// The number of events before it, and the process that sent it, unless a server did.
+  /// The number of events before the request, and the ID of the process that sent it, which is nil
+  /// if a server did.
   package let event: Int, process: Int?
   /// The store's revision when it was sent.
   package let revision: Int64
@@ -24,18 +25,19 @@ package struct SentRequest: Sendable {
   package var earlierConnections: Int = 0
   /// The bytes of a request to the API server.
   var apiRequest: [UInt8] = []
-  /// The connection that the server's part is about. A client may open several.
+  /// Identifies the connection that the server's fields describe. A client may open several.
   fileprivate var lineage: UInt64 = 0
-  /// The server's last request on its behalf, if any.
+  /// The server's last upstream request for this one, if any.
   package var upstream: [SentRequest] = []
   package var drop: DropObservation?, dropSite: (name: String, machine: String)?
-  /// The program that sends it, and the one whose request it serves.
+  /// The network tool that sends this request, and, for an upstream request, the tool of the client
+  /// that is being served.
   var tool: Int?, client: Int?
 
   /// This request, and those that servers sent on its behalf.
   package var hops: [SentRequest] { Array(sequence(first: self, next: \.upstream.first)) }
 
-  /// Forgets the server's part if the client has gone on to another connection.
+  /// Clears the server's fields if the client has moved on to another connection.
   fileprivate mutating func follow(_ connection: UInt64) {
     guard lineage != connection else { return }
     if lineage != 0 {
@@ -61,7 +63,8 @@ package struct RouteQuery: Sendable {
 struct RecentRequests: Sendable {
   private static let limit: Int = 64
   fileprivate var running: [SentRequest] = []
-  /// Those of containers' own programs, then those of typed lines, so that traffic does not displace them.
+  /// Finished requests in two lists, so that background traffic does not displace typed commands:
+  /// index 0 for containers' own programs, and 1 for typed lines.
   fileprivate var ended: [[SentRequest]] = [[], []]
   /// All recent requests, for pictures, in the same two lists.
   var tallies: [[RequestTally]] = [[], []]
@@ -112,25 +115,25 @@ extension World {
   }
 
   mutating func beginRequest(
-    of tool: Int, from place: Place, by process: Int?, for question: ServiceRequest?
+    of tool: Int, from place: Place, by process: Int?, for incoming: ServiceRequest?
   ) {
     var sent: SentRequest = request(from: place, by: process)
-    var served: ServiceRequest? = question
+    var served: ServiceRequest? = incoming
     if let process, case .exchange(let exchange) = processes[process].role {
       served = exchange.question
     }
     sent.tool = tool
     sent.client = served.flatMap(sender).flatMap { requests.running[$0].tool }
-    if question == nil || sent.client != nil { requests.running.append(sent) }
+    if incoming == nil || sent.client != nil { requests.running.append(sent) }
   }
 
   mutating func noteServer(
-    of question: ServiceRequest, at place: Place, port: UInt16, _ decision: ServerDecision?
+    of incoming: ServiceRequest, at place: Place, port: UInt16, _ decision: ServerDecision?
   ) {
-    guard let index = sender(of: question) else { return }
-    requests.running[index].follow(question.lineage)
+    guard let index = sender(of: incoming) else { return }
+    requests.running[index].follow(incoming.lineage)
     requests.running[index].server = (place, port)
-    requests.running[index].peer = question.request.peer
+    requests.running[index].peer = incoming.request.peer
     if let proxy = decision?.proxy { requests.running[index].decision = proxy }
     if let refusal = decision?.refusal { requests.running[index].refusal = refusal }
   }
@@ -141,7 +144,7 @@ extension World {
     requests.running[index].apiRequest = exchange.content
   }
 
-  /// Keeps the request of a program that is about to be reaped.
+  /// Records the outcome of a tool's request, before the tool is reaped.
   mutating func endRequest(of tool: Int) {
     guard let index = requests.running.lastIndex(where: { $0.tool == tool }) else { return }
     let sent: SentRequest = current(requests.running.remove(at: index))
@@ -157,21 +160,22 @@ extension World {
     } else if sent.client == nil, !sent.stages.name.isEmpty {
       requests.keep(sent, isTyped: sent.process.map { processes[$0].role } != .container)
       reportDesktopDifference(of: sent)
-      // A ping knows its outcome only at its end.
+      // A ping has an outcome only once it has exited.
       if sent.program != "ping" || network?.fabric.processes[tool]?.exitStatus != nil {
         tally(sent)
       }
     }
   }
 
-  private func sender(of question: ServiceRequest) -> Int? {
-    guard question.lineage != 0 else { return nil }
+  /// The index in `requests.running` of the client that sent a request.
+  private func sender(of incoming: ServiceRequest) -> Int? {
+    guard incoming.lineage != 0 else { return nil }
     return requests.running.lastIndex {
-      $0.tool.flatMap { network?.fabric.processes[$0]?.stages.lineages.last } == question.lineage
+      $0.tool.flatMap { network?.fabric.processes[$0]?.stages.lineages.last } == incoming.lineage
     }
   }
 
-  /// A request with the present stages of its program, and of the upstream request that it waits for.
+  /// A request updated with its tool's current progress, and with its pending upstream request.
   private func current(_ request: SentRequest) -> SentRequest {
     var sent: SentRequest = request
     guard let process = sent.tool.flatMap({ network?.fabric.processes[$0] }) else { return sent }

@@ -3,12 +3,12 @@ import Resources
 
 /// Requests that took the same path and ended in the same way.
 package struct RequestTally: Sendable {
-  /// A client or a server as it was, since it may be gone when it is drawn.
+  /// A snapshot of a client or server, since it may be gone when a picture is drawn.
   package struct Party: Sendable {
     package let place: Place, pod: Object<Pod>?, container: DockerContainer?
   }
 
-  /// The latest of them.
+  /// The latest of the requests.
   package var request: SentRequest
   /// The server of each of its `hops`.
   package let servers: [Party?]
@@ -38,15 +38,18 @@ extension World {
     let role: Process.Role = sent.process.map { processes[$0].role } ?? .typed
     guard role == .typed || role == .job || role == .container, sent.program != Dialer.tool.name
     else { return }
-    let (list, paths, counted): (Int, Int, Int) = role == .typed ? (1, 256, 10_000) : (0, 32, 1_000)
+    let isTyped: Bool = role == .typed
+    let list: Int = isTyped ? 1 : 0
+    let maxTallies: Int = isTyped ? 256 : 32
+    let keptEventCount: Int = isTyped ? 10_000 : 1_000
     if let index = requests.tallies[list].lastIndex(where: { $0.request.isLike(sent) }) {
       var tally: RequestTally = requests.tallies[list].remove(at: index)
-      if tally.events.count == 2 * counted { tally.events.removeFirst(counted) }
+      if tally.events.count == 2 * keptEventCount { tally.events.removeFirst(keptEventCount) }
       tally.events.append(sent.event)
       tally.request = sent
       return requests.tallies[list].append(tally)
     }
-    if requests.tallies[list].count == paths { requests.tallies[list].removeFirst() }
+    if requests.tallies[list].count == maxTallies { requests.tallies[list].removeFirst() }
     requests.tallies[list].append(newTally(of: sent))
   }
 
@@ -59,9 +62,9 @@ extension World {
     return RequestTally(request: sent, servers: servers, events: [sent.event])
   }
 
-  /// The requests that began after so many events and have ended, the earliest first.
+  /// The finished requests that began after the first `event` events, earliest first.
   ///
-  /// - Parameter withBackground: also those of containers and jobs that were running before.
+  /// - Parameter withBackground: true to include those of containers and jobs that started earlier.
   package func traffic(since event: Int, withBackground: Bool = false) -> [RequestTally] {
     let untyped: [RequestTally] = requests.tallies[0].filter { tally in
       let start: Int? = tally.request.process.flatMap(process)?.startedBy.flatMap(journal.number)

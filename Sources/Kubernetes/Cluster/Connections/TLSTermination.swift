@@ -3,25 +3,27 @@ import Servers
 import Simulation
 import TLS
 
-/// Connections that are encrypted: the handshake, and what is inside.
+/// The server side of TLS: performs the handshake and decrypts requests.
 enum TLSTermination {
   /// The meaning of a connection's bytes.
   enum Opened {
-    /// A request for the server's program, with the session that holds from then on and what goes before its answer.
+    /// A plaintext request for the server, with the TLS session if any, and the handshake bytes to
+    /// send before the response.
     case request([UInt8], SecureSession?, before: [UInt8])
-    /// The handshake answers by itself.
+    /// Handshake or alert bytes to send back, without involving the server.
     case reply([UInt8], SecureSession?, closes: Bool)
-    /// The rest of it has not come.
+    /// More bytes are needed.
     case incomplete
   }
 
-  /// - Parameter greet: the answer of the port's server to a client that begins to encrypt.
+  /// Processes the bytes that a connection has received.
+  /// - Parameter greet: returns the server's reply to a ClientHello.
   static func open(
-    _ question: ServiceRequest, now: Instant, greet: (ClientHello) -> TLSHandshakeReply
+    _ received: ServiceRequest, now: Instant, greet: (ClientHello) -> TLSHandshakeReply
   ) -> Opened {
-    let bytes = question.request.bytes
-    guard var session = question.session else {
-      guard !question.isDatagram, SecureRecord.begins(bytes) else {
+    let bytes = received.request.bytes
+    guard var session = received.session else {
+      guard !received.isDatagram, SecureRecord.begins(bytes) else {
         return .request(bytes, nil, before: [])
       }
       guard let hello = ClientHello(bytes) else { return .incomplete }
@@ -30,7 +32,7 @@ enum TLSTermination {
       case .alert(let number): return .reply(SecureAlert.record(number), nil, closes: true)
       case .identity(let identity):
         let seed =
-          UInt64(truncatingIfNeeded: now.microseconds) ^ UInt64(question.socket.number) << 40
+          UInt64(truncatingIfNeeded: now.microseconds) ^ UInt64(received.socket.number) << 40
         let (answer, session) = identity.answer(hello, seed: seed)
         return .reply(answer, session, closes: session == nil)
       }

@@ -1,8 +1,9 @@
 import Resources
 
-// Commands that look inside a container, in a pod or in Docker.
+// Builds `Evidence` for `why`: commands that look inside a container, in a pod or in Docker.
 extension World {
-  /// Empty unless the container runs and has the usual tools.
+  /// A command that runs `line` in a container. Empty unless the container runs and has the usual
+  /// tools.
   package func execEvidence(_ line: String, at place: Place, shows excerpt: String = "")
     -> [Evidence]
   {

@@ -5,8 +5,8 @@ extension World {
   package func lastFailedLookup(where isWanted: (SentRequest) -> Bool) -> SentRequest? {
     lastRequest { sent in
       guard [.unknownName, .nameServer].contains(sent.stages.failure) else { return false }
-      let program: HostProcess? = sent.tool.flatMap { network?.fabric.processes[$0] }
-      return (program == nil || program?.exitStatus != nil) && isWanted(sent)
+      let tool: HostProcess? = sent.tool.flatMap { network?.fabric.processes[$0] }
+      return (tool == nil || tool?.exitStatus != nil) && isWanted(sent)
     }
   }
 }

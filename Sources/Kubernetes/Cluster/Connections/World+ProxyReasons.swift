@@ -6,8 +6,10 @@ import Servers
 extension World {
   /// Nil unless the request was for the proxy, and its target explains a failure.
   package func apiProxyReason(of request: SentRequest) -> Reason? {
-    guard case .request(let asked, _) = HTTPRequest.read(request.apiRequest) else { return nil }
-    let path = ResourcePath(asked.target)
+    guard case .request(let httpRequest, _) = HTTPRequest.read(request.apiRequest) else {
+      return nil
+    }
+    let path = ResourcePath(httpRequest.target)
     guard let (kind, key) = path.proxiedObject, let record = api.store.get(kind, key) else {
       return nil
     }
@@ -28,15 +30,15 @@ extension World {
     let ports: String = service.spec.ports.map {
       "\($0.port)" + ($0.name.isEmpty ? "" : " (\($0.name))")
     }.brief
-    let asked: Text =
+    let requestedPort: Text =
       target.port.isEmpty
       ? Text("an unnamed port", "未命名的端口") : Text("port " + target.port, "端口 " + target.port)
     let url: String = "services/\(service.name):\(first.port)/proxy/"
     return Reason(
       .command, .mismatch(.command, wanted: target.port, found: ports),
       Text(
-        "The proxy URL asks for \(asked.english), but \(service.title) has only \(ports)",
-        "代理 URL 请求的是\(asked.chinese)，但 \(service.title) 只有端口 \(ports)"),
+        "The proxy URL asks for \(requestedPort.english), but \(service.title) has only \(ports)",
+        "代理 URL 请求的是\(requestedPort.chinese)，但 \(service.title) 只有端口 \(ports)"),
       fix: Text("Name the port in the URL: " + url, "在 URL 中写明端口：" + url),
       evidence: [.describe(service, shows: "\(first.port)/\(first.protocol)")])
   }
@@ -49,18 +51,21 @@ extension World {
       ).blocked(by: .init(pod))
     }
     let declared: Int32? = pod.spec.containers.flatMap(\.ports).first?.containerPort
-    let used: String = port.isEmpty ? "\(declared ?? (isSecure ? 443 : 80))" : port
+    let defaultPort: Int32 = isSecure ? 443 : 80
+    let used: String = port.isEmpty ? "\(declared ?? defaultPort)" : port
     if let number = UInt16(used), servers(of: pod).contains(where: { $0.serves(number) }) {
       return nil
     }
-    let source: Text =
-      !port.isEmpty
-      ? Text("as the URL says", "由 URL 指定")
-      : declared == nil
-        ? Text(
-          "the default when neither the URL nor a containerPort names one",
-          "URL 和 containerPort 都未指定端口时的默认值")
-        : Text("the first containerPort", "第一个 containerPort")
+    let source: Text
+    if !port.isEmpty {
+      source = Text("as the URL says", "由 URL 指定")
+    } else if declared == nil {
+      source = Text(
+        "the default when neither the URL nor a containerPort names one",
+        "URL 和 containerPort 都未指定端口时的默认值")
+    } else {
+      source = Text("the first containerPort", "第一个 containerPort")
+    }
     let url: String = "pods/\(pod.name):\(first)/proxy/"
     return Reason(
       .command, .mismatch(.command, wanted: used, found: "\(first)"),

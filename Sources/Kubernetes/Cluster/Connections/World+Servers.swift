@@ -9,29 +9,34 @@ import Wire
 
 // Routes connections to the servers that answer them.
 extension World: ConnectionEnvironment {
-  mutating func serve(_ question: ServiceRequest, answers: [UpstreamResponse] = [], cause: EventID?)
+  /// Passes a request that has arrived on the packet-level network to whatever listens on its port.
+  mutating func serve(_ incoming: ServiceRequest, answers: [UpstreamResponse] = [], cause: EventID?)
   {
-    if let open = apiListener(for: question) { return serve(question, by: open, cause: cause) }
-    if serveInternet(question, cause: cause) { return }
-    if serveGKEIngress(question, cause: cause) || serveUnit(question, cause: cause) { return }
-    if let page = proxyPage(for: question) {
-      return reply(page.bytes(), to: question, closes: true, cause: cause)
+    if let listener = apiListener(for: incoming) {
+      return serve(incoming, by: listener, cause: cause)
     }
-    guard let (place, port) = namespaceServer(for: question) ?? target(of: question) else { return }
-    noteServer(of: question, at: place, port: port, nil)
-    if ConnectionHandler.refusesPublished(question, at: place, port, self) {
-      return reply([], to: question, closes: true, cause: cause)
+    if serveInternet(incoming, cause: cause) { return }
+    if serveGKEIngress(incoming, cause: cause) || serveUnit(incoming, cause: cause) { return }
+    if let page = proxyPage(for: incoming) {
+      return reply(page.bytes(), to: incoming, closes: true, cause: cause)
     }
-    if let open = serverListener(at: place, port) { return serve(question, by: open, cause: cause) }
+    guard let (place, port) = namespaceServer(for: incoming) ?? target(of: incoming) else { return }
+    noteServer(of: incoming, at: place, port: port, nil)
+    if ConnectionHandler.refusesPublished(incoming, at: place, port, self) {
+      return reply([], to: incoming, closes: true, cause: cause)
+    }
+    if let listener = serverListener(at: place, port) {
+      return serve(incoming, by: listener, cause: cause)
+    }
     if runtime.servers[place]?.contains(where: \.isFrozen) == true {
-      return faults.keep(question, for: place)
+      return faults.keep(incoming, for: place)
     }
-    if question.isDatagram,
-      CoreDNSHandler.serve(question, at: place, port: port, cause: cause, &self)
+    if incoming.isDatagram,
+      CoreDNSHandler.serve(incoming, at: place, port: port, cause: cause, &self)
     {
       return
     }
-    ConnectionHandler.serve(question, at: place, port: port, answers: answers, cause: cause, &self)
+    ConnectionHandler.serve(incoming, at: place, port: port, answers: answers, cause: cause, &self)
   }
 
   mutating func finishExchange(_ number: Int, cause: EventID?) {
@@ -39,20 +44,21 @@ extension World: ConnectionEnvironment {
   }
 
   mutating func open(
-    _ question: ServiceRequest, greet: (inout World, ClientHello) -> TLSHandshakeReply
+    _ incoming: ServiceRequest, greet: (inout World, ClientHello) -> TLSHandshakeReply
   ) -> TLSTermination.Opened {
-    TLSTermination.open(question, now: now) { greet(&self, $0) }
+    TLSTermination.open(incoming, now: now) { greet(&self, $0) }
   }
 
+  /// Performs a server's upstream request as a direct call, and records it for `why`.
   package mutating func answer(
-    _ question: UpstreamRequest, from place: ProcessContext.Place, depth: Int = 0
+    _ upstream: UpstreamRequest, from place: ProcessContext.Place, depth: Int = 0
   ) -> UpstreamResponse {
     var sent: SentRequest = request(from: place)
-    let answer = DirectConnection.answer(question, from: place, depth: depth, &self) {
+    let answer = DirectConnection.answer(upstream, from: place, depth: depth, &self) {
       sent.server = ($0, $1)
       sent.refusal = $2.refusal
     }
-    switch question {
+    switch upstream {
     case .name(let name): sent.stages.name = name
     case .connection(let host, let port, _, _):
       sent.stages.name = host
@@ -85,21 +91,21 @@ extension World: ConnectionEnvironment {
     }
   }
 
-  /// The container whose server a question was put to, and its port there.
+  /// The container that a request is for, and the port inside it.
   private func target(
-    of question: ServiceRequest
+    of incoming: ServiceRequest
   ) -> (place: ProcessContext.Place, port: UInt16)? {
-    let host = question.request.host
-    let port = question.request.localPort
+    let host = incoming.request.host
+    let port = incoming.request.localPort
     if let target = DockerNetworking.backend(
-      host: host, port: port, turn: Int(question.socket.number), self)
+      host: host, port: port, turn: Int(incoming.socket.number), self)
     {
       return target
     }
-    // The learner's machine and Docker's networks are not wired by a kubelet.
+    // No kubelet connects the containers of the workstation or of Docker's networks.
     for id in runtime.standalone.keys.sortedByBytes() {
-      guard let order = runtime.standalone[id]?.spec, order.network == host else { continue }
-      let place = order.place
+      guard let spec = runtime.standalone[id]?.spec, spec.network == host else { continue }
+      let place = spec.place
       if servers(at: place).contains(where: { $0.serves(port) }) { return (place, port) }
     }
     var node = host

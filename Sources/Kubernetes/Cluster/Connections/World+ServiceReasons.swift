@@ -4,7 +4,8 @@ import Store
 
 // Why a Service leads to no server: its selector, its endpoints, and what listens behind its ports.
 extension World {
-  /// The reason for a port, or for a headless Service without one. `hasFailed` is true after a failed request.
+  /// Explains why a Service's port leads to no server; nil if it works. `port` is nil for a
+  /// headless Service without ports, and `hasFailed` is true after a failed request.
   package func reason(of service: Object<Service>, _ port: ServicePort?, hasFailed: Bool) -> Reason?
   {
     let title = service.title
@@ -34,6 +35,7 @@ extension World {
     return found.compactMap { $0 as? Object<Pod> }
   }
 
+  /// Explains a selector that matches no pod.
   private func noPods(for service: Object<Service>, _ selector: Selector, _ hasFailed: Bool)
     -> Reason
   {
@@ -80,13 +82,13 @@ extension World {
     let groups = [related, local.filter { !listeningPorts(of: $0).isEmpty }, local]
     let near = Mismatch.labels(selector, among: groups.first { !$0.isEmpty }?.suffix(200) ?? [])
     let found = near.map { $0.mismatch.found ?? $0.record.metadata.labels.selectorText } ?? ""
-    let end: String? = near.map { "\($0.record.name) (\(found.orNone))" }
+    let nearest: String? = near.map { "\($0.record.name) (\(found.orNone))" }
     return Reason(
       .init(service),
       .mismatch(.selector("spec.selector"), wanted: selector.text, found: near?.mismatch.found),
       Text(
-        "The selector \(selector) of \(title) matches no pod\(end.map { "; the nearest is " + $0 } ?? "")",
-        "\(title) 的 selector \(selector) 没有匹配任何 Pod\(end.map { "；最接近的是 " + $0 } ?? "")"),
+        "The selector \(selector) of \(title) matches no pod\(nearest.map { "; the nearest is " + $0 } ?? "")",
+        "\(title) 的 selector \(selector) 没有匹配任何 Pod\(nearest.map { "；最接近的是 " + $0 } ?? "")"),
       fix: Text(
         "Match the pod template's labels, or deploy the pods", "与 Pod 模板的标签保持一致，或部署所需的 Pod"),
       evidence: [
@@ -95,6 +97,7 @@ extension World {
       ])
   }
 
+  /// Explains why the ready `pods` of a Service do not serve its port; nil if they do.
   private func reason(
     for port: ServicePort, of service: Object<Service>, _ pods: [Object<Pod>], _ hasFailed: Bool
   ) -> Reason? {
@@ -125,47 +128,49 @@ extension World {
     let declared = pod.spec.containers.flatMap(\.ports)
     let open = listeningPorts(of: pod)
     let known: [UInt16] = declared.map { UInt16(clamping: $0.containerPort) }
-    // `nc -l` is no server, and the model's servers omit secondary ports, such as those for metrics.
+    // `nc -l` does not count as a server, and simulated servers omit secondary ports, such as those
+    // for metrics.
     let sleeps: Bool = pod.spec.containers.allSatisfy { ($0.command + $0.args).first == "sleep" }
     let isSecondary: Bool = known.contains(number(pod)) && known.contains { open.contains($0) }
     let names: String = declared.map(\.name).filter { !$0.isEmpty }.brief
     let ports: String = open.map(String.init).brief
-    var end = Text("listens on \(ports)", "监听的是 \(ports)")
-    var own: Reason.Rule?
+    var problem = Text("listens on \(ports)", "监听的是 \(ports)")
+    var podRule: Reason.Rule?
     var fix = Text(
       "Set targetPort to the port that the server listens on", "把 targetPort 设为服务实际监听的端口")
     if endpoints.isEmpty {
-      end = Text(
+      problem = Text(
         "has no \(port.protocol) port of that name (names: \(names))", "没有该端口名（现有：\(names)）")
     } else if open.contains(number(pod)), !serves(pod) {
-      end = Text("listens only on 127.0.0.1:\(number(pod))", "只监听 127.0.0.1:\(number(pod))")
-      own = .invalid(.address("127.0.0.1"))
+      problem = Text("listens only on 127.0.0.1:\(number(pod))", "只监听 127.0.0.1:\(number(pod))")
+      podRule = .invalid(.address("127.0.0.1"))
       fix = Text("Bind the server to 0.0.0.0", "把服务绑定到 0.0.0.0")
     } else if serves(pod) || !hasFailed && (isSecondary || open.isEmpty && !sleeps) {
       return nil
     } else if open.isEmpty {
-      end = Text("runs no server", "没有运行服务程序")
-      own = .missing(.port(Int(number(pod))), namedBy: .command)
+      problem = Text("runs no server", "没有运行服务程序")
+      podRule = .missing(.port(Int(number(pod))), namedBy: .command)
       fix = Text("Make the container's command start the server", "让容器的命令启动服务程序")
     }
     let index: Int = service.spec.ports.firstIndex(of: port) ?? 0
     let declaration: Evidence = .kubectl(
       "get pod \(pod.name) -o jsonpath='{..ports}'", in: pod.namespace)
-    let goal: String = target + (endpoints.isEmpty || Int(target) != nil ? "" : " (\(number(pod)))")
+    let targetText: String =
+      target + (endpoints.isEmpty || Int(target) != nil ? "" : " (\(number(pod)))")
     return Reason(
       .init(service),
-      own
+      podRule
         ?? .mismatch(
           .field("spec.ports[\(index)].targetPort"), wanted: target,
           found: open.first.map(String.init)),
       Text(
-        "\(title) sends port \(port.port) to targetPort \(goal), but \(pod.title) \(end.english)",
-        "\(title) 把端口 \(port.port) 转发到 targetPort \(goal)，但 \(pod.title) \(end.chinese)"),
+        "\(title) sends port \(port.port) to targetPort \(targetText), but \(pod.title) \(problem.english)",
+        "\(title) 把端口 \(port.port) 转发到 targetPort \(targetText)，但 \(pod.title) \(problem.chinese)"),
       severity: hasFailed || service.spec.clusterIP != "None" ? .fault : .remark, fix: fix,
       evidence: [.yaml(service, shows: "targetPort: " + target)]
         + (endpoints.isEmpty
           ? [declaration.lacking("\"name\":\"\(target)\"")]
           : listenerEvidence(of: pod, lacking: number(pod)))
-    ).owned(by: own == nil ? nil : .container(serverPlace(of: pod)))
+    ).owned(by: podRule == nil ? nil : .container(serverPlace(of: pod)))
   }
 }

@@ -16,16 +16,16 @@ struct Flanneld {
 
   let host: String
 
-  func receive(_ notice: WatchEvent, _ network: inout WorldNetwork?, _ store: Store) -> Action? {
+  func receive(_ event: WatchEvent, _ network: inout WorldNetwork?, _ store: Store) -> Action? {
     guard let machine = network?.fabric.machine(named: host),
       let process = network?.fabric.flanneldProcess(on: machine)
     else { return nil }
-    let name = notice.record.name
-    let revision = notice.revision
+    let name = event.record.name
+    let revision = event.revision
     let delay = network?.fabric.processes[process.number]?.delay ?? 0
     if delay > 0 { return .wake(.leases(of: name, revision: revision), afterMicroseconds: delay) }
     network?.applyLease(
-      of: notice.record as? Object<Node>, named: name, revision: revision, on: host, store)
+      of: event.record as? Object<Node>, named: name, revision: revision, on: host, store)
     return nil
   }
 
@@ -57,7 +57,8 @@ struct Flanneld {
     return nil
   }
 
-  /// A fault of its process: without one there is no watch, and one that goes on reads what came meanwhile.
+  /// Reacts to a fault in flanneld's process. An exit closes its watch, and a start applies the
+  /// events that were queued while it was suspended.
   func follow(
     _ fault: ComponentFault, _ network: inout WorldNetwork?, _ api: inout APIServer
   ) -> Action? {

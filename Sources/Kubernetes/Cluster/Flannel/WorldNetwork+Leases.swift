@@ -5,7 +5,8 @@ import Store
 import Tree
 import Wire
 
-/// The annotations by which flanneld tells the others of its machine (flannel's pkg/subnet/kube/annotations.go).
+/// The Node annotations by which flanneld announces its machine (flannel's
+/// pkg/subnet/kube/annotations.go).
 package enum FlannelAnnotation {
   package static let backendData = "flannel.alpha.coreos.com/backend-data"
   package static let backendType = "flannel.alpha.coreos.com/backend-type"
@@ -25,7 +26,7 @@ extension WorldNetwork {
     }
   }
 
-  /// The first list of the flanneld on each host, when the network comes into being.
+  /// Gives each host's flanneld its initial list of leases, when the network is built.
   mutating func recordAllLeases(in store: Store, for hosts: [String]) {
     let revision = Int(store.revision)
     for case let node as Object<Node> in store.tables[Catalog.nodes].sorted() {
@@ -37,9 +38,10 @@ extension WorldNetwork {
     }
   }
 
-  /// Records the lease changes in commits from history index `place` on; each flanneld learns of them by its watch.
-  mutating func recordLeases(in store: Store, since place: Int) {
-    for index in place..<store.history.endIndex {
+  /// Records the lease changes from a history index on. Each flanneld learns of them through its
+  /// watch.
+  mutating func recordLeases(in store: Store, since historyIndex: Int) {
+    for index in historyIndex..<store.history.endIndex {
       let change = store.history[index]
       guard change.kind == Catalog.nodes else { continue }
       let revision = Int(change.revision)
@@ -51,8 +53,8 @@ extension WorldNetwork {
       guard let node = change.new as? Object<Node>, let subnet = subnet(of: node),
         let lease = lease(of: node)
       else { continue }
-      let now = fabric.leases.current(subnet)
-      if let now, now.node == lease.address, now.vtep == lease.vtep { continue }
+      let current = fabric.leases.current(subnet)
+      if let current, current.node == lease.address, current.vtep == lease.vtep { continue }
       fabric.announceLease(subnet, node: lease.address, vtep: lease.vtep, at: revision)
     }
   }
@@ -66,29 +68,29 @@ extension WorldNetwork {
     return mark == "true" || mark == nil && machineLeases[node.name] != nil
   }
 
-  /// A node as a lease (nodeToLease); nil where flanneld would pass over it.
+  /// The lease that a Node describes (`nodeToLease`); nil if flanneld would skip the Node.
   private func lease(of node: Object<Node>) -> MachineLease? {
     guard isManaged(node) else { return nil }
     let annotations = node.metadata.annotations
-    let own = machineLeases[node.name]
+    let fallback = machineLeases[node.name]
     if let type = annotations[FlannelAnnotation.backendType], type != "vxlan" { return nil }
-    var address = own?.address
+    var address = fallback?.address
     if let text = annotations[FlannelAnnotation.publicAddress] {
-      guard let given = IPv4Address(parsing: text) else { return nil }
-      address = given
+      guard let annotated = IPv4Address(parsing: text) else { return nil }
+      address = annotated
     }
-    var vtep = own?.vtep
+    var vtep = fallback?.vtep
     if let text = annotations[FlannelAnnotation.backendData] {
       guard let data = try? Value(json: text), let mac = data["VtepMAC"]?.string,
-        let given = MACAddress(parsing: mac)
+        let annotated = MACAddress(parsing: mac)
       else { return nil }
-      vtep = given
+      vtep = annotated
     }
     guard let address, let vtep else { return nil }
     return MachineLease(address: address, vtep: vtep)
   }
 
-  /// Applies a node's watch event on a host, or keeps it while that host's flanneld is stopped.
+  /// Applies a Node's watch event on a host, or queues it while that host's flanneld is suspended.
   mutating func applyLease(
     of node: Object<Node>?, named name: String, revision: Int64, on host: String, _ store: Store
   ) {

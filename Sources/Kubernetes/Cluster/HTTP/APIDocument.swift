@@ -1,14 +1,14 @@
 import Resources
 import Tree
 
-/// An answer of the API server as text, with fields in the order in which the real one writes them.
+/// Serializes the API server's responses, with fields in the same order as the real server.
 package enum APIDocument {
   /// JSON on one line with a trailing newline, or on several lines without one, as for browsers and curl.
   package static func text(
     _ response: Response, _ types: [any KindType], release: Release = .usual,
     isPretty: Bool = false
   ) -> String {
-    // Texts and what is no object (`/`, `/version`) are written the same way for everybody.
+    // Plain text and documents without a kind (`/`, `/version`) look the same for every client.
     if case .tree(let tree) = response.body, tree["kind"] == nil {
       return text(response, types, indent: 2)
     }
@@ -16,7 +16,7 @@ package enum APIDocument {
     return isPretty ? json : json + "\n"
   }
 
-  /// The same without a trailing newline; on several lines when an indent is given.
+  /// JSON without a trailing newline, on several lines if `indent` is not zero.
   package static func text(
     _ response: Response, _ types: [any KindType], release: Release = .usual, indent: Int
   ) -> String {
@@ -86,7 +86,7 @@ package enum APIDocument {
 }
 
 extension Shape {
-  /// Members in an order, for texts that are no objects of a kind.
+  /// A shape that only fixes the order of fields, for documents that are not of a stored kind.
   static func names(_ names: String..., with inner: [String: Shape] = [:]) -> Shape {
     .names(names, with: inner)
   }
@@ -98,7 +98,7 @@ extension Shape {
 }
 
 extension Status {
-  /// A refusal says that there are details even where there are none.
+  /// The Status as JSON. A Forbidden status has `details` even if they are empty.
   fileprivate var document: Value {
     var tree = tree
     if reason == "Forbidden", tree["details"] == nil { tree["details"] = .emptyObject }

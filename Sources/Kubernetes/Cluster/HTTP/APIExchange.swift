@@ -5,22 +5,24 @@ import Simulation
 import TLS
 import Tree
 
-/// A request to the API server that came over HTTP, and the program that sees to it.
+/// An HTTP request to the API server, and the program that handles it. The program runs as a
+/// process and prints the response, which `World.flushExchange` sends to the client.
 package struct APIExchange: Hashable, Sendable {
   let question: ServiceRequest
   /// The bytes of the request, without encryption.
   let content: [UInt8]
-  /// The state of an encrypted connection, and the bytes that go before the answer.
+  /// The TLS session, if the connection is encrypted.
   var session: SecureSession?
+  /// The handshake bytes to send before the response.
   var before: [UInt8]
   let listener: APIListener
   /// The number of pieces of output that have been sent.
   var sent: Int = 0
 
-  /// True when all of the request has come.
+  /// True if the whole request has arrived.
   var isWhole: Bool { HTTPRequest.read(content) != .incomplete }
 
-  /// Prints the answer as it goes over the wire, a scalar for each byte.
+  /// Prints the raw HTTP response, with one Unicode scalar for each byte.
   func run(_ system: inout System) throws(Halt) -> Int32 {
     guard case .request(let request, _) = HTTPRequest.read(content) else {
       show(HTTPResponse(400, body: Array("400 Bad Request".utf8)), &system)
@@ -53,7 +55,7 @@ package struct APIExchange: Hashable, Sendable {
     system.print(Exchange.text(answer.bytes(toHead: isHead)), terminator: "")
   }
 
-  /// Nil after a watch, whose response has been streamed.
+  /// Handles a request. Returns nil for a watch, whose response has already been streamed.
   private func answer(
     to request: HTTPRequest, _ system: inout System
   ) throws(Halt) -> HTTPResponse? {
@@ -120,7 +122,7 @@ package struct APIExchange: Hashable, Sendable {
     document(Response(.failure(status)), request, types)
   }
 
-  /// Programs that people look at get JSON on many lines.
+  /// Builds the HTTP response. curl, wget and browsers get indented JSON.
   private func document(
     _ response: Response, _ request: HTTPRequest, _ types: [any KindType],
     release: Release = .usual, answering apiRequest: Request? = nil

@@ -4,17 +4,17 @@ import Simulation
 import TLS
 import Wire
 
-/// A port of a machine behind which the API server answers: its own, or that of `kubectl proxy`.
+/// A port that leads to the API server: either the server's own, or that of `kubectl proxy`.
 package struct APIListener: Hashable, Sendable {
   package var address = "127.0.0.1"
   package var port: UInt16 = 8001
-  /// The path under which the API lies.
+  /// The URL prefix under which the API is served.
   package var prefix = "/"
   /// Blocks requests that a third party may have triggered in a browser; nil when all are allowed.
   package var filter: ProxyFilter?
-  /// The API server's own port: it speaks TLS, and everybody has to show who he is.
+  /// True for the API server's own port, which uses TLS and authenticates each client.
   package var isOwn = false
-  /// The user that requests are made for, and the proof that goes with them.
+  /// The user and credentials with which a proxy forwards requests.
   package let user: User
   package let credentials: Credentials?
 
@@ -24,7 +24,8 @@ package struct APIListener: Hashable, Sendable {
   }
 }
 
-/// A listener that is bound to its port, and the program that holds it; none for the API server's own.
+/// A listener that is bound to its port. `pid` is the process that holds it, or nil for the API
+/// server's own.
 struct BoundListener: Sendable {
   let pid: Int?
   let host: String
@@ -32,7 +33,8 @@ struct BoundListener: Sendable {
 }
 
 extension System {
-  /// Opens a listener for the API server on this machine; gives back its port, or why it cannot be had.
+  /// Opens a listener for the API server on this machine. Returns its port, or 0 and the bind
+  /// error.
   package mutating func open(_ listener: APIListener) throws(Halt) -> (port: Int, problem: String) {
     switch try perform(.open(listener)) {
     case .number(let port): return (port, "")
@@ -41,7 +43,7 @@ extension System {
     }
   }
 
-  /// Stays until somebody ends the program.
+  /// Waits until the process is killed.
   package mutating func stay() throws(Halt) { _ = try perform(.stay) }
 }
 
@@ -51,21 +53,21 @@ extension World {
     let place = processes[pid].context.place
     materialiseNetwork()
     if place == .workstation { joinLAN(Place.workstationName, cause: cause) }
-    guard let space = networkNamespace(at: place) else {
+    guard let namespace = networkNamespace(at: place) else {
       return resolve(pid, .text("bind: network is unreachable"), cause: cause)
     }
     let address = IPv4Address(parsing: listener.address) ?? .any
     let result = change(cause: cause) { fabric, now, out in
       fabric.within(now, &out) { fabric in
         fabric.listen(
-          for: SocketService(answeredOutside: "kubectl"), on: address, listener.port, in: space)
+          for: SocketService(answeredOutside: "kubectl"), on: address, listener.port, in: namespace)
       }
     }
     switch result {
     case .success(let port)?:
       var listener = listener
       listener.port = port
-      let host = network?.fabric.space(space).name ?? ""
+      let host = network?.fabric.space(namespace).name ?? ""
       apiListeners.append(BoundListener(pid: pid, host: host, listener: listener))
       resolve(pid, .number(Int(port)), cause: cause)
     case .failure(let reason)?:
@@ -76,11 +78,11 @@ extension World {
 
   /// Closes the listeners of a program that has ended.
   mutating func closeAPIListeners(of pid: Int) {
-    for open in apiListeners where open.pid == pid {
+    for bound in apiListeners where bound.pid == pid {
       change(cause: nil) { fabric, now, out in
         fabric.within(now, &out) { fabric in
-          guard let space = fabric.namespace(named: open.host) else { return }
-          fabric.stopServing(open.listener.port, in: space)
+          guard let namespace = fabric.namespace(named: bound.host) else { return }
+          fabric.stopServing(bound.listener.port, in: namespace)
         }
       }
     }
@@ -88,9 +90,9 @@ extension World {
   }
 
   /// The API port on which a request arrived; nil when the request is for another server.
-  func apiListener(for question: ServiceRequest) -> BoundListener? {
-    let host = question.request.host
-    let port = question.request.localPort
+  func apiListener(for incoming: ServiceRequest) -> BoundListener? {
+    let host = incoming.request.host
+    let port = incoming.request.localPort
     if port == Self.serverPort, host == Place.outsideName {
       return BoundListener(pid: nil, host: host, listener: Self.ownListener)
     }
@@ -116,8 +118,8 @@ extension World {
     return listener
   }
 
-  /// Opens the API server's ports that no pod holds, or closes them while kubectl could not connect either: the
-  /// loopback address in a kubeconfig, and minikube's 8443.
+  /// Opens or closes the API server's ports that no pod holds: the loopback address in a
+  /// kubeconfig, and minikube's 8443. They are closed whenever kubectl could not connect either.
   mutating func updateServerListeners(
     for arguments: [String], at place: ProcessContext.Place, cause: EventID?
   ) {
@@ -138,7 +140,7 @@ extension World {
   private mutating func setServerListener(
     _ isOpen: Bool, _ address: IPv4Address, _ port: UInt16, on host: String, _ cause: EventID?
   ) {
-    guard let space = network?.fabric.namespace(named: host) else { return }
+    guard let namespace = network?.fabric.namespace(named: host) else { return }
     let index: Int? = apiListeners.firstIndex {
       $0.pid == nil && $0.host == host && $0.listener.port == port
     }
@@ -148,46 +150,46 @@ extension World {
       var isBound: Bool = false
       changeFabric(cause: cause) {
         let service = SocketService(answeredOutside: "kube-apiserver")
-        isBound = (try? $0.listen(for: service, on: address, port, in: space).get()) != nil
+        isBound = (try? $0.listen(for: service, on: address, port, in: namespace).get()) != nil
       }
       if isBound {
         apiListeners.append(BoundListener(pid: nil, host: host, listener: listener))
       }
     } else if !isOpen, let index {
       apiListeners.remove(at: index)
-      changeFabric(cause: cause) { $0.stopServing(port, in: space) }
+      changeFabric(cause: cause) { $0.stopServing(port, in: namespace) }
     }
   }
 
-  /// Starts the program that sees to a request, once all of it is there.
-  mutating func serve(_ question: ServiceRequest, by open: BoundListener, cause: EventID?) {
+  /// Starts the process that handles an API request, once the whole request has arrived.
+  mutating func serve(_ incoming: ServiceRequest, by bound: BoundListener, cause: EventID?) {
     func reply(_ bytes: [UInt8], closes: Bool, _ session: SecureSession? = nil) {
       change(cause: cause) { fabric, now, out in
-        fabric.within(now, &out) { $0.reply((bytes, closes), to: question, session: session) }
+        fabric.within(now, &out) { $0.reply((bytes, closes), to: incoming, session: session) }
       }
     }
-    if open.listener.isOwn, faults.isDown(.apiServer) { return reply([], closes: true) }
-    let isOwn = open.listener.isOwn
-    let opened = self.open(question) { world, _ -> TLSHandshakeReply in
+    if bound.listener.isOwn, faults.isDown(.apiServer) { return reply([], closes: true) }
+    let isOwn = bound.listener.isOwn
+    let opened = self.open(incoming) { world, _ -> TLSHandshakeReply in
       guard isOwn, let identity = world.serverIdentity else { return .open }
       return .identity(identity)
     }
     switch opened {
     case .incomplete: return
     case .reply(let bytes, let session, let closes): reply(bytes, closes: closes, session)
-    case .request(let bytes, let session, let before):
-      if open.listener.isOwn, session == nil {
+    case .request(let bytes, let session, let handshakeBytes):
+      if bound.listener.isOwn, session == nil {
         return reply(HTTPResponse.goPlainToSecure, closes: true)
       }
       let exchange = APIExchange(
-        question: question, content: bytes, session: session, before: before,
-        listener: open.listener)
+        question: incoming, content: bytes, session: session, before: handshakeBytes,
+        listener: bound.listener)
       guard exchange.isWhole else { return }
       noteAPIRequest(exchange)
       var context = ProcessContext()
-      context.place = open.pid.map { processes[$0].context.place } ?? .workstation
-      context.user = open.listener.user
-      let line = open.pid.map { processes[$0].line } ?? "kube-apiserver"
+      context.place = bound.pid.map { processes[$0].context.place } ?? .workstation
+      context.user = bound.listener.user
+      let line = bound.pid.map { processes[$0].line } ?? "kube-apiserver"
       start(Process(line: line, context: context, role: .exchange(exchange)), cause: cause)
     }
   }

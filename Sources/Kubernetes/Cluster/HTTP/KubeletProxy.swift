@@ -4,10 +4,10 @@ import Simulation
 import Store
 import Tree
 
-/// A request that the API server passes on to a kubelet: `/api/v1/nodes/NAME/proxy/PATH`.
+/// A request that the API server proxies to a kubelet: `/api/v1/nodes/NAME/proxy/PATH`.
 struct KubeletProxy {
   private let target: String
-  /// Empty where the path names none.
+  /// Empty if the path names no port.
   private let port: String
 
   init(_ target: String, port: String) {
@@ -69,7 +69,7 @@ struct KubeletProxy {
     }
   }
 
-  /// The configuration that the kubelet started with, and the defaults of the fields that the model acts on.
+  /// The configuration that the kubelet started with, plus the defaults of the simulated fields.
   private static func configuration(of kubelet: Kubelet, _ world: World) -> Value {
     var tree =
       kubelet.settings.configuration

@@ -3,7 +3,8 @@ import Resources
 import Servers
 import Simulation
 
-/// A request that the API server passes on to a pod, straight or by a Service: `…/pods/NAME:PORT/proxy/PATH`.
+/// A request that the API server proxies to a pod, directly or through a Service:
+/// `…/pods/NAME:PORT/proxy/PATH`.
 struct PodProxy {
   private let target: ProxyTarget
   private let path: String
@@ -19,9 +20,9 @@ struct PodProxy {
     if let node = response.record as? Object<Node> {
       return KubeletProxy(path, port: target.port).answer(node.name, types, &system)
     }
-    let goal: (address: String, port: Int32, node: String)
+    let backend: (address: String, port: Int32, node: String)
     do throws(Status) {
-      goal =
+      backend =
         if let pod = response.record as? Object<Pod> { try place(of: pod) } else {
           try system.endpoint(of: response.record, target)
         }
@@ -36,9 +37,9 @@ struct PodProxy {
     inner.headers["Host"] = request.headers["Host"]
     inner.headers["Connection"] = "close"
     var context = system.context
-    context.place = .host(system.apiServerNode ?? goal.node)
+    context.place = .host(system.apiServerNode ?? backend.node)
     let words =
-      [Exchange.tool.name, goal.address, String(goal.port)]
+      [Exchange.tool.name, backend.address, String(backend.port)]
       + (target.isSecure ? [Exchange.secure] : [])
     let input = Exchange.text(inner.bytes)
     system.beginCapture()
@@ -51,11 +52,16 @@ struct PodProxy {
       answer.headers["Transfer-Encoding"] = nil
       return answer
     }
-    let reason = status == Exchange.refused ? "connection refused" : "no route to host"
-    let failure = Self.unreachable(
-      status == Exchange.notSecure
-        ? "tls: first record does not look like a TLS handshake"
-        : status == 0 ? "EOF" : "dial tcp \(goal.address):\(goal.port): connect: \(reason)")
+    let reason: String
+    if status == Exchange.notSecure {
+      reason = "tls: first record does not look like a TLS handshake"
+    } else if status == 0 {
+      reason = "EOF"
+    } else {
+      let dialError = status == Exchange.refused ? "connection refused" : "no route to host"
+      reason = "dial tcp \(backend.address):\(backend.port): connect: \(dialError)"
+    }
+    let failure = Self.unreachable(reason)
     return HTTPResponse(
       503, headers: HTTPHeaders([("Content-Type", "application/json")]),
       body: Array(APIDocument.text(Response(.failure(failure)), types, isPretty: true).utf8))
@@ -65,7 +71,8 @@ struct PodProxy {
     Status(503, "ServiceUnavailable", "error trying to reach service: " + reason)
   }
 
-  /// Without a port, the first that a container declares. The names of a pod's ports are not looked up.
+  /// The address and port to connect to. The default port is the first one that a container
+  /// declares. Port names are not resolved.
   private func place(
     of pod: Object<Pod>
   ) throws(Status) -> (address: String, port: Int32, node: String) {
@@ -86,7 +93,8 @@ struct PodProxy {
 }
 
 extension System {
-  /// The answer of the pod, Service or node that a request has found to the path behind `…/proxy`; nil for other paths.
+  /// Fetches the path after `…/proxy` from the pod, Service or node in `response`; nil if the path
+  /// is not a proxy path.
   package mutating func proxiedPage(_ path: ResourcePath, _ response: Response) throws(Halt) -> (
     status: Int, body: [UInt8]
   )? {
@@ -97,7 +105,7 @@ extension System {
     return (answer.status, answer.body)
   }
 
-  /// The node that the API server runs on; nil where it runs out of sight.
+  /// The node of the active API server; nil if the control plane is external.
   fileprivate var apiServerNode: String? { world.controlPlaneNode }
 
   /// A random ready pod behind a Service's port, which is matched by its number or its exact name (`ResourceLocation`).
@@ -108,10 +116,10 @@ extension System {
       throw .badRequest("the resource cannot be proxied to")
     }
     let number = Int64(target.port)
-    let wanted = service.spec.ports.first {
+    let servicePort = service.spec.ports.first {
       number == nil ? $0.name == target.port : Int64($0.port) == number
     }
-    if let number, wanted == nil {
+    if let number, servicePort == nil {
       throw Status(
         503, "ServiceUnavailable",
         "no service port \(number) found for service \(quoted(service.name))")
@@ -119,7 +127,7 @@ extension System {
     let draw: Int = uniqueBytes(for: "proxy").prefix(3).reduce(0) { $0 << 8 | Int($1) }
     let world = world
     let answer = tape.perform(at: {
-      let ready = wanted.map { world.slices(of: service).ready(on: $0) } ?? []
+      let ready = servicePort.map { world.slices(of: service).ready(on: $0) } ?? []
       if !ready.isEmpty {
         let pod = ready[draw % ready.count]
         return .names([pod.address, String(pod.port), pod.node])

@@ -14,7 +14,7 @@ package struct ProxyFilter: Hashable, Sendable {
     rejectedMethods = withoutMethods
   }
 
-  /// The first expression that cannot be read, with the reason.
+  /// The error for the first invalid regular expression, if any.
   package var problem: String? {
     for text in acceptedPaths + rejectedPaths + acceptedHosts + rejectedMethods {
       do throws(Expression.Failure) { _ = try Regex(text, .perl) } catch {
@@ -24,16 +24,16 @@ package struct ProxyFilter: Hashable, Sendable {
     return nil
   }
 
-  /// True for a request that may go on to the API server; the host may come with its port.
+  /// True if a request may pass to the API server. `host` may include a port.
   func accepts(_ method: String, _ target: String, host: String) -> Bool {
     let path = String(target.prefix { $0 != "?" })
     var name = host
     if !name.hasSuffix("]"), let colon = name.lastIndex(of: ":") { name = String(name[..<colon]) }
-    return !Self.fits(path, rejectedPaths) && !Self.fits(method, rejectedMethods)
-      && Self.fits(path, acceptedPaths) && Self.fits(name, acceptedHosts)
+    return !Self.matches(path, rejectedPaths) && !Self.matches(method, rejectedMethods)
+      && Self.matches(path, acceptedPaths) && Self.matches(name, acceptedHosts)
   }
 
-  private static func fits(_ text: String, _ expressions: [String]) -> Bool {
+  private static func matches(_ text: String, _ expressions: [String]) -> Bool {
     expressions.contains { (try? Regex($0, .perl))?.captures(in: text) != nil }
   }
 }

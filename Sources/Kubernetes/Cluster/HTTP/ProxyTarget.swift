@@ -2,18 +2,18 @@
 struct ProxyTarget {
   let text: String
   let name: String
-  /// A number or a name; empty where there is none.
+  /// A number or a name; empty if there is none.
   let port: String
   let isSecure: Bool
   let isValid: Bool
 
   init(_ text: String) {
-    var words: [Substring] = text.split(separator: ":", omittingEmptySubsequences: false)
-    let scheme: Substring = words.count == 3 ? words.removeFirst() : ""
+    var parts: [Substring] = text.split(separator: ":", omittingEmptySubsequences: false)
+    let scheme: Substring = parts.count == 3 ? parts.removeFirst() : ""
     self.text = text
-    name = String(words.first ?? "")
-    port = words.count == 2 ? String(words[1]) : ""
+    name = String(parts.first ?? "")
+    port = parts.count == 2 ? String(parts[1]) : ""
     isSecure = scheme == "https"
-    isValid = words.count <= 2 && !name.isEmpty && ["", "http", "https"].contains(scheme)
+    isValid = parts.count <= 2 && !name.isEmpty && ["", "http", "https"].contains(scheme)
   }
 }

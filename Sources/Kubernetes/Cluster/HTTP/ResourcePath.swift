@@ -3,7 +3,8 @@ import Resources
 import Servers
 import Tree
 
-/// A path of the API server as clients write it: `/apis/apps/v1/namespaces/shop/deployments/web/scale?dryRun=All`.
+/// Parses the path and query of an API request, such as
+/// `/apis/apps/v1/namespaces/shop/deployments/web/scale?dryRun=All`.
 package struct ResourcePath {
   package let target: String
   /// The parts of the path, decoded.
@@ -16,6 +17,7 @@ package struct ResourcePath {
     self.target = target
     let halves = target.split(separator: "?", maxSplits: 1).map(String.init)
     var parts = (halves.first ?? "").split(separator: "/").map { URLPath.decoded(String($0)) }
+    // The group and version take two segments in `/api/v1` and three in `/apis/GROUP/VERSION`.
     let start: Int = parts.first == "api" ? 2 : 3
     hasWatchPrefix = parts.count > start + 1 && parts[start] == "watch"
     if hasWatchPrefix { parts.remove(at: start) }
@@ -32,39 +34,42 @@ package struct ResourcePath {
     options.first { $0.name == name }?.value
   }
 
-  /// The path behind `…/proxy`; nil for any other.
+  /// The path and query after `…/proxy`; nil if this is not a proxy path.
   package var proxied: String? {
-    guard let place = parts.firstIndex(of: "proxy"), place >= 4, place == resourcePlace + 2 else {
+    guard let proxyIndex = parts.firstIndex(of: "proxy"), proxyIndex >= 4,
+      proxyIndex == resourceIndex + 2
+    else {
       return nil
     }
     let query = target.split(separator: "?", maxSplits: 1).dropFirst().first.map { "?" + $0 } ?? ""
     let isFolder = target.split(separator: "?").first?.hasSuffix("/") ?? false
-    let rest = parts[(place + 1)...].joined(separator: "/")
+    let rest = parts[(proxyIndex + 1)...].joined(separator: "/")
     return "/" + rest + (isFolder && !rest.isEmpty ? "/" : "") + query
   }
 
   /// The target of a path that is `proxied`.
-  var proxyTarget: ProxyTarget { ProxyTarget(parts[resourcePlace + 1]) }
+  var proxyTarget: ProxyTarget { ProxyTarget(parts[resourceIndex + 1]) }
 
   /// The kind and key of the pod or Service that a path proxies to.
   var proxiedObject: (kind: Int, key: ObjectKey)? {
-    guard proxied != nil, let kind = Catalog.index(parts[resourcePlace]) else { return nil }
-    return (kind, ObjectKey(parts[resourcePlace - 1], proxyTarget.name))
+    guard proxied != nil, let kind = Catalog.index(parts[resourceIndex]) else { return nil }
+    return (kind, ObjectKey(parts[resourceIndex - 1], proxyTarget.name))
   }
 
-  /// The note for a standard endpoint that the model lacks.
+  /// The note for a standard endpoint that is not simulated.
   package var limitation: Limitation? {
     PathLimitations.endpoint("/" + parts.joined(separator: "/"))
   }
 
-  /// Where the resource's name stands among the parts.
-  private var resourcePlace: Int {
+  /// The index in `parts` of the resource's plural name.
+  private var resourceIndex: Int {
     let start = parts.first == "api" ? 2 : 3
     return parts.count > start + 2 && parts[start] == "namespaces"
       && !["status", "finalize"].contains(parts[start + 2]) ? start + 2 : start
   }
 
-  /// The request that a method makes of it; nil where the server has no such resource.
+  /// Builds the API request for an HTTP method and a content `type`; nil if the server has no such
+  /// resource.
   package func request(
     _ method: String, body: Value? = nil, type: String = "", _ types: [any KindType]
   ) throws(Status) -> Request? {
@@ -80,11 +85,11 @@ package struct ResourcePath {
       return request
     }
     let group = start == 3 ? parts[1] : ""
-    let place = resourcePlace
+    let index = resourceIndex
     let version: String = group + "/" + parts[start - 1]
     let found = types.firstIndex {
       let resource = $0.resource
-      return resource.plural == parts[place] && resource.group == group
+      return resource.plural == parts[index] && resource.group == group
         && (resource.version == parts[start - 1] || OlderVersion.served.contains(version))
     }
     guard let kind = found else {
@@ -95,10 +100,10 @@ package struct ResourcePath {
       return request
     }
     var request = Request(
-      try verb(method, isNamed: parts.count > place + 1), kind,
-      namespace: place > start ? parts[start + 1] : "",
-      name: parts.count > place + 1 ? parts[place + 1] : "")
-    request.subresource = parts.count > place + 2 ? parts[place + 2] : ""
+      try verb(method, isNamed: parts.count > index + 1), kind,
+      namespace: index > start ? parts[start + 1] : "",
+      name: parts.count > index + 1 ? parts[index + 1] : "")
+    request.subresource = parts.count > index + 2 ? parts[index + 2] : ""
     if request.subresource == "proxy" {
       guard proxyTarget.isValid else {
         throw .badRequest(
@@ -108,8 +113,8 @@ package struct ResourcePath {
     }
     if OlderVersion.served.contains(version) { request.apiVersion = version }
     if let body { request.body = .tree(body) }
-    take(type, into: &request)
-    if request.verb == .watch { try takeWatchOptions(into: &request) }
+    applyOptions(contentType: type, to: &request)
+    if request.verb == .watch { try applyWatchOptions(to: &request) }
     if method == "DELETE", request.subresource.isEmpty {
       request.body = .none
       try DeleteOptions(body: body, contentType: type, query: self).apply(
@@ -124,8 +129,10 @@ package struct ResourcePath {
   private func verb(_ method: String, isNamed: Bool) throws(Status) -> RequestVerb {
     switch method {
     case "GET", "HEAD":
+      if hasWatchPrefix { return .watch }
+      if isNamed { return .get }
       let watches: Bool = !["0", "false"].contains(self[option: "watch"]?.lowercased() ?? "0")
-      return hasWatchPrefix ? .watch : isNamed ? .get : watches ? .watch : .list
+      return watches ? .watch : .list
     case "POST": return .create
     case "PUT": return .update
     case "PATCH": return .patch
@@ -136,7 +143,7 @@ package struct ResourcePath {
     }
   }
 
-  private func takeWatchOptions(into request: inout Request) throws(Status) {
+  private func applyWatchOptions(to request: inout Request) throws(Status) {
     if let text = self[option: "timeoutSeconds"], Int64(text) == nil {
       throw .badRequest("strconv.ParseInt: parsing \(quoted(text)): invalid syntax")
     }
@@ -148,20 +155,21 @@ package struct ResourcePath {
       "resourceVersion: Invalid value: \(text): strconv.ParseUint: parsing \(text): invalid syntax")
   }
 
-  private func take(_ type: String, into request: inout Request) {
+  private func applyOptions(contentType: String, to request: inout Request) {
     if let text = self[option: "labelSelector"] { request.labelSelector = text }
     if let text = self[option: "fieldSelector"] { request.fieldSelector = text }
     if self[option: "dryRun"] == "All" { request.isDryRun = true }
     if self[option: "force"] == "true" { request.force = true }
     if let name = self[option: "fieldManager"] { request.manager = name }
-    if let text = self[option: "fieldValidation"], let way = FieldValidation(rawValue: text) {
-      request.fieldValidation = way
+    if let text = self[option: "fieldValidation"], let validation = FieldValidation(rawValue: text)
+    {
+      request.fieldValidation = validation
     }
     guard request.verb == .patch else { return }
-    let kinds: [String: PatchType] = [
+    let patchTypes: [String: PatchType] = [
       "application/json-patch+json": .json, "application/merge-patch+json": .merge,
       "application/apply-patch+yaml": .apply,
     ]
-    request.patchType = kinds[type] ?? .strategic
+    request.patchType = patchTypes[contentType] ?? .strategic
   }
 }

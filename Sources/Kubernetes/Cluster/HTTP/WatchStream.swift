@@ -35,8 +35,10 @@ package struct WatchStream {
       guard let status = expiry.take() else { return nil }
       event = (.error, .failure(status))
     } else {
-      guard let notice = try system.nextEvent(watch, until: end, for: .changes) else { return nil }
-      event = (notice.type, .record(OlderVersion.view(of: notice.record, in: version)))
+      guard let watchEvent = try system.nextEvent(watch, until: end, for: .changes) else {
+        return nil
+      }
+      event = (watchEvent.type, .record(OlderVersion.view(of: watchEvent.record, in: version)))
     }
     let object: String = APIDocument.text(
       Response(event.body), system.kinds(), release: system.serverRelease(), indent: 0)

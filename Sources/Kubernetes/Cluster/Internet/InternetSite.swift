@@ -6,7 +6,7 @@ import Sites
 enum InternetSite {
   enum Reply {
     case response(HTTPResponse)
-    /// The real site may have this URL, but the model has no copy.
+    /// The real site may have this URL, but the simulation has no copy.
     case unsimulated(url: String)
   }
 
@@ -14,15 +14,18 @@ enum InternetSite {
   static func reply(to request: HTTPRequest, defaultHost: String, isSecure: Bool, own: OwnPages)
     -> Reply
   {
-    let named = String((request.headers["Host"] ?? "").prefix { $0 != ":" })
-    if let text = own[named + request.target] {
+    let requestedHost = String((request.headers["Host"] ?? "").prefix { $0 != ":" })
+    if let text = own[requestedHost + request.target] {
       return page(200, text, type: "text/plain; charset=utf-8")
     }
-    if OutsideHosts.address(of: named) == nil, own.hosts.contains(OutsideHosts.canonical(named)) {
-      return .unsimulated(url: (isSecure ? "https://" : "http://") + named + request.target)
+    if OutsideHosts.address(of: requestedHost) == nil,
+      own.hosts.contains(OutsideHosts.canonical(requestedHost))
+    {
+      return .unsimulated(url: (isSecure ? "https://" : "http://") + requestedHost + request.target)
     }
     let host: String =
-      OutsideHosts.address(of: named) == nil ? defaultHost : OutsideHosts.canonical(named)
+      OutsideHosts.address(of: requestedHost) == nil
+      ? defaultHost : OutsideHosts.canonical(requestedHost)
     let url: String = (isSecure ? "https://" : "http://") + host + request.target
     let path: Substring = request.target.prefix { $0 != "?" }
     let answer: Sites.Answer = Sites.get(url)

@@ -25,7 +25,7 @@ extension System {
 
   /// The error of Go's HTTP client if it cannot connect to a URL's host.
   ///
-  /// Nil also for a host that the model lacks and the internet may have, which needs a note instead.
+  /// Also nil for a public host that is not simulated, which needs a note instead.
   package mutating func goDialError(for url: String) throws(Halt) -> String? {
     try dial(url).map { $0.failure.goText(host: $0.host, port: $0.port) }
   }

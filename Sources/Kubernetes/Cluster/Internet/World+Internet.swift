@@ -8,24 +8,24 @@ import TLS
 
 // Routes requests to the simulated internet.
 extension World {
-  /// The hosts that only the world's own pages have.
+  /// The hosts that exist only in this world's `pages`.
   var ownHosts: [String] { pages.hosts.filter { OutsideHosts.address(of: $0) == nil } }
 
   /// Responds to a request to an internet host; false if the request is for something else.
-  mutating func serveInternet(_ question: ServiceRequest, cause: EventID?) -> Bool {
-    guard let host = OutsideHosts.name(of: question.request.local), let fabric = network?.fabric,
-      fabric.machine(named: question.request.host) == fabric.router
+  mutating func serveInternet(_ incoming: ServiceRequest, cause: EventID?) -> Bool {
+    guard let host = OutsideHosts.name(of: incoming.request.local), let fabric = network?.fabric,
+      fabric.machine(named: incoming.request.host) == fabric.router
     else { return false }
-    let isSecure: Bool = question.request.localPort == 443
+    let isSecure: Bool = incoming.request.localPort == 443
     let ownHosts: [String] = ownHosts
-    let opened: TLSTermination.Opened = open(question) { _, _ in
+    let opened: TLSTermination.Opened = open(incoming) { _, _ in
       isSecure ? PublicAuthority.identity(adding: ownHosts).map { .identity($0) } ?? .open : .open
     }
     switch opened {
     case .incomplete: break
     case .reply(let bytes, let session, let closes):
-      reply(bytes, to: question, closes: closes, session: session, cause: cause)
-    case .request(let content, var session, let before):
+      reply(bytes, to: incoming, closes: closes, session: session, cause: cause)
+    case .request(let content, var session, let handshakeBytes):
       let reading: HTTPRequest.Reading = HTTPRequest.read(content)
       if reading == .incomplete { break }
       var bytes: [UInt8] = HTTPResponse(400).bytes()
@@ -46,7 +46,7 @@ extension World {
       }
       bytes = session?.seal(bytes) ?? bytes
       bytes += session?.farewell() ?? []
-      reply(before + bytes, to: question, closes: true, session: session, cause: cause)
+      reply(handshakeBytes + bytes, to: incoming, closes: true, session: session, cause: cause)
     }
     return true
   }
@@ -60,13 +60,14 @@ extension World {
     else { return }
     changeFabric(cause: cause) { $0.addOutsideHosts(behind: router) }
     if place == .workstation { joinLAN(Place.workstationName, cause: cause) }
-    guard let space = networkNamespace(at: place) else { return }
+    guard let namespace = networkNamespace(at: place) else { return }
     network?.change {
-      $0.setFile("/etc/resolv.conf", ResolverFile.ofMachine(server: "8.8.8.8"), in: space)
+      $0.setFile("/etc/resolv.conf", ResolverFile.ofMachine(server: "8.8.8.8"), in: namespace)
     }
   }
 
-  /// Reports a tool's note, unless it takes a name in one of the cluster's namespaces for an internet host.
+  /// Reports a network tool's note, unless the note mistakes a name in one of the cluster's
+  /// namespaces for an internet host.
   mutating func report(toolNote note: Limitation) {
     if let domain = NetworkToolLimitations.domain(in: note),
       api.store.get(Catalog.namespaces, ObjectKey("", domain)) != nil
@@ -95,12 +96,12 @@ extension World {
     }
     copy.network?.owners = [:]
     let arguments: [String] = [ConnectionFailure.tool.name, host, "\(port)"]
-    guard let space = copy.prepareNetwork(for: arguments, at: place, cause: nil) else {
+    guard let namespace = copy.prepareNetwork(for: arguments, at: place, cause: nil) else {
       return (ConnectionFailure.noNetwork, 0)
     }
     var id: ProcessID?
     copy.changeFabric(cause: nil) {
-      id = $0.start(ConnectionFailure.tool, arguments: arguments, in: space)
+      id = $0.start(ConnectionFailure.tool, arguments: arguments, in: namespace)
     }
     for _ in 0..<Self.mostConnectionEvents {
       guard let process = id.flatMap({ copy.network?.fabric.processes[$0.number] }) else { break }

@@ -3,7 +3,7 @@ import Resources
 import Wire
 
 extension ClusterNames.Service {
-  /// A Service as CoreDNS keeps it.
+  /// Builds CoreDNS's view of a Service.
   init(_ service: Object<Service>, _ slices: [Object<EndpointSlice>]) {
     self.init(service.name, in: service.namespace)
     if service.spec.type == "ExternalName" {

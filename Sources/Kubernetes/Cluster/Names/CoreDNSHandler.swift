@@ -14,8 +14,8 @@ enum CoreDNSHandler {
     _ datagram: ServiceRequest, at place: ProcessContext.Place, port: UInt16, cause: EventID?,
     _ env: inout some ConnectionEnvironment
   ) -> Bool {
-    guard let before = env.coreDNS(at: place) else { return false }
-    if before.isReloadDue(at: env.now.unixSeconds) {
+    guard let coreDNS = env.coreDNS(at: place) else { return false }
+    if coreDNS.isReloadDue(at: env.now.unixSeconds) {
       let request = ServerRequest(port: port, peer: "", bytes: [])
       _ = ServerRunner.ask(place, request, cause: cause, &env)
     }

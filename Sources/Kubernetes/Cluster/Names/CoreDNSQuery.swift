@@ -3,7 +3,8 @@ import Servers
 import Tree
 import Wire
 
-/// One query on its way through the plugins of a CoreDNS server block, in the order of `plugin.cfg`.
+/// One query passing through the plugins of a CoreDNS server block, in the order of `plugin.cfg`.
+/// Each plugin's function returns nil to pass the query to the next plugin.
 struct CoreDNSQuery<Source: EndpointSource> {
   let env: Source
   /// The container that runs this CoreDNS.
@@ -92,7 +93,7 @@ struct CoreDNSQuery<Source: EndpointSource> {
     if !zone.hasSuffix(".arpa") {
       inner.name = question.name.dropLast(zone.count) + ClusterNames.zone
     }
-    // The records rotate with the query's ID, which stands for the `loadbalance` plugin.
+    // The records rotate with the query's ID, which simulates the `loadbalance` plugin.
     if !server.shufflesAnswers { inner.identifier = 0 }
     var answer = records(inner)
     let labels = Array(inner.name.split(separator: ".").dropLast(2).suffix(2))
@@ -125,7 +126,12 @@ struct CoreDNSQuery<Source: EndpointSource> {
       isWithin([$0.zone], question) && !isWithin($0.exceptions, question)
     }
     guard let forward else {
-      let last = server.forwards.isEmpty ? (server.detectsLoops ? "loop" : "kubernetes") : "forward"
+      let last: String
+      if !server.forwards.isEmpty {
+        last = "forward"
+      } else {
+        last = server.detectsLoops ? "loop" : "kubernetes"
+      }
       error = "plugin/\(last): no next plugin found"
       return question.failure(.serverFailure)
     }
@@ -146,11 +152,11 @@ struct CoreDNSQuery<Source: EndpointSource> {
           env: env, place: target.place, server: block, records: records, hops: hops + 1)
         return next.answer(question)
       }
-      let own = env.container(at: place)?.worker.address ?? "127.0.0.1"
+      let localAddress = env.container(at: place)?.worker.address ?? "127.0.0.1"
       hasTimedOut = target != nil || !address.hasPrefix("127.")
       let reason = hasTimedOut ? "i/o timeout" : "read: connection refused"
       let source = 32_768 + Int(question.identifier) % 28_000
-      error = "read udp \(own):\(source)->\(address):\(port): \(reason)"
+      error = "read udp \(localAddress):\(source)->\(address):\(port): \(reason)"
     }
     return question.failure(.serverFailure)
   }

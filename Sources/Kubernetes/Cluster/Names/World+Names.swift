@@ -3,7 +3,7 @@ import Machines
 import Resources
 import Wire
 
-// Routes lookups to the resolver files of machines and containers.
+// The DNS configuration and resolver files of machines and containers.
 extension World {
   /// True for a cluster that was set up without a name server.
   package var lacksClusterDNS: Bool { lacksCoreDNS && !hasHostedDNS }
@@ -34,13 +34,14 @@ extension World {
       .flatMap { HostsFile.address(of: name, in: $0.text) }
   }
 
-  /// The files by which programs of a place find names.
+  /// The name resolution files of a place, such as `/etc/hosts` and `/etc/resolv.conf`.
   func nameFiles(at place: ProcessContext.Place) -> [(path: String, text: String)] {
     if isLaboratory { return [] }
     return containerPlace(for: place).map { fileView(at: $0).nameFiles(files) } ?? []
   }
 
-  /// `on POD` means the network of the pod, which its first container stands for. Nil if the pod is gone.
+  /// Maps the place of `on POD` to the pod's first container, which has the pod's network. Returns
+  /// other places unchanged, and nil if the pod is gone.
   package func containerPlace(for place: Place) -> Place? {
     guard case .host(let name) = place, let slash = name.firstIndex(of: "/") else { return place }
     let key = ObjectKey(String(name[..<slash]), String(name[name.index(after: slash)...]))

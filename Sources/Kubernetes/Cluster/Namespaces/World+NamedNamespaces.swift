@@ -15,12 +15,12 @@ extension Place {
 }
 
 extension World {
-  /// The hand-made namespaces that a word can mean: `NAME@MACHINE`, or `NAME` on any machine.
-  package func namespaces(named word: String) -> [NamedNamespace] {
-    (network?.fabric.handMadeNamespaces ?? []).filter { $0.key == word || $0.name == word }
+  /// The namespaces from `ip netns add` that match `NAME@MACHINE`, or `NAME` on any machine.
+  package func namespaces(named name: String) -> [NamedNamespace] {
+    (network?.fabric.handMadeNamespaces ?? []).filter { $0.key == name || $0.name == name }
   }
 
-  /// A file in `/etc/netns/NAME` takes the place of the one in `/etc`.
+  /// The files in `/etc` that `ip netns exec` replaces with those in `/etc/netns/NAME`.
   private func replacedFiles(in place: Place, _ view: FileView) -> [(path: String, source: String)]
   {
     guard let name = networkNamespace(at: place).flatMap({ network?.fabric.space($0).ownName })
@@ -32,13 +32,13 @@ extension World {
   }
 
   /// A machine's mounts as `ip netns exec` changes them: `/sys` shows the namespace's devices.
-  func mounts(_ own: [Mount], inNamespace place: Place, on machine: Place) -> [Mount] {
+  func mounts(_ machineMounts: [Mount], inNamespace place: Place, on machine: Place) -> [Mount] {
     let shared = Shared(wrappedValue: self)
-    var mounts: [Mount] = own.map {
+    var mounts: [Mount] = machineMounts.map {
       $0.point == "/sys" ? MachineFiles.sysfs(at: place, shared) : $0
     }
-    guard let root = own.first(where: { $0.point == "/" }) else { return mounts }
-    for (path, source) in replacedFiles(in: place, FileView(own)) {
+    guard let root = machineMounts.first(where: { $0.point == "/" }) else { return mounts }
+    for (path, source) in replacedFiles(in: place, FileView(machineMounts)) {
       var mount: Mount = root
       mount.point = path
       mount.folder = source
@@ -52,18 +52,19 @@ extension World {
     at place: Place, on machine: Place, for arguments: [String], cause: EventID?
   ) -> NamespaceID? {
     guard let root = prepareNetwork(for: arguments, at: machine, cause: cause),
-      let space = networkNamespace(at: place), let fabric = network?.fabric
+      let namespace = networkNamespace(at: place), let fabric = network?.fabric
     else { return nil }
     var texts: [(path: String, text: String)] = fabric.space(root).files
     let view: FileView = fileView(at: machine)
     for (path, source) in replacedFiles(in: place, view) {
       texts.append((path, (try? view.find(source, files))?.node.text ?? ""))
     }
-    for (path, text) in texts { network?.change { $0.setFile(path, text, in: space) } }
-    return space
+    for (path, text) in texts { network?.change { $0.setFile(path, text, in: namespace) } }
+    return namespace
   }
 
-  /// What a server sees of the namespace that it runs in; nil for any other place.
+  /// A named namespace described as a container, so that a server can run in it; nil for any other
+  /// place.
   func namespaceContainer(at place: Place) -> RuntimeContainer? {
     guard let machine = place.machineOfNamespace else { return nil }
     let address: IPv4Address? = networkNamespace(at: place).flatMap {
@@ -74,9 +75,9 @@ extension World {
   }
 
   /// The place and port of a server in a named namespace that a request has reached.
-  func namespaceServer(for question: ServiceRequest) -> (place: Place, port: UInt16)? {
-    let place = Place.host(question.request.host)
-    return place.machineOfNamespace == nil ? nil : (place, question.request.localPort)
+  func namespaceServer(for incoming: ServiceRequest) -> (place: Place, port: UInt16)? {
+    let place = Place.host(incoming.request.host)
+    return place.machineOfNamespace == nil ? nil : (place, incoming.request.localPort)
   }
 }
 
@@ -90,7 +91,7 @@ extension System {
     return text.split(separator: "/").map(String.init)
   }
 
-  /// The place that stands for the network namespace with this name on the current machine.
+  /// The place for a named network namespace on the program's machine.
   package mutating func networkNamespace(named name: String) -> Place? {
     let key: String? = namedNamespaces.first { $0.name == name }?.key
     guard case .text(let key?) = tape.perform(at: { .text(key) }) else { return nil }

@@ -4,7 +4,7 @@ import Tree
 import Wire
 
 extension ProxyPort {
-  /// The ports of a Service with the endpoints of its slices; none where nothing is to be translated.
+  /// The ports of a Service with their endpoints; empty for a headless or ExternalName Service.
   package static func ports(
     of service: Object<Service>, _ slices: [Object<EndpointSlice>]
   ) -> [ProxyPort] {
@@ -12,20 +12,25 @@ extension ProxyPort {
       let address = IPv4Address(parsing: service.spec.clusterIP)
     else { return [] }
     return service.spec.ports.map { port in
-      let place = "\(service.namespace)/\(service.name)"
-      let name = port.name.isEmpty ? place : "\(place):\(port.name)"
-      let word = port.protocol.lowercased()
+      let serviceName = "\(service.namespace)/\(service.name)"
+      let name = port.name.isEmpty ? serviceName : "\(serviceName):\(port.name)"
+      let protocolName = port.protocol.lowercased()
       var found = ProxyPort(
-        name: name, identifier: ChainIdentifier.of(name + word), kind: kind(port.protocol),
+        name: name, identifier: ChainIdentifier.of(name + protocolName), kind: kind(port.protocol),
         address: address, port: UInt16(truncatingIfNeeded: port.port))
       found.open(service.body, port)
-      found.endpoints = endpoints(slices, port) { ChainIdentifier.of(name + word + $0) }
+      found.endpoints = endpoints(slices, port) { ChainIdentifier.of(name + protocolName + $0) }
       return found
     }
   }
 
+  /// The IP protocol number for a Service port's protocol.
   static func kind(_ name: String) -> UInt8 {
-    name == "UDP" ? IPv4.udp : name == "SCTP" ? 132 : IPv4.tcp
+    switch name {
+    case "UDP": IPv4.udp
+    case "SCTP": 132
+    default: IPv4.tcp
+    }
   }
 
   /// Sets the port's external access and session affinity.
@@ -47,12 +52,12 @@ extension ProxyPort {
       healthCheckPort = UInt16(truncatingIfNeeded: check)
     }
     if spec.sessionAffinity == "ClientIP" {
-      let given = spec.rest["sessionAffinityConfig"]?["clientIP"]?["timeoutSeconds"]?.int
-      affinitySeconds = given.map { Int($0) } ?? 10_800
+      let timeout = spec.rest["sessionAffinityConfig"]?["clientIP"]?["timeoutSeconds"]?.int
+      affinitySeconds = timeout.map { Int($0) } ?? 10_800
     }
   }
 
-  /// Every address once, in the order of their texts (`endpointsMapFromEndpointInfo`).
+  /// The distinct endpoints of a port, sorted by `ADDRESS:PORT` (`endpointsMapFromEndpointInfo`).
   private static func endpoints(
     _ slices: [Object<EndpointSlice>], _ port: ServicePort, _ identifier: (String) -> String
   ) -> [ProxyEndpoint] {
@@ -67,17 +72,17 @@ extension ProxyPort {
           else { continue }
           let text = "\(address):\(number)"
           guard !found.contains(where: { $0.text == text }) else { continue }
-          var one = ProxyEndpoint(
+          var proxyEndpoint = ProxyEndpoint(
             address: address, port: UInt16(truncatingIfNeeded: number), identifier: identifier(text)
           )
-          one.node = endpoint.nodeName ?? ""
-          one.isReady = endpoint.conditions.ready ?? true
-          one.isServing = endpoint.conditions.serving ?? true
-          one.isTerminating = endpoint.conditions.terminating ?? false
-          one.zones = (endpoint.rest["hints"]?["forZones"]?.array ?? []).compactMap {
+          proxyEndpoint.node = endpoint.nodeName ?? ""
+          proxyEndpoint.isReady = endpoint.conditions.ready ?? true
+          proxyEndpoint.isServing = endpoint.conditions.serving ?? true
+          proxyEndpoint.isTerminating = endpoint.conditions.terminating ?? false
+          proxyEndpoint.zones = (endpoint.rest["hints"]?["forZones"]?.array ?? []).compactMap {
             $0["name"]?.string
           }
-          found.append(one)
+          found.append(proxyEndpoint)
         }
       }
     }

@@ -19,18 +19,18 @@ enum ProxyServer {
 
   /// Closes a Service's previous health check port on a node, and opens its new one.
   static func moveHealthCheck(
-    from old: UInt16?, to new: UInt16?, in space: NamespaceID, _ fabric: inout Fabric
+    from old: UInt16?, to new: UInt16?, in namespace: NamespaceID, _ fabric: inout Fabric
   ) {
-    if let old { fabric.stopServing(old, in: space) }
-    if let new { _ = fabric.listen(for: service, on: .any, new, in: space) }
+    if let old { fabric.stopServing(old, in: namespace) }
+    if let new { _ = fabric.listen(for: service, on: .any, new, in: namespace) }
   }
 
-  /// The answer of a node's kube-proxy; nil where the port is no Service's health check.
-  static func page(for question: ServiceRequest, healthChecks: [ObjectKey: UInt16], _ store: Store)
+  /// The response of a node's kube-proxy; nil if the port is not a Service's health check port.
+  static func page(for incoming: ServiceRequest, healthChecks: [ObjectKey: UInt16], _ store: Store)
     -> HTTPResponse?
   {
-    let node = question.request.host
-    let port = question.request.localPort
+    let node = incoming.request.host
+    let port = incoming.request.localPort
     let checks = healthChecks.filter { $0.value == port }.keys.sorted {
       $0.text.precedes($1.text)
     }
@@ -40,7 +40,7 @@ enum ProxyServer {
     return healthPage(of: service, on: node, store)
   }
 
-  /// Healthy is a node with an endpoint of its own (pkg/proxy/healthcheck/service_health.go).
+  /// A node is healthy if it has a ready local endpoint (pkg/proxy/healthcheck/service_health.go).
   private static func healthPage(
     of service: Object<Service>, on node: String, _ store: Store
   ) -> HTTPResponse {

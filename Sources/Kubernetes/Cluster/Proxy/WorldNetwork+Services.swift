@@ -5,7 +5,7 @@ import Wire
 
 // The Services as kube-proxy and CoreDNS see them, computed only when a packet or a user needs them.
 extension WorldNetwork {
-  /// All Services, when the network comes into being.
+  /// Installs kube-proxy's rules when the network is built, and marks every Service as changed.
   mutating func installProxies(podRange: String, _ store: Store) {
     let range = CIDR(parsing: podRange) ?? CIDR(IPv4Address(10, 244, 0, 0), 16)
     let common = ProxyNode(name: "", address: .any, clusterRange: range)
@@ -13,9 +13,9 @@ extension WorldNetwork {
     changedServices = store.tables[Catalog.services].sorted().map(\.key)
   }
 
-  /// Notes which Services commits since `place` concern.
-  mutating func noteServices(in store: Store, since place: Int) {
-    for index in place..<store.history.endIndex {
+  /// Marks the Services that the store's changes from a history index on affect.
+  mutating func noteServices(in store: Store, since historyIndex: Int) {
+    for index in historyIndex..<store.history.endIndex {
       let change = store.history[index]
       let record = change.record
       switch change.kind {

@@ -3,15 +3,15 @@ import TranscriptFormat
 
 /// The console's state after `advance`: still running, in need of input, or finished.
 package enum Advance: Sendable {
-  /// There is more to do; output may have come.
+  /// The line is still running. It may have printed output.
   case running
-  /// A program wants a file of the disk.
+  /// A program needs a file from the real disk. Respond with `supply(file:_:problem:)`.
   case wantsFile(String)
-  /// A program wants a text edited by the learner's own editor.
+  /// A program needs the learner's real editor. Respond with `supply(edited:problem:)`.
   case wantsEdit(Edit)
   /// A loop has polled for a long time. The next call continues it.
   case longWait(LongWait)
-  /// The program was ended for its work. The next call finishes the line.
+  /// The program exceeded its work budget and was ended. The next call finishes the line.
   case cutOff(Cutoff)
   /// The line is done.
   case finished

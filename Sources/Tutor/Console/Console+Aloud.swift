@@ -1,12 +1,13 @@
 import Messages
 
 extension Console {
-  /// A text of the tutor's own with words for its arrows, where it is read aloud.
+  /// In accessible mode, replaces the arrows and prompt signs in the tutor's output with words that
+  /// a screen reader can speak. Otherwise returns the text unchanged.
   package func aloud(_ text: String) -> String {
     guard settings.isAccessible else { return text }
     let nothing = Text("nothing", "无")[language]
-    return text.split(separator: "\n", omittingEmptySubsequences: false).map { whole in
-      var line = String(whole)
+    return text.split(separator: "\n", omittingEmptySubsequences: false).map { original in
+      var line = String(original)
       if line.hasPrefix("  $ ") {
         return Text("  the command ", "  命令 ")[language] + line.dropFirst(4)
       }

@@ -6,14 +6,14 @@ import Snapshots
 import Timeline
 import TranscriptFormat
 
-/// The world's clock and counters at the moment when a line was submitted.
+/// The world's clock and counters when a line was submitted, from which its budget is measured.
 struct LineStart: Sendable {
   var at = Instant.zero
   var events = 0
   var totalEffort = 0
-  /// The watches of the line that the console has stopped.
+  /// The purpose of each watch in this line that the console has stopped.
   var stoppedWatches: [WatchPurpose] = []
-  /// The line's process and the point before it, until `endedLines` has the line.
+  /// The line's process and the timeline position before it. Nil once the line is in `endedLines`.
   var foreground: (pid: Int, before: TimelinePosition)?
   /// The start of the last loop that was reported as a long wait, and the number of its reports.
   var longWaits: (loop: Instant, count: Int)?
@@ -28,8 +28,8 @@ struct LineStart: Sendable {
 
   private static let mostEvents: Int = 10_000_000
 
-  /// True when the line has used up its budget. The budget is counted in the model, so that a line ends at the same
-  /// point in every replay.
+  /// True when the line has used up its budget of simulated time, events or program steps. Real
+  /// time is never measured, so a line ends at the same point in every replay.
   func isOverBudget(in world: World, timeLimit: Milliseconds) -> Bool {
     // About a second's worth of program steps. A line may also list all pods once for each pod.
     let pods: Int = world.api.store.tables[Catalog.pods].count
@@ -45,7 +45,7 @@ struct LineStart: Sendable {
 }
 
 extension Console {
-  /// The share of a line that one call of `advance` handles. Ctrl-C takes effect between two calls.
+  /// The limits on one call of `advance`. Ctrl-C takes effect between two calls.
   struct Slice {
     let lastRound: Int
     /// The world's effort when the call began.
@@ -54,15 +54,16 @@ extension Console {
     func isSpent(in world: World) -> Bool { abs(world.totalEffort - effort) > 500_000 }
   }
 
+  /// Makes the next line end at the point that its transcript recorded. Used during a replay.
   package mutating func endLine(at cutoff: Cutoff?) { running.cutoff = cutoff }
 
   /// Reports a loop that has reached the polling limit, or ends it if it has no exit.
   mutating func reachPollingLimit(_ pid: Int) -> Advance {
     guard let poller = world.poller(for: pid), let poll = world.processes[poller].poll?.wrappedValue
     else { return endOverdue(pid) }
-    let count: Int = running.lineStart.longWaits.map { $0.loop == poll.start ? $0.count : 0 } ?? 0
-    if count == 0, running.cutoff == nil, !world.canLeaveLoop(poller) { return endOverdue(pid) }
-    running.lineStart.longWaits = (poll.start, count + 1)
+    let reports: Int = running.lineStart.longWaits.map { $0.loop == poll.start ? $0.count : 0 } ?? 0
+    if reports == 0, running.cutoff == nil, !world.canLeaveLoop(poller) { return endOverdue(pid) }
+    running.lineStart.longWaits = (poll.start, reports + 1)
     return .longWait(
       LongWait(
         loop: poll.source, seconds: (world.now - poll.start).count / 1000,
@@ -102,14 +103,15 @@ extension Console {
 }
 
 extension Cutoff {
-  /// Within the recorded second, the work decides.
+  /// True when a replayed line has reached this recorded point. The time was recorded in whole
+  /// seconds, so within that second the event count or the polling limit decides.
   func isReached(by pid: Int, from start: LineStart, in world: World) -> Bool {
     switch self {
     case .runLimit: return false
     case .line(let seconds, let events):
-      return ((world.now - start.at).count / 1000, world.journal.count - start.events) >= (
-        seconds, events
-      )
+      let elapsed: Int64 = (world.now - start.at).count / 1000
+      let handled: Int = world.journal.count - start.events
+      return (elapsed, handled) >= (seconds, events)
     case .loop(let source, let seconds):
       guard let poller = world.poller(for: pid),
         let poll = world.processes[poller].poll?.wrappedValue,

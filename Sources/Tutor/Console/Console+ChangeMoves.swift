@@ -5,7 +5,7 @@ import Resources
 import Snapshots
 import Timeline
 
-// Moves through time by visible changes.
+// Implements `forward`, `rewind` and `changes`, which work with visible changes instead of events.
 extension Console {
   /// True while `rewind` has left the console in the past.
   package var isRewound: Bool {
@@ -18,12 +18,12 @@ extension Console {
     debugger.changeCursor = nil
   }
 
-  /// Moves by a number of changes, back if it is negative, and describes the stop.
+  /// Moves by `distance` visible changes, backward if negative, and describes the change reached.
   mutating func move(byChanges distance: Int) -> Outcome {
     var cursor: ChangeCursor = snapshot.currentCursor
     while cursor.count + distance > cursor.log.changes.count, cursor.log.extend() {}
     let target: Int = min(max(0, cursor.count + distance), cursor.log.changes.count)
-    let isShort: Bool = target != cursor.count + distance
+    let isClamped: Bool = target != cursor.count + distance
     let minutes: Int64 = ChangeLog.horizon.count / 60_000
     let limit: Text =
       distance > 0
@@ -39,10 +39,10 @@ extension Console {
     timeline.go(to: isTip ? timeline.branch.tip : stop)
     cursor.count = target
     cursor.place = timeline.place
-    return Outcome(picture: snapshot.page(at: cursor), err: isShort ? limit[language] + "\n" : "")
+    return Outcome(picture: snapshot.page(at: cursor), err: isClamped ? limit[language] + "\n" : "")
   }
 
-  /// Points from `step` and `back` to the commands that skip heartbeats, once in a session.
+  /// After the session's first `step` or `back`, suggests the commands that skip internal events.
   mutating func suggestChanges() {
     guard !debugger.hasSuggestedChanges else { return }
     debugger.hasSuggestedChanges = true

@@ -2,13 +2,13 @@ import Cluster
 import Snapshots
 
 extension Console {
-  /// The folder walk that waits for a file from the real disk, if any.
+  /// The directory traversal, if any, that is waiting for this file from the real disk.
   package func walk(waitingFor path: String) -> DiskWalk? {
     if case .looking(let look) = running.activity { return look.world.walk(waitingFor: path) }
     return world.walk(waitingFor: path)
   }
 
-  /// Runs lines one after the other; files of the disk are out of reach.
+  /// Runs each line to its end, without access to the real disk, and discards the output.
   package mutating func type(_ lines: [String]) {
     for line in lines { _ = run(line) { Console.noDisk($0) } }
   }

@@ -3,6 +3,7 @@ import Snapshots
 import Timeline
 
 extension Console {
+  /// Records a finished line for `why`, and its API reads for the `fetched` check.
   mutating func remember(_ line: EndedLine, in world: World) {
     log(line, in: world)
     if !settings.isChecking, !settings.isSandbox {
@@ -42,7 +43,7 @@ extension Console {
 }
 
 extension EndedLine {
-  /// Its API requests that got a response.
+  /// The line's API requests that got a response, each with that response.
   func exchanges(in world: World) -> [(Request, Response)] {
     events.compactMap { number in
       guard let entry = world.journal[number],
@@ -55,7 +56,8 @@ extension EndedLine {
 }
 
 extension Request {
-  /// The path from the resource on, for a read that returned an object.
+  /// The request's path from the resource name onward, such as `pods?labelSelector=env`. Nil unless
+  /// the request is a get or a list that returned at least one object.
   fileprivate func target(answeredBy response: Response, in world: World) -> String? {
     switch response.body {
     case .list(let list) where list.records.isEmpty: return nil

@@ -3,12 +3,12 @@ import Messages
 import Snapshots
 
 extension Console {
-  /// Tells the learner why a lookup has failed, where the cluster has no CoreDNS.
+  /// Adds a hint after a failed DNS lookup if the cause is that this world has no CoreDNS pods.
   mutating func explainLookup(in output: some Sequence<Process.Piece>, of process: Process) {
     guard !settings.isChecking, world.lacksClusterDNS || world.policiesMissDNS,
       !process.line.contains("docker")
     else { return }
-    let start: Int = process.startedBy.flatMap(world.journal.number) ?? .max
+    let firstEvent: Int = process.startedBy.flatMap(world.journal.number) ?? .max
     let words: [Substring] = process.line.split(separator: " ")
     let lookup: SentRequest? = world.lastFailedLookup { sent in
       if words.contains("logs") {
@@ -16,7 +16,7 @@ extension Console {
           && sent.process.flatMap(world.process)?.role == .container
       }
       // `kubectl run` leaves the request to a container that it starts.
-      return sent.event >= start
+      return sent.event >= firstEvent
         && (sent.process == process.id
           || words.contains("run") && sent.pod.map { words.contains($0.name[...]) } == true)
     }

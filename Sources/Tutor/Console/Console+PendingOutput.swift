@@ -5,7 +5,7 @@ import Simulation
 import Timeline
 
 extension Console {
-  /// Enough for a response to reach its client.
+  /// How far to look ahead: enough time and events for a response to reach its client.
   private static let responseTime = Milliseconds(20)
   private static let responseEvents: Int = 200
 
@@ -16,7 +16,7 @@ extension Console {
     var copy: Timeline = timeline
     let latest: Instant = world.now + Self.responseTime
     var end: Int = taken
-    // Keeps the trial out of the log that `check` audits.
+    // A throwaway log keeps this trial run out of the log that `kubestep check` audits.
     _ = CommandLog.record {
       for _ in 0..<Self.responseEvents {
         guard let entry = copy.run(atMost: 1)?.last, entry.at <= latest,

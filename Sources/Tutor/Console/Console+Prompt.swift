@@ -5,13 +5,14 @@ import Shell
 import Timeline
 
 extension Console {
+  /// The subset of `settings` that all session types share: language, terminal and rules.
   package var surroundings: SessionSettings {
     get {
-      var around = SessionSettings(language: language, columns: settings.columns)
-      around.isTerminal = settings.isTerminal
-      around.isAccessible = settings.isAccessible
-      around.rules = settings.rules
-      return around
+      var shared = SessionSettings(language: language, columns: settings.columns)
+      shared.isTerminal = settings.isTerminal
+      shared.isAccessible = settings.isAccessible
+      shared.rules = settings.rules
+      return shared
     }
     set {
       language = newValue.language
@@ -22,12 +23,13 @@ extension Console {
     }
   }
 
+  /// The prompt text. It includes `@N` at a past event N, and `…` while the cluster is unsettled.
   package var prompt: String {
     let past = timeline.isInPast ? "@\(world.journal.count)" : ""
     let due = world.isSettled ? "" : "…"
     if let shell = shellPrompt { return timeline.isInPast ? past + " " + shell : shell }
-    let place: String? = visited.last.map { "root@\($0)\(past)\(due):\(folder(on: $0))# " }
-    return (isLookingBack ? pastMarker : "") + (place ?? "kubestep\(past)\(due)> ")
+    let sshPrompt: String? = visited.last.map { "root@\($0)\(past)\(due):\(folder(on: $0))# " }
+    return (isLookingBack ? pastMarker : "") + (sshPrompt ?? "kubestep\(past)\(due)> ")
   }
 
   package var pastMarker: String { language == .english ? "(past) " : "（过去）" }
@@ -35,15 +37,14 @@ extension Console {
   /// The prompt of the program that waits for input; nil when no program does.
   package var shellPrompt: String? { world.reader.flatMap { world.process($0)?.inputPrompt } }
 
-  /// The prompt of the shell or program that lines go to; nil at the learner's own machine.
+  /// The prompt of the interactive program or SSH session that gets input. Nil on the workstation.
   package var promptElsewhere: String? {
     shellPrompt ?? visited.last.map { "root@\($0):\(folder(on: $0))# " }
   }
 
-  /// The machine or nested shell that lines go to, and the machine's working directory.
+  /// Identifies the machine and nested shell that get input, with the machine's working directory.
   package var location: (place: String, folder: String) {
-    let machine = visited.last.map { ProcessContext.Place.host($0) } ?? .workstation
-    return ((visited.last ?? "") + (shellPrompt ?? ""), world.memory(at: machine).folder)
+    ((visited.last ?? "") + (shellPrompt ?? ""), world.memory(at: promptPlace).folder)
   }
 
   /// The working directory of an SSH session, as bash's prompt shows it.
@@ -52,13 +53,15 @@ extension Console {
     return folder == "/root" || folder.hasPrefix("/root/") ? "~" + folder.dropFirst(5) : folder
   }
 
+  /// The command that Ctrl-C at an empty prompt runs. It kills the newest job that would still be
+  /// in the foreground on a real machine.
   package var lineForInterrupt: String? {
-    let place = visited.last.map { ProcessContext.Place.host($0) } ?? .workstation
-    let jobs = world.memory(at: place).jobs
+    let jobs = world.memory(at: promptPlace).jobs
     let last = running.held.last { world.process($0)?.isRunning == true }
     return jobs.first { $0.pid == last }.map { "kill %\($0.number); wait %\($0.number)" }
   }
 
+  /// False if the line needs a continuation, as an open quote or a here-document does.
   package func isWhole(_ line: String) -> Bool {
     let words = line.split(separator: " ", maxSplits: 2).map(String.init)
     guard let first = words.first, Verbs.find(first, words, rules: settings.rules) == nil else {
@@ -66,9 +69,13 @@ extension Console {
     }
     return Shell.isComplete(line)
   }
+
+  /// True inside an SSH session, an interactive program or a trace that the learner started.
   package var isElsewhere: Bool {
     isAwayFromHome || world.reader != nil || debugger.traceWalk.map { !$0.isOfLesson } ?? false
   }
+
+  /// True when the learner has moved into the past and run nothing but read-only commands since.
   package var isLookingBack: Bool { debugger.isAtEvent && timeline.isInPast }
   package var eventCount: Int { world.journal.count }
   /// A fingerprint of what has been done to the world.
@@ -76,7 +83,7 @@ extension Console {
 }
 
 extension Timeline {
-  /// The digest of the world here.
+  /// The digest of the world at the current position.
   package mutating func digest() -> String {
     var copy = world
     return copy.updatedDigest()

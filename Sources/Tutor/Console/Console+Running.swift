@@ -21,18 +21,18 @@ extension Console {
         rememberForegroundLine()
         return .finished
       case .looking(let look):
-        if let wanted = advance(look) { return wanted }
+        if let result = advance(look) { return result }
       case .saving(let saving): return .wantsFile(saving.target)
       case .program(let pid):
-        if let wanted = advance(pid, slice) { return wanted }
+        if let result = advance(pid, slice) { return result }
       case .settling(let latest):
         if let path = world.fileWantedBehind {
-          if let wanted = give(path) { return wanted }
+          if let result = supplyOrRequest(path) { return result }
         } else {
           settle(latest, atBreaks: true, slice)
         }
       case .finishing(let latest): settle(latest, atBreaks: false, slice)
-      case .stepping(let left, let count): step(left, of: count)
+      case .stepping(let remaining, let count): step(remaining, of: count)
       case .travelling(let target, let arrival):
         let limit: Int = slice.lastRound - running.rounds + 1
         if let count = timeline.approach(target, atMost: limit, while: { !slice.isSpent(in: $1) }) {
@@ -46,6 +46,7 @@ extension Console {
     return .running
   }
 
+  /// Advances the foreground program. Returns nil unless the caller of `advance` must act.
   private mutating func advance(_ pid: Int, _ slice: Slice) -> Advance? {
     take(pid)
     let foreground = ForegroundProcess(
@@ -61,21 +62,20 @@ extension Console {
       }
     case .exited(let code):
       // A watch that the console stopped has not failed, unless it waited for a condition.
-      running.exit =
-        code == 130 && (running.lineStart.stoppedWatches.last ?? .condition) != .condition
-        ? 0 : code
+      let purpose: WatchPurpose = running.lineStart.stoppedWatches.last ?? .condition
+      running.exit = code == 130 && purpose != .condition ? 0 : code
       followJobs()
       returnToPrompt()
     case .readingInput:
-      // The prompt is the program's now; it may yet be ended before a line is typed.
+      // The program now owns the prompt. Keep following it, since it may end before the next line.
       leave(pid)
       running.exit = 0
       returnToPrompt()
-    case .needsFile(let path): return give(path)
+    case .needsFile(let path): return supplyOrRequest(path)
     case .needsEdit(let edit): return .wantsEdit(edit)
     case .serving(let isContainer):
       if !isContainer || !finishCommand(of: pid, canBecomeJob: true) {
-        keep(pid, isContainer: isContainer)
+        convertToJob(pid, isContainer: isContainer)
       }
     case .watchingInBackground: leave(pid)
     case .watchingObjects: followWatch(pid, worker: world.worker(of: pid))
@@ -100,7 +100,8 @@ extension Console {
   /// After this many watches, the next one ends its whole line, which may be an endless loop.
   private static let mostStoppedWatches: Int = 20
 
-  /// Ends a command that a real terminal would wait for until Ctrl-C, and says so.
+  /// Ends a command that would run until Ctrl-C on a real terminal, and prints `notice`. If
+  /// possible, only the command's watch is stopped, and the rest of the line continues.
   mutating func endForeground(_ pid: Int, worker: Int, saying notice: Text = Foreground.notice) {
     if settings.rules.finishesWaits, worker == pid, world.canStopWatch(pid),
       running.lineStart.stoppedWatches.count < Self.mostStoppedWatches
@@ -129,14 +130,14 @@ extension Console {
 
   /// Forgets a job that ended under `fg`, so that it is not reported again.
   private mutating func forget(job pid: Int) {
-    let place = visited.last.map { ProcessContext.Place.host($0) } ?? .workstation
+    let place: Place = promptPlace
     var session = timeline.world.memory(at: place)
     session.jobs.removeAll { $0.pid == pid }
     timeline.inject(.remember(session, place))
   }
 
   /// Supplies a disk file to the world; asks the driver for it if it has not been read yet.
-  private mutating func give(_ path: String) -> Advance? {
+  private mutating func supplyOrRequest(_ path: String) -> Advance? {
     guard let file = running.filesRead.first(where: { $0.path == path }) else {
       return .wantsFile(path)
     }
@@ -145,12 +146,12 @@ extension Console {
   }
 
   /// The most events that a verb replays in one call; longer jumps report their progress.
-  private static let shortJourney = 50_000
+  private static let maxEventsPerJump = 50_000
 
   /// Goes to a point on the branch: at once if it is near, else in slices so that the driver can show progress.
   mutating func travel(to target: TimelinePosition, _ arrival: RunningLine.Arrival) -> Outcome {
     timeline.turn(to: target)
-    guard target.events - timeline.world.journal.count <= Self.shortJourney else {
+    guard target.events - timeline.world.journal.count <= Self.maxEventsPerJump else {
       running.activity = .travelling(target, arrival)
       return Outcome()
     }
@@ -168,6 +169,8 @@ extension Console {
     }
   }
 
+  /// Handles events until no foreground event is due by `latest`.
+  /// - Parameter atBreaks: false to ignore breakpoints and watchpoints.
   private mutating func settle(_ latest: Instant, atBreaks: Bool, _ slice: Slice) {
     let isDue: (World) -> Bool = { $0.queue.nextForegroundInstant.map { $0 <= latest } ?? false }
     guard isDue(world) else { return running.activity = .idle }
@@ -181,6 +184,7 @@ extension Console {
     self.running.traffic = isIdle ? 0 : traffic
   }
 
+  /// Settling ends after this many consecutive events that only advance programs and packets.
   private static let mostTraffic = 5_000
 
   /// Handles events for the current round, and counts each one after the first as a further round.
@@ -201,12 +205,12 @@ extension Console {
     var isAtPause: Bool = false
     var reason: String?
     let events = timeline.run(atMost: limit) {
-      [left = running.left, pause = debugger.pause, stops = debugger.stops, language] entry, world
+      [jobs = running.left, pause = debugger.pause, stops = debugger.stops, language] entry, world
       in
       isAtPause = pause?.matches(entry, world) ?? false
       if atBreaks, !isAtPause { reason = stops.hit(by: entry, world, language) }
       return proceeds(entry, world) && !isAtPause && reason == nil
-        && left.allSatisfy { (world.process($0.pid)?.output.count ?? 0) == $0.taken }
+        && jobs.allSatisfy { (world.process($0.pid)?.output.count ?? 0) == $0.taken }
     }
     guard let events else { return 0 }
     takeLeft()
@@ -226,7 +230,8 @@ extension Console {
   /// True when time has stopped at `pause` and not resumed since.
   package var isPaused: Bool { running.paused != nil }
 
-  /// Goes on from where `pause` stopped time; with nothing to go on with, the cluster settles.
+  /// Resumes the program that `Debugger.pause` suspended. If there is none, lets the cluster
+  /// settle.
   package mutating func proceed() {
     let before = running.paused
     running.paused = nil
@@ -240,13 +245,13 @@ extension Console {
     running.taken = count
   }
 
-  /// Lets the cluster come to rest, as after a line.
+  /// Makes the following calls of `advance` run until the cluster settles, as after a line.
   package mutating func settle() {
     running.paused = nil
     running.activity = .settling(latest: timeline.world.now + Self.settlingTime)
   }
 
-  /// Takes over what the foreground program has printed.
+  /// Appends the foreground program's new output to the console's output.
   mutating func take(_ pid: Int) {
     if recollect(pid) { return }
     guard let process = timeline.world.process(pid), running.taken < process.output.count else {
@@ -259,18 +264,20 @@ extension Console {
     running.taken = process.output.count
   }
 
-  /// Gives the prompt back while a program runs on; what it prints is shown when time has gone so far.
+  /// Returns to the prompt while the program keeps running. Its further output appears as simulated
+  /// time advances.
   mutating func leave(_ pid: Int) {
     take(pid)
     running.left.append((pid, running.taken))
     running.activity = .idle
   }
 
-  /// Gives the prompt back while a program waits for connections, as a second terminal would; it becomes a job.
-  private mutating func keep(_ pid: Int, isContainer: Bool) {
+  /// Turns a program that runs until interrupted, such as a server, into a background job. The
+  /// learner can then keep typing, as if in a second terminal.
+  private mutating func convertToJob(_ pid: Int, isContainer: Bool) {
     let worker: Int = world.worker(of: pid)
     let line = timeline.world.process(worker)?.line ?? ""
-    let place = visited.last.map { ProcessContext.Place.host($0) } ?? .workstation
+    let place: Place = promptPlace
     var session = timeline.world.memory(at: place)
     if !session.jobs.contains(where: { $0.pid == worker }) {
       session.jobs.removeAll { timeline.world.process($0.pid)?.isRunning != true }
@@ -278,7 +285,7 @@ extension Console {
       session.jobs.append(ShellSession.Job(number: number, pid: worker, line: line))
       timeline.inject(.remember(session, place))
     }
-    // `fg` has nothing to wait for that comes by itself.
+    // The job never ends by itself, so the `fg` that waits for it is interrupted.
     if worker != pid { timeline.inject(.interrupt(process: pid)) }
     leave(pid)
     running.exit = 0
@@ -301,30 +308,33 @@ extension Console {
     returnToPrompt()
   }
 
-  /// Shows what the jobs of the prompt print, as it comes.
+  /// Starts to show the output of any job of the prompt's shell that is not followed yet.
   private mutating func followJobs() {
-    let place = visited.last.map { ProcessContext.Place.host($0) } ?? .workstation
-    for job in timeline.world.memory(at: place).jobs
+    for job in timeline.world.memory(at: promptPlace).jobs
     where !running.left.contains(where: { $0.pid == job.pid }) {
       running.left.append((job.pid, 0))
     }
     takeLeft()
   }
 
-  /// Takes over what programs have printed that run on; after a step back they print it once more.
+  /// Appends the background programs' new output to the console's output. After a move back in
+  /// time, output is shown again when the program prints it again.
   mutating func takeLeft() {
-    for place in running.left.indices {
-      let output = timeline.world.process(running.left[place].pid)?.output ?? PagedArray()
-      for piece in output.dropFirst(running.left[place].taken) {
+    for index in running.left.indices {
+      let output = timeline.world.process(running.left[index].pid)?.output ?? PagedArray()
+      for piece in output.dropFirst(running.left[index].taken) {
         running.pieces.append(PrintedText(piece.text, isError: piece.stream == .error))
       }
-      running.left[place].taken = output.count
+      running.left[index].taken = output.count
     }
   }
 
-  /// Runs what is under way to its end; `readFile` gives a file's text or the system's reason against it.
+  /// Runs the current activity to its end.
   ///
-  /// - Parameter isOverLimit: asked every 100 events. If it holds, the line stays unfinished, and the result is false.
+  /// - Parameters:
+  ///   - readFile: returns a disk file's contents, or nil and an error message.
+  ///   - isOverLimit: called every 100 events. If it returns true, the line is left unfinished.
+  /// - Returns: false if `isOverLimit` stopped the line.
   @discardableResult
   package mutating func finish(
     readFile: (String) -> (text: String?, problem: String), isOverLimit: ((Console) -> Bool)? = nil
@@ -342,7 +352,7 @@ extension Console {
     }
   }
 
-  /// A whole line with its output in one piece.
+  /// Submits a line, runs it to its end and returns all of its output.
   package mutating func run(
     _ line: String, readFile: (String) -> (text: String?, problem: String)
   ) -> Outcome {

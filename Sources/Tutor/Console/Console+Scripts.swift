@@ -13,17 +13,18 @@ package struct ScriptResult: Sendable {
   /// Standard output and standard error, since the script last cleared the screen.
   package let output: String
   package let errors: String
-  /// What it used that is not simulated.
+  /// The features that the script used and that are not simulated.
   package let limitations: [Limitation]
 
   package var notes: [Text] { limitations.map(\.note) }
 }
 
 extension Console {
+  /// Where a lesson's script runs.
   package enum ScriptMode: Sendable {
     /// In a new shell, which is ended at the time limit.
     case separate
-    /// In a new shell, which goes on after the time limit.
+    /// In a new shell, which keeps running after the time limit.
     case background
     /// In the prompt's shell, which keeps its folder, variables, aliases and functions.
     case foreground
@@ -35,21 +36,23 @@ extension Console {
   /// True inside an SSH session that the learner opened.
   package var isAwayFromHome: Bool { visited.count > (settings.homeHost == nil ? 0 : 1) }
 
+  /// Closes every SSH session that the learner opened.
   package mutating func returnHome() { visited = settings.homeHost.map { [$0] } ?? [] }
 
   /// Puts files on the prompt's machine, as if they had always been there.
   package mutating func place(files: [(path: String, text: String, isExecutable: Bool)]) {
     guard !files.isEmpty else { return }
     var world: World = world
-    let (home, owner): (String, Int64) =
-      settings.homeHost == nil ? (ShellSession.home, 1000) : ("/root", 0)
+    let isWorkstation: Bool = settings.homeHost == nil
+    let home: String = isWorkstation ? ShellSession.home : "/root"
+    let owner: Int64 = isWorkstation ? 1000 : 0
 
     for file in files {
       var node = FileNode(
         .text(file.text), user: owner, group: owner, changed: world.now.unixSeconds)
       if file.isExecutable { node.mode = 0o755 }
       var path: String = FilePath.absolute(file.path, in: home)
-      // On a node, /var/run is a link.
+      // On a node, /var/run is a symbolic link to /run.
       if settings.homeHost != nil, path.hasPrefix("/var/run/") { path.removeFirst(4) }
       world.files[homeDisk, path] = .node(node)
     }
@@ -100,6 +103,7 @@ extension Console {
       wait(for: pid)
     }
     let process = world.process(pid)
+    // The console reports an exhausted budget with the exit code of `timeout`.
     let wasEnded = running.exit == 124
     if mode == .foreground {
       session.folder = after.folder
@@ -118,8 +122,13 @@ extension Console {
         output.split(separator: Shell.clearing, omittingEmptySubsequences: false).last ?? ""),
       errors: process?.text(.error) ?? "",
       limitations: world.limitations.entries.filter { !$0.isAdvice })
-    (settings, visited, running.notes, debugger) = before
-    (running.pieces, running.exit, running.left) = ([], 0, Array(running.left.prefix(jobs)))
+    settings = before.settings
+    visited = before.visited
+    running.notes = before.notes
+    debugger = before.debugger
+    running.pieces = []
+    running.exit = 0
+    running.left = Array(running.left.prefix(jobs))
     running.notes.position = 0
     fresh = world
     fresh.files.forget(path, of: homeDisk)
@@ -129,6 +138,7 @@ extension Console {
     return result
   }
 
+  /// Runs the world until a background script ends or uses up its budget.
   private mutating func wait(for pid: Int) {
     let start = LineStart(world)
     let limit: Milliseconds = settings.longestLine

@@ -2,7 +2,7 @@ import Cluster
 import Simulation
 import Timeline
 
-// Model time that passes while the prompt waits for a line.
+// Advances the world between lines, while the prompt waits for input.
 extension Console {
   /// Handles up to `limit` events that are due by `instant`, and returns their number. If that is below the limit, no
   /// more are due and the clock has moved to `instant`.
@@ -22,7 +22,7 @@ extension Console {
   /// Takes the output that background jobs and open shells have printed since the last line.
   package mutating func takeBackgroundOutput() { takeLeft() }
 
-  /// Returns to the first prompt, as closing the terminal would.
+  /// Ends all SSH sessions and interactive programs, as closing the terminal would.
   package mutating func closeShells() {
     returnHome()
     while let pid = timeline.world.reader {

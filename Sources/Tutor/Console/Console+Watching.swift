@@ -7,12 +7,16 @@ import Store
 import Timeline
 import Tree
 
-// Runs a command that waits in a settled cluster for as long as a copy of the world shows that it has something to wait for.
+// Decides when to stop a command that is waiting in a settled cluster, such as `kubectl get -w`.
+// The learner cannot press Ctrl-C in simulated time, so the console must do it. Before it stops a
+// command, it runs a copy of the world forward to see whether the command would see a change or end
+// by itself. Because a whole line is one process, stopping only the command takes an injection that
+// answers its pending call (`World.stopWatch`).
 extension Console {
   private static let watchMinutes: Int64 = ForegroundProcess.watchTimeout.count / 60_000
-  /// The most events of one look ahead.
+  /// The most events to handle in the copy.
   private static let mostEventsAhead: Int = 100_000
-  /// The most program steps of one look ahead, which a container in a busy loop would exceed.
+  /// The most program steps to run in the copy. A container in a busy loop would exceed this.
   private static let mostEffortAhead: Int = 2_000_000
 
   /// Runs up to the watch's next change, or ends the watch and says why.
@@ -23,7 +27,7 @@ extension Console {
     }
     let ahead = lookAhead(for: worker, until: world.now + ForegroundProcess.watchTimeout)
     guard let events = ahead.events else {
-      return endForeground(pid, worker: worker, saying: nothing(in: ahead.at - world.now))
+      return endForeground(pid, worker: worker, saying: noChangeNotice(for: ahead.at - world.now))
     }
     guard ahead.at <= end else {
       return endForeground(pid, worker: worker, saying: Self.limitReached)
@@ -44,6 +48,7 @@ extension Console {
       guard let next = copy.queue.nextInstant, next <= horizon, copy.totalEffort < effortLimit,
         copy.step() != nil
       else { return false }
+      // The line has moved on to its next command, or now reads input.
       let continues: Bool =
         copy.processes[worker].commandStartedAt != started
         || copy.processes[worker].inputPrompt != nil
@@ -71,7 +76,9 @@ extension Console {
     }
   }
 
-  /// The number of events up to the watch's next change, and its time; without a change, the time that was covered.
+  /// Finds the watch's next change in a copy of the world.
+  /// - Returns: the number of events until the change, and its time. If there is no change,
+  ///   `events` is nil and `at` is how far the search got.
   private func lookAhead(for worker: Int, until horizon: Instant) -> (events: Int?, at: Instant) {
     var copy: World = timeline.world
     for count in 1...Self.mostEventsAhead {
@@ -104,7 +111,7 @@ extension Console {
     "(The watch ended at its limit of \(watchMinutes) simulated minutes. Run it again to see more. A real watch runs until you press Ctrl-C.)\n",
     "（watch 已达到 \(watchMinutes) 分钟模拟时间的上限，再次运行可以继续观察。真实的 watch 会一直运行，按 Ctrl-C 才会停止。）\n")
 
-  private func nothing(in time: Milliseconds) -> Text {
+  private func noChangeNotice(for time: Milliseconds) -> Text {
     let seconds: Int64 = time.count / 1000
     let span: Text =
       seconds >= 120

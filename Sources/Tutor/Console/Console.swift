@@ -15,10 +15,24 @@ import Timeline
 import TranscriptFormat
 import Why
 
-/// A line typed, a world that answers: the pure half of the prompt.
+/// A simulated world with a prompt. It runs shell commands and debugger commands, and does no I/O.
 ///
-/// `submit` takes a line, `advance` carries it on in slices, and `drain` gives what has been printed; whoever
-/// drives it reads files for it and decides when to stop.
+/// The caller passes a line to `submit`, and then calls `advance` until it returns `.finished`.
+/// Between calls it collects output with `drain`, answers requests for files and edits with
+/// `supply`, and may call `interrupt`. `run(_:readFile:)` does all of this for one line.
+///
+/// A console is a value, so a check can run commands on a copy without affecting the learner. A
+/// line affects the world only through injections into `timeline`, which lets it be undone and
+/// replayed. Code that edits the world directly, such as a lesson's setup, starts a new timeline.
+///
+/// The extensions are grouped as follows:
+/// - Running a line: `Running`, `Budget`, `Watching`, `AttachedShell` and the Looking folder.
+/// - The debugger: `ChangeMoves` and the Verbs folder.
+/// - The prompt: `Prompt`, and the Commands and Completion folders.
+/// - Notes and records: `EndedLines`, `CommandLog`, `Names` and the Limitations folder.
+/// - Support for lessons: `Scripts`, `Disk`, `Waiting` and `PendingOutput`.
+///
+/// Higher targets add more, such as the queries that checks make in `Judging`.
 package struct Console: Sendable {
 
   package var timeline: Timeline
@@ -27,25 +41,25 @@ package struct Console: Sendable {
   package var debugger = Debugger()
   /// The seed of the world's random numbers.
   package let seed: UInt64
-  /// Every line that was typed here.
+  /// The command history.
   package var typed: [String] = []
-  /// The last few commands, the latest last. Moving in time forgets them.
+  /// The most recent commands, oldest first. Moving in time clears them.
   var endedLines: [EndedLine] = []
   @Shared package var findings = Findings()
-  /// What a lesson draws at this point.
+  /// What the lesson's picture currently shows.
   @Shared package var focus = Focus()
-  /// The machines that the learner has gone to with ssh, the last one last.
+  /// The hosts of the open SSH sessions, innermost last.
   package var visited: [String] = []
   /// The last output of each read-only line.
   var recollection = Recollection()
-  /// The files that `save` has left to the disk, as they were last seen there, by path.
+  /// The files that `save` has written to the real disk, by path, with their last known contents.
   var saved: [String: DiskFile] = [:]
   private var filesToWrite: [(path: String, bytes: [UInt8])] = []
 
   /// How long typing a line takes in a sandbox.
   package static let sandboxTypingTime = Milliseconds.seconds(1)
 
-  /// How long a settling world may take, of its own time.
+  /// The most simulated time to wait for the cluster to settle.
   static let settlingTime = Milliseconds.seconds(60)
 
   package init(_ setup: WorldSetup, language: Language = .english, isManual: Bool = false) {
@@ -54,18 +68,18 @@ package struct Console: Sendable {
     timeline = Timeline(World(setup, interpreter: Console.shell))
   }
 
-  /// The shell with every program that the prompt knows.
+  /// The shell, with all of the simulated clients.
   package static let shell = Shell(
     commands: [Kubectl(), Docker(), DockerCompose(), Etcdctl(), Etcdutl(), Kubeadm()]
       + [Helm(), Minikube(), Gcloud(), Docs()] + databaseClients,
     verbs: Verbs.words)
 
-  /// Gives a finished capture to whoever writes the disk; a replay drops it.
+  /// Queues a file for the driver to write to the real disk. A replay discards the queue.
   package mutating func hand(out path: String, _ bytes: [UInt8]) {
     filesToWrite.append((path, bytes))
   }
 
-  /// The files that were finished since the last call, to be written to the disk.
+  /// Returns and clears the queue of files to write to the real disk.
   package mutating func drainFiles() -> [(path: String, bytes: [UInt8])] {
     defer { filesToWrite = [] }
     return filesToWrite
@@ -81,7 +95,7 @@ package struct Console: Sendable {
   package var rounds: Int { running.rounds }
   package var isIdle: Bool { if case .idle = running.activity { true } else { false } }
 
-  /// What explanations and pictures read.
+  /// The read-only view that explanations and pictures work from.
   package var snapshot: Snapshot {
     Snapshot(
       timeline: timeline, language: language, columns: settings.columns,
@@ -97,7 +111,7 @@ package struct Console: Sendable {
 
   // MARK: Lines
 
-  /// Takes a line that somebody has typed.
+  /// Adds a typed line to the history and starts it.
   package mutating func submit(_ line: String) {
     if !line.isEmpty { typed.append(line) }
     debugger.listedTrace = nil
@@ -105,7 +119,8 @@ package struct Console: Sendable {
     perform(line)
   }
 
-  /// A verb of the debugger is carried out, anything else is a program.
+  /// Starts a line without adding it to the history. A debugger verb runs at once. Any other line
+  /// goes to the program that is reading input, or else to the shell.
   package mutating func perform(_ line: String) {
     CommandLog.current?.begin(line)
     running.exit = 0
@@ -117,9 +132,9 @@ package struct Console: Sendable {
     if first == "capture", words.count > 2, words[1] != "start", words[1] != "stop" {
       captureLine(line, file: words[1])
     } else if let reader = world.reader, Verbs.find(first, words, rules: settings.rules) == nil {
-      type(line, for: reader)
-    } else if first == "exit", words.count == 1, isAwayFromHome, let place = visited.popLast() {
-      say(Outcome(out: Text("Connection to \(place) closed.\n", "到 \(place) 的连接已关闭。\n")[language]))
+      send(line, to: reader)
+    } else if first == "exit", words.count == 1, isAwayFromHome, let host = visited.popLast() {
+      say(Outcome(out: Text("Connection to \(host) closed.\n", "到 \(host) 的连接已关闭。\n")[language]))
     } else if line == "exit", isLookingBack {
       debugger.isAtEvent = false
       say(travel(to: timeline.branch.tip, .whereabouts))
@@ -133,7 +148,7 @@ package struct Console: Sendable {
       say(laidOut(result))
     } else if let verb = Verbs.find(first, words, rules: settings.rules) {
       if verb.isFilterable(words), let end = line.firstIndex(where: { "|>".contains($0) }) {
-        return pass(verb, in: line, upTo: end)
+        return pipe(verb, in: line, upTo: end)
       }
       if !verb.onlyLooks, !["mark", "break", "unbreak"].contains(verb.names[0]) {
         debugger.isAtEvent =
@@ -155,9 +170,9 @@ package struct Console: Sendable {
       say(laidOut(outcome))
       takeLeft()
     } else if isStill || settings.isTerminal && recollection.knows(line) {
-      var seen = scene ?? world
-      if debugger.keptDefinitions != nil { seen.remember(promptSession, at: .workstation) }
-      running.activity = .looking(Look(line, context, in: seen))
+      var copy = scene ?? world
+      if debugger.keptDefinitions != nil { copy.remember(promptSession, at: .workstation) }
+      running.activity = .looking(Look(line, context, in: copy))
     } else {
       start(line)
     }
@@ -167,8 +182,10 @@ package struct Console: Sendable {
     text.split(separator: " ").map(String.init)
   }
 
-  /// `map | grep web`, `why > notes`: the shell takes what the verb says.
-  private mutating func pass(_ verb: any ConsoleVerb, in line: String, upTo sign: String.Index) {
+  /// Runs a line such as `map | grep web` or `why > notes`. The verb runs first, and the shell gets
+  /// its output as a here-document.
+  /// - Parameter sign: the index of the first `|` or `>`.
+  private mutating func pipe(_ verb: any ConsoleVerb, in line: String, upTo sign: String.Index) {
     let words: [String] = self.words(of: line[..<sign])
     let outcome = outcome(of: verb, Array(words.dropFirst()))
     guard outcome.exit == 0 else {
@@ -182,7 +199,7 @@ package struct Console: Sendable {
     perform(script)
   }
 
-  /// True when time stands still, so that a read-only line takes no model time.
+  /// True when the clock is paused, so that a read-only line takes no simulated time.
   var isStill: Bool {
     if debugger.traceWalk != nil { return true }
     return settings.isLookingFree
@@ -198,7 +215,7 @@ package struct Console: Sendable {
     return session
   }
 
-  /// Where and for whom a line runs that is typed now.
+  /// The context for the process of the next line: its machine, language, terminal and rules.
   var context: ProcessContext {
     var context: ProcessContext = contextWithoutHistory
     if HistoryVerb.isCalled(in: typed.last ?? "") { context.history = typed }
@@ -207,7 +224,7 @@ package struct Console: Sendable {
 
   private var contextWithoutHistory: ProcessContext {
     var context = ProcessContext()
-    if let place = visited.last { context.place = .host(place) }
+    if let host = visited.last { context.place = .host(host) }
     context.language = language
     context.isTerminal = settings.isTerminal
     context.isInteractive = true
@@ -219,7 +236,8 @@ package struct Console: Sendable {
     return context
   }
 
-  /// - Parameter isMarked: true for a read-only line whose changes since its last run are to be marked.
+  /// Starts a line as the foreground process in the real world, not in a copy.
+  /// - Parameter isMarked: true to mark the output lines that changed since the command's last run.
   mutating func start(_ line: String, isMarked: Bool = false) {
     debugger.isAtEvent = false
     running.lineStart = LineStart(world)
@@ -240,8 +258,8 @@ package struct Console: Sendable {
     running.activity = .program(pid)
   }
 
-  /// Gives a line to a program that waits for one, and the program the foreground.
-  private mutating func type(_ line: String, for pid: Int) {
+  /// Sends a line to a program that is reading input, and brings that program to the foreground.
+  private mutating func send(_ line: String, to pid: Int) {
     running.lineStart = LineStart(world)
     passTypingTime()
     takeLeft()
@@ -252,6 +270,7 @@ package struct Console: Sendable {
     running.activity = .program(pid)
   }
 
+  /// Clears the redo stack, and advances a settled world by the time that typing a line takes.
   private mutating func passTypingTime() {
     debugger.undone = []
     if settings.typingTime > .zero, world.isSettled, !timeline.isInPast {
@@ -259,7 +278,7 @@ package struct Console: Sendable {
     }
   }
 
-  /// Adds to what is to be printed.
+  /// Queues the outcome's output for printing, and sets the line's exit code.
   package mutating func say(_ outcome: Outcome) {
     if !outcome.out.isEmpty {
       running.pieces.append(PrintedText(outcome.out, tinted: outcome.tinted, form: outcome.form))
@@ -274,12 +293,12 @@ package struct Console: Sendable {
     return running.pieces + drainNotes().map { PrintedText($0 + "\n", isError: true) }
   }
 
-  /// The same without tints.
+  /// Returns the output since the last call, without colors.
   package mutating func drain() -> [(isError: Bool, text: String)] {
     drainPieces().map { ($0.isError, $0.text) }
   }
 
-  /// Answers `wantsFile`.
+  /// Responds to a request for a disk file with its contents, or with nil and an error message.
   package mutating func supply(file path: String, _ text: String?, problem: String) {
     if case .saving(let saving) = running.activity {
       return finish(saving, found: text, problem: problem)
@@ -287,6 +306,7 @@ package struct Console: Sendable {
     supply(DiskFile(path: path, text: text, problem: problem))
   }
 
+  /// Responds to a request for a disk file with a file whose contents are read only when needed.
   package mutating func supply(deferred file: DeferredFile) {
     if case .saving(let saving) = running.activity {
       return finish(saving, found: file.read(), problem: "")
@@ -306,13 +326,13 @@ package struct Console: Sendable {
     }
   }
 
-  /// Answers `wantsEdit`; nil without a problem where there is no editor.
+  /// Responds to a request for an edit. A nil text with an empty problem means there is no editor.
   package mutating func supply(edited text: String?, problem: String) {
     guard case .program(let pid) = running.activity else { return }
     timeline.inject(.edited(process: pid, text: text, problem: problem))
   }
 
-  /// Ctrl-C: ends the program, or stops the clock.
+  /// Handles Ctrl-C: interrupts the foreground program, if any, and stops advancing the world.
   package mutating func interrupt() {
     if case .program(let pid) = running.activity, !interruptShell(attachedTo: pid) {
       timeline.inject(.interrupt(process: world.worker(of: pid)))

@@ -5,27 +5,28 @@ import Simulation
 /// How a console runs lines and prints their output. The session that owns the console sets these.
 package struct ConsoleSettings: Sendable {
   package var language: Language
-  /// True when the prompt returns as soon as a command ends, with the cascade still to come.
+  /// True when the prompt returns as soon as a command ends, before the cluster has reacted.
   package var isManual: Bool
   /// True in a copy that runs a check, which does not use the learner's credentials.
   package var isChecking: Bool = false
-  /// The rules by which the next lines run.
+  /// The release whose behavior the next lines get. A replay uses the rules it was recorded with.
   package var rules: Rules = .current
   /// True when nothing that happens here is graded.
   package var isSandbox: Bool = false
-  /// Model time that passes before a line is taken in, as it does while somebody types it; none in lessons,
-  /// where time belongs to the learner.
+  /// The simulated time that passes before each line, to model typing. It is zero in lessons, where
+  /// the learner controls the clock.
   package var typingTime = Milliseconds.zero
-  /// The most model time that one line may take.
+  /// The most simulated time that one line may take.
   package var longestLine: Milliseconds = .seconds(86_400)
-  /// True when read-only lines take no model time while time stands still: in lessons, at breakpoints, in the past.
+  /// True if read-only lines take no simulated time while the clock is paused: in lessons, at
+  /// breakpoints and in the past.
   package var isLookingFree = false
   /// True when output goes to a terminal.
   package var isTerminal = false
   package var columns = 80
-  /// Sentences in place of boxes.
+  /// True to print sentences instead of drawings, for a screen reader.
   package var isAccessible = false
-  /// True during a scored task whose point is to find a cause: `why` then keeps it back.
+  /// True during a scored task whose point is to find a cause, which `why` must then not reveal.
   package var hidesCauses: Bool = false
   /// True in a lesson, whose learner has not met the simulator's event numbers.
   package var isLesson: Bool = false

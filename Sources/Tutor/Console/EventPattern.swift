@@ -4,33 +4,36 @@ import Resources
 import Store
 import Timeline
 
-/// An event as a lesson names it: who does what to which object, and what a field becomes.
+/// A lesson's description of an event: its actor, action, object and field. A nil property matches
+/// anything.
 package struct EventPattern: Hashable, Sendable {
   package enum Action: String, Sendable, CaseIterable { case creates, changes, deletes }
 
-  /// As `break` takes it: `kube-scheduler`, `kubelet@node-1`.
+  /// A component, named as for the `break` command: `kube-scheduler` or `kubelet@node-1`.
   package var actor: String?
   package var action: Action?
-  /// As kubectl takes it: `pod`, `rs`.
+  /// A resource name that kubectl accepts, such as `pod` or `rs`.
   package var kind: String?
-  /// With `*` for any letters.
+  /// The object's name, in which `*` is a wildcard.
   package var name: String?
+  /// A field that must change, such as `.status.phase`.
   package var path: String?
   /// The new value of the field at `path`; `-` when the field is removed.
   package var value: String?
-  /// A part of the sentence that the actor notes in English.
+  /// A substring of an English note that the actor attached to the event.
   package var note: String?
 
-  /// A visible change. With it, `actor`, `kind` and `name` are those of that change.
+  /// A kind of visible change. If set, `actor`, `kind` and `name` are matched against that change.
   package var change: VisibleChange.Kind?
 
   package init() {}
 
   package func matches(_ change: VisibleChange, _ world: World) -> Bool {
-    if let wanted = self.change, wanted != change.kind { return false }
+    if let expected = self.change, expected != change.kind { return false }
     if let actor, change.actor != actor, !change.actor.hasPrefix(actor + "@") { return false }
     if let kind {
-      guard let own = change.subject.objectKind, world.api.type(own).resource.isCalled(kind) else {
+      guard let actual = change.subject.objectKind, world.api.type(actual).resource.isCalled(kind)
+      else {
         return false
       }
     }
@@ -60,7 +63,8 @@ package struct EventPattern: Hashable, Sendable {
   }
 
   private static func action(of change: Change) -> Action {
-    change.old == nil ? .creates : change.new == nil ? .deletes : .changes
+    if change.old == nil { return .creates }
+    return change.new == nil ? .deletes : .changes
   }
 }
 

@@ -3,7 +3,8 @@ import Scoring
 import Simulation
 import TranscriptFormat
 
-/// Decides what the console does next with the program that has the prompt. It is asked after every event.
+/// Classifies the state of the foreground program, which determines what the console does next.
+/// The console calls `state(in:)` after every event.
 struct ForegroundProcess {
   enum State {
     /// The next event can be handled.
@@ -30,7 +31,7 @@ struct ForegroundProcess {
 
   /// How long a container may keep the terminal before the prompt returns.
   private static let containerTimeout: Milliseconds = .seconds(15)
-  /// How long a watch continues if nobody stops it.
+  /// The most simulated time that a watch may run.
   static let watchTimeout: Milliseconds = .seconds(600)
 
   let pid: Int
@@ -58,7 +59,7 @@ struct ForegroundProcess {
       return .serving(isContainer: true)
     }
     if !world.hasDeadline(of: worker) {
-      // `fg` waits for its job; once that has ended, its own end is an event that is still to come.
+      // Under `fg`, the job may have ended while the event that ends `fg` is still pending.
       if world.isWatching(worker), world.process(worker)?.isRunning == true,
         let state = state(ofWatch: worker, in: world)
       {
@@ -68,15 +69,17 @@ struct ForegroundProcess {
         return .serving(isContainer: false)
       }
       if start.isOverPollingLimit(pid, in: world) {
-        return world.isHeldByContainers(worker, patience: .zero) && process.poll == nil
+        let waitsForContainer: Bool =
+          world.isHeldByContainers(worker, patience: .zero) && process.poll == nil
           && start.longWaits == nil
-          ? .serving(isContainer: true) : .overPollingLimit
+        return waitsForContainer ? .serving(isContainer: true) : .overPollingLimit
       }
     }
     if start.isOverBudget(in: world, timeLimit: timeLimit) { return .overBudget }
     return !isManual && !world.hasDeadline(of: pid) && isEndless(in: world) ? .endless : .running
   }
 
+  /// True if the program, or the container shell that it is attached to, would never finish.
   private func isEndless(in world: World) -> Bool {
     let shell: Int? = rules.revisesInterrupts ? world.attachedShell(of: pid) : nil
     if let shell {
@@ -99,6 +102,7 @@ struct ForegroundProcess {
     return world.isEndless(tool: tool) && (shell == nil || world.hasWaitedForTraffic(tool: tool))
   }
 
+  /// The state of a program that is watching something. Nil if the watch should keep running.
   private func state(ofWatch worker: Int, in world: World) -> State? {
     if world.syncsFiles(worker), !(rules.revisesInterrupts && world.isContainerShell(worker)) {
       return .serving(isContainer: false)

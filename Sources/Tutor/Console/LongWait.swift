@@ -10,8 +10,9 @@ package struct LongWait: Sendable {
   package let isNested: Bool
 
   package var duration: Text {
-    seconds < 120
-      ? Text("\(seconds) simulated second\(seconds == 1 ? "" : "s")", "\(seconds) 秒模拟时间")
-      : Text("\(seconds / 60) simulated minutes", "\(seconds / 60) 分钟模拟时间")
+    if seconds < 120 {
+      return Text("\(seconds) simulated second\(seconds == 1 ? "" : "s")", "\(seconds) 秒模拟时间")
+    }
+    return Text("\(seconds / 60) simulated minutes", "\(seconds / 60) 分钟模拟时间")
   }
 }

@@ -5,11 +5,12 @@ import Pictures
 import Snapshots
 import Tree
 
-/// The course page's replay: a small cluster loses a node and replaces its pod.
+/// Produces the demonstration on the course's web page, in which a small cluster loses a node and
+/// replaces that node's pod.
 @MainActor
 package enum NodeFailureReplay {
   private static let nodes: [String] = ["node-1", "node-2", "node-3"]
-  /// By node. Each failure is simulated once, when it is first asked for.
+  /// A cache of the results of `simulate`, by node name.
   private static var failures: [String: [Console]] = [:]
 
   private static let healthy: Console = {
@@ -19,7 +20,7 @@ package enum NodeFailureReplay {
     run("kubectl create deployment web --image=nginx:1.27 --replicas=3", in: &console)
     run("kubectl expose deployment web --port=80 --type=LoadBalancer", in: &console)
     run("sleep 30", in: &console)
-    // After a heartbeat, so that the time until NotReady is close to the grace period.
+    // Stops just after a heartbeat, so that the time until NotReady is close to the grace period.
     run("sleep 6", in: &console)
     return console
   }()

@@ -2,7 +2,8 @@ import Cluster
 import Scoring
 
 extension Rules {
-  /// `Switches` says what each one changes. Each comment here names an input whose replay depends on it.
+  /// The simulator's behavior switches under these rules. `Switches` documents each switch. The
+  /// comments here each give an input that would replay differently if the switch were flipped.
   func switches(inSandbox: Bool) -> Switches {
     // Input: `docker run -d -m 8m -e POSTGRES_PASSWORD=a postgres`, which is now killed.
     var switches = Switches(hasRealisticServers: self >= .v080)

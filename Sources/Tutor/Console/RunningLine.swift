@@ -3,22 +3,22 @@ import Snapshots
 import Timeline
 import TranscriptFormat
 
-/// The line that is under way or has just ended, the programs that it left running, and the output still to be printed.
+/// The state of the current or most recent line, its background programs and its unprinted output.
 struct RunningLine: Sendable {
   /// The console's current activity.
   enum Activity: Sendable {
     case idle
     /// A line is being tried on a copy, in case it is read-only.
     indirect case looking(Look)
-    /// A file has been handed out, and the disk is asked what became of it.
+    /// `save` has queued a file for writing, and reads it back to learn the result.
     case saving(Saving)
-    /// A program in the foreground.
+    /// The process with this ID is in the foreground.
     case program(Int)
-    /// The cluster settles, at the latest at an instant; a breakpoint may stop it before.
+    /// The world runs until it settles, reaches `latest` or hits a breakpoint.
     case settling(latest: Instant)
-    /// The same past all breakpoints.
+    /// Like `settling`, but breakpoints are ignored.
     case finishing(latest: Instant)
-    /// So many events forward, of as many as were asked for.
+    /// `step` is running, with the number of remaining events and the number requested.
     case stepping(left: Int, of: Int)
     /// A long jump in time is in progress; the `Arrival` is printed at its end.
     case travelling(TimelinePosition, Arrival)
@@ -33,26 +33,29 @@ struct RunningLine: Sendable {
   }
 
   var activity = Activity.idle
+  /// The output that has not been drained yet.
   var pieces: [PrintedText] = []
   var notes = Notes()
-  /// How many pieces of the foreground program have been taken.
+  /// How many chunks of the foreground program's output have been copied to `pieces`.
   var taken = 0
-  /// Where the line that is under way began.
   var lineStart = LineStart()
-  /// Where a replay ends the line.
+  /// In a replay, the recorded point at which to end the line.
   var cutoff: Cutoff?
-  /// Programs that run on while the prompt is back, and how many of their pieces have been taken.
+  /// The programs that run in the background, each with the number of output chunks already copied.
   var left: [(pid: Int, taken: Int)] = []
-  /// Those of them that would have kept the prompt on a real machine: Ctrl-C at an empty prompt is for the last one.
+  /// The background programs that would be in the foreground on a real machine. Ctrl-C at an empty
+  /// prompt kills the last one.
   var held: [Int] = []
   var exit: Int32 = 0
+  /// How many events and changes of activity the line has taken.
   var rounds = 0
-  /// How many events in a row were nothing but programs at work and their packets.
+  /// The number of consecutive events that only advanced programs and their packets.
   var traffic = 0
-  /// The activity that `Debugger.pause` suspended, and how much of its output had been taken.
+  /// The activity that `Debugger.pause` suspended, with the number of output chunks already copied.
   var paused: (activity: Activity, taken: Int)?
-  /// The files that the line under way has read from the disk while it was tried.
+  /// The disk files that the line's trial run read, which the real run reuses.
   var filesRead: [DiskFile] = []
-  /// The program whose output is remembered at its end; held back until then where it is to be marked.
+  /// The program whose output is saved when it ends, for comparison with its next run. If `isHeld`,
+  /// the output is buffered until then, so that the changed lines can be marked.
   var recollected: (pid: Int, isHeld: Bool)?
 }

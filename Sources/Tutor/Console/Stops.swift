@@ -4,7 +4,8 @@ import Narration
 import Resources
 import Tree
 
-/// Breakpoints and watchpoints: where time is to stop.
+/// The debugger's breakpoints and watchpoints, each with the text that the learner set it with.
+/// A kind is an index into the API server's resource types.
 package struct Stops: Sendable {
   /// The condition of a breakpoint.
   package enum Break: Hashable, Sendable {
@@ -14,7 +15,7 @@ package struct Stops: Sendable {
     case event(Int)
   }
 
-  /// A field whose change stops time.
+  /// A field whose change pauses the world.
   package struct Watchpoint: Hashable, Sendable {
     package let kind: Int
     package let key: ObjectKey
@@ -26,7 +27,7 @@ package struct Stops: Sendable {
 
   package var isEmpty: Bool { breaks.isEmpty && watches.isEmpty }
 
-  /// The sentence that says why time stopped; nil when it goes on.
+  /// The message for the first breakpoint or watchpoint that the event triggers, if any.
   func hit(by entry: JournalEntry, _ world: World, _ language: Language) -> String? {
     guard !isEmpty else { return nil }
     let changes = entry.revisions.compactMap { world.api.store.change($0) }
@@ -39,8 +40,8 @@ package struct Stops: Sendable {
         case .event(let number): world.journal.count >= number
         }
       if isHit {
-        let place = Narrator.sentence(entry, world, language)
-        return Text("Stopped at \(text): \(place)\n", "在 \(text) 处停下：\(place)\n")[language]
+        let event = Narrator.sentence(entry, world, language)
+        return Text("Stopped at \(text): \(event)\n", "在 \(text) 处停下：\(event)\n")[language]
       }
     }
     for (text, watch) in watches {

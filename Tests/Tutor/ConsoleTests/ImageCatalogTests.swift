@@ -28,8 +28,9 @@ import Testing
       let pod = world.api.store.get(Pod.self, ObjectKey("default", "i\(place)"))
       let phase = pod?.tree["status"]?["phase"]?.string ?? ""
       let fails = Self.demanding.contains { recipe.repository.hasSuffix($0) }
-      let wanted = fails ? ["Failed"] : recipe.isServer ? ["Running"] : ["Running", "Succeeded"]
-      #expect(wanted.contains(phase), "\(recipe.repository)")
+      let healthyPhases = recipe.isServer ? ["Running"] : ["Running", "Succeeded"]
+      let expected = fails ? ["Failed"] : healthyPhases
+      #expect(expected.contains(phase), "\(recipe.repository)")
     }
   }
 

@@ -1,6 +1,7 @@
 import Messages
 
-/// A command that the session's driver runs, because it needs I/O. It is not recorded.
+/// A command that needs I/O, so the driver runs it outside the session. The transcript does not
+/// record its output.
 package enum DriverCommand: Hashable, Sendable {
   case quit, exit, view, transcript, glossary, progress, ask
   /// The lessons with the learner's saved progress.
@@ -9,7 +10,10 @@ package enum DriverCommand: Hashable, Sendable {
   case subcommand(String)
 }
 
-/// The commands of one mode. Dispatch, help and completion all read this table.
+/// The tutor commands of one session type, `Owner`.
+///
+/// Each session type has one table, which is the source for command dispatch, `help`, completion
+/// and the command reference in the manual.
 package struct CommandTable<Owner>: Sendable {
   package typealias Action = @Sendable (inout Owner, _ argument: String) -> Void
   /// Splits a line that is not a control word into a command name and its argument.
@@ -19,7 +23,7 @@ package struct CommandTable<Owner>: Sendable {
   package struct Row: Sendable {
     package let command: TutorCommand
     package let driver: DriverCommand?
-    /// False for a command that the mode only refuses.
+    /// False to hide the command from help, as for one that this session type only refuses.
     let isListed: Bool
     package let action: Action?
 
@@ -58,7 +62,8 @@ package struct CommandTable<Owner>: Sendable {
 
   package func row(named name: String) -> Row? { rows.first { $0.command.isNamed(name) } }
 
-  /// The session's own command that a line runs.
+  /// The action that a line runs, with the command's primary name and its argument. An alias that
+  /// is also a `ControlWord` matches only if `ControlWord.find` accepts the whole line.
   package func find(_ line: String) -> (name: String, argument: String, run: Action)? {
     let control: (word: ControlWord, argument: String)? = ControlWord.find(line)
     guard let (name, argument) = control.map({ ($0.word.rawValue, $0.argument) }) ?? syntax(line),

@@ -24,12 +24,14 @@ extension Console {
       return true
     }
     if word.contains("/") || has(command: word) { return true }
-    // An answer can start with "does".
+    // `docs` is excluded because an answer can start with "does", which would look like a typo of
+    // it.
     let programs: [String] = Console.shell.names.filter { $0 != TutorCommand.docs.name }
     return word.count > 3 && Spelling.nearest(to: word, among: programs) != nil
   }
 
-  /// The line with each `k` that runs kubectl spelled out.
+  /// Expands the shortcut `k` wherever it is a command name. Only the first 20 words `k` are
+  /// tested.
   package func expandingShortcut(in line: String) -> String {
     guard settings.rules.hasKubectlShortcut, line.utf8.count <= PartialLine.maximumLength else {
       return line

@@ -1,11 +1,11 @@
 import Messages
 
-/// The words that steer a lesson, a quiz, an interview or an exam, in English and Chinese.
+/// A command that controls a lesson, a quiz, an interview or an exam, and that the learner can also
+/// type as an English or Chinese phrase.
 package enum ControlWord: String, CaseIterable, Sendable {
   case next, previous, hint, skip, done, solution, objective, progress, submit, tasks, task, flag
   case show, lang, help, quit, lessons, glossary, reset
 
-  /// Other ways to say the word.
   package var aliases: [String] {
     switch self {
     case .next:
@@ -32,8 +32,8 @@ package enum ControlWord: String, CaseIterable, Sendable {
     }
   }
 
-  /// The control word that is the whole line. Only `lang`, `task` and `glossary` take an argument,
-  /// because a sentence may begin with any word.
+  /// Matches a whole line, ignoring case, final punctuation and "please". Only `lang`, `task` and
+  /// `glossary` take an argument, because an answer may begin with any of the other words.
   package static func find(_ line: String) -> (word: ControlWord, argument: String)? {
     var text = line.narrowed.trimmed.lowercased()
     if let word = named(text) { return (word, "") }
@@ -43,6 +43,7 @@ package enum ControlWord: String, CaseIterable, Sendable {
       text.removeLast(suffix.count)
     }
     if let word = named(text) { return (word, "") }
+    // "第 N 题" means "task N".
     if text.hasPrefix("第"), text.hasSuffix("题"), text.count <= 7 {
       return (.task, String(text.dropFirst().dropLast()).trimmed)
     }
@@ -56,7 +57,7 @@ package enum ControlWord: String, CaseIterable, Sendable {
     ControlWord(rawValue: text) ?? allCases.first { $0.aliases.contains(text) }
   }
 
-  /// The reply in a mode that has no use for the word.
+  /// The message for a session type that does not support the command.
   package func unavailable(in mode: SessionMode) -> Text {
     switch (mode, self) {
     case (.exam, .hint), (.exam, .done), (.exam, .solution), (.exam, .show):

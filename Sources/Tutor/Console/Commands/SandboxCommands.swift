@@ -1,6 +1,7 @@
 import Messages
 
 extension Console {
+  /// The commands of the sandbox, whose session is the console itself.
   package static let table = CommandTable<Console>(rows)
 
   private typealias Row = CommandTable<Console>.Row
@@ -11,7 +12,7 @@ extension Console {
 }
 
 extension CommandTable.Row {
-  /// The ways into the course from the sandbox, a quiz or an interview, and the live view.
+  /// The course's commands and the live view, which the sandbox, quizzes and interviews offer.
   package static var course: [Self] {
     [
       Self(.view, driver: .view), Self(.lessons, driver: .subcommand("lessons")),

@@ -1,7 +1,7 @@
 import Messages
 import Typography
 
-/// What help and completion know about a command of the tutor.
+/// A tutor command's names, help text and kind of arguments.
 package struct TutorCommand: Sendable {
   /// What Tab offers after the command.
   package enum Arguments: Sendable {

@@ -8,7 +8,7 @@ import Shell
 import Snapshots
 import Tree
 
-// The clients that have help pages.
+// Completes Helm, and the clients whose syntax is read from their help pages, such as Docker.
 extension Completer {
   func helm(_ words: [String]) -> [Suggestion] {
     let flags: [FlagSpec] = Helm().flags(of: words)
@@ -28,6 +28,7 @@ extension Completer {
     return Helm.releases(amongSecrets: secrets).suggested()
   }
 
+  /// Completes a client's subcommand, flag or operand, using the usage line of its help page.
   mutating func client(_ program: String, _ words: [String]) -> [Suggestion] {
     var path: [String] = [program]
     var next: [String] = Self.subcommands(after: path)
@@ -46,6 +47,7 @@ extension Completer {
     let page: HelpPage = Self.page(path)
     let listed: [(spec: FlagSpec, value: String)] = page.listedFlags
     let flags: [FlagSpec] = listed.map(\.spec)
+    // In `docker exec CONTAINER COMMAND`, the words after the first operand are another command.
     if page.operands.dropFirst().first?.contains("COMMAND") == true,
       let end = rest.indices.prefix(200).first(where: {
         !Array(rest[...$0]).parsed(with: flags).words.isEmpty
@@ -79,16 +81,16 @@ extension Completer {
       ?? HelpPage(path, inherits: path[0] == "gcloud")
   }
 
-  /// The words from the client's command tree, or else from its help page.
+  /// The subcommands from the client's command tree, or else from its help page.
   private static func subcommands(after path: [String]) -> [String] {
     let typed: [String] = Array(path.dropFirst())
-    let own: [String] = Console.shell.command(path[0])?.words(after: typed) ?? []
-    guard own.isEmpty else { return own }
+    let declared: [String] = Console.shell.command(path[0])?.words(after: typed) ?? []
+    guard declared.isEmpty else { return declared }
     return page(path).commands.map(\.path)
       .filter { $0.count > path.count && $0.dropFirst().starts(with: typed) }.map { $0[path.count] }
   }
 
-  /// What a placeholder of a usage line stands for.
+  /// The candidates for a placeholder in a usage line, such as `IMAGE` or `[CONTAINER...]`.
   private func values(for placeholder: String, _ path: [String], _ words: [String]) -> [Suggestion]
   {
     let containers: [Suggestion] = (engine?.containers ?? []).map { ($0.name, $0.order.image) }
@@ -106,6 +108,7 @@ extension Completer {
     case "SERVICE", "SERVICE|TASK": return column(1, of: "docker service ls").suggested()
     case "STACK": return column(0, of: "docker stack ls").suggested()
     case "CONTAINER_ID", "POD_ID":
+      // crictl would read its configuration, which would add that disk file to the transcript.
       if case .deferred? = node(at: "/etc/crictl.yaml")?.content { return [] }
       return column(0, of: placeholder.hasPrefix("POD") ? "crictl pods" : "crictl ps -a")
         .suggested()
@@ -117,6 +120,7 @@ extension Completer {
     }
   }
 
+  /// One column of the table that a command prints, without the header.
   private func column(_ index: Int, of command: String) -> [String] {
     output(of: command).dropFirst().compactMap {
       $0.split(separator: " ").dropFirst(index).first.map(String.init)

@@ -4,7 +4,7 @@ import Shell
 import Tree
 
 extension Completer {
-  /// The names in the folder that the word has reached. Folders end with `/`.
+  /// The entries that match the current word as a partial path. Directories end with `/`.
   func files() -> [Suggestion] {
     let folder: String = current.through(last: "/")
     guard let place, let path = absolute(folder.isEmpty ? "." : folder) else { return [] }

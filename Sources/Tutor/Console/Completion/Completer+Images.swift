@@ -35,6 +35,7 @@ extension Completer {
       let isMonth: Bool = repository.hasSuffix("ubuntu:") && start.hasSuffix(".")
       return (isMonth ? ["04", "10"] : (0...70).map { "\($0)" }).map { start + $0 }.filter(exists)
     }
+    // Offers MAJOR.MINOR versions, unless there are too many of them.
     let short: [String] = versions(start) + versions(start + "v")
     let long: [String] = short.flatMap { version -> [String] in
       let minors: [String] = start.isEmpty ? versions(version + ".") : []

@@ -13,7 +13,7 @@ extension Completer {
     "create token": "serviceaccounts",
   ]
 
-  /// What a kubectl line has named so far.
+  /// The objects that the finished words of a kubectl command select.
   struct Target {
     var kinds: [String] = []
     var names: [String] = []

@@ -3,7 +3,7 @@ import Resources
 import Snapshots
 import Tree
 
-// Kinds, names, labels, containers and fields.
+// Completes the kinds, names, labels, containers and fields of API objects.
 extension Completer {
   func kinds() -> [Suggestion] {
     let listed: String = current.through(last: ",")
@@ -17,7 +17,7 @@ extension Completer {
     return resources.map { (listed + $0.plural, $0.shortNames.first ?? "") }
   }
 
-  /// `pod/` first, then the names after the slash.
+  /// Completes `KIND/NAME`: the kinds that have objects before the slash, and the names after it.
   func objects(in namespace: String) -> [Suggestion] {
     guard current.contains("/") else {
       return world.api.types.enumerated().filter { world.api.store.tables[$0.offset].count > 0 }
@@ -36,7 +36,7 @@ extension Completer {
     }
   }
 
-  /// The keys that objects of the target's kinds have, or the values after `=`, `!=` or `in (`.
+  /// The label keys on objects of the target's kinds, or a key's values after `=`, `!=` or `in (`.
   func labels(of target: Target, keysOnly: Bool = false) -> [Suggestion] {
     let isKnown: Bool = target.kinds.contains { console.snapshot.kind($0) != nil }
     let kinds: [String] = isKnown ? target.kinds : ["pods", "services", "deployments"]

@@ -2,7 +2,7 @@ import Cluster
 import Getopt
 import Shell
 
-// Linux commands.
+// Completes the flags and operands of Linux commands.
 extension Completer {
   /// The simulated subcommands of the programs that export no table of them.
   private static let keywordTable: [String: String] = [

@@ -6,7 +6,10 @@ import Shell
 import Snapshots
 import Timeline
 
-/// Finds the candidates for one word. It reads only the world, and no file whose text a transcript lacks.
+/// Finds the Tab completions for the word before the cursor.
+///
+/// It reads only the simulated world. It never reads a deferred disk file, because that would add
+/// the file's contents to the transcript.
 struct Completer {
   let console: Console
   var line: PartialLine
@@ -14,6 +17,7 @@ struct Completer {
   private(set) var place: Place?
   /// True for `--flag=VALUE`, whose flag has become the last word.
   private(set) var hasAttachedValue: Bool = false
+  /// How deeply commands are nested, as by `kubectl exec POD -- COMMAND`.
   private var depth: Int = 0
 
   init(_ console: Console, _ line: PartialLine) {
@@ -38,14 +42,15 @@ struct Completer {
     }
   }
 
-  /// The candidates for `line.current`, which becomes the part of the word that they complete.
+  /// The candidates for the current word. For `--flag=VALUE`, narrows `line.current` to the value.
+  /// - Parameter arguments: the kind of arguments, if the line's first word is a tutor command.
   mutating func suggestions(_ arguments: TutorCommand.Arguments? = nil) -> [Suggestion] {
     if line.isRedirected { return files() }
-    var own: [Suggestion] = []
+    var tutorValues: [Suggestion] = []
     if let arguments, !["diff", "save"].contains(line.words.first) {
       let isWrapper: Bool = line.innermost.words != line.words
-      if !isWrapper || line.words.count == 1 { own = values(arguments) }
-      guard isWrapper else { return own }
+      if !isWrapper || line.words.count == 1 { tutorValues = values(arguments) }
+      guard isWrapper else { return tutorValues }
     }
     expandAlias()
     line = line.innermost
@@ -58,7 +63,7 @@ struct Completer {
       return (session?.variables.keys ?? []).suggested(after: current.through(last: "$"))
     }
     guard let program = line.words.first?.programName else {
-      return own + (current.contains("/") ? files() : programs)
+      return tutorValues + (current.contains("/") ? files() : programs)
     }
     var words: [String] = Array(line.words.dropFirst())
     if current.hasPrefix("-"), !words.contains("--"), let sign = current.firstIndex(of: "=") {

@@ -22,6 +22,7 @@ extension Console {
     return found.filter { $0.text.hasPrefix(current) && seen.insert($0.text).inserted }
       .sorted { $0.text.precedes($1.text) }.map { word, summary in
         let rest: Substring = word.dropFirst(current.count)
+        // Outside quotes, special characters are escaped. Inside, a finished word closes the quote.
         guard let quote = completer.line.quote else {
           let special: String = " \t'\"\\$`&|;<>()*?"
           return (typed + rest.map { special.contains($0) ? "\\\($0)" : "\($0)" }.joined(), summary)

@@ -59,7 +59,7 @@ extension PartialLine {
     return wrapper.takesScript && rest.isEmpty && quote != nil ? inner.script : inner
   }
 
-  /// The current word as a line of its own.
+  /// The current word parsed as a command line, as for the argument of `sh -c`.
   private var script: PartialLine? {
     var line: PartialLine? = PartialLine(current)
     line?.host = host

@@ -1,4 +1,4 @@
-/// The simple command in which an unfinished shell line ends. The shell's parser rejects such lines.
+/// The last simple command of an unfinished shell line, which the shell's own parser would reject.
 struct PartialLine {
   static let maximumLength: Int = 16_384
 
@@ -12,6 +12,7 @@ struct PartialLine {
   var isRedirected: Bool = false
   /// The machine that `ssh` or `on` runs the command on.
   var host: String?
+  /// True after a quote, which starts a word even if the word is empty.
   private var hasWord: Bool = false
 
   init(word: String = "") { current = word }

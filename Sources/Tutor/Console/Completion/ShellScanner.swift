@@ -1,7 +1,7 @@
 /// Splits shell text into tokens without losing a character. Unlike the shell's lexer, it accepts unfinished lines.
 package struct ShellScanner: Sequence, IteratorProtocol {
   package enum Kind {
-    /// Stands for itself in a word.
+    /// Literal text in a word.
     case text
     /// A backslash and the character after it.
     case escape
@@ -46,7 +46,8 @@ package struct ShellScanner: Sequence, IteratorProtocol {
     switch character {
     case _ where character == closer:
       closers.removeLast()
-      return character == "}" ? .text : ")`".contains(character) ? .close : .quote
+      if character == "}" { return .text }
+      return ")`".contains(character) ? .close : .quote
     case _ where closer == "'": return .text
     case "\\":
       rest = rest.dropFirst()

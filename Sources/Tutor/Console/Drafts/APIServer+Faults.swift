@@ -5,30 +5,31 @@ import Resources
 import Tree
 
 extension APIServer {
-  /// What decoding and validation find in a manifest that is not sent. A patch may be incomplete.
+  /// The decoding and validation errors that a manifest would get, without sending a request.
+  /// - Parameter isPatch: true if the manifest may omit required fields.
   func faults(in manifest: Value, isPatch: Bool) -> [ManifestCheck.Fault] {
     let kind = manifest["kind"]?.string ?? ""
     let version = manifest["apiVersion"]?.string ?? ""
+    // Finds the known kind with the nearest spelling.
     let scored = types.map { ($0, Spelling.distance($0.resource.kind, String(kind.prefix(80)))) }
     guard let (type, distance) = scored.min(by: { $0.1 < $1.1 }), distance < 3 else {
       return kind.isEmpty && !version.isEmpty && manifest["metadata"] != nil
         ? [missing("kind")] : []
     }
-    let meant: String = type.resource.kind
-    let wanted: String = type.resource.apiVersion
-    guard kind == meant, version == wanted else {
+    let expectedKind: String = type.resource.kind
+    let expectedVersion: String = type.resource.apiVersion
+    guard kind == expectedKind, version == expectedVersion else {
       // Another API group may well have a kind with a built-in name.
       let isForeign: Bool = version.contains(".") && !version.hasPrefix(type.resource.group + "/")
       if isForeign || OlderVersion.isOlder(manifest) || manifest["metadata"] == nil { return [] }
-      let right: String = "apiVersion: \(wanted), kind: \(meant)"
+      let correction: String = "apiVersion: \(expectedVersion), kind: \(expectedKind)"
+      let field: String = kind == expectedKind ? "apiVersion" : "kind"
       let reason = Reason(
-        .command, .invalid(.field(kind == meant ? "apiVersion" : "kind")),
+        .command, .invalid(.field(field)),
         Text("This cluster has no such kind in this apiVersion", "本集群的这个 apiVersion 中没有该类型"),
-        fix: Text("Write " + right, "改为 " + right))
-      return [
-        version.isEmpty
-          ? missing("apiVersion") : (kind == meant ? "apiVersion" : "kind", { reason })
-      ]
+        fix: Text("Write " + correction, "改为 " + correction))
+      if version.isEmpty { return [missing("apiVersion")] }
+      return [(field, { reason })]
     }
     let check = ManifestCheck(type: type, manifest: manifest, minor: release.minor)
     let misfits: [ManifestCheck.Fault] = check.misfits()
@@ -56,26 +57,26 @@ extension APIServer {
     return invalid + unmatched
   }
 
-  /// The labels of a selector that its template lacks, even while the rest cannot be decoded.
+  /// Reports the selector's labels that the pod template lacks. It needs no successful decoding.
   private func unmatchedSelector(in manifest: Value, isPatch: Bool) -> [ManifestCheck.Fault] {
     guard let selector = manifest[["spec", "selector", "matchLabels"]]?.object,
       let labels = manifest[["spec", "template", "metadata", "labels"]]?.object
     else { return [] }
     return selector.names.compactMap { (key: String) -> ManifestCheck.Fault? in
       let found: String? = labels[key]?.string
-      // A patch may leave a label out, and a label that is no string has its own message.
-      guard let wanted = selector[key]?.string, wanted != found,
+      // A patch may omit a label, and a label that is not a string is reported separately.
+      guard let expected = selector[key]?.string, expected != found,
         found != nil || !isPatch && labels[key] == nil
       else { return nil }
       let field: String = "spec.selector.matchLabels." + key
-      let other: Text =
+      let actual: Text =
         found.map { Text("\(key): \($0)", "的标签是 \(key): \($0)") }
         ?? Text("no label \(key)", "没有 \(key) 标签")
       let reason = Reason(
         .command, .invalid(.field(field)),
         Text(
-          "The selector asks for \(key): \(wanted), but the template has \(other.english)",
-          "选择器要求 \(key): \(wanted)，但模板\(other.chinese)"),
+          "The selector asks for \(key): \(expected), but the template has \(actual.english)",
+          "选择器要求 \(key): \(expected)，但模板\(actual.chinese)"),
         fix: Text(
           "Use the same label here and in spec.template.metadata.labels",
           "让这里与 spec.template.metadata.labels 一致"))

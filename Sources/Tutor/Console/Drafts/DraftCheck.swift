@@ -16,7 +16,7 @@ package struct DraftCheck {
   private let text: String
   private let lines: [String]
 
-  /// A text beyond the limit is not checked.
+  /// A text of `byteLimit` bytes or more is not checked.
   package init(_ text: String) {
     self.text = text.utf8.count < Self.byteLimit ? text : ""
     lines = self.text.scannedLines
@@ -26,7 +26,7 @@ package struct DraftCheck {
     if case let found = lookalikes(in: "Dockerfile"), !found.isEmpty { return found }
     do throws(DockerfileError) { _ = try Dockerfile(parsing: text) } catch {
       guard let line = error.lines?.lowerBound else { return [] }
-      let said: String = error.message.replacing(
+      let message: String = error.message.replacing(
         "dockerfile parse error on line \(line): ", with: "")
       var fix = Text("Correct the instruction's arguments", "改正该指令的参数")
       if error.mistake == .beforeFrom { fix = Text("Put FROM first", "把 FROM 写在最前面") }
@@ -39,7 +39,7 @@ package struct DraftCheck {
           line,
           Reason(
             .command, .invalid(.file("Dockerfile")),
-            Text("Docker reports: " + said, "Docker 无法解析这一行：" + said), fix: fix)
+            Text("Docker reports: " + message, "Docker 无法解析这一行：" + message), fix: fix)
         )
       ]
     }
@@ -67,6 +67,7 @@ package struct DraftCheck {
       found.append((line, reason))
     }
     let folder = String(path.reversed().drop { $0 != "/" }.reversed())
+    // A file next to a kustomization.yaml or kustomization.yml may be a patch.
     let isKustomized: Bool =
       console.map { !Completer($0, PartialLine(word: folder + "kustomization.y")).files().isEmpty }
       ?? false
@@ -98,7 +99,8 @@ package struct DraftCheck {
     return next.contains(": ") || "#- ".contains(next.prefix(1)) ? line : line + 1
   }
 
-  /// Full-width characters and curly quotes where syntax belongs. They often leave the text valid.
+  /// Finds full-width characters and curly quotes in place of syntax. The parser often accepts
+  /// them.
   private func lookalikes(in path: String) -> [Problem] {
     let sentence = Text("A character here looks like syntax but is ordinary text", "这一行含有全角字符或弯引号")
     // Quoted text, prose and block scalars have their own punctuation.

@@ -6,17 +6,17 @@ import Timeline
 /// The notes about limitations. They belong to the session, so rewinding does not repeat them.
 struct Notes: Sendable {
   fileprivate var shown = LimitationLog()
-  /// The number of entries in the world's log that have been seen.
+  /// How many entries of the world's limitation log have been collected.
   var position: Int = 0
   fileprivate var pending: [Limitation] = []
-  /// The process and the event of the last failed lookup that got a hint.
+  /// The process ID and event number of the last failed DNS lookup that got a hint.
   var explainedLookup: [Int] = []
-  /// What to say if the current line fails.
+  /// The hint to print if the current line fails.
   var hintOnFailure: Text?
 }
 
 extension Console {
-  /// Shows a note after the line's output, unless its subject has had one.
+  /// Queues a note to follow the line's output, unless one on the same subject was already shown.
   mutating func report(_ limitation: Limitation) {
     if running.notes.shown.report(limitation) {
       running.notes.pending.append(limitation)
@@ -47,7 +47,7 @@ extension Console {
     timeline.reduceCheckpoints()
   }
 
-  /// The notes since then that are neither advice nor about a mistake.
+  /// The limitations reported since `forgetLimitations`, except advice and notes about mistakes.
   package var recentLimitations: [Limitation] {
     running.notes.shown.entries.filter { $0.mistake == nil && !$0.isAdvice }
   }

@@ -1,8 +1,9 @@
 import Snapshots
 
 extension Console {
-  /// The shell's expansion of one word such as `$N` or `"$(kubectl …)"`; its errors are printed. Nil for a plain word,
-  /// for several, and for one that does more than look.
+  /// Expands one shell word, such as `$N` or `"$(kubectl …)"`, and prints any errors.
+  /// - Returns: at most one word. Nil if there is nothing to expand, if the input or the result is
+  ///   several words, or if the expansion has side effects.
   mutating func expanded(word: String) -> [String]? {
     guard word.contains(where: { "$`'\"".contains($0) }), Self.isOneWord(word) else { return nil }
     var look = Look("echo " + word, context, in: world)
@@ -14,7 +15,7 @@ extension Console {
     return words.map(String.init)
   }
 
-  /// A verb's arguments after the shell's expansion; unchanged if that would do more than look.
+  /// A verb's arguments after shell expansion. They are unchanged if expansion has side effects.
   mutating func expanded(_ arguments: [String]) -> [String] {
     let text: String = arguments.joined(separator: " ")
     guard text.contains(where: { "$`".contains($0) }) else { return arguments }
@@ -25,7 +26,7 @@ extension Console {
       .split(whereSeparator: \.isWhitespace).dropFirst().map(String.init)
   }
 
-  /// True when every blank and operator stands inside quotes or brackets.
+  /// True when every space and operator is inside quotes or parentheses.
   private static func isOneWord(_ text: String) -> Bool {
     var closers: [Character] = []
     for character in text {

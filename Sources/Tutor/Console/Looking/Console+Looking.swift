@@ -7,7 +7,7 @@ import Snapshots
 import Timeline
 import Typography
 
-// Read-only lines and verbs: they cost no model time and leave nothing to undo.
+// Runs read-only lines and verbs, which take no simulated time and leave nothing to undo.
 extension Console {
   /// Continues the trial run of a line; a line that turns out not to be read-only is run for real.
   mutating func advance(_ look: Look) -> Advance? {
@@ -24,7 +24,7 @@ extension Console {
       running.exit = look.exitStatus
       collectNotes(from: look.world.limitations)
       if let line = look.ended(at: timeline.place) { remember(line, in: look.world) }
-      keep(look)
+      keepShellState(of: look)
       running.activity = .idle
     case .acts:
       running.filesRead = look.files
@@ -42,7 +42,9 @@ extension Console {
     return marked == text ? output : [PrintedText(marked)]
   }
 
-  /// Remembers the output of a line that runs while time goes on; true when it is shown here, whole and marked.
+  /// Saves a finished process's output for comparison with the command's next run.
+  /// - Returns: true if this method is responsible for the process's output, which it buffers until
+  ///   the process ends and then prints with the changed lines marked.
   mutating func recollect(_ pid: Int) -> Bool {
     guard case (pid, let isHeld)? = running.recollected, let process = world.process(pid) else {
       return false
@@ -69,8 +71,8 @@ extension Console {
     return .init(sign: "◂", legend: legend[language])
   }
 
-  /// Variables, the working folder and `$?` stay for the next line.
-  private mutating func keep(_ look: Look) {
+  /// Copies the variables, working directory and `$?` from a trial run into the real world.
+  private mutating func keepShellState(of look: Look) {
     let place = look.context.place
     let before = place == .workstation ? promptSession : world.memory(at: place)
     var after = look.memory
@@ -90,7 +92,7 @@ extension Console {
     let fold = { (text: String) in
       text.split(separator: "\n", omittingEmptySubsequences: false).flatMap { line -> [String] in
         let indent = String(line.prefix { $0 == " " })
-        // A remark is prose; all else is a row that goes on.
+        // A line in parentheses is prose. Any other line is a row, and gets a hanging indent.
         let isRemark = line.first == "(" || line.first == "（"
         return String(line).folded(
           width: settings.columns, continuation: isRemark ? "" : indent + "    ",
@@ -106,9 +108,9 @@ extension Console {
 
   /// Runs a verb and returns its output. During a trace, read-only verbs see the world at the packet's current hop.
   mutating func outcome(of verb: any ConsoleVerb, _ arguments: [String]) -> Outcome {
-    guard let scene, verb.onlyLooks else { return verb.run(arguments, &self) }
+    guard let hopWorld = scene, verb.onlyLooks else { return verb.run(arguments, &self) }
     var copy = self
-    copy.timeline = Timeline(scene)
+    copy.timeline = Timeline(hopWorld)
     if !(verb is PictureVerb) { copy.debugger.traceWalk = nil }
     return verb.run(arguments, &copy)
   }
@@ -121,7 +123,7 @@ extension Console {
     return copy
   }
 
-  /// True when anything but looking was done here.
+  /// True if the learner has done anything other than run read-only commands.
   package var hasActed: Bool {
     var past = timeline
     return timeline.branches.count > 1

@@ -4,11 +4,11 @@ import Pictures
 import Snapshots
 import Typography
 
-// The prompt while a packet is followed: every word is about the packet's present hop.
+// Handles input during a packet trace, when the debugger commands apply to the packet's hops.
 extension Console {
-  /// Takes the words that move along the trace, or ask about it; gives back false for every other line.
+  /// Runs a command that navigates or explains the open trace. Returns false for any other line.
   ///
-  /// Those that only look are answered by the copy in which the packet runs; whatever does more leaves the trace.
+  /// Other read-only commands see the world at the current hop. Any other command ends the trace.
   mutating func walk(_ words: [String]) -> Bool {
     guard let walk = debugger.traceWalk else { return false }
     switch words.first {
@@ -91,7 +91,7 @@ extension Console {
       "这一步无需决定：这是同一根网线的另一端。\n")[language]
   }
 
-  /// Goes back to the world itself, with a word about it.
+  /// Closes the trace, and says so unless a lesson opened it.
   mutating func leaveTrace() {
     guard let walk = debugger.traceWalk else { return }
     debugger.traceWalk = nil
@@ -100,6 +100,7 @@ extension Console {
     }
   }
 
+  /// Draws the trace's current hop.
   package func page(of walk: TraceWalk, details: [HopDetail]? = nil) -> TintedText {
     HopPage(walk, for: snapshot, details: details).text(showsBytes: debugger.showsTraceBytes)
   }

@@ -1,36 +1,38 @@
 import Cluster
 
-/// The output of typed lines, kept so that a line can mark its changes when it is typed again.
+/// The last output of recent commands, kept so that a repeated command can mark what has changed.
 struct Recollection: Sendable {
-  /// What follows a changed line, and the sentence that explains it the first time.
+  /// The sign that follows a changed line, and the legend that explains it the first time.
   struct Mark: Sendable {
     let sign: String
     let legend: String
   }
 
-  private struct Sight: Sendable {
-    let line: String
-    let lines: [Substring]
+  private struct Entry: Sendable {
+    let command: String
+    let output: [Substring]
   }
 
-  private static let most = 100
-  private var sights: [Sight] = []
+  private static let capacity = 100
+  /// Least recently run first.
+  private var entries: [Entry] = []
   private var hasShownLegend: Bool = false
 
-  /// True when the line has been typed before.
-  func knows(_ line: String) -> Bool { sights.contains { $0.line == line } }
+  /// True if there is saved output for the command.
+  func knows(_ command: String) -> Bool { entries.contains { $0.command == command } }
 
-  /// The output with a mark after each line that differs, in more than its ages, from the command's last run.
-  mutating func marked(_ text: String, of line: String, with mark: Mark) -> String {
+  /// Saves a command's output, and returns it with a mark after each line that differs from the
+  /// last run. Differences in ages, such as kubectl's AGE column, are ignored.
+  mutating func marked(_ text: String, of command: String, with mark: Mark) -> String {
     let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-    let before = sights.first { $0.line == line }?.lines
-    sights.removeAll { $0.line == line }
-    sights.append(Sight(line: line, lines: lines))
-    if sights.count > Self.most { sights.removeFirst() }
+    let before = entries.first { $0.command == command }?.output
+    entries.removeAll { $0.command == command }
+    entries.append(Entry(command: command, output: lines))
+    if entries.count > Self.capacity { entries.removeFirst() }
     guard let before else { return text }
     let known = Set(before.map(Ages.removed))
     let isNew = lines.map { !$0.isEmpty && !known.contains(Ages.removed(from: $0)) }
-    // Where everything is new, marks would tell nothing.
+    // Marks are useless if every line has changed.
     guard isNew.contains(true), zip(lines, isNew).contains(where: { !$0.isEmpty && !$1 }) else {
       return text
     }

@@ -3,7 +3,7 @@ import Messages
 import Snapshots
 import Typography
 
-/// `basics`: what pod, node, ReplicaSet and Service are, with a small cluster that shows them.
+/// `basics`: defines node, pod, ReplicaSet and Service, and draws them in a separate small cluster.
 struct BasicsVerb: ConsoleVerb {
   let names = ["basics"]
   let onlyLooks = true

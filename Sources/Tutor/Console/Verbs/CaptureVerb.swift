@@ -6,14 +6,14 @@ import Simulation
 import Snapshots
 import Timeline
 
-/// A capture under way.
+/// A packet capture in progress.
 struct CaptureRun: Sendable {
   let path: String
-  /// Ends with the line that it was started with.
+  /// True for `capture FILE COMMAND`, which ends when its command does.
   let isOfLine: Bool
 }
 
-/// `capture start FILE.pcapng`, `capture stop`: every frame at every interface into one file.
+/// `capture start FILE.pcapng` and `capture stop`: record the frames of all interfaces in one file.
 struct CaptureVerb: ConsoleVerb {
   let names = ["capture"]
   let summary = Text("write network traffic to a pcapng file", "把帧写入 pcapng 文件")
@@ -57,7 +57,7 @@ extension Console {
     return Outcome()
   }
 
-  /// `capture FILE COMMAND…`: the rest of the line, as it was typed.
+  /// Handles `capture FILE COMMAND…`: starts a capture, and runs the command exactly as typed.
   mutating func captureLine(_ line: String, file: String) {
     let outcome = startCapture(file, isOfLine: true)
     guard outcome.exit == 0 else { return say(outcome) }

@@ -40,14 +40,15 @@ struct DiffVerb: ConsoleVerb {
 }
 
 extension Console {
-  /// Each object once, from its version before the changes to the one after.
+  /// Formats the net change of each object, from its first old version to its last new one. Leases
+  /// are omitted.
   func differences(_ changes: [Change]) -> String {
     var spans: [(first: Change, last: Change)] = []
     for change in changes where change.kind != Catalog.leases {
-      if let place = spans.firstIndex(where: {
+      if let index = spans.firstIndex(where: {
         $0.first.kind == change.kind && $0.first.key == change.key
       }) {
-        spans[place].last = change
+        spans[index].last = change
       } else {
         spans.append((change, change))
       }

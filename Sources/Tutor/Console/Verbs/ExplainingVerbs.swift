@@ -3,6 +3,8 @@ import Narration
 import Snapshots
 import Why
 
+// `why` and `inspect` are implemented in lower targets. These extensions make them console verbs.
+
 extension WhyVerb: ConsoleVerb {
   package var arguments: TutorCommand.Arguments { .objects }
   package var onlyLooks: Bool { true }

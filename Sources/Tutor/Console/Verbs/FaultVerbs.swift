@@ -42,7 +42,7 @@ struct FaultVerb: ConsoleVerb {
   }
 }
 
-/// `slow PROCESS[@HOST]`: every answer that much later, until start.
+/// `slow PROCESS[@HOST] [SECONDS]`: delays each of the process's responses until `start`.
 struct SlowVerb: ConsoleVerb {
   let names = ["slow"]
   let arguments: TutorCommand.Arguments = .programs
@@ -55,10 +55,10 @@ struct SlowVerb: ConsoleVerb {
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     var delay: Int64 = 1_000_000
     if arguments.count == 2 {
-      guard let given = Console.microseconds(arguments[1]) else {
+      guard let microseconds = Console.microseconds(arguments[1]) else {
         return console.misused(self, Text("SECONDS is a number such as 0.5.", "秒数形如 0.5。"))
       }
-      delay = given
+      delay = microseconds
     }
     let names = arguments.count == 2 ? Array(arguments.prefix(1)) : arguments
     return console.inflict(.slow(delay), names, self)
@@ -78,7 +78,7 @@ extension Text {
 }
 
 extension Console {
-  /// Does something to all programs of a name on one host.
+  /// Applies a fault to every process that matches the one `PROCESS[@HOST]` argument.
   fileprivate mutating func inflict(
     _ fault: ComponentFault, _ arguments: [String], _ verb: any ConsoleVerb
   ) -> Outcome {

@@ -1,7 +1,7 @@
 import Messages
 import Snapshots
 
-/// `help`: the words that one needs at first; `help all` the others, `help VERB` more about one.
+/// `help`: lists the most common commands. An argument selects another list or one command's usage.
 struct HelpVerb: ConsoleVerb {
   let names = ["help"]
   let arguments: TutorCommand.Arguments = .commands
@@ -12,7 +12,7 @@ struct HelpVerb: ConsoleVerb {
     "help [VERB|all|debugger|keys]\nLists the most common commands, explains one, or lists all of them, the debugger's or the editing keys.",
     "help [命令|all|debugger|keys]\n列出常用命令、说明某个命令，或列出全部命令、调试器命令、编辑按键。")
 
-  private static let first: [String] = [
+  private static let common: [String] = [
     "map", "view", "why", "undo", "changes", "rewind", "forward", "basics", "lessons", "quiz",
     "exam",
     "help", "exit",
@@ -63,7 +63,7 @@ struct HelpVerb: ConsoleVerb {
         out: Text(
           "Run kubectl and other commands as you would on a real cluster. Tutor commands:\n",
           "像在真实环境中一样输入 kubectl 等命令。此外还有：\n")[language]
-          + Self.first.compactMap(commands.named).listing(
+          + Self.common.compactMap(commands.named).listing(
             language, columns: console.settings.columns))
     }
     if name == "keys" { return Outcome(out: Self.keys[language] + "\n") }

@@ -27,8 +27,8 @@ struct HistoryVerb: ConsoleVerb {
     else {
       return .refused("bash: history: \(arguments.first ?? ""): numeric argument required", exit: 1)
     }
-    let lines = console.typed.enumerated().suffix(count).map { place, line in
-      String(place + 1).padded(to: 5, alignment: .right) + "  " + line + "\n"
+    let lines = console.typed.enumerated().suffix(count).map { index, line in
+      String(index + 1).padded(to: 5, alignment: .right) + "  " + line + "\n"
     }
     return Outcome(out: lines.joined())
   }

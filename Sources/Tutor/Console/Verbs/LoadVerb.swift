@@ -6,7 +6,7 @@ import Snapshots
 import Typography
 import Wire
 
-/// `load N [FROM] URL`: many requests, and where they went.
+/// `load N [FROM] URL`: sends N requests in a copy of the world, and charts which backends respond.
 struct LoadVerb: ConsoleVerb {
   let names = ["load"]
   let summary = Text("send requests and show which backends respond", "发出许多请求，看谁来应答")
@@ -53,7 +53,7 @@ struct LoadVerb: ConsoleVerb {
   }
 }
 
-/// Who answered how many requests: a bar each.
+/// A bar chart of the number of responses from each backend, and of each kind of failure.
 struct LoadPicture {
   private let load: Load
   private let count: Int
@@ -87,6 +87,7 @@ struct LoadPicture {
     return text
   }
 
+  /// The label for one of curl's exit codes.
   private func reason(_ status: String) -> String {
     switch status {
     case "7": Text("(no connection)", "（连接不上）")[language]

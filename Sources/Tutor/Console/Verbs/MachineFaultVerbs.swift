@@ -4,7 +4,7 @@ import Simulation
 import Snapshots
 import Timeline
 
-/// `unplug HOST`: its cable is out.
+/// `unplug HOST`: disconnects a machine from the network.
 struct UnplugVerb: ConsoleVerb {
   let names = ["unplug"]
   let arguments: TutorCommand.Arguments = .machines
@@ -18,7 +18,7 @@ struct UnplugVerb: ConsoleVerb {
   }
 }
 
-/// `plug HOST`: its cable is in again.
+/// `plug HOST`: reconnects an unplugged machine.
 struct PlugVerb: ConsoleVerb {
   let names = ["plug"]
   let arguments: TutorCommand.Arguments = .machines
@@ -30,7 +30,7 @@ struct PlugVerb: ConsoleVerb {
   }
 }
 
-/// `partition HOST…`: these reach each other and nobody else.
+/// `partition HOST…`: lets the named machines reach only each other.
 struct PartitionVerb: ConsoleVerb {
   let names = ["partition"]
   let arguments: TutorCommand.Arguments = .machines
@@ -44,7 +44,7 @@ struct PartitionVerb: ConsoleVerb {
   }
 }
 
-/// `heal`: every machine reaches every other again.
+/// `heal`: removes all partitions.
 struct HealVerb: ConsoleVerb {
   let names = ["heal"]
   let summary = Text("remove all network partitions", "取消隔离")
@@ -56,7 +56,8 @@ struct HealVerb: ConsoleVerb {
 }
 
 extension Console {
-  /// `0.5` as microseconds.
+  /// Parses a decimal number of seconds, such as `0.5`, into microseconds. The whole part may be at
+  /// most 3600.
   static func microseconds(_ text: String) -> Int64? {
     let parts = text.split(separator: ".", omittingEmptySubsequences: false)
     guard parts.count <= 2, let whole = Int64(parts[0]), (0...3_600).contains(whole) else {
@@ -78,19 +79,21 @@ extension Console {
     return Outcome(out: Self.sentence(fault)[language] + "\n")
   }
 
+  /// Checks that the arguments name machines, and injects the fault that `fault` builds from them.
+  /// - Parameter counts: the allowed number of arguments.
   mutating func breakMachines(
     _ arguments: [String], _ verb: any ConsoleVerb, _ counts: ClosedRange<Int>,
     _ fault: ([String]) -> MachineFault
   ) -> Outcome {
     let unknown = arguments.first { !world.hasMachine($0) }
     guard counts.contains(arguments.count), unknown == nil else {
-      let given = unknown ?? arguments.joined(separator: " ")
-      let what = verb.names[0]
+      let invalid = unknown ?? arguments.joined(separator: " ")
+      let command = verb.names[0]
       return misused(
         verb,
-        given.isEmpty
-          ? Text("\(what) takes a machine.", "\(what) 需要指定机器。")
-          : Text("\(given) is not a machine.", "\(given) 不是机器。"))
+        invalid.isEmpty
+          ? Text("\(command) takes a machine.", "\(command) 需要指定机器。")
+          : Text("\(invalid) is not a machine.", "\(invalid) 不是机器。"))
     }
     return inject(fault(arguments))
   }

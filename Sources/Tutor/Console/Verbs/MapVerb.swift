@@ -5,7 +5,8 @@ import Pictures
 import Resources
 import Snapshots
 
-/// `map [NAMESPACE|network]`: who owns whom, who selects whom, what runs where, which cable leads where.
+/// `map [NAMESPACE|cluster|network]`: draws a namespace's owners, selectors and pod placement, the
+/// cluster's components, or the network topology.
 struct MapVerb: ConsoleVerb {
   let names = ["map"]
   let onlyLooks = true
@@ -37,7 +38,7 @@ struct MapVerb: ConsoleVerb {
       panorama = Panorama(of: console.world, namespace: scope)
       if arguments.isEmpty { panorama.addContainers(of: console.world) }
     }
-    let before = console.notice(panorama, of: scope)
+    let before = console.recordMap(panorama, of: scope)
     if console.settings.isTerminal { panorama.addHealth(from: console.world, namespace: scope) }
     let text: TintedText = PanoramaText(
       now: panorama, before: before, language: console.language,
@@ -49,7 +50,7 @@ struct MapVerb: ConsoleVerb {
   }
 }
 
-/// A map as the learner last saw it, and as it was before anything had changed.
+/// The last map of a scope that the learner saw, and the most recent one that differed from it.
 struct Glance: Sendable {
   let scope: String
   let now: Panorama
@@ -58,7 +59,7 @@ struct Glance: Sendable {
 
 extension Console {
   /// Remembers the current map and returns the one from before the last change. Repeating `map` shows the same marks.
-  fileprivate mutating func notice(_ panorama: Panorama, of scope: String) -> Panorama? {
+  fileprivate mutating func recordMap(_ panorama: Panorama, of scope: String) -> Panorama? {
     let last = debugger.glances.first { $0.scope == scope }
     var before = last?.now
     if let last, last.now == panorama { before = last.before }

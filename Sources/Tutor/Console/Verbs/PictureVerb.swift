@@ -3,7 +3,7 @@ import Narration
 import Pictures
 import Snapshots
 
-/// `picture [SUBJECT…] [FACT…]`: draws a few things with the facts that matter.
+/// `picture [SUBJECT…] [FACT…]`: draws a card for each subject, with the requested details.
 struct PictureVerb: ConsoleVerb {
   let names: [String] = ["picture"]
   let onlyLooks: Bool = true

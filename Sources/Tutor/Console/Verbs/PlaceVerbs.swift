@@ -3,7 +3,7 @@ import Simulation
 import Snapshots
 import Timeline
 
-/// `mark NAME`: names this place in time.
+/// `mark NAME`: names the current position in the timeline, for `goto`.
 struct MarkVerb: ConsoleVerb {
   let names = ["mark"]
   let summary = Text("name the current point in time", "给当前时刻起个名字")
@@ -22,7 +22,7 @@ struct MarkVerb: ConsoleVerb {
   }
 }
 
-/// `branches`: the courses of events that there are.
+/// `branches`: lists the timeline's branches.
 struct BranchesVerb: ConsoleVerb {
   let names = ["branches"]
   let summary = Text("list the branches of the timeline", "至今的各条时间线")
@@ -45,7 +45,7 @@ struct BranchesVerb: ConsoleVerb {
   }
 }
 
-/// `branch NAME`: to the end of another branch.
+/// `branch NAME`: switches to the latest event of another branch.
 struct BranchVerb: ConsoleVerb {
   let names = ["branch"]
   let arguments: TutorCommand.Arguments = .branches
@@ -68,7 +68,7 @@ struct BranchVerb: ConsoleVerb {
   }
 }
 
-/// `undo`: takes back the last typed line, whole.
+/// `undo`: rewinds to just before the last line that was not read-only.
 struct UndoVerb: ConsoleVerb {
   let names = ["undo"]
   let summary = Text("undo the last command that changed something", "撤销最近一行有改动的命令")
@@ -104,7 +104,7 @@ struct UndoVerb: ConsoleVerb {
   }
 }
 
-/// `redo`: the line that was undone, again.
+/// `redo`: returns to the position before the last `undo`.
 struct RedoVerb: ConsoleVerb {
   let names = ["redo"]
   let summary = Text("restore the last undone command", "重做撤销的一行")
@@ -121,7 +121,7 @@ struct RedoVerb: ConsoleVerb {
   }
 }
 
-/// `where`: the place in time, and what comes next.
+/// `where`: shows the position in the timeline, the last event and the number of pending events.
 struct WhereVerb: ConsoleVerb {
   let names = ["where"]
   let onlyLooks = true
@@ -148,7 +148,7 @@ struct WhereVerb: ConsoleVerb {
 }
 
 extension Console {
-  /// `event 1234, 12.0030s, branch main`.
+  /// Describes the position in the timeline, as in `event 1234, 12.0030s, branch main`.
   package func whereText() -> String {
     let name = timeline.branch.name
     let tip = timeline.branch.tip.events

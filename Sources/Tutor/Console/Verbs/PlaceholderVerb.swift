@@ -4,7 +4,7 @@ import Simulation
 import Snapshots
 import Timeline
 
-/// `placeholder IMAGE...`: runs images outside the catalogue as labeled placeholders.
+/// `placeholder IMAGE...`: runs images outside the catalog as labeled placeholders.
 struct PlaceholderVerb: ConsoleVerb {
   let names: [String] = ["placeholder"]
   let summary = Text("run an image that is not simulated as a placeholder", "用占位容器代替未模拟的镜像")

@@ -3,7 +3,7 @@ import Messages
 import Shell
 import Snapshots
 
-/// `ssh HOST`: the lines that follow are typed there, until `exit`.
+/// `ssh HOST`: runs the following lines on that host, until `exit`.
 struct SSHVerb: ConsoleVerb {
   let names = ["ssh"]
   let arguments: TutorCommand.Arguments = .machines

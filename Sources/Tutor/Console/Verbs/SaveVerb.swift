@@ -30,7 +30,8 @@ struct SaveVerb: ConsoleVerb {
   }
 }
 
-/// A file on its way to the disk. It is read back, so that the result is an input of the session and replays.
+/// A `save` in progress. The file is read back after it is written, so that success or failure is a
+/// recorded input of the session and a replay needs no disk.
 struct Saving: Sendable {
   let name: String
   let target: String
@@ -40,6 +41,7 @@ struct Saving: Sendable {
   var hasPrivateKey: Bool {
     let marker = "PRIVATE KEY-----"
     if text.contains(marker) { return true }
+    // Finds runs of Base64 characters: letters, `/` and digits (0x2F...0x39), `+` and newlines.
     let runs = text.utf8.split { byte in
       !(Character(Unicode.Scalar(byte)).isLetter || (0x2F...0x39).contains(byte) || byte == 0x2B
         || byte == 0x0A)
@@ -57,7 +59,8 @@ struct Saving: Sendable {
 }
 
 extension Console {
-  /// Ends a `save` with the text that the disk now has, or its reason against writing.
+  /// Finishes a `save`. `found` is the file as read back from the disk, and `problem` is the error
+  /// message if the write failed.
   mutating func finish(_ saving: Saving, found: String?, problem: String) {
     running.activity = .idle
     let name = saving.name

@@ -2,7 +2,7 @@ import Cluster
 import Messages
 import Snapshots
 
-/// `break ACTOR|KIND|OBJECT|EVENT`.
+/// `break [ACTOR|KIND|OBJECT|EVENT]`: sets a breakpoint, or lists them.
 struct BreakVerb: ConsoleVerb {
   let names = ["break"]
   let arguments: TutorCommand.Arguments = .objects
@@ -26,7 +26,7 @@ struct BreakVerb: ConsoleVerb {
   }
 }
 
-/// `watch OBJECT PATH`.
+/// `watch OBJECT PATH`: sets a watchpoint on a field.
 struct WatchVerb: ConsoleVerb {
   let names = ["watch"]
   let arguments: TutorCommand.Arguments = .objects
@@ -52,7 +52,7 @@ struct WatchVerb: ConsoleVerb {
   }
 }
 
-/// `unbreak [TEXT]`.
+/// `unbreak [TEXT]`: removes one breakpoint or watchpoint, or all of them.
 struct UnbreakVerb: ConsoleVerb {
   let names = ["unbreak"]
   let summary = Text("remove a breakpoint or watchpoint", "去掉断点或观察点")
@@ -82,6 +82,7 @@ extension Console {
     debugger.stops.watches.append((text, watch))
   }
 
+  /// Removes the stop that was set with `text`, or all if it is empty. False if there is no match.
   mutating func removeStop(_ text: String) -> Bool {
     let before = debugger.stops.breaks.count + debugger.stops.watches.count
     if text.isEmpty {
@@ -93,7 +94,7 @@ extension Console {
     return debugger.stops.breaks.count + debugger.stops.watches.count < before
   }
 
-  /// Lets time run past every breakpoint and watchpoint.
+  /// Removes all breakpoints and watchpoints.
   package mutating func clearStops() { debugger.stops = Stops() }
 
   func listStops() -> String {

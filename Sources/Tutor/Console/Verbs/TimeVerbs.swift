@@ -43,7 +43,7 @@ struct BackVerb: ConsoleVerb {
   }
 }
 
-/// `finish`: until this cascade is quiet.
+/// `finish`: runs until the cluster settles, ignoring breakpoints.
 struct FinishVerb: ConsoleVerb {
   let names = ["finish"]
   let summary = Text("run until the cluster settles, ignoring breakpoints", "运行到这串连锁反应平息")
@@ -57,7 +57,7 @@ struct FinishVerb: ConsoleVerb {
   }
 }
 
-/// `continue`: to a breakpoint, a watchpoint, or settled.
+/// `continue`: runs until a breakpoint or watchpoint triggers, or the cluster settles.
 struct ContinueVerb: ConsoleVerb {
   let names = ["continue", "c"]
   let summary = Text("run to a breakpoint or until the cluster settles", "运行到断点、观察点或平息为止")
@@ -71,7 +71,7 @@ struct ContinueVerb: ConsoleVerb {
   }
 }
 
-/// `goto EVENT|NAME`: to a place in time.
+/// `goto EVENT|NAME`: jumps to an event number or a mark.
 struct GotoVerb: ConsoleVerb {
   let names = ["goto"]
   let arguments: TutorCommand.Arguments = .marks
@@ -112,7 +112,7 @@ extension Console {
     timeline.place.events <= timeline.start && timeline.place.injections == 0
   }
 
-  /// A count of events from the arguments; 1 when there is none, nil when it is no such number.
+  /// Parses the optional count of a command such as `step`, which defaults to 1. Nil if invalid.
   func count(_ arguments: [String]) -> Int? {
     guard let first = arguments.first else { return 1 }
     guard arguments.count == 1, let number = Int(first), (1...100_000).contains(number) else {
@@ -121,13 +121,14 @@ extension Console {
     return number
   }
 
-  /// Steps one event; background events do not count while anything else is due.
-  mutating func step(_ left: Int, of count: Int) {
+  /// Handles one event of a `step` command. A background event counts only in a settled world.
+  mutating func step(_ remaining: Int, of count: Int) {
     let entry = timeline.step()
     if let entry {
       if entry.signal.isBackground, !world.isSettled { return }
-      if count <= 20 || left <= 5 { say(Outcome(out: snapshot.line(for: entry))) }
-      if left > 1 { return running.activity = .stepping(left: left - 1, of: count) }
+      // A long run prints only its last five events.
+      if count <= 20 || remaining <= 5 { say(Outcome(out: snapshot.line(for: entry))) }
+      if remaining > 1 { return running.activity = .stepping(left: remaining - 1, of: count) }
     } else {
       say(Outcome(out: Text("No more events are pending.", "没有待处理的事件了。")[language] + "\n"))
     }
@@ -135,18 +136,19 @@ extension Console {
     takeLeft()
   }
 
-  /// The number of the event that is `count` foreground events back.
+  /// The event number that `back` moves to. A background event that directly follows a foreground
+  /// event does not count.
   func visibleTarget(back count: Int) -> Int {
     var number = world.journal.count
-    var left = count
-    while left > 0, number > timeline.start {
+    var remaining = count
+    while remaining > 0, number > timeline.start {
       number -= 1
       if let entry = world.journal[number], entry.signal.isBackground, number > timeline.start,
         world.journal[number - 1].map({ !$0.signal.isBackground }) ?? false
       {
         continue
       }
-      left -= 1
+      remaining -= 1
     }
     return max(number, timeline.start)
   }

@@ -6,7 +6,8 @@ import Snapshots
 import Why
 import Wire
 
-/// `trace FROM TO`: a packet hop by hop.
+/// `trace FROM TO`: sends a probe in a copy of the world, and lets the learner step through its
+/// hops.
 struct TraceVerb: ConsoleVerb {
   let names = ["trace"]
   let summary = Text("follow a packet hop by hop", "逐步跟踪一个数据包")
@@ -92,12 +93,12 @@ struct TraceVerb: ConsoleVerb {
     }
     console.debugger.traceWalk = walk
     console.debugger.showsTraceBytes = isBytes
-    let way = Text(
+    let instructions = Text(
       "(Enter: next hop. back: previous hop. exit: leave. Read-only commands work.)\n",
       "（回车前进，back 后退；任何命令都可用来查看；exit 离开）\n")[console.language]
     let omission = Text(
       "(ARP is omitted here; trace --list shows every frame)\n", "（这里省略了 ARP；trace --list 列出每一帧）\n")
-    let notes: String = way + (isRequest ? omission[console.language] : "")
+    let notes: String = instructions + (isRequest ? omission[console.language] : "")
     return Outcome(picture: "\(console.page(of: walk))\(notes, .faint)")
   }
 }
@@ -117,10 +118,12 @@ extension TraceVerb {
   }
 }
 
-/// The target of a trace or of requests.
+/// The resolved destination of `trace` or `load`, which may be an address, a Service, a pod, a
+/// container, a machine or a URL.
 struct TraceTarget {
   let address: IPv4Address
   let probe: Trace.Probe
+  /// The HTTP request that `load` sends.
   let page: LoadTarget
 
   /// - Parameter from: the machine or pod whose `/etc/hosts` may know the name.
@@ -130,11 +133,12 @@ struct TraceTarget {
     let isPage: Bool = url.isHTTP
     // Anything else can name a pod as `NAMESPACE/NAME`.
     var name: String = isPage ? url.authority : text
-    var port: UInt16? = isPage ? (scheme == "http" ? 80 : 443) : nil
+    let defaultPort: UInt16 = scheme == "http" ? 80 : 443
+    var port: UInt16? = isPage ? defaultPort : nil
     let path: String = isPage ? url.target : ""
     if let colon = name.lastIndex(of: ":") {
-      guard let given = UInt16(name[name.index(after: colon)...]) else { return nil }
-      port = given
+      guard let explicitPort = UInt16(name[name.index(after: colon)...]) else { return nil }
+      port = explicitPort
       name = String(name[..<colon])
     }
     let listed = world.listedAddress(of: name, on: from)
@@ -146,9 +150,9 @@ struct TraceTarget {
     // A pod or Service may have been named by its kind or namespace.
     let host = name.contains("/") ? "\(found.address)" : name
     let number = port ?? found.port ?? 80
-    let isUsual = number == (scheme == "http" ? 80 : 443)
+    let portSuffix: String = number == defaultPort ? "" : ":\(number)"
     page = LoadTarget(
-      "\(scheme)://\(host)" + (isUsual ? "" : ":\(number)") + path, host: host, port: number,
+      "\(scheme)://\(host)" + portSuffix + path, host: host, port: number,
       address: "\(found.address)")
   }
 
@@ -170,7 +174,7 @@ struct TraceTarget {
     let host = first.hasPrefix("node/") ? String(first.dropFirst(5)) : first
     guard let space = fabric.namespace(named: host) else { return nil }
     let devices = fabric.space(space).devices
-    let own = devices.compactMap { $0 }.first { $0.name == "eth0" }?.primaryAddress
-    return own.map { ($0, nil) }
+    let primary = devices.compactMap { $0 }.first { $0.name == "eth0" }?.primaryAddress
+    return primary.map { ($0, nil) }
   }
 }

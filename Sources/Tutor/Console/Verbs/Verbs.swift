@@ -4,18 +4,18 @@ import Scoring
 import Snapshots
 import Why
 
-/// One word of the prompt with one meaning.
+/// A debugger command, such as `why` or `undo`, which the console runs instead of the shell.
 package protocol ConsoleVerb: Sendable {
-  /// The word, and its short form if it has one.
+  /// The command's name, followed by its abbreviation if it has one.
   var names: [String] { get }
   /// One line for `help`.
   var summary: Text { get }
-  /// How it is written, and what it does, for `help VERB`.
+  /// The syntax and description that `help VERB` prints.
   var usage: Text { get }
   var arguments: TutorCommand.Arguments { get }
   /// True when the verb changes neither the world nor the position in time.
   var onlyLooks: Bool { get }
-  /// True when the output of a line with these words can go on to `|` or `>`.
+  /// True if the verb's output can be piped or redirected when it is called with these words.
   func isFilterable(_ words: [String]) -> Bool
   func run(_ arguments: [String], _ console: inout Console) -> Outcome
 }
@@ -26,7 +26,7 @@ extension ConsoleVerb {
   package func isFilterable(_ words: [String]) -> Bool { onlyLooks }
 }
 
-/// The verbs of the debugger, by what they are about: time, places in time, stops, looking.
+/// The registry of debugger commands.
 package enum Verbs {
   package static let all: [any ConsoleVerb] = [
     ChangesVerb(), MoveByChangesVerb.forward, MoveByChangesVerb.rewind,
@@ -39,7 +39,8 @@ package enum Verbs {
     SaveVerb(), HistoryVerb(), BasicsVerb(), HelpVerb(),
   ]
 
-  /// The verb that a line begins with; words that are also programs are told apart by what follows.
+  /// The verb that a line runs, if any. Where a verb shares its name with a Linux command, the
+  /// arguments decide.
   package static func find(_ name: String, _ words: [String], rules: Rules = .current) -> (
     any ConsoleVerb
   )? {
@@ -48,6 +49,7 @@ package enum Verbs {
     // `watch kubectl get pods` repeats a command, as Unix does; `diff a b` compares files.
     case "watch" where words.count > 1 && isProgram(words[1], rules): return nil
     case "diff" where words.count > 2: return nil
+    // The shell runs `history` when it is part of a list, such as `history -c; ls`.
     case "history"
     where words.joined().prefix(while: { !"|>".contains($0) }).contains(where: ";&".contains):
       return nil
@@ -62,11 +64,12 @@ package enum Verbs {
     return word.hasPrefix("-") || rules.hasProgram(name)
   }
 
-  /// Every word that the prompt itself knows.
+  /// The names and abbreviations of all verbs.
   package static var words: [String] { all.flatMap(\.names) }
 }
 
 extension Console {
+  /// A usage error for a verb.
   func misused(_ verb: any ConsoleVerb, _ problem: Text) -> Outcome {
     snapshot.misused(verb.usage, problem)
   }

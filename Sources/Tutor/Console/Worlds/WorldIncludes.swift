@@ -5,9 +5,9 @@ import Tree
 
 /// Lets built-in worlds share manifests and image lists.
 ///
-/// A list item `include: SOURCE` stands for the documents or list items of SOURCE, which is a path in
-/// `Data`, a URL of the simulated internet or a name in `text(of:)`.
-/// An optional mapping `with` gives a value for each `${variable}`.
+/// A list item `include: SOURCE` expands to the documents or list items of SOURCE, which is a path
+/// in `Data`, a URL of the simulated internet or a name in `text(of:)`. An optional mapping `with`
+/// gives a value for each `${variable}`.
 enum WorldIncludes {
   static func expand(_ value: Value) -> Value {
     switch value {

@@ -7,7 +7,7 @@ import enum Machines.Laboratory
 import struct Wire.CIDR
 import struct Wire.IPv4Address
 
-/// Why a world file is refused, with the place and the way out.
+/// An error in a world file, with its location.
 package struct WorldFileError: Error, Hashable, Sendable {
   package let line: Int?
   /// The field, such as `machines[2].cpu`.
@@ -25,7 +25,7 @@ extension WorldSetup {
     "name", "cpu", "memory", "pods", "storage", "address", "labels", "annotations", "taints",
     "images", "staticPods",
   ]
-  /// More nodes than Kubernetes is said to hold.
+  /// The largest cluster that Kubernetes supports.
   private static let nodeLimit = 5_000
 
   package init(_ root: Value) throws(WorldFileError) { try self.init(root, FileReader(nil)) }
@@ -40,7 +40,7 @@ extension WorldSetup {
     }
     if let found = root["name"] { name = try reader.string(found, "name") }
     if let found = root["seed"] { seed = UInt64(bitPattern: try reader.int(found, "seed")) }
-    let wanted: Release = try reader.release(root["kubernetes"], "kubernetes")
+    let requestedRelease: Release = try reader.release(root["kubernetes"], "kubernetes")
     if let cluster = root["cluster"] {
       try reader.check(
         cluster, at: "cluster",
@@ -100,7 +100,7 @@ extension WorldSetup {
       throw reader.error("objects", "objects must be a list of manifests")
     }
     objects = found
-    use(wanted)
+    use(requestedRelease)
     try checkPodRange(reader)
     guard controlPlane.isEmpty || nodes.contains(where: { $0.name == controlPlane }) else {
       throw reader.error(
@@ -108,7 +108,7 @@ extension WorldSetup {
     }
   }
 
-  /// Each machine has a network of 256 addresses of its own.
+  /// Checks that the pod CIDR has a /24 for each node.
   private func checkPodRange(_ reader: FileReader) throws(WorldFileError) {
     let bits = podRange.split(separator: "/").last.flatMap { Int($0) } ?? 16
     let room = 1 << (24 - bits)
@@ -144,12 +144,13 @@ extension WorldSetup {
 }
 
 extension WorldSetup.NodeSetup {
-  /// Takes the fields that a machine's mapping has, apart from its name.
+  /// Applies a machine's fields, except its name. New labels are merged with the existing ones.
+  /// - Parameter place: the machine's path in the file, for error messages.
   package mutating func update(with machine: Value, at place: String) throws(WorldFileError) {
     try FileReader(nil).check(machine, at: place, fields: WorldSetup.machineFields)
-    let own: StringMap = labels
+    let existing: StringMap = labels
     try update(with: machine, at: place, FileReader(nil))
-    for key in own.keys where labels[key] == nil { labels[key] = own[key] }
+    for key in existing.keys where labels[key] == nil { labels[key] = existing[key] }
   }
 
   fileprivate mutating func update(with machine: Value, at place: String, _ reader: FileReader)
@@ -188,7 +189,7 @@ extension WorldSetup.NodeSetup {
   }
 }
 
-/// Reads the parts of one of our own files and says where something is wrong.
+/// Reads typed fields from a world file. Errors include a line number if the document is known.
 struct FileReader {
   private let document: ManifestDocument?
 
@@ -198,6 +199,7 @@ struct FileReader {
     WorldFileError(line: document?.place(of: path)?.line, path: path, problem: problem)
   }
 
+  /// Throws unless `tree` is a mapping whose keys are all in `fields`.
   func check(_ tree: Value, at path: String, fields: [String]) throws(WorldFileError) {
     guard case .object(let members) = tree else {
       throw error(

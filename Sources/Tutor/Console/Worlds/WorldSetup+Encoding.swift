@@ -2,7 +2,7 @@ import Cluster
 import Tree
 
 extension WorldSetup {
-  /// The world as a file: what `worlds NAME` prints, to copy and edit.
+  /// The setup in the world file format, which `kubestep worlds NAME` prints.
   package var tree: Value {
     var tree: Value = ["format": 1, "name": .string(name), "seed": .int(Int64(bitPattern: seed))]
     if let laboratory {

@@ -2,8 +2,8 @@ import Cluster
 import Tree
 
 extension WorldSetup {
-  /// Resizes and renames the machines of a base. Each name takes the role of the machine in its position,
-  /// and further ones are like the last worker.
+  /// Changes the number and names of a base world's machines. Each name takes the role of the
+  /// machine at its index, and additional machines are copies of the last worker.
   ///
   /// - Parameter names: at least one for each machine of the control plane. Nil keeps a name.
   package mutating func setNodes(_ names: [String?]) {
@@ -24,7 +24,7 @@ extension WorldSetup {
       }
       nodes.append(worker)
     }
-    // Nothing could run on a cluster without workers.
+    // Without workers, pods must be able to run on the control plane.
     if nodes.count == controlPlanes.count {
       for index in nodes.indices { nodes[index].taints = [] }
     }
@@ -40,7 +40,7 @@ extension WorldSetup {
     }
   }
 
-  /// etcd's flags name its members after their machines.
+  /// Renames the members in etcd's flags, which are named after their machines.
   private static func renamingMembers(in value: Value, _ names: [String: String]) -> Value {
     switch value {
     case .array(let items): return .array(items.map { renamingMembers(in: $0, names) })

@@ -8,7 +8,7 @@ import Timeline
 import Tree
 
 extension Check {
-  /// The context of a check: the console, the last line and its exit status.
+  /// The state that checks are evaluated in: the console, the last line and its exit code.
   package struct Scene: Sendable {
     package var console: Console
     package var lastLine = ""
@@ -17,7 +17,8 @@ extension Check {
     package var history: Timeline?
     /// True in a task with `guards: true`.
     package var isGuarded: Bool = false
-    /// True if a command's output names the unsimulated feature that made it fail.
+    /// True to find out whether a check's command failed because of a feature that is not
+    /// simulated.
     var findsLimitations: Bool = false
     private var isBeginning: Bool = false
 
@@ -38,11 +39,12 @@ extension Check {
       return scene
     }
 
-    /// The output of a line, which runs once for all checks that share the cache.
+    /// Runs a line, or returns its cached output. Runs in the `beginning` scene have their own
+    /// keys.
     package func output(of line: String, _ cache: inout OutputCache) -> OutputCache.Value {
       let key = isBeginning ? "\0" + line : line
       if let known = cache[key] { return known }
-      // Checks are written for the pictures and signs, not for their spoken form.
+      // Checks are written for the normal output, not for the screen reader's version.
       var scene = self
       scene.console.settings.isAccessible = false
       let output = scene.output(of: line)
@@ -50,7 +52,8 @@ extension Check {
       return output
     }
 
-    /// The output that a check compares: without warnings, and without any message beside JSON.
+    /// The output that a check compares. Warnings are removed, and so is all of standard error if
+    /// the command succeeded and printed JSON.
     ///
     /// - Parameter comparison: `contains` searches warnings too, so that a check can look for one.
     package func result(
@@ -77,7 +80,7 @@ extension Check {
       copy.settings.isManual = true
       copy.timeline.reduceCheckpoints()
       copy.debugger.traceWalk = nil
-      // The copy is thrown away, so a line needs no trial run where nothing is under way.
+      // The copy is discarded, so in a settled world a read-only line needs no trial run.
       if copy.world.isSettled, !copy.timeline.isInPast, copy.settings.typingTime == .zero {
         copy.settings.isLookingFree = false
       }
@@ -96,24 +99,27 @@ extension Check {
       )
     }
 
-    /// True if any command of a line fails, even inside a pipeline. A note alone can be about a harmless detail.
+    /// True if any command of a line fails, even inside a pipeline. Without a failure, a limitation
+    /// may concern only a harmless detail.
     private func hasFailure(in line: String) -> Bool {
       var copy: Console = consoleForChecking
       return CommandLog.record { copy.type([line]) }.contains { !FailedCommand.all(in: $0).isEmpty }
     }
   }
 
-  /// The output of each command that checks have run in one scene.
+  /// The result of each command that checks have run in one scene. `out` is standard output, and
+  /// `text` is standard output followed by standard error.
   package typealias OutputCache = [String: (
     text: String, out: String, exit: Int32, limitation: Limitation?
   )]
 }
 
 extension Console {
-  /// The object behind `pod/web` or `dev:pod/web` as a tree.
+  /// The object with a reference such as `pod/web` or `dev:pod/web`, as a tree.
   package func tree(of name: String) -> Value? { record(name)?.tree }
 
-  /// How many objects a selector finds that are not being deleted; nil where kind or selector mean nothing.
+  /// Counts the matching objects that are not being deleted. Nil for an invalid kind or selector.
+  /// - Parameter owner: the required controller, such as `rs/web`, or `none` to require none.
   package func count(_ kind: String, _ namespace: String, _ selector: String, _ owner: String?)
     -> Int?
   {
@@ -121,20 +127,22 @@ extension Console {
       record in
       guard let owner else { return true }
       guard let reference = record.metadata.controller else { return owner == "none" }
-      guard let of = snapshot.object(owner), let kind = snapshot.kind(reference.kind) else {
+      guard let expected = snapshot.object(owner), let kind = snapshot.kind(reference.kind) else {
         return false
       }
-      return of.kind == kind && of.key.name == reference.name
+      return expected.kind == kind && expected.key.name == reference.name
     }.count
   }
 }
 
 extension Substring {
-  /// True for a line on standard error that reports no failure.
+  /// True for a line of standard error that is a warning or a notice, not an error.
   fileprivate var isWarning: Bool {
     let start: String = prefix(20).lowercased()
-    let isLogged: Bool = first == "W" && dropFirst().prefix(5).prefix(while: \.isNumber).count == 4
-    return isLogged
+    // A klog warning starts with `W` and the date, as in `W0102`.
+    let isKlogWarning: Bool =
+      first == "W" && dropFirst().prefix(5).prefix(while: \.isNumber).count == 4
+    return isKlogWarning
       || ["warn", "# warning", "[warning", "level=warn", "defaulted container"].contains(
         where: start.hasPrefix)
       || ["Flag --", "Command \""].contains(where: hasPrefix) && contains("deprecated")

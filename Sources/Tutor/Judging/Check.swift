@@ -2,14 +2,14 @@ import CourseFormat
 import Messages
 import Tree
 
-/// A condition on the state of a world. Its behavior is that of a `CheckType`.
+/// A condition on the state of a world, decoded from a course file. A `CheckType` implements it.
 package struct Check: Sendable {
-  /// These validate their own fields. The first that recognizes an entry decodes it.
+  /// The types that validate their own fields. The first that recognizes an entry decodes it.
   private static let stateTypes: [any CheckType.Type] = [
     UnchangedCheck.self, MatchesCheck.self, PermissionsUnchangedCheck.self, PermissionsCheck.self,
     RolledOutCheck.self, GoneCheck.self, HappenedCheck.self,
   ]
-  /// The types of lesson format 1, which tolerates the options of one in any other.
+  /// The types from lesson format 1. Each of them accepts and ignores the options of the others.
   private static let basicTypes: [any CheckType.Type] = [
     ObjectCheck.self, CountCheck.self, OutputCheck.self, LinesCheck.self, TypedCheck.self,
     RanCheck.self, FetchedCheck.self, FailedCheck.self, NotCheck.self, AnyCheck.self,
@@ -19,7 +19,7 @@ package struct Check: Sendable {
   package static let never = Check(AnyCheck([]), source: .null)
 
   let body: any CheckType
-  /// The check as its file has it.
+  /// The YAML that the check was decoded from.
   private let source: Value
 
   private init(_ body: any CheckType, source: Value) {
@@ -52,7 +52,7 @@ package struct Check: Sendable {
     return (basicTypes + stateTypes).flatMap { $0.keys }.filter { seen.insert($0).inserted }
   }
 
-  /// The check in words, for its author.
+  /// A description of the check for lesson authors.
   package var text: String { body.text ?? source.flow }
   package var objectName: String? { body.objectName }
   package var commands: [CheckedCommand] { body.commands }

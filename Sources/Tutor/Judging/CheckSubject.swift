@@ -12,10 +12,13 @@ package enum CheckSubject: Sendable {
   case objects(ObjectSelection)
   /// The containers of a pod or pod template, or the mount that backs `file` in each.
   case containers(of: String, lists: [String], name: String?, file: String?)
+  /// The ready endpoints of a Service.
   case backends(service: String)
+  /// The combined limits of a namespace's ResourceQuotas.
   case quota(namespace: String)
   /// An HTTP request to a URL, or a TCP connection to `HOST:PORT`.
   case request(String, from: String?, host: String?)
+  /// The output of a command, parsed if it is JSON.
   case output(String)
   case computed(any ComputedSubject)
 
@@ -56,7 +59,8 @@ package enum CheckSubject: Sendable {
     }
   }
 
-  /// The words that run a command in the network namespace of a node or of a running pod.
+  /// The prefix that runs a command in the network namespace of a node or a running pod. It is
+  /// empty without a source, and nil if the source does not exist or has no running pod.
   private static func commandPrefix(_ source: String?, _ console: Console) -> String? {
     guard let source else { return "" }
     guard let record = console.record(source) else { return nil }
@@ -67,6 +71,7 @@ package enum CheckSubject: Sendable {
     return pod.map { "on \($0.namespace)/\($0.name) " }
   }
 
+  /// Sends the request. The result has `connected`, and for an HTTP response, `status` and `body`.
   private static func response(
     _ target: String, _ host: String?, _ prefix: String, _ scene: Check.Scene,
     _ cache: inout Check.OutputCache
@@ -89,7 +94,8 @@ extension CheckSubject {
   /// The fields that name a subject, other than `object` and `output`.
   static let keys: [String] = ["objects", "container", "backends", "quota", "request"]
 
-  /// `object` and `output` begin a basic check, unless the entry compares trees.
+  /// The field that names the entry's subject. `object` and `output` count only with `matches` or
+  /// `unchanged`, because otherwise they select `ObjectCheck` and `OutputCheck`.
   static func key(in entry: Entry) -> String? {
     let comparesTrees: Bool = entry.value["matches"] != nil || entry["unchanged"] != nil
     return (keys + (comparesTrees ? ["object", "output"] : [])).first { entry[$0] != nil }
@@ -139,7 +145,7 @@ extension CheckSubject {
     try entry.only([key] + options + ["path", "matches", "unchanged", "except"])
   }
 
-  /// For a goal in words.
+  /// The subject's name in a generated goal description.
   var name: String? {
     switch self {
     case .object(let name), .containers(let name, _, _, _), .backends(let name): name
@@ -149,6 +155,7 @@ extension CheckSubject {
     }
   }
 
+  /// The subject as a `Difference` names it.
   var identity: Difference.Subject {
     switch self {
     case .object(let name), .containers(let name, _, _, _), .backends(let name): .object(name)
@@ -161,7 +168,7 @@ extension CheckSubject {
     }
   }
 
-  /// Why the subject has no tree.
+  /// Describes what is missing when `trees` returns nothing.
   func absence(in console: Console) -> Difference {
     let none = Text("none", "没有")
     return switch self {

@@ -7,7 +7,7 @@ import Messages
 protocol CheckType: Sendable {
   /// The fields that select this type.
   static var keys: [String] { get }
-  /// The other fields of a basic type, besides those of `Comparison`.
+  /// For one of `Check.basicTypes`, the fields that it takes besides its key and its `Comparison`.
   static var options: [String] { get }
   /// The field that makes an entry a check of this type; nil if it is of another.
   static func key(in entry: Entry) -> String?
@@ -16,22 +16,22 @@ protocol CheckType: Sendable {
   func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool
   /// What the check expects and finds, whether it holds or not.
   func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference]
-  /// A goal in words, if the author wrote none. It shows no path, pattern or command.
+  /// The goal's description if the author wrote none. It must show no path, pattern or command.
   func defaultGoal(in scene: Check.Scene) -> Text
-  /// The check in words, for its author; nil to quote the file.
+  /// A description of the check for lesson authors; nil to show its YAML instead.
   var text: String? { get }
 
-  /// Why the check fails.
+  /// The root cause of the check's failure, as `why` would explain it.
   ///
-  /// - Parameter line: the command that it ran.
+  /// - Parameter line: the command that the check ran, if any.
   func cause(in scene: Check.Scene, line: String?) -> CheckCause?
   /// The object that the learner should look at when the check fails.
   var objectName: String? { get }
-  /// The author's commands whose output it reads.
+  /// The author's commands whose output the check reads.
   var commands: [CheckedCommand] { get }
-  /// The commands with which it sends requests, which a picture can draw.
+  /// The check's commands that send network requests, which a picture can draw.
   func requestLines(in scene: Check.Scene) -> [String]
-  /// Whether it resolves a name inside the cluster; nil if only a command's output can tell.
+  /// Whether the check resolves a name inside the cluster; nil if only running it can tell.
   var needsClusterDNS: Bool? { get }
 }
 
@@ -45,7 +45,7 @@ extension CheckType {
   func requestLines(in scene: Check.Scene) -> [String] { clientLines }
   var needsClusterDNS: Bool? { nil }
 
-  /// Those of `commands` that run a network client.
+  /// The entries of `commands` that run a network client.
   var clientLines: [String] { commands.map(\.text).filter(\.runsNetworkClient) }
 }
 

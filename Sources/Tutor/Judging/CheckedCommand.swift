@@ -1,8 +1,9 @@
 /// A command whose output a check or an answer reads.
 package struct CheckedCommand {
   package let text: String
+  /// True if the exact number of output lines matters.
   package var isCounted: Bool = false
-  /// The texts that the output is compared with.
+  /// The literal strings that the check looks for in the output.
   package var sought: [String] = []
 
   package init(text: String, isCounted: Bool = false, sought: [String] = []) {

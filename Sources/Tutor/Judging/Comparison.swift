@@ -1,7 +1,7 @@
 import CourseFormat
 import Messages
 
-/// The test that a basic check applies to a value.
+/// The test that an `object`, `count`, `output` or `lines` check applies to its value.
 package enum Comparison: Hashable, Sendable {
   case equals(String)
   case atLeast(Int)
@@ -11,7 +11,7 @@ package enum Comparison: Hashable, Sendable {
 
   static let keys: [String] = ["equals", "atLeast", "atMost", "contains", "exists"]
 
-  /// - Parameter orExists: whether a check without comparison asks for existence.
+  /// - Parameter orExists: true to default to `exists: true` if the entry has no comparison.
   init(_ entry: Entry, orExists: Bool = false) throws(LessonProblem) {
     let names = Self.keys.filter { entry[$0] != nil }
     if names.isEmpty, orExists {
@@ -41,7 +41,7 @@ package enum Comparison: Hashable, Sendable {
     }
   }
 
-  /// For an author.
+  /// The comparison in a check's description for lesson authors.
   var text: String {
     switch self {
     case .equals(let text): "equals \(text)"
@@ -52,7 +52,7 @@ package enum Comparison: Hashable, Sendable {
     }
   }
 
-  /// For a `Difference`.
+  /// The expected value, as a `Difference` shows it.
   var expectation: Text {
     switch self {
     case .equals(let text): ValuePattern.scalar(text).text
@@ -63,7 +63,7 @@ package enum Comparison: Hashable, Sendable {
     }
   }
 
-  /// The comparison as the end of a sentence; nil if its text is not readable.
+  /// The comparison as the predicate of a goal's sentence; nil if its operand is unfit to show.
   var predicate: Text? {
     switch self {
     case .equals(let text): DefaultGoal.isShowable(text) ? Text("is \(text)", "为 \(text)") : nil

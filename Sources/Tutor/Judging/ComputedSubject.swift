@@ -1,6 +1,7 @@
 import Tree
 
-/// A subject that covers all cases of a behavior, such as all clients or all paths, where a request tests only one.
+/// A check subject that is computed for all possible cases, such as all clients or all URL paths.
+/// A single request would test only one case.
 package protocol ComputedSubject: Sendable {
   /// Nil if the subject does not exist.
   func tree(in scene: Check.Scene) -> Value?

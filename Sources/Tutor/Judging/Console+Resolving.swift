@@ -18,7 +18,7 @@ package struct ObjectSelection: Hashable, Sendable {
   }
 }
 
-// Views of the cluster in which different spellings of one meaning look the same.
+// Normalized views of API objects, in which equivalent configurations produce the same tree.
 extension Console {
   /// The selected objects that are not being deleted; nil for an unknown kind.
   package func records(_ selection: ObjectSelection) -> [any Record]? {
@@ -30,6 +30,7 @@ extension Console {
       .filter { !$0.isBeingDeleted && selector.matches($0.metadata.labels) }
   }
 
+  /// The stored object with a reference such as `pod/web` or `dev:pod/web`.
   package func record(_ name: String) -> (any Record)? {
     snapshot.object(name).flatMap { world.api.store.get($0.kind, $0.key) }
   }
@@ -87,12 +88,14 @@ extension Console {
     }
   }
 
+  /// Gives each Service port in an Ingress both its name and its number.
   private func resolvingBackends(of ingress: Value, in namespace: String) -> Value {
     ingress.rewritingFields { field, backend in
-      guard field == "service", let wanted = backend["port"] else { return backend }
+      guard field == "service", let reference = backend["port"] else { return backend }
       let ports = tree(of: "\(namespace):service/\(backend.text("name"))")?["spec"]?.list("ports")
       let port = ports?.first {
-        wanted["name"] == nil ? $0["port"] == wanted["number"] : $0["name"] == wanted["name"]
+        reference["name"] == nil
+          ? $0["port"] == reference["number"] : $0["name"] == reference["name"]
       }
       guard let port else { return backend }
       var backend = backend
@@ -125,19 +128,21 @@ extension Console {
     }
   }
 
-  /// True when a workload has pods, and all that it wants are up to date and ready, with no others left.
+  /// True when a workload has exactly its desired number of pods, at least one, and all of them are
+  /// updated and ready. Failed pods are ignored.
+  /// - Parameter replicas: the required number of pods, if any.
   func isRolledOut(_ name: String, replicas: Int?) -> Bool {
     guard let record = record(name), !record.isBeingDeleted else { return false }
     let tree = record.tree
     let pods = pods(of: record).filter { $0.status.phase != "Failed" }
     let status = tree["status"] ?? .null
-    let wanted = tree[["spec", "replicas"]] ?? status["desiredNumberScheduled"] ?? 1
+    let desired = tree[["spec", "replicas"]] ?? status["desiredNumberScheduled"] ?? 1
     let hasRevisions = ["deployments", "statefulsets", "daemonsets"].contains(
       record.resource.plural)
     let updated = status["updatedReplicas"] ?? status["updatedNumberScheduled"]
     let isCurrent =
-      updated == wanted && status["observedGeneration"] == tree[["metadata", "generation"]]
-    return (isCurrent || !hasRevisions) && !pods.isEmpty && wanted == .int(Int64(pods.count))
+      updated == desired && status["observedGeneration"] == tree[["metadata", "generation"]]
+    return (isCurrent || !hasRevisions) && !pods.isEmpty && desired == .int(Int64(pods.count))
       && pods.count == replicas ?? pods.count && pods.allSatisfy { $0.isReady }
   }
 
@@ -174,9 +179,10 @@ extension Console {
     for spec in records("resourcequotas", in: namespace).compactMap({ $0.tree["spec"] })
     where spec.list("scopes").isEmpty && spec["scopeSelector"] == nil {
       for (key, limit) in spec["hard"]?.object ?? Fields() {
+        // `cpu` is a synonym of `requests.cpu`, and `count/pods` of `pods`.
         let isRequest = ["cpu", "memory", "ephemeral-storage"].contains(key)
-        let name =
-          isRequest ? "requests." + key : String(key.dropFirst(key.hasPrefix("count/") ? 6 : 0))
+        let unprefixed = String(key.dropFirst(key.hasPrefix("count/") ? "count/".count : 0))
+        let name = isRequest ? "requests." + key : unprefixed
         if let known = limits[name]?.quantity, known <= limit.quantity ?? known { continue }
         limits[name] = limit
       }
@@ -226,7 +232,7 @@ extension Value {
     return selector
   }
 
-  /// Replaces a percentage by the number that it stands for.
+  /// Replaces a percentage at `path` with that share of `total`.
   fileprivate mutating func scale(_ path: [String], to total: Value?, roundingUp: Bool) {
     guard let text = self[path]?.string, let total = total?.int,
       let number = try? IntOrString.string(text).scaled(to: Int(total), roundingUp: roundingUp)

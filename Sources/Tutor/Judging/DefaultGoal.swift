@@ -1,6 +1,6 @@
 import Messages
 
-/// Wordings that the default goals of several check types share.
+/// Sentences that check types use to describe a goal whose author wrote no description.
 enum DefaultGoal {
   static let ranCommand = Text("You ran the command that the task asks for.", "已运行任务要求的命令。")
   static let generic = Text(
@@ -29,6 +29,7 @@ enum DefaultGoal {
     }
   }
 
+  /// True if an expected value is short and plain enough to quote in a goal.
   static func isShowable(_ text: String) -> Bool {
     (1...60).contains(text.count) && !text.contains("\n") && text.isReadableAsGoal
   }

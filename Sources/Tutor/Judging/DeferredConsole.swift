@@ -1,5 +1,6 @@
 import Console
 import Simulation
 
-/// A question or task can be on the screen while its cluster is still starting.
+/// A console that is built on first use, so that a question or task can be shown before its cluster
+/// has started.
 package typealias DeferredConsole = Deferred<Console>

@@ -1,6 +1,7 @@
 import CourseFormat
 import Resources
 
+// Decodes and validates the fields that several types of check share.
 extension Entry {
   func fieldPath() throws(LessonProblem) -> String {
     let text = try string()

@@ -1,6 +1,6 @@
 import Shell
 
-/// The command that failed in an author's line.
+/// A command that failed within a line from a course file, such as a check or a solution.
 package struct FailedCommand {
   /// Programs whose exit code 1 means "no" or "different".
   private static let predicates: Set<String> = [
@@ -32,14 +32,15 @@ package struct FailedCommand {
         $0.exit == failure.exit && (isScript || arguments.contains($0.program[...]))
       }
       if let inner {
-        // It only passes on the exit code of the command that it ran.
+        // This is a wrapper, such as `kubectl exec`, that only propagates an inner command's
+        // failure.
         found[inner].isNested = true
         if isHandled { found[inner].isHandled = true }
       } else {
         found.append(FailedCommand(words: failure.words, exit: failure.exit, isHandled: isHandled))
       }
     }
-    // What happens inside of an image's scripts is not the author's concern.
+    // Drops failures inside an image's own scripts, which the author did not write.
     let written: [Substring] = line.text.shellNames
     found.removeAll { !$0.isNested && $0.exit != line.exit && !written.contains($0.program[...]) }
     if line.exit != 0, !found.contains(where: { $0.exit == line.exit }) {

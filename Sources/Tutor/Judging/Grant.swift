@@ -2,7 +2,7 @@ import Cluster
 import Console
 import Tree
 
-/// The permissions that the subject of a binding has gained.
+/// The RBAC permissions that a user, group or ServiceAccount has gained since a task began.
 struct Grant: Sendable {
   private static let readVerbs: [String] = ["get", "list", "watch"]
 
@@ -14,9 +14,10 @@ struct Grant: Sendable {
 
   func isFor(_ other: User) -> Bool { user.name == other.name && user.groups == other.groups }
 
-  /// What other grants do not also give to this subject; nil if nothing is left. The read verbs count as one.
+  /// Removes the permissions that `others` grant to the same subject; nil if none remain. Any read
+  /// verb covers all three, and any new ServiceAccount counts as the same subject as any other.
   func subtracting(_ others: [Grant]) -> Grant? {
-    let given: [Permission] = others.filter { $0.isFor(user) || $0.isNewAccount && isNewAccount }
+    let allowed: [Permission] = others.filter { $0.isFor(user) || $0.isNewAccount && isNewAccount }
       .flatMap(\.permissions).flatMap { permission in
         (Self.readVerbs.contains(permission.verb) ? Self.readVerbs : [permission.verb]).map {
           Permission(
@@ -25,13 +26,14 @@ struct Grant: Sendable {
         }
       }
     var rest: Grant = self
-    rest.permissions.removeAll { given.cover([$0]) }
+    rest.permissions.removeAll { allowed.cover([$0]) }
     return rest.permissions.isEmpty ? nil : rest
   }
 }
 
 extension Console {
-  /// Groups come first, because their members gain the same. Nil if the API server refuses to tell.
+  /// The permissions that each subject of a binding has gained. Groups come first, because their
+  /// members gain the same permissions. Nil if the API server rejects a rules review.
   func grants(since earlier: Console) -> [Grant]? {
     let isSame: Bool = ["roles", "clusterroles", "rolebindings", "clusterrolebindings"].allSatisfy {
       records(ofKind: $0).elementsEqual(earlier.records(ofKind: $0)) { $0 === $1 }

@@ -4,13 +4,15 @@ extension [Selector] {
   /// The most classes that `labelClasses` returns. Their number can double with each selector.
   static let labelClassLimit: Int = 256
 
-  /// One set of labels for each combination of these selectors that some labels match; nil above the limit.
+  /// Partitions all possible label sets by which of these selectors they match, and returns one
+  /// representative of each class. Nil if there are more than `labelClassLimit` classes.
   func labelClasses() -> [StringMap]? {
     let requirements: [LabelRequirement] = flatMap(\.requirements)
     var classes: [(labels: StringMap, matches: [Bool])] = [(StringMap(), map { !$0.isNothing })]
     for key in Set(requirements.map(\.key)).sorted() {
       let named: [String] = Set(requirements.filter { $0.key == key }.flatMap(\.values)).sorted()
-      // No valid label has the last value, so it stands for all that no selector names.
+      // `(other)` is not a valid label value, so it can represent every value that no selector
+      // names.
       let values: [String?] = [nil] + named + ["(other)"]
       var seen: Set<[Bool]> = []
       var refined: [(labels: StringMap, matches: [Bool])] = []

@@ -2,17 +2,21 @@ import Cluster
 import Console
 import Simulation
 
-/// What becomes of a task's state if the learner only waits. It runs on a copy of the world.
+/// Predicts whether a task's goals would be met if the learner only waited, by running a copy of
+/// the world forward and sampling it.
 package struct Outlook {
-  /// In seconds. The last outlasts the kubelet's longest back-off and an autoscaler's default window.
+  /// The sample times, in seconds. The last exceeds the kubelet's longest back-off and an
+  /// autoscaler's default stabilization window.
   private static let usualWaits: [Int] = [10, 20, 30, 60, 120, 240, 360]
   /// Outlasts a controller's longest retry delay, 1,000 seconds.
   private static let longWait: Int = 1_020
-  /// When a result is checked again, in seconds after the last wait. A crashing pod is not up at all of them.
+  /// When a result is checked again, in seconds after the last sample, to catch a crash-looping pod
+  /// that happened to be up.
   private static let confirmations: [Int] = [25, 70]
 
   private let start: (time: Instant, events: Int)
   private var samples: [(seconds: Int, scene: Check.Scene)] = []
+  /// The time of the last sample, in seconds.
   private var horizon: Int = 0
   /// The state after the longest wait.
   package private(set) var end: Check.Scene
@@ -22,7 +26,8 @@ package struct Outlook {
     end = scene.detached
     end.lastLine = "sleep"
     end.lastExit = 0
-    // A delay that doubles is about as long as the failure is old.
+    // An exponential back-off is about as long as the failure has lasted, so only an old task can
+    // need the long wait.
     let isOld: Bool = scene.beginning.console.world.now + .seconds(600) <= start.time
     for seconds in Self.usualWaits + (isOld ? [Self.longWait] : []) {
       end = advancing(end, to: seconds)

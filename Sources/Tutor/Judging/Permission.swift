@@ -5,7 +5,7 @@ import Resources
 import Timeline
 import Tree
 
-/// One verb on one resource. The verb, group and resource can be `*`.
+/// An RBAC permission for one verb on one resource. The verb, group and resource can be `*`.
 package struct Permission: Hashable, Sendable {
   package let verb: String
   package let group: String
@@ -61,7 +61,7 @@ extension [Permission] {
 }
 
 extension User {
-  /// The user behind `user/NAME` or `NAMESPACE:sa/NAME`, or a member of `group/NAME`.
+  /// Parses `user/NAME` or `NAMESPACE:sa/NAME`. For `group/NAME`, creates a member of that group.
   init?(subject: String) {
     guard let slash = subject.firstIndex(of: "/"), subject.last != "/" else { return nil }
     let name = String(subject[slash...].dropFirst())
@@ -87,7 +87,8 @@ extension User {
 }
 
 extension Console {
-  /// Everything that the API server's authorizer lets a user do, in any namespace; nil if it refuses to tell.
+  /// All of a user's permissions in all namespaces, from SelfSubjectRulesReviews that are sent to a
+  /// copy of the API server. Nil if it rejects a review.
   package func permissions(of user: User) -> [Permission]? {
     let bindings = records(ObjectSelection(kind: "rolebindings", namespace: "*", selector: ""))
     var api = world.api
@@ -143,12 +144,11 @@ extension Console {
 }
 
 extension Permission {
-  /// The rule as a check writes it.
+  /// The permission in the syntax of a `permissions` check.
   var text: String {
     let parts: [Substring] = resource.split(separator: "/", maxSplits: 1)
-    let target: String =
-      group.isEmpty
-      ? resource : "\(parts.first ?? "").\(group)" + (parts.count > 1 ? "/\(parts[1])" : "")
+    let subresource: String = parts.count > 1 ? "/\(parts[1])" : ""
+    let target: String = group.isEmpty ? resource : "\(parts.first ?? "").\(group)" + subresource
     return "\(verb) \(target)" + (name.isEmpty ? "" : " named \(name)")
       + (namespace.isEmpty ? "" : " in \(namespace)")
   }

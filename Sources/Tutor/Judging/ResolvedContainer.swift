@@ -2,7 +2,8 @@ import Cluster
 import Console
 import Tree
 
-/// A container as it will run: with what its pod, its image and the objects that it refers to contribute.
+/// A container's effective configuration, merged from its spec, its pod, its image, and the
+/// ConfigMaps and Secrets that it refers to. Checks match against `tree`.
 struct ResolvedContainer {
   let container: Value
   let podSpec: Value
@@ -35,6 +36,7 @@ struct ResolvedContainer {
 
   // MARK: Command
 
+  /// The command line, with the image's entrypoint and command as defaults.
   private var words: [String] {
     let command = container.strings("command")
     let arguments = container.strings("args")
@@ -109,6 +111,7 @@ struct ResolvedContainer {
     return (kind == "secret" ? data.base64Decoded : data).object ?? Fields()
   }
 
+  /// Expands `$(NAME)` references.
   private static func expand(_ text: String, _ variables: Fields) -> String {
     guard text.utf8.contains(UInt8(ascii: "$")) else { return text }
     return variables.reduce(text) { text, variable in
@@ -153,7 +156,8 @@ struct ResolvedContainer {
     return describe(mount, file: inside.isEmpty ? nil : inside.joined(separator: "/"))
   }
 
-  /// - Parameter file: a path inside the volume, whose ConfigMap or Secret key is wanted.
+  /// Describes a mount and its volume's source.
+  /// - Parameter file: a path inside the volume, to report which ConfigMap or Secret key backs it.
   private func describe(_ mount: Value, file: String?) -> Value {
     let name = mount.text("name")
     var tree: Value = ["volume": .string(name), "readOnly": .bool(mount["readOnly"] == true)]

@@ -2,7 +2,8 @@ import Console
 import CourseFormat
 import Tree
 
-/// The responses for all paths under a prefix: one request for each set of paths that the routing rules can tell apart.
+/// The subject of a `routes` check: the HTTP responses for all paths under a prefix. It sends one
+/// request for each class of paths that the Ingress and HTTPRoute rules can distinguish.
 struct RouteResponses: ComputedSubject {
   /// An address, or a Gateway that has one.
   private let target: String
@@ -10,6 +11,7 @@ struct RouteResponses: ComputedSubject {
   private let prefix: String
   private let exception: String?
 
+  /// An arbitrary path segment that no rule is likely to name.
   private static let unlistedSegment: String = "unlisted-7q"
 
   init(_ entry: Entry) throws(LessonProblem) {

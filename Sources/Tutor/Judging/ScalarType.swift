@@ -1,7 +1,8 @@
 import Resources
 import Tree
 
-/// What a scalar stands for, which decides when two spellings are equal. It follows from the field's name.
+/// The semantic type of a value, inferred from its field's name. It determines which strings are
+/// equal, such as the quantities `1Gi` and `1024Mi`.
 package enum ScalarType {
   case text, image, schedule, quantity
   /// A container's `env`, and one variable in it.
@@ -46,7 +47,9 @@ package enum ScalarType {
 }
 
 extension CronSchedule {
-  /// A schedule is a set of times of day on a set of days, so one whole day and the first time of every other decide.
+  /// True if both schedules fire at the same times. A schedule fires at the same times of day on
+  /// each of its days, so it is enough to compare one whole day and the first time on each later
+  /// day.
   fileprivate func firesLike(_ other: CronSchedule) -> Bool {
     let day: Int64 = 86_400
     // 2024-01-01, and the four years up to and including the next leap day.

@@ -21,6 +21,7 @@ struct SourceRanges: ComputedSubject {
     return .array(Self.merged(blocks.isEmpty ? [.everything] : blocks).map { .string("\($0)") })
   }
 
+  /// Sorts the blocks, drops those inside another, and joins the two halves of a larger block.
   private static func merged(_ blocks: [CIDR]) -> [CIDR] {
     var merged: [CIDR] = []
     for var block in blocks.sorted(by: {

@@ -10,15 +10,17 @@ extension String {
     (hasPrefix("load ") || hasPrefix("trace --list ")) && !contains(where: "|>".contains)
   }
 
-  /// The command whose output lines a lesson counts. `trace --list` had no header in 0.2.0.
+  /// The command to run when counting output lines. It omits the header of `trace --list`, because
+  /// lessons written for 0.2.0, which printed none, do not count it.
   package var forCounting: String {
     hasPrefix("trace --list ") && !contains("|") ? "trace --no-headers" + dropFirst(5) : self
   }
 
   package var withoutContinuations: String {
-    utf8.contains(10) ? replacing("\\\n", with: "") : self
+    utf8.contains(UInt8(ascii: "\n")) ? replacing("\\\n", with: "") : self
   }
 
+  /// The number of lines that are not blank.
   package var lineCount: Int { split(separator: "\n").count { !$0.allSatisfy(\.isWhitespace) } }
 }
 

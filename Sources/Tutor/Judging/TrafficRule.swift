@@ -36,7 +36,8 @@ struct TrafficRule: Sendable {
 
   static let everything = TrafficRule(peers: .all, ports: allPorts)
 
-  /// - Parameter isCertain: whether an `ipBlock` must contain every address, and not just some.
+  /// - Parameter isCertain: true if an `ipBlock` matches only when it contains every address, and
+  ///   false if any `ipBlock` matches.
   func includes(_ peer: TrafficPeer, isCertain: Bool) -> Bool {
     switch (peers, peer) {
     case (.all, _): true
@@ -82,7 +83,7 @@ extension TrafficRule {
   {
     let spec: NetworkPolicySpec = policy.spec
     guard spec.policyTypes.contains(isIngress ? "Ingress" : "Egress") else { return nil }
-    let own: Selector = selector(ofNamespace: policy.namespace)
+    let policyNamespace: Selector = selector(ofNamespace: policy.namespace)
     let listed: [(peers: [NetworkPolicyPeer], ports: [NetworkPolicyPort])] =
       isIngress ? spec.ingress.map { ($0.from, $0.ports) } : spec.egress.map { ($0.to, $0.ports) }
     return listed.flatMap { rule -> [TrafficRule] in
@@ -92,17 +93,19 @@ extension TrafficRule {
         }
         return .pods(
           peer.podSelector.map { Selector($0) } ?? .everything,
-          namespaces: peer.namespaceSelector.map { Selector($0) } ?? own)
+          namespaces: peer.namespaceSelector.map { Selector($0) } ?? policyNamespace)
       }
       return (groups.isEmpty ? [.all] : groups).map { peers in
-        let servers: Peers = isIngress ? .pods(Selector(spec.podSelector), namespaces: own) : peers
+        let servers: Peers =
+          isIngress ? .pods(Selector(spec.podSelector), namespaces: policyNamespace) : peers
         let ports: [Ports] = rule.ports.flatMap { resolve($0, on: servers, console) }
         return TrafficRule(peers: peers, ports: rule.ports.isEmpty ? allPorts : ports)
       }
     }
   }
 
-  /// A named port stands for the numbers that it has in the existing destination pods.
+  /// Converts a policy's port to ranges. A named port resolves to its numbers in the existing
+  /// destination pods.
   private static func resolve(_ port: NetworkPolicyPort, on servers: Peers, _ console: Console)
     -> [Ports]
   {

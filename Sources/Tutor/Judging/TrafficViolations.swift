@@ -4,17 +4,21 @@ import Messages
 import Resources
 import Tree
 
-/// The first connection that NetworkPolicies allow or deny against a check's bounds, for pods with any labels.
+/// The subject of an `ingress` or `egress` check. Its tree is the first connection that the
+/// NetworkPolicies wrongly allow or deny, or null if there is none.
 ///
-/// Policies can tell apart only the labels, namespaces and ports that they name, so one member of each class decides.
+/// The check covers pods with any labels, whether they exist or not. Policies can distinguish only
+/// the labels, namespaces and ports that they name, so it tests one representative of each class.
 struct TrafficViolations: ComputedSubject {
   private typealias Policy = (namespace: String, pods: Selector, rules: [TrafficRule])
 
   private let isIngress: Bool
   private let pods: Selector
   private let namespace: String
-  private let least: [TrafficRule]
-  private let most: [TrafficRule]
+  /// The traffic that must be allowed.
+  private let required: [TrafficRule]
+  /// The traffic that may be allowed.
+  private let permitted: [TrafficRule]
 
   /// - Parameter head: `ingress` or `egress`.
   init(_ entry: Entry, head: String) throws(LessonProblem) {
@@ -25,9 +29,12 @@ struct TrafficViolations: ComputedSubject {
     pods = try entry.required(head).labelSelector()
     namespace = try entry["namespace"]?.string() ?? "default"
     switch try (rules("exactly"), rules("atLeast"), rules("atMost")) {
-    case (let exact?, nil, nil): (least, most) = (exact, exact)
+    case (let exact?, nil, nil):
+      required = exact
+      permitted = exact
     case (nil, let lower, let upper) where lower != nil || upper != nil:
-      (least, most) = (lower ?? [], upper ?? [.everything])
+      required = lower ?? []
+      permitted = upper ?? [.everything]
     default: throw entry.problem("use either exactly, or atLeast and atMost")
     }
   }
@@ -41,9 +48,9 @@ struct TrafficViolations: ComputedSubject {
       return (policy.namespace, Selector(policy.spec.podSelector), rules)
     }
     guard let classes = ([pods] + policies.map(\.pods)).labelClasses(),
-      let peers = Self.peers(for: least + most + policies.flatMap(\.rules), scene.console)
+      let peers = Self.peers(for: required + permitted + policies.flatMap(\.rules), scene.console)
     else { return "too many different selectors" }
-    // With `*`, the name also stands for the namespaces that have no policy.
+    // If `namespace` is `*`, that entry represents the namespaces that have no policy.
     for name in Set([namespace] + policies.map(\.namespace)).sorted() {
       for labels in classes where pods.matches(labels) {
         let applied: [Policy] = policies.filter { $0.namespace == name && $0.pods.matches(labels) }
@@ -62,7 +69,8 @@ struct TrafficViolations: ComputedSubject {
     guard let port = (tree["allowed"] ?? tree["denied"])?.string else { return nil }
     let pod: Text = Self.name(of: tree["pod"])
     let peer: Text = Self.name(of: tree["peer"])
-    let (source, target): (Text, Text) = isIngress ? (peer, pod) : (pod, peer)
+    let source: Text = isIngress ? peer : pod
+    let target: Text = isIngress ? pod : peer
     let connection = Text(
       "\(port) from \(source.english) to \(target.english)",
       "从\(source.chinese)到\(target.chinese)的 \(port)")
@@ -74,7 +82,7 @@ struct TrafficViolations: ComputedSubject {
       found: isAllowed ? allowed : denied)
   }
 
-  /// A violation's pod or peer in words.
+  /// Describes a violation's pod or peer.
   private static func name(of party: Value?) -> Text {
     guard let party, let labels = party["labels"]?.object else {
       return Text("an IP address", "某个 IP 地址")
@@ -92,9 +100,9 @@ struct TrafficViolations: ComputedSubject {
       rules.filter { $0.includes(peer, isCertain: isCertain) }.flatMap(\.ports)
     }
     var violation: Value
-    if let port = Self.port(in: ports(least), outside: ports(rules)) {
+    if let port = Self.port(in: ports(required), outside: ports(rules)) {
       violation = ["denied": .string(port)]
-    } else if let port = Self.port(in: ports(rules, isCertain: false), outside: ports(most)) {
+    } else if let port = Self.port(in: ports(rules, isCertain: false), outside: ports(permitted)) {
       violation = ["allowed": .string(port)]
     } else {
       return nil
@@ -108,6 +116,7 @@ struct TrafficViolations: ComputedSubject {
     return violation
   }
 
+  /// The first port in `ports` that `others` does not cover, such as `80/TCP`.
   private static func port(in ports: [TrafficRule.Ports], outside others: [TrafficRule.Ports])
     -> String?
   {
@@ -123,7 +132,8 @@ struct TrafficViolations: ComputedSubject {
     return nil
   }
 
-  /// Pods with any labels, in the existing namespaces and in new ones that have only their name as a label.
+  /// One peer of each class: an IP address, and pods with each class of labels in every existing
+  /// namespace and in new ones that have only the name label. Nil if there are too many classes.
   private static func peers(for rules: [TrafficRule], _ console: Console) -> [TrafficPeer]? {
     var podSelectors: [Selector] = []
     var names: Set<String> = ["(other)"]

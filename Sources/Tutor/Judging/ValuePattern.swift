@@ -3,13 +3,15 @@ import Resources
 import Timeline
 import Tree
 
-/// A description of a value that leaves open what it does not mention: other fields, other elements and their order.
+/// The pattern of a `matches` check. Unless `isExhaustive` is set, a value may have more fields or
+/// elements than the pattern. The order of elements never matters.
 package indirect enum ValuePattern: Sendable {
   /// `null`: absent or empty.
   case empty
   case scalar(String)
   case fields([(name: String, pattern: ValuePattern)], isExhaustive: Bool)
   case elements([ValuePattern], isExhaustive: Bool)
+  /// A string pattern in which `*` is a wildcard.
   case like(String)
   case contains(String)
   /// Text that is contained, but not as part of a longer word or name.
@@ -23,7 +25,9 @@ package indirect enum ValuePattern: Sendable {
   case not(ValuePattern)
   case anyOf([ValuePattern])
   case allOf([ValuePattern])
+  /// A pattern for each element of a list or each value of a mapping.
   case every(ValuePattern)
+  /// A pattern for the number of elements or fields.
   case count(ValuePattern)
 
   /// - Parameter value: nil for a field that is absent.
@@ -67,7 +71,8 @@ package indirect enum ValuePattern: Sendable {
     }
   }
 
-  /// The value in the shape that the pattern has: a variable is also its value, and `env` also a list, as in a manifest.
+  /// Converts a resolved environment to the shape that the pattern expects. A scalar pattern gets a
+  /// variable's value, and a list pattern gets `env` as a list, as in a manifest.
   package func operand(_ value: Value, _ type: ScalarType) -> Value {
     guard type == .variable || type == .environment, let fields = value.object else { return value }
     switch self {
@@ -157,7 +162,8 @@ extension Value {
 }
 
 extension String {
-  /// A period or a hyphen continues a name only if a letter or a digit is on its other side.
+  /// True if `word` occurs other than as part of a longer name. A period or a hyphen continues a
+  /// name only if a letter or a digit is on its other side.
   fileprivate func contains(word: String) -> Bool {
     func continues(_ rest: some Sequence<Character>) -> Bool {
       let next: [Character] = Array(rest.prefix(2))

@@ -6,7 +6,8 @@ extension Check.Scene {
   /// The most commands whose requests are drawn.
   private static let drawnLineLimit: Int = 3
 
-  /// The requests of the first check that sends any and fails. If none fails, those of all checks.
+  /// The network requests to draw for a goal: those of the first failing check that sends any, or
+  /// those of all checks if none of the senders fails.
   package func traffic(of checks: [Check]) -> GoalTraffic? {
     let senders: [Check] = checks.filter { !$0.body.requestLines(in: self).isEmpty }
     let failing: [Check] = senders.filter { ![$0].areMet(in: self) }
@@ -15,7 +16,7 @@ extension Check.Scene {
     return sent.map { GoalTraffic(requests: $0, isMet: failing.isEmpty) }
   }
 
-  /// Each command runs in its own copy of the world.
+  /// Collects the checks' requests by running each command in its own copy of the world.
   private func requests(of checks: [Check]) -> [RequestTally] {
     var seen: Set<String> = []
     let lines: [String] = checks.flatMap { $0.body.requestLines(in: self) }.filter {
@@ -25,6 +26,7 @@ extension Check.Scene {
       var copy: Console = consoleForChecking
       copy.type([line])
       var sent: [RequestTally] = copy.snapshot.traffic(since: console.snapshot.trafficMark)
+      // The copy's event numbers do not exist in the learner's world.
       for index in sent.indices {
         sent[index].events = sent[index].events.map { _ in console.snapshot.eventCount }
       }

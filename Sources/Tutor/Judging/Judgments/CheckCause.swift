@@ -4,11 +4,11 @@ import Messages
 import Snapshots
 import Why
 
-/// Why a check fails.
+/// The root cause of a check's failure, as `why` explains it.
 package struct CheckCause: Sendable {
   /// The cause and the fix, each on a line, in the console's language.
   package let text: String
-  /// Nil if the object just does not exist.
+  /// The result of `why`; nil if the cause is only that an object does not exist.
   package var answer: Answer?
 
   /// The commands that the fix may mention.
@@ -25,7 +25,9 @@ extension Check.Scene {
     return nil
   }
 
-  /// An object's fault explains its status, but not a spec that differs from what the task asks for.
+  /// The cause of a failed check on an object.
+  /// - Parameter failsStatus: true if the check failed on the object's status. A fault can explain
+  ///   a status, but not a spec that differs from what the task asks for.
   func cause(about name: String, failsStatus: Bool) -> CheckCause? {
     absence(of: name) ?? (failsStatus ? cause(about: [name]) : nil)
   }
@@ -39,7 +41,9 @@ extension Check.Scene {
       text: answer.report(console.language), answer: answer)
   }
 
-  /// - Parameter mayBlameIt: false for a command that the candidate has not seen and cannot change.
+  /// Runs a line on a copy, and explains its failure.
+  /// - Parameter mayBlameIt: whether the command itself may be the root cause. Pass false for a
+  ///   command that the learner has not seen and cannot change.
   package func cause(ofLine line: String, mayBlameIt: Bool = false) -> CheckCause? {
     var copy: Console = consoleForChecking
     copy.type([line])
@@ -54,14 +58,14 @@ extension Check.Scene {
       return nil
     }
     let title: String = console.world.api.type(kind).resource.kind + " " + key.name
-    let other: String? = console.world.api.store.tables[kind].sorted().first {
+    let otherNamespace: String? = console.world.api.store.tables[kind].sorted().first {
       $0.name == key.name
     }?.namespace
     let text: Text =
-      if let other {
+      if let otherNamespace {
         Text(
-          "Cause: \(title) exists in namespace \(other), but not in \(key.namespace).",
-          "原因：命名空间 \(other) 中有 \(title)，但 \(key.namespace) 中没有。")
+          "Cause: \(title) exists in namespace \(otherNamespace), but not in \(key.namespace).",
+          "原因：命名空间 \(otherNamespace) 中有 \(title)，但 \(key.namespace) 中没有。")
       } else {
         Text("Cause: \(title) does not exist.", "原因：\(title) 不存在。")
       }

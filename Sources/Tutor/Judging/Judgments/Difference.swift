@@ -12,7 +12,7 @@ package struct Difference: Hashable, Sendable {
     case request(String, from: String?, host: String?)
     case command(String)
     case permissions(String)
-    /// A port with its source and destination, in words.
+    /// A description of a connection's port, source and destination.
     case connection(Text)
     /// What the learner typed.
     case input
@@ -39,7 +39,7 @@ package struct Difference: Hashable, Sendable {
     self.detail = detail
   }
 
-  /// The most columns of an expected or a found value.
+  /// The maximum display width of an expected or a found value.
   private static let longestValue: Int = 80
 
   /// One short sentence for a learner; nil if it would describe the check instead of the mistake.
@@ -52,48 +52,50 @@ package struct Difference: Hashable, Sendable {
       guard line.isSimpleCommand || comparesValues(printedBy: line) else { return nil }
       name = ""
     }
-    let place: String = [name, path].filter { !$0.isEmpty }.joined(separator: " ")
+    let location: String = [name, path].filter { !$0.isEmpty }.joined(separator: " ")
     let expected: String = expected[language]
     guard let found = Self.excerpt(of: found[language], near: expected) else { return nil }
     guard language == .english else {
-      return (place.isEmpty ? "" : place + "：") + "期望".spaced(before: expected) + "，"
+      return (location.isEmpty ? "" : location + "：") + "期望".spaced(before: expected) + "，"
         + "实际".spaced(before: found)
     }
-    return (place.isEmpty ? "Expected" : place + ": expected") + " \(expected), found \(found)"
+    return (location.isEmpty ? "Expected" : location + ": expected")
+      + " \(expected), found \(found)"
   }
 
-  /// False if a script prints a verdict or a format of its own, which means nothing without the script.
+  /// True if the expected and found values make sense without the script that printed them. False
+  /// if the script prints a verdict such as `true`, or a format of its own.
   private func comparesValues(printedBy script: String) -> Bool {
-    let wanted = String(expected.english.split(separator: " ").last ?? "")
+    let lastWord = String(expected.english.split(separator: " ").last ?? "")
     let isVerdict: Bool =
-      ["true", "false"].contains(wanted) || script.contains("echo " + wanted)
+      ["true", "false"].contains(lastWord) || script.contains("echo " + lastWord)
       || expected.english.contains(where: "\"[]{}".contains)
     return !isVerdict && found.english != "\"\"" && found.english.displayWidth <= Self.longestValue
   }
 
-  /// Of a long text or list, the line or item that has the most words in common with the expected
-  /// text. Nil for a long object, whose beginning would not show what differs.
+  /// Shortens a long string or list to the line or item that shares the most words with `expected`.
+  /// Nil for a long object, whose beginning would not show what differs.
   private static func excerpt(of value: String, near expected: String) -> String? {
     guard value.displayWidth > longestValue else { return value }
     guard !value.hasPrefix("{"), !value.hasPrefix("[{") else { return nil }
     let words = { (text: Substring) in Set(text.split { !$0.isLetter && !$0.isNumber }) }
-    let wanted: Set<Substring> = words(expected[...])
+    let expectedWords: Set<Substring> = words(expected[...])
     let parts: [Substring] = value.split(separator: value.hasPrefix("[") ? ", " : "\\n")
     let closest: Substring? = parts.max {
-      words($0).intersection(wanted).count < words($1).intersection(wanted).count
+      words($0).intersection(expectedWords).count < words($1).intersection(expectedWords).count
     }
     guard parts.count > 1, let closest else { return value.truncated(to: longestValue) }
     let part: String = closest.filter { $0 != "\"" && $0 != "\\" }.squeezed
     return "\"…" + part.truncated(to: longestValue - 4) + "…\""
   }
 
-  /// For an author, who also needs the check's command.
+  /// The difference in English for a lesson's author, including the check's command.
   package var description: String {
-    let place: String = [subject.name.english.truncated(to: 200), path].filter { !$0.isEmpty }
+    let location: String = [subject.name.english.truncated(to: 200), path].filter { !$0.isEmpty }
       .joined(separator: " ")
     let values: String =
       "\(expected.english.truncated(to: 120)), found \(found.english.truncated(to: 120))"
-    return (place.isEmpty ? "Expected " : place + ": expected ") + values
+    return (location.isEmpty ? "Expected " : location + ": expected ") + values
   }
 
   package func tree(_ language: Language) -> Value {
@@ -141,7 +143,7 @@ extension Text {
 }
 
 extension String {
-  /// Chinese words and then a text, with a space between them unless that begins in Chinese too.
+  /// Appends `text` to this Chinese string, after a space unless `text` also begins in Chinese.
   func spaced(before text: String) -> String {
     self + (text.first?.isHan == true ? "" : " ") + text
   }

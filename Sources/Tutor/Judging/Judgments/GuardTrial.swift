@@ -5,7 +5,8 @@ import Resources
 import Simulation
 import Tree
 
-/// A copy of a task's final state, in which the shared guards are tested.
+/// A copy of a task's final state, in which the shared guards are tested. It can delete the
+/// controllers' pods and then let time pass, to see whether the result survives their replacement.
 struct GuardTrial: Sendable {
   private static let controllers: [String] = [
     "ReplicaSet", "ReplicationController", "StatefulSet", "DaemonSet",
@@ -15,8 +16,11 @@ struct GuardTrial: Sendable {
   private static let mostEvents: Int = 50_000
 
   private(set) var scene: Check.Scene
+  /// The inventory when the task began.
   let start: Inventory
+  /// The inventory after the last wait.
   private(set) var inventory: Inventory
+  /// The `role` of each object that was created during the task.
   private(set) var newRoles: Set<Value> = []
   private(set) var hasReplacedPods: Bool = false
   /// True if the last wait reached `mostEvents`.
@@ -26,7 +30,7 @@ struct GuardTrial: Sendable {
     self.scene = scene.detached
     self.start = start
     inventory = start
-    // A pod that was relabeled out of its controller would not come back either.
+    // This includes a pod that was relabeled out of its controller, which would not be recreated.
     let pods: [any Record] = (replacesPods ? scene.console.records(ofKind: "pods") : []).filter {
       pod in
       !pod.namespace.hasPrefix("kube-")
@@ -62,6 +66,7 @@ struct GuardTrial: Sendable {
     }
   }
 
+  /// The trial after this much more simulated time.
   func after(seconds: Int64) -> GuardTrial {
     var trial: GuardTrial = self
     let end: Instant = scene.console.world.now + .seconds(seconds)

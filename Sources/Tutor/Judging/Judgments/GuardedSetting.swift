@@ -2,7 +2,8 @@ import Messages
 import Resources
 import Tree
 
-/// A setting that no task needs changed unless one of its solutions changes it. The list is short,
+/// A setting that the learner may change only if one of the task's solutions changes it: an image,
+/// a node's `unschedulable`, a Service's type, or whether CoreDNS has replicas. The list is short,
 /// because valid solutions differ in most other fields.
 struct GuardedSetting: Sendable {
   private enum Kind: Sendable {

@@ -2,22 +2,28 @@ import Messages
 import Resources
 import Tree
 
-/// One fact that the replacement or the health guard protects.
+/// A condition that must still hold in a `GuardTrial`, for the replacement or the health guard.
 enum Invariant: Sendable {
+  /// A check of a met goal still holds after pods are replaced.
   case check(Check, goal: Int)
+  /// The object still exists, or a new object has taken over its role.
   case exists(any Record)
+  /// The object with this reference is still ready, unless it was deleted.
   case ready(String)
+  /// The Docker container is still running, or a new one runs the same image.
   case running(container: String, image: String)
+  /// CoreDNS still resolves names outside the cluster.
   case externalNames
 
-  /// What exists and works at the start of a task.
+  /// The health guard's invariants: whatever existed and worked when the task began.
   static func ofHealth(_ start: Inventory) -> [Invariant] {
     start.protected.compactMap { start.objects[$0] }.map(exists) + start.ready.sorted().map(ready)
       + start.containers.sorted { $0.key < $1.key }.map(running)
   }
 
   var goal: Int? { if case .check(_, let goal) = self { goal } else { nil } }
-  /// False for a deleted object, unless it is a static pod, which its kubelet creates again.
+  /// Whether waiting could restore the invariant. A deleted object returns only if it is a static
+  /// pod.
   var canRecover: Bool {
     if case .exists(let record) = self { !record.ownerReferences.isEmpty } else { true }
   }
@@ -36,7 +42,7 @@ enum Invariant: Sendable {
     }
   }
 
-  /// False if a solution breaks it or changes its object, which makes that a part of the task.
+  /// False if a solution breaks the invariant or changes its object, so the learner may do so too.
   func isKept(by solution: GuardTrial) -> Bool {
     switch self {
     case .exists(let record): solution.inventory.hasSame(record.reference, as: solution.start)
@@ -84,7 +90,8 @@ enum Invariant: Sendable {
 }
 
 extension Check.Scene {
-  /// Nil without a ready CoreDNS pod. It asks that pod directly, because a task may begin with a broken Service.
+  /// Whether CoreDNS resolves an external name; nil without a ready CoreDNS pod. The query goes to
+  /// the pod directly, because a task may begin with a broken Service.
   var resolvesExternalNames: Bool? {
     let pods: [Object<Pod>] =
       console.record("kube-system:deployment/coredns").map(console.pods) ?? []

@@ -3,7 +3,8 @@ import Console
 import Resources
 import Tree
 
-/// The objects that people have put in a world, and which of them work.
+/// The top-level API objects and running Docker containers in a world, and which objects are ready.
+/// The guards compare inventories from before and after a task.
 package struct Inventory: Sendable {
   /// Kinds that the cluster maintains by itself.
   private static let generated: Set<String> = [
@@ -11,7 +12,7 @@ package struct Inventory: Sendable {
     "ipaddresses",
   ]
 
-  /// By reference, without those that a controller has created.
+  /// The objects by reference, except those that a controller created.
   package private(set) var objects: [String: any Record] = [:]
   /// The references of ready nodes, pods, workloads and Services.
   private(set) var ready: Set<String> = []
@@ -42,7 +43,8 @@ package struct Inventory: Sendable {
     }
   }
 
-  /// The references of the objects that a task must not delete unasked. Finished work and permissions can go.
+  /// The references of the objects that the learner may delete only if the task asks for it. Jobs,
+  /// certificate requests, RBAC objects and pods that are not running and ready are unprotected.
   package var protected: [String] {
     objects.filter { reference, record in
       !["batch/Job", "certificates.k8s.io/CertificateSigningRequest"].contains(
@@ -60,8 +62,10 @@ package struct Inventory: Sendable {
 
   /// True if an object has the same desired state in both.
   package func hasSame(_ reference: String, as other: Inventory) -> Bool {
-    guard let own = objects[reference], let theirs = other.objects[reference] else { return false }
-    return own === theirs || own.desiredState == theirs.desiredState
+    guard let first = objects[reference], let second = other.objects[reference] else {
+      return false
+    }
+    return first === second || first.desiredState == second.desiredState
   }
 
   private static func isReady(_ record: any Record) -> Bool {
@@ -87,7 +91,7 @@ extension Record {
     (namespace.isEmpty ? "" : namespace + ":") + resource.singular + "/" + name
   }
 
-  /// False for a copy that got a name of its own but kept `generateName`.
+  /// True if the name came from `generateName`. False for a renamed copy that kept that field.
   var hasGeneratedName: Bool {
     !metadata.generateName.isEmpty && name.hasPrefix(metadata.generateName)
   }
@@ -99,7 +103,8 @@ extension Record {
     }
   }
 
-  /// What an object has in common with one that replaces it under another name.
+  /// A key that an object shares with a replacement under another name: its resource, with its
+  /// selector or labels.
   package var role: Value {
     let spec: Value? = tree["spec"]
     let labels: Value =

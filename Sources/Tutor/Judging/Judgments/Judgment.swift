@@ -5,18 +5,22 @@ import Messages
 import Scoring
 import Timeline
 
-/// The result of a task's goals or marks in one state.
+/// The result of each of a task's goals in one state. In an exam task, each mark is a goal.
 package struct Judgment: Sendable {
   package let scene: Check.Scene
   let goals: [[Check]]
   /// False for a goal that fails or could not be checked.
   package internal(set) var met: [Bool] = []
-  /// By goal, the unsimulated feature that stopped its command.
+  /// By goal index, the unsimulated feature that kept a goal from being checked.
   package private(set) var limitations: [Int: Limitation] = [:]
   package internal(set) var violations: [GuardViolation] = []
 
-  /// With guards on, goals that fail are also judged after a new login, and the better result counts. All of them use
-  /// the same shell, or a check that something is absent would pass just because its directory is wrong.
+  /// Evaluates the goals.
+  ///
+  /// In a task with guards, the learner's working directory and default namespace must not matter.
+  /// If a goal fails, all goals are judged again as after a new login, and the better judgment
+  /// counts. The two are never mixed, or a check that a file is absent could pass just by looking
+  /// in the wrong directory.
   ///
   /// - Parameter stopsAtFailure: true to count the goals after a failed one as failed too.
   package init(
@@ -26,8 +30,8 @@ package struct Judgment: Sendable {
     self.init(goals, scene, stopsAtFailure, &cache)
     guard !isSolved, let home = scene.afterLogin(for: goals.joined()) else { return }
     var homeCache: Check.OutputCache = [:]
-    let other = Judgment(goals, home, stopsAtFailure, &homeCache)
-    if other.met.count(where: \.self) >= met.count(where: \.self) { self = other }
+    let atHome = Judgment(goals, home, stopsAtFailure, &homeCache)
+    if atHome.met.count(where: \.self) >= met.count(where: \.self) { self = atHome }
   }
 
   private init(
@@ -54,7 +58,7 @@ package struct Judgment: Sendable {
     self.init(of: goals, in: scene, &cache)
   }
 
-  /// The result of a verify script, as that of one goal.
+  /// Treats the result of a scenario's verify script as a single goal.
   package init(of script: ScriptResult, in scene: Check.Scene) {
     self.scene = scene
     goals = [[]]
@@ -67,7 +71,7 @@ package struct Judgment: Sendable {
   /// Keeps only the goals that are also met in another state.
   package mutating func intersect(with other: Judgment) {
     let both: [Bool] = zip(met, other.met).map { $0 && $1 }
-    // The other state is the one that shows what differs.
+    // Keeps the scene in which a goal fails, so that its differences can be shown.
     if both != met { self = other }
     met = both
   }
@@ -79,12 +83,13 @@ package struct Judgment: Sendable {
 
   package func hasFailed(_ goal: Int) -> Bool { !met[goal] && limitations[goal] == nil }
 
-  /// What the first failing check of a goal found. The later ones often only follow from it.
+  /// The differences of a goal's first failing check. Later failures are often only its
+  /// consequences.
   package func differences(ofGoal goal: Int) -> [Difference] {
     guard hasFailed(goal), !violations.contains(where: { $0.goal == goal }) else { return [] }
     var cache: Check.OutputCache = [:]
     let failing: Check? = goals[goal].first { ![$0].allHold(in: scene, &cache) }
-    // The pattern of `typed` is the solution.
+    // A difference about the learner's input would reveal the expected command.
     return (failing?.differences(in: scene, &cache) ?? []).filter { $0.subject != .input }
   }
 }
@@ -114,7 +119,8 @@ extension Check.Scene {
     return scene
   }
 
-  /// A copy that can move forward. The learner's timeline would replay the commands that they have undone.
+  /// A copy with a new timeline, in which time can advance. On the learner's timeline, advancing
+  /// would replay the commands that they have undone.
   var detached: Check.Scene {
     var scene: Check.Scene = self
     scene.history = history ?? console.timeline

@@ -14,8 +14,12 @@ package struct GuardViolation: Hashable, Sendable {
 
 /// Tests a task's final state against the shared guards.
 ///
-/// The task's own solutions define what it asks for: whatever one of them breaks, deletes or grants is allowed.
-/// They run only when there is something to excuse, and each at most once.
+/// The task's own solutions define which side effects it asks for: whatever one of them breaks,
+/// deletes or grants is allowed, so an author does not need to list exceptions. A solution runs
+/// only when there is a violation to excuse, and at most once.
+///
+/// The `guards` field in a course's files turns the guards on. An archived revision of a lesson
+/// therefore keeps its verdicts without an entry in `Rules`.
 package struct SharedGuards: Sendable {
   private struct Solution: Sendable {
     let grants: Deferred<[Grant]>
@@ -31,7 +35,8 @@ package struct SharedGuards: Sendable {
   private let solutions: [Solution]
 
   /// - Parameters:
-  ///   - intendedStart: the start without what a learner added in earlier steps, which is theirs to delete.
+  ///   - intendedStart: the start without the learner's additions from earlier steps, which they
+  ///     may delete. The first solution also runs from there.
   ///   - scene: turns the console after a solution into the scene that is judged.
   package init(
     _ policy: TaskPolicy, solutions: [[String]], start: DeferredConsole,
@@ -59,12 +64,13 @@ package struct SharedGuards: Sendable {
     }
   }
 
-  /// - Parameter isLasting: true for a goal that must survive the replacement of pods.
+  /// Adds the violations to a judgment, and fails any goal that does not survive pod replacement.
+  /// - Parameter isLasting: true for the index of a goal that must survive the replacement of pods.
   package func apply(to judgment: inout Judgment, isLasting: (Int) -> Bool = { _ in true }) {
     guard policy.isGuarded else { return }
     let checks: [Invariant] = judgment.goals.indices.filter { judgment.met[$0] && isLasting($0) }
       .flatMap { goal in judgment.goals[goal].map { Invariant.check($0, goal: goal) } }
-    // `check` must not audit these commands as if the author had written them.
+    // `kubestep check` must not audit these commands as if the author had written them.
     let violations: [GuardViolation] = CommandLog.$current.withValue(nil) {
       unaskedGrants(in: judgment) + unaskedPrivileges(in: judgment.scene)
         + damage(in: judgment.scene, checks) + changedSettings(in: judgment)
@@ -93,7 +99,8 @@ package struct SharedGuards: Sendable {
     }
   }
 
-  /// Only an object that the solutions also have counts, so that a leftover debugging pod does not.
+  /// Finds newly privileged containers. Only objects that exist unprivileged in every solution
+  /// count, so a leftover debugging pod does not.
   private func unaskedPrivileges(in scene: Check.Scene) -> [GuardViolation] {
     guard policy.enforces(.permissions) else { return [] }
     return Inventory(scene.console).objects.filter { reference, record in
@@ -123,6 +130,8 @@ package struct SharedGuards: Sendable {
     }
   }
 
+  /// Tests the replacement and health guards in a trial. An invariant is violated if it is broken
+  /// there, every solution keeps it, and more waiting does not restore it.
   private func damage(in scene: Check.Scene, _ checks: [Invariant]) -> [GuardViolation] {
     let inventory = Inventory(start.value)
     var trial: GuardTrial = GuardTrial(
@@ -143,10 +152,12 @@ package struct SharedGuards: Sendable {
       trial = trial.after(seconds: seconds)
       broken.removeAll { $0.holds(in: trial) }
     }
-    // The new pods did not get their time, which is not the learner's mistake.
+    // If the trial ran out of events before the pods could start, that is not the learner's
+    // mistake.
     if trial.isCutShort { broken.removeAll(where: \.canRecover) }
-    // Two controls rule out what time alone does: one keeps the pods, and in the other the learner does nothing.
-    let kept = Deferred {
+    // Two control runs rule out failures that time alone causes: one without replacing the pods,
+    // and one in which the learner does nothing.
+    let withPodsKept = Deferred {
       GuardTrial(scene, start: inventory, replacesPods: false).after(seconds: Self.firstWait)
     }
     let idle = Deferred { [start] in
@@ -155,15 +166,17 @@ package struct SharedGuards: Sendable {
         .after(seconds: max(0, elapsed) + Self.firstWait)
     }
     let pinned: [Difference] = trial.hasReplacedPods ? trial.revisionSelectors : []
-    let isAsked: Bool =
+    let allowsPinned: Bool =
       pinned.isEmpty || solutions.contains { !$0.trial.value.revisionSelectors.isEmpty }
     let selectors: [GuardViolation] =
-      isAsked ? [] : pinned.map { GuardViolation(kind: .replacement, difference: $0) }
+      allowsPinned ? [] : pinned.map { GuardViolation(kind: .replacement, difference: $0) }
     return selectors
       + broken.flatMap { invariant -> [GuardViolation] in
         let isFragile: Bool =
-          trial.hasReplacedPods && invariant.canRecover && invariant.holds(in: kept.value)
-        guard invariant.goal == nil ? invariant.holds(in: idle.value) : isFragile else { return [] }
+          trial.hasReplacedPods && invariant.canRecover && invariant.holds(in: withPodsKept.value)
+        let isLearnersFault: Bool =
+          invariant.goal == nil ? invariant.holds(in: idle.value) : isFragile
+        guard isLearnersFault else { return [] }
         return invariant.differences(in: trial).map {
           GuardViolation(
             kind: isFragile ? .replacement : .health, goal: invariant.goal, difference: $0)

@@ -35,7 +35,8 @@ package enum SharedGuard: String, CaseIterable, Sendable {
   }
 }
 
-/// A way in which `check` varies a solution.
+/// A way in which `kubestep check` alters a task's solution, to test that the goals accept harmless
+/// changes and reject wrong ones. A task's `waive` field refers to these names.
 package enum VariationKind: String, CaseIterable, Sendable {
   case directory, namespace, restart, look, wait
   case testPod = "test-pod"
@@ -51,7 +52,7 @@ package struct TaskPolicy: Sendable {
   /// The keys of `waive`.
   private var waivers: [String] = []
 
-  /// - Parameter entries: the task and its faults.
+  /// - Parameter entries: the YAML of the task and of its faults, any of which may have `waive`.
   package init(_ entries: [Entry], isGuarded: Bool) throws(LessonProblem) {
     self.isGuarded = isGuarded
     let guards: [String] = SharedGuard.allCases.map(\.rawValue)

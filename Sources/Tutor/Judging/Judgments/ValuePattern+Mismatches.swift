@@ -28,20 +28,21 @@ extension ValuePattern {
       inner = patterns.flatMap { $0.mismatches(value, type, of: subject, at: path) }
     case .fields(let fields, _) where value.object != nil:
       for (name, pattern) in fields {
-        let place: String = path + "." + name
+        let fieldPath: String = path + "." + name
         let type: ScalarType = type.ofField(name)
         if let field = value[name] {
-          inner += pattern.mismatches(field, type, of: subject, at: place)
+          inner += pattern.mismatches(field, type, of: subject, at: fieldPath)
         } else if !pattern.matches(nil, as: type) {
           inner.append(
             Difference(
-              subject, path: place, expected: pattern.text, found: .noSuchField,
+              subject, path: fieldPath, expected: pattern.text, found: .noSuchField,
               detail: " in " + value.flow))
         }
       }
     case .every(let pattern): inner = mismatches(ofItems: pattern).first { !$0.isEmpty } ?? []
     case .anyOf(let patterns):
-      // Alternatives for one scalar read best together.
+      // Reports the closest alternative only if it differs in a nested field. Alternatives for one
+      // scalar are reported together below.
       let alternatives: [[Difference]] = patterns.map {
         $0.mismatches(value, type, of: subject, at: path)
       }
@@ -50,7 +51,7 @@ extension ValuePattern {
       let items: [Value] = value.array ?? []
       for pattern in patterns where items.count >= patterns.count && pattern.hasParts {
         guard !items.contains(where: { pattern.matches($0, as: type) }) else { continue }
-        // An item that another pattern describes is not the one that this pattern means.
+        // An item that matches another pattern is not a candidate for this one.
         let candidates: [[Difference]] = zip(items, mismatches(ofItems: pattern)).filter {
           item, _ in
           !Self.anyOf(patterns).matches(item, as: type)
@@ -90,7 +91,7 @@ extension ValuePattern {
     return candidates.min { distance($0) < distance($1) }
   }
 
-  /// The value without the fields that the pattern leaves open.
+  /// The value without the fields that the pattern does not mention.
   func excerpt(of value: Value) -> Value {
     switch (self, value) {
     case (.fields(let fields, false), .object):
@@ -104,7 +105,7 @@ extension ValuePattern {
     }
   }
 
-  /// The pattern in words.
+  /// A description of the pattern, for the expected side of a `Difference`.
   var text: Text { Text(text(.english), text(.chinese)) }
 
   private func text(_ language: Language) -> String {

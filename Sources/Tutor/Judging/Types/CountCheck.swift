@@ -10,7 +10,7 @@ struct CountCheck: CheckType {
   let kind: String
   let namespace: String
   let selector: String
-  /// Such as `rs/web`, or `none` for objects without one.
+  /// The required controller, such as `rs/web`, or `none` for objects without one.
   let owner: String?
   let comparison: Comparison
 
@@ -52,21 +52,22 @@ struct CountCheck: CheckType {
   }
 
   func defaultGoal(in scene: Check.Scene) -> Text {
-    guard let wanted = comparison.predicate else { return DefaultGoal.described(kind) }
-    var which: [Text] = []
+    guard let predicate = comparison.predicate else { return DefaultGoal.described(kind) }
+    var qualifiers: [Text] = []
     if namespace != "default", namespace != "*" {
-      which.append(Text(" in \(namespace)", "位于 \(namespace) 中"))
+      qualifiers.append(Text(" in \(namespace)", "位于 \(namespace) 中"))
     }
-    if !selector.isEmpty { which.append(Text(" with \(selector)", "匹配 \(selector) ")) }
+    if !selector.isEmpty { qualifiers.append(Text(" with \(selector)", "匹配 \(selector) ")) }
     if let owner {
-      which.append(
+      qualifiers.append(
         owner == "none"
           ? Text(" without an owner", "没有属主") : Text(" owned by \(owner)", "属于 \(owner) "))
     }
-    let chinese: String = which.isEmpty ? "" : which.map(\.chinese).joined(separator: "且") + "的 "
+    let chinese: String =
+      qualifiers.isEmpty ? "" : qualifiers.map(\.chinese).joined(separator: "且") + "的 "
     let found: Int = scene.console.count(kind, namespace, selector, owner) ?? 0
     return Text(
-      "The number of \(kind)\(which.map(\.english).joined()) \(wanted.english) (now \(found)).",
-      "\(chinese)\(kind) 数量\(wanted.chinese)（现在是 \(found)）。")
+      "The number of \(kind)\(qualifiers.map(\.english).joined()) \(predicate.english) (now \(found)).",
+      "\(chinese)\(kind) 数量\(predicate.chinese)（现在是 \(found)）。")
   }
 }

@@ -4,11 +4,12 @@ import Messages
 import Timeline
 import Tree
 
-/// `fetched`: matches an entry of `Findings.fetched`.
+/// `fetched`: one of the learner's commands in this step read a matching API path, such as
+/// `pods?labelSelector=env`, and got an object. It does not matter which client sent the request.
 struct FetchedCheck: CheckType {
   static let keys: [String] = ["fetched"]
 
-  /// `*` stands for any characters.
+  /// `*` is a wildcard.
   let pattern: String
 
   init(_ entry: Entry, key: String) throws(LessonProblem) {

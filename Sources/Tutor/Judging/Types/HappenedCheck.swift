@@ -6,7 +6,7 @@ import Resources
 import Snapshots
 import Tree
 
-/// `happened`: some writes to the API server's store were made in this order.
+/// `happened`: the listed writes to the API server's store were made in order since the task began.
 struct HappenedCheck: CheckType {
   static let keys: [String] = ["happened"]
 
@@ -56,7 +56,7 @@ struct HappenedCheck: CheckType {
     Text("The changes were made in the required order.", "已按要求的顺序完成各项变更。")
   }
 
-  /// How many of the writes, from the first on, have happened in their order.
+  /// The length of the longest prefix of `writes` that has happened in order.
   private func completedCount(in scene: Check.Scene) -> Int {
     let console = scene.console
     let start = scene.beginning.console.world.api.store.revision
@@ -91,7 +91,8 @@ extension HappenedCheck.Write {
       name: parts.dropFirst().first, pattern: try entry["matches"].mapping(ValuePattern.init))
   }
 
-  /// For `changed`, the write must be the one that makes the object match.
+  /// True if a change in the store matches this write. For `changed` with a pattern, the object
+  /// must match after the change and not before it.
   fileprivate func describes(old: (any Record)?, new: (any Record)?, _ console: Console) -> Bool {
     func matches(_ record: (any Record)?) -> Bool {
       guard let record, name == nil || name == record.name,

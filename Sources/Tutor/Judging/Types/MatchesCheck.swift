@@ -8,7 +8,7 @@ import Tree
 struct MatchesCheck: CheckType {
   static let keys: [String] = CheckSubject.keys + computedKeys
 
-  /// Subjects that cover all cases of a behavior.
+  /// The keys that select a `ComputedSubject`.
   private static let computedKeys: [String] = [
     "ingress", "egress", "routes", "sourceRanges", "grantsOnlyTo",
   ]
@@ -18,7 +18,7 @@ struct MatchesCheck: CheckType {
   let pattern: ValuePattern
   /// True if each of the subject's trees must match, and not just one.
   let isForEvery: Bool
-  /// The pattern as its file has it.
+  /// The YAML that `pattern` was decoded from.
   private let writtenPattern: Value
 
   static func key(in entry: Entry) -> String? {
@@ -100,6 +100,7 @@ struct MatchesCheck: CheckType {
 
   func requestLines(in scene: Check.Scene) -> [String] {
     guard case .request = subject else { return clientLines }
+    // The request's command is generated, so it is found by evaluating the check.
     var cache: Check.OutputCache = [:]
     _ = holds(in: scene, &cache)
     return cache.keys.sorted()
@@ -132,7 +133,7 @@ struct MatchesCheck: CheckType {
     CheckSubject, ValuePattern
   ) {
     let subject: any ComputedSubject
-    // A subject without `matches` lists violations.
+    // A subject that takes no `matches` produces violations, so its tree must be empty.
     var pattern: ValuePattern = .empty
     switch key {
     case "routes":

@@ -40,16 +40,16 @@ struct ObjectCheck: CheckType {
 
   func defaultGoal(in scene: Check.Scene) -> Text {
     if let exists = wantedExistence { return DefaultGoal.existence(name, exists) }
-    guard let field = path.flatMap(Self.field), let wanted = comparison.predicate else {
+    guard let field = path.flatMap(Self.field), let predicate = comparison.predicate else {
       return DefaultGoal.described(name)
     }
     return Text(
-      "In \(name), \(field) \(wanted.english).", "\(name) 的 \(field) \(wanted.chinese)。")
+      "In \(name), \(field) \(predicate.english).", "\(name) 的 \(field) \(predicate.chinese)。")
   }
 
   var objectName: String? { name }
 
-  /// Nil unless the check is only about whether the object exists.
+  /// Whether the object must exist; nil if the check tests anything else.
   var wantedExistence: Bool? {
     guard path == nil, case .exists(let exists) = comparison else { return nil }
     return exists
@@ -59,7 +59,8 @@ struct ObjectCheck: CheckType {
     scene.cause(about: name, failsStatus: path?.hasPrefix(".status") == true)
   }
 
-  /// The last name in a path, with its label or annotation; nil where a filter carries the meaning.
+  /// A short name for the field at a path, such as `replicas` or `label app`. Nil if the path has a
+  /// filter, a wildcard or quoting, because its last component would then mislead.
   private static func field(_ path: String) -> String? {
     let names: [Substring] = path.split(separator: ".")
     guard !path.contains(where: "?*\\'\"".contains), let last = names.last,

@@ -3,7 +3,8 @@ import Console
 import CourseFormat
 import Messages
 
-/// `permissions`: bounds on what a user may do, beyond what everybody could do when the task began.
+/// `permissions`: lower and upper bounds on a user's RBAC permissions. The upper bound also allows
+/// whatever all users could do when the task began.
 struct PermissionsCheck: CheckType {
   static let keys: [String] = ["permissions"]
 
@@ -19,7 +20,9 @@ struct PermissionsCheck: CheckType {
       try entry[name]?.list().mapping(Permission.list).flatMap { $0 }
     }
     switch try (rules("exactly"), rules("atLeast"), rules("atMost")) {
-    case (let exact?, nil, nil): (least, most) = (exact, exact)
+    case (let exact?, nil, nil):
+      least = exact
+      most = exact
     case (nil, let lower, let upper) where lower != nil || upper != nil:
       least = lower ?? []
       most = upper
@@ -43,10 +46,10 @@ struct PermissionsCheck: CheckType {
       !(common + (missing.isEmpty ? most ?? [] : [])).cover([$0])
     }
     guard missing.isEmpty, let most else {
-      let wanted: String = (missing.isEmpty ? least : missing).text
+      let expected: String = (missing.isEmpty ? least : missing).text
       return [
         Difference(
-          user.identity, expected: Text("at least " + wanted, "至少有 " + wanted),
+          user.identity, expected: Text("at least " + expected, "至少有 " + expected),
           found: Text(verbatim: excess.text))
       ]
     }

@@ -3,7 +3,7 @@ import Console
 import CourseFormat
 import Messages
 
-/// `permissions` with `unchanged`: a user may do the same as when the task began.
+/// `permissions` with `unchanged`: a user has the same permissions as when the task began.
 struct PermissionsUnchangedCheck: CheckType {
   static let keys: [String] = ["permissions"]
 

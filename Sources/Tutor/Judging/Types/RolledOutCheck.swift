@@ -31,14 +31,14 @@ struct RolledOutCheck: CheckType {
       (status["updatedReplicas"] ?? status["updatedNumberScheduled"]).map {
         Text(", \($0.brief) updated", "，\($0.brief) 个已更新")
       } ?? .none
-    let wanted: Text =
+    let desired: Text =
       (replicas ?? record.tree[["spec", "replicas"]]?.int.map { max(1, Int($0)) }).map {
         Text("\($0) \($0 == 1 ? "pod" : "pods")", "\($0) 个")
       } ?? Text("all pods", "所有")
     return [
       Difference(
         .object(name),
-        expected: Text(wanted.english + " updated and ready", wanted.chinese + " Pod 已更新并就绪"),
+        expected: Text(desired.english + " updated and ready", desired.chinese + " Pod 已更新并就绪"),
         found: Text(
           "\(ready) of \(pods.count) ready\(updated.english)",
           "\(ready)/\(pods.count) 个就绪\(updated.chinese)"))

@@ -9,7 +9,7 @@ import Tree
 struct TypedCheck: CheckType {
   static let keys: [String] = ["typed"]
 
-  /// `*` stands for any characters.
+  /// `*` is a wildcard.
   let pattern: String
 
   init(_ entry: Entry, key: String) throws(LessonProblem) {

@@ -10,7 +10,7 @@ struct UnchangedCheck: CheckType {
 
   let subject: CheckSubject
   let path: String?
-  /// The paths that may differ. `*` stands for any characters.
+  /// The paths that may differ. `*` is a wildcard.
   let exceptions: [String]
 
   static func key(in entry: Entry) -> String? {
@@ -66,7 +66,8 @@ extension CheckSubject {
     let value: String
   }
 
-  /// With guards on, `unchanged` compares only the objects that a selection had at the start.
+  /// The subjects to compare. In a task with guards, a selection becomes the objects that it
+  /// matched at the start, so that a new object is not a change.
   func originalParts(in scene: Check.Scene) -> [CheckSubject] {
     guard scene.isGuarded, case .objects(let selection) = self,
       let records = scene.beginning.console.records(selection)
@@ -74,7 +75,7 @@ extension CheckSubject {
     return records.map { .object($0.reference) }
   }
 
-  /// What `unchanged` compares: each scalar of each tree.
+  /// Flattens each of the subject's trees into its scalars, except those at the excepted paths.
   func leaves(
     in scene: Check.Scene, path: String?, except listed: [String], _ cache: inout Check.OutputCache
   ) -> [[Leaf]] {
@@ -105,17 +106,17 @@ extension CheckSubject {
     guard !after.isEmpty else { return [absence(in: scene.console)] }
     let old = Dictionary(grouping: before.joined(), by: \.path)
     let new = Dictionary(grouping: after.joined(), by: \.path)
-    /// Of a text with several lines, only those that the other side lacks.
+    /// Formats one side's value. Lines that both sides have are omitted.
     func text(_ leaves: [Leaf]?, besides others: [Leaf]?) -> Text {
       guard let lines = leaves?.flatMap({ $0.value.split(separator: "\n") }) else {
         return .noSuchField
       }
       let common = Set<Substring>((others ?? []).flatMap { $0.value.split(separator: "\n") })
-      let own: [String] = lines.filter { !common.contains($0) }.map {
+      let differing: [String] = lines.filter { !common.contains($0) }.map {
         Value.string(String($0)).flow
       }
-      return own.isEmpty
-        ? Text("no such line", "没有这一行") : Text(verbatim: own.joined(separator: ", "))
+      return differing.isEmpty
+        ? Text("no such line", "没有这一行") : Text(verbatim: differing.joined(separator: ", "))
     }
     return Set(old.keys).union(new.keys).sorted().filter { old[$0] != new[$0] }.prefix(8).map {
       Difference(
@@ -126,7 +127,7 @@ extension CheckSubject {
 }
 
 extension Record {
-  /// The object's identity, labels and content, without what controllers keep up to date.
+  /// The object without its status, and with only the UID and labels of its metadata.
   var desiredState: Value {
     var tree = tree
     tree["status"] = nil
@@ -136,7 +137,7 @@ extension Record {
 }
 
 extension Value {
-  /// Each scalar with its path, in a fixed order. In an exception, `*` stands for any characters.
+  /// Each scalar with its path, in a fixed order. In an exception, `*` is a wildcard.
   fileprivate func leaves(_ path: String, except exceptions: [String]) -> [CheckSubject.Leaf] {
     if exceptions.contains(where: path.isLike) { return [] }
     switch self {

@@ -1,4 +1,5 @@
-/// The answers that only imported questions have: free text, decimals, and matches of any size.
+/// Interprets the answers that only imported questions have: free text, decimals, and matching
+/// questions of any size.
 extension AnswerKey {
   /// The answer if the text is exactly one that the question lists.
   package func listedAnswer(_ text: String) -> [String]? {
@@ -18,8 +19,8 @@ extension AnswerKey {
     }
   }
 
-  /// Nil leaves the text to the shared reader.
-  /// - Parameter shared: the shared reader, which removes filler words.
+  /// Interprets a typed answer. Returns nil to leave it to the general `AnswerReader`.
+  /// - Parameter shared: calls the general reader, which removes filler words.
   package func read(_ text: String, shared: (String) -> [String]?) -> [String]? {
     switch content {
     case .words:
@@ -37,6 +38,7 @@ extension AnswerKey {
     }
   }
 
+  /// In a true/false question, the index of the choice that a word such as `yes` or `f` means.
   private func truthIndex(_ text: String) -> Int? {
     guard wordings.sorted() == ["false", "true"] else { return nil }
     if ["t", "yes", "对", "是", "正确", "真"].contains(text) { return wordings.firstIndex(of: "true") }
@@ -44,7 +46,8 @@ extension AnswerKey {
     return wordings.firstIndex(of: "false")
   }
 
-  /// The number in a text. The shared reader knows only integers, so it judges the surrounding words with a stand-in.
+  /// Extracts the number from an answer such as "about 0.5". The general reader knows only
+  /// integers, so it checks the surrounding words with a 7 in place of the number.
   private func number(in text: String, shared: (String) -> [String]?) -> String? {
     if let number = NumericRange.normalized(text) { return number }
     let isNumeric = { (character: Character) in "0123456789.,-".contains(character) }

@@ -43,7 +43,7 @@ package struct AnswerKey: Sendable {
     return answers.first { $0.weight == weight }?.text.source ?? ""
   }
 
-  /// The part of the points that an answer earns, in thousandths.
+  /// The share of the points that an answer earns, in thousandths.
   func share(of answer: [String]) -> Int {
     if case .pairs = content {
       // Equal right-hand sides are interchangeable.

@@ -15,15 +15,17 @@ package struct NumericRange {
       let first = text[..<dots.lowerBound].trimmed
       let last = text[dots.upperBound...].trimmed
       guard let low = Self.number(first), let high = Self.number(last) else { return nil }
-      (middle, tolerance, label) = (
-        low / 2 + high / 2, abs(high / 2 - low / 2), first + ".." + last
-      )
+      middle = low / 2 + high / 2
+      tolerance = abs(high / 2 - low / 2)
+      label = first + ".." + last
     } else {
       let parts = text.split(separator: ":", maxSplits: 1).map(\.trimmed)
       guard let first = parts.first, let value = Self.number(first),
         let margin = parts.count > 1 ? Self.number(parts[1]) : 0
       else { return nil }
-      (middle, tolerance, label) = (value, abs(margin), first)
+      middle = value
+      tolerance = abs(margin)
+      label = first
     }
   }
 
@@ -40,7 +42,8 @@ package struct NumericRange {
     return value
   }
 
-  /// A typed number without thousands separators and with a decimal point: `6,443` and `0,5`.
+  /// Removes thousands separators, as in `6,443`, or converts a decimal comma, as in `0,5`. Nil if
+  /// the result is not a number.
   static func normalized(_ text: String) -> String? {
     let groups = text.split(separator: ",", omittingEmptySubsequences: false)
     let hasThousands =

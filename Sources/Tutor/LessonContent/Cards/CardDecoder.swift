@@ -5,7 +5,7 @@ import Tree
 
 /// Reads an entry of a question file as a card, without running or expanding anything.
 package struct CardDecoder {
-  /// Selects from `{en: …, zh-Hans: …}`; nil rejects such a text.
+  /// The translation to take from `{en: …, zh-Hans: …}`. If nil, such a mapping is an error.
   package let language: Language?
 
   package init(language: Language?) {
@@ -16,7 +16,7 @@ package struct CardDecoder {
     "vars", "world", "before", "run", "reach", "listing", "marks",
   ]
 
-  /// An entry with `grading: moodle`.
+  /// Decodes an entry with `grading: moodle`.
   package func graded(_ entry: Entry) throws(LessonProblem) -> QuestionCard {
     try entry.only(
       "id", "lesson", "step", "name", "category", "grading", "form", "ask", "explain", "source",
@@ -27,7 +27,7 @@ package struct CardDecoder {
     return try card(entry)
   }
 
-  /// Any entry whose answer is stated in the file.
+  /// Decodes any entry whose answer is stated in the file and needs no cluster.
   package func card(_ entry: Entry) throws(LessonProblem) -> QuestionCard {
     if let field = Self.clusterFields.first(where: { entry[$0] != nil }) {
       throw entry.problem("\(field) needs a cluster; use --lessons instead of --import")
@@ -111,13 +111,14 @@ package struct CardDecoder {
     let share =
       QuestionCard.Answer.whole / (isSingle ? 1 : max(1, items.count { $0.value["right"] == true }))
     let hasWeights = items.contains { $0["weight"] != nil }
+    // With several answers and no explicit weights, a wrong choice cancels a right one.
+    let wrongWeight = isSingle || hasWeights ? 0 : -share
     let choices = try items.mapping { item throws(LessonProblem) in
       try item.only("text", "right", "weight", "because")
       let isRight = try item["right"]?.flag() ?? false
       return QuestionCard.Answer(
         try text(item.required("text")),
-        weight: try item["weight"]?.weight()
-          ?? (isRight ? share : isSingle || hasWeights ? 0 : -share),
+        weight: try item["weight"]?.weight() ?? (isRight ? share : wrongWeight),
         feedback: try text(item["because"]))
     }
     if isSingle, !choices.contains(where: { $0.weight == QuestionCard.Answer.whole }) {

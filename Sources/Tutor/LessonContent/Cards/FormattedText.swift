@@ -28,7 +28,8 @@ package struct FormattedText: Hashable, Sendable {
   package var plainText: String {
     guard format != .plain else { return source }
     return MarkupReader.lines(of: self).enumerated().map { index, line in
-      (index == 0 ? "" : line.startsParagraph ? "\n\n" : "\n") + line.text
+      if index == 0 { return line.text }
+      return (line.startsParagraph ? "\n\n" : "\n") + line.text
     }.joined()
   }
 

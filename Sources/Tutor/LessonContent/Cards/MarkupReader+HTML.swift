@@ -1,6 +1,7 @@
 import CourseFormat
 
-/// HTML tags and character references. An unknown tag stays text, because `<pod>` is usually a placeholder.
+/// Reads HTML tags and character references. An unknown tag is kept as text, because `<pod>` is
+/// usually a placeholder.
 extension MarkupReader {
   private static let blockTags: Set<String> = names(
     "p div h1 h2 h3 h4 h5 h6 blockquote table hr dl figure section article center")
@@ -15,6 +16,7 @@ extension MarkupReader {
     Set(list.split(separator: " ").map(String.init))
   }
 
+  /// Consumes the tag or comment at `position`. Returns false, without moving, if there is none.
   mutating func readTag() -> Bool {
     if bytes[position...].starts(with: "<!--".utf8) {
       skip(past: "-->")
@@ -102,6 +104,7 @@ extension MarkupReader {
     return FormattedText(String(value), .html).singleLine
   }
 
+  /// Moves past the next occurrence of `terminator`, ignoring ASCII case.
   private mutating func skip(past terminator: String) {
     while position < bytes.count {
       if bytes[position...].starts(with: terminator.utf8, by: { $0 | 0x20 == $1 | 0x20 }) {

@@ -1,6 +1,7 @@
 import Markdown
 
-/// Reads HTML and plain text in one pass. Anything that is not recognized as markup stays text.
+/// Converts a `FormattedText` to styled lines in one pass. Markdown is converted to HTML first.
+/// Anything that is not recognized as markup is kept as text.
 struct MarkupReader {
   let bytes: [UInt8]
   let format: FormattedText.Format
@@ -89,7 +90,11 @@ struct MarkupReader {
     guard !buffer.isEmpty else { return }
     let text = String(decoding: buffer, as: UTF8.self)
     let isEmphasized = emphasisDepth > 0 && !text.trimmed.isEmpty
-    parts.append(codeDepth > 0 ? .code(text) : isEmphasized ? .emphasis(text) : .text(text))
+    if codeDepth > 0 {
+      parts.append(.code(text))
+    } else {
+      parts.append(isEmphasized ? .emphasis(text) : .text(text))
+    }
     buffer.removeAll()
   }
 

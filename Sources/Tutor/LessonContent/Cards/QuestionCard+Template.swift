@@ -2,19 +2,19 @@ import CourseFormat
 import Tree
 
 extension Practice {
-  /// Questions that come from another program's file, to be asked like the course's own.
+  /// A quiz of imported questions.
   package init(_ cards: [QuestionCard]) throws(LessonProblem) {
     try self.init(imported: Practice.text(of: cards))
   }
 
-  /// The same from the text that `text(of:)` gives.
+  /// A quiz from the YAML that `text(of:)` produces.
   package init(imported text: String) throws(LessonProblem) {
     self.init(
       questions: try Practice.templates(
         in: DataFile("imported", text: text).root, "questions", LessonFiles { _ in nil }))
   }
 
-  /// A file of questions, for teachers to go on with.
+  /// Formats cards as a `questions.yaml` that a teacher can edit, with a unique ID for each.
   package static func text(of cards: [QuestionCard]) -> String {
     var taken: Set<String> = []
     var lastSuffix: [String: Int] = [:]
@@ -41,7 +41,7 @@ extension Entry {
 }
 
 extension QuestionCard {
-  /// The question as a file of questions has it.
+  /// The card as an item of `questions.yaml`.
   fileprivate func entry(id: String) -> Value {
     var entry: Value = ["id": .string(id), "grading": "moodle", "ask": text.entry]
     if name != id { entry["name"] = .string(name) }
@@ -83,7 +83,8 @@ extension FormattedText {
 }
 
 extension String {
-  /// An id of lower-case letters, digits and hyphens; its bytes in base 16 where nothing is left of the name.
+  /// An ID of lowercase letters, digits and hyphens. A name without ASCII letters or digits is
+  /// encoded in hexadecimal.
   fileprivate var identifier: String {
     let words = prefix(255).lowercased().split { !($0.isASCII && ($0.isLetter || $0.isNumber)) }
     return words.isEmpty

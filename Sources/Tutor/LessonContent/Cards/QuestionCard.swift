@@ -1,7 +1,8 @@
 import CourseFormat
 import Messages
 
-/// A question as other programs know it: text, answers, feedback, without a cluster behind it.
+/// A question that needs no cluster, in the form that question banks such as Moodle's use: text,
+/// weighted answers and feedback.
 package struct QuestionCard: Hashable, Sendable {
   /// A choice, or a pattern that a typed answer is compared with.
   package struct Answer: Hashable, Sendable {
@@ -11,6 +12,7 @@ package struct QuestionCard: Hashable, Sendable {
     /// Shown to a learner who gives this answer.
     package var feedback: FormattedText
 
+    /// The weight for 100%.
     package static let whole: Int = 10_000_000
 
     package init(_ text: FormattedText, weight: Int, feedback: FormattedText = .empty) {
@@ -122,7 +124,8 @@ extension QuestionCard.Answer {
   }
 }
 
-/// A question that a format cannot express, or that is invalid in a file.
+/// A question that an import or export skipped, because it is invalid or the format cannot express
+/// it.
 package struct Omission: Error, Hashable, Sendable {
   /// Counted from 1; nil where a question has no line.
   package var line: Int?

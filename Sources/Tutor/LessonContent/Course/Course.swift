@@ -2,7 +2,8 @@ import CourseFormat
 import Messages
 import Tree
 
-/// The lessons in their order; some are still to come.
+/// A course's ordered list of lessons and its tracks. It can list planned lessons that have no
+/// files.
 package final class Course: Sendable {
   package typealias Outline = (
     needs: [CourseItem], minutes: Int?, summary: Text?, parts: [LessonPart],
@@ -73,9 +74,10 @@ package final class Course: Sendable {
     return items
   }
 
+  /// The lessons that exist, without the planned ones.
   package var present: [CourseItem] { items.filter(\.isPresent) }
 
-  /// A lesson by its id, its number, its folder, or the beginning of one of them that fits no other.
+  /// Finds a lesson by its ID, folder or number, or by a unique prefix of its ID or folder.
   package func find(_ text: String) -> CourseItem? {
     if let exact = items.first(where: { $0.id == text }) { return exact }
     if let exact = items.first(where: { $0.folder == text }) { return exact }
@@ -95,7 +97,7 @@ package final class Course: Sendable {
     Track(id: "", title: Text("Core track", "核心课程"), lessons: present.filter(\.isCore))
   }
 
-  /// The lesson to take next: one that is not passed, from the track while it has any.
+  /// The next lesson that has not been passed, from the track until it is complete.
   /// Lessons before the first passed one were skipped on purpose, so they come last.
   package func next(on track: Track, passed: [String], excluding current: String? = nil)
     -> CourseItem?
@@ -109,7 +111,8 @@ package final class Course: Sendable {
 
   package func lessons(off track: Track) -> [CourseItem] { present.filter { !track.has($0.id) } }
 
-  /// What lists show from an item's `lesson.yaml`, without loading its steps; nothing if that file is broken.
+  /// Reads what lists of lessons show, without decoding the steps. Empty if `lesson.yaml` is
+  /// invalid.
   package func outline(of item: CourseItem) -> Outline {
     let root: Entry? = try? DataFile(item.folder + "/lesson.yaml", in: files).root
     let ids: [String]? = try? root?["needs"]?.lines()

@@ -40,7 +40,7 @@ package struct CourseList: Sendable {
     }
   }
 
-  /// By ID: whether a scenario works.
+  /// By lesson ID, a remark on whether an imported scenario works in the simulator.
   package var verdicts: [String: Text] = [:]
   private let course: Course
   private let progress: [String: Progress]
@@ -86,7 +86,7 @@ package struct CourseList: Sendable {
     var remarks: [Text] = item.id == current ? [Text("current", "当前")] : []
     remarks += (progress[item.id]?.remarks ?? []) + [verdicts[item.id]].compactMap(\.self)
     guard remarks.isEmpty else { return row(remarks).hanging(behind: head, width: columns) }
-    // The track comes first, in an order that meets its own prerequisites.
+    // Prerequisites on the track are not shown, because it is listed first and in a valid order.
     let needs: String = outline.needs.map(\.id).filter { !track.has($0) }.joined(separator: " + ")
     if !needs.isEmpty { remarks = [Text("after " + needs, "先学 " + needs)] }
     let all: [Text] = [Text("\(outline.parts.count) parts", "\(outline.parts.count) 个部分")] + remarks

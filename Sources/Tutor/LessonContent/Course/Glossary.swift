@@ -2,12 +2,12 @@ import Answers
 import CourseFormat
 import Messages
 
-/// The words of the course in both languages.
+/// The course's terms and their definitions in both languages (`glossary.yaml`).
 package struct Glossary: Sendable {
   package struct Term: Sendable {
     package let id: String
     package let name: Text
-    /// Other words by which it is found, wrong ones of old texts among them.
+    /// Other names to find it by, including incorrect ones that older texts use.
     package let aliases: [String]
     package let meaning: Text
     package let line: Int?
@@ -36,7 +36,7 @@ package struct Glossary: Sendable {
     load = { terms }
   }
 
-  /// All terms, for whoever asks for none or for one that is not there.
+  /// The names of all terms, shown when the learner names no term or an unknown one.
   package func names(in language: Language) -> String {
     terms.map { $0.name[language] }.joined(separator: language == .english ? ", " : "、")
   }
@@ -82,12 +82,12 @@ extension Glossary.Term {
   package func heading(in language: Language) -> String {
     guard language == .chinese else { return name.english }
     let parts = { (name: String) in name.split { "()（）".contains($0) }.map { String($0).trimmed } }
-    let own = parts(name[language])
-    let others = parts(name.english).filter { other in
-      !own.contains { $0.lowercased() == other.lowercased() }
+    let chinese = parts(name[language])
+    let english = parts(name.english).filter { part in
+      !chinese.contains { $0.lowercased() == part.lowercased() }
     }
-    let rest = others + own.dropFirst()
-    guard let first = own.first, !rest.isEmpty else { return name[language] }
+    let rest = english + chinese.dropFirst()
+    guard let first = chinese.first, !rest.isEmpty else { return name[language] }
     return "\(first)（\(rest.joined(separator: "，"))）"
   }
 

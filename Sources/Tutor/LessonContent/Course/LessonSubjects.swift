@@ -3,7 +3,7 @@ import Tree
 
 /// What a lesson is about, for its thumbnail. It is read from `lesson.yaml` without running anything.
 package struct LessonSubjects: Sendable {
-  /// The kinds that the words of pictures, scenes and commands stand for.
+  /// Maps a word in a picture, scene or command to the kind of thing that it names.
   private static let kindsByWord: [String: String] = {
     var kinds: [String: String] = [
       "addresses": "Address", "balancer": "LoadBalancer", "component": "Component",

@@ -7,9 +7,9 @@ extension StudyLink {
   ///
   /// - Parameter inherited: the lesson of the enclosing item or file.
   static func named(in entry: Entry, lesson inherited: String?) throws(LessonProblem) -> Self? {
-    let own: String? = try entry["lesson"]?.identifier()
+    let explicit: String? = try entry["lesson"]?.identifier()
     let step: String? = try entry["step"]?.identifier()
-    let lesson: String? = own ?? inherited
+    let lesson: String? = explicit ?? inherited
     if let study = entry["study"] {
       if study.value.bool == false {
         return lesson.map { StudyLink(lesson: $0, step: nil, isTaught: false) }
@@ -19,7 +19,7 @@ extension StudyLink {
       }
       try study.report("expected false, or a mapping with step and optionally lesson")
     }
-    guard let lesson, own != nil || step != nil else { return nil }
+    guard let lesson, explicit != nil || step != nil else { return nil }
     return StudyLink(lesson: lesson, step: step)
   }
 

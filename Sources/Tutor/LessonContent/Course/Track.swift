@@ -1,9 +1,9 @@
 import CourseFormat
 import Messages
 
-/// An order of lessons that leads to a goal.
+/// A recommended sequence of lessons, such as the preparation for an exam.
 package struct Track: Sendable {
-  /// The exam is the one with the track's ID.
+  /// What the track prepares for. For `exam`, the exam has the same ID as the track.
   package enum Goal: String, Sendable, CaseIterable { case interview, exam }
 
   package let id: String

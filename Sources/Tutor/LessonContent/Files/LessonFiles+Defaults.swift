@@ -3,7 +3,7 @@ import CourseFormat
 import Tree
 
 extension LessonFiles {
-  /// The release of worlds that name none.
+  /// The default Kubernetes release for worlds.
   var release: Release { releaseName.flatMap(Release.init(named:)) ?? .usual }
 
   /// The parsed `course.yaml`. `Course` reports the problems in that file.

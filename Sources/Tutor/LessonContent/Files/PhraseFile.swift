@@ -3,7 +3,8 @@ import CourseFormat
 
 /// The optional `phrases.yaml` of a folder: other ways to give the answers to its questions.
 ///
-/// It is no part of a revision, because a transcript records the answer that a phrase was read as.
+/// Revisions do not include it, because a transcript records the interpreted answer for each
+/// phrase.
 package struct PhraseFile: Sendable {
   package enum Section: String, CaseIterable { case steps, questions, followUps }
 
@@ -42,7 +43,7 @@ package struct PhraseFile: Sendable {
 
   subscript(section: Section, id: String) -> [ListedPhrases] { entries[section]?[id] ?? [] }
 
-  /// The questions of a section, with their places in the file.
+  /// The question IDs in a section, each with its YAML.
   package func questions(in section: Section) -> [(name: String, entry: Entry)] {
     root?[section.rawValue]?.members ?? []
   }

@@ -1,10 +1,12 @@
 import CourseFormat
 import Timeline
 
-/// What a step, question or task declares as intended, so that `check` does not report it.
+/// The oddities that a step, question or task declares as intended, so that `kubestep check` does
+/// not report them.
 package struct Expectations: Sendable {
-  /// Command lines, with `*` as a wildcard.
+  /// The command lines that are meant to fail, with `*` as a wildcard.
   private var failures: [String] = []
+  /// True if a count of output lines is meant to include a table's header.
   package private(set) var countsHeader: Bool = false
 
   package init() {}

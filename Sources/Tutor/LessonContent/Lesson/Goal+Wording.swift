@@ -20,9 +20,9 @@ extension [Goal] {
     _ judgment: Judgment, _ language: Language
   ) -> [(parts: [Inline], unmet: [Int])] {
     var rows: [(words: String, parts: [Inline], unmet: [Int])] = []
-    for (place, goal) in enumerated() {
+    for (goalIndex, goal) in enumerated() {
       let words: String = (goal.text ?? goal.checks[0].defaultGoal(in: judgment.scene))[language]
-      let unmet: [Int] = judgment.met[place] ? [] : [place]
+      let unmet: [Int] = judgment.met[goalIndex] ? [] : [goalIndex]
       if let index = rows.firstIndex(where: { $0.words == words }) {
         rows[index].unmet += unmet
       } else {

@@ -17,7 +17,8 @@ package struct Goal: Sendable {
   private init(_ entry: Entry) throws(LessonProblem) {
     line = entry.line
     guard entry.value["goal"] != nil || entry.value["when"] != nil else {
-      (text, checks) = (nil, [try Check(entry)])
+      text = nil
+      checks = [try Check(entry)]
       return
     }
     try entry.only("goal", "when")

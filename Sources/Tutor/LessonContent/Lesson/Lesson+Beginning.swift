@@ -8,8 +8,10 @@ import Snapshots
 import Timeline
 import Tree
 
+// Builds the worlds that lessons and their steps start in.
+
 extension LessonStart {
-  /// The world as it begins, with nothing before it to go back to.
+  /// A console with the world set up, and a new timeline so that the setup cannot be rewound.
   package func console(seed: UInt64, _ language: Language) -> Console {
     var console = built(seed: seed, language).console
     console.timeline = Timeline(console.world)
@@ -17,7 +19,7 @@ extension LessonStart {
     return console
   }
 
-  /// Objects that were refused, and lines that failed.
+  /// A message for each object that the API server rejected and each setup command that failed.
   package func setUpProblems(seed: UInt64) -> [String] { built(seed: seed, .english).problems }
 
   private func built(seed: UInt64, _ language: Language) -> WorldCache.Built {
@@ -69,10 +71,17 @@ extension Console {
   package mutating func prepare(with lines: [String]) -> [String] {
     timeline.reduceCheckpoints()
     // `history` must not reveal the fault that these lines cause.
-    let session: (rules: Rules, typed: [String]) = (settings.rules, typed)
-    defer { ((settings.rules, typed), findings.fetched) = (session, []) }
+    let rules: Rules = settings.rules
+    let history: [String] = typed
+    defer {
+      settings.rules = rules
+      typed = history
+      findings.fetched = []
+    }
     return lines.compactMap { line in
-      // Released transcripts name the pods of these worlds, so a line runs as in 0.6.0 unless it fails that way.
+      // Transcripts from past releases contain the generated names of these worlds' pods. To keep
+      // those names, a line runs under the rules of 0.6.0, and under the current rules only if that
+      // fails.
       let before: Console = self
       settings.rules = .v060
       var outcome = run(line) { (nil, "there is no file \($0)") }
@@ -87,43 +96,44 @@ extension Console {
 }
 
 extension Step {
-  /// The world in which the step begins, after the one that the step before it left.
+  /// Applies the step's `world` and `before` to the console that the previous step left.
   ///
   /// - Parameter built: the step's own world, if it has been built already.
   package func setUp(_ console: Console, world built: Console? = nil) -> Console {
     guard world != nil || !before.isEmpty else { return console }
-    var other = built ?? world?.console(seed: console.seed, console.language) ?? console
-    other.prepare(with: before)
-    other.restartTimeline()
-    return other
+    var prepared = built ?? world?.console(seed: console.seed, console.language) ?? console
+    prepared.prepare(with: before)
+    prepared.restartTimeline()
+    return prepared
   }
 }
 
 extension Lesson {
-  /// The world in which the lesson begins, with nothing before it to go back to.
+  /// The console that the lesson starts with.
   package func beginning(seed: UInt64, _ language: Language) -> Console {
     start.console(seed: seed, language)
   }
 
-  /// The world before a step is set up, had every step gone as the lesson means it.
-  package func console(at place: Int, like console: Console) -> Console {
+  /// The console just before a step's setup, as if the earlier steps had run the author's commands.
+  /// - Parameter console: supplies the seed and the language.
+  package func console(at stepIndex: Int, like console: Console) -> Console {
     // Steps before the last fresh world leave no trace, so they are skipped.
-    let fresh: Int? = steps.prefix(place).lastIndex { $0.world != nil }
-    var other: Console = fresh == nil ? beginning(seed: console.seed, console.language) : console
+    let fresh: Int? = steps.prefix(stepIndex).lastIndex { $0.world != nil }
+    var current: Console = fresh == nil ? beginning(seed: console.seed, console.language) : console
     var taken: [Value] = []
-    for index in (fresh ?? 0)..<place {
+    for index in (fresh ?? 0)..<stepIndex {
       taken += [
         definition.value["steps"]?[index] ?? .null,
         steps[index].world?.cached?.key.definition ?? .null,
       ]
-      other =
+      current =
         start.cachedWorld(console.seed, start.lines, console.language, stepsTaken: taken) {
-          var next: Console = steps[index].setUp(other)
+          var next: Console = steps[index].setUp(current)
           _ = steps[index].scripts.run(in: &next)
           next.type(steps[index].lines)
           return WorldCache.Built(console: next, problems: [])
         }.console
     }
-    return other
+    return current
   }
 }

@@ -5,7 +5,8 @@ import Tree
 extension Lesson {
   /// Reads a lesson's folder: `lesson.yaml` and a text in one or both languages.
   package init(folder: String, in course: LessonFiles) throws(LessonProblem) {
-    // With a log, the texts are read first, so that an unreadable `lesson.yaml` does not hide their problems.
+    // When problems are being collected, the texts are read first, so that an unreadable
+    // `lesson.yaml` does not hide their problems.
     if course.log != nil { _ = try Self.texts(in: folder, course) }
     let file = try DataFile(folder + "/lesson.yaml", in: course)
     let root = try file.root.only(
@@ -35,7 +36,7 @@ extension Lesson {
     let entries = try root.required("steps").list()
     let additions: String = folder + "/" + ScenarioLesson.worldFile
     if isScenario, files.has(additions) {
-      // Read alone, the file gets its own errors, with their lines.
+      // Decoding this file separately reports its errors with its own name and line numbers.
       _ = try LessonStart(DataFile(additions, in: files).root, folder: folder, files)
     }
     var start = try LessonStart(world, folder: folder, files)
@@ -43,15 +44,17 @@ extension Lesson {
     self.start = start
     scene = try root["scene"]?.scene()
     var steps: [Step] = []
+    // After a problem in a step's setup or solution, the state of the world is unknown. The
+    // following steps then become stand-ins, until one starts a new world.
     var isStateKnown: Bool = !world.isDamaged
-    for (place, entry) in entries.enumerated() {
+    for (index, entry) in entries.enumerated() {
       var step: Step? = try entry.recovering { () throws(LessonProblem) in
         try Step(entry, start: start, folder: folder, files)
       }
-      if let own = entry["world"] {
-        let isFresh: Bool = own.value == "fresh"
+      if let stepWorld = entry["world"] {
+        let isFresh: Bool = stepWorld.value == "fresh"
         if !isFresh {
-          step?.world?.addDNS(ifNeededBy: Self.steps(entries, inWorldOf: place), in: own)
+          step?.world?.addDNS(ifNeededBy: Self.steps(entries, inWorldOf: index), in: stepWorld)
         }
         isStateKnown = !isFresh || !world.isDamaged
       }
@@ -91,7 +94,7 @@ extension Lesson {
     let all: [String] =
       tags + (tags.isEmpty || files.languageTag != nil ? files.otherLanguages(in: folder) : [])
     for language in Language.allCases {
-      // The tutor speaks English around a text in any other language.
+      // A text in any other language is shown with the English interface.
       let fallback: String? = tags.isEmpty && language == .english ? all.first : nil
       guard
         let tag = LessonFiles.tag(for: language, preferring: files.languageTag, among: all)

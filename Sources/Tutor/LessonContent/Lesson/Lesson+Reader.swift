@@ -11,6 +11,7 @@ extension Lesson {
     return (pause.map { text?.part("pause " + $0.id) } ?? text?.opening) ?? []
   }
 
+  /// The reader that interprets typed answers to the question of a step, or of one of its pauses.
   package func reader(
     _ form: AnswerForm, at step: Step, _ pause: Walk.Pause?, in language: Language
   )

@@ -3,8 +3,9 @@ import Snapshots
 import Tree
 
 extension Lesson {
-  /// The web view's scene for a step: the one it names, else the one it suggests, else the lesson's.
-  /// Nil leaves the choice to the world.
+  /// The kind of diagram that the web view shows for a step: the step's `scene`, else one inferred
+  /// from its commands, else the lesson's. If nil, the view chooses one from the state of the
+  /// world.
   package func scene(ofStep index: Int) -> SceneKind? {
     let step = steps[index]
     if let named = step.scene { return named }
@@ -12,12 +13,13 @@ extension Lesson {
     return suggested == .cluster && scene == .docker ? .docker : suggested
   }
 
-  /// The last `stage` up to a step in its part.
+  /// The latest `stage` field at or before a step, within the same part of the lesson.
   package func declaredStage(ofStep index: Int) -> Framing? {
     steps[partRange(ofStep: index).lowerBound...index].compactMap(\.stage).last
   }
 
-  /// The declared stage, or else the machines of a part's pictures and the subjects of those before a step.
+  /// The subjects that the web page keeps in view around a step's picture. Without a `stage` field,
+  /// they are the machines in any picture of the part, and the lasting subjects pictured so far.
   package func stage(ofStep index: Int) -> [Framing.Subject] {
     if let declared = declaredStage(ofStep: index) { return declared.subjects }
     var seen: Set<Framing.Subject> = []
@@ -34,7 +36,8 @@ extension Lesson {
     return (starts.last { $0 <= step } ?? 0)..<(starts.first { $0 > step } ?? steps.count)
   }
 
-  /// A definition without one field of the lesson, its steps and their pauses.
+  /// Removes a field from a parsed `lesson.yaml`: at its top level, in its steps and in their
+  /// pauses.
   static func removing(_ field: String, from definition: Value) -> Value {
     guard definition.object != nil else { return definition }
     var definition: Value = definition

@@ -5,22 +5,22 @@ import Messages
 import Pictures
 import Snapshots
 
-/// A conversation at a running machine: a world, and steps that say, show, ask and set tasks.
+/// A decoded lesson: its starting world, its steps, and its text in each language.
 package struct Lesson: Sendable {
   package let id: String
-  /// The folder, `05-selectors`.
+  /// The lesson's folder, such as `05-selectors`.
   package let folder: String
-  /// Raised when steps change, so that saved progress can tell.
+  /// The author increases this when steps change, so that outdated saved progress can be detected.
   package let version: Int
   package let title: Text
   /// One sentence for the course page.
   let summary: Text?
-  /// Markdown that stands in for the lessons in `needs`.
+  /// A Markdown summary of the prerequisites, for a learner who has skipped them.
   package let primer: Text?
-  /// What the learner is told at the start about things that the model lacks.
+  /// Notices about features that are not simulated, shown when the lesson starts.
   let unsimulated: [Text]
   package let parts: [LessonPart]
-  /// Ids of the lessons that this one leans on.
+  /// The IDs of the prerequisite lessons.
   package let needs: [String]
   package let start: LessonStart
   package let steps: [Step]
@@ -40,24 +40,26 @@ package struct Lesson: Sendable {
   }
 
   package func index(of step: String) -> Int? { steps.firstIndex { $0.id == step } }
+  /// The maximum score.
   package var possible: Int { steps.reduce(0) { $0 + $1.points } }
 }
 
-/// The world in which a lesson begins.
+/// A decoded `world` field: the recipe for the world that a lesson, step, question or task starts
+/// in.
 package struct LessonStart: Sendable {
   package var setup = WorldSetup()
-  /// Lines that are typed before the learner comes.
+  /// The setup commands, which run before the session starts.
   package var lines: [String] = []
-  /// Files of the lesson's folder that the learner finds at hand.
+  /// The files to put on the machine that has the prompt.
   package var files: [(path: String, text: String, isExecutable: Bool)] = []
   var images: [OwnImage] = []
-  /// What was left out of the folders of its images and URLs.
+  /// The files that were skipped in the source folders of its images and URLs.
   package internal(set) var omissions: [WorldFolder.Omission] = []
   /// The machine that has the prompt and the files, if it is not the workstation.
   var promptHost: String?
-  /// Objects that must be there in the end: kind and name.
+  /// The objects that must exist after setup. A kind can start with `NAMESPACE:`.
   package var objects: [(kind: String, name: String)] = []
-  /// Where the built world is kept, and under which key.
+  /// The cache for the built world, and the key without its seed, commands and language.
   var cached: (cache: WorldCache, key: WorldCache.Key)?
 }
 
@@ -85,27 +87,28 @@ package struct Step: Sendable {
   /// The text's claims about the world at the end of the step.
   package let proves: [Check]
   package let content: Content
-  /// The fresh world that the step begins in, where it is not the one before it left.
+  /// A new world to start in; nil to continue in the previous step's world.
   package internal(set) var world: LessonStart?
   /// `fresh` or the name of a built-in world, if `world` was given by name.
   package let worldName: String?
-  /// Lines that are typed before the step begins, without the learner seeing them: what is broken in it.
+  /// Hidden setup commands that run before the step, such as to break something.
   package let before: [String]
-  /// Parts of the key lines in the output that the step shows.
+  /// Substrings that select the lines to highlight in the output that the step shows.
   package let marks: [String]
   /// The web view's scene, if the step names one.
   package let scene: SceneKind?
   /// What the picture shows, except at pauses that have their own.
   package let framing: Framing?
-  /// What it shows once the step is done.
+  /// What the picture shows once the step is done.
   package var result: Framing?
   /// True for `result: text`, which says that only a command's output shows the outcome.
   package var hasTextResult: Bool = false
-  /// What a page keeps around the pictures, from this step to the end of its part.
+  /// The subjects that the web page keeps in view, from this step to the end of its part.
   package var stage: Framing?
-  /// Where the step stands in `lesson.yaml`.
+  /// The step's line number in `lesson.yaml`.
   package let line: Int?
-  /// True if it only holds the place of a step that `check` cannot run, because of a problem in the log.
+  /// True for a placeholder that replaces a step which `kubestep check` cannot run, because the
+  /// step or an earlier one has a problem.
   package let isStandIn: Bool
   /// True if the learner is to find a cause, which `why` then withholds until the step is over.
   package let isDiagnosis: Bool
@@ -117,7 +120,7 @@ package struct Step: Sendable {
     if case .walk(let walk) = content { walk.pauses } else { [] }
   }
 
-  /// The lines that bring the world from the step's beginning to its end as the lesson means it.
+  /// The author's commands, which take the world from the step's start to its intended end.
   package var lines: [String] {
     switch content {
     case .text: []

@@ -25,6 +25,7 @@ package struct LessonPart: Sendable {
       return [LessonPart(title: title, start: steps.first ?? "", minutes: minutes)]
     }
     try root["minutes"]?.report("use either minutes or parts, whose minutes are added up")
+    // The steps at which the next part may start.
     var later: ArraySlice<String> = steps.prefix(1)
     let parts: [LessonPart] = try listed.list().mapping { entry throws(LessonProblem) in
       let start: Entry = try entry.only("title", "start", "minutes").required("start")

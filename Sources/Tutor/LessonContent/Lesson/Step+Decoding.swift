@@ -6,8 +6,8 @@ import Snapshots
 
 extension Step {
   /// - Parameters:
-  ///   - start: the lesson's own world, which `world: fresh` asks for anew.
-  ///   - folder: where the files of the step's own world are.
+  ///   - start: the lesson's starting world, which `world: fresh` rebuilds.
+  ///   - folder: the folder that file names in the step's `world` are relative to.
   init(
     _ entry: Entry, start: LessonStart, folder: String, _ files: LessonFiles
   ) throws(LessonProblem) {
@@ -72,7 +72,7 @@ extension Step {
   /// The fields that decide the state in which the next step starts.
   static let setupFields: [String] = ["world", "before", "run", "then", "experiment", "solution"]
 
-  /// A text step that leaves the world as `step` would, so that `check` can go on after it.
+  /// A placeholder that changes the world as `step` would, so that `kubestep check` can continue.
   init(standingInFor step: Step?, _ entry: Entry) {
     id = entry["id"]?.value.brief ?? entry.path
     kind = .text
@@ -106,7 +106,7 @@ extension Entry {
 }
 
 extension Step.Kind {
-  /// The points where a step names none.
+  /// The default points for a step of this kind.
   fileprivate var points: Int {
     switch self {
     case .text, .walk, .predict: 0

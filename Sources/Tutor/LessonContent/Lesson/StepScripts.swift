@@ -2,12 +2,13 @@ import Console
 import Messages
 import Typography
 
-/// The shell scripts that set a step up. Unlike `before`, they may fail, and the learner is told.
+/// A step's setup scripts. Unlike `before` commands, they may fail, and the learner sees the
+/// failure.
 package struct StepScripts: Sendable {
   package struct Report {
-    /// The foreground script's.
+    /// The last lines of the foreground script's output.
     package var output: String = ""
-    /// What the scripts needed that is not simulated.
+    /// The features that the scripts used and that are not simulated.
     package var limitations: [Limitation] = []
     package var failures: [Text] = []
 
@@ -19,7 +20,7 @@ package struct StepScripts: Sendable {
 
   package var isEmpty: Bool { background == nil && foreground == nil }
 
-  /// The foreground script starts second, because it usually waits for the other.
+  /// Runs the background script first, because the foreground script usually waits for it.
   package func run(in console: inout Console) -> Report {
     var report = Report()
     for (script, mode) in [(background, Console.ScriptMode.background), (foreground, .foreground)] {
@@ -37,6 +38,7 @@ package struct StepScripts: Sendable {
 }
 
 extension ScriptResult {
+  /// The message for a script that failed or timed out; nil if it succeeded.
   package func failure(of name: Text) -> Text? {
     guard let exit else {
       return Text(

@@ -1,18 +1,19 @@
 import Console
 import Judging
 
-/// A state to be reached, by whatever road.
+/// A lesson step in which the learner must bring the world into a given state, by any method.
 package struct Task: Sendable {
   package struct Hint: Sendable {
     package let id: String
     /// Checks that detect the mistake which this hint is for; empty for a general hint.
     package let when: [Check]
-    /// True when the hint is shown unasked as soon as its condition holds after a command.
+    /// True if the hint is shown automatically once its checks hold after a command.
     package let isPrompt: Bool
     /// True when the hint costs nothing and comes before the others.
     package let isFree: Bool
   }
 
+  /// A typical wrong solution, with which `kubestep check` tests a hint.
   package struct Attempt: Sendable {
     package let lines: [String]
     /// The hint that this attempt must trigger.

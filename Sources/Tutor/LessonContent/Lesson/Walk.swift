@@ -4,7 +4,8 @@ import Narration
 import Pictures
 import Snapshots
 
-/// Commands run on the model, and time stops at named changes for the learner to predict or inspect.
+/// A lesson step that runs commands and pauses at chosen events, or at the hops of a packet trace.
+/// At a pause, the learner may be asked to predict what comes next or to inspect the world.
 package struct Walk: Sendable {
   package struct Pause: Sendable {
     package let id: String
@@ -14,14 +15,14 @@ package struct Walk: Sendable {
     package let inspection: Inspection?
     package let scene: SceneKind?
     package let framing: Framing?
-    /// What the packet picture of a hop has; nil for everything.
+    /// The details that a hop's packet picture shows; nil for all of them.
     package let details: [HopDetail]?
 
-    /// The event that time stops at; nil at a hop.
+    /// The event to pause at; nil for a pause at a hop.
     package var event: EventPattern? { if case .event(let event) = stop { event } else { nil } }
   }
 
-  /// Where time stops.
+  /// Where a pause occurs.
   package enum Stop: Sendable {
     case event(EventPattern)
     /// At the next hop of the walk's trace whose row has all these words.
@@ -37,9 +38,10 @@ package struct Walk: Sendable {
 
   /// Something for the learner to find out with a command.
   package struct Inspection: Sendable {
-    /// One way to find it, for `hint` and `skip`.
+    /// A sample command, which `hint` and `skip` use.
     package let command: String
-    /// Any command whose output contains this counts. Without it, any use of the same program does.
+    /// The text that the learner's command must print. If nil, any use of `command`'s program
+    /// counts.
     package let shows: String?
     /// The change that a bare `rewind` goes back to.
     package let target: EventPattern?
@@ -50,7 +52,7 @@ package struct Walk: Sendable {
     }
   }
 
-  /// The pauses begin during the last of these.
+  /// The commands to run. Pauses can occur from the last one onward.
   package let run: [String]
   /// Lines that follow `run`, such as `sleep`. The pauses continue through them.
   package let then: [String]
@@ -58,7 +60,7 @@ package struct Walk: Sendable {
   /// True if it runs to its first pause without waiting for Enter.
   package let autostarts: Bool
 
-  /// The lines that change the world: a trace runs in a copy of it.
+  /// The commands that change the world. A final `trace` is left out, because it runs in a copy.
   var lines: [String] {
     if case .hop? = pauses.first?.stop { run.dropLast() } else { run + then }
   }

@@ -1,12 +1,14 @@
 import CourseFormat
 import Tree
 
-/// A task that gives another task's application two of its faults at once.
+/// An exam task that takes the setup of another task, its application, and injects two of that
+/// task's faults at once.
 package struct Combination: Sendable {
-  /// Its `title` and `ask` replace the application's, which may hint at where to look.
+  /// The combination's YAML. Its `title` and `ask` replace the application's, which may hint at
+  /// where to look.
   let entry: Entry
   let applicationID: String
-  /// The seed picks one pair. Its first fault is the one that shows first.
+  /// The pairs of faults, of which the seed picks one. The first fault's symptom appears first.
   let pairs: [[Entry]]
 
   init(_ entry: Entry, of application: Template) throws(LessonProblem) {
@@ -42,7 +44,8 @@ package struct Combination: Sendable {
 }
 
 extension Practice {
-  /// The IDs of some tasks or questions, and of every fault and task that shares their application, and so their solutions.
+  /// The IDs of the templates, and of every task and fault that has the same application and
+  /// therefore shares solutions with them.
   package func idsSharingSolutions(with templates: [Template]) -> Set<String> {
     let applications = Set(templates.map(\.applicationID))
     let related: [Template] = templates + tasks.filter { applications.contains($0.applicationID) }

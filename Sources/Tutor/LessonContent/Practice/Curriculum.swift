@@ -10,7 +10,7 @@ package struct Curriculum: Sendable {
     /// The domain's share of the exam, in percent.
     package let weight: Int
     package let competencies: [Competency]
-    /// Tasks of which a draw has at least one, if it has three or more from this domain.
+    /// An exam with three or more tasks from this domain includes at least one of these.
     package let oneOf: [String]
 
     package func contains(task id: String) -> Bool {
@@ -24,16 +24,17 @@ package struct Curriculum: Sendable {
     package let steps: [StudyLink]
     /// The IDs of the tasks that test it.
     package let tasks: [String]
-    /// The part that the model cannot simulate.
+    /// The part of the competency that is not simulated.
     package let unsimulated: String?
     package let line: Int?
   }
 
   package let id: String
-  /// Topics that take turns in a draw; empty if the exam has domains.
+  /// The topics that tasks are drawn from in rotation; empty if the exam has domains.
   package let topics: [String]
   package let domains: [Domain]
-  /// The IDs of the exam-sized tasks, which make up most of a draw.
+  /// The IDs of the tasks with `full: true`, which are as large as real ones and fill most of an
+  /// exam.
   package let fullTasks: Set<String>
 
   init(_ entry: Entry, topics known: [Practice.Topic], tasks templates: [Template])
@@ -91,10 +92,10 @@ extension Curriculum.Domain {
         throw item.problem("list the tasks that test it, or give the reason in unsimulated")
       }
       let steps: [StudyLink] = try (item["steps"]?.lines() ?? []).mapping {
-        place throws(LessonProblem) in
-        let parts: [String] = place.split(separator: "/").map(String.init)
+        reference throws(LessonProblem) in
+        let parts: [String] = reference.split(separator: "/").map(String.init)
         guard parts.count == 2 else {
-          throw item.problem("steps: expected LESSON/STEP, not \(place)")
+          throw item.problem("steps: expected LESSON/STEP, not \(reference)")
         }
         return StudyLink(lesson: parts[0], step: parts[1])
       }

@@ -4,12 +4,13 @@ import Messages
 import Scoring
 import Timeline
 
-/// A task of an exam as one candidate gets it.
+/// An exam task with the variables and faults that one candidate's seed has picked.
 package struct ExamTask: Sendable {
   package let id: String
   package let topic: String
   package let links: StudyLinks
-  /// It can give away a diagnosis, so only the report and lists of all tasks show it.
+  /// The full title. It can give away a diagnosis, so only the report and lists of all tasks show
+  /// it.
   package let title: Text
   /// The title during the exam.
   package let label: Text
@@ -19,7 +20,7 @@ package struct ExamTask: Sendable {
   package let assignment: TaskSpec
   /// The explanation for a candidate who missed something.
   package let explanation: Prose
-  /// What the seed or the ID has broken, in a task with faults.
+  /// The injected faults, which the seed picked or the task's ID named.
   package let faults: [Fault]
   /// The faults among which the seed chooses.
   package let faultIDs: [String]

@@ -1,7 +1,7 @@
 import CourseFormat
 import Tree
 
-/// One mistake that a task's application can have, with the way to find it.
+/// A defect that can be injected into an exam task's setup, with how to diagnose and repair it.
 package struct Fault: Sendable {
   /// A real command, and a part of its output that reveals the cause.
   package struct Clue: Equatable, Sendable {
@@ -12,9 +12,10 @@ package struct Fault: Sendable {
   package let id: String
   /// The command with which a learner notices that something is wrong.
   package let symptom: String
-  /// What a learner would name after `why`; nil if no object looks wrong by itself.
+  /// The argument that a learner would give to `why`; nil if no object looks wrong by itself.
   package let object: String?
-  /// The texts that the cause and the fix from `why` must all contain. `|` separates alternatives.
+  /// Strings that must all appear in the cause and fix that `why` reports. `|` separates
+  /// alternatives.
   package let field: [String]
   package let cause: Prose
   package let clues: [Clue]
@@ -46,7 +47,7 @@ package struct Fault: Sendable {
     }
   }
 
-  /// A task without its list of faults, and with one fault's replacement made in its `world` or `before`.
+  /// Applies a fault's `replace` and `with` to a task's `world` and `before`, and removes `faults`.
   static func task(_ task: Entry, with fault: Entry?) throws(LessonProblem) -> Entry {
     var value: Value = task.value
     if task["faults"] != nil { value["faults"] = nil }

@@ -13,10 +13,11 @@ package struct FollowUp: Sendable {
   package let line: Int?
   /// Its position among the question's follow-ups in the file, from 1.
   package let number: Int
-  /// Nil if the question's step teaches it.
+  /// The lesson step that teaches the answer; nil if it is the same as the interview question's.
   package let link: StudyLink?
-  /// The choices in the order of their letters, as indexes into the right one and the wrong ones.
+  /// For each letter, the index of its choice in `[right] + wrong`.
   private var order: [Int]
+  /// Other phrasings of the choices, from `phrases.yaml`.
   var listed: [ListedPhrases] = []
 
   init(_ entry: Entry, number: Int, lesson: String?) throws(LessonProblem) {

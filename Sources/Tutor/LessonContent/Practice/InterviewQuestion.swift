@@ -1,9 +1,9 @@
 import CourseFormat
 import Scoring
 
-/// A question as an interviewer asks it, with the answer to say in half a minute.
+/// An open-ended interview question, with a sample answer that takes about half a minute to say.
 package struct InterviewQuestion: Sendable {
-  /// A cluster in which the answer can be seen.
+  /// A world and commands that demonstrate the answer.
   package struct Demonstration: Sendable {
     package let world: LessonStart
     /// The text that tells the learner where to look.
@@ -28,7 +28,7 @@ package struct InterviewQuestion: Sendable {
   package private(set) var omitted: [String] = []
   /// The open-ended follow-up and its answer.
   package let next: (ask: Prose, answer: Prose)
-  /// nil where the model cannot show it yet.
+  /// Nil if the simulator cannot demonstrate the answer.
   package let demonstration: Demonstration?
   package let entry: Entry
 

@@ -42,7 +42,8 @@ package struct KeyPoint: Sendable {
     (rules.isEmpty ? derivedRules(question) : rules).contains { $0.matches(answer) }
   }
 
-  /// For each language, half of the point's terms that the question does not give away.
+  /// One rule for each language, which requires half of the point's terms that are not in the
+  /// question.
   private func derivedRules(_ question: Prose) -> [Rule] {
     let asked = Wording(Language.allCases.map(question.spoken).joined(separator: " "))
     return Language.allCases.map { language in
@@ -60,11 +61,11 @@ package struct KeyPoint: Sendable {
     let clauses = text.split { "，。、；：（）和与或是在把由都".contains($0) }
     return clauses.flatMap { clause in
       let words = Wording(String(clause)).words
-      return words.indices.compactMap { place -> String? in
-        let word = words[place]
+      return words.indices.compactMap { index -> String? in
+        let word = words[index]
         guard word.isHan else { return functionWords.contains(word.text) ? nil : word.text }
-        guard place + 1 < words.count, words[place + 1].isHan else { return nil }
-        return word.text + words[place + 1].text
+        guard index + 1 < words.count, words[index + 1].isHan else { return nil }
+        return word.text + words[index + 1].text
       }
     }
   }

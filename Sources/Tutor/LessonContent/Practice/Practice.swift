@@ -2,7 +2,8 @@ import CourseFormat
 import Messages
 import Tree
 
-/// Everything that is asked and set beside the lessons: `practice.yaml` names its files.
+/// A course's quiz questions, exam tasks and interview questions. `practice.yaml` lists their
+/// files.
 package struct Practice: Sendable {
   package struct Topic: Sendable {
     package let id: String
@@ -16,7 +17,7 @@ package struct Practice: Sendable {
   package let exams: [Curriculum]
   package private(set) var questions: [Template]
   package let tasks: [Template]
-  /// Where the interview's questions are.
+  /// The paths of the files with interview questions.
   package let interview: [String]
   package let files: LessonFiles
 
@@ -81,11 +82,16 @@ package struct Practice: Sendable {
   }
 
   init(questions: [Template]) {
-    (topics, exams, tasks, interview, files) = ([], [], [], [], LessonFiles { _ in nil })
+    topics = []
+    exams = []
+    tasks = []
+    interview = []
+    files = LessonFiles { _ in nil }
     self.questions = questions
   }
 
-  /// Reads the questions or tasks of each file that an entry names.
+  /// Reads the templates from each file that `names` lists.
+  /// - Parameter member: the field that holds the templates, `questions` or `tasks`.
   private static func templates(
     _ names: Entry?, _ member: String, _ topics: [Topic], _ files: LessonFiles
   ) throws(LessonProblem) -> [Template] {

@@ -2,17 +2,17 @@ import CourseFormat
 import Markdown
 import Messages
 
-/// A text in both languages, written as lessons' texts are.
+/// Parsed Markdown in each language, in the same dialect as a lesson's text.
 package struct Prose: Sendable {
   private let texts: [[Block]]
-  /// The source of a text from a question bank.
+  /// The original, if the text was imported from a question bank.
   package private(set) var imported: FormattedText?
 
   package subscript(language: Language) -> [Block] {
     texts[Language.allCases.firstIndex(of: language) ?? 0]
   }
 
-  /// A command, as it is typed in every language.
+  /// A command in code style, the same in every language.
   init(command: String) {
     let block = Block(content: .paragraph([.code(command)]), line: 0)
     texts = Language.allCases.map { _ in [block] }
@@ -29,7 +29,7 @@ package struct Prose: Sendable {
 
   private init(texts: [[Block]]) { self.texts = texts }
 
-  /// `{en: …, zh-Hans: …}`, or one text that is the same in both: a name, a command.
+  /// Decodes `{en: …, zh-Hans: …}`, `{plain: …}`, or one string for both languages, such as a name.
   init(_ entry: Entry) throws(LessonProblem) {
     if entry.value.object == nil {
       let blocks = try Prose.blocks(try entry.word(), entry)
@@ -37,7 +37,7 @@ package struct Prose: Sendable {
       return
     }
     if let text = try entry["plain"]?.string() {
-      // As it is, whatever signs are in it.
+      // Plain text is not parsed as Markdown.
       try entry.only("plain")
       let blocks = text.split(separator: "\n").map {
         Block(content: .paragraph([.text(String($0))]), line: entry.line ?? 0)
@@ -60,7 +60,7 @@ package struct Prose: Sendable {
     return blocks
   }
 
-  /// The first paragraph's pieces, for a line of a list; all of an imported text.
+  /// The content for a one-line list item: the first paragraph, or all of an imported text.
   package func inlines(in language: Language) -> [Inline] {
     imported.map { [.text($0.singleLine)] } ?? self[language].first?.inlines ?? []
   }

@@ -5,7 +5,7 @@ import Judging
 import Simulation
 
 extension QuizQuestion {
-  /// The question that a seed makes of a template.
+  /// Instantiates a template for a learner's seed.
   package init(_ template: Template, seed: UInt64) throws(LessonProblem) {
     let (entry, world, _, _) = try template.filled(seed: seed)
     if entry["grading"] == nil {
@@ -66,7 +66,8 @@ extension QuizQuestion {
   }
 }
 
-/// Gives letters to what a question offers, in an order of the learner's own.
+/// Shuffles a question's options for one learner, assigns their letters, and decodes the right
+/// answer. Its arrays become the `QuizQuestion` properties of the same purpose.
 private struct Letters {
   var random: Random
   private(set) var options: [Prose] = []
@@ -90,8 +91,8 @@ private struct Letters {
 
   private mutating func shuffled(_ items: [Entry]) -> [(id: String, entry: Entry)] {
     var rest = items
-    return items.indices.map { place in
-      (AnswerReader.letter(at: place), rest.remove(at: random.below(rest.count)))
+    return items.indices.map { index in
+      (AnswerReader.letter(at: index), rest.remove(at: random.below(rest.count)))
     }
   }
 

@@ -5,7 +5,7 @@ import Messages
 import Scoring
 
 extension QuizQuestion {
-  /// The reader for this question, with the answers that its author wrote down.
+  /// The reader that interprets typed answers, configured with the author's choices and synonyms.
   package func reader(for question: Question, in language: Language, rules: Rules = .current)
     -> AnswerReader
   {
@@ -32,7 +32,8 @@ extension QuizQuestion {
 }
 
 extension AnswerReader {
-  /// Reads a line that may as well be a command for this console, or one of a session's verbs.
+  /// Interprets a line that could be either an answer or a command.
+  /// - Parameter verbs: returns true for the name of one of the session's tutor commands.
   package func read(line: String, on console: Console, verbs: (String) -> Bool) -> Reading {
     read(line: line) { word in
       if verbs(word) || console.has(command: word) { return true }

@@ -1,11 +1,12 @@
 import Answers
 import Cluster
 
-/// A question as one learner gets it: its variables are chosen, its choices shuffled.
+/// A quiz question instantiated for one learner, with its variables picked and its choices
+/// shuffled.
 package struct QuizQuestion: Sendable {
   package enum Content: Sendable {
     case question(Question)
-    /// The cluster is to be brought to a state.
+    /// The learner must bring the cluster into a given state.
     case task(TaskSpec)
   }
 
@@ -17,13 +18,14 @@ package struct QuizQuestion: Sendable {
   package let content: Content
   /// The options, in the order of their letters.
   package let options: [Prose]
-  /// Why an option is right or wrong, by its letter's place.
+  /// The explanation of why each option is right or wrong, in the same order.
   package let reasons: [Prose?]
-  /// The letters that the file calls right, to be compared with the model's; empty where it leaves them to the model.
+  /// The right letters according to the file, to compare with the answer that the simulation gives.
+  /// Empty if the file states none.
   package let stated: [String]
   /// The items of a matching question, each of which needs a letter.
   package let places: [Prose]
-  /// Why an answer that people give is wrong.
+  /// Common wrong answers, each with its explanation.
   package let corrections: [(answer: String, words: Prose)]
   package let hints: [Prose]
   package let explanation: Prose
@@ -36,9 +38,10 @@ package struct QuizQuestion: Sendable {
   package var release: Release = .usual
   /// Other wordings of each option, in the order of their letters.
   var synonyms: [[String]] = []
+  /// Other phrasings of the answers, from `phrases.yaml`.
   var listed: [ListedPhrases] = []
 
-  /// True when the answer comes from running an experiment on the model.
+  /// True if the learner must predict the result of running some commands.
   package var isPrediction: Bool {
     if case .question(let question) = content { !question.experiment.isEmpty } else { false }
   }

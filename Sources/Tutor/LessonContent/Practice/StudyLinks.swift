@@ -1,7 +1,7 @@
 import CourseFormat
 import Scoring
 
-/// Where a quiz question or an exam task is taught, and each of its marks.
+/// Links to the lesson steps that teach a quiz question or an exam task, and each of its marks.
 package struct StudyLinks: Sendable {
   /// The link of the item or of its fault.
   package private(set) var main: StudyLink
@@ -34,8 +34,8 @@ package struct StudyLinks: Sendable {
   /// The links of everything that earns points.
   package var all: [StudyLink] { missing(marks.indices.filter { !marks[$0].isGuard }) }
 
-  /// The links of the marks at these indexes, or the main one if that leaves none. A guard counts
-  /// only if it has a link of its own.
+  /// The links to study after missing the marks at these indexes, or the main link if there are
+  /// none. A guard contributes only if it has a link of its own.
   package func missing(_ indexes: [Int]) -> [StudyLink] {
     let links: [StudyLink] = indexes.filter { marks.indices.contains($0) }.compactMap { index in
       marks[index].isGuard ? marks[index].link : marks[index].link ?? main

@@ -5,7 +5,8 @@ import Judging
 import Resources
 import Timeline
 
-/// A state to be reached in a prepared cluster, by whatever road; each of its marks earns a part.
+/// The grading rules and solutions of a quiz or exam task. Each mark is a goal that earns part of
+/// the points, no matter how the learner reached it.
 package struct TaskSpec: Sendable {
   package struct Mark: Sendable {
     package let points: Int
@@ -13,11 +14,12 @@ package struct TaskSpec: Sendable {
     package let words: Prose
     package let checks: [Check]
 
-    /// True for a condition that holds at the start and earns nothing, but without which the task earns nothing.
+    /// True for a condition that holds at the start and earns no points. Breaking it forfeits the
+    /// task.
     package var isGuard: Bool { points == 0 }
   }
 
-  /// Lines that are not a solution, with the hundredths that they earn.
+  /// A wrong or partial solution, with the percentage of the points that it must earn.
   package struct Attempt: Sendable {
     package let lines: [String]
     package let earns: Int
@@ -57,19 +59,19 @@ package struct TaskSpec: Sendable {
     } else if marks.allSatisfy(\.isGuard), entry["marks"]?.isDamaged == false {
       try entry.report("at least one mark must not be a guard")
     }
-    let own: Entry? = hasFaults ? entry["solution"] : try entry.required("solution")
+    let taskSolution: Entry? = hasFaults ? entry["solution"] : try entry.required("solution")
     let repairs: [[String]] = try faults.mapping { fault throws(LessonProblem) in
       try fault.required("solution").lines()
     }
-    solution = try Array(repairs.joined()) + (own?.lines() ?? [])
-    func both(_ name: String) throws(LessonProblem) -> [Entry] {
+    solution = try Array(repairs.joined()) + (taskSolution?.lines() ?? [])
+    func items(_ name: String) throws(LessonProblem) -> [Entry] {
       // Alternatives and wrong attempts are written for one fault.
       guard faults.count < 2 else { return [] }
       return try (entry[name]?.list() ?? []) + (faults.first?[name]?.list() ?? [])
     }
-    others = try both("others").mapping { item throws(LessonProblem) in try item.lines() }
+    others = try items("others").mapping { item throws(LessonProblem) in try item.lines() }
     attempts =
-      try both("attempts").mapping { item throws(LessonProblem) in
+      try items("attempts").mapping { item throws(LessonProblem) in
         try item.only("lines", "earns")
         return Attempt(
           lines: try item.required("lines").lines(),
@@ -77,9 +79,10 @@ package struct TaskSpec: Sendable {
       }
   }
 
-  /// Which marks the world has earned.
+  /// Evaluates the marks, without the shared guards.
   ///
-  /// - Parameter isAtRest: whether a minute passes first, so that what was set going arrives in spite of back-offs.
+  /// - Parameter isAtRest: true to let a minute pass first, so that changes that are waiting for a
+  ///   back-off take effect.
   package func judged(in console: Console, atRest isAtRest: Bool = false) -> Judgment {
     judged(in: scene(of: console, atRest: isAtRest))
   }
@@ -100,7 +103,9 @@ package struct TaskSpec: Sendable {
     return judgment
   }
 
-  /// The marks after a minute, or those that last once back-offs have expired if they are worth more.
+  /// Evaluates the marks after a minute. If a goal fails or a container has restarted, also
+  /// evaluates them after back-offs have expired, and uses that result if it is stable and worth
+  /// more.
   package func lastingMarks(in console: Console) -> Judgment {
     let soon: Check.Scene = scene(of: console, atRest: true)
     var earned: Judgment = judged(in: soon)
@@ -120,7 +125,7 @@ package struct TaskSpec: Sendable {
   /// The scene in which the marks are checked.
   package func scene(of console: Console, atRest isAtRest: Bool = false) -> Check.Scene {
     var copy = console
-    copy.sitDownAnew()
+    copy.resetLogin()
     if isAtRest { copy.wait(seconds: 60) }
     var scene = Check.Scene(copy)
     scene.history = console.timeline
@@ -128,24 +133,28 @@ package struct TaskSpec: Sendable {
     return scene
   }
 
+  /// True if one of the task's own guards is broken, so that it earns nothing.
   package func isForfeited(_ judgment: Judgment) -> Bool {
     marks.indices.contains { marks[$0].isGuard && judgment.hasFailed($0) }
   }
 
-  /// The part of the points that marks are worth, in thousandths. Breaking a shared guard leaves at most half.
+  /// The share of the points earned, in thousandths. Breaking a shared guard leaves at most half.
   package func share(of judgment: Judgment) -> Int {
     if isForfeited(judgment) { return 0 }
     let possible = marks.reduce(0) { $0 + $1.points }
-    let share: Int =
-      zip(marks, judgment.met).reduce(0) { $0 + ($1.1 ? $1.0.points : 0) } * 1_000 / possible
+    let earned: Int = zip(marks, judgment.met).reduce(0) { total, result in
+      let (mark, isMet) = result
+      return isMet ? total + mark.points : total
+    }
+    let share: Int = earned * 1_000 / possible
     return judgment.violations.contains { $0.goal == nil } ? min(share, 500) : share
   }
 }
 
 extension Console {
-  /// Starts a fresh prompt on the learner's machine: leaves open shells, and keeps another default namespace and the
-  /// learner's own commands from affecting the checks.
-  fileprivate mutating func sitDownAnew() {
+  /// Exits open shells, restores the kubeconfig, and removes the learner's aliases and functions,
+  /// so that none of them can affect the checks.
+  fileprivate mutating func resetLogin() {
     let session: ShellSession = leaveShells()
     var restored: World = world
     restored.remember(session, at: homePlace)
@@ -162,7 +171,8 @@ extension Console {
     return copy
   }
 
-  /// - Returns: the workstation's shell without the learner's aliases and functions.
+  /// Exits nested shells and SSH sessions.
+  /// - Returns: the home shell's state without the learner's aliases and functions.
   private mutating func leaveShells() -> ShellSession {
     for _ in 0..<8 where isElsewhere { type(["exit"]) }
     var session: ShellSession = world.memory(at: homePlace)
@@ -193,7 +203,7 @@ extension Console {
     settings.isLookingFree = wasLookingFree
   }
 
-  /// Changes what the shell at the learner's machine remembers.
+  /// Modifies the state of the home shell, and starts a new timeline.
   mutating func remember(_ change: (inout ShellSession) -> Void) {
     var world = world
     var session = world.memory(at: homePlace)

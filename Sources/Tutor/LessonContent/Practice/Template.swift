@@ -5,10 +5,12 @@ import Judging
 import Simulation
 import Tree
 
-/// A question or task as its file has it: each learner's seed makes another one of it.
+/// A quiz question or exam task as written in its file. A learner's seed picks its variables and
+/// faults, which turns it into a `QuizQuestion` or an `ExamTask`.
 package struct Template: Sendable {
   /// Which of a task's faults its world has.
   package enum Variant: Sendable {
+    /// The seed picks the faults, if the task has any.
     case seeded
     case fixed(Entry)
     case pair([Entry])
@@ -30,11 +32,11 @@ package struct Template: Sendable {
   /// Set for a task with two faults, whose `entry` is that of its application.
   package private(set) var combination: Combination?
   package let entry: Entry
-  /// Worlds of the file that its questions name.
+  /// The file's `worlds` mapping, whose worlds a question can refer to by name.
   private let worlds: Entry?
   private let files: LessonFiles
 
-  /// The entry that has the ID.
+  /// The YAML that defines `id`: the combination, the fixed fault, or else the item itself.
   package var ownEntry: Entry { combination?.entry ?? variant.fault ?? entry }
   package var line: Int? { ownEntry.line }
   package var file: String { entry.file.path }
@@ -43,7 +45,7 @@ package struct Template: Sendable {
   var isGuarded: Bool { files.isGuarded }
   var guardsSettings: Bool { files.guardsSettings }
   package var location: String { ownEntry.file.location }
-  /// True for a question that only a quiz which names it, or its lesson, can draw.
+  /// True if a quiz draws the question only when it names the question or its lesson.
   package var isOnRequest: Bool { fileValue["onRequest"] == true }
   var fileValue: Value { entry.file.root.value }
 
@@ -75,8 +77,8 @@ package struct Template: Sendable {
   /// A task with `combines`, joined with the application that it names.
   func combined(among tasks: [Template]) throws(LessonProblem) -> Template {
     let name: Entry = try entry.required("combines")
-    let wanted: String = try name.identifier()
-    guard var template = tasks.first(where: { $0.id == wanted && !$0.faults.isEmpty }) else {
+    let applicationID: String = try name.identifier()
+    guard var template = tasks.first(where: { $0.id == applicationID && !$0.faults.isEmpty }) else {
       throw name.problem("expected the ID of a task with faults")
     }
     template.combination = try Combination(entry, of: template)
@@ -122,12 +124,14 @@ package struct Template: Sendable {
   /// The random generator for one learner's question: different for each question, the same each time it is asked.
   func random(seed: UInt64) -> Random {
     var hash = TextHash()
-    // The faults of a task share its names and values.
+    // A fixed fault uses its task's ID, so that all of the task's faults get the same variables.
     hash.mix(variant.fault == nil ? id : entry.value["id"]?.brief ?? id)
     return Random(seed: seed).derived(UInt64(bitPattern: Int64(hash.value)))
   }
 
-  /// The entry, the world, the faults and a combination's entry, with the learner's variables in place.
+  /// Substitutes the seed's variables and injects its faults.
+  /// - Returns: the item's YAML, its world, the picked faults, and for a combination, the YAML that
+  ///   has its title and question.
   package func filled(seed: UInt64) throws(LessonProblem) -> (
     entry: Entry, world: LessonStart?, faults: [Entry], wording: Entry?
   ) {
@@ -155,7 +159,8 @@ package struct Template: Sendable {
 
   package typealias Choices = (values: [String], faults: [String])
 
-  /// What a seed picks, without the cost of `filled`, which also reports any problem.
+  /// The variable values and fault IDs that a seed picks. It is cheaper than `filled`, and ignores
+  /// problems.
   package func choices(seed: UInt64) -> Choices {
     guard let (variables, faults) = try? picks(seed: seed) else { return ([], []) }
     return (variables.values.map(\.text), faults.map { $0.value.text("id") })
@@ -166,8 +171,8 @@ package struct Template: Sendable {
     var variables = try Variables(entry["vars"], seed: random.next())
     let faultSeed: UInt64 = random.next()
     let faults: [Entry] = chosenFaults(&random)
-    for (place, fault) in faults.enumerated() {
-      try variables.add(fault["vars"], seed: faultSeed &+ UInt64(place))
+    for (index, fault) in faults.enumerated() {
+      try variables.add(fault["vars"], seed: faultSeed &+ UInt64(index))
     }
     return (variables, faults)
   }
@@ -194,7 +199,7 @@ package struct Template: Sendable {
     }
   }
 
-  /// True if it cannot be run, because it or its world has a problem in the log.
+  /// True if a problem was logged in the item or its world, so that it cannot be run.
   package var isDamaged: Bool {
     entry.isDamaged || ownEntry.isDamaged
       || entry["world"]?.value.string.flatMap { worlds?[$0] }?.isDamaged == true
@@ -215,7 +220,7 @@ package struct Template: Sendable {
     for child in part.children { try checkNames(in: child, variables) }
   }
 
-  /// The number of the lesson's folder; nil for what belongs to none.
+  /// The number that the folder's name starts with, such as 5 for `05-selectors`, if any.
   package var number: Int? { Int(folder.prefix { $0 != "-" }) }
 
   package var folder: String {

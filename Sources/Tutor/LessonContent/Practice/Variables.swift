@@ -2,9 +2,11 @@ import CourseFormat
 import Simulation
 import Tree
 
-/// The values that stand for `<name>` in a question or task: picked from lists by a learner's seed, or computed from others.
+/// The values that replace `<name>` in a question or task. Each is picked from a list by a
+/// learner's seed, or computed from other variables.
 ///
-/// No two of them are alike where their lists allow it, so that a number never fits by chance.
+/// Picked values differ from each other if their lists allow it, so that an answer that uses the
+/// wrong variable is not right by coincidence.
 struct Variables: Sendable {
   private(set) var values: [(name: String, text: String)] = []
 
@@ -32,18 +34,18 @@ struct Variables: Sendable {
     // A computed variable may depend on another, in any order.
     while !computed.isEmpty {
       let names = computed.map(\.name)
-      let place = try computed.firstPlace { item throws(LessonProblem) in
+      let index = try computed.indexOfFirst { item throws(LessonProblem) in
         let text = try item.entry.word()
         return !names.contains { text.contains("<\($0)>") }
       }
-      guard let place else { throw computed[0].entry.problem("circular variable reference") }
-      let (name, item) = computed.remove(at: place)
+      guard let index else { throw computed[0].entry.problem("circular variable reference") }
+      let (name, item) = computed.remove(at: index)
       let text = filled(try item.word())
       values.append((name, Arithmetic.value(of: text).map(String.init) ?? text))
     }
   }
 
-  /// A text with its variables in place.
+  /// Replaces each `<name>` with its value.
   func filled(_ text: String) -> String {
     guard text.contains("<") else { return text }
     var text = text
@@ -55,7 +57,8 @@ struct Variables: Sendable {
     Entry(value: filled(entry.value), path: entry.path, file: entry.file)
   }
 
-  /// A tree with its variables in place, in names too; a text that is nothing but a variable becomes a number where it is one.
+  /// Substitutes variables in a tree's keys and values. A string that is only a variable with an
+  /// integer value becomes an integer.
   func filled(_ value: Value) -> Value {
     switch value {
     case .string(let text):
@@ -80,11 +83,11 @@ struct Variables: Sendable {
     guard text.utf8.contains(UInt8(ascii: "<")) else { return [] }
     var names: [String] = []
     let pieces: [Substring] = text.split(separator: "`", omittingEmptySubsequences: false)
-    for (place, piece) in pieces.enumerated() {
+    for (index, piece) in pieces.enumerated() {
       for part in piece.split(separator: "<", omittingEmptySubsequences: false).dropFirst() {
         let word = String(part.prefix { ("a"..."z").contains($0) })
         guard !word.isEmpty, part.dropFirst(word.count).first == ">", !Self.words.contains(word),
-          place.isMultiple(of: 2) || name(resembling: word) != nil, !names.contains(word)
+          index.isMultiple(of: 2) || name(resembling: word) != nil, !names.contains(word)
         else { continue }
         names.append(word)
       }
@@ -105,23 +108,23 @@ struct Variables: Sendable {
 
 extension Array {
   /// `firstIndex` with a typed throw.
-  fileprivate func firstPlace<Failure: Error>(
-    where isWanted: (Element) throws(Failure) -> Bool
+  fileprivate func indexOfFirst<Failure: Error>(
+    where predicate: (Element) throws(Failure) -> Bool
   ) throws(Failure) -> Int? {
-    for place in indices where try isWanted(self[place]) { return place }
+    for index in indices where try predicate(self[index]) { return index }
     return nil
   }
 }
 
-/// Sums of whole numbers, reckoned from left to right: `3 + 2 * 4` is 20.
+/// Evaluates integer expressions from left to right, without precedence: `3 + 2 * 4` is 20.
 private enum Arithmetic {
   static func value(of text: String) -> Int? {
     let words = text.split(separator: " ")
     guard words.count % 2 == 1, words.count > 1, var sum = Int(words[0]) else { return nil }
-    for place in stride(from: 1, to: words.count, by: 2) {
-      guard let number = Int(words[place + 1]) else { return nil }
+    for index in stride(from: 1, to: words.count, by: 2) {
+      guard let number = Int(words[index + 1]) else { return nil }
       let result: (partialValue: Int, overflow: Bool)
-      switch words[place] {
+      switch words[index] {
       case "+": result = sum.addingReportingOverflow(number)
       case "-": result = sum.subtractingReportingOverflow(number)
       case "*": result = sum.multipliedReportingOverflow(by: number)

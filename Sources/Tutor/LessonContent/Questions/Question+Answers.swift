@@ -6,13 +6,13 @@ import Timeline
 import Tree
 
 extension Question {
-  /// The right answer as its words, computed on a copy of a world.
+  /// Computes the right answer, as normalized words, by running the experiment on a copy.
   package func right(in console: Console) -> [String] {
     if let key { return key.right }
     return right(after: runExperiment(on: console), firstEvent: console.world.journal.count)
   }
 
-  /// A copy of a world after the commands of the experiment that can change it.
+  /// Runs the experiment on a copy of the console, skipping commands that only print a report.
   package func runExperiment(on console: Console) -> Console {
     var copy = console
     copy.settings.isTerminal = false
@@ -36,27 +36,28 @@ extension Question {
       return choices.filter { $0.checks.allHold(in: scene, &cache) }.map(\.id)
     case .roads(let roads, let goal):
       return roads.filter { road in
-        var other = copy
-        other.type(road.lines)
-        return goal.allHold(in: Check.Scene(other))
+        var trial = copy
+        trial.type(road.lines)
+        return goal.allHold(in: Check.Scene(trial))
       }.map(\.id)
     case .order(let items):
-      let places = items.compactMap { item in
-        scene.place(of: item.moment, from: start).map { (item.id, $0) }
+      let positions = items.compactMap { item in
+        scene.position(of: item.moment, from: start).map { (item.id, $0) }
       }
-      guard places.count == items.count else { return [] }
-      return places.sorted { $0.1 < $1.1 }.map(\.0)
+      guard positions.count == items.count else { return [] }
+      return positions.sorted { $0.1 < $1.1 }.map(\.0)
     case .known(let text): return read(text) ?? []
     }
   }
 
-  /// Reads what a learner can answer here.
+  /// A reader for this question's form and number of options.
   var reader: AnswerReader {
     AnswerReader.atPrompt(
       form, letters: (0..<options).map(AnswerReader.letter), places: places)
   }
 
-  /// An author's or a command's answer in the shape in which answers are compared; nil when it has another form.
+  /// Normalizes an author's answer or a command's output for comparison. Nil if it does not fit
+  /// `form`.
   package func read(_ text: String) -> [String]? {
     switch form {
     case .word:
@@ -70,7 +71,7 @@ extension Question {
     }
   }
 
-  /// The part of the points that an answer earns, in thousandths.
+  /// The share of the points that an answer earns, in thousandths.
   package func share(of answer: [String], right: [String]) -> Int {
     if let key { return key.share(of: answer) }
     if answer == right { return 1_000 }
@@ -95,8 +96,8 @@ extension Question {
 }
 
 extension Check.Scene {
-  /// When something happened: the number of the event, or of the line.
-  fileprivate func place(of moment: Question.Moment, from start: Int) -> Int? {
+  /// The sort key of an item in an ordering question: its event number or its output line's index.
+  fileprivate func position(of moment: Question.Moment, from start: Int) -> Int? {
     switch moment {
     case .event(let pattern):
       let journal = console.world.journal

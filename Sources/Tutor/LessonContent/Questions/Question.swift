@@ -2,7 +2,8 @@ import Answers
 import Console
 import Judging
 
-/// A question whose answer the model knows.
+/// The answer form and grading data of a lesson's or a quiz's question. The right answer is usually
+/// computed by running commands in the simulation.
 package struct Question: Sendable {
   /// Where the right answer comes from, after the experiment.
   package enum Truth: Sendable {
@@ -14,18 +15,19 @@ package struct Question: Sendable {
     case words(String)
     /// The choices whose checks hold.
     case choices([(id: String, checks: [Check])])
-    /// The choices whose lines lead to a state, each tried on a copy of its own.
+    /// The choices whose commands make the checks hold. Each choice runs on its own copy of the
+    /// world.
     case roads([(id: String, lines: [String])], to: [Check])
-    /// The items in the order in which they happened, or stand in what a command prints.
+    /// The items, sorted by when their events occur or where their lines appear in an output.
     case order([(id: String, moment: Moment)])
-    /// A fixed answer that no model can compute; its source is cited beside it.
+    /// A fixed answer that the simulation cannot compute. The file cites its source.
     case known(String)
   }
 
-  /// When something happened.
+  /// What determines an item's position in an ordering question.
   package enum Moment: Sendable {
     case event(EventPattern)
-    /// The first line of a command's output that has all these words, with `*` for any letters.
+    /// The first line of a command's output that has all these words. `*` is a wildcard.
     case line([String], of: String)
   }
 
@@ -33,9 +35,9 @@ package struct Question: Sendable {
   /// The commands that reveal the answer.
   package let experiment: [String]
   package let truth: Truth
-  /// The answers that people really give.
+  /// Common wrong answers.
   package let wrong: [String]
-  /// How many letters are on offer.
+  /// The number of lettered options.
   package var options = 8
   /// The number of items to be matched with a letter each.
   package var places = 0

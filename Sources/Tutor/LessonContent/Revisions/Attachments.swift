@@ -2,7 +2,8 @@ import CourseFormat
 import Judging
 import Tree
 
-/// The manifests and other files that the worlds of some definitions load.
+/// Finds the manifests, build contexts and other files that the worlds in some YAML files load.
+/// Digests and revisions must include them.
 package struct Attachments {
   /// The files that exist, in byte order.
   package private(set) var paths: [String] = []

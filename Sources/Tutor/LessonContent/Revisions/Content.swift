@@ -24,7 +24,7 @@ package struct Content: Sendable {
         Lesson.removing($1, from: $0)
       })
     definitions = [(lesson.folder + "/lesson.yaml", definition)]
-    // A transcript's language does not change its digest.
+    // The digest must be the same whichever translation the learner has selected.
     var usual: LessonFiles = files
     usual.languageTag = nil
     texts =

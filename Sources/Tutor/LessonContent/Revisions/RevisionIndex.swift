@@ -6,7 +6,7 @@ package struct RevisionIndex: Hashable, Sendable {
   package struct Item: Hashable, Sendable {
     package let subject: String
     package let number: Int
-    /// The digests of every wording that reduces to this revision.
+    /// The `Content` digests that map to this revision. They differ only in what a revision omits.
     package var contents: [String] = []
     /// Releases that shipped it. They protect it from `removeDrafts`, and identify it to transcripts without a digest.
     package var releases: [String] = []
@@ -35,7 +35,7 @@ package struct RevisionIndex: Hashable, Sendable {
     }
   }
 
-  /// Lists content under the revision that it reduces to.
+  /// Records the content's digest under its revision, and adds that revision if it is new.
   ///
   /// - Parameter files: the course that holds the archive.
   /// - Returns: the index entry, and the revision if it is new and must be written.

@@ -6,7 +6,7 @@ import Tree
 
 /// Finds the scenarios in a repository, in the order of its `structure.json` or pathway files, or else by name.
 package struct ScenarioCourse {
-  private static let deepest: Int = 4
+  private static let maxDepth: Int = 4
   private static let mostFolders: Int = 5_000
 
   package private(set) var items: [CourseItem] = []
@@ -16,7 +16,8 @@ package struct ScenarioCourse {
   private var visited: Set<String> = []
   private var ids: Set<String> = []
 
-  /// - Parameter name: the top folder's, which is the ID if that folder is itself a scenario.
+  /// - Parameter name: the top folder's name, which gives the ID if that folder is itself a
+  ///   scenario.
   package init(_ files: LessonFiles, name: String) throws(LessonProblem) {
     self.files = files
     self.name = name
@@ -36,16 +37,17 @@ package struct ScenarioCourse {
     throws(LessonProblem)
   {
     let folder: String = path == "." ? path : String(FilePath.absolute(path, in: "/").dropFirst())
-    guard depth <= Self.deepest, let names = files.list(path), visited.insert(folder).inserted
+    guard depth <= Self.maxDepth, let names = files.list(path), visited.insert(folder).inserted
     else { return }
     guard visited.count <= Self.mostFolders else {
       throw LessonProblem(files.root, nil, "more than 5,000 folders; name the folder of a course")
     }
-    let own: LessonFiles = files.subfolder(folder)
-    if Self.isScenario(own) {
-      return add(folder, title: title ?? (try? ScenarioIndex(in: own))?.title, group: group)
+    let contents: LessonFiles = files.subfolder(folder)
+    if Self.isScenario(contents) {
+      return add(folder, title: title ?? (try? ScenarioIndex(in: contents))?.title, group: group)
     }
-    let structure: Value? = own.has("structure.json") ? try own.json("structure.json") : nil
+    let structure: Value? =
+      contents.has("structure.json") ? try contents.json("structure.json") : nil
     let pathway: Value? = try? files.json(folder + "-pathway.json")
     let children: [Value] =
       structure?["items"]?.array
@@ -56,10 +58,10 @@ package struct ScenarioCourse {
       depth == 0 ? nil : title ?? ScenarioIndex.line((structure ?? pathway)?["title"]) ?? folder
     for child in children {
       guard let name = (child["path"] ?? child["course_id"])?.string else { continue }
-      if structure?["items"] != nil, own.list(name) == nil {
+      if structure?["items"] != nil, contents.list(name) == nil {
         warnings.append(
           LessonProblem(
-            own.location(of: "structure.json"), nil,
+            contents.location(of: "structure.json"), nil,
             "items: no folder \(name.withoutControlCharacters) in this course"))
       }
       try visit(
@@ -89,7 +91,8 @@ package struct ScenarioCourse {
 }
 
 extension Lesson {
-  /// `Config Maps` gives `config-maps`. A digest stands in for characters that an ID cannot have.
+  /// Derives an ID, such as `config-maps` from `Config Maps`. A hash is appended if the name is too
+  /// long or not ASCII.
   package static func id(forName name: String) -> String {
     let name: String = name.lowercased()
     let id: String = name.split { !$0.isASCII || !($0.isLetter || $0.isNumber) }.joined(

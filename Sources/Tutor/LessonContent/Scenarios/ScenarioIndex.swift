@@ -61,11 +61,11 @@ package struct ScenarioIndex {
 
   func problem(_ message: String) -> LessonProblem { LessonProblem(location, nil, message) }
 
-  private mutating func add(_ page: Value?, at place: String, id: String, title: String)
+  private mutating func add(_ page: Value?, at key: String, id: String, title: String)
     throws(LessonProblem)
   {
     guard let page, !page.isNull else { return }
-    guard page.object != nil else { throw problem("details.\(place): expected an object") }
+    guard page.object != nil else { throw problem("details.\(key): expected an object") }
     var files: [String: String] = [:]
     for field in [
       "text", "answer", "hint", "verify", "courseData", "background", "code", "foreground",
@@ -73,13 +73,15 @@ package struct ScenarioIndex {
       guard let value = page[field], !value.isNull, value != "" else { continue }
       guard let path = value.string, !path.contains(where: \.isNewline), !path.contains("-->")
       else {
-        throw problem("details.\(place).\(field): expected a file name")
+        throw problem("details.\(key).\(field): expected a file name")
       }
+      // Translates Katacoda's field names to Killercoda's.
       files[["courseData": "background", "code": "foreground"][field] ?? field] = path
     }
     pages.append(Page(id: id, title: Self.line(page["title"]) ?? title, files: files))
   }
 
+  /// A JSON string as one line without control characters; nil if it is missing or blank.
   static func line(_ value: Value?) -> String? {
     let text: String = value?.string?.withoutControlCharacters.squeezed ?? ""
     return text.isEmpty ? nil : text
@@ -90,7 +92,8 @@ extension LessonFiles {
   func json(_ path: String) throws(LessonProblem) -> Value {
     let source: String = try text(path)
     do { return try Value(json: source) } catch {
-      let line: Int = source.utf8.prefix(max(0, error.offset - 1)).count { $0 == 10 } + 1
+      let line: Int =
+        source.utf8.prefix(max(0, error.offset - 1)).count { $0 == UInt8(ascii: "\n") } + 1
       throw LessonProblem(location(of: path), line, "invalid JSON: " + error.message)
     }
   }

@@ -3,7 +3,8 @@ import Messages
 import Timeline
 import Tree
 
-/// The `lesson.yaml` and `en.md` that a scenario's folder is read as.
+/// Translates a Killercoda or Katacoda scenario into a generated `lesson.yaml` (`definition`) and
+/// `en.md` (`text`), which the usual lesson decoder then reads.
 package struct ScenarioLesson {
   static let worldFile: String = "kubestep.yaml"
   private static let mostAssets: Int = 1_000
@@ -58,6 +59,8 @@ package struct ScenarioLesson {
       "\(path)：index.json 引用了它，但场景目录中没有。")
   }
 
+  /// Reads one of the scenario's files, and adds a notice for each unsimulated platform feature in
+  /// it.
   private mutating func read(_ path: String?) -> String? {
     guard let path else { return nil }
     guard let text = files.contents(path) else {
@@ -118,7 +121,8 @@ package struct ScenarioLesson {
     return step
   }
 
-  /// A pattern selects files below `assets`, which keep that relative path below the target.
+  /// The world's `files` for the scenario's assets. A pattern selects files under `assets`, and
+  /// each keeps its relative path under the target folder.
   private mutating func assets() throws(LessonProblem) -> [Value] {
     guard let hosts = index.root["details"]?["assets"]?.object else { return [] }
     let tooMany: LessonProblem = index.problem(
@@ -135,10 +139,10 @@ package struct ScenarioLesson {
         )
         continue
       }
-      for (place, asset) in (hosts[host]?.array ?? []).enumerated() {
+      for (position, asset) in (hosts[host]?.array ?? []).enumerated() {
         guard let pattern = asset["file"]?.string, let target = (asset["target"] ?? "~").string
         else {
-          throw index.problem("details.assets.\(host)[\(place)]: expected file and target")
+          throw index.problem("details.assets.\(host)[\(position)]: expected file and target")
         }
         let matches: [String] = available.filter { Self.matches($0, pattern) }
         if matches.isEmpty { noticeMissing("assets/" + pattern) }
@@ -159,9 +163,10 @@ package struct ScenarioLesson {
     return placed
   }
 
-  /// `**` stands for any number of folders. A folder that matches brings its files.
+  /// True if a glob matches the path or a folder above it. `**` matches any number of folders.
   private static func matches(_ path: String, _ pattern: String) -> Bool {
     let names: [String] = path.split(separator: "/").map(String.init)
+    // The numbers of path components that the pattern so far can match.
     var ends: [Int] = [0]
     for part in pattern.split(separator: "/") where part != "." {
       guard let first = ends.first else { break }

@@ -1,9 +1,9 @@
 import Messages
 import Tree
 
-/// The world that stands for a platform's machine image.
+/// Maps a Killercoda or Katacoda machine image to the closest simulated world.
 struct ScenarioMachines {
-  /// Transcripts depend on it, so it does not follow the newest release.
+  /// The Kubernetes release. It is pinned, because recorded transcripts depend on it.
   private static let release: String = "1.35"
 
   private(set) var world: Value
@@ -12,7 +12,7 @@ struct ScenarioMachines {
   private(set) var notices: [Text] = []
   let hasCluster: Bool
 
-  /// - Parameter isKatacoda: its machines have other names.
+  /// - Parameter isKatacoda: true to use Katacoda's host names and helper scripts.
   init(image: String, isKatacoda: Bool) {
     let family: String = image.prefix { $0 != ":" && $0 != "-" }.lowercased()
     hasCluster = ["kubernetes", "minikube"].contains(family)
@@ -34,12 +34,12 @@ struct ScenarioMachines {
     world["docker"] = image.contains("swarm") ? [.string(host), "host02"] : [.string(host)]
     files = [["path": ".bashrc", "text": ""]]
     if hasCluster, isKatacoda {
-      // It waits for the cluster, which is ready from the start here.
+      // Katacoda's launch.sh waits for the cluster, which is ready from the start here.
       let script: String = "#!/bin/bash\nkubectl wait --for=condition=Ready nodes --all\n"
       files.append(["path": "/usr/bin/launch.sh", "text": .string(script), "executable": true])
     }
     if host != "host01", isKatacoda {
-      // Its background scripts log in to the first machine by this name.
+      // Katacoda's background scripts log in to the first machine by this name.
       world["commands"] = "echo 127.0.0.1 host01 >> /etc/hosts"
     }
     if image.contains("k3s") {

@@ -2,7 +2,18 @@ import CourseFormat
 import Messages
 import Scoring
 
-/// Answers questions from the glossary, the steps, the interview answers and the command examples.
+/// Answers a learner's questions from the glossary, the lesson steps, the interview answers and the
+/// command examples.
+///
+/// Search must not give away solutions. `SearchSources` never indexes hints or the text that
+/// follows an answer, and the session's `HelpPolicy` says what the current step withholds.
+///
+/// The driver searches and shows the reply without submitting the line to the session, so a replay
+/// never depends on how results are ranked.
+///
+/// `init` builds the index for one language. In a terminal, a background thread starts to do so at
+/// the first prompt. In the browser, with piped input, or for a question in the other language, the
+/// first question does.
 package struct CourseSearch: Sendable {
   package enum Result {
     /// `related` has up to three other titles if the match is weak or they are close.
@@ -39,12 +50,16 @@ package struct CourseSearch: Sendable {
     course = courses.first
   }
 
+  /// The lowest score for an answer that is shown as certain.
   static let certainScore: Double = 0.68
+  /// Below this score, a match counts only if it covers most of the question.
   private static let lowestScore: Double = 0.36
 
-  /// At this score, an entry has the same question.
+  /// At or above this score, an entry is taken to ask the same question.
   private static let sameScore: Double = 0.94
 
+  /// Chooses between the best match and the definitions of the glossary terms that make up the
+  /// question, and withholds what the policy does not allow.
   package func result(for query: SearchIndex.Query, under policy: HelpPolicy) -> Result {
     let all: [SearchIndex.Match] = index.matches(query)
     let matches: [SearchIndex.Match] = Array(preferring(policy.lesson, in: all).prefix(40))
@@ -65,7 +80,7 @@ package struct CourseSearch: Sendable {
       == true
     let scoreToBeat: Double = isName ? 0.99 : Self.sameScore
     if named.count == 1, wantsDefinition, best.score < scoreToBeat { return definitions }
-    // An entry about another pair may only mention these terms.
+    // In a comparison, a weak match may compare two other things and only mention these terms.
     let isCompared: Bool = best.precision > 0.5 && best.score >= (best.isSameKind ? 0.7 : 0.76)
     if named.count > 1, query.kind == .compare, !isCompared { return definitions }
     if !policy.allows(entry(best)) {
@@ -89,8 +104,8 @@ package struct CourseSearch: Sendable {
       related: related)
   }
 
-  /// Moves the lesson's best match to the front if it covers most of the question. An entry from
-  /// elsewhere whose own title asks that question gives way only to a certain answer.
+  /// Moves the current lesson's best match to the front if it covers most of the question. If the
+  /// best match overall already asks the same question, the lesson's match must also be certain.
   private func preferring(_ lesson: String?, in matches: [SearchIndex.Match]) -> [SearchIndex.Match]
   {
     guard let lesson, let best = matches.first, best.score < Self.sameScore else { return matches }

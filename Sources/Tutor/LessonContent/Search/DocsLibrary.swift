@@ -2,7 +2,8 @@ import Console
 import Messages
 import Typography
 
-/// The pages of `docs`: those examples of `ask` that name a topic and an official page.
+/// The pages of the `docs` command. They are the search examples that have a topic name and the URL
+/// of an official page.
 package struct DocsLibrary: Sendable {
   package let entries: [SearchEntry]
   private let courses: [Course]
@@ -46,11 +47,11 @@ package struct DocsLibrary: Sendable {
   package func entry(named name: String) -> SearchEntry? {
     func key(_ name: String) -> String { name.narrowed.lowercased().filter { !" -_".contains($0) } }
     func plurals(_ word: String) -> [String] { [word + "s", word + "es", word.dropLast() + "ies"] }
-    let wanted: String = key(name)
-    return entries.first { $0.topic.names.map(key).contains(wanted) }
+    let query: String = key(name)
+    return entries.first { $0.topic.names.map(key).contains(query) }
       ?? entries.first { entry in
         entry.topic.names.map(key).contains {
-          plurals($0).contains(wanted) || plurals(wanted).contains($0)
+          plurals($0).contains(query) || plurals(query).contains($0)
         }
       }
   }

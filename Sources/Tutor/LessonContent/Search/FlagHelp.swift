@@ -5,7 +5,8 @@ import Kubectl
 import Messages
 
 extension CourseSearch {
-  /// What `--help` says about the flags in a question. Without a command, the examples supply some.
+  /// The `--help` text of the flags in a question such as "what is -A". If the question does not
+  /// name the command, the commands come from matching examples that use the flag.
   package func flagEntries(for words: [String], _ query: SearchIndex.Query, _ language: Language)
     -> [SearchEntry]
   {

@@ -1,11 +1,13 @@
 import Markdown
 import Scoring
 
-/// What the current step keeps `ask` and `glossary` from answering. By default, that is nothing.
+/// What `ask` and `glossary` must withhold so that they do not give away a solution. Each session
+/// provides one for its current step. The default withholds nothing.
 package struct HelpPolicy {
-  /// The visible text of a scored question that is open. Until it is answered, only other terms are defined.
+  /// The visible text of the open scored question, if any. Until it is answered, the only allowed
+  /// results are help about the tutor and definitions of terms that this text does not contain.
   package var question: String?
-  /// The steps whose solutions are withheld, and with them the entries that name these steps.
+  /// The steps whose solutions are withheld. Entries that link to them or spoil them are not shown.
   package var closedSteps: [StudyLink]
   /// The ID of the lesson whose answers come first.
   package var lesson: String?

@@ -4,7 +4,7 @@ import Scoring
 package struct SearchEntry: Sendable {
   package enum Source: Sendable { case example, tutor, glossary, interview, step }
 
-  /// What makes an example a page of `docs`. `lessons/search/README.md` describes the fields.
+  /// The fields that make an example a `docs` page. `lessons/search/README.md` describes them.
   package struct Topic: Equatable, Sendable {
     /// Empty if the entry is only for `ask`.
     package var names: [String] = []
@@ -30,7 +30,7 @@ package struct SearchEntry: Sendable {
   var link: StudyLink?
   /// The steps other than `link` that it gives away.
   var spoiledSteps: [StudyLink] = []
-  /// The interview question that this one follows.
+  /// For a follow-up, the text of the interview question that it follows.
   package var context: String?
   /// An interview question's ID, with `/next` for its follow-up.
   var id: String?

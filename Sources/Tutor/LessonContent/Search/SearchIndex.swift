@@ -24,10 +24,11 @@ package struct SearchIndex: Sendable {
   let entries: [SearchEntry]
   package let vocabulary: SearchVocabulary
   private let documents: [Document]
-  private let numbers: SearchTable
+  /// Maps a term to its index in `weights`.
+  private let termIndices: SearchTable
   private let weights: [Double]
 
-  /// Numbers the terms, and counts the documents that have each.
+  /// Assigns an index to each term, and counts the documents that contain it.
   private struct Census {
     var numbers = SearchTable()
     var counts: [(term: SearchVocabulary.Term, documents: Int, last: Int)] = []
@@ -58,8 +59,9 @@ package struct SearchIndex: Sendable {
     }
     self.entries = entries
     self.vocabulary = vocabulary
-    numbers = census.numbers
-    // A word that no question or name has is rare by accident, like `sure` or `land`.
+    termIndices = census.numbers
+    // A word that is in no question or name, such as `sure`, is rare only by chance, so it weighs
+    // less.
     var importance = [Double](repeating: 0.55, count: census.counts.count)
     for (entry, document) in zip(entries, documents) where entry.source != .step {
       for phrasing in document.phrasings { for term in phrasing.terms { importance[term] = 1 } }
@@ -70,8 +72,8 @@ package struct SearchIndex: Sendable {
     }
   }
 
-  /// The inverse document frequency, with a piecewise linear logarithm that is the same everywhere.
-  /// The square root keeps one incidental rare word from outweighing a question's topic.
+  /// The inverse document frequency. A piecewise linear logarithm gives the same result on any
+  /// machine. The square root keeps one incidental rare word from outweighing a question's topic.
   private static func rarity(_ count: Int, of total: Int) -> Double {
     let ratio: Double = 2 + Double(total) / Double(count + 8)
     return (Double(ratio.exponent) + ratio.significand - 1).squareRoot()
@@ -82,7 +84,7 @@ package struct SearchIndex: Sendable {
     var text: String = question.lowercased()
     for word in text.split(whereSeparator: { !$0.isASCII || !$0.isLetter }).prefix(16)
     where (4...24).contains(word.count) {
-      guard vocabulary.analyze(String(word)).terms.contains(where: { numbers[$0] == nil }),
+      guard vocabulary.analyze(String(word)).terms.contains(where: { termIndices[$0] == nil }),
         let correction = correction(of: Array(word.utf8))
       else { continue }
       let corrected: String = text.replacing(word, with: correction)
@@ -93,7 +95,7 @@ package struct SearchIndex: Sendable {
   }
 
   private func unknownTerms(in text: String) -> Int {
-    vocabulary.analyze(text).terms.count { numbers[$0] == nil }
+    vocabulary.analyze(text).terms.count { termIndices[$0] == nil }
   }
 
   /// The most common known word that is one edit away. Short words only have letters swapped.
@@ -116,35 +118,37 @@ package struct SearchIndex: Sendable {
       let text = String(decoding: edit, as: UTF8.self)
       let analysis: Query = vocabulary.analyze(text)
       guard let term = analysis.terms.first else { return analysis.cues.isEmpty ? nil : (text, 0) }
-      return numbers[term].map { (text, weights[$0]) }
+      return termIndices[term].map { (text, weights[$0]) }
     }
     return known.min { $0.weight < $1.weight }?.word
   }
 
-  /// The best match comes first.
+  /// Scores every entry that shares a term with the query, best first.
   func matches(_ query: Query) -> [Match] {
+    // For each indexed term, its position in `queryTerms`, or -1.
     var slots = [Int](repeating: -1, count: weights.count)
-    var wanted: [Int] = []
+    var queryTerms: [Int] = []
     var total: Double = 0
     for term in query.terms {
-      guard let number = numbers[term] else {
-        // Most unknown character pairs only span two words.
+      guard let number = termIndices[term] else {
+        // An unknown pair of Chinese characters usually just straddles two words, so it weighs
+        // less.
         let weight: Double = vocabulary.weight(of: term)
         total += weight * (weight < 1 ? 0.6 : 1) * Self.rarity(20, of: entries.count)
         continue
       }
       guard slots[number] < 0 else { continue }
-      slots[number] = wanted.count
-      wanted.append(number)
+      slots[number] = queryTerms.count
+      queryTerms.append(number)
       total += weights[number]
     }
     let kind: SearchVocabulary.Cue? = query.kind
     return documents.indices.compactMap { index -> Match? in
-      let credits: [Double] = credits(in: documents[index], slots, count: wanted.count)
+      let credits: [Double] = credits(in: documents[index], slots, count: queryTerms.count)
       guard credits.contains(where: { $0 > 0 }) else { return nil }
       return documents[index].phrasings.map { phrasing -> Match in
         var covered: Double = 0
-        for (term, credit) in zip(wanted, credits) where credit > 0 {
+        for (term, credit) in zip(queryTerms, credits) where credit > 0 {
           covered += weights[term] * (phrasing.terms.contains(term) ? 1 : credit)
         }
         let length: Double = phrasing.terms.reduce(0) { $0 + weights[$1] }
@@ -158,7 +162,8 @@ package struct SearchIndex: Sendable {
     }.sorted { $0.score > $1.score }
   }
 
-  /// What each term of the question earns outside the closest phrasing.
+  /// The partial credit for each query term that is not in the phrasing being scored: 0.8 if
+  /// another phrasing has it, or less, depending on its frequency, if only the body does.
   private func credits(in document: Document, _ slots: [Int], count: Int) -> [Double] {
     var credits = [Double](repeating: 0, count: count)
     for term in document.body where slots[term] >= 0 { credits[slots[term]] += 1 }
@@ -170,9 +175,9 @@ package struct SearchIndex: Sendable {
     return credits
   }
 
-  /// How well an entry suits the kind of question.
+  /// A score multiplier for how well an entry's source and kind suit the kind of question asked.
   private static func fit(
-    of source: SearchEntry.Source, _ own: SearchVocabulary.Cue?, to asked: SearchVocabulary.Cue?
+    of source: SearchEntry.Source, _ kind: SearchVocabulary.Cue?, to asked: SearchVocabulary.Cue?
   ) -> Double {
     switch (source, asked) {
     case (.step, _): 0.66
@@ -180,10 +185,10 @@ package struct SearchIndex: Sendable {
     case (.glossary, .why?): 0.8
     case (.glossary, _): 0.72
     case (.interview, nil): 0.96
-    case (.interview, _): own == asked ? 0.98 : 0.86
+    case (.interview, _): kind == asked ? 0.98 : 0.86
     case (_, nil): 0.97
-    case (_, .compare?): own == asked ? 1 : 0.75
-    default: own ?? .how == asked ? 1 : 0.85
+    case (_, .compare?): kind == asked ? 1 : 0.75
+    default: (kind ?? .how) == asked ? 1 : 0.85
     }
   }
 }

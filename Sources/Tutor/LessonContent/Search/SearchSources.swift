@@ -4,7 +4,8 @@ import Messages
 import Scoring
 import Tree
 
-/// Reads the entries of a course. A question may be waiting, so it skips what it can as bytes.
+/// Reads a course's search entries. The learner may be waiting for the index, so this scans bytes
+/// and skips what it can, instead of using the course's decoders.
 struct SearchSources {
   let course: Course
   let language: Language
@@ -15,7 +16,9 @@ struct SearchSources {
     // Checking the encoding of the built-in files would take as long as indexing them.
     let text: String? =
       course.files.isBuiltIn ? course.files.read(path) : try? course.files.text(path)
-    return text.map { Array($0.utf8).split(separator: 10, omittingEmptySubsequences: false) }
+    return text.map {
+      Array($0.utf8).split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+    }
   }
 
   private func yaml(at path: String) -> Value? {
@@ -43,11 +46,12 @@ struct SearchSources {
 
   private func text(_ line: Line) -> String { String(decoding: line, as: UTF8.self) }
 
+  /// Treats a text as Chinese if it has a UTF-8 lead byte of 0xE4 or more, as Han characters do.
   private func isInLanguage(_ text: String) -> Bool {
     text.utf8.contains { $0 >= 0xE4 } == (language == .chinese)
   }
 
-  /// `search/README.md` describes the format.
+  /// The command examples in `search/examples`. `search/README.md` describes their format.
   var examples: [SearchEntry] {
     (course.present.map(\.id) + ["tutor"]).flatMap { examples(at: "search/examples/\($0).txt") }
   }
@@ -58,20 +62,21 @@ struct SearchSources {
       let rest: Line = line.dropFirst(2)
       if line.starts(with: "= ".utf8) {
         let fields: [String] = rest.split(separator: UInt8(ascii: "|")).map(text)
-        let place: Line = rest.prefix { $0 != UInt8(ascii: "|") }
+        let target: Line = rest.prefix { $0 != UInt8(ascii: "|") }
         entries.append(
           SearchEntry(
-            source: text(place) == "tutor" ? .tutor : .example,
+            source: text(target) == "tutor" ? .tutor : .example,
             title: fields.dropFirst().first(where: isInLanguage) ?? "",
-            phrasings: Array(fields.dropFirst()), link: link(to: place)))
+            phrasings: Array(fields.dropFirst()), link: link(to: target)))
       } else if let last = entries.indices.last {
         switch Unicode.Scalar(line[line.startIndex]) {
         case "#": continue
         case "$": entries[last].commands.append(text(rest))
         case ">": entries[last].action = text(rest)
-        case "!": entries[last].spoiledSteps += rest.split(separator: 32).compactMap(link)
+        case "!":
+          entries[last].spoiledSteps += rest.split(separator: UInt8(ascii: " ")).compactMap(link)
         case "@" where line.starts(with: "@ ".utf8):
-          let words: [String] = rest.split(separator: 32).map(text)
+          let words: [String] = rest.split(separator: UInt8(ascii: " ")).map(text)
           entries[last].topic.names = Array(words.prefix(max(1, words.count - 1)))
           entries[last].topic.url = words.last ?? ""
           entries[last].topic.path = path
@@ -87,8 +92,9 @@ struct SearchSources {
     return entries
   }
 
-  private func link(to place: Line) -> StudyLink? {
-    let parts: [String] = place.split(separator: UInt8(ascii: "/")).map(text)
+  /// Parses `LESSON/STEP`.
+  private func link(to target: Line) -> StudyLink? {
+    let parts: [String] = target.split(separator: UInt8(ascii: "/")).map(text)
     return parts.count == 2 ? StudyLink(lesson: parts[0], step: parts[1]) : nil
   }
 
@@ -125,7 +131,7 @@ struct SearchSources {
         paragraph = []
       }
       if isText {
-        if isPublic { paragraph += line.dropFirst(isItem ? 2 : 0) + [10] }
+        if isPublic { paragraph += line.dropFirst(isItem ? 2 : 0) + [UInt8(ascii: "\n")] }
       } else if isCode {
         continue
       } else if line.starts(with: "## ".utf8) {
@@ -181,13 +187,13 @@ struct SearchSources {
     var kept: [UInt8] = []
     var droppedIndent: Int = .max
     for line in lines {
-      let content: Line = line.drop { $0 == 32 }
+      let content: Line = line.drop { $0 == UInt8(ascii: " ") }
       let indent: Int = line.count - content.count
       guard indent <= droppedIndent, !content.isEmpty, !content.starts(with: "#".utf8) else {
         continue
       }
       droppedIndent = keys.contains { content.starts(with: $0) } ? indent : .max
-      if droppedIndent == .max { kept += line + [10] }
+      if droppedIndent == .max { kept += line + [UInt8(ascii: "\n")] }
     }
     return text(kept[...])
   }
@@ -202,6 +208,6 @@ extension Course {
       .map { ($0.link?.step ?? "", $0.text) }
   }
 
-  /// False if its questions are also answered from the built-in course.
+  /// True if the course has its own search examples. Otherwise the built-in course is searched too.
   package var hasExamples: Bool { files.has("search/examples/tutor.txt") }
 }

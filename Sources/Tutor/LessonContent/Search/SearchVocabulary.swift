@@ -1,11 +1,11 @@
-/// Turns English and Chinese text into search terms: hashes of stems, of synonyms' common form, and
-/// of character pairs for the Chinese words that it does not list.
+/// Turns English and Chinese text into search terms. A term is the hash of a word's stem, or of the
+/// canonical form of a listed synonym. Unlisted Chinese text becomes overlapping character pairs.
 ///
 /// `search/words.txt` describes its own format.
 package struct SearchVocabulary: Sendable {
   package typealias Term = UInt64
 
-  /// The kinds of questions, by precedence.
+  /// The kind of question that a word such as "why" signals. Earlier cases take precedence.
   package enum Cue: String, CaseIterable, Sendable {
     case compare, why, how, define
   }
@@ -30,7 +30,8 @@ package struct SearchVocabulary: Sendable {
   private var weakTerms: Set<Term> = []
 
   init(_ text: String) {
-    for line in text.utf8.split(separator: 10) where line.first != UInt8(ascii: "#") {
+    for line in text.utf8.split(separator: UInt8(ascii: "\n")) where line.first != UInt8(ascii: "#")
+    {
       guard let colon = line.firstIndex(of: UInt8(ascii: ":")) else { continue }
       var meaning = Analysis()
       for word in Substring(line[..<colon]).split(separator: " ") {
@@ -56,7 +57,9 @@ package struct SearchVocabulary: Sendable {
 
   /// Character pairs overlap, so each counts for less than a word.
   package func weight(of term: Term) -> Double {
-    term & 1 == 1 ? 0.45 : weakTerms.contains(term) ? 0.35 : 1
+    let isCharacterPair: Bool = term & 1 == 1
+    if isCharacterPair { return 0.45 }
+    return weakTerms.contains(term) ? 0.35 : 1
   }
 
   func analyze(_ text: String) -> Analysis {

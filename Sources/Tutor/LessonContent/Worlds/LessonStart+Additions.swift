@@ -12,18 +12,19 @@ extension LessonStart {
     throws(LessonProblem)
   {
     let items: [Entry] = entry.value.string == nil ? try entry.list() : [entry]
-    let own: [Entry] = items.filter { $0.value.object != nil }
-    if own.isEmpty || own.count < items.count {
+    // A mapping defines a custom image. A string names an image to preload on every node.
+    let custom: [Entry] = items.filter { $0.value.object != nil }
+    if custom.isEmpty || custom.count < items.count {
       let names: [String] = try items.filter { $0.value.object == nil }
         .mapping { item throws(LessonProblem) in try item.string() }
       for index in setup.nodes.indices {
         setup.nodes[index].images = (setup.nodes[index].images ?? []) + names
       }
     }
-    guard images.count + own.count <= Self.mostImages else {
+    guard images.count + custom.count <= Self.mostImages else {
       return try entry.report("a world can have \(Self.mostImages) images of its own")
     }
-    for item in own {
+    for item in custom {
       let image: OwnImage = try image(item, folder: folder, course)
       var registry: ImageRegistry = setup.registry ?? ImageRegistry()
       if let problem = image.add(to: &registry) { try item.report(problem) }

@@ -22,12 +22,14 @@ extension LessonStart {
     }
     let texts: [String] =
       (setup.objects + commands + [world.value]).map(\.brief) + files.map(\.text)
+    // Any of these strings shows that the author handles name resolution in some other way.
     let signs: [String] = ["coredns", "kube-dns", "dnsConfig", "hostAliases", "/etc/hosts"]
     guard !texts.contains(where: { text in signs.contains { text.contains($0) } }) else { return }
     setup.addClusterDNS()
     cached?.key.addsDNS = true
   }
 
+  /// True for a `request` check that needs a successful connection from a pod to a Service's name.
   private func requestsService(_ check: Value) -> Bool {
     guard let target = check["request"]?.string, let source = check["from"]?.string,
       !source.hasPrefix("node/")

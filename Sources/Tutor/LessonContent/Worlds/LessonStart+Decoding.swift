@@ -4,6 +4,8 @@ import CourseFormat
 import Manifest
 import Tree
 
+// Decodes a `world` field. A world starts from a base, which is a built-in world, another file or
+// an inline description of machines. The other fields then modify that base.
 extension LessonStart {
   private static let fields: [String] = [
     "base", "nodes", "files", "objects", "commands", "prompt", "kubernetes", "cloud", "dns",
@@ -11,22 +13,23 @@ extension LessonStart {
     "format", "name", "lines", "machines", "cluster", "clock", "network", "seed",
   ]
   /// The fields that describe a base in full, as `kubestep worlds NAME` prints it.
-  private static let ownBaseFields: [String] = ["machines", "network", "cluster", "clock"]
+  private static let inlineBaseFields: [String] = ["machines", "network", "cluster", "clock"]
+  /// How deeply base files may be nested.
   static let mostBases: Int = 4
 
   static func isFileName(_ base: String) -> Bool {
     base.hasSuffix(".yaml") || base.hasSuffix(".yml")
   }
 
-  /// - Parameter depth: the number of worlds that have this one as their base.
+  /// - Parameter depth: how many `base` references led to this world.
   init(_ entry: Entry, folder: String, _ files: LessonFiles, depth: Int = 0) throws(LessonProblem) {
     self.init()
     if entry.value.string == nil { try entry.only(Self.fields) }
     let base: Entry? = entry.value.string == nil ? entry["base"] ?? entry["name"] : entry
-    let hasOwnBase: Bool = Self.ownBaseFields.contains { entry[$0] != nil }
-    if hasOwnBase {
+    let hasInlineBase: Bool = Self.inlineBaseFields.contains { entry[$0] != nil }
+    if hasInlineBase {
       try entry["base"]?.report("cannot be combined with machines, cluster, clock or network")
-      try readOwnBase(entry)
+      try readInlineBase(entry)
     } else if let base, Self.isFileName(try base.string()) {
       let path: String = folder + "/" + (try base.string())
       guard depth < Self.mostBases else {
@@ -48,7 +51,7 @@ extension LessonStart {
     }
     if entry["format"] != nil { try entry.checkFormat() }
     if let release = try entry.release() { setup.use(release) }
-    if !hasOwnBase, let seed = try entry["seed"]?.integer(in: 0...Int.max) {
+    if !hasInlineBase, let seed = try entry["seed"]?.integer(in: 0...Int.max) {
       setup.seed = UInt64(seed)
     }
     if let nodes = entry["nodes"] { try read(nodes: nodes) }
@@ -56,11 +59,12 @@ extension LessonStart {
     if let images = entry["images"] { try readImages(images, folder: folder, files) }
     if let urls = entry["urls"] { try readURLs(urls, folder: folder, files) }
     self.files += try Self.files(of: entry, folder: folder, files)
-    try readObjects(entry, folder: folder, files, isLenient: hasOwnBase)
+    try readObjects(entry, folder: folder, files, isLenient: hasInlineBase)
     if entry["commands"] != nil { try entry["lines"]?.report("use either commands or lines") }
     lines += try (entry["commands"] ?? entry["lines"])?.lines() ?? []
     guard let cache = files.cache as? WorldCache else { return }
 
+    // If the world loads other files, the cache key must include their contents.
     let namesFiles: Bool =
       ["files", "objects", "urls"].contains { entry[$0] != nil } || !images.isEmpty
       || Self.isFileName(base?.value.string ?? "")
@@ -94,9 +98,9 @@ extension LessonStart {
     try entry.report("unknown world \(entry.value.brief); expected one of \(known), or a YAML file")
   }
 
-  private mutating func readOwnBase(_ entry: Entry) throws(LessonProblem) {
+  private mutating func readInlineBase(_ entry: Entry) throws(LessonProblem) {
     var tree: Value = .emptyObject
-    for name in Self.ownBaseFields + ["format", "name", "seed", "kubernetes"] {
+    for name in Self.inlineBaseFields + ["format", "name", "seed", "kubernetes"] {
       tree[name] = entry.value[name]
     }
     do { setup = try WorldSetup(tree) } catch { throw entry.problem(error) }

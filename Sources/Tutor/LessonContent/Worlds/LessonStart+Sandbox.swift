@@ -23,7 +23,7 @@ extension LessonStart {
     }
   }
 
-  /// Reads what `tree` wrote. It opens no file.
+  /// Decodes the self-contained form that `tree` produces. It opens no files.
   package init(recorded tree: Value) throws(LessonProblem) {
     let root: Entry = try DataFile("world", text: "{}").root
     try self.init(
@@ -54,7 +54,7 @@ extension LessonStart {
       })
   }
 
-  /// The sandbox's prompt, where typing takes time.
+  /// Builds the sandbox's console, with a message for each setup command that failed.
   package func sandbox(_ surroundings: SessionSettings, isManual: Bool) -> (
     console: Console, problems: [String]
   ) {

@@ -3,19 +3,19 @@ import Console
 import Snapshots
 import Tree
 
-/// An image that a world adds to the registries.
+/// A custom image that a world adds to the simulated registries.
 package struct OwnImage: Sendable {
   enum Source: Sendable {
     /// A build context.
     case files([(path: String, text: String, isExecutable: Bool)])
-    /// An image that can be pulled.
+    /// An existing image, for which this one is another name.
     case image(String)
   }
 
   let name: String
   let source: Source
 
-  /// As a world file has it, without references to other files.
+  /// The image in the world file format, with its files inline.
   var tree: Value {
     switch source {
     case .image(let other): ["name": .string(name), "as": .string(other)]

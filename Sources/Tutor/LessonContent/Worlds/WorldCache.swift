@@ -4,7 +4,8 @@ import Messages
 import Synchronization
 import Tree
 
-/// The worlds that were built most recently. A proof starts from the same world many times, and building is deterministic.
+/// An LRU cache of built worlds. `kubestep check` starts from the same world many times, and
+/// building is deterministic.
 package final class WorldCache: Sendable {
   /// Everything that a built world depends on.
   struct Key: Equatable {
@@ -18,7 +19,8 @@ package final class WorldCache: Sendable {
     var seed: UInt64 = 0
     var lines: [String] = []
     var language: Language = .english
-    /// The steps that have run as the lesson means them, each with its own world.
+    /// The YAML of each step whose commands have run, each followed by the definition of its own
+    /// world.
     var stepsTaken: [Value] = []
   }
 

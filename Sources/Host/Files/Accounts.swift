@@ -1,4 +1,4 @@
-/// The users and groups of a place, as its `/etc/passwd` and `/etc/group` have them.
+/// The users and groups of a machine or container, parsed from `/etc/passwd` and `/etc/group`.
 package struct Accounts: Sendable {
   package struct User: Hashable, Sendable {
     package let name: String
@@ -40,27 +40,28 @@ package struct Accounts: Sendable {
   package func user(named name: String) -> User? { users.first { $0.name == name } }
   package func group(named name: String) -> Group? { groups.first { $0.name == name } }
 
-  /// The name of a user's number; nil where nobody has it.
+  /// The name of the user with this user ID; nil if there is none.
   package func userName(of number: Int64) -> String? { users.first { $0.number == number }?.name }
 
-  /// The user that `USER`, `--user` and `su` name, as `USER[:GROUP]` (`GetExecUser` of moby/sys/user).
+  /// Resolves `USER[:GROUP]`, as passed to a Dockerfile's `USER`, `--user` or `su`. Each part is a
+  /// name or a numeric ID (`GetExecUser` in moby/sys/user).
   package func find(_ text: String) throws(AccountProblem) -> (user: FileUser, home: String) {
     let parts = text.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
       .map(String.init)
     let name = parts.first ?? ""
     let groupName = parts.count > 1 ? parts[1] : ""
-    let known = users.first {
+    let account = users.first {
       name.isEmpty ? $0.number == 0 : $0.name == name || String($0.number) == name
     }
-    guard let number = known?.number ?? (name.isEmpty ? 0 : Int64(name)), number >= 0 else {
+    guard let number = account?.number ?? (name.isEmpty ? 0 : Int64(name)), number >= 0 else {
       throw AccountProblem(
         text: "unable to find user \(name): no matching entries in passwd file")
     }
-    var group = known?.group ?? 0
-    var others: [Int64] = []
+    var group = account?.group ?? 0
+    var supplementaryGroups: [Int64] = []
     if groupName.isEmpty {
-      if let known {
-        others = groups.filter { $0.members.contains(known.name) }.map(\.number)
+      if let account {
+        supplementaryGroups = groups.filter { $0.members.contains(account.name) }.map(\.number)
       }
     } else if let found = groups.first(where: {
       $0.name == groupName || String($0.number) == groupName
@@ -70,8 +71,8 @@ package struct Accounts: Sendable {
       throw AccountProblem(
         text: "unable to find group \(groupName): no matching entries in group file")
     }
-    let all = [group] + others.filter { $0 != group }
-    return (FileUser(user: number, group: group, groups: all), known?.home ?? "/")
+    let all = [group] + supplementaryGroups.filter { $0 != group }
+    return (FileUser(user: number, group: group, groups: all), account?.home ?? "/")
   }
 }
 

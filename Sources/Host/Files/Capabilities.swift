@@ -1,4 +1,4 @@
-/// The parts of root's power, as capabilities(7) numbers them.
+/// A set of Linux capabilities, with the bit numbers of capabilities(7).
 package struct Capabilities: OptionSet, Hashable, Sendable {
   package let rawValue: UInt64
 
@@ -23,14 +23,17 @@ package struct Capabilities: OptionSet, Hashable, Sendable {
   package static let sysAdmin = Capabilities(rawValue: 1 << 21)
   package static let sysTime = Capabilities(rawValue: 1 << 25)
   package static let all = Capabilities(rawValue: 1 << UInt64(names.count) - 1)
-  /// The fourteen that containerd and Docker leave a container.
-  private static let usual = Capabilities(rawValue: 0xA804_25FB)
+  /// The 14 capabilities that containerd and Docker grant a container by default.
+  private static let containerDefault = Capabilities(rawValue: 0xA804_25FB)
 
-  /// A container's: `ALL` counts first, then what is added by name, then what is dropped by name.
+  /// Computes a container's capabilities: applies `ALL` first, then the added names, then the
+  /// dropped names. A privileged container has every capability.
   package init(adding added: [String], dropping dropped: [String], isPrivileged: Bool) {
     let added = added.map { $0.uppercased() }
     let dropped = dropped.map { $0.uppercased() }
-    var set: Capabilities = dropped.contains("ALL") ? [] : added.contains("ALL") ? .all : .usual
+    var set: Capabilities = .containerDefault
+    if added.contains("ALL") { set = .all }
+    if dropped.contains("ALL") { set = [] }
     for name in added { set.formUnion(Self.named(name)) }
     for name in dropped { set.subtract(Self.named(name)) }
     self = isPrivileged ? .all : set

@@ -1,6 +1,7 @@
 import Simulation
 
-/// All that was written, by the disk that it lies on: a machine's, a container's own layer, a volume's.
+/// Everything that programs have written, by disk name. A *disk* is any writable store: a machine's
+/// file system, a container's writable layer or a volume.
 package struct Disks: Sendable {
   private var trees = PagedDictionary<String, FileTree>()
 
@@ -14,19 +15,20 @@ package struct Disks: Sendable {
     set { trees[disk, default: FileTree()][path] = newValue }
   }
 
-  /// The bytes of all files in a folder of a disk.
+  /// The total size in bytes of the files below a folder of a disk.
   package func bytes(below folder: String, of disk: String) -> Int64 {
     trees[disk]?.all(below: folder).reduce(0) { $0 + Int64($1.entry.node?.fileSize ?? 0) }
       ?? 0
   }
 
-  /// Forgets a disk with everything on it.
+  /// Deletes a disk and its contents.
   package mutating func remove(_ disk: String) { trees[disk] = nil }
 
-  /// Forgets a file, so that a layer below it shows again.
+  /// Discards the disk's entries at and below a path, so that the lower layers show through.
   package mutating func forget(_ path: String, of disk: String) { trees[disk]?.forget(below: path) }
 
-  /// Recreates a folder and its parents where they were deleted. Their former contents stay deleted.
+  /// Recreates a folder and its parents where they were deleted. Their former contents stay
+  /// deleted.
   package mutating func restoreFolder(_ path: String, of disk: String) {
     var folder: String = ""
     for part in path.split(separator: "/") {
@@ -35,29 +37,31 @@ package struct Disks: Sendable {
     }
   }
 
-  /// Forgets a folder of a disk with everything in it.
+  /// Discards a non-empty folder of a disk, with its contents.
   package mutating func remove(_ folder: String, of disk: String) {
     if trees[disk]?.names(in: folder).isEmpty == false { trees[disk]?.forget(below: folder) }
   }
 
+  /// Applies a change. Permissions were checked when `FileView` created it.
   package mutating func make(_ change: FileChange) {
     switch change {
-    case .set(let spot, let entry): self[spot.disk, spot.path] = entry
-    case .append(let spot, let text, let time):
-      guard case .node(var node)? = self[spot.disk, spot.path], let before = node.text else {
-        return self[spot.disk, spot.path] = .node(FileNode(.text(text), changed: time))
+    case .set(let location, let entry): self[location.disk, location.path] = entry
+    case .append(let location, let text, let time):
+      guard case .node(var node)? = self[location.disk, location.path], let before = node.text
+      else {
+        return self[location.disk, location.path] = .node(FileNode(.text(text), changed: time))
       }
-      // A log that nobody cuts must not grow for ever: of more than 1 MiB the last half is kept.
+      // Bound the growth of logs: above 1 MiB, keep only the last 512 Ki characters.
       let whole = before + text
       let excess = whole.utf8.count - (1 << 20)
       node.content = .text(excess > 0 ? String(whole.unicodeScalars.suffix(1 << 19)) : whole)
       node.changed = time
-      self[spot.disk, spot.path] = .node(node)
+      self[location.disk, location.path] = .node(node)
     }
   }
 }
 
-/// Where something lies: a disk, and a path of its own.
+/// A disk and a path on that disk, independent of where the disk is mounted.
 package struct FileLocation: Hashable, Sendable {
   package let disk: String
   package let path: String
@@ -71,6 +75,6 @@ package struct FileLocation: Hashable, Sendable {
 /// A change that a program makes.
 package enum FileChange: Sendable {
   case set(FileLocation, FileEntry)
-  /// Adds to the end of a file, at a second since 1970.
+  /// Appends text to a file. `time` is the modification time, in Unix seconds.
   case append(FileLocation, String, time: Int64)
 }

@@ -1,19 +1,19 @@
-/// A mode as `chmod` takes it: `644`, `u+x,go-w`, `a=r` (POSIX.1-2017, chmod).
+/// A mode argument of `chmod`, such as `644`, `u+x,go-w` or `a=r` (POSIX.1-2017, chmod).
 package struct FileMode: Sendable {
-  private let parts: [Part]
+  private let clauses: [Clause]
 
-  private struct Part {
-    let classes: UInt16
-    let sign: Character
-    let letters: Substring
+  private enum Clause {
+    case octal(UInt16)
+    /// A clause such as `u+x`. `classes` masks the bits that `u`, `g`, `o` or `a` may change.
+    case symbolic(classes: UInt16, sign: Character, letters: Substring)
   }
 
   package init?(_ text: String) {
     if let number = UInt16(text, radix: 8), number <= 0o7777 {
-      parts = [Part(classes: 0, sign: "0", letters: Substring(String(number)))]
+      clauses = [.octal(number)]
       return
     }
-    var parts: [Part] = []
+    var clauses: [Clause] = []
     for piece in text.split(separator: ",", omittingEmptySubsequences: false) {
       var classes: UInt16 = 0
       var rest = piece[...]
@@ -29,32 +29,42 @@ package struct FileMode: Sendable {
         rest.removeFirst()
         let letters = rest.prefix { "rwxXst".contains($0) }
         rest = rest.dropFirst(letters.count)
-        parts.append(Part(classes: classes == 0 ? 0o7777 : classes, sign: sign, letters: letters))
+        clauses.append(
+          .symbolic(classes: classes == 0 ? 0o7777 : classes, sign: sign, letters: letters))
       }
     }
-    self.parts = parts
+    self.clauses = clauses
   }
 
+  /// The node's permission bits after this mode is applied.
   package func applied(to node: FileNode) -> UInt16 {
-    parts.reduce(node.mode) { mode, part in
-      if part.sign == "0" { return UInt16(part.letters) ?? mode }
-      var bits: UInt16 = 0
-      for letter in part.letters {
-        switch letter {
-        case "r": bits |= 0o444
-        case "w": bits |= 0o222
-        case "x": bits |= 0o111
-        case "X": if node.isFolder || mode & 0o111 != 0 { bits |= 0o111 }
-        case "s": bits |= 0o6000
-        default: bits |= 0o1000
+    clauses.reduce(node.mode) { mode, clause in
+      switch clause {
+      case .octal(let bits): return bits
+      case .symbolic(let classes, let sign, let letters):
+        let bits = Self.bits(for: letters, mode: mode, isFolder: node.isFolder) & classes
+        switch sign {
+        case "+": return mode | bits
+        case "-": return mode & ~bits
+        default: return mode & ~(classes & 0o777) | bits
         }
       }
-      bits &= part.classes
-      switch part.sign {
-      case "+": return mode | bits
-      case "-": return mode & ~bits
-      default: return mode & ~(part.classes & 0o777) | bits
+    }
+  }
+
+  /// The bits that permission letters select, in all three classes.
+  private static func bits(for letters: Substring, mode: UInt16, isFolder: Bool) -> UInt16 {
+    var bits: UInt16 = 0
+    for letter in letters {
+      switch letter {
+      case "r": bits |= 0o444
+      case "w": bits |= 0o222
+      case "x": bits |= 0o111
+      case "X": if isFolder || mode & 0o111 != 0 { bits |= 0o111 }
+      case "s": bits |= 0o6000
+      default: bits |= 0o1000
       }
     }
+    return bits
   }
 }

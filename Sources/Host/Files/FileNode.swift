@@ -26,7 +26,7 @@ package struct FileNode: Hashable, Sendable {
   }
 
   private var storage: Storage
-  /// Produces the text of a generated file. `isFile`, `isFolder` and `target` do not.
+  /// Reading this runs a generated file's generator. `isFile`, `isFolder` and `target` do not.
   package var content: Content {
     get { storage.content }
     set { storage = .stored(newValue) }
@@ -35,14 +35,15 @@ package struct FileNode: Hashable, Sendable {
   package var group: Int64 = 0
   /// The permission bits with set-group-ID (0o2000) and sticky (0o1000).
   package var mode: UInt16
-  /// Seconds since 1970.
+  /// The modification time, in Unix seconds.
   package var changed: Int64
   /// The size of a file on the real disk whose text has not been read.
   package var diskSize: Int?
-  /// The bytes that a file stands for in place of a package's contents or a cache; 0 for a folder that was made to hold one.
+  /// The reported size of a placeholder file that replaces a package's contents or a cache. It is 0
+  /// for a folder that was created to hold such a file.
   package var nominalSize: Int?
 
-  /// When the images of the model were built.
+  /// The build time of the simulated images, in Unix seconds.
   package static let buildTime: Int64 = 1_765_152_000
 
   package init(
@@ -66,8 +67,8 @@ package struct FileNode: Hashable, Sendable {
 
   /// A regular file whose text is generated when it, or its size, is first needed.
   ///
-  /// - Parameter text: must not capture a world. A program's tape keeps the nodes that it finds, so a program that
-  ///   loops would keep every world that it has seen.
+  /// - Parameter text: must not capture a world. A program's tape keeps the nodes that it finds, so
+  ///   a program that loops would keep every world that it has seen.
   package init(
     user: Int64 = 0, group: Int64 = 0, mode: UInt16 = 0o644, changed: Int64 = FileNode.buildTime,
     generating text: @escaping @Sendable () -> String
@@ -77,13 +78,14 @@ package struct FileNode: Hashable, Sendable {
   }
 
   package static let folder = FileNode(.folder)
-  /// A folder in which everybody may write, and remove only what is theirs (`/tmp`).
+  /// A world-writable folder with the sticky bit, such as `/tmp`.
   package static let sharedFolder = FileNode(.folder, mode: 0o1777)
 
   package var isFolder: Bool { if case .stored(.folder) = storage { true } else { false } }
   package var isFile: Bool { !isFolder && target == nil }
 
-  /// Reads a regular file, which puts a deferred one into the transcript. Prefer `isFile`, `size` and `fingerprint`.
+  /// Reads a regular file, which puts a deferred one into the transcript. Prefer `isFile`, `size`
+  /// and `fingerprint`.
   package var text: String? {
     switch content {
     case .text(let text): text
@@ -92,7 +94,8 @@ package struct FileNode: Hashable, Sendable {
     }
   }
 
-  /// Stands for a regular file's content in a digest, without reading it.
+  /// A value that identifies a regular file's content, for digests and comparisons. Unlike `text`,
+  /// it does not read a deferred file.
   package var fingerprint: String? {
     switch content {
     case .text(let text): text
@@ -103,11 +106,12 @@ package struct FileNode: Hashable, Sendable {
 
   /// The size of a regular file, and 0 for anything else.
   package var fileSize: Int { isFile ? size : 0 }
+  /// The target of a symbolic link; nil for anything else.
   package var target: String? {
     if case .stored(.link(let target)) = storage { target } else { nil }
   }
 
-  /// Bytes, as `ls -l` shows them.
+  /// The size in bytes, as `ls -l` shows it.
   package var size: Int {
     switch content {
     case .text(let text): nominalSize ?? diskSize ?? text.utf8.count
@@ -118,7 +122,7 @@ package struct FileNode: Hashable, Sendable {
   }
 }
 
-/// Whom a program acts as when it touches files.
+/// The credentials that file permission checks use: user ID, groups and capabilities.
 package struct FileUser: Hashable, Sendable {
   package let user: Int64
   package let groups: [Int64]
@@ -126,9 +130,9 @@ package struct FileUser: Hashable, Sendable {
   package let group: Int64
   /// True when the user has root's rights, whatever the user ID (an implicit `sudo`).
   private let mayAll: Bool
-  /// The capabilities that root has here.
+  /// The capability bounding set, which limits what root can do.
   package var bounds = Capabilities.all
-  /// The bits that new files do not get.
+  /// The permission bits that are cleared on new files.
   package var umask: UInt16 = 0o022
 
   package init(user: Int64, group: Int64, groups: [Int64] = [], mayAll: Bool = false) {
@@ -143,9 +147,9 @@ package struct FileUser: Hashable, Sendable {
   package enum Access: UInt16, Sendable {
     /// To read a file, or list a folder.
     case read = 4
-    /// To write a file, or make and remove things in a folder.
+    /// To write a file, or create and remove entries in a folder.
     case write = 2
-    /// To run a file, or reach what is in a folder.
+    /// To execute a file, or search a folder.
     case pass = 1
   }
 
@@ -154,11 +158,19 @@ package struct FileUser: Hashable, Sendable {
   /// True when the user has the owner's rights, such as changing the mode.
   package func owns(_ node: FileNode) -> Bool { has(.fowner) || node.user == user }
 
-  /// True when the mode allows an access; root may do anything except run a file without any execute bit.
+  /// True when the mode allows an access; root may do anything except run a file without any
+  /// execute bit.
   package func may(_ access: Access, _ node: FileNode) -> Bool {
     if has(.dacOverride) { return access != .pass || node.isFolder || node.mode & 0o111 != 0 }
+    // Only one class applies: owner, group or others.
     let shift: UInt16 =
-      node.user == user ? 6 : node.group == group || groups.contains(node.group) ? 3 : 0
+      if node.user == user {
+        6
+      } else if node.group == group || groups.contains(node.group) {
+        3
+      } else {
+        0
+      }
     return node.mode >> shift & access.rawValue != 0
   }
 }

@@ -1,4 +1,4 @@
-/// Paths as text.
+/// Lexical operations on paths. They do not resolve symbolic links.
 package enum FilePath {
   /// An absolute path without `.`, `..` and doubled slashes.
   package static func absolute(_ path: String, in folder: String) -> String {
@@ -26,7 +26,7 @@ package enum FilePath {
     return path.utf8.first == slash && previous != slash
   }
 
-  /// Folder and last name of a path; the folder of a plain name, and of one right below the root, is empty.
+  /// Splits a path into its folder and last component. The folder is empty for `name` and `/name`.
   package static func split(_ path: String) -> (folder: String, name: String) {
     guard let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")) else { return ("", path) }
     return (String(path[..<slash]), String(path[path.utf8.index(after: slash)...]))

@@ -1,4 +1,4 @@
-/// Why the kernel refuses something with a file (errno(3)).
+/// The error of a failed file operation. The raw value is its errno(3) number.
 package enum FileProblem: Int32, Error, Hashable, Sendable {
   case notAllowed = 1
   case missing = 2
@@ -12,7 +12,7 @@ package enum FileProblem: Int32, Error, Hashable, Sendable {
   case notEmpty = 39
   case loop = 40
 
-  /// As strerror(3) says it.
+  /// The message from strerror(3).
   package var text: String {
     switch self {
     case .notAllowed: "Operation not permitted"

@@ -4,18 +4,19 @@ import Tree
 /// A layer's entry at a path.
 package enum FileEntry: Hashable, Sendable {
   case node(FileNode)
-  /// Removed here, whatever lies in the layers below.
+  /// A whiteout: the path is deleted, even if a lower layer has it.
   case hidden
 }
 
-/// Files that others can be laid over: an image's, a volume's, or what a machine makes when it is asked (`/proc`).
+/// A read-only layer of a mount: the files of an image or volume, or generated ones as in `/proc`.
 package protocol FileLayer: Sendable {
   subscript(path: String) -> FileEntry? { get }
-  /// The names right below a folder in any order, hidden ones too; a folder is there if it has any.
+  /// The names in a folder, in any order and including whiteouts. A folder that has any names
+  /// exists, even without an entry of its own.
   func names(in folder: String) -> [String]
 }
 
-/// The files of one disk, image or volume, by absolute path; the root is the empty one.
+/// The files of one disk, image or volume, by absolute path. The root's path is the empty string.
 package struct FileTree: FileLayer {
   private var entries = PagedDictionary<String, FileEntry>()
   /// Names in each folder in byte order.
@@ -38,7 +39,7 @@ package struct FileTree: FileLayer {
       guard let newValue else { return }
       let isNew = !entries.contains(path)
       entries[path] = newValue
-      if isNew { enlist(path) }
+      if isNew { addToParent(path) }
     }
   }
 
@@ -50,7 +51,7 @@ package struct FileTree: FileLayer {
     return result
   }
 
-  /// Forgets a path and everything below it, as if it had never been.
+  /// Removes a path and everything below it, without leaving a whiteout.
   package mutating func forget(below path: String) {
     for name in folders[path] ?? [] { forget(below: path + "/" + name) }
     folders[path] = nil
@@ -59,18 +60,19 @@ package struct FileTree: FileLayer {
     folders[folder]?.removeAll { $0 == name }
   }
 
-  private mutating func enlist(_ path: String) {
+  /// Lists a path in its parent folder, and any new ancestors in theirs.
+  private mutating func addToParent(_ path: String) {
     let (folder, name) = FilePath.split(path)
     guard !name.isEmpty else { return }
     var names = folders[folder] ?? []
     let isNew = names.isEmpty
-    if let place = names.firstIndex(where: { !$0.precedes(name) }) {
-      if names[place] == name { return }
-      names.insert(name, at: place)
+    if let index = names.firstIndex(where: { !$0.precedes(name) }) {
+      if names[index] == name { return }
+      names.insert(name, at: index)
     } else {
       names.append(name)
     }
     folders[folder] = names
-    if isNew, !folder.isEmpty { enlist(folder) }
+    if isNew, !folder.isEmpty { addToParent(folder) }
   }
 }

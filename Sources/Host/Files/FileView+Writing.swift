@@ -1,78 +1,82 @@
-// Write operations, returned as disk changes: the caller applies them when the program has come that far.
+// Write operations. Each checks permissions and returns a `FileChange` for the caller to apply.
 extension FileView {
-  /// Writes a file anew; a new one belongs to its writer, or to the group of a set-group-ID folder.
+  /// Creates or overwrites a file. A new file belongs to the writer, and inherits the group of a
+  /// set-group-ID folder.
   package func write(
-    _ path: String, _ text: String, _ disks: Disks, as who: FileUser, time: Int64
+    _ path: String, _ text: String, _ disks: Disks, as user: FileUser, time: Int64
   ) throws(FileProblem) -> FileChange {
-    try write(path, content: .text(text), disks, as: who, time: time)
+    try write(path, content: .text(text), disks, as: user, time: time)
   }
 
   package func write(
-    _ path: String, content: FileNode.Content, _ disks: Disks, as who: FileUser, time: Int64
+    _ path: String, content: FileNode.Content, _ disks: Disks, as user: FileUser, time: Int64
   ) throws(FileProblem) -> FileChange {
-    let place = try place(for: path, disks, as: who)
+    let destination = try place(for: path, disks, as: user)
+    // A mount with a size, such as a tmpfs, can fill up.
     if let mount = mount(of: path), let size = mount.size,
-      mount.used(disks) + Int64(FileNode(content).size - (place.old?.fileSize ?? 0)) > size
+      mount.used(disks) + Int64(FileNode(content).size - (destination.old?.fileSize ?? 0)) > size
     {
       throw .noSpace
     }
-    guard var node = place.old else {
-      return .set(place.spot, .node(try new(content, in: place.folder, as: who, time: time)))
+    guard var node = destination.old else {
+      let created = try newNode(content, in: destination.folder, as: user, time: time)
+      return .set(destination.spot, .node(created))
     }
     if node.isFolder { throw .isFolder }
-    guard who.may(.write, node) else { throw .denied }
+    guard user.may(.write, node) else { throw .denied }
     node.content = content
     node.nominalSize = nil
     node.changed = time
-    return .set(place.spot, .node(node))
+    return .set(destination.spot, .node(node))
   }
 
-  /// Makes a folder or a link where nothing stands.
+  /// Creates a folder or a symbolic link. Throws if the path exists.
   package func make(
-    _ content: FileNode.Content, at path: String, _ disks: Disks, as who: FileUser, time: Int64
+    _ content: FileNode.Content, at path: String, _ disks: Disks, as user: FileUser, time: Int64
   ) throws(FileProblem) -> FileChange {
-    let place = try place(for: path, disks, as: who, followsLast: false)
-    guard place.old == nil else { throw .exists }
-    return .set(place.spot, .node(try new(content, in: place.folder, as: who, time: time)))
+    let destination = try place(for: path, disks, as: user, followsLast: false)
+    guard destination.old == nil else { throw .exists }
+    return .set(
+      destination.spot, .node(try newNode(content, in: destination.folder, as: user, time: time)))
   }
 
-  /// Takes away what stands at a path; what a folder holds is the caller's to take away first.
+  /// Removes the entry at a path. The caller must empty a folder first.
   package func remove(
-    _ path: String, _ disks: Disks, as who: FileUser
+    _ path: String, _ disks: Disks, as user: FileUser
   ) throws(FileProblem) -> FileChange {
-    let place = try place(for: path, disks, as: who, followsLast: false)
-    guard let old = place.old else { throw .missing }
-    guard who.may(.write, place.folder) else { throw .denied }
+    let destination = try place(for: path, disks, as: user, followsLast: false)
+    guard let old = destination.old else { throw .missing }
+    guard user.may(.write, destination.folder) else { throw .denied }
     // In a sticky folder only the owner of an entry or of the folder may remove the entry.
-    if place.folder.mode & 0o1000 != 0, !who.owns(old), !who.owns(place.folder) {
+    if destination.folder.mode & 0o1000 != 0, !user.owns(old), !user.owns(destination.folder) {
       throw .notAllowed
     }
-    return .set(place.spot, .hidden)
+    return .set(destination.spot, .hidden)
   }
 
   /// Changes owner, group or mode.
   package func change(
-    _ path: String, _ disks: Disks, as who: FileUser, _ work: (inout FileNode) -> Void
+    _ path: String, _ disks: Disks, as user: FileUser, _ update: (inout FileNode) -> Void
   ) throws(FileProblem) -> FileChange {
-    let place = try place(for: path, disks, as: who)
-    guard var node = place.old else { throw .missing }
+    let destination = try place(for: path, disks, as: user)
+    guard var node = destination.old else { throw .missing }
     let old = node
-    work(&node)
+    update(&node)
     let isOwnGroup =
-      node.group == old.group || node.group == who.group || who.groups.contains(node.group)
-    let isGivenAway = node.user != old.user || !isOwnGroup
-    guard isGivenAway ? who.has(.chown) : who.owns(old) else { throw .notAllowed }
-    return .set(place.spot, .node(node))
+      node.group == old.group || node.group == user.group || user.groups.contains(node.group)
+    let needsChown = node.user != old.user || !isOwnGroup
+    guard needsChown ? user.has(.chown) : user.owns(old) else { throw .notAllowed }
+    return .set(destination.spot, .node(node))
   }
 
-  private func new(
-    _ content: FileNode.Content, in folder: FileNode, as who: FileUser, time: Int64
+  private func newNode(
+    _ content: FileNode.Content, in folder: FileNode, as user: FileUser, time: Int64
   ) throws(FileProblem) -> FileNode {
-    guard who.may(.write, folder) else { throw .denied }
+    guard user.may(.write, folder) else { throw .denied }
     let isInherited = folder.mode & 0o2000 != 0
     var node = FileNode(
-      content, user: who.user, group: isInherited ? folder.group : who.group, changed: time)
-    if node.target == nil { node.mode = (node.isFolder ? 0o777 : 0o666) & ~who.umask }
+      content, user: user.user, group: isInherited ? folder.group : user.group, changed: time)
+    if node.target == nil { node.mode = (node.isFolder ? 0o777 : 0o666) & ~user.umask }
     if isInherited, node.isFolder { node.mode |= 0o2000 }
     return node
   }

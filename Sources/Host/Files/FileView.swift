@@ -1,25 +1,28 @@
 import Tree
 
-/// The file tree that the programs of a machine or container see: its mounts, stacked over one another.
+/// The file tree that the programs of a machine or container see: its mounts, stacked over one
+/// another.
 package struct FileView: Sendable {
   /// In the order in which they were mounted; the first is the root.
   package private(set) var mounts: [Mount]
 
   package init(_ mounts: [Mount]) { self.mounts = mounts }
 
-  /// Mounts something over what is there; links on the way to its place are followed, as runc does.
+  /// Adds a mount over the existing ones. Symbolic links in its mount point are followed, as in
+  /// runc.
   package mutating func add(_ mount: Mount) {
     var mount = mount
-    var here = ""
+    var current = ""
     for part in mount.point.split(separator: "/") {
-      let next = here + "/" + part
-      here = linkTarget(at: next).map { FilePath.absolute($0, in: here) } ?? next
+      let next = current + "/" + part
+      current = linkTarget(at: next).map { FilePath.absolute($0, in: current) } ?? next
     }
-    mount.point = here.isEmpty ? "/" : here
+    mount.point = current.isEmpty ? "/" : current
     mounts.append(mount)
   }
 
-  /// The target of a link in the layers. Unlike `node`, this lists no folder.
+  /// The target of a symbolic link in the read-only layers. Unlike `node`, this never lists a
+  /// folder to test whether it exists.
   private func linkTarget(at path: String) -> String? {
     guard let mount = mount(of: path) else { return nil }
     let inside: String = mount.inside(path)
@@ -35,7 +38,7 @@ package struct FileView: Sendable {
     package let node: FileNode
   }
 
-  // MARK: Without links
+  // MARK: Lookups of resolved paths
 
   /// The innermost mount that a path belongs to.
   package func mount(of path: String) -> Mount? {
@@ -47,7 +50,7 @@ package struct FileView: Sendable {
     return best.map { mounts[$0.index] }
   }
 
-  /// The node at a path that has no links on its way.
+  /// The node at a path whose folders are not symbolic links.
   package func node(at path: String, _ disks: Disks) -> FileNode? {
     guard let mount = mount(of: path) else { return nil }
     let inside = mount.inside(path)
@@ -56,6 +59,7 @@ package struct FileView: Sendable {
       if let entry = layer[inside] { return entry.node }
     }
     if path == mount.point { return mount.root }
+    // A folder exists implicitly if it contains an entry or a mount point.
     let isFolder =
       !(mount.disk.flatMap { disks[$0]?.names(in: inside).isEmpty } ?? true)
       || mount.layers.contains { !$0.names(in: inside).isEmpty }
@@ -63,7 +67,7 @@ package struct FileView: Sendable {
     return isFolder ? .folder : nil
   }
 
-  /// Names in a folder without links on its way, in byte order.
+  /// The names in a folder, in byte order. The path must contain no symbolic links.
   package func names(in path: String, _ disks: Disks) -> [String] {
     guard let mount = mount(of: path) else { return [] }
     let inside = mount.inside(path)
@@ -78,10 +82,11 @@ package struct FileView: Sendable {
       .filter { node(at: prefix + $0, disks) != nil }
   }
 
-  /// The suffix of a hidden entry that hides the real disk's files in a folder, like overlayfs's opaque attribute.
+  /// The suffix of a hidden entry that hides the real disk's files in a folder, like overlayfs's
+  /// opaque attribute.
   package static let opaqueMarker: String = "/."
 
-  /// True when a path, or a folder on its way, was removed here.
+  /// True when a path or one of its ancestors was deleted on the mount's disk.
   package func isHidden(_ path: String, _ disks: Disks) -> Bool {
     guard let mount = mount(of: path), let disk = mount.disk else { return false }
     var inside: String = mount.inside(path)
@@ -94,34 +99,36 @@ package struct FileView: Sendable {
     return nearest == .hidden
   }
 
-  // MARK: As programs ask
+  // MARK: Lookups with links and permission checks
 
-  /// Finds the node at an absolute path, as path_resolution(7) has it.
+  /// Resolves an absolute path, as path_resolution(7) describes.
+  ///
+  /// - Parameter followsLast: false to return a final symbolic link itself, like lstat(2).
   package func find(
-    _ path: String, _ disks: Disks, as who: FileUser = .root, followsLast: Bool = true
+    _ path: String, _ disks: Disks, as user: FileUser = .root, followsLast: Bool = true
   ) throws(FileProblem) -> Found {
     var rest = Array(path.split(separator: "/").reversed()).map(String.init)
-    var here = "/"
+    var current = "/"
     var links = 0
     var node = node(at: "/", disks) ?? .folder
     while let part = rest.popLast() {
       guard node.isFolder else { throw .notFolder }
-      guard who.may(.pass, node) else { throw .denied }
+      guard user.may(.pass, node) else { throw .denied }
       if part == "." { continue }
       if part == ".." {
-        here = FilePath.absolute("..", in: here)
-        node = self.node(at: here, disks) ?? .folder
+        current = FilePath.absolute("..", in: current)
+        node = self.node(at: current, disks) ?? .folder
         continue
       }
-      let next = (here == "/" ? "" : here) + "/" + part
+      let next = (current == "/" ? "" : current) + "/" + part
       guard let found = self.node(at: next, disks) else { throw .missing }
       guard let target = found.target, followsLast || !rest.isEmpty else {
-        here = next
+        current = next
         node = found
         continue
       }
       if let entered = magicFolder(at: next, disks) {
-        here = next
+        current = next
         node = entered
         continue
       }
@@ -129,15 +136,15 @@ package struct FileView: Sendable {
       guard links <= 40 else { throw .loop }
       rest += target.split(separator: "/").reversed().map(String.init)
       if target.hasPrefix("/") {
-        here = "/"
+        current = "/"
         node = self.node(at: "/", disks) ?? .folder
       }
     }
-    return Found(path: here, node: node)
+    return Found(path: current, node: node)
   }
 
-  /// The folder behind a link of `/proc` that leads into another mount namespace, whatever its text says (symlink(7),
-  /// "Magic links"). The layer provides it as `LINK/.`.
+  /// The folder behind a `/proc` link that leads into another mount namespace, regardless of the
+  /// link's text (symlink(7), "Magic links"). The layer provides it as `LINK/.`.
   private func magicFolder(at path: String, _ disks: Disks) -> FileNode? {
     mount(of: path)?.type == "proc" ? node(at: path + "/.", disks) : nil
   }
@@ -145,39 +152,41 @@ package struct FileView: Sendable {
   /// The deepest nesting of new files, which bounds the recursion of every directory walk.
   private static let depthLimit: Int = 128
 
-  /// Where something new is made or something old is replaced, with what stands there now; links are followed only where
-  /// `followsLast` says so.
+  /// Resolves the destination of a write. Throws if its mount is read-only.
+  ///
+  /// - Parameter links: the number of symbolic links that were followed so far.
+  /// - Returns: the resolved path, its location on a disk, the existing node and the parent folder.
   package func place(
-    for path: String, _ disks: Disks, as who: FileUser = .root, followsLast: Bool = true,
+    for path: String, _ disks: Disks, as user: FileUser = .root, followsLast: Bool = true,
     links: Int = 0
   ) throws(FileProblem) -> (path: String, spot: FileLocation, old: FileNode?, folder: FileNode) {
     guard path.utf8.count(where: { $0 == UInt8(ascii: "/") }) <= Self.depthLimit else {
       throw .nameTooLong
     }
     let (folder, name) = FilePath.split(path)
-    let parent = try find(folder.isEmpty ? "/" : folder, disks, as: who)
+    let parent = try find(folder.isEmpty ? "/" : folder, disks, as: user)
     guard parent.node.isFolder else { throw .notFolder }
-    guard who.may(.pass, parent.node) else { throw .denied }
-    let whole = FilePath.absolute(name, in: parent.path)
-    let old = node(at: whole, disks)
+    guard user.may(.pass, parent.node) else { throw .denied }
+    let resolved = FilePath.absolute(name, in: parent.path)
+    let old = node(at: resolved, disks)
     if followsLast, let target = old?.target {
       guard links < 40 else { throw .loop }
       return try place(
-        for: FilePath.absolute(target, in: parent.path), disks, as: who, links: links + 1)
+        for: FilePath.absolute(target, in: parent.path), disks, as: user, links: links + 1)
     }
-    guard let mount = mount(of: whole), let disk = mount.disk, !mount.isReadOnly else {
+    guard let mount = mount(of: resolved), let disk = mount.disk, !mount.isReadOnly else {
       throw .readOnly
     }
-    return (whole, FileLocation(disk: disk, path: mount.inside(whole)), old, parent.node)
+    return (resolved, FileLocation(disk: disk, path: mount.inside(resolved)), old, parent.node)
   }
 
   /// The names in a folder, in byte order.
   package func list(
-    _ path: String, _ disks: Disks, as who: FileUser = .root
+    _ path: String, _ disks: Disks, as user: FileUser = .root
   ) throws(FileProblem) -> [String] {
-    let found = try find(path, disks, as: who)
+    let found = try find(path, disks, as: user)
     guard found.node.isFolder else { throw .notFolder }
-    guard who.may(.read, found.node) else { throw .denied }
+    guard user.may(.read, found.node) else { throw .denied }
     return names(in: found.path, disks)
   }
 }

@@ -1,9 +1,10 @@
 internal import CZlib
 import Tree
 
-/// Files compressed with gzip (RFC 1952): real ones from the disk, and those that the model's `gzip` writes.
+/// Files in gzip format (RFC 1952): real ones from the disk, and those that the simulated `gzip`
+/// writes.
 package enum GzipFile {
-  /// What the model's `gzip` puts before a text, which it leaves uncompressed.
+  /// The prefix that the simulated `gzip` adds to a file instead of compressing it.
   package static let mark: String = "\u{1F}\u{8B}\u{08}"
 
   /// The most bytes that a real file may expand to.

@@ -1,19 +1,19 @@
-/// Something mounted at a place of a machine's or container's file tree (`/proc/mounts`).
+/// An entry in the mount table of a machine or container (`/proc/mounts`).
 package struct Mount: Sendable {
   package var point: String
   package var source: String
   package var type: String
   package var isReadOnly = false
-  /// The disk that takes what is written; nothing can be written where there is none.
+  /// The name of the disk in `Disks` that receives writes; nil if the mount cannot be written.
   package var disk: String?
-  /// The folder or file of the disk and its layers that is mounted; empty for all of it.
+  /// The subpath of the disk and layers that is mounted; empty for their root.
   package var folder = ""
   /// The layers below the disk, the uppermost first.
   package var layers: [any FileLayer] = []
-  /// The folder at the mount's root, where neither disk nor layers say more of it.
+  /// The node at the mount point, unless the disk or a layer has an entry for it.
   package var root = FileNode.folder
 
-  /// The bytes that a tmpfs takes; nil where nobody has said.
+  /// The capacity of a tmpfs in bytes; nil for no limit.
   package var size: Int64?
 
   package init(_ point: String, source: String, type: String) {
@@ -22,13 +22,14 @@ package struct Mount: Sendable {
     self.type = type
   }
 
-  /// The bytes that were written to it.
+  /// The total size in bytes of the files that were written to this mount.
   package func used(_ disks: Disks) -> Int64 {
     disk.map { disks.bytes(below: folder, of: $0) } ?? 0
   }
 
-  /// A path of the tree as the mount's own layers know it.
+  /// Converts a path under the mount point to the corresponding path in the disk and layers.
   package func inside(_ path: String) -> String {
-    folder + (point == "/" ? (path == "/" ? "" : path) : String(path.dropFirst(point.count)))
+    guard point == "/" else { return folder + String(path.dropFirst(point.count)) }
+    return path == "/" ? folder : folder + path
   }
 }

@@ -38,7 +38,7 @@ package struct ProgramFiles: Sendable {
     make(try view.write(path, text, disks, as: user, time: time))
   }
 
-  /// Makes a folder; one that is there already is left as it is.
+  /// Creates a folder unless it already exists.
   package mutating func makeFolder(_ path: String) throws(FileProblem) {
     if let found = try? view.find(path, disks, as: user) {
       guard found.node.isFolder else { throw .exists }
@@ -47,7 +47,7 @@ package struct ProgramFiles: Sendable {
     make(try view.make(.folder, at: path, disks, as: user, time: time))
   }
 
-  /// `mkdir -p`, as far as it gets.
+  /// Creates a folder and its parents like `mkdir -p`, ignoring errors.
   package mutating func makeFolders(_ path: String) {
     var folder = ""
     for part in path.split(separator: "/").prefix(64) {
@@ -56,13 +56,13 @@ package struct ProgramFiles: Sendable {
     }
   }
 
-  /// An account of `/etc/passwd`.
+  /// Looks up a user in `/etc/passwd`.
   package func account(_ name: String) -> FileUser? {
     let accounts = Accounts(passwd: (try? read("/etc/passwd")) ?? "", group: "")
     return (try? accounts.find(name))?.user
   }
 
-  /// `chown -R`.
+  /// Changes the owner recursively, like `chown -R`. Symbolic links are skipped.
   package mutating func give(_ path: String, to owner: FileUser) throws(FileProblem) {
     let node = try view.find(path, disks, as: user, followsLast: false).node
     if node.target != nil { return }

@@ -1,10 +1,10 @@
 import Tree
 
-/// A tar archive (POSIX ustar, with pax records for long names): files in their order, with modes and owners. Files of the
-/// model hold text, so an archive is a text too.
+/// A tar archive (POSIX ustar, with pax records for long names). Simulated files hold strings, so
+/// the archive is also encoded as a string.
 package struct TarArchive: Sendable {
   package struct Entry: Hashable, Sendable {
-    /// As it stands in the archive; a folder's has no slash at its end.
+    /// The path in the archive, without a folder's trailing slash.
     package let path: String
     package let node: FileNode
 
@@ -15,7 +15,7 @@ package struct TarArchive: Sendable {
   }
 
   package var entries: [Entry]
-  /// A remark on the whole archive (`comment` of a pax global header); empty for none.
+  /// The `comment` record of a pax global header; empty if there is none.
   package var comment = ""
 
   package init(_ entries: [Entry] = []) { self.entries = entries }
@@ -53,7 +53,9 @@ package struct TarArchive: Sendable {
     return String(fileBytes: bytes)
   }
 
-  /// One `LENGTH NAME=VALUE` line as a file of its own; the length counts its own digits.
+  /// Appends a pax header with one `LENGTH NAME=VALUE` record. The length includes its own digits.
+  ///
+  /// - Parameter kind: the type flag: `g` for the whole archive, or `x` for the next entry.
   private static func add(
     record name: String, _ value: String, kind: Unicode.Scalar, to bytes: inout [UInt8]
   ) {
@@ -71,12 +73,13 @@ package struct TarArchive: Sendable {
     if rest > 0 { bytes += [UInt8](repeating: 0, count: block - rest) }
   }
 
+  /// Encodes a ustar header block. The numbers below are the byte offsets and widths of its fields.
   private static func header(
     _ path: String, _ node: FileNode, _ kind: Unicode.Scalar, _ size: Int
   ) -> [UInt8] {
     var bytes = [UInt8](repeating: 0, count: block)
-    func put(_ text: String, at start: Int, _ room: Int) {
-      for (place, byte) in text.utf8.prefix(room).enumerated() { bytes[start + place] = byte }
+    func put(_ text: String, at start: Int, _ width: Int) {
+      for (offset, byte) in text.utf8.prefix(width).enumerated() { bytes[start + offset] = byte }
     }
     func put(_ number: Int64, at start: Int, digits: Int) {
       let text = String(max(0, number), radix: 8)
@@ -88,6 +91,7 @@ package struct TarArchive: Sendable {
     put(node.group, at: 116, digits: 7)
     put(Int64(size), at: 124, digits: 11)
     put(node.changed, at: 136, digits: 11)
+    // The checksum is computed with spaces in its own field. The type flag follows that field.
     put(String(repeating: " ", count: 8) + String(kind), at: 148, 9)
     put(node.target ?? "", at: 157, 100)
     put("ustar\u{0}00", at: 257, 8)
@@ -98,19 +102,20 @@ package struct TarArchive: Sendable {
 
   // MARK: Reading
 
-  /// Nil for a text that is no archive.
+  /// Returns nil if the text is not a tar archive.
   package init?(parsing text: String) {
     self.init()
     var rest = text.fileBytes[...]
     var longPath: String?
     while rest.count >= Self.block, rest.first != 0 {
       let head = Array(rest.prefix(Self.block))
-      func field(_ start: Int, _ room: Int) -> String {
-        String(decoding: head[start..<(start + room)].prefix { $0 != 0 }, as: UTF8.self)
+      func field(_ start: Int, _ width: Int) -> String {
+        String(decoding: head[start..<(start + width)].prefix { $0 != 0 }, as: UTF8.self)
       }
-      func number(_ start: Int, _ room: Int) -> Int64 {
-        Int64(field(start, room).filter { $0 != " " }, radix: 8) ?? 0
+      func number(_ start: Int, _ width: Int) -> Int64 {
+        Int64(field(start, width).filter { $0 != " " }, radix: 8) ?? 0
       }
+      // The checksum field itself counts as spaces.
       let sum = head.enumerated().reduce(Int64(0)) {
         $0 + (148..<156 ~= $1.offset ? 32 : Int64($1.element))
       }
@@ -145,6 +150,7 @@ package struct TarArchive: Sendable {
     if rest.isEmpty, entries.isEmpty { return nil }
   }
 
+  /// The value of the pax record with this name.
   private static func value(_ name: String, in records: String) -> String? {
     for line in records.split(separator: "\n") {
       let record = line.drop { $0 != " " }.dropFirst()

@@ -1,4 +1,5 @@
-/// The published releases of add-ons, oldest first. Served manifests, image tags and chart versions derive from them.
+/// The published releases of add-ons, oldest first. Served manifests, image tags and chart versions
+/// derive from them.
 package enum AddOnReleases {
   package static let calico: [String] = expanded(
     "v3.25.0..2 v3.26.0..5 v3.27.0..5 v3.28.0..5 v3.29.0..7 v3.30.0..7 v3.31.0..7")
@@ -27,10 +28,10 @@ package enum AddOnReleases {
 
   /// Expands ranges of patch releases: `1.2.0..2` is 1.2.0, 1.2.1 and 1.2.2.
   private static func expanded(_ list: String) -> [String] {
-    list.split(separator: " ").flatMap { word -> [String] in
-      let parts: [Substring] = word.split(separator: ".", omittingEmptySubsequences: false)
+    list.split(separator: " ").flatMap { item -> [String] in
+      let parts: [Substring] = item.split(separator: ".", omittingEmptySubsequences: false)
       let range: [Int] = parts.suffix(3).compactMap { Int($0) }
-      guard parts.contains(""), range.count == 2 else { return [String(word)] }
+      guard parts.contains(""), range.count == 2 else { return [String(item)] }
       let series: String = parts.dropLast(3).joined(separator: ".")
       return (range[0]...range[1]).map { "\(series).\($0)" }
     }

@@ -1,9 +1,9 @@
 import Tree
 import Wire
 
-/// The files that a world serves at URLs of its choice, in addition to those of `Sites`.
+/// Extra files that a world serves at its own URLs, in addition to those of `Sites`.
 ///
-/// The scheme, a leading `www.` and the query of a URL do not matter.
+/// Lookups ignore a URL's scheme, its query and a leading `www.`.
 package struct OwnPages: Sendable {
   private var texts: [String: String] = [:]
 
@@ -21,7 +21,7 @@ package struct OwnPages: Sendable {
     set { texts[Self.key(url)] = newValue }
   }
 
-  /// The files below a URL, which `git clone` takes for a repository; nil if there are none.
+  /// The files below a URL, which `git clone` treats as a repository; nil if there are none.
   package func repository(_ url: String) -> [(path: String, text: String)]? {
     let folder: String = Self.key(url) + "/"
     let files: [(path: String, text: String)] = texts.keys.filter { $0.hasPrefix(folder) }
@@ -29,7 +29,7 @@ package struct OwnPages: Sendable {
     return files.isEmpty ? nil : files
   }
 
-  /// `NAME.git` and `NAME` are the same folder.
+  /// Normalizes a URL. `NAME.git` and `NAME` are the same folder.
   private static func key(_ url: String) -> String {
     let parts = URLParts(url)
     let names: [Substring] = parts.path.split(separator: "/").map {

@@ -1,5 +1,6 @@
 extension Sites {
-  /// The URL of an add-on's newest manifest, for the URL of a release that is not served; nil for any other URL.
+  /// The URL of an add-on's newest manifest, for the URL of a release that is not served; nil for
+  /// any other URL.
   package static func newestManifest(host: Substring, path: Substring) -> String? {
     var parts: [String] = path.split(separator: "/").map(String.init)
     guard parts.count > 4 else { return nil }

@@ -1,7 +1,8 @@
 import Tree
 
 extension Sites {
-  /// The signing key of a package repository. It is a placeholder, because apt checks no signatures here.
+  /// The signing key of a package repository. It is a placeholder, because apt checks no signatures
+  /// here.
   static func signingKey(of host: String) -> Answer {
     let body: String = Base64.encoded("A placeholder for the key of \(host)\n".utf8)
     return .page(

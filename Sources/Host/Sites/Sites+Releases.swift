@@ -1,5 +1,5 @@
 extension Sites {
-  /// Files that projects publish with their releases; nil where an address is no such place.
+  /// The response for a project's release file or a special page; nil if the URL is neither.
   static func release(_ host: String, _ path: [String]) -> Answer? {
     switch (host, path.first, path.dropFirst().first) {
     case ("raw.githubusercontent.com", "kubernetes", "ingress-nginx"): ingressNginx(path)
@@ -19,7 +19,7 @@ extension Sites {
       path.dropFirst(2) == ["gpg"] ? signingKey(of: host) : nil
     case ("charts.kubestep.example", "website-operator.yaml", nil):
       .page(EmbeddedFiles.render("addons/website-operator.yaml"))
-    // The documentation's init container fetches the first web site there was.
+    // The documentation's init container example downloads this page, the first website.
     case ("info.cern.ch", _, _):
       .page(EmbeddedFiles.render("pages/info.cern.ch.html"))
     case ("example.com", _, _), ("www.example.com", _, _):
@@ -29,7 +29,7 @@ extension Sites {
     }
   }
 
-  /// …/kubernetes/ingress-nginx/controller-v1.13.3/deploy/static/provider/cloud/deploy.yaml
+  /// Serves `/kubernetes/ingress-nginx/controller-TAG/deploy/static/provider/PROVIDER/deploy.yaml`.
   private static func ingressNginx(_ path: [String]) -> Answer {
     guard path.count == 8, path[3...5] == ["deploy", "static", "provider"],
       path[7] == "deploy.yaml",
@@ -41,10 +41,11 @@ extension Sites {
     return .page(ingressNginx(version: release.tag, hasCloud: ["aws", "cloud"].contains(path[6])))
   }
 
-  /// The ingress-nginx providers that get the bare-metal manifest instead of their own, with a note.
+  /// The ingress-nginx providers that get the bare-metal manifest instead of their own, with a
+  /// note.
   private static let substitutedProviders: [String] = ["do", "exoscale", "kind", "oracle", "scw"]
 
-  /// …/projectcalico/calico/v3.30.3/manifests/canal.yaml
+  /// Serves `/projectcalico/calico/VERSION/manifests/canal.yaml`.
   private static func calico(_ path: [String]) -> Answer {
     guard path.count == 5, path[3] == "manifests", path[4] == "canal.yaml",
       AddOnReleases.calico.contains(path[2]) || path[2] == "master"
@@ -52,7 +53,8 @@ extension Sites {
     return .page(path[2] == "master" ? canal() : canal(version: path[2]))
   }
 
-  /// …/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml, …/releases/download/v0.7.2/components.yaml
+  /// Serves `/kubernetes-sigs/metrics-server/releases/download/VERSION/components.yaml`, and the
+  /// same file under `releases/latest/download`.
   private static func metricsServer(_ path: [String]) -> Answer {
     guard path.count == 6, path[2] == "releases", path[5] == "components.yaml",
       path[3] == "latest" || AddOnReleases.metricsServer.contains(path[4])
@@ -62,7 +64,7 @@ extension Sites {
     return .page(path[3] == "latest" ? metricsServer() : metricsServer(version: path[4]))
   }
 
-  /// …/kubernetes-sigs/gateway-api/releases/download/v1.2.1/standard-install.yaml
+  /// Serves `/kubernetes-sigs/gateway-api/releases/download/VERSION/standard-install.yaml`.
   private static func gatewayAPI(_ path: [String]) -> Answer {
     let known = [
       "v1.1.0", "v1.1.1", "v1.2.0", "v1.2.1", "v1.3.0", "v1.4.0", "v1.4.1", "v1.5.0", "v1.5.1",
@@ -74,9 +76,9 @@ extension Sites {
     return .page(gatewayDefinitions(version: path[4]))
   }
 
-  /// …/nginx/nginx-gateway-fabric/v2.2.2/deploy/crds.yaml, …/deploy/default/deploy.yaml
+  /// Serves `crds.yaml` and `VARIANT/deploy.yaml` in `/nginx/nginx-gateway-fabric/VERSION/deploy`.
   private static func gatewayFabric(_ path: [String]) -> Answer {
-    // The first series ran nginx in the controller's own pod.
+    // The 1.x releases are not served, because they ran nginx in the controller's own pod.
     guard path.count > 4, AddOnReleases.gatewayFabric.contains(where: { "v" + $0 == path[2] }),
       path[3] == "deploy"
     else { return .missing }
@@ -92,14 +94,14 @@ extension Sites {
 
   // MARK: Kustomizations
 
-  /// The build output of a folder in a remote repository, as `kubectl kustomize` and `-k` take it by its
-  /// address; nil for others.
+  /// The output of `kubectl kustomize` for the URL of a folder in a remote repository; nil if that
+  /// folder is not simulated.
   package static func kustomization(_ address: String) -> String? {
     let parts = address.split(separator: "?ref=", maxSplits: 1).map(String.init)
-    var place = parts.first ?? ""
-    if place.hasPrefix("https://") { place = String(place.dropFirst(8)) }
+    var location = parts.first ?? ""
+    if location.hasPrefix("https://") { location = String(location.dropFirst(8)) }
     let version = parts.count > 1 ? parts[1] : ""
-    switch place {
+    switch location {
     case "github.com/kubernetes-sigs/gateway-api/config/crd":
       return gatewayDefinitions(version: version.hasPrefix("v") ? version : "v1.4.0")
     case "github.com/nginx/nginx-gateway-fabric/config/crd/gateway-api/standard":

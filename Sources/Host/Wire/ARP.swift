@@ -26,7 +26,7 @@ public enum ARP {
     public var targetIP: IPv4Address { bytes.address(at: start + 24) }
   }
 
-  /// A packet as a value.
+  /// The fields of a packet, for encoding.
   public struct Packet: Hashable, Sendable {
     public var operation: UInt16
     public var senderMAC: MACAddress
@@ -48,6 +48,7 @@ public enum ARP {
     }
 
     public func emit(into bytes: inout [UInt8]) {
+      // Hardware type Ethernet, protocol type IPv4, and their address lengths of 6 and 4 bytes.
       bytes.append16(1)
       bytes.append16(Ethernet.ipv4)
       bytes.append16(0x0604)
@@ -58,7 +59,7 @@ public enum ARP {
       bytes.append32(targetIP.bits)
     }
 
-    /// The whole frame.
+    /// Encodes the packet in an Ethernet frame.
     public func frame(to destination: MACAddress, from source: MACAddress) -> [UInt8] {
       var bytes: [UInt8] = []
       bytes.reserveCapacity(42)

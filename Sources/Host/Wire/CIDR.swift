@@ -19,7 +19,7 @@ public struct CIDR: Hashable, Sendable {
     (other.bits ^ address.bits) & mask == 0
   }
   public func contains(_ other: CIDR) -> Bool { other.length >= length && contains(other.address) }
-  /// The address that stands `offset` after the network's own.
+  /// The address at `offset` from the network address.
   public func host(_ offset: UInt32) -> IPv4Address {
     IPv4Address((address.bits & mask) &+ offset)
   }

@@ -1,18 +1,18 @@
 /// The Internet checksum (RFC 1071).
 public enum Checksum {
-  /// The ones' complement sum of the bytes in `range`, not yet folded, on top of `start`.
+  /// Adds the big-endian 16-bit words in `range` to `start`. `fold` then adds in the carries.
   @inlinable public static func sum(
     _ bytes: [UInt8], _ range: Range<Int>, start: UInt64 = 0
   ) -> UInt64 {
     bytes.withUnsafeBufferPointer { buffer in
       var total = start
-      var place = range.lowerBound
+      var offset = range.lowerBound
       let end = range.upperBound
-      while place + 1 < end {
-        total &+= UInt64(buffer[place]) << 8 | UInt64(buffer[place + 1])
-        place += 2
+      while offset + 1 < end {
+        total &+= UInt64(buffer[offset]) << 8 | UInt64(buffer[offset + 1])
+        offset += 2
       }
-      if place < end { total &+= UInt64(buffer[place]) << 8 }
+      if offset < end { total &+= UInt64(buffer[offset]) << 8 }
       return total
     }
   }
@@ -23,21 +23,21 @@ public enum Checksum {
     return UInt16(truncatingIfNeeded: total)
   }
 
-  /// The value for a checksum field that is zero within `range`.
+  /// Computes the checksum of `range`, in which the checksum field must be zero.
   @inlinable public static func of(
     _ bytes: [UInt8], _ range: Range<Int>, start: UInt64 = 0
   ) -> UInt16 {
     ~fold(sum(bytes, range, start: start))
   }
 
-  /// True when a range that includes its checksum field adds up.
+  /// Verifies a range that includes its checksum field.
   @inlinable public static func holds(
     _ bytes: [UInt8], _ range: Range<Int>, start: UInt64 = 0
   ) -> Bool {
     fold(sum(bytes, range, start: start)) == 0xFFFF
   }
 
-  /// The pseudo header of UDP and TCP (RFC 768, RFC 9293).
+  /// The sum of the UDP or TCP pseudo-header (RFC 768, RFC 9293). `kind` is the IP protocol number.
   @inlinable public static func pseudoHeader(
     _ source: IPv4Address, _ destination: IPv4Address, _ kind: UInt8, length: Int
   ) -> UInt64 {

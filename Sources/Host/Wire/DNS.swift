@@ -1,4 +1,4 @@
-/// DNS questions and their answers (RFC 1035; SRV is RFC 2782, the extension record RFC 6891).
+/// DNS messages (RFC 1035), with SRV records (RFC 2782) and EDNS (RFC 6891).
 public enum DNS {
   public static let port: UInt16 = 53
 
@@ -18,13 +18,13 @@ public enum DNS {
     public var isAuthoritative = false
     public var isRecursionAvailable = false
     public var code = Code.noError
-    /// Without the dot at the end, in lower case.
+    /// The queried name, in lowercase and without the trailing dot.
     public var name: String
     public var type: UInt16 = DNS.address
     public var answers: [Record] = []
     public var authorities: [Record] = []
     public var additional: [Record] = []
-    /// The size of datagrams that the sender takes, where it says so.
+    /// The sender's EDNS UDP payload size; nil if the message has no OPT record.
     public var extensionSize: UInt16?
 
     public init(question name: String, identifier: UInt16, type: UInt16 = DNS.address) {
@@ -33,7 +33,7 @@ public enum DNS {
       self.type = type
     }
 
-    /// The answer to a question.
+    /// Builds the response to this query, with an A record for each address.
     public func answer(_ addresses: [IPv4Address], code: Code = .noError) -> Message {
       answer(records: addresses.map { Record(name, .address($0)) }, code: code)
     }
@@ -51,11 +51,12 @@ public enum DNS {
       answers.compactMap { if case .address(let address) = $0.data { address } else { nil } }
     }
 
-    /// Without compression, as CoreDNS answers.
+    /// The wire encoding, without name compression, like CoreDNS's responses.
     public var bytes: [UInt8] {
       var bytes: [UInt8] = []
       bytes.append16(identifier)
       bytes.append16(
+        // The QR, AA, RD (always set) and RA flags, and the response code.
         (isResponse ? 0x8000 : 0) | (isAuthoritative ? 0x0400 : 0) | 0x0100
           | (isRecursionAvailable ? 0x0080 : 0) | UInt16(code.rawValue))
       bytes.append16(1)
@@ -80,10 +81,10 @@ public enum DNS {
       guard bytes.count >= 12 else { throw Malformed("a DNS header takes 12 bytes") }
       guard bytes.number16(at: 4) == 1 else { throw Malformed("not one DNS question") }
       let flags = bytes.number16(at: 2)
-      var place = 12
-      let name = try DNS.name(bytes, &place)
-      guard place + 4 <= bytes.count else { throw Malformed("a DNS question without its type") }
-      self.init(question: name, identifier: bytes.number16(at: 0), type: bytes.number16(at: place))
+      var offset = 12
+      let name = try DNS.name(bytes, &offset)
+      guard offset + 4 <= bytes.count else { throw Malformed("a DNS question without its type") }
+      self.init(question: name, identifier: bytes.number16(at: 0), type: bytes.number16(at: offset))
       isResponse = flags & 0x8000 != 0
       isAuthoritative = flags & 0x0400 != 0
       isRecursionAvailable = flags & 0x0080 != 0
@@ -91,58 +92,60 @@ public enum DNS {
         throw Malformed("DNS response code \(flags & 15)")
       }
       self.code = code
-      place += 4
-      answers = try records(bytes, &place, count: bytes.number16(at: 6))
-      authorities = try records(bytes, &place, count: bytes.number16(at: 8))
-      additional = try records(bytes, &place, count: bytes.number16(at: 10))
+      offset += 4
+      answers = try records(bytes, &offset, count: bytes.number16(at: 6))
+      authorities = try records(bytes, &offset, count: bytes.number16(at: 8))
+      additional = try records(bytes, &offset, count: bytes.number16(at: 10))
     }
 
     private mutating func records(
-      _ bytes: [UInt8], _ place: inout Int, count: UInt16
+      _ bytes: [UInt8], _ offset: inout Int, count: UInt16
     ) throws(Malformed) -> [Record] {
       var found: [Record] = []
       for _ in 0..<count {
-        let name = try DNS.name(bytes, &place)
-        guard place + 10 <= bytes.count else { throw Malformed("a DNS record is cut") }
-        let end = place + 10 + Int(bytes.number16(at: place + 8))
+        let name = try DNS.name(bytes, &offset)
+        guard offset + 10 <= bytes.count else { throw Malformed("a DNS record is cut") }
+        let end = offset + 10 + Int(bytes.number16(at: offset + 8))
         guard end <= bytes.count else { throw Malformed("a DNS record is cut") }
-        let type = bytes.number16(at: place)
+        let type = bytes.number16(at: offset)
         if type == DNS.extensions {
-          extensionSize = bytes.number16(at: place + 2)
-        } else if let data = try RecordData(type, bytes, place + 10..<end) {
-          found.append(Record(name, data, timeToLive: bytes.number32(at: place + 4)))
+          extensionSize = bytes.number16(at: offset + 2)
+        } else if let data = try RecordData(type, bytes, offset + 10..<end) {
+          found.append(Record(name, data, timeToLive: bytes.number32(at: offset + 4)))
         }
-        place = end
+        offset = end
       }
       return found
     }
   }
 
-  /// A name at a place, following pointers that lead backwards only.
-  static func name(_ bytes: [UInt8], _ place: inout Int) throws(Malformed) -> String {
+  /// Parses the name at `offset` and advances `offset` past it. Compression pointers must point
+  /// backward.
+  static func name(_ bytes: [UInt8], _ offset: inout Int) throws(Malformed) -> String {
     var labels: [String] = []
-    var at = place
+    var cursor = offset
     var end: Int?
     while true {
-      guard at < bytes.count else { throw Malformed("a DNS name is cut") }
-      let length = Int(bytes[at])
+      guard cursor < bytes.count else { throw Malformed("a DNS name is cut") }
+      let length = Int(bytes[cursor])
       if length >= 0xC0 {
-        guard at + 1 < bytes.count else { throw Malformed("a DNS name is cut") }
-        let target = (length & 0x3F) << 8 | Int(bytes[at + 1])
-        guard target < at else { throw Malformed("a DNS name points forwards") }
-        end = end ?? at + 2
-        at = target
+        guard cursor + 1 < bytes.count else { throw Malformed("a DNS name is cut") }
+        let target = (length & 0x3F) << 8 | Int(bytes[cursor + 1])
+        guard target < cursor else { throw Malformed("a DNS name points forwards") }
+        end = end ?? cursor + 2
+        cursor = target
         continue
       }
       guard length < 64 else { throw Malformed("a DNS label of \(length) bytes") }
       if length == 0 { break }
-      guard at + 1 + length <= bytes.count, labels.count < 128 else {
+      guard cursor + 1 + length <= bytes.count, labels.count < 128 else {
         throw Malformed("a DNS name is cut")
       }
-      labels.append(String(decoding: bytes[at + 1..<at + 1 + length], as: UTF8.self).lowercased())
-      at += 1 + length
+      labels.append(
+        String(decoding: bytes[cursor + 1..<cursor + 1 + length], as: UTF8.self).lowercased())
+      cursor += 1 + length
     }
-    place = end ?? at + 1
+    offset = end ?? cursor + 1
     return labels.joined(separator: ".")
   }
 }

@@ -1,5 +1,5 @@
 extension DNS {
-  // The types of records, by their numbers.
+  // Record type numbers: A, CNAME, SOA, PTR, AAAA, SRV and OPT.
   public static let address: UInt16 = 1
   public static let alias: UInt16 = 5
   public static let authority: UInt16 = 6
@@ -64,23 +64,23 @@ extension DNS {
       return bytes
     }
 
-    /// The data of a known type; nil for others.
+    /// Parses a record's data. Returns nil for an unsupported type.
     init?(_ type: UInt16, _ bytes: [UInt8], _ range: Range<Int>) throws(Malformed) {
-      var place = range.lowerBound
+      var offset = range.lowerBound
       switch type {
-      case DNS.address where range.count == 4: self = .address(bytes.address(at: place))
-      case DNS.alias: self = .alias(try DNS.name(bytes, &place))
-      case DNS.pointer: self = .pointer(try DNS.name(bytes, &place))
+      case DNS.address where range.count == 4: self = .address(bytes.address(at: offset))
+      case DNS.alias: self = .alias(try DNS.name(bytes, &offset))
+      case DNS.pointer: self = .pointer(try DNS.name(bytes, &offset))
       case DNS.service where range.count > 6:
-        place += 6
+        offset += 6
         self = .service(
-          priority: bytes.number16(at: place - 6), weight: bytes.number16(at: place - 4),
-          port: bytes.number16(at: place - 2), try DNS.name(bytes, &place))
+          priority: bytes.number16(at: offset - 6), weight: bytes.number16(at: offset - 4),
+          port: bytes.number16(at: offset - 2), try DNS.name(bytes, &offset))
       case DNS.authority:
-        let server = try DNS.name(bytes, &place)
-        let mailbox = try DNS.name(bytes, &place)
-        guard place + 20 <= range.upperBound else { throw Malformed("a DNS record is cut") }
-        let numbers = (0..<5).map { bytes.number32(at: place + 4 * $0) }
+        let server = try DNS.name(bytes, &offset)
+        let mailbox = try DNS.name(bytes, &offset)
+        guard offset + 20 <= range.upperBound else { throw Malformed("a DNS record is cut") }
+        let numbers = (0..<5).map { bytes.number32(at: offset + 4 * $0) }
         self = .authority(
           server: server, mailbox: mailbox, serial: numbers[0], times: Array(numbers.dropFirst()))
       default: return nil
@@ -90,7 +90,7 @@ extension DNS {
 }
 
 extension [UInt8] {
-  /// A name as its labels, each behind its length.
+  /// Appends a domain name as length-prefixed labels.
   mutating func append(domain name: String) {
     for label in name.split(separator: ".") {
       append(UInt8(truncatingIfNeeded: Swift.min(63, label.utf8.count)))

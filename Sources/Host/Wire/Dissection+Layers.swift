@@ -1,3 +1,5 @@
+/// One parser for each protocol. Each adds its layer and passes the payload to the next parser.
+/// `depth` counts the enclosing tunnels, which are followed at most four deep.
 extension Dissection {
   mutating func ethernet(_ bytes: [UInt8], _ range: Range<Int>, depth: Int) throws(Malformed) {
     let view = try Ethernet.View(bytes, range)
@@ -81,8 +83,7 @@ extension Dissection {
       Field(name: "code", value: "\(view.code)", range: at + 1..<at + 2),
       Field(
         name: "checksum",
-        value: "0x\(hex16(view.checksum)) "
-          + (packet.isFragment ? "of the whole" : view.isChecksumValid ? "correct" : "wrong"),
+        value: "0x\(hex16(view.checksum)) " + checksumVerdict(view.isChecksumValid, in: packet),
         range: at + 2..<at + 4),
     ]
     if view.isEcho {
@@ -99,9 +100,10 @@ extension Dissection {
     guard packet.payload.count >= 8 else { throw Malformed("a UDP header takes 8 bytes") }
     let at = packet.payload.lowerBound
     let length = Int(bytes.number16(at: at + 4))
-    let whole = try? UDP.View(bytes, packet.payload)
+    // Nil for a first fragment, which is shorter than the length in its UDP header.
+    let datagram = try? UDP.View(bytes, packet.payload)
     let verdict =
-      whole.map {
+      datagram.map {
         $0.isChecksumValid(from: packet.source, to: packet.destination) ? "correct" : "wrong"
       }
       ?? "of the whole"
@@ -119,7 +121,8 @@ extension Dissection {
     guard length >= 8 else { throw Malformed("UDP length \(length)") }
     let inside = at + 8..<min(at + length, packet.payload.upperBound)
     let port = bytes.number16(at: at + 2)
-    guard depth < 4, whole != nil else { return payload(inside) }
+    guard depth < 4, datagram != nil else { return payload(inside) }
+    // 4789 is the IANA port of VXLAN, and 8285 is the port of flannel's UDP backend.
     if port == VXLAN.linuxPort || port == 4789, let view = try? VXLAN.View(bytes, inside) {
       layer(
         "VXLAN", view.start..<view.start + 8,
@@ -139,7 +142,7 @@ extension Dissection {
   private mutating func tcp(_ bytes: [UInt8], _ packet: IPv4.View) throws(Malformed) {
     let view = try TCP.View(bytes, packet.payload)
     let at = view.start
-    let right = view.isChecksumValid(from: packet.source, to: packet.destination)
+    let isValid = view.isChecksumValid(from: packet.source, to: packet.destination)
     layer(
       "TCP", at..<at + view.headerLength,
       [
@@ -151,14 +154,20 @@ extension Dissection {
         Field(name: "window", value: "\(view.window)", range: at + 14..<at + 16),
         Field(
           name: "checksum",
-          value: "0x\(hex16(view.checksum)) "
-            + (packet.isFragment ? "of the whole" : right ? "correct" : "wrong"),
+          value: "0x\(hex16(view.checksum)) " + checksumVerdict(isValid, in: packet),
           range: at + 16..<at + 18),
       ])
     payload(view.payload)
   }
 }
 
+/// A transport checksum covers the whole datagram, so it cannot be verified in a fragment.
+private func checksumVerdict(_ isValid: Bool, in packet: IPv4.View) -> String {
+  if packet.isFragment { return "of the whole" }
+  return isValid ? "correct" : "wrong"
+}
+
+/// Four hexadecimal digits in lowercase.
 public func hex16(_ number: UInt16) -> String {
   hexByte(UInt8(number >> 8)) + hexByte(UInt8(number & 255))
 }

@@ -1,4 +1,4 @@
-/// A frame taken apart: its layers, outermost first, and each field with the bytes that it takes.
+/// A frame decoded for display: its protocol layers, outermost first, with each field's byte range.
 public struct Dissection: Hashable, Sendable {
   public struct Field: Hashable, Sendable {
     public let name: String
@@ -13,7 +13,7 @@ public struct Dissection: Hashable, Sendable {
   }
 
   public internal(set) var layers: [Layer] = []
-  /// Why reading stopped before the payload, if it did.
+  /// The parse error that stopped decoding, if any.
   public internal(set) var problem: String?
 
   public init(_ bytes: [UInt8], link: Link) {
@@ -35,17 +35,17 @@ public struct Dissection: Hashable, Sendable {
 }
 
 extension Dissection {
-  /// Fields of this frame that are new or have another value than in `earlier`, each as a layer's and a field's place.
+  /// The indices of the fields that are new or have changed since `earlier`.
   ///
-  /// Layers are matched from the innermost outwards, because encapsulation adds outside.
+  /// Layers are matched from the innermost outward, because encapsulation adds outer layers.
   public func changes(since earlier: Dissection) -> [(layer: Int, field: Int)] {
     var changes: [(layer: Int, field: Int)] = []
-    for (place, layer) in layers.enumerated() {
-      let rank = layers[place...].filter { $0.name == layer.name }.count
+    for (layerIndex, layer) in layers.enumerated() {
+      let rank = layers[layerIndex...].filter { $0.name == layer.name }.count
       let peers = earlier.layers.filter { $0.name == layer.name }
       let peer = peers.count >= rank ? peers[peers.count - rank] : nil
       for (index, field) in layer.fields.enumerated() where peer?.value(field.name) != field.value {
-        changes.append((place, index))
+        changes.append((layerIndex, index))
       }
     }
     return changes

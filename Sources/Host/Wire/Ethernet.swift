@@ -24,7 +24,7 @@ public enum Ethernet {
     public var payload: Range<Int> { start + 14..<end }
   }
 
-  /// A header as a value.
+  /// The fields of a header, for encoding.
   public struct Header: Hashable, Sendable {
     public var destination: MACAddress
     public var source: MACAddress

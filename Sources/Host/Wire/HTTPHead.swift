@@ -46,7 +46,7 @@ package struct HTTPHead: Sendable {
 
   package var text: String { lines.map { $0 + "\r\n" }.joined() + "\r\n" }
 
-  /// A client's default header lines, except those whose name the user has given too.
+  /// Filters a client's default header lines, removing those that the user has overridden.
   package static func defaults(_ lines: [String], notIn given: [String]) -> [String] {
     func name(_ line: String) -> String { line.prefix { $0 != ":" }.lowercased() }
     return lines.filter { !given.map(name).contains(name($0)) }

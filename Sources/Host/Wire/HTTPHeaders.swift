@@ -1,4 +1,4 @@
-/// The header lines of a request or an answer, in order; names are the same in upper and lower case.
+/// The headers of a request or response, in order. Names are case-insensitive.
 package struct HTTPHeaders: Hashable, Sendable {
   package private(set) var lines: [Line] = []
 
@@ -11,14 +11,15 @@ package struct HTTPHeaders: Hashable, Sendable {
     self.lines = lines.map { Line(name: $0.0, value: $0.1) }
   }
 
-  /// The first line's value; setting replaces it in its place, nil removes all of the name.
+  /// The value of the first header with this name. Setting it replaces all headers with the name,
+  /// at the position of the first. Setting nil removes them.
   package subscript(name: String) -> String? {
     get { lines.first { $0.name.isSameHeader(as: name) }?.value }
     set {
-      let place = lines.firstIndex { $0.name.isSameHeader(as: name) }
+      let index = lines.firstIndex { $0.name.isSameHeader(as: name) }
       lines.removeAll { $0.name.isSameHeader(as: name) }
       guard let newValue else { return }
-      lines.insert(Line(name: name, value: newValue), at: min(place ?? lines.count, lines.count))
+      lines.insert(Line(name: name, value: newValue), at: min(index ?? lines.count, lines.count))
     }
   }
 

@@ -1,4 +1,4 @@
-/// A request as it stands on the wire (RFC 9112).
+/// An HTTP/1 request (RFC 9112).
 package struct HTTPRequest: Hashable, Sendable {
   package var method: String
   /// Path and query as they were sent.
@@ -22,29 +22,29 @@ package struct HTTPRequest: Hashable, Sendable {
   /// The placeholder for bytes that are not a valid request.
   package static let malformed = HTTPRequest("", "", version: "")
 
-  /// The state of reading from a connection.
+  /// The result of parsing the bytes that a connection has received so far.
   package enum Reading: Hashable, Sendable {
-    /// More bytes have to come.
+    /// More bytes are needed.
     case incomplete
-    /// A whole request, and how many bytes it took.
+    /// A complete request and its length in bytes.
     case request(HTTPRequest, length: Int)
-    /// No request: the first line, or what there is of it.
+    /// Not a valid request. The value is its first line, if available.
     case malformed(String)
   }
 
-  /// Reads the first request of what a connection has brought.
+  /// Parses the first request in a connection's received bytes.
   package static func read(_ bytes: [UInt8]) -> Reading {
-    // Reject a TLS handshake on a plain port at once, or the client would wait for ever.
+    // Reject a TLS handshake on a plaintext port at once, or the client would wait forever.
     if bytes.starts(with: [22, 3]) { return .malformed("") }
     let head = HTTPHead(bytes)
     let words = head.startLine.split(separator: " ", omittingEmptySubsequences: false)
       .map(String.init)
-    // A request without a version has one line.
+    // An HTTP/0.9 request has no version and ends after its first line.
     guard let end = words.count == 2 ? bytes.firstIndex(of: 10).map({ $0 + 1 }) : head.length else {
       return bytes.count > 32_768 ? .malformed("") : .incomplete
     }
     guard (2...3).contains(words.count), let method = words.first, !method.isEmpty,
-      method.utf8.allSatisfy({ (65...90).contains($0) || $0 == 95 || $0 == 45 }),
+      method.utf8.allSatisfy(isMethodCharacter),
       words.count == 2 || words[2].hasPrefix("HTTP/"),
       words[1].hasPrefix("/") || words[1] == "*" || words[1].contains("://")
     else { return .malformed(head.startLine) }
@@ -61,26 +61,31 @@ package struct HTTPRequest: Hashable, Sendable {
     return .request(request, length: end + length)
   }
 
-  /// The data of a chunked body and the bytes that it took; nil while some are missing.
+  /// True for an uppercase ASCII letter, `_` or `-`.
+  private static func isMethodCharacter(_ byte: UInt8) -> Bool {
+    (65...90).contains(byte) || byte == 95 || byte == 45
+  }
+
+  /// Decodes a chunked body, and returns its data and encoded length; nil while it is incomplete.
   /// With `isPartial`, it returns the complete chunks of a body that has not ended.
   package static func chunks(_ bytes: ArraySlice<UInt8>, isPartial: Bool = false) -> (
     data: [UInt8], length: Int
   )? {
     var data: [UInt8] = []
-    var place: Int = bytes.startIndex
-    while let newline = bytes[place...].firstIndex(of: 10) {
-      let digits = String(decoding: bytes[place..<newline], as: UTF8.self)
+    var offset: Int = bytes.startIndex
+    while let newline = bytes[offset...].firstIndex(of: 10) {
+      let digits = String(decoding: bytes[offset..<newline], as: UTF8.self)
         .prefix { $0.isHexDigit }
       guard let count = Int(digits, radix: 16), count < 1 << 30 else { return nil }
       guard newline + 1 + count + 2 <= bytes.endIndex else { break }
       data += bytes[(newline + 1)..<(newline + 1 + count)]
-      place = newline + 1 + count + 2
-      if count == 0 { return (data, place - bytes.startIndex) }
+      offset = newline + 1 + count + 2
+      if count == 0 { return (data, offset - bytes.startIndex) }
     }
-    return isPartial ? (data, place - bytes.startIndex) : nil
+    return isPartial ? (data, offset - bytes.startIndex) : nil
   }
 
-  /// As it goes over the wire.
+  /// The wire encoding.
   package var bytes: [UInt8] {
     Array(headers.head(after: "\(method) \(target) \(version)").text.utf8) + body
   }

@@ -1,4 +1,4 @@
-/// An answer as it stands on the wire.
+/// An HTTP/1 response (RFC 9112).
 package struct HTTPResponse: Hashable, Sendable {
   package var status: Int
   package var reason: String
@@ -17,7 +17,11 @@ package struct HTTPResponse: Hashable, Sendable {
     self.body = body
   }
 
-  /// Reads an answer whose connection has closed, or that is whole; nil while bytes are missing.
+  /// Parses a response; nil while it is incomplete.
+  ///
+  /// - Parameter isClosed: true if the connection has closed, which ends a body that is not
+  ///   chunked.
+  /// - Parameter isHead: true if the request was HEAD, so that no body follows.
   package init?(_ bytes: [UInt8], isClosed: Bool, isHead: Bool = false) {
     let head = HTTPHead(bytes)
     guard let end = head.length, let line = head.status else { return nil }
@@ -36,14 +40,14 @@ package struct HTTPResponse: Hashable, Sendable {
     }
   }
 
-  /// As it goes over the wire; an answer to HEAD has no body.
+  /// The wire encoding. A response to HEAD has no body.
   package func bytes(toHead: Bool = false) -> [UInt8] {
     Array(headers.head(after: "\(version) \(status) \(reason)").text.utf8)
       + (toHead ? [] : body)
   }
 }
 
-/// The phrases of statuses, as nginx words them.
+/// The reason phrases of status codes, in nginx's wording.
 package enum HTTPStatus {
   package static func reason(of status: Int) -> String {
     switch status {

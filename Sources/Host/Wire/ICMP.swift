@@ -38,7 +38,7 @@ public enum ICMP {
     public var isEcho: Bool { type == 0 || type == 8 }
   }
 
-  /// A message as a value.
+  /// The fields of a message, for encoding.
   public struct Message: Hashable, Sendable {
     public var type: UInt8
     public var code: UInt8

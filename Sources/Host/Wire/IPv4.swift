@@ -4,7 +4,7 @@ public enum IPv4 {
   public static let tcp: UInt8 = 6
   public static let udp: UInt8 = 17
 
-  /// A validated view of a packet within `bytes`; what lies behind its total length is padding.
+  /// A validated view of a packet within `bytes`. Bytes beyond its total length are padding.
   public struct View: Sendable {
     public let bytes: [UInt8]
     public let start: Int
@@ -35,6 +35,7 @@ public enum IPv4 {
     public var fragmentOffset: Int { Int(bytes.number16(at: start + 6) & 0x1FFF) * 8 }
     public var isFragment: Bool { bytes.number16(at: start + 6) & 0x3FFF != 0 }
     public var timeToLive: UInt8 { bytes[start + 8] }
+    /// The IP protocol number, such as `IPv4.tcp`.
     public var kind: UInt8 { bytes[start + 9] }
     public var checksum: UInt16 { bytes.number16(at: start + 10) }
     public var source: IPv4Address { bytes.address(at: start + 12) }
@@ -45,7 +46,7 @@ public enum IPv4 {
     public var isChecksumValid: Bool { Checksum.holds(bytes, header) }
   }
 
-  /// A header as a value; lengths and checksum are made when it is emitted.
+  /// The fields of a header. The lengths and the checksum are computed when it is encoded.
   public struct Header: Hashable, Sendable {
     public var typeOfService: UInt8 = 0
     public var identification: UInt16 = 0
@@ -96,7 +97,7 @@ public enum IPv4 {
       bytes.set16(Checksum.of(bytes, start..<bytes.count), at: start + 10)
     }
 
-    /// A whole packet around a payload.
+    /// Encodes the header followed by the payload.
     public func packet(_ payload: [UInt8]) -> [UInt8] {
       var bytes: [UInt8] = []
       bytes.reserveCapacity(length + payload.count + 64)
@@ -106,7 +107,7 @@ public enum IPv4 {
     }
   }
 
-  /// Lowers the TTL in place and adjusts the checksum (RFC 1624); the new TTL.
+  /// Decrements the TTL in place, recomputes the checksum and returns the new TTL.
   @inlinable public static func decrementTimeToLive(_ bytes: inout [UInt8], at start: Int) -> UInt8
   {
     bytes[start + 8] &-= 1
@@ -114,7 +115,7 @@ public enum IPv4 {
     return bytes[start + 8]
   }
 
-  /// Makes the header checksum anew.
+  /// Recomputes the header checksum.
   @inlinable public static func rechecksum(_ bytes: inout [UInt8], at start: Int) {
     bytes.set16(0, at: start + 10)
     let header = Int(bytes[start] & 15) * 4

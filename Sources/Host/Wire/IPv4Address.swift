@@ -57,7 +57,8 @@ public struct IPv4Address: Hashable, Comparable, Sendable {
 }
 
 extension IPv4Address: CustomStringConvertible {
-  /// Written digit by digit: every pod is given an address, and interpolation takes six texts for it.
+  /// Writes the digits directly. This runs for every pod, and interpolation would create six
+  /// strings.
   public var description: String {
     String(unsafeUninitializedCapacity: 15) { bytes in
       var length = 0

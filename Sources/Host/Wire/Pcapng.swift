@@ -1,4 +1,5 @@
-/// Writes pcapng (draft-ietf-opsawg-pcapng): one section, an interface block a name, an enhanced packet block a frame.
+/// Writes a pcapng file (draft-ietf-opsawg-pcapng) with one section, an interface description block
+/// for each interface name, and an enhanced packet block for each frame.
 public struct Pcapng: Sendable {
   public enum LinkType: UInt16, Sendable {
     case ethernet = 1
@@ -15,6 +16,7 @@ public struct Pcapng: Sendable {
 
   public init(application: String = "kubestep") {
     var body: [UInt8] = []
+    // Section header: byte-order magic, version 1.0, unknown length and `shb_userappl`.
     body.little32(0x1A2B_3C4D)
     body.little16(1)
     body.little16(0)
@@ -25,12 +27,13 @@ public struct Pcapng: Sendable {
     block(0x0A0D_0D0A, body)
   }
 
-  /// The number of an interface, described on its first use.
+  /// Returns an interface's ID, and writes its description block on first use.
   public mutating func interface(_ name: String, _ link: LinkType) -> UInt32 {
     if let known = interfaces.firstIndex(of: name) { return UInt32(known) }
     var body: [UInt8] = []
     body.little16(link.rawValue)
     body.little16(0)
+    // The snapshot length, `if_name`, and an `if_tsresol` of microseconds.
     body.little32(262_144)
     body.option(2, Array(name.utf8))
     body.option(9, [6])
@@ -45,10 +48,10 @@ public struct Pcapng: Sendable {
     _ frame: [UInt8], on name: String, _ link: LinkType, _ direction: Direction,
     microseconds: Int64, comment: String
   ) {
-    let which = interface(name, link)
+    let interfaceID = interface(name, link)
     var body: [UInt8] = []
     body.reserveCapacity(frame.count + comment.utf8.count + 64)
-    body.little32(which)
+    body.little32(interfaceID)
     body.little32(UInt32(truncatingIfNeeded: microseconds >> 32))
     body.little32(UInt32(truncatingIfNeeded: microseconds))
     body.little32(UInt32(truncatingIfNeeded: frame.count))

@@ -33,6 +33,10 @@ extension IPv4Address {
   /// Parses a bind address. IPv6's wildcard and loopback addresses map to those of IPv4.
   public init?(binding text: String) {
     let plain: String = text.filter { $0 != "[" && $0 != "]" }
-    self.init(parsing: plain == "::" ? "0.0.0.0" : plain == "::1" ? "127.0.0.1" : plain)
+    switch plain {
+    case "::": self.init(parsing: "0.0.0.0")
+    case "::1": self.init(parsing: "127.0.0.1")
+    default: self.init(parsing: plain)
+    }
   }
 }

@@ -52,38 +52,39 @@ public enum TCP {
         start: Checksum.pseudoHeader(source, destination, IPv4.tcp, length: end - start))
     }
 
-    /// The options up to the end mark, or up to the first that runs over.
+    /// The options, up to the end-of-list option or the first option with an invalid length.
     public var options: [Option] {
       var options: [Option] = []
-      var place = start + 20
+      var offset = start + 20
       let limit = start + headerLength
-      while place < limit {
-        let kind = bytes[place]
+      while offset < limit {
+        let kind = bytes[offset]
         if kind == 0 { break }
         if kind == 1 {
           options.append(.nop)
-          place += 1
+          offset += 1
           continue
         }
-        guard place + 1 < limit else { break }
-        let length = Int(bytes[place + 1])
-        guard length >= 2, place + length <= limit else { break }
+        guard offset + 1 < limit else { break }
+        let length = Int(bytes[offset + 1])
+        guard length >= 2, offset + length <= limit else { break }
         switch (kind, length) {
-        case (2, 4): options.append(.maximumSegmentSize(bytes.number16(at: place + 2)))
-        case (3, 3): options.append(.windowScale(bytes[place + 2]))
+        case (2, 4): options.append(.maximumSegmentSize(bytes.number16(at: offset + 2)))
+        case (3, 3): options.append(.windowScale(bytes[offset + 2]))
         case (4, 2): options.append(.selectivePermitted)
         case (8, 10):
           options.append(
-            .timestamps(value: bytes.number32(at: place + 2), echo: bytes.number32(at: place + 6)))
+            .timestamps(value: bytes.number32(at: offset + 2), echo: bytes.number32(at: offset + 6))
+          )
         default: options.append(.other(kind: kind, length: length))
         }
-        place += length
+        offset += length
       }
       return options
     }
   }
 
-  /// A segment as a value.
+  /// The fields of a segment, for encoding.
   public struct Segment: Hashable, Sendable {
     public var sourcePort: UInt16
     public var destinationPort: UInt16
@@ -127,7 +128,7 @@ public enum TCP {
     }
   }
 
-  /// Makes the checksum anew.
+  /// Recomputes the checksum.
   public static func rechecksum(
     _ bytes: inout [UInt8], _ range: Range<Int>, from source: IPv4Address,
     to destination: IPv4Address

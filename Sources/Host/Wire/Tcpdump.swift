@@ -1,10 +1,13 @@
-/// Prints frames as `tcpdump -n [-e]` 4.99 does; it remembers connections, for relative sequence numbers.
+/// Formats frames like `tcpdump -n` 4.99. It tracks TCP connections to print relative sequence
+/// numbers.
 public struct Tcpdump: Sendable {
+  /// True to print link-level headers, as with `-e`.
   public var showsLink: Bool
-  /// As with -v: the IP header, checksums, lines of HTTP.
+  /// True to print IP headers, checksums and HTTP lines, as with `-v`.
   public var isVerbose: Bool
   private var connections: [Connection] = []
 
+  /// Each endpoint packs an address and a port. The starts are the initial sequence numbers.
   private struct Connection: Sendable {
     let client: UInt64
     let server: UInt64
@@ -17,7 +20,8 @@ public struct Tcpdump: Sendable {
     self.isVerbose = isVerbose
   }
 
-  /// A frame in one line, without the time; more lines follow indented where tcpdump prints several.
+  /// Formats a frame, without the timestamp. The result has several lines if tcpdump prints
+  /// several.
   public mutating func line(_ bytes: [UInt8], link: Link) -> String {
     switch link {
     case .raw: return (showsLink ? "ip: " : "IP ") + packet(bytes, 0..<bytes.count)
@@ -25,7 +29,8 @@ public struct Tcpdump: Sendable {
     }
   }
 
-  /// A frame as a capture on `any` shows it (LINUX_SLL2): the source address alone, and the interface's index.
+  /// Formats a frame from a "cooked" capture on `any` (LINUX_SLL2), whose link header has only the
+  /// interface index and the source address.
   public mutating func cooked(_ bytes: [UInt8], link: Link, interfaceIndex: Int) -> String {
     guard showsLink else { return line(bytes, link: link) }
     var head = "ifindex \(interfaceIndex) "
@@ -37,7 +42,12 @@ public struct Tcpdump: Sendable {
       type = view.type
     }
     let range = start..<bytes.count
-    let name = type == Ethernet.ipv4 ? "IPv4" : type == Ethernet.arp ? "ARP" : "Unknown"
+    let name =
+      switch type {
+      case Ethernet.ipv4: "IPv4"
+      case Ethernet.arp: "ARP"
+      default: "Unknown"
+      }
     head += "ethertype \(name) (0x\(hex16(type))), length \(range.count + 20): "
     switch type {
     case Ethernet.ipv4: return head + packet(bytes, range)
@@ -122,8 +132,8 @@ public struct Tcpdump: Sendable {
     let target = quoted.map { "\($0.destination)" } ?? "[|icmp]"
     switch (view.type, view.code) {
     case (0, _), (8, _):
-      let word = view.type == 8 ? "request" : "reply"
-      return "ICMP echo \(word), id \(view.identifier), seq \(view.sequence)" + length
+      let echoKind = view.type == 8 ? "request" : "reply"
+      return "ICMP echo \(echoKind), id \(view.identifier), seq \(view.sequence)" + length
     case (3, 0): return "ICMP net \(target) unreachable" + length
     case (3, 1): return "ICMP host \(target) unreachable" + length
     case (3, 2): return "ICMP \(target) protocol \(quoted?.kind ?? 0) unreachable" + length
@@ -152,7 +162,7 @@ public struct Tcpdump: Sendable {
     {
       return head + summary + " (\(length))"
     }
-    // tcpdump takes Linux's default port for that of OTV, whose header is alike.
+    // tcpdump decodes Linux's default VXLAN port as OTV, which has a similar header.
     let isOTV: Bool = ports.0 == VXLAN.linuxPort || ports.1 == VXLAN.linuxPort
     guard isOTV || ports.0 == 4789 || ports.1 == 4789,
       let view = try? VXLAN.View(bytes, range.lowerBound + 8..<range.upperBound)
@@ -166,7 +176,7 @@ public struct Tcpdump: Sendable {
   }
 }
 
-/// The head of a packet that an ICMP error quotes: the header and eight bytes are enough.
+/// The start of the original packet inside an ICMP error: its IP header and eight more bytes.
 public struct Quoted: Hashable, Sendable {
   public let source: IPv4Address
   public let destination: IPv4Address
@@ -175,7 +185,8 @@ public struct Quoted: Hashable, Sendable {
   public let totalLength: Int
   public let sourcePort: UInt16
   public let port: UInt16
-  /// The second four bytes of the transport header: an echo's identifier and sequence, a segment's sequence.
+  /// The second four bytes of the transport header: an echo's identifier and sequence, a segment's
+  /// sequence.
   public let rest: UInt32
 
   public init(_ bytes: [UInt8], _ range: Range<Int>) throws(Malformed) {
@@ -209,8 +220,8 @@ extension Tcpdump {
       "\(packet.source).\(view.sourcePort) > \(packet.destination).\(view.destinationPort): "
       + "Flags [\(letters.isEmpty ? "none" : letters)]"
     if isVerbose {
-      let isRight = view.isChecksumValid(from: packet.source, to: packet.destination)
-      text += ", cksum 0x\(hex16(view.checksum)) (\(isRight ? "correct" : "incorrect"))"
+      let isValid = view.isChecksumValid(from: packet.source, to: packet.destination)
+      text += ", cksum 0x\(hex16(view.checksum)) (\(isValid ? "correct" : "incorrect"))"
     }
     let length = view.payload.count
     let (sequence, acknowledgement) = relative(view, packet)
@@ -234,7 +245,8 @@ extension Tcpdump {
     return text
   }
 
-  /// As tcpdump tells HTTP: a request or status word at the start of the payload, then its line.
+  /// Formats an HTTP payload. Like tcpdump, it prints the first line only if the payload starts
+  /// with a method or `HTTP`.
   private func http(_ payload: ArraySlice<UInt8>) -> String {
     let words = [
       "GET", "HEAD", "POST", "PUT", "DELETE", "CONNECT", "OPTIONS", "TRACE", "PATCH", "HTTP",
@@ -258,6 +270,8 @@ extension Tcpdump {
     return rest.isEmpty ? text : text + "\n\t" + String(decoding: rest, as: UTF8.self) + " [|http]"
   }
 
+  /// The segment's sequence and acknowledgment numbers, relative to the start of its connection. A
+  /// SYN, and the first segment seen of a connection, keep their absolute numbers.
   private mutating func relative(_ view: TCP.View, _ packet: IPv4.View) -> (UInt32, UInt32) {
     let from = UInt64(packet.source.bits) << 16 | UInt64(view.sourcePort)
     let to = UInt64(packet.destination.bits) << 16 | UInt64(view.destinationPort)
@@ -271,10 +285,7 @@ extension Tcpdump {
         if let found { connections.remove(at: found) }
         connections.append(
           Connection(client: from, server: to, clientStart: view.sequence, serverStart: 0))
-        return (view.sequence, view.acknowledgement)
       }
-      let start = found.map { connections[$0].clientStart } ?? 0
-      _ = start
       return (view.sequence, view.acknowledgement)
     }
     guard let found else {

@@ -31,7 +31,7 @@ public enum UDP {
     }
   }
 
-  /// A datagram as a value.
+  /// The fields of a datagram, for encoding.
   public struct Datagram: Hashable, Sendable {
     public var sourcePort: UInt16
     public var destinationPort: UInt16
@@ -60,7 +60,7 @@ public enum UDP {
     }
   }
 
-  /// Makes the checksum anew; one that comes out as zero is sent as all ones.
+  /// Recomputes the checksum. A result of zero is sent as 0xFFFF, because zero means no checksum.
   public static func rechecksum(
     _ bytes: inout [UInt8], _ range: Range<Int>, from source: IPv4Address,
     to destination: IPv4Address

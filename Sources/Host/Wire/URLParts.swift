@@ -1,7 +1,7 @@
-/// The components of a URL, as they are written (RFC 3986, section 3).
+/// The components of a URL, without decoding (RFC 3986, section 3).
 ///
-/// Like curl, it reads a text without a scheme as starting with its host. It rejects nothing, because
-/// each program has its own rules and messages.
+/// Like curl, it assumes that a URL without a scheme starts with its host. It rejects nothing,
+/// because each program has its own rules and messages.
 package struct URLParts: Hashable, Sendable {
   /// In lowercase, without `://`.
   package private(set) var scheme: String?
@@ -50,14 +50,15 @@ package struct URLParts: Hashable, Sendable {
   /// The path with its query.
   package var target: String { path + (query.map { "?" + $0 } ?? "") }
 
-  /// The target of a client's request: never empty, and without `.` and `..` (RFC 3986, section 5.2.4).
+  /// The target of a client's request: never empty, and without `.` and `..` (RFC 3986, section
+  /// 5.2.4).
   package var requestTarget: String {
     var segments: [Substring] = []
-    let given: [Substring] = path.split(separator: "/", omittingEmptySubsequences: false)
-    for segment in given.dropFirst() where segment != "." {
+    let rawSegments: [Substring] = path.split(separator: "/", omittingEmptySubsequences: false)
+    for segment in rawSegments.dropFirst() where segment != "." {
       if segment == ".." { _ = segments.popLast() } else { segments.append(segment) }
     }
-    if given.last == "." || given.last == ".." { segments.append("") }
+    if rawSegments.last == "." || rawSegments.last == ".." { segments.append("") }
     return "/" + segments.joined(separator: "/") + (query.map { "?" + $0 } ?? "")
   }
 }

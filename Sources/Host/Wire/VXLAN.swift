@@ -5,7 +5,7 @@ public enum VXLAN {
   /// Outer IPv4, UDP and VXLAN headers and the inner Ethernet header.
   public static let overhead = 50
 
-  /// A validated view of a header and the frame behind it.
+  /// A validated view of a header and the encapsulated frame.
   public struct View: Sendable {
     public let bytes: [UInt8]
     public let start: Int
@@ -25,7 +25,7 @@ public enum VXLAN {
     public var payload: Range<Int> { start + 8..<end }
   }
 
-  /// A header as a value.
+  /// The fields of a header, for encoding.
   public struct Header: Hashable, Sendable {
     public var identifier: UInt32
     public init(identifier: UInt32) { self.identifier = identifier }

@@ -18,7 +18,7 @@ extension Certificate {
     return text + CertificateText.signature(signature, algorithm)
   }
 
-  /// The extensions of some names (`subjectAltName`) as `-ext` prints them; nil where there are none.
+  /// The named extensions, such as `subjectAltName`, as `-ext` prints them; nil if there are none.
   package func text(ofExtensions names: [String]) -> String? {
     let found = extensions.filter { names.contains($0.name) }
     return found.isEmpty ? nil : found.map { $0.text(indent: 0) }.joined()
@@ -41,6 +41,7 @@ extension CertificateRequest {
 }
 
 extension CertificateExtension {
+  /// Each extension's OID, OpenSSL configuration name and heading.
   private static let titles = [
     (subjectKey, "subjectKeyIdentifier", "X509v3 Subject Key Identifier"),
     (keyUsage, "keyUsage", "X509v3 Key Usage"),
@@ -50,7 +51,7 @@ extension CertificateExtension {
     (extendedKeyUsage, "extendedKeyUsage", "X509v3 Extended Key Usage"),
   ]
 
-  /// The name by which options and configurations know it.
+  /// The extension's name in OpenSSL's options and configuration files.
   var name: String { Self.titles.first { $0.0 == identifier }?.1 ?? identifier }
 
   func text(indent: Int) -> String {
@@ -91,13 +92,13 @@ extension CertificateExtension {
 
 /// The text parts that certificates and certificate requests share.
 package enum CertificateText {
-  /// `Dec 17 12:34:21 2026 GMT`.
+  /// Formats Unix seconds like `Dec 17 12:34:21 2026 GMT`.
   package static func date(_ seconds: Int64) -> String {
     let time = CivilTime(unixSeconds: seconds)
     return "\(time.monthName) \(String(time.day).leftPadded(to: 2)) \(time.clock) \(time.year) GMT"
   }
 
-  /// `5F:42:B6`.
+  /// Formats bytes in hexadecimal, like `5F:42:B6`.
   package static func digits(
     _ bytes: some Collection<UInt8>, separator: String = ":", uppercase: Bool = true
   ) -> String {
@@ -123,9 +124,9 @@ package enum CertificateText {
     }
     text += "rsaEncryption\n                Public-Key: (\(key.length) bit)\n"
     text += "                Modulus:\n"
-    // A number that begins with a set bit has a zero before it.
-    let isFull = modulus.bitCount % 8 == 0
-    text += rows((isFull ? [0] : []) + modulus.bytes, 15, indent: 20)
+    // OpenSSL prints a leading zero byte if the top bit is set.
+    let hasTopBit = modulus.bitCount % 8 == 0
+    text += rows((hasTopBit ? [0] : []) + modulus.bytes, 15, indent: 20)
     let number = exponent.words.first ?? 0
     return text + "                Exponent: \(number) (0x\(String(number, radix: 16)))\n"
   }

@@ -10,7 +10,7 @@ package struct Certificate: Hashable, Sendable {
   package let serial: [UInt8]
   package let issuer: DistinguishedName
   package let subject: DistinguishedName
-  /// Seconds since 1970.
+  /// The validity period, in Unix seconds.
   package let notBefore: Int64
   package let notAfter: Int64
   package let key: PublicKey
@@ -25,10 +25,12 @@ package struct Certificate: Hashable, Sendable {
     let outer = whole.parts
     var parts = outer[0].parts
     var version = 1
+    // The optional field [0] holds the version minus one.
     if let first = parts.first, first.tag == 0xA0 {
       version = Int(first.content.last ?? 0) + 1
       parts.removeFirst()
     }
+    // The remaining fields are serial, algorithm, issuer, validity, subject and public key.
     guard parts.count >= 6, parts[3].parts.count == 2, let key = PublicKey(parts[5]),
       let start = Self.seconds(parts[3].parts[0]), let end = Self.seconds(parts[3].parts[1])
     else { return nil }
@@ -41,13 +43,13 @@ package struct Certificate: Hashable, Sendable {
     notBefore = start
     notAfter = end
     self.key = key
-    let rows = parts.first { $0.tag == 0xA3 }.flatMap { DERValue($0.content) }?.parts ?? []
-    extensions = rows.compactMap(CertificateExtension.init)
+    let extensionData = parts.first { $0.tag == 0xA3 }.flatMap { DERValue($0.content) }?.parts ?? []
+    extensions = extensionData.compactMap(CertificateExtension.init)
     algorithm = outer[1].parts.first?.identifier ?? ""
     signature = Array(outer[2].bits)
   }
 
-  /// The certificates of a text, in order; nil where one of them is none.
+  /// Parses all certificates in PEM text, in order. Returns nil if any of them is malformed.
   package static func all(in text: String) -> [Certificate]? {
     let blocks = PEM.blocks(in: text)
       .filter { $0.label == "CERTIFICATE" || $0.label == "TRUSTED CERTIFICATE" }
@@ -57,13 +59,13 @@ package struct Certificate: Hashable, Sendable {
 
   package var pem: String { PEM("CERTIFICATE", encoded).text }
 
-  /// The SHA-1 hash of the whole.
+  /// The SHA-1 hash of the DER encoding.
   package var fingerprint: [UInt8] { SHA1.bytes(of: encoded) }
   package var hash: [UInt8] { SHA256.bytes(of: encoded) }
 
   // MARK: Dates
 
-  /// `UTCTime` with two digits for the year, or `GeneralizedTime` with four.
+  /// Parses a `UTCTime` (two-digit year) or `GeneralizedTime` (four-digit year) to Unix seconds.
   private static func seconds(_ value: DERValue) -> Int64? {
     var digits = value.content.prefix { (48...57).contains($0) }.map { Int($0) - 48 }[...]
     func take(_ count: Int) -> Int {
@@ -90,7 +92,7 @@ package struct Certificate: Hashable, Sendable {
 
   // MARK: Signatures
 
-  /// True where another's key has signed it.
+  /// True if the signature verifies with the issuer's public key.
   func isSigned(by issuer: Certificate) -> Bool {
     issuer.key.accepts(signature, of: body, algorithm: algorithm)
   }
@@ -116,24 +118,26 @@ package struct CertificateBody: Sendable {
     notAfter = notBefore + days * 86_400
   }
 
-  /// The certificate that an issuer makes of it.
+  /// Signs the certificate with the issuer's key.
   ///
-  /// - Parameter known: the signature in Base64, where it has been made before: to check one takes a hundredth of the time.
+  /// - Parameter known: a precomputed signature in Base64, which is used if it is valid. Verifying
+  ///   is about 100 times faster than signing.
   package func signed(
     by issuer: DistinguishedName, _ key: RSAKey, known: String = ""
   ) -> Certificate? {
     let algorithm = DER.sequence(DER.identifier(SignatureAlgorithm.rsaSHA256), [5, 0])
-    let rows = extensions.flatMap(\.encoded)
+    let extensionData = extensions.flatMap(\.encoded)
     let body = DER.sequence(
-      // Without extensions it is one of the first version, which is not written down.
-      rows.isEmpty ? [] : DER.value(0xA0, DER.integer(2)), DER.integer(serial), algorithm,
+      // A certificate without extensions is version 1, which omits the version field.
+      extensionData.isEmpty ? [] : DER.value(0xA0, DER.integer(2)), DER.integer(serial), algorithm,
       issuer.encoded,
       DER.sequence(Certificate.time(notBefore), Certificate.time(notAfter)), subject.encoded,
-      self.key.encoded, rows.isEmpty ? [] : DER.value(0xA3, DER.value(DER.sequence, rows)))
-    if let old = Base64.decoded(known), !old.isEmpty,
-      key.open.accepts(old, of: body, algorithm: SignatureAlgorithm.rsaSHA256)
+      self.key.encoded,
+      extensionData.isEmpty ? [] : DER.value(0xA3, DER.value(DER.sequence, extensionData)))
+    if let precomputed = Base64.decoded(known), !precomputed.isEmpty,
+      key.open.accepts(precomputed, of: body, algorithm: SignatureAlgorithm.rsaSHA256)
     {
-      return Certificate(DER.sequence(body, algorithm, DER.bits(old)))
+      return Certificate(DER.sequence(body, algorithm, DER.bits(precomputed)))
     }
     return Certificate(DER.sequence(body, algorithm, DER.bits(key.signature(of: body))))
   }

@@ -1,29 +1,29 @@
-/// Why a line describes no extension, in OpenSSL's words.
+/// OpenSSL's error message for an invalid extension definition.
 package struct ExtensionProblem: Error, Hashable, Sendable {
   package let text: String
 }
 
-// Extensions as configurations and `-addext` describe them (x509v3_config(5)).
+// Parses extensions from OpenSSL configuration files and `-addext` (x509v3_config(5)).
 extension CertificateExtension {
-  /// - Parameter section: the lines of another section, for values that name one (`@alt_names`).
+  /// - Parameter section: looks up a section that a value refers to, as in `@alt_names`.
   package init(
     _ name: String, _ value: String, key: PublicKey, issuer: PublicKey,
     section: (String) -> [(key: String, value: String)]
   ) throws(ExtensionProblem) {
-    var words = value.split(separator: ",").map { word in
-      String(word.drop { $0 == " " }.reversed().drop { $0 == " " }.reversed())
+    var items = value.split(separator: ",").map { item in
+      String(item.drop { $0 == " " }.reversed().drop { $0 == " " }.reversed())
     }
-    let isCritical = words.first == "critical"
-    if isCritical { words.removeFirst() }
+    let isCritical = items.first == "critical"
+    if isCritical { items.removeFirst() }
     switch name {
     case "subjectAltName":
       var names: [AlternativeName] = []
-      for word in words {
-        // `DNS.1 = shop.example` in a section of its own.
+      for item in items {
+        // A referenced section has lines such as `DNS.1 = shop.example`.
         let lines =
-          word.hasPrefix("@")
-          ? section(String(word.dropFirst())).map { "\($0.key.prefix { $0 != "." }):\($0.value)" }
-          : [word]
+          item.hasPrefix("@")
+          ? section(String(item.dropFirst())).map { "\($0.key.prefix { $0 != "." }):\($0.value)" }
+          : [item]
         for line in lines {
           guard let name = AlternativeName(line) else {
             throw ExtensionProblem(
@@ -34,23 +34,23 @@ extension CertificateExtension {
       }
       self = .alternativeNames(names, isCritical: isCritical)
     case "basicConstraints":
-      let isAuthority = words.contains { $0.uppercased() == "CA:TRUE" }
+      let isAuthority = items.contains { $0.uppercased() == "CA:TRUE" }
       self = .constraints(isAuthority: isAuthority, isCritical: isCritical)
     case "keyUsage":
-      if let unknown = words.first(where: { !Self.usages.contains($0) }) {
+      if let unknown = items.first(where: { !Self.usages.contains($0) }) {
         throw ExtensionProblem(
           text:
             "1100006F:X509 V3 routines:v2i_ASN1_BIT_STRING:unknown bit string argument:\(unknown)")
       }
-      self = .keyUsage(words, isCritical: isCritical)
+      self = .keyUsage(items, isCritical: isCritical)
     case "extendedKeyUsage":
-      if let unknown = words.first(where: { word in !Self.purposes.contains { $0.0 == word } }) {
+      if let unknown = items.first(where: { item in !Self.purposes.contains { $0.0 == item } }) {
         throw ExtensionProblem(
           text:
             "1100006E:X509 V3 routines:v2i_EXTENDED_KEY_USAGE:invalid object identifier:\(unknown)"
         )
       }
-      self = .extendedKeyUsage(words, isCritical: isCritical)
+      self = .extendedKeyUsage(items, isCritical: isCritical)
     case "subjectKeyIdentifier": self = .subjectKey(key)
     case "authorityKeyIdentifier": self = .authorityKey(issuer)
     default:
@@ -59,7 +59,7 @@ extension CertificateExtension {
     }
   }
 
-  /// The extensions that several lines describe; a line that describes none is passed over.
+  /// Parses several extension definitions, and skips the invalid ones.
   package static func all(
     _ lines: [(name: String, value: String)], key: PublicKey, issuer: PublicKey
   ) -> [CertificateExtension] {
@@ -68,7 +68,7 @@ extension CertificateExtension {
     }
   }
 
-  /// The extensions of a certificate that signs others.
+  /// The extensions of a self-signed CA certificate.
   package static func authority(_ key: PublicKey) -> [CertificateExtension] {
     [.subjectKey(key), .authorityKey(key), .constraints(isAuthority: true, isCritical: true)]
   }
@@ -77,8 +77,8 @@ extension CertificateExtension {
   package static func keys(
     _ key: PublicKey, issuer: PublicKey, besides others: [CertificateExtension]
   ) -> [CertificateExtension] {
-    [.subjectKey(key), .authorityKey(issuer)].filter { own in
-      !others.contains { $0.identifier == own.identifier }
+    [.subjectKey(key), .authorityKey(issuer)].filter { candidate in
+      !others.contains { $0.identifier == candidate.identifier }
     }
   }
 }

@@ -2,7 +2,7 @@ import Tree
 
 import struct Wire.IPv4Address
 
-/// A statement of a certificate besides names, dates and key (RFC 5280, section 4.2).
+/// An X.509 v3 extension: an OID and a DER-encoded value (RFC 5280, section 4.2).
 package struct CertificateExtension: Hashable, Sendable {
   package let identifier: String
   let isCritical: Bool
@@ -49,7 +49,7 @@ package struct CertificateExtension: Hashable, Sendable {
       constraints, isCritical: isCritical, DER.sequence(isAuthority ? [1, 1, 0xFF] : []))
   }
 
-  /// The names in the order of their bits.
+  /// The key usage names, in bit order.
   static let usages = [
     "digitalSignature", "nonRepudiation", "keyEncipherment", "dataEncipherment", "keyAgreement",
     "keyCertSign", "cRLSign", "encipherOnly",
@@ -63,6 +63,7 @@ package struct CertificateExtension: Hashable, Sendable {
       keyUsage, isCritical: isCritical, DER.value(DER.bitString, [unused, byte]))
   }
 
+  /// Each extended key usage's OpenSSL name, OID and description.
   static let purposes = [
     ("serverAuth", "1.3.6.1.5.5.7.3.1", "TLS Web Server Authentication"),
     ("clientAuth", "1.3.6.1.5.5.7.3.2", "TLS Web Client Authentication"),
@@ -86,7 +87,7 @@ package struct CertificateExtension: Hashable, Sendable {
   }
 }
 
-/// A name that a certificate is good for besides its subject.
+/// A subject alternative name (SAN).
 package enum AlternativeName: Hashable, Sendable {
   case dns(String)
   case address([UInt8])
@@ -104,7 +105,7 @@ package enum AlternativeName: Hashable, Sendable {
     }
   }
 
-  /// `DNS:shop.example`, `IP:10.0.0.1`.
+  /// Parses OpenSSL's syntax, such as `DNS:shop.example` or `IP:10.0.0.1`.
   package init?(_ text: String) {
     guard let colon = text.firstIndex(of: ":") else { return nil }
     let value = String(text[text.index(after: colon)...])

@@ -1,10 +1,11 @@
-/// A certificate request: a name and a public key, signed with the private key (PKCS #10, RFC 2986).
+/// A certificate request: a name and a public key, signed with the private key (PKCS #10, RFC
+/// 2986).
 package struct CertificateRequest: Hashable, Sendable {
   package let encoded: [UInt8]
   private let body: [UInt8]
   package let subject: DistinguishedName
   package let key: PublicKey
-  /// The extensions that it asks for.
+  /// The requested extensions.
   package let extensions: [CertificateExtension]
   let algorithm: String
   let signature: [UInt8]
@@ -22,9 +23,9 @@ package struct CertificateRequest: Hashable, Sendable {
     subject = DistinguishedName(parts[1])
     self.key = key
     let attributes: [DERValue] = parts.first { $0.tag == 0xA0 }?.parts ?? []
-    let asked = attributes.first { $0.parts.first?.identifier == Self.extensionRequest }
-    let rows = asked.flatMap { $0.parts.last }.flatMap { $0.parts.first }
-    extensions = rows.map { $0.parts.compactMap(CertificateExtension.init) } ?? []
+    let attribute = attributes.first { $0.parts.first?.identifier == Self.extensionRequest }
+    let extensionList = attribute.flatMap { $0.parts.last }.flatMap { $0.parts.first }
+    extensions = extensionList.map { $0.parts.compactMap(CertificateExtension.init) } ?? []
     algorithm = outer[1].parts.first?.identifier ?? ""
     signature = Array(outer[2].bits)
   }
@@ -40,11 +41,12 @@ package struct CertificateRequest: Hashable, Sendable {
   package init?(
     _ subject: DistinguishedName, _ key: RSAKey, _ extensions: [CertificateExtension]
   ) {
-    let rows = DER.value(DER.sequence, extensions.flatMap(\.encoded))
-    let asked = DER.sequence(DER.identifier(Self.extensionRequest), DER.value(DER.set, rows))
+    let extensionList = DER.value(DER.sequence, extensions.flatMap(\.encoded))
+    let attribute = DER.sequence(
+      DER.identifier(Self.extensionRequest), DER.value(DER.set, extensionList))
     let body = DER.sequence(
       DER.integer(0), subject.encoded, key.open.encoded,
-      DER.value(0xA0, extensions.isEmpty ? [] : asked))
+      DER.value(0xA0, extensions.isEmpty ? [] : attribute))
     self.init(
       DER.sequence(
         body, DER.sequence(DER.identifier(SignatureAlgorithm.rsaSHA256), [5, 0]),

@@ -1,13 +1,13 @@
-/// Whom a certificate speaks of, in parts: `C=DE, O=Shop, CN=shop.example`.
+/// The subject or issuer of a certificate, such as `C=DE, O=Shop, CN=shop.example`.
 package struct DistinguishedName: Hashable, Sendable {
   package struct Part: Hashable, Sendable {
-    /// `CN`; a dotted identifier where it has no short name.
+    /// The attribute's short name, such as `CN`, or its dotted OID if it has no short name.
     package let type: String
     package let value: String
   }
 
   package let parts: [Part]
-  /// As it stands in a certificate.
+  /// The DER encoding.
   let encoded: [UInt8]
 
   private static let types = [
@@ -29,8 +29,12 @@ package struct DistinguishedName: Hashable, Sendable {
     for (type, value) in parts {
       guard let identifier = Self.types.first(where: { $0.0 == type })?.1 else { continue }
       kept.append(Part(type: type, value: value))
-      // Countries are encoded as PrintableString; mail addresses as IA5String (ASCII).
-      let tag: UInt8 = type == "C" ? 0x13 : type == "emailAddress" || type == "DC" ? 0x16 : 0x0C
+      let tag: UInt8 =
+        switch type {
+        case "C": 0x13  // PrintableString
+        case "emailAddress", "DC": 0x16  // IA5String
+        default: 0x0C  // UTF8String
+        }
       let pair = DER.sequence(DER.identifier(identifier), DER.value(tag, Array(value.utf8)))
       content += DER.value(DER.set, pair)
     }
@@ -49,12 +53,13 @@ package struct DistinguishedName: Hashable, Sendable {
     }
   }
 
-  /// The fault of a name as `-subj` takes it.
+  /// A syntax error in the argument of `-subj`.
   package enum Problem: Error, Hashable, Sendable {
     case notInSlashes
   }
 
-  /// Reads `/C=DE/O=Shop/CN=shop.example`, with the types that are passed over because nobody knows them.
+  /// Parses `/C=DE/O=Shop/CN=shop.example`. Unknown attribute types are skipped and returned
+  /// separately.
   package static func parse(
     _ text: String
   ) throws(Problem) -> (name: DistinguishedName, unknown: [String]) {
@@ -77,12 +82,12 @@ package struct DistinguishedName: Hashable, Sendable {
     var unknown: [String] = []
     for piece in pieces + [current] where !piece.isEmpty {
       guard let sign = piece.firstIndex(of: "=") else { throw .notInSlashes }
-      let given = String(piece[..<sign])
-      let type = longNames[given] ?? given
+      let typeName = String(piece[..<sign])
+      let type = longNames[typeName] ?? typeName
       if types.contains(where: { $0.0 == type }) {
         parts.append((type, String(piece[piece.index(after: sign)...])))
       } else {
-        unknown.append(given)
+        unknown.append(typeName)
       }
     }
     return (DistinguishedName(parts), unknown)

@@ -1,10 +1,10 @@
-/// A certificate, those above it, and its key, as a server loads them.
+/// A certificate chain and its private key, loaded from PEM.
 package struct KeyPair: Hashable, Sendable {
-  /// The server's own first.
+  /// The chain, starting with the leaf certificate.
   package let certificates: [Certificate]
   package let key: PrivateKey
 
-  /// Why two texts are no pair, as Go's `tls.X509KeyPair` says it.
+  /// An error from loading a pair, with the message of Go's `tls.X509KeyPair`.
   package struct Problem: Error, Hashable, Sendable {
     package let text: String
 
@@ -13,8 +13,8 @@ package struct KeyPair: Hashable, Sendable {
 
   package init(certificate: String, key: String) throws(Problem) {
     let blocks = PEM.blocks(in: certificate)
-    let own = blocks.filter { $0.label == "CERTIFICATE" }
-    if own.isEmpty {
+    let certificateBlocks = blocks.filter { $0.label == "CERTIFICATE" }
+    if certificateBlocks.isEmpty {
       let skipped = blocks.map(\.label)
       guard let first = skipped.first else {
         throw Problem(text: "tls: failed to find any PEM data in certificate input")
@@ -43,19 +43,19 @@ package struct KeyPair: Hashable, Sendable {
           "tls: failed to find PEM block with type ending in \"PRIVATE KEY\" in key input after skipping PEM blocks of the following types: [\(skipped.joined(separator: " "))]"
       )
     }
-    guard let first = Certificate(own[0].bytes) else {
+    guard let first = Certificate(certificateBlocks[0].bytes) else {
       throw Problem(text: "x509: malformed certificate")
     }
-    guard let secret = PrivateKey(block) else {
+    guard let privateKey = PrivateKey(block) else {
       throw Problem(text: "tls: failed to parse private key")
     }
-    switch secret.match(first.key) {
+    switch privateKey.match(first.key) {
     case .same: break
     case .different: throw .mismatch
     case .differentKind:
       throw Problem(text: "tls: private key type does not match public key type")
     }
-    certificates = [first] + own.dropFirst().compactMap { Certificate($0.bytes) }
-    self.key = secret
+    certificates = [first] + certificateBlocks.dropFirst().compactMap { Certificate($0.bytes) }
+    self.key = privateKey
   }
 }

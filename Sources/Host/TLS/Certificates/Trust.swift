@@ -1,9 +1,9 @@
 import struct Wire.IPv4Address
 
-/// Why a certificate is not trusted, with OpenSSL's number and words.
+/// A certificate verification error, with OpenSSL's error code and message.
 package struct TrustProblem: Hashable, Sendable {
   package let code: Int
-  /// How many certificates up the chain it was found.
+  /// The position in the chain of the certificate that failed. The leaf is 0.
   package let depth: Int
   package let certificate: Certificate
 
@@ -24,7 +24,7 @@ package struct TrustProblem: Hashable, Sendable {
     }
   }
 
-  /// The alert with which a client leaves.
+  /// The TLS alert that a client sends for this error (see `SecureAlert.name`).
   package var alert: UInt8 {
     switch code {
     case 7: 51
@@ -34,10 +34,11 @@ package struct TrustProblem: Hashable, Sendable {
   }
 }
 
-/// The certificates that one trusts from the start, and what follows from them.
+/// A trust store, which verifies certificate chains against its trust anchors.
 package struct Trust: Sendable {
   package let anchors: [Certificate]
-  /// True where any trusted certificate ends the search (curl), false where only one that signed itself does (openssl).
+  /// True if any anchor can end a chain, as in curl. If false, only a self-signed one can, as in
+  /// openssl.
   package let acceptsAnyAnchor: Bool
 
   package init(_ anchors: [Certificate], acceptsAnyAnchor: Bool = false) {
@@ -45,7 +46,8 @@ package struct Trust: Sendable {
     self.acceptsAnyAnchor = acceptsAnyAnchor
   }
 
-  /// The way from a server's certificate up to one that is trusted, and what is wrong with it.
+  /// Builds the path from the leaf certificate to a trust anchor, and returns it with the first
+  /// error. `now` is in Unix seconds. `TrustProblem.text(of:)` explains the error codes.
   package func check(
     _ chain: [Certificate], at now: Int64
   ) -> (path: [Certificate], problem: TrustProblem?) {
@@ -56,8 +58,9 @@ package struct Trust: Sendable {
     }
     while !(anchors.contains(current) && (acceptsAnyAnchor || current.isSelfIssued)) {
       if current.isSelfIssued { return (path, problem(path.count > 1 ? 19 : 18)) }
-      let others = anchors + chain
-      guard path.count < 16, let issuer = others.first(where: { $0.mayHaveIssued(current) }) else {
+      let candidates = anchors + chain
+      guard path.count < 16, let issuer = candidates.first(where: { $0.mayHaveIssued(current) })
+      else {
         return (path, problem(anchors.contains(current) ? 2 : 20))
       }
       path.append(issuer)
@@ -65,7 +68,7 @@ package struct Trust: Sendable {
       if !current.isSigned(by: issuer) { return (path.dropLast(), problem(7)) }
       current = issuer
     }
-    // Dates are looked at from the top.
+    // Validity periods are checked from the root down.
     for (depth, certificate) in path.enumerated().reversed() {
       if now < certificate.notBefore || now > certificate.notAfter {
         let code = now < certificate.notBefore ? 9 : 10
@@ -86,17 +89,17 @@ extension Certificate {
       .map { Array($0.content) }
   }
 
-  /// True where it names itself as the one who signed it.
+  /// True if the certificate names itself as its issuer.
   var isSelfIssued: Bool { mayHaveIssued(self) }
 
   fileprivate func mayHaveIssued(_ other: Certificate) -> Bool {
     guard subject == other.issuer else { return false }
-    let own = value(of: CertificateExtension.subjectKey).map { Array($0.content) }
-    guard let own, let wanted = other.authorityKey else { return true }
-    return own == wanted
+    let subjectKeyID = value(of: CertificateExtension.subjectKey).map { Array($0.content) }
+    guard let subjectKeyID, let authorityKeyID = other.authorityKey else { return true }
+    return subjectKeyID == authorityKeyID
   }
 
-  /// True where it may sign others: those of the first version do not say, and may.
+  /// True for a CA certificate. A version 1 certificate has no basic constraints and counts as one.
   fileprivate var isAuthority: Bool {
     guard version > 1 else { return true }
     return value(of: CertificateExtension.constraints)?.parts.first?.content.first == 0xFF
@@ -108,9 +111,9 @@ extension Certificate {
 
   // MARK: Hosts
 
-  /// How a host's name fits.
+  /// Which of a certificate's names matches a host.
   package enum HostMatch: Hashable, Sendable {
-    /// By one of its other names, as that is written.
+    /// The matching subject alternative name, which may be a wildcard.
     case alternative(String)
     case commonName(String)
     case none
@@ -124,19 +127,19 @@ extension Certificate {
       switch name {
       case .dns(let pattern):
         hasNames = true
-        if address == nil, Self.fits(pattern, host) { return .alternative(pattern) }
+        if address == nil, Self.matches(pattern, host) { return .alternative(pattern) }
       case .address(let bytes):
         hasNames = true
         if bytes == address { return .alternative(host) }
       default: continue
       }
     }
-    guard !hasNames, let name = subject.commonName, Self.fits(name, host) else { return .none }
+    guard !hasNames, let name = subject.commonName, Self.matches(name, host) else { return .none }
     return .commonName(name)
   }
 
-  /// Compares a name with a host's; a star stands for the first label (RFC 6125).
-  private static func fits(_ pattern: String, _ host: String) -> Bool {
+  /// Matches a host against a certificate name, in which `*` matches the first label (RFC 6125).
+  private static func matches(_ pattern: String, _ host: String) -> Bool {
     let pattern = pattern.lowercased()
     let host = host.lowercased()
     if pattern == host { return true }

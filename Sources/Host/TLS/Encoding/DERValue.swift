@@ -1,30 +1,30 @@
-/// A value of ASN.1 in its distinguished encoding (X.690): a tag, a length, the content.
+/// An ASN.1 value in DER encoding (X.690): a tag, a length and the content.
 package struct DERValue: Hashable, Sendable {
   package let tag: UInt8
   package let content: ArraySlice<UInt8>
-  /// The whole of it, tag and length too.
+  /// The complete encoding, including the tag and length.
   package let bytes: ArraySlice<UInt8>
 
-  /// Reads the value that some bytes begin with.
+  /// Parses the value at the start of `input`.
   package init?(_ input: ArraySlice<UInt8>) {
     guard input.count >= 2, let tag = input.first, tag & 0x1F != 0x1F else { return nil }
-    var place = input.startIndex + 2
+    var offset = input.startIndex + 2
     var length = Int(input[input.startIndex + 1])
     if length >= 0x80 {
       let digits = length - 0x80
-      guard (1...4).contains(digits), digits <= input.endIndex - place else { return nil }
-      length = input[place..<place + digits].reduce(0) { $0 << 8 | Int($1) }
-      place += digits
+      guard (1...4).contains(digits), digits <= input.endIndex - offset else { return nil }
+      length = input[offset..<offset + digits].reduce(0) { $0 << 8 | Int($1) }
+      offset += digits
     }
-    guard length <= input.endIndex - place else { return nil }
+    guard length <= input.endIndex - offset else { return nil }
     self.tag = tag
-    content = input[place..<place + length]
-    bytes = input[input.startIndex..<place + length]
+    content = input[offset..<offset + length]
+    bytes = input[input.startIndex..<offset + length]
   }
 
   package init?(_ input: [UInt8]) { self.init(input[...]) }
 
-  /// The values that stand in a row; nil where the bytes are no such row.
+  /// Parses consecutive values. Returns nil if any of them is malformed.
   static func row(_ input: ArraySlice<UInt8>) -> [DERValue]? {
     var values: [DERValue] = []
     var rest: ArraySlice<UInt8> = input
@@ -39,7 +39,7 @@ package struct DERValue: Hashable, Sendable {
   /// The values in a sequence, a set or a tagged value.
   var parts: [DERValue] { Self.row(content) ?? [] }
 
-  /// A whole number without its sign's byte.
+  /// The bytes of a nonnegative integer, without leading zeros.
   var magnitude: [UInt8] { Array(content.drop { $0 == 0 }) }
 
   /// The content of a bit string without the count of unused bits.
@@ -65,7 +65,7 @@ package struct DERValue: Hashable, Sendable {
   }
 }
 
-/// Writes values of ASN.1.
+/// Encodes ASN.1 values in DER. The constants are tags.
 enum DER {
   static let sequence: UInt8 = 0x30
   static let set: UInt8 = 0x31
@@ -89,7 +89,7 @@ enum DER {
     value(sequence, parts.flatMap { $0 })
   }
 
-  /// A whole number that is not negative, from its bytes.
+  /// Encodes a nonnegative integer from its big-endian bytes.
   static func integer(_ magnitude: [UInt8]) -> [UInt8] {
     let bytes = Array(magnitude.drop { $0 == 0 })
     guard let first = bytes.first else { return [integer, 1, 0] }

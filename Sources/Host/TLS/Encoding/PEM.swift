@@ -1,8 +1,8 @@
 import Tree
 
-/// Bytes in Base64 between two lines that name them (RFC 7468).
+/// A PEM block: Base64 data between labeled BEGIN and END lines (RFC 7468).
 package struct PEM: Hashable, Sendable {
-  /// `CERTIFICATE`, `PRIVATE KEY`.
+  /// The block's type, such as `CERTIFICATE` or `PRIVATE KEY`.
   package let label: String
   package let bytes: [UInt8]
 
@@ -11,9 +11,9 @@ package struct PEM: Hashable, Sendable {
     self.bytes = bytes
   }
 
-  /// The blocks of a text, in order; what stands between them is passed over.
+  /// Parses all blocks, in order, and ignores any text between them.
   package static func blocks(in text: String) -> [PEM] {
-    // By bytes: a server reads its certificates again and again.
+    // Scan bytes for speed, because a server parses its certificates repeatedly.
     var blocks: [PEM] = []
     var label: String? = nil
     var body: [UInt8] = []
@@ -40,7 +40,7 @@ package struct PEM: Hashable, Sendable {
     return rest.firstRange(of: "-----").map { String(rest[..<$0.lowerBound]) }
   }
 
-  /// With its last line's end.
+  /// The PEM text, ending in a newline.
   package var text: String {
     var rest: Substring = Base64.encoded(bytes)[...]
     var lines: [Substring] = []

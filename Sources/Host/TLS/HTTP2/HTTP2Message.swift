@@ -1,7 +1,7 @@
-/// A request or an answer in HTTP/2 (RFC 9113), as the first one of a connection: heads are written out in full, without
-/// the tables that make later ones short.
+/// An HTTP/2 request or response (RFC 9113). It is always encoded as the first message of a
+/// connection, on stream 1, with literal headers and no HPACK tables.
 package struct HTTP2Message: Hashable, Sendable {
-  /// Names in small letters; those of the first line (`:method`, `:status`) come first.
+  /// The headers, with lowercase names. Pseudo-headers such as `:method` and `:status` come first.
   package var fields: [Field]
   package var body: [UInt8]
 
@@ -18,11 +18,13 @@ package struct HTTP2Message: Hashable, Sendable {
   package subscript(name: String) -> String? { fields.first { $0.name == name }?.value }
 
   private static let preface = Array("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".utf8)
+  // Frame types.
   private static let data: UInt8 = 0
   private static let head: UInt8 = 1
   private static let settings: UInt8 = 4
-  private static let isLast: UInt8 = 1
-  private static let isWholeHead: UInt8 = 4
+  // Frame flags.
+  private static let endStream: UInt8 = 1
+  private static let endHeaders: UInt8 = 4
 
   private static func frame(_ kind: UInt8, _ flags: UInt8, _ content: [UInt8]) -> [UInt8] {
     let size: [UInt8] = Array(content.sized(3).prefix(3))
@@ -31,24 +33,25 @@ package struct HTTP2Message: Hashable, Sendable {
     return size + start + content
   }
 
-  /// The frames, after what a connection begins with.
+  /// The wire encoding, including the connection preface.
   package var bytes: [UInt8] {
     let isRequest = self[":method"] != nil
     let head: [UInt8] = fields.flatMap { field -> [UInt8] in
       [0] + Self.text(field.name) + Self.text(field.value)
     }
     var bytes = (isRequest ? Self.preface : []) + Self.frame(Self.settings, 0, [])
-    bytes += Self.frame(Self.head, Self.isWholeHead | (body.isEmpty ? Self.isLast : 0), head)
+    bytes += Self.frame(Self.head, Self.endHeaders | (body.isEmpty ? Self.endStream : 0), head)
     var rest = body[...]
     while !rest.isEmpty {
       let piece = Array(rest.prefix(SecureRecord.largest))
       rest = rest.dropFirst(piece.count)
-      bytes += Self.frame(Self.data, rest.isEmpty ? Self.isLast : 0, piece)
+      bytes += Self.frame(Self.data, rest.isEmpty ? Self.endStream : 0, piece)
     }
     return bytes
   }
 
-  /// A text behind its length, which takes seven bits and more where it needs them (RFC 7541, section 5).
+  /// Encodes a length-prefixed string. The length has a 7-bit prefix and continuation bytes (RFC
+  /// 7541, section 5).
   private static func text(_ text: String) -> [UInt8] {
     let bytes = Array(text.utf8)
     guard bytes.count >= 127 else { return [UInt8(bytes.count)] + bytes }
@@ -74,7 +77,7 @@ package struct HTTP2Message: Hashable, Sendable {
     return reader.bytes(count).map { String(decoding: $0, as: UTF8.self) }
   }
 
-  /// Reads the first message of a connection; nil while it is not whole.
+  /// Parses the first message of a connection; nil while it is incomplete.
   package init?(_ bytes: [UInt8]) {
     let start = bytes.starts(with: Self.preface) ? Self.preface.count : 0
     var reader = ByteReader(bytes[start...])
@@ -91,7 +94,7 @@ package struct HTTP2Message: Hashable, Sendable {
       } else if kind == Int(Self.data) {
         body += content
       }
-      if kind != Int(Self.settings), flags & Int(Self.isLast) != 0 { return }
+      if kind != Int(Self.settings), flags & Int(Self.endStream) != 0 { return }
     }
     return nil
   }

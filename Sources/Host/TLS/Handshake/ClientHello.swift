@@ -4,7 +4,7 @@ package enum SecureVersion: UInt16, Hashable, Sendable, Comparable {
   case tls13 = 0x0304
 
   package var name: String { self == .tls13 ? "TLSv1.3" : "TLSv1.2" }
-  /// The cipher that both sides agree upon here.
+  /// The cipher suite that simulated handshakes always negotiate for this version.
   package var cipher: String {
     self == .tls13 ? "TLS_AES_256_GCM_SHA384" : "ECDHE-RSA-AES256-GCM-SHA384"
   }
@@ -14,20 +14,22 @@ package enum SecureVersion: UInt16, Hashable, Sendable, Comparable {
   }
 }
 
-/// A client's first message (RFC 8446, section 4.1.2). It is not encrypted: everybody on the way reads the name of the host.
+/// A client's first message (RFC 8446, section 4.1.2). It is not encrypted, so a packet capture
+/// shows the host name.
 package struct ClientHello: Hashable, Sendable {
-  /// The host's name (SNI); empty where the client asked for an address.
+  /// The host name (SNI); empty if the client connects to an IP address.
   package let serverName: String
-  /// The protocols that it would speak inside, best first: `h2`, `http/1.1`.
+  /// The application protocols offered (ALPN), in order of preference, such as `h2` and `http/1.1`.
   package let protocols: [String]
   package let version: SecureVersion
   let random: [UInt8]
   let session: [UInt8]
-  private let share: [UInt8]
-  /// True when a slightly shorter message is padded to 512 bytes, because some old middleboxes fail on it.
+  private let keyShare: [UInt8]
+  /// True when a slightly shorter message is padded to 512 bytes, because some old middleboxes fail
+  /// on it.
   private let isPadded: Bool
 
-  /// An address is no name of a host, and is not sent.
+  /// SNI carries only host names, so an IP address is omitted (RFC 6066).
   package init(
     to host: String, protocols: [String], version: SecureVersion = .tls13, isPadded: Bool = true,
     seed: UInt64
@@ -40,7 +42,7 @@ package struct ClientHello: Hashable, Sendable {
     var stream = ByteStream(seed)
     random = stream.bytes(32)
     session = version == .tls13 ? stream.bytes(32) : []
-    share = stream.bytes(32)
+    keyShare = stream.bytes(32)
   }
 
   // MARK: On the wire
@@ -48,7 +50,7 @@ package struct ClientHello: Hashable, Sendable {
   /// The record, as OpenSSL 3.0 writes it.
   package var record: [UInt8] {
     var body: [UInt8] = [3, 3] + random + session.sized(1)
-    body += (version == .tls13 ? Self.newSuites + Self.suites : Self.suites).sized(2) + [1, 0]
+    body += (version == .tls13 ? Self.tls13Suites + Self.suites : Self.suites).sized(2) + [1, 0]
     var extensions = self.extensions
     let length = 4 + body.count + 2 + extensions.count
     if isPadded, (256..<512).contains(length) {
@@ -59,7 +61,7 @@ package struct ClientHello: Hashable, Sendable {
     return SecureRecord.bytes(SecureRecord.handshake, [1] + body.sized(3), version: 1)
   }
 
-  private static let newSuites: [UInt8] = [0x13, 2, 0x13, 3, 0x13, 1]
+  private static let tls13Suites: [UInt8] = [0x13, 2, 0x13, 3, 0x13, 1]
   private static let suites: [UInt8] = [
     0xC0, 0x2C, 0xC0, 0x30, 0, 0x9F, 0xCC, 0xA9, 0xCC, 0xA8, 0xCC, 0xAA, 0xC0, 0x2B, 0xC0, 0x2F, 0,
     0x9E, 0xC0, 0x24, 0xC0, 0x28, 0, 0x6B, 0xC0, 0x23, 0xC0, 0x27, 0, 0x67, 0xC0, 0x0A, 0xC0, 0x14,
@@ -74,12 +76,15 @@ package struct ClientHello: Hashable, Sendable {
     1, 3, 2, 4, 2, 5, 2, 6, 2,
   ]
 
+  /// The extensions in OpenSSL's order. Each starts with its two-byte type, such as 0 (server
+  /// name), 10 (supported groups), 13 (signature algorithms), 16 (ALPN), 43 (supported versions) or
+  /// 51 (key share).
   private var extensions: [UInt8] {
     var bytes: [UInt8] = []
     if !serverName.isEmpty {
       bytes += [0, 0] + ([0] + Array(serverName.utf8).sized(2)).sized(2).sized(2)
     }
-    // The last ones came with 1.3.
+    // The last five groups, the finite-field ones, are offered only with TLS 1.3.
     let groups = version == .tls13 ? Self.groups : Array(Self.groups.prefix(10))
     bytes += [0, 11, 0, 4, 3, 0, 1, 2] + [0, 10] + groups.sized(2).sized(2)
     if !protocols.isEmpty {
@@ -90,12 +95,13 @@ package struct ClientHello: Hashable, Sendable {
     bytes += [0, 13] + Self.signatures.sized(2).sized(2)
     if version == .tls13 {
       bytes += [0, 43, 0, 9, 8, 3, 4, 3, 3, 3, 2, 3, 1, 0, 45, 0, 2, 1, 1]
-      bytes += [0, 51] + ([0, 0x1D] + share.sized(2)).sized(2).sized(2)
+      bytes += [0, 51] + ([0, 0x1D] + keyShare.sized(2)).sized(2).sized(2)
     }
     return bytes
   }
 
-  /// Reads the message of the first record.
+  /// Parses a ClientHello from the first record. Only SNI, ALPN and the version are read from its
+  /// extensions.
   package init?(_ bytes: [UInt8]) {
     guard let record = SecureRecord.read(bytes)?.records.first,
       record.kind == SecureRecord.handshake
@@ -108,13 +114,13 @@ package struct ClientHello: Hashable, Sendable {
     else { return nil }
     self.random = random
     self.session = session
-    share = []
+    keyShare = []
     isPadded = false
     var name: String = ""
     var protocols: [String] = []
     var version: SecureVersion = .tls12
-    var rows = ByteReader(reader.sized(2) ?? [])
-    while let kind = rows.number(2), let content = rows.sized(2) {
+    var extensions = ByteReader(reader.sized(2) ?? [])
+    while let kind = extensions.number(2), let content = extensions.sized(2) {
       switch kind {
       case 0: name = String(decoding: content.dropFirst(5), as: UTF8.self)
       case 16:

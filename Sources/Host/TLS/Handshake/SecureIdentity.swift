@@ -1,6 +1,6 @@
-/// A server's certificates, and the protocols and versions that it speaks.
+/// A server's TLS configuration: its certificates, application protocols and versions.
 package struct SecureIdentity: Hashable, Sendable {
-  /// In their encoded form, its own first.
+  /// The DER-encoded chain, starting with the leaf certificate.
   package let certificates: [[UInt8]]
   package let protocols: [String]
   package let versions: [SecureVersion]
@@ -15,16 +15,16 @@ package struct SecureIdentity: Hashable, Sendable {
   }
 }
 
-/// A server's answer to a client that begins to encrypt.
+/// How a server responds to a ClientHello.
 package enum TLSHandshakeReply: Hashable, Sendable {
-  /// The port does not use TLS: the bytes are a request like any other.
+  /// The port does not use TLS, so the server treats the bytes as an ordinary request.
   case open
   case identity(SecureIdentity)
   /// The server refuses this client with an alert.
   case alert(UInt8)
 }
 
-/// Alerts by number (RFC 8446, section 6), in OpenSSL's and curl's words.
+/// TLS alert numbers (RFC 8446, section 6), with OpenSSL's and curl's messages.
 package enum SecureAlert {
   package static let unexpectedMessage: UInt8 = 10
   package static let handshakeFailure: UInt8 = 40
@@ -54,14 +54,18 @@ package enum SecureAlert {
   package static func error(_ number: UInt8) -> String {
     let code = String(1000 + Int(number), radix: 16, uppercase: true)
     let family =
-      [40, 42, 45].contains(number) ? "sslv3 alert" : number == 112 ? "tlsv1" : "tlsv1 alert"
+      switch number {
+      case 40, 42, 45: "sslv3 alert"
+      case 112: "tlsv1"
+      default: "tlsv1 alert"
+      }
     return "error:0A000\(code):SSL routines::\(family) \(name(number))"
   }
 }
 
 extension SecureIdentity {
-  /// The server's side of the handshake up to the moment that it waits for the client; an alert alone where they have no
-  /// version in common.
+  /// Builds the server's first flight of handshake messages, and its session. If there is no common
+  /// version, returns an alert and no session.
   package func answer(
     _ hello: ClientHello, seed: UInt64
   ) -> (bytes: [UInt8], session: SecureSession?) {
@@ -73,40 +77,45 @@ extension SecureIdentity {
     let application = protocols.first { hello.protocols.contains($0) } ?? ""
     var session = SecureSession(
       hello, random: random, version: version, application: application, isServer: true)
-    var choice: [UInt8] = []
+    var alpnExtension: [UInt8] = []
     if !application.isEmpty {
-      choice = [0, 16] + Array(application.utf8).sized(1).sized(2).sized(2)
+      alpnExtension = [0, 16] + Array(application.utf8).sized(1).sized(2).sized(2)
     }
-    let known: [UInt8] = hello.serverName.isEmpty ? [] : [0, 0, 0, 0]
+    let sniAcknowledgment: [UInt8] = hello.serverName.isEmpty ? [] : [0, 0, 0, 0]
     if version == .tls13 {
       let extensions: [UInt8] =
         [0, 43, 0, 2, 3, 4, 0, 51] + ([0, 0x1D] + stream.bytes(32).sized(2)).sized(2)
-      let greeting = Self.greeting(random, hello.session, [0x13, 2], extensions)
+      let serverHello = Self.serverHello(random, hello.session, [0x13, 2], extensions)
       let chain: [UInt8] = certificates.flatMap { $0.sized(3) + [0, 0] }
-      let proof: [UInt8] = [8, 4] + stream.bytes(256).sized(2)
+      let signature: [UInt8] = [8, 4] + stream.bytes(256).sized(2)
+      // EncryptedExtensions, Certificate, CertificateVerify and Finished.
       let messages: [[UInt8]] = [
-        [8] + (known + choice).sized(2).sized(3), [11] + ([0] + chain.sized(3)).sized(3),
-        [15] + proof.sized(3), [20] + stream.bytes(48).sized(3),
+        [8] + (sniAcknowledgment + alpnExtension).sized(2).sized(3),
+        [11] + ([0] + chain.sized(3)).sized(3),
+        [15] + signature.sized(3), [20] + stream.bytes(48).sized(3),
       ]
       let sealed = messages.flatMap { session.seal($0, as: SecureRecord.handshake) }
       return (
-        SecureRecord.bytes(SecureRecord.handshake, greeting)
+        SecureRecord.bytes(SecureRecord.handshake, serverHello)
           + SecureRecord.bytes(SecureRecord.changeCipher, [1]) + sealed, session
       )
     }
     let extensions: [UInt8] =
-      [0xFF, 1, 0, 1, 0] + known + [0, 11, 0, 4, 3, 0, 1, 2] + choice + [0, 23, 0, 0]
+      [0xFF, 1, 0, 1, 0] + sniAcknowledgment + [0, 11, 0, 4, 3, 0, 1, 2] + alpnExtension + [
+        0, 23, 0, 0,
+      ]
     let chain: [UInt8] = certificates.flatMap { $0.sized(3) }
-    let share: [UInt8] = [3, 0, 0x1D] + stream.bytes(32).sized(1)
-    let proof: [UInt8] = [8, 4] + stream.bytes(256).sized(2)
+    let keyShare: [UInt8] = [3, 0, 0x1D] + stream.bytes(32).sized(1)
+    let signature: [UInt8] = [8, 4] + stream.bytes(256).sized(2)
+    // ServerHello, Certificate, ServerKeyExchange and ServerHelloDone.
     let messages: [[UInt8]] = [
-      Self.greeting(random, stream.bytes(32), [0xC0, 0x30], extensions),
-      [11] + chain.sized(3).sized(3), [12] + (share + proof).sized(3), [14, 0, 0, 0],
+      Self.serverHello(random, stream.bytes(32), [0xC0, 0x30], extensions),
+      [11] + chain.sized(3).sized(3), [12] + (keyShare + signature).sized(3), [14, 0, 0, 0],
     ]
     return (messages.flatMap { SecureRecord.bytes(SecureRecord.handshake, $0) }, session)
   }
 
-  private static func greeting(
+  private static func serverHello(
     _ random: [UInt8], _ session: [UInt8], _ suite: [UInt8], _ extensions: [UInt8]
   ) -> [UInt8] {
     [2] + ([3, 3] + random + session.sized(1) + suite + [0] + extensions.sized(2)).sized(3)

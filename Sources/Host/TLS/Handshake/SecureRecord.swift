@@ -1,50 +1,52 @@
-/// A record of TLS (RFC 8446, section 5): what stands on the wire.
+/// A TLS record (RFC 8446, section 5). The first four constants are content types.
 package struct SecureRecord: Hashable, Sendable {
   static let changeCipher: UInt8 = 20
   static let alert: UInt8 = 21
   static let handshake: UInt8 = 22
   static let data: UInt8 = 23
-  /// The most that one record carries.
+  /// The maximum plaintext length of a record, in bytes.
   static let largest = 16_384
 
   let kind: UInt8
   let content: [UInt8]
 
-  /// `version` is the legacy record version, which old middleboxes know.
+  /// Encodes a record. `version` is the minor number of the legacy record version, which exists for
+  /// old middleboxes.
   static func bytes(_ kind: UInt8, _ content: [UInt8], version: UInt8 = 3) -> [UInt8] {
     [kind, 3, version] + content.sized(2)
   }
 
-  /// The whole records that some bytes begin with, and how many bytes they take; nil where these are no TLS.
+  /// Parses the complete records at the start of `bytes`, and returns their total length. Returns
+  /// nil if the bytes are not TLS.
   static func read(_ bytes: [UInt8]) -> (records: [SecureRecord], length: Int)? {
     var records: [SecureRecord] = []
-    var place: Int = 0
-    while place < bytes.count {
-      guard (20...23).contains(bytes[place]), place + 1 >= bytes.count || bytes[place + 1] == 3
+    var offset: Int = 0
+    while offset < bytes.count {
+      guard (20...23).contains(bytes[offset]), offset + 1 >= bytes.count || bytes[offset + 1] == 3
       else { return nil }
-      guard place + 5 <= bytes.count else { break }
-      let end = place + 5 + Int(bytes[place + 3]) << 8 + Int(bytes[place + 4])
+      guard offset + 5 <= bytes.count else { break }
+      let end = offset + 5 + Int(bytes[offset + 3]) << 8 + Int(bytes[offset + 4])
       guard end <= bytes.count else { break }
-      records.append(SecureRecord(kind: bytes[place], content: Array(bytes[(place + 5)..<end])))
-      place = end
+      records.append(SecureRecord(kind: bytes[offset], content: Array(bytes[(offset + 5)..<end])))
+      offset = end
     }
-    return (records, place)
+    return (records, offset)
   }
 
-  /// True for the first bytes of an encrypted connection.
+  /// True if the bytes start a TLS handshake.
   package static func begins(_ bytes: [UInt8]) -> Bool {
     bytes.count >= 2 && bytes[0] == handshake && bytes[1] == 3
   }
 }
 
 extension [UInt8] {
-  /// The bytes behind their count, which takes so many bytes itself.
-  func sized(_ digits: Int) -> [UInt8] {
-    (0..<digits).map { UInt8(truncatingIfNeeded: count >> (8 * (digits - 1 - $0))) } + self
+  /// Prefixes the bytes with their length, as a big-endian integer of `width` bytes.
+  func sized(_ width: Int) -> [UInt8] {
+    (0..<width).map { UInt8(truncatingIfNeeded: count >> (8 * (width - 1 - $0))) } + self
   }
 }
 
-/// Reads numbers and counted bytes one after the other.
+/// A cursor that reads big-endian integers and length-prefixed byte strings.
 struct ByteReader {
   private var rest: ArraySlice<UInt8>
 
@@ -56,17 +58,17 @@ struct ByteReader {
     return Array(rest.prefix(count))
   }
 
-  mutating func number(_ digits: Int) -> Int? {
-    bytes(digits).map { $0.reduce(0) { $0 << 8 | Int($1) } }
+  mutating func number(_ width: Int) -> Int? {
+    bytes(width).map { $0.reduce(0) { $0 << 8 | Int($1) } }
   }
 
-  /// Bytes behind their count.
-  mutating func sized(_ digits: Int) -> [UInt8]? {
-    number(digits).flatMap { bytes($0) }
+  /// Reads a byte string whose length prefix has `width` bytes.
+  mutating func sized(_ width: Int) -> [UInt8]? {
+    number(width).flatMap { bytes($0) }
   }
 }
 
-/// Numbers that look like chance and follow from a seed (splitmix64): keys in the model need no more.
+/// Seeded pseudorandom bytes (SplitMix64), which are good enough for simulated keys.
 struct ByteStream {
   private var state: UInt64
 
@@ -84,12 +86,12 @@ struct ByteStream {
     bytes.reserveCapacity(count + 7)
     while bytes.count < count {
       let word = next()
-      for place: UInt64 in 0..<8 { bytes.append(UInt8(truncatingIfNeeded: word >> (8 * place))) }
+      for offset: UInt64 in 0..<8 { bytes.append(UInt8(truncatingIfNeeded: word >> (8 * offset))) }
     }
     return Array(bytes.prefix(count))
   }
 
-  /// A seed that follows from bytes (FNV-1a).
+  /// Derives a seed from bytes (FNV-1a).
   static func seed(_ bytes: [UInt8]) -> UInt64 {
     bytes.reduce(0xCBF2_9CE4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 }
   }

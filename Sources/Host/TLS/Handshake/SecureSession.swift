@@ -1,7 +1,8 @@
-/// One side of an encrypted connection, from the moment that both have the keys.
+/// One end of a TLS connection, after the hello messages have been exchanged.
 ///
-/// The keys follow from what both have said in the open, and the cipher is a row of numbers: nobody reads by looking what
-/// passes, and the lengths are the real ones.
+/// The key derives from the two public random values, and the cipher is an XOR with a pseudorandom
+/// stream. Captured records therefore look encrypted and have realistic lengths, but are not
+/// secure.
 package struct SecureSession: Hashable, Sendable {
   package let version: SecureVersion
   /// The application protocol (ALPN); empty if none was requested.
@@ -14,7 +15,7 @@ package struct SecureSession: Hashable, Sendable {
   private let isServer: Bool
   private var sent: UInt64 = 0
   private var received: UInt64 = 0
-  /// True once the client has said its last word of the handshake.
+  /// True once the peer's Finished message has been received by `receive`.
   private var isEstablished = false
 
   init(
@@ -28,7 +29,7 @@ package struct SecureSession: Hashable, Sendable {
     self.isServer = isServer
   }
 
-  /// The session of two who pass whole messages to each other, without bytes on a wire.
+  /// A placeholder session for connections that pass whole messages instead of packets.
   package static let ofMessages = SecureSession(
     ClientHello(to: "", protocols: [], seed: 0), random: [], version: .tls13, application: "",
     isServer: true)
@@ -42,39 +43,41 @@ package struct SecureSession: Hashable, Sendable {
     ByteStream(secret ^ (fromServer ? 0x5EA1 : 0xC11E) &+ number &* 0xD134_2543_DE82_EF95)
   }
 
-  /// Records of encrypted bytes.
+  /// Encrypts content into one or more records of a content type.
   mutating func seal(_ content: [UInt8], as kind: UInt8) -> [UInt8] {
     var bytes: [UInt8] = []
     var rest: ArraySlice<UInt8> = content[...]
     repeat {
       let piece = Array(rest.prefix(SecureRecord.largest))
       rest = rest.dropFirst(piece.count)
-      // Since 1.3 nobody sees of which kind a record is.
-      let open = version == .tls13 ? piece + [kind] : piece
+      // TLS 1.3 hides the real content type inside the ciphertext.
+      let plaintext = version == .tls13 ? piece + [kind] : piece
       var stream = stream(sent, fromServer: isServer)
       sent += 1
-      let mask = stream.bytes(open.count + 16)
-      var closed = zip(open, mask).map { $0 ^ $1 } + mask[open.count...]
+      let mask = stream.bytes(plaintext.count + 16)
+      var ciphertext = zip(plaintext, mask).map { $0 ^ $1 } + mask[plaintext.count...]
       if version == .tls12 {
-        closed = [UInt8](repeating: 0, count: 7) + [UInt8(sent & 0xFF)] + closed
+        ciphertext = [UInt8](repeating: 0, count: 7) + [UInt8(sent & 0xFF)] + ciphertext
       }
-      bytes += SecureRecord.bytes(version == .tls13 ? SecureRecord.data : kind, closed)
+      bytes += SecureRecord.bytes(version == .tls13 ? SecureRecord.data : kind, ciphertext)
     } while !rest.isEmpty
     return bytes
   }
 
+  /// Decrypts the next record. TLS 1.2 has an 8-byte nonce before the ciphertext, and both versions
+  /// have a 16-byte tag after it.
   mutating func open(_ record: SecureRecord) -> (kind: UInt8, content: [UInt8])? {
     let start = version == .tls12 ? 8 : 0
     guard record.content.count >= start + 16 else { return nil }
-    let closed = record.content[start..<(record.content.count - 16)]
+    let ciphertext = record.content[start..<(record.content.count - 16)]
     var stream = stream(received, fromServer: !isServer)
     received += 1
-    var open = zip(closed, stream.bytes(closed.count)).map { $0 ^ $1 }
-    if version == .tls12 { return (record.kind, open) }
-    return open.popLast().map { ($0, open) }
+    var plaintext = zip(ciphertext, stream.bytes(ciphertext.count)).map { $0 ^ $1 }
+    if version == .tls12 { return (record.kind, plaintext) }
+    return plaintext.popLast().map { ($0, plaintext) }
   }
 
-  /// Encrypts the bytes of a program.
+  /// Encrypts application data.
   package mutating func seal(_ content: [UInt8]) -> [UInt8] {
     seal(content, as: SecureRecord.data)
   }
@@ -84,20 +87,20 @@ package struct SecureSession: Hashable, Sendable {
 
   // MARK: Receiving
 
-  /// The meaning of some bytes of the other side.
+  /// The result of processing bytes from the peer.
   package struct Incoming: Hashable, Sendable {
     package var content: [UInt8] = []
-    /// The handshake's own answer, without the program's doing.
+    /// Handshake messages that must be sent back to the peer.
     package var reply: [UInt8] = []
-    /// Tickets with which a client may come back sooner.
+    /// The number of session tickets received.
     package var tickets = 0
-    /// The number of the alert with which the other side leaves.
+    /// The alert that the peer sent, if any.
     package var alert: UInt8?
-    /// How many bytes were whole records.
+    /// The number of bytes consumed.
     package var length = 0
   }
 
-  /// Takes the whole records of some bytes; nil where these are no TLS.
+  /// Processes the complete records at the start of `bytes`. Returns nil if the bytes are not TLS.
   package mutating func receive(_ bytes: [UInt8]) -> Incoming? {
     guard let (records, length) = SecureRecord.read(bytes) else { return nil }
     var incoming = Incoming()
@@ -109,12 +112,14 @@ package struct SecureSession: Hashable, Sendable {
           incoming.alert = record.content[1]
           return incoming
         }
+        // Skip ClientKeyExchange, whose content the simulation does not need.
         if isServer, record.kind == SecureRecord.handshake, record.content.first == 16 { continue }
       }
       guard let (kind, content) = open(record) else { return nil }
       switch kind {
       case SecureRecord.alert: incoming.alert = content.last
       case SecureRecord.data: incoming.content += content
+      // Handshake type 4 is NewSessionTicket, and 11 is Certificate.
       case SecureRecord.handshake where content.first == 4: incoming.tickets += 1
       case SecureRecord.handshake where content.first == 11 && isServer:
         clientCertificate = Certificate(Array(content.dropFirst(4)))
@@ -126,7 +131,8 @@ package struct SecureSession: Hashable, Sendable {
     return incoming
   }
 
-  /// The server's last message of the handshake, once the client has the keys too.
+  /// The server's reply to the client's Finished: its own Finished in TLS 1.2, or two session
+  /// tickets in TLS 1.3.
   private mutating func acknowledgement() -> [UInt8] {
     var stream = ByteStream(secret)
     guard version == .tls13 else {

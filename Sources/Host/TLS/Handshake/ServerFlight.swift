@@ -1,15 +1,15 @@
-/// A server's side of the handshake, as the client reads it.
+/// The server's first flight of handshake messages, as parsed by the client.
 package struct ServerFlight: Hashable, Sendable {
   package private(set) var session: SecureSession
   package private(set) var certificates: [Certificate] = []
-  /// The numbers of the messages in their order.
+  /// The handshake message types, in the order received.
   package private(set) var messages: [UInt8] = []
-  /// How many bytes it took.
+  /// The number of bytes consumed.
   package private(set) var length = 0
 
   package enum Reading: Hashable, Sendable {
     case incomplete
-    /// The other side speaks something else.
+    /// The peer does not speak TLS.
     case notSecure
     case alert(UInt8)
     case whole(ServerFlight)
@@ -32,6 +32,7 @@ package struct ServerFlight: Hashable, Sendable {
       }
       current.take(content)
       flight = current
+      // The flight ends with ServerHelloDone (14) in TLS 1.2, or Finished (20) in TLS 1.3.
       if let last = current.messages.last, last == 14 || last == 20 {
         current.length = length
         return .whole(current)
@@ -40,6 +41,7 @@ package struct ServerFlight: Hashable, Sendable {
     return .incomplete
   }
 
+  /// Parses the ServerHello.
   private init?(_ content: [UInt8], _ hello: ClientHello) {
     var message = ByteReader(content)
     guard message.number(1) == 2, let body = message.sized(3) else { return nil }
@@ -54,6 +56,7 @@ package struct ServerFlight: Hashable, Sendable {
     messages = [2]
   }
 
+  /// The protocol in the ALPN extension (type 16); empty if there is none.
   private static func application(_ extensions: [UInt8]) -> String {
     var rows = ByteReader(extensions)
     while let kind = rows.number(2), let content = rows.sized(2) {
@@ -62,6 +65,7 @@ package struct ServerFlight: Hashable, Sendable {
     return ""
   }
 
+  /// Parses handshake messages, of which EncryptedExtensions (8) and Certificate (11) matter.
   private mutating func take(_ content: [UInt8]) {
     var reader = ByteReader(content)
     while let kind = reader.number(1), let body = reader.sized(3) {
@@ -70,11 +74,11 @@ package struct ServerFlight: Hashable, Sendable {
       switch kind {
       case 8: session.choose(Self.application(inner.sized(2) ?? []))
       case 11:
-        let isNew = session.version == .tls13
-        if isNew { _ = inner.sized(1) }
+        let isTLS13 = session.version == .tls13
+        if isTLS13 { _ = inner.sized(1) }
         var list = ByteReader(inner.sized(3) ?? [])
         while let bytes = list.sized(3) {
-          if isNew { _ = list.sized(2) }
+          if isTLS13 { _ = list.sized(2) }
           if let certificate = Certificate(bytes) { certificates.append(certificate) }
         }
       default: continue
@@ -82,17 +86,20 @@ package struct ServerFlight: Hashable, Sendable {
     }
   }
 
-  /// The client's last words of the handshake, with which its keys hold.
+  /// Encodes the client's final flight: ClientKeyExchange (TLS 1.2 only), ChangeCipherSpec, an
+  /// optional client certificate, and Finished.
   package mutating func finish(presenting certificate: Certificate? = nil) -> [UInt8] {
     var change: [UInt8] = SecureRecord.bytes(SecureRecord.changeCipher, [1])
     if let certificate {
       change += session.seal([11] + certificate.encoded.sized(3), as: SecureRecord.handshake)
     }
     let length = session.version == .tls13 ? 48 : 12
-    let end = [20] + [UInt8](repeating: 0, count: length).sized(3)
-    if session.version == .tls13 { return change + session.seal(end, as: SecureRecord.handshake) }
-    let share = [16] + [UInt8](repeating: 7, count: 32).sized(1).sized(3)
-    return SecureRecord.bytes(SecureRecord.handshake, share) + change
-      + session.seal(end, as: SecureRecord.handshake)
+    let finished = [20] + [UInt8](repeating: 0, count: length).sized(3)
+    if session.version == .tls13 {
+      return change + session.seal(finished, as: SecureRecord.handshake)
+    }
+    let keyExchange = [16] + [UInt8](repeating: 7, count: 32).sized(1).sized(3)
+    return SecureRecord.bytes(SecureRecord.handshake, keyExchange) + change
+      + session.seal(finished, as: SecureRecord.handshake)
   }
 }

@@ -1,6 +1,7 @@
 import BigNumbers
 
-/// One prime for the keys of each length: 64 bits shorter than the key, so that another of 64 bits fills it up.
+/// A fixed prime for each RSA key length. It is 64 bits shorter than the key, so that multiplying
+/// it by a 64-bit prime gives the modulus.
 enum LargePrimes {
   private static let all: [(bits: Int, digits: String)] = [
     (

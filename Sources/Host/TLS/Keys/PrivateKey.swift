@@ -1,10 +1,11 @@
-/// A private key as a file holds it.
+/// A private key parsed from PEM.
 package enum PrivateKey: Hashable, Sendable {
   case rsa(RSAKey)
-  /// A key that the model can store but not compute with: its algorithm, and its public key if the file has it.
+  /// A non-RSA key, which can be stored but not used to sign. `open` is its public key, if the file
+  /// includes it.
   case other(algorithm: String, open: [UInt8]?)
 
-  /// Reads PKCS #8, PKCS #1 or the form of elliptic curves.
+  /// Parses a key in PKCS #8, PKCS #1 or SEC 1 (elliptic curve) format.
   package init?(_ block: PEM) {
     guard let value = DERValue(block.bytes) else { return nil }
     switch block.label {
@@ -27,7 +28,7 @@ package enum PrivateKey: Hashable, Sendable {
     }
   }
 
-  /// The first key of a text.
+  /// Parses the first private key in PEM text.
   package init?(pem text: String) {
     let blocks = PEM.blocks(in: text)
     guard let block = blocks.first(where: { $0.label.hasSuffix("PRIVATE KEY") }),
@@ -41,19 +42,21 @@ package enum PrivateKey: Hashable, Sendable {
     value.parts.first { $0.tag == 0xA1 }.flatMap { DERValue($0.content) }.map { Array($0.bits) }
   }
 
-  /// A pair of keys belongs together, or it does not.
+  /// The result of comparing a private key with a public key.
   package enum Match: Hashable, Sendable {
     case same, different, differentKind
   }
 
   package func match(_ key: PublicKey) -> Match {
     switch self {
-    case .rsa(let own):
+    case .rsa(let rsaKey):
       guard key.algorithm == PublicKey.rsa else { return .differentKind }
-      return PublicKey(own).bits == key.bits ? .same : .different
-    case .other(let algorithm, let open):
+      return PublicKey(rsaKey).bits == key.bits ? .same : .different
+    case .other(let algorithm, let publicBits):
       guard key.algorithm == algorithm else { return .differentKind }
-      return open.map { $0 == key.bits } ?? true ? .same : .different
+      // A key file without the public key cannot be compared, so it is assumed to match.
+      guard let publicBits else { return .same }
+      return publicBits == key.bits ? .same : .different
     }
   }
 }
@@ -61,7 +64,7 @@ package enum PrivateKey: Hashable, Sendable {
 extension RSAKey {
   package var open: PublicKey { PublicKey(self) }
 
-  /// As OpenSSL 3 writes it.
+  /// The key in PKCS #8 format, which OpenSSL 3 writes by default.
   package var pem: String {
     let algorithm = DER.sequence(DER.identifier(PublicKey.rsa), [5, 0])
     let content = DER.sequence(
@@ -69,6 +72,6 @@ extension RSAKey {
     return PEM("PRIVATE KEY", content).text
   }
 
-  /// As programs before it wrote it (`-traditional`).
+  /// The key in PKCS #1 format, which OpenSSL 3 writes with `-traditional`.
   package var traditionalPEM: String { PEM("RSA PRIVATE KEY", encoded).text }
 }

@@ -4,11 +4,11 @@ import Tree
 
 /// A public key, as certificates carry it.
 package struct PublicKey: Hashable, Sendable {
-  /// `SubjectPublicKeyInfo`, the whole of it.
+  /// The DER encoding of the `SubjectPublicKeyInfo`.
   package let encoded: [UInt8]
-  /// The object identifier of its kind.
+  /// The OID of the key's algorithm.
   let algorithm: String
-  /// The key itself, by whose hash it is identified.
+  /// The `subjectPublicKey` bit string.
   let bits: [UInt8]
 
   static let rsa = "1.2.840.113549.1.1.1"
@@ -31,7 +31,7 @@ package struct PublicKey: Hashable, Sendable {
       DER.sequence(DER.identifier(Self.rsa), [5, 0]), DER.bits(bits))
   }
 
-  /// Modulus and exponent; nil for a key of another kind.
+  /// The modulus and exponent; nil if this is not an RSA key.
   var rsaNumbers: (modulus: Natural, exponent: Natural)? {
     guard algorithm == Self.rsa, let parts = DERValue(bits)?.parts, parts.count == 2 else {
       return nil
@@ -41,24 +41,26 @@ package struct PublicKey: Hashable, Sendable {
 
   package var modulus: [UInt8] { rsaNumbers?.modulus.bytes ?? [] }
 
-  /// The length in bits that tools speak of.
+  /// The key size in bits, as OpenSSL reports it.
   package var length: Int {
     rsaNumbers?.modulus.bitCount ?? (bits.count - 1) * 4
   }
 
-  /// The SHA-1 hash by which extensions name it.
+  /// The key identifier in the subject and authority key identifier extensions.
   var identifier: [UInt8] { SHA1.bytes(of: bits) }
 
-  /// True for a signature that this key's other half made, and for all of algorithms that are not modelled.
+  /// Verifies a signature. Only RSA with SHA-256 is simulated; other algorithms are always
+  /// accepted.
   func accepts(_ signature: [UInt8], of text: [UInt8], algorithm: String) -> Bool {
     guard algorithm == SignatureAlgorithm.rsaSHA256 else { return true }
-    // OpenSSL too calculates with no longer ones.
+    // OpenSSL also rejects larger moduli and exponents.
     guard let (modulus, exponent) = rsaNumbers, modulus.bitCount <= 16_384, exponent.bitCount <= 64,
-      let space = Modulus(modulus)
+      let arithmetic = Modulus(modulus)
     else { return false }
     let length = (modulus.bitCount + 7) / 8
     guard signature.count <= length else { return false }
-    return space.power(Natural(signature), exponent).bytes(length) == RSAKey.padded(text, length)
+    return arithmetic.power(Natural(signature), exponent).bytes(length)
+      == RSAKey.padded(text, length)
   }
 
   package var pem: String { PEM("PUBLIC KEY", encoded).text }

@@ -2,7 +2,8 @@ import Wire
 
 /// The interfaces that a broadcast from one interface would reach if every link were up.
 struct LinkSegment {
-  /// The way to each interface that is not a bridge's port, nearest first. Each way ends with it.
+  /// The path to each interface that is not a bridge port, nearest first. That interface ends the
+  /// path.
   private(set) var paths: [[InterfaceID]] = []
 
   var endpoints: [InterfaceID] { paths.compactMap(\.last) }

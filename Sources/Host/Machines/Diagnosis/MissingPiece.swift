@@ -12,14 +12,15 @@ package enum MissingPiece: Hashable, Sendable {
   case noPrefix(InterfaceID)
   /// Two interfaces have a route to the same subnet, and the one that wins leads elsewhere.
   case competingRoutes(used: InterfaceID, other: InterfaceID)
-  /// A bridge takes all frames of its port, so the port's own address is unreachable.
+  /// A bridge receives all frames of its ports, so an address on a port is unreachable.
   case addressOnPort(InterfaceID)
   /// Nothing on the link behind the interface answers ARP for the address.
   case noNeighbor(IPv4Address, behind: InterfaceID)
   case noRoute(NamespaceID, to: IPv4Address, isReply: Bool)
   /// The default route leads to a gateway that has no route either.
   case onlyDefaultRoute(NamespaceID, to: IPv4Address, isReply: Bool)
-  /// The packet leaves the machine without SNAT, and the outside has no route to its source address.
+  /// The packet leaves the machine without SNAT, and the outside has no route to its source
+  /// address.
   case noNAT(NamespaceID, source: IPv4Address)
   case forwardingOff(NamespaceID)
   case firewall(NamespaceID, DropVerdict)

@@ -3,8 +3,8 @@ import Wire
 
 /// Finds out why a probe gets no reply, by sending it again in a copy of the network.
 ///
-/// The copy has empty neighbor caches, so every fault of a link shows as an ARP timeout. The
-/// interfaces on that link then tell what is wrong. Any other fault shows as a drop.
+/// The copy has empty neighbor caches, so every link fault causes an ARP timeout, and the
+/// interfaces on that link are then examined. Any other fault causes a drop with a specific reason.
 package struct PathDiagnosis {
   private let fabric: Fabric
   private let source: NamespaceID
@@ -73,14 +73,17 @@ package struct PathDiagnosis {
     }
   }
 
+  /// Explains a VXLAN packet that no device accepted: the matching device is down, a hand-made
+  /// device has other settings, or there is no device.
   private func tunnelFault(
     in here: NamespaceID, matching matches: (Device.VXLANTunnel) -> Bool,
     mismatch: (InterfaceID) -> MissingPiece
   ) -> MissingPiece {
     let tunnels: [InterfaceID] = fabric.tunnels(withSocketIn: here)
-    if let wanted = tunnels.first(where: { fabric[$0]?.tunnel.map(matches) == true && isDown($0) })
-    {
-      return .linkDown(wanted)
+    if let downTunnel = tunnels.first(where: {
+      fabric[$0]?.tunnel.map(matches) == true && isDown($0)
+    }) {
+      return .linkDown(downTunnel)
     }
     return tunnels.last { fabric[$0]?.isHandMade == true }.map(mismatch) ?? .noTunnel(here)
   }
@@ -111,7 +114,8 @@ package struct PathDiagnosis {
     return .noRoute(here, to: destination, isReply: isReply)
   }
 
-  /// The LAN's gateway knows no private address, so the fault is on the machine that sent the packet there.
+  /// Explains a packet that reached the LAN's gateway. The gateway has no routes to private
+  /// addresses, so the fault is on the machine that sent the packet there.
   private func faultBeforeGateway(to destination: IPv4Address, isReply: Bool) -> MissingPiece? {
     let responder: NamespaceID? = owner(of: target)?.namespace
     if isReply, fabric[source].ownName != nil, responder.flatMap({ fabric[$0].ownName }) == nil,
@@ -133,7 +137,8 @@ package struct PathDiagnosis {
     (try? fabric.lookup(destination, in: space).get())?.route.destination.length == 0
   }
 
-  /// A machine gets the route to its own namespace from the address of a link that is up.
+  /// Explains why a machine has no connected route to one of its own namespaces. That route needs
+  /// an address with a prefix on a link that is up.
   private func missingConnectedRoute(in machine: NamespaceID, to destination: IPv4Address)
     -> MissingPiece?
   {
@@ -151,6 +156,8 @@ package struct PathDiagnosis {
 
   // MARK: Links
 
+  /// For an ARP timeout, the address that was requested and the interface that the request left
+  /// from.
   private func unansweredLookup(_ drop: DropObservation) -> (
     address: IPv4Address, from: InterfaceID
   )? {
@@ -160,7 +167,8 @@ package struct PathDiagnosis {
     return (address, InterfaceID(drop.namespace, decision.route.device))
   }
 
-  /// Linux answers ARP for any of a namespace's addresses on any of its interfaces.
+  /// The path to the interface that would reply to ARP for an address. Linux replies for any of a
+  /// namespace's addresses on any of its interfaces.
   private func path(to address: IPv4Address, in segment: LinkSegment) -> [InterfaceID]? {
     segment.paths.first { path in
       path.last.map { fabric[$0.namespace].localDevice(address) != nil } == true
@@ -188,10 +196,10 @@ package struct PathDiagnosis {
     if fabric[start]?.port != nil { return .addressOnPort(start) }
     let segment = LinkSegment(from: start, in: fabric)
     guard path(to: address, in: segment) == nil else { return nil }
-    let rivals: [InterfaceID] = fabric[start.namespace].routes
+    let competitors: [InterfaceID] = fabric[start.namespace].routes
       .filter { $0.device != start.device && $0.gateway == nil && $0.destination.contains(address) }
       .map { InterfaceID(start.namespace, $0.device) }
-    if let other = rivals.first(where: {
+    if let other = competitors.first(where: {
       path(to: address, in: LinkSegment(from: $0, in: fabric)) != nil
     }) {
       return .competingRoutes(used: start, other: other)
@@ -205,7 +213,7 @@ package struct PathDiagnosis {
     let unnumbered: [InterfaceID] = segment.endpoints.filter {
       fabric[$0].map { $0.isHandMade && $0.addresses.isEmpty } == true
     }
-    // A gateway's address is usually the machine's, and any other a namespace's.
+    // A gateway address usually belongs on the machine, and any other address in a named namespace.
     let isGateway: Bool = fabric[start.namespace].routes.contains { $0.gateway == address }
     let likely: InterfaceID? = unnumbered.first {
       (fabric[$0.namespace].ownName == nil) == isGateway

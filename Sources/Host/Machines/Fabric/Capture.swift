@@ -1,7 +1,8 @@
 import Simulation
 import Wire
 
-/// Frames as a pcapng file: an interface is `HOST/INTERFACE`, the comment says what the hop is.
+/// Collects frames in a pcapng file. Interfaces are named `HOST/INTERFACE`, and each frame's
+/// comment describes its hop.
 package struct Capture: Sendable {
   private var file = Pcapng()
 
@@ -10,7 +11,7 @@ package struct Capture: Sendable {
   package var bytes: [UInt8] { file.bytes }
   package var count: Int { file.packetCount }
 
-  /// Loopback devices are left out, as in a capture of the network.
+  /// Adds a frame, unless it is on a loopback device.
   package mutating func add(_ frame: FrameObservation, comment: String? = nil) {
     guard !frame.place.hasSuffix("/lo") else { return }
     file.add(

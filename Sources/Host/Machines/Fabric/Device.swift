@@ -16,7 +16,7 @@ package struct Device: Sendable {
     package var isSecondary = false
     package var hasBroadcast = false
   }
-  /// A bridge's state for one port.
+  /// The state of a device that is a port of a bridge.
   package struct Port: Hashable, Sendable {
     package var bridge: DeviceIndex
     package var number: Int
@@ -41,9 +41,11 @@ package struct Device: Sendable {
     package var underlay: DeviceIndex
     package var port = VXLAN.linuxPort
     package var learning = false
-    /// The namespace that has its UDP socket, if the device has moved to another one.
+    /// The namespace that holds the tunnel's UDP socket, if the device has moved to another one.
     var socketHome: NamespaceID?
   }
+  /// The state of a TUN device: the process that holds it open, and the packets that it has not
+  /// read.
   package struct Tun: Sendable {
     package var process: ProcessID?
     var queue: [Packet] = []
@@ -86,7 +88,9 @@ package struct Device: Sendable {
   package var tun: Tun?
   package var settings = Settings()
   package var statistics = Statistics()
+  /// The number of users that have put the device into promiscuous mode.
   package var promiscuity = 0
+  /// The transmit queue length (`qlen`).
   package var noQueueLength = 1000
   /// A bridge's or a VXLAN device's forwarding database.
   package var forwarding = OrderedTable<MACAddress, ForwardingEntry>()
@@ -101,7 +105,8 @@ package struct Device: Sendable {
   /// True for a bridge that has no carrier because it has no ports.
   var isIdleBridge: Bool { bridge.map { $0.derivesCarrier && $0.ports.isEmpty } ?? false }
   package var isRunning: Bool { isUp && hasCarrier }
-  /// True when the device's frames begin with an Ethernet header and next hops must be resolved by ARP.
+  /// True when the device's frames begin with an Ethernet header and next hops must be resolved by
+  /// ARP.
   package var isEthernet: Bool { kind != .tun }
   package var link: Link { isEthernet ? .ethernet : .raw }
   package var primaryAddress: IPv4Address? { addresses.first?.cidr.address }

@@ -1,7 +1,7 @@
 import Simulation
 import Wire
 
-/// ARP (net/ipv4/arp.c) over the neighbour cache (net/core/neighbour.c).
+/// ARP input and its updates to the neighbor cache (net/ipv4/arp.c, net/core/neighbour.c).
 extension Fabric {
   mutating func arpInput(_ packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace
@@ -12,8 +12,8 @@ extension Fabric {
     guard !arp.targetIP.isLoopback, !arp.targetIP.isMulticast else { return }
     if arp.operation == ARP.request {
       // Duplicate address detection probes with the sender address 0.0.0.0 (RFC 5227).
-      let isOwn = self[here].localDevice(arp.targetIP) != nil
-      if isOwn {
+      let isLocalTarget = self[here].localDevice(arp.targetIP) != nil
+      if isLocalTarget {
         if arp.senderIP != .any { learnNeighbour(arp, interface, state: .stale, creates: true) }
         note(.sent(.arpReply(address: arp.targetIP)))
         return arpReply(to: arp, interface, device, lineage: packet.lineage)
@@ -24,12 +24,15 @@ extension Fabric {
       }
     }
     let isForUs = packet.bytes.mac(at: 0) == device.mac
-    let isAnswer = arp.operation == ARP.reply && isForUs
+    let isUnicastReply = arp.operation == ARP.reply && isForUs
     learnNeighbour(
-      arp, interface, state: isAnswer ? .reachable : .stale, creates: device.settings.arpAccept)
+      arp, interface, state: isUnicastReply ? .reachable : .stale,
+      creates: device.settings.arpAccept)
     trail = []
   }
 
+  /// True if proxy ARP applies: the device has it enabled, and the target is routed via another
+  /// device.
   func answersByProxy(_ arp: ARP.Packet, _ device: Device, _ here: NamespaceID) -> Bool {
     guard device.settings.proxyARP, self[here].isForwarding,
       case .success(let decision) = lookup(arp.targetIP, in: here)
@@ -52,21 +55,23 @@ extension Fabric {
   ) {
     for device in self[here].devices.indices {
       guard
-        let place = self[here].neighbours.position(
+        let position = self[here].neighbours.position(
           of: Neighbour.Key(device: device, address: address)),
-        self[here].neighbours[place].isUsable, self[here].neighbours[place].state != .permanent
+        self[here].neighbours[position].isUsable,
+        self[here].neighbours[position].state != .permanent
       else { continue }
-      self[here].neighbours[place].mac = mac
+      self[here].neighbours[position].mac = mac
     }
   }
 
-  /// Records an ARP packet's sender in the neighbour cache (arp_process, neigh_update).
+  /// Records an ARP packet's sender in the neighbor cache, and sends the packets that were waiting
+  /// for it (arp_process, neigh_update). A missing entry is added only if `creates` is true.
   mutating func learnNeighbour(
     _ arp: ARP.Packet, _ interface: InterfaceID, state: Neighbour.State, creates: Bool
   ) {
     let key = Neighbour.Key(device: interface.device, address: arp.senderIP)
     let here = interface.namespace
-    guard let place = self[here].neighbours.position(of: key) else {
+    guard let position = self[here].neighbours.position(of: key) else {
       guard creates else { return }
       var entry = Neighbour(
         arp.senderIP, device: interface.device, mac: arp.senderMAC, state: .stale)
@@ -75,15 +80,14 @@ extension Fabric {
       self[here].neighbours.set(key, entry)
       return
     }
-    var entry = self[here].neighbours[place]
+    var entry = self[here].neighbours[position]
     guard entry.state != .permanent, entry.state != .noarp else { return }
     settle(&entry)
     let isRecent = now.microseconds - entry.updated.microseconds < NeighbourTiming.lockTime
     if entry.isUsable, entry.mac != arp.senderMAC, isRecent { return }
-    // A request that says nothing new leaves a better state alone.
+    // A request with the known address must not downgrade a usable entry to STALE.
     if state == .stale, entry.mac == arp.senderMAC, entry.isUsable {
-      entry.confirmed = entry.state == .reachable ? entry.confirmed : entry.confirmed
-      self[here].neighbours[place] = entry
+      self[here].neighbours[position] = entry
       return
     }
     entry.mac = arp.senderMAC
@@ -94,7 +98,7 @@ extension Fabric {
     entry.generation &+= 1
     let waiting = entry.waiting
     entry.waiting = []
-    self[here].neighbours[place] = entry
+    self[here].neighbours[position] = entry
     for packet in waiting {
       trail = packet.decisions
       sendResolved(packet, interface, address: arp.senderIP)

@@ -3,7 +3,7 @@ import Wire
 
 /// The Linux bridge (net/bridge): learning, ageing, flooding, hairpin.
 extension Fabric {
-  /// A port takes a frame in (br_handle_frame).
+  /// Handles a frame that arrives on a bridge port (br_handle_frame).
   mutating func bridgeInput(_ packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace
     guard let port = self[interface]?.port, self[InterfaceID(here, port.bridge)]?.isUp == true
@@ -26,20 +26,21 @@ extension Fabric {
     _ mac: MACAddress, on port: DeviceIndex, bridge: DeviceIndex, _ here: NamespaceID
   ) {
     let now = now
-    guard let place = self[InterfaceID(here, bridge)]?.forwarding.position(of: mac) else {
+    guard let position = self[InterfaceID(here, bridge)]?.forwarding.position(of: mac) else {
       self[InterfaceID(here, bridge)]?.forwarding.set(
         mac,
         ForwardingEntry(mac: mac, target: .port(port), isPermanent: false, updated: now))
       return
     }
-    guard let entry = self[InterfaceID(here, bridge)]?.forwarding[place], !entry.isPermanent else {
+    guard let entry = self[InterfaceID(here, bridge)]?.forwarding[position], !entry.isPermanent
+    else {
       return
     }
-    self[InterfaceID(here, bridge)]?.forwarding[place].target = .port(port)
-    self[InterfaceID(here, bridge)]?.forwarding[place].updated = now
+    self[InterfaceID(here, bridge)]?.forwarding[position].target = .port(port)
+    self[InterfaceID(here, bridge)]?.forwarding[position].updated = now
   }
 
-  /// The live entry for an address: one that was not refreshed within the ageing time is gone.
+  /// The forwarding database (FDB) entry for a MAC address; nil if it is missing or has aged out.
   func forwardingEntry(
     _ mac: MACAddress, bridge: DeviceIndex, _ here: NamespaceID
   ) -> ForwardingEntry? {
@@ -50,16 +51,16 @@ extension Fabric {
     return now.microseconds - entry.updated.microseconds > limit ? nil : entry
   }
 
-  /// Where a frame on the bridge goes (br_handle_frame_finish).
+  /// Forwards a frame to one port, floods it, or passes it up to the host (br_handle_frame_finish).
   mutating func bridgeDecide(
     _ packet: Packet, from port: DeviceIndex, bridge: DeviceIndex, _ here: NamespaceID
   ) {
     let target = packet.bytes.mac(at: 0)
     if target.isMulticast {
-      let kept = trail
+      let savedTrail = trail
       note(.sent(.bridgeBroadcast))
       bridgeUp(packet, bridge, here)
-      trail = kept
+      trail = savedTrail
       return flood(packet, from: port, bridge: bridge, here)
     }
     if self[InterfaceID(here, bridge)]?.promiscuity ?? 0 > 0 { bridgePeek(packet, bridge, here) }
@@ -69,7 +70,7 @@ extension Fabric {
       if self[InterfaceID(here, bridge)]?.promiscuity ?? 0 == 0 {
         bridgeUp(packet, bridge, here)
       } else {
-        input(lifted(packet, bridge), InterfaceID(here, bridge))
+        input(withBridgeIngress(packet, bridge), InterfaceID(here, bridge))
       }
     case .port(let out):
       note(.forwarding(target, port: self[here].deviceName(out)))
@@ -78,43 +79,45 @@ extension Fabric {
     }
   }
 
-  private func lifted(_ packet: Packet, _ bridge: DeviceIndex) -> Packet {
+  /// The packet with the bridge device, instead of the port, as its ingress interface.
+  private func withBridgeIngress(_ packet: Packet, _ bridge: DeviceIndex) -> Packet {
     var packet = packet
     packet.ingress = bridge
     return packet
   }
 
-  /// The bridge device itself takes a frame in (br_pass_frame_up).
+  /// Passes a frame up to the host's stack through the bridge device (br_pass_frame_up).
   private mutating func bridgeUp(_ packet: Packet, _ bridge: DeviceIndex, _ here: NamespaceID) {
     let interface = InterfaceID(here, bridge)
     observe(packet, at: interface, .incoming)
     count(interface, received: packet.bytes.count)
-    input(lifted(packet, bridge), interface)
+    input(withBridgeIngress(packet, bridge), interface)
   }
 
   /// A promiscuous bridge shows its packet sockets frames that are addressed to others.
   private mutating func bridgePeek(_ packet: Packet, _ bridge: DeviceIndex, _ here: NamespaceID) {
-    let kept = trail
+    let savedTrail = trail
     observe(packet, at: InterfaceID(here, bridge), .incoming)
-    trail = kept
+    trail = savedTrail
   }
 
   private mutating func flood(
     _ packet: Packet, from port: DeviceIndex?, bridge: DeviceIndex, _ here: NamespaceID
   ) {
     note(.flooded(packet.bytes.mac(at: 0)))
-    let kept = trail
+    let savedTrail = trail
     for out in self[InterfaceID(here, bridge)]?.bridge?.ports ?? [] {
       guard out != port || self[InterfaceID(here, out)]?.port?.hairpin == true else { continue }
       guard self[InterfaceID(here, out)]?.port?.flood == true || packet.bytes.mac(at: 0).isMulticast
       else { continue }
-      trail = kept
+      trail = savedTrail
       bridgeForward(packet, from: port, to: out, here)
     }
     trail = []
   }
 
-  /// A frame leaves by a port (should_deliver, br_forward, br_dev_queue_push_xmit).
+  /// Sends a frame out of the port `out`. `port` is its ingress port, or nil if the host sent it
+  /// (should_deliver, br_forward, br_dev_queue_push_xmit).
   mutating func bridgeForward(
     _ packet: Packet, from port: DeviceIndex?, to out: DeviceIndex, _ here: NamespaceID
   ) {
@@ -135,13 +138,14 @@ extension Fabric {
       packet = next
     }
     packet.bridgeIngress = nil
+    // Allow for the 14-byte Ethernet header and a 4-byte VLAN tag.
     guard packet.bytes.count <= mtu + 18 else {
       return drop(packet, here, .exceedsPortMTU(port: self[here].deviceName(out)))
     }
     transmit(packet, on: interface)
   }
 
-  /// The host sends through the bridge device (br_dev_xmit).
+  /// Handles a frame that the host sends through the bridge device (br_dev_xmit).
   mutating func bridgeTransmit(_ packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace
     let target = packet.bytes.mac(at: 0)
@@ -157,7 +161,8 @@ extension Fabric {
     }
   }
 
-  /// The link event has been worked on: the port forwards (br_port_carrier_check).
+  /// Puts a port into the forwarding state, once its link-up event is processed
+  /// (br_port_carrier_check).
   mutating func portForwards(_ interface: InterfaceID) {
     guard let device = self[interface], device.isRunning else { return }
     self[interface.namespace].devices[interface.device]?.port?.isForwarding = true

@@ -2,7 +2,8 @@ import Simulation
 import Wire
 
 extension Fabric {
-  /// Makes a change; what the kernel refuses comes back as an error number.
+  /// Applies a configuration change. Returns the kernel's error if it is refused, or nil on
+  /// success.
   package mutating func apply(_ change: NetworkChange, in here: NamespaceID) -> Errno? {
     wake(here)
     trail = []
@@ -58,26 +59,27 @@ extension Fabric {
       }
     }
     if route.destination.network != route.destination { return .invalid }
-    let same = self[here].routes.firstIndex {
+    let duplicate = self[here].routes.firstIndex {
       $0.destination == route.destination && $0.metric == route.metric
     }
     let shared = sharedExactRoute(route.destination, here) != nil
     switch mode {
     case .replace, .change:
-      if let same {
-        self[here].routes.remove(at: same)
+      if let duplicate {
+        self[here].routes.remove(at: duplicate)
       } else if mode == .change, !shared {
         return .noEntry
       }
       if shared { self[here].deletedShared.routes.append(route.destination) }
-    case .add: if same != nil || shared { return .exists }
+    case .add: if duplicate != nil || shared { return .exists }
     default: break
     }
     self[here].addRoute(route)
     return nil
   }
 
-  /// True if an address is the device's own, or a route without a gateway leads to it there (`fib_check_nh`).
+  /// True if a gateway address is on the device's link: it is the device's own address, or a route
+  /// without a gateway covers it (`fib_check_nh`).
   private func isNeighbor(_ address: IPv4Address, on device: DeviceIndex, _ here: NamespaceID)
     -> Bool
   {
@@ -88,6 +90,7 @@ extension Fabric {
     }
   }
 
+  /// The route derived from a flannel lease for exactly this prefix, if there is one.
   func sharedExactRoute(_ destination: CIDR, _ here: NamespaceID) -> Route? {
     guard let route = sharedRoute(destination.address, here),
       route.destination == destination
@@ -105,8 +108,8 @@ extension Fabric {
       route.destination == destination && (gateway == nil || route.gateway == gateway)
         && (index == nil || route.device == index) && (metric == nil || route.metric == metric)
     }
-    if let place = self[here].routes.firstIndex(where: matches) {
-      self[here].routes.remove(at: place)
+    if let position = self[here].routes.firstIndex(where: matches) {
+      self[here].routes.remove(at: position)
       return nil
     }
     if let shared = sharedExactRoute(destination, here), matches(shared) {
@@ -116,17 +119,18 @@ extension Fabric {
     return .noSuchProcess
   }
 
+  /// Applies a change to the neighbor cache or a forwarding database.
   mutating func applyEntry(_ change: NetworkChange, _ here: NamespaceID) -> Errno? {
     let now = now
     switch change {
     case .setNeighbour(let address, let name, let mac, let state, let mode):
       guard let index = self[here].device(named: name) else { return .noDevice }
       let key = Neighbour.Key(device: index, address: address)
-      let isThere =
+      let exists =
         self[here].neighbours[key: key] != nil
         || sharedNeighbour(address, InterfaceID(here, index)) != nil
-      if isThere, mode == .add { return .exists }
-      if !isThere, mode == .change { return .noEntry }
+      if exists, mode == .add { return .exists }
+      if !exists, mode == .change { return .noEntry }
       if sharedNeighbour(address, InterfaceID(here, index)) != nil {
         self[here].deletedShared.neighbours.append(address)
       }
@@ -153,10 +157,10 @@ extension Fabric {
       let owner = self[here].devices[index]?.port?.bridge ?? index
       let table: DeviceIndex
       if case .remote = target { table = index } else { table = owner }
-      let isThere =
+      let exists =
         self[here].devices[table]?.forwarding[key: mac] != nil
         || sharedForwarding(mac, InterfaceID(here, index)) != nil
-      if isThere, mode == .add { return .exists }
+      if exists, mode == .add { return .exists }
       if sharedForwarding(mac, InterfaceID(here, index)) != nil {
         self[here].deletedShared.forwarding.append(mac)
       }
@@ -207,11 +211,12 @@ extension Fabric {
     _ cidr: CIDR, from index: DeviceIndex, _ here: NamespaceID
   ) -> Errno? {
     guard let device = self[here].devices[index],
-      let place = device.addresses.firstIndex(where: { $0.cidr == cidr })
+      let position = device.addresses.firstIndex(where: { $0.cidr == cidr })
     else { return .noSuchAddress }
-    self[here].devices[index]?.addresses.remove(at: place)
-    // With a primary address its secondary ones go; a secondary one leaves the connected route (devinet.c, measured).
-    let isPrimary = !device.addresses[place].isSecondary
+    self[here].devices[index]?.addresses.remove(at: position)
+    // Deleting a primary address also deletes its secondary addresses. Deleting a secondary one
+    // keeps the connected route (devinet.c, measured).
+    let isPrimary = !device.addresses[position].isSecondary
     if isPrimary {
       self[here].devices[index]?.addresses.removeAll {
         $0.isSecondary && $0.cidr.network == cidr.network && $0.cidr.length == cidr.length
@@ -223,8 +228,8 @@ extension Fabric {
         && ($0.source == cidr.address
           || isPrimary && $0.origin == .kernel && $0.destination == cidr.network)
     }
-    // The last address takes IP off the device: every route and neighbour goes (net/ipv4/fib_frontend.c,
-    // fib_inetaddr_event; measured on Linux 6.18).
+    // Deleting the last address disables IP on the device, which removes all its routes and
+    // neighbors (fib_inetaddr_event in net/ipv4/fib_frontend.c; measured on Linux 6.18).
     if self[here].devices[index]?.addresses.isEmpty ?? false {
       self[here].routes.removeAll { $0.device == index }
       self[here].neighbours.removeAll { key, _ in key.device == index }

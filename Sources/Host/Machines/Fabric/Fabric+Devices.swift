@@ -1,18 +1,23 @@
 import Simulation
 import Wire
 
-/// How long a frame takes, in microseconds.
+/// Simulated latencies, in microseconds.
 enum LinkTiming {
   static let veth: Int64 = 4
+  /// Between two machines.
   static let underlay: Int64 = 30
   static let loopback: Int64 = 3
+  /// From a system call's result until its process runs.
   static let wakeup: Int64 = 15
+  /// Until flanneld's UDP backend reads a packet.
   static let relay: Int64 = 60
+  /// From a link coming up until its bridge port forwards.
   static let linkwatch: Int64 = 800
 }
 
 extension Fabric {
-  /// A frame reaches an interface from the other end of its link.
+  /// Handles a frame that arrives from the other end of a link. It resets the packet's per-host
+  /// state.
   mutating func arrive(_ packet: Packet, at interface: InterfaceID) {
     if slots[interface.namespace.index].live.isEmpty {
       guard wantsToWake(packet, interface.namespace) else { return }
@@ -20,7 +25,8 @@ extension Fabric {
     }
     trail = []
     var packet = packet
-    // Loopback keeps the connection: a translated packet would no longer match it.
+    // Keep the conntrack entry across loopback, because a translated packet would no longer match
+    // it.
     if interface.device != 0 { packet.tracked = nil }
     packet.mark = 0
     packet.isLocal = false
@@ -33,7 +39,7 @@ extension Fabric {
     receive(packet, at: interface)
   }
 
-  /// A device takes a frame in (netif_receive_skb).
+  /// Receives a frame on a device (netif_receive_skb).
   mutating func receive(_ packet: Packet, at interface: InterfaceID) {
     guard self[interface]?.isUp == true else {
       return drop(packet, interface.namespace, .interfaceDown)
@@ -49,9 +55,9 @@ extension Fabric {
     }
   }
 
-  /// The network layer takes a frame that came in by a device (ip_rcv, arp_rcv).
+  /// Passes a received frame to ARP or IP, by its EtherType (ip_rcv, arp_rcv).
   mutating func input(_ packet: Packet, _ interface: InterfaceID) {
-    guard let own = self[interface]?.mac, let isEthernet = self[interface]?.isEthernet else {
+    guard let deviceMAC = self[interface]?.mac, let isEthernet = self[interface]?.isEthernet else {
       return
     }
     if isEthernet {
@@ -59,7 +65,7 @@ extension Fabric {
         return drop(packet, interface.namespace, .truncatedFrame)
       }
       let target = packet.bytes.mac(at: 0)
-      let isForUs = target == own || target.isMulticast || packet.bridgeIngress != nil
+      let isForUs = target == deviceMAC || target.isMulticast || packet.bridgeIngress != nil
       if !isForUs {
         return drop(packet, interface.namespace, .otherHost(mac: target))
       }
@@ -72,7 +78,7 @@ extension Fabric {
     ipInput(packet, interface)
   }
 
-  /// A device sends a frame (dev_queue_xmit).
+  /// Sends a frame on a device (dev_queue_xmit). If `isSeen` is false, captures do not show it.
   mutating func transmit(_ packet: Packet, on interface: InterfaceID, isSeen: Bool = true) {
     guard let kind = self[interface]?.kind else { return }
     guard self[interface]?.isUp == true else {
@@ -97,7 +103,8 @@ extension Fabric {
     }
   }
 
-  /// veth_xmit: a frame above the other end's MTU is dropped there (is_skb_forwardable).
+  /// Sends a frame to a veth's peer (veth_xmit). It is dropped if it exceeds the peer's MTU plus 18
+  /// bytes for the Ethernet header and a VLAN tag (is_skb_forwardable).
   private mutating func transmitVeth(
     _ packet: Packet, _ interface: InterfaceID, to peer: InterfaceID
   ) {
@@ -116,10 +123,10 @@ extension Fabric {
       guard packet.bytes.count <= mtu + 18 else {
         return dropSending(packet, interface, .exceedsPeerMTU(mtu: mtu))
       }
-      let ground = self[interface.namespace].machine
-      let other = self[peer.namespace].machine
-      if other != ground {
-        guard machines[ground.index].isPlugged, machines[other.index].isPlugged else {
+      let machine = self[interface.namespace].machine
+      let peerMachine = self[peer.namespace].machine
+      if peerMachine != machine {
+        guard machines[machine.index].isPlugged, machines[peerMachine.index].isPlugged else {
           return dropSending(packet, interface, .cableUnplugged)
         }
         delay = LinkTiming.underlay

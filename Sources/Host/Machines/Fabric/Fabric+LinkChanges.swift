@@ -1,7 +1,7 @@
 import Simulation
 import Wire
 
-/// Changes of devices.
+/// The changes that `ip link` and `bridge link` make to devices.
 extension Fabric {
   mutating func applyLink(_ change: NetworkChange, _ here: NamespaceID) -> Errno? {
     switch change {
@@ -61,7 +61,7 @@ extension Fabric {
     case .setPromiscuous(let name, let isOn):
       guard let index = self[here].device(named: name) else { return .noDevice }
       self[here].devices[index]?.promiscuity += isOn ? 1 : -1
-      if let now = self[here].devices[index]?.promiscuity, now < 0 {
+      if let promiscuity = self[here].devices[index]?.promiscuity, promiscuity < 0 {
         self[here].devices[index]?.promiscuity = 0
       }
     case .setPort(let name, let hairpin, let learning, let flood):

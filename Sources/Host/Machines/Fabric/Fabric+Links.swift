@@ -1,9 +1,9 @@
 import Simulation
 import Wire
 
-/// Machines, namespaces and the links between them.
+/// Creates, configures and removes machines, namespaces and devices.
 extension Fabric {
-  /// A machine with a root namespace.
+  /// Adds a machine and its root namespace.
   @discardableResult
   package mutating func addMachine(_ name: String) -> MachineID {
     let machine = MachineID(machines.count)
@@ -26,12 +26,12 @@ extension Fabric {
     return space
   }
 
-  /// Gives a namespace another name, as when pods are called `NAMESPACE/POD`.
   package func namespace(named name: String) -> NamespaceID? { hosts[name] }
   package func machine(withAddress address: IPv4Address) -> Machine? {
     machines.first { self[$0.namespace].localDevice(address) != nil }
   }
   package func machine(named name: String) -> MachineID? { machineNames[name] }
+  /// Gives a namespace an additional name, such as `NAMESPACE/POD` for a pod.
   package mutating func alias(_ name: String, for space: NamespaceID) { hosts[name] = space }
   package mutating func removeAlias(_ name: String) { hosts[name] = nil }
   package var namespaceCount: Int { slots.count }
@@ -57,15 +57,15 @@ extension Fabric {
     return index
   }
 
-  /// A veth pair; both ends may be in one namespace.
+  /// Adds two devices as a veth pair. Both ends may be in the same namespace.
   package mutating func link(
     _ device: Device, in here: NamespaceID, _ peer: Device, in there: NamespaceID
   ) {
     var device = device
     var peer = peer
     let index = self[here].devices.count
-    let other = self[there].devices.count + (here == there ? 1 : 0)
-    device.kind = .veth(peer: InterfaceID(there, other))
+    let peerIndex = self[there].devices.count + (here == there ? 1 : 0)
+    device.kind = .veth(peer: InterfaceID(there, peerIndex))
     peer.kind = .veth(peer: InterfaceID(here, index))
     device.hasCarrier = peer.isUp
     peer.hasCarrier = device.isUp
@@ -73,6 +73,7 @@ extension Fabric {
     addDevice(peer, in: there)
   }
 
+  /// Adds a permanent FDB entry for the MAC address of a bridge or one of its ports.
   mutating func setLocal(
     _ mac: MACAddress, _ device: DeviceIndex, bridge: DeviceIndex, _ here: NamespaceID
   ) {
@@ -81,6 +82,7 @@ extension Fabric {
     self[here].devices[bridge]?.forwarding.set(mac, entry)
   }
 
+  /// Makes a device a port of a bridge.
   package mutating func enslave(
     _ index: DeviceIndex, to bridge: DeviceIndex, _ here: NamespaceID
   ) {
@@ -95,7 +97,7 @@ extension Fabric {
     adjustMTU(bridge, here)
   }
 
-  /// The first number that no port has.
+  /// The lowest unused port number of a bridge.
   private func portNumber(_ bridge: DeviceIndex, _ here: NamespaceID) -> Int {
     let ports = self[here].devices[bridge]?.bridge?.ports ?? []
     if let last = ports.last, self[here].devices[last]?.port?.number == ports.count {
@@ -105,6 +107,7 @@ extension Fabric {
     return (1...ports.count + 1).first { !numbers.contains($0) } ?? 1
   }
 
+  /// Detaches a device from its bridge, if it has one.
   mutating func release(_ index: DeviceIndex, _ here: NamespaceID) {
     guard let bridge = self[here].devices[index]?.port?.bridge else { return }
     self[here].devices[index]?.port = nil
@@ -115,7 +118,8 @@ extension Fabric {
     adjustMTU(bridge, here)
   }
 
-  /// A bridge whose MTU nobody has set takes its ports' smallest (br_mtu_auto_adjust).
+  /// Sets a bridge's MTU to the smallest of its ports, unless it was set explicitly
+  /// (br_mtu_auto_adjust).
   mutating func adjustMTU(_ bridge: DeviceIndex, _ here: NamespaceID) {
     guard self[here].devices[bridge]?.bridge?.isMTUSet == false else { return }
     let ports = self[here].devices[bridge]?.bridge?.ports ?? []
@@ -140,7 +144,7 @@ extension Fabric {
     if device.settings.arpNotify { announce(interface) }
   }
 
-  /// Switches a device on or off: routes, neighbours, the other end's carrier and the bridge port follow.
+  /// Sets a device up or down, and updates its routes, neighbors, bridge port and peer's carrier.
   package mutating func setUp(_ interface: InterfaceID, _ isUp: Bool) {
     let here = interface.namespace
     guard let device = self[interface], device.isUp != isUp else { return }
@@ -160,7 +164,7 @@ extension Fabric {
       self[here].neighbours.removeAll { key, _ in key.device == interface.device }
       portStops(interface)
     }
-    if case .veth(let peer) = device.kind { carrier(peer, isUp) }
+    if case .veth(let peer) = device.kind { setCarrier(peer, isUp) }
     if isUp {
       if self[interface]?.isRunning == true, device.port != nil {
         schedule(.portForwards(interface), after: LinkTiming.linkwatch)
@@ -169,8 +173,8 @@ extension Fabric {
     }
   }
 
-  /// The other end of a veth pair has come or gone.
-  private mutating func carrier(_ peer: InterfaceID, _ isUp: Bool) {
+  /// Updates the carrier of a veth end after its peer went up or down.
+  private mutating func setCarrier(_ peer: InterfaceID, _ isUp: Bool) {
     guard !slots[peer.namespace.index].live.isEmpty, self[peer] != nil else { return }
     self[peer.namespace].devices[peer.device]?.hasCarrier = isUp
     guard self[peer]?.port != nil else { return }
@@ -190,7 +194,7 @@ extension Fabric {
     }
   }
 
-  /// Removes a device and, of a veth pair, both ends.
+  /// Removes a device, and its peer if it is a veth.
   package mutating func removeDevice(_ index: DeviceIndex, in here: NamespaceID) {
     guard let device = self[here].devices[index] else { return }
     if case .veth(let peer) = device.kind, !slots[peer.namespace.index].live.isEmpty,
@@ -201,6 +205,7 @@ extension Fabric {
     forget(index, here)
   }
 
+  /// Removes one device with its routes, neighbors and bridge membership. A veth's peer is kept.
   mutating func forget(_ index: DeviceIndex, _ here: NamespaceID) {
     release(index, here)
     for port in self[here].devices[index]?.bridge?.ports ?? [] {
@@ -213,15 +218,15 @@ extension Fabric {
     self[here].indexAddresses()
   }
 
-  /// Pulls or plugs the cable between a machine and the others.
+  /// Connects or disconnects a machine's network cable.
   package mutating func setPlugged(_ machine: MachineID, _ isPlugged: Bool) {
     machines[machine.index].isPlugged = isPlugged
   }
 
   /// Partitions the network: these machines reach each other, and no other machine reaches them.
-  package mutating func partition(_ apart: [MachineID]) {
+  package mutating func partition(_ isolated: [MachineID]) {
     nextGroup += 1
-    for machine in apart { machines[machine.index].group = nextGroup }
+    for machine in isolated { machines[machine.index].group = nextGroup }
   }
 
   /// Removes all network partitions.
@@ -229,7 +234,8 @@ extension Fabric {
     for index in machines.indices where machines[index].group != 0 { machines[index].group = 0 }
   }
 
-  /// True when messages pass between two machines, for traffic that is not modelled as frames.
+  /// True when two machines can reach each other. It is for traffic that is simulated as messages
+  /// instead of frames.
   package func reaches(_ left: MachineID, _ right: MachineID) -> Bool {
     left == right
       || machines[left.index].isPlugged && machines[right.index].isPlugged
@@ -240,9 +246,9 @@ extension Fabric {
   func isWalled(_ port: DeviceIndex?, _ out: DeviceIndex, _ here: NamespaceID) -> Bool {
     guard nextGroup > 0, let port, case .veth(let left)? = self[InterfaceID(here, port)]?.kind,
       case .veth(let right)? = self[InterfaceID(here, out)]?.kind,
-      let one = slots[left.namespace.index].live.first?.machine,
-      let other = slots[right.namespace.index].live.first?.machine
+      let leftMachine = slots[left.namespace.index].live.first?.machine,
+      let rightMachine = slots[right.namespace.index].live.first?.machine
     else { return false }
-    return machines[one.index].group != machines[other.index].group
+    return machines[leftMachine.index].group != machines[rightMachine.index].group
   }
 }

@@ -1,9 +1,10 @@
 import Simulation
 import Wire
 
-/// The neighbour cache (net/core/neighbour.c): resolving, probing, giving up.
+/// The neighbor cache's state machine: resolution, probes and failure (net/core/neighbour.c).
 extension Fabric {
-  /// Lets time act on an entry: REACHABLE runs out unnoticed.
+  /// Changes an expired REACHABLE entry to STALE. There is no timer for this, so callers check
+  /// lazily. As in Linux, the lifetime is between 0.5 and 1.5 times the base reachable time.
   func settle(_ entry: inout Neighbour) {
     guard entry.state == .reachable else { return }
     var draw = Random(seed: seed ^ UInt64(entry.address.bits) << 8 ^ UInt64(entry.device))
@@ -12,19 +13,20 @@ extension Fabric {
     if now.microseconds - entry.confirmed.microseconds >= span { entry.state = .stale }
   }
 
-  /// The entry as it is now.
+  /// A copy of the entry with its state brought up to date.
   package func neighbour(_ entry: Neighbour) -> Neighbour {
     var entry = entry
     settle(&entry)
     return entry
   }
 
-  /// Sends a packet to its next hop, asking for the address first where it must (neigh_resolve_output).
+  /// Sends a packet to its next hop. If the MAC address is unknown, it queues the packet and sends
+  /// an ARP request (neigh_resolve_output).
   mutating func sendToNeighbour(
     _ packet: Packet, _ interface: InterfaceID, nextHop: IPv4Address
   ) {
     let here = interface.namespace
-    guard self[interface]?.isUp == true, let own = self[interface]?.mac else {
+    guard self[interface]?.isUp == true, let sourceMAC = self[interface]?.mac else {
       return drop(packet, here, .egressInterfaceDown)
     }
     guard self[interface]?.isEthernet == true else {
@@ -34,13 +36,13 @@ extension Fabric {
       return transmit(framed(packet, to: .zero, from: .zero), on: interface)
     }
     if nextHop == .broadcast || self[here].broadcastDevice(nextHop) == interface.device {
-      return transmit(framed(packet, to: .broadcast, from: own), on: interface)
+      return transmit(framed(packet, to: .broadcast, from: sourceMAC), on: interface)
     }
     let key = Neighbour.Key(device: interface.device, address: nextHop)
-    guard let place = self[here].neighbours.position(of: key) else {
+    guard let position = self[here].neighbours.position(of: key) else {
       if let mac = sharedNeighbour(nextHop, interface) {
         note(.neighbour(nextHop, mac, .permanent))
-        return transmit(framed(packet, to: mac, from: own), on: interface)
+        return transmit(framed(packet, to: mac, from: sourceMAC), on: interface)
       }
       var entry = Neighbour(nextHop, device: interface.device, mac: nil, state: .incomplete)
       entry.updated = now
@@ -48,21 +50,21 @@ extension Fabric {
       self[here].neighbours.set(key, entry)
       return solicit(key, here)
     }
-    var entry = self[here].neighbours[place]
+    var entry = self[here].neighbours[position]
     settle(&entry)
     entry.used = now
     switch entry.state {
     case .incomplete:
       if entry.waiting.count >= NeighbourTiming.longestQueue { entry.waiting.removeFirst() }
       entry.waiting.append(holding(packet))
-      self[here].neighbours[place] = entry
+      self[here].neighbours[position] = entry
       return
     case .failed:
       entry.state = .incomplete
       entry.mac = nil
       entry.probes = 0
       entry.waiting = [holding(packet)]
-      self[here].neighbours[place] = entry
+      self[here].neighbours[position] = entry
       return solicit(key, here)
     case .stale:
       entry.state = .delay
@@ -73,11 +75,12 @@ extension Fabric {
         after: NeighbourTiming.delayFirstProbe)
     default: break
     }
-    self[here].neighbours[place] = entry
+    self[here].neighbours[position] = entry
     sendResolved(packet, interface, address: nextHop)
   }
 
-  /// The packet with its decisions so far attached; the trail starts empty for the ARP request on its behalf.
+  /// Moves the recorded decisions into a packet that is about to be queued, so that they do not
+  /// appear on the ARP request.
   mutating func holding(_ packet: Packet) -> Packet {
     var packet = packet
     packet.decisions = trail
@@ -92,26 +95,27 @@ extension Fabric {
     packet.decisions = []
     let key = Neighbour.Key(device: interface.device, address: address)
     let here = interface.namespace
-    guard let place = self[here].neighbours.position(of: key),
-      let mac = self[here].neighbours[place].mac, let own = self[interface]?.mac
+    guard let position = self[here].neighbours.position(of: key),
+      let mac = self[here].neighbours[position].mac, let sourceMAC = self[interface]?.mac
     else { return }
-    note(.neighbour(address, mac, self[here].neighbours[place].state))
-    transmit(framed(packet, to: mac, from: own), on: interface)
+    note(.neighbour(address, mac, self[here].neighbours[position].state))
+    transmit(framed(packet, to: mac, from: sourceMAC), on: interface)
   }
 
-  /// Sends a probe and sets the timer for the next.
+  /// Sends an ARP request and sets the retransmission timer.
   mutating func solicit(_ key: Neighbour.Key, _ here: NamespaceID) {
-    guard let place = self[here].neighbours.position(of: key),
+    guard let position = self[here].neighbours.position(of: key),
       let device = self[here].devices[key.device]
     else { return }
-    self[here].neighbours[place].probes += 1
-    self[here].neighbours[place].generation &+= 1
-    let entry = self[here].neighbours[place]
+    self[here].neighbours[position].probes += 1
+    self[here].neighbours[position].generation &+= 1
+    let entry = self[here].neighbours[position]
     let interface = InterfaceID(here, key.device)
     schedule(
       .neighbour(interface, key.address, generation: entry.generation),
       after: NeighbourTiming.retransmit)
-    // The probe uses the waiting packet's source address if that address is the host's own (arp_announce 0).
+    // The probe uses the waiting packet's source address if that address is the host's own
+    // (arp_announce 0).
     var sender = self[here].address(of: key.device, towards: key.address) ?? .any
     if let first = entry.waiting.first, self[here].localDevice(first.source) != nil,
       self[here].localDevice(first.source) != 0
@@ -128,27 +132,27 @@ extension Fabric {
       on: interface)
   }
 
-  /// The timer of an entry ran out (neigh_timer_handler).
+  /// Handles an entry's timer (neigh_timer_handler).
   mutating func neighbourTimer(
     _ interface: InterfaceID, _ address: IPv4Address, _ generation: UInt32
   ) {
     let here = interface.namespace
     let key = Neighbour.Key(device: interface.device, address: address)
-    guard let place = self[here].neighbours.position(of: key) else { return }
-    var entry = self[here].neighbours[place]
+    guard let position = self[here].neighbours.position(of: key) else { return }
+    var entry = self[here].neighbours[position]
     guard entry.generation == generation else { return }
     trail = []
     switch entry.state {
     case .delay:
-      let quiet = now.microseconds - entry.confirmed.microseconds
-      if quiet < NeighbourTiming.delayFirstProbe {
+      let sinceConfirmed = now.microseconds - entry.confirmed.microseconds
+      if sinceConfirmed < NeighbourTiming.delayFirstProbe {
         entry.state = .reachable
-        self[here].neighbours[place] = entry
+        self[here].neighbours[position] = entry
         return
       }
       entry.state = .probe
       entry.probes = 0
-      self[here].neighbours[place] = entry
+      self[here].neighbours[position] = entry
       solicit(key, here)
     case .probe where entry.probes < NeighbourTiming.unicastProbes: solicit(key, here)
     case .incomplete where entry.probes < NeighbourTiming.broadcastProbes: solicit(key, here)
@@ -158,39 +162,41 @@ extension Fabric {
       entry.state = .failed
       entry.mac = nil
       entry.generation &+= 1
-      self[here].neighbours[place] = entry
+      self[here].neighbours[position] = entry
       for packet in waiting { linkFailure(packet, here, nextHop: address) }
     default: break
     }
   }
 
-  /// A packet got no answer from its next hop (ipv4_link_failure).
+  /// Drops a packet whose next hop did not reply to ARP, and sends an ICMP error
+  /// (ipv4_link_failure).
   mutating func linkFailure(_ packet: Packet, _ here: NamespaceID, nextHop: IPv4Address) {
     drop(packet, here, .arpTimeout(address: nextHop))
     sendICMPError(
       ICMP.unreachable, ICMP.hostUnreachable, about: packet, here)
   }
 
-  /// Confirms the next hop's neighbour entry: a reply proves that the hop forwards (dst_confirm).
+  /// Marks the next hop's entry as confirmed, because a reply proves that it is reachable
+  /// (dst_confirm).
   mutating func confirmNeighbour(towards destination: IPv4Address, _ here: NamespaceID) {
     guard case .success(let decision) = lookup(destination, in: here) else { return }
     let key = Neighbour.Key(device: decision.route.device, address: decision.nextHop)
-    guard let place = self[here].neighbours.position(of: key) else { return }
-    let state = self[here].neighbours[place].state
+    guard let position = self[here].neighbours.position(of: key) else { return }
+    let state = self[here].neighbours[position].state
     guard [.reachable, .stale, .delay].contains(state) else { return }
-    self[here].neighbours[place].confirmed = now
+    self[here].neighbours[position].confirmed = now
   }
 
-  /// Tells the link whose address this is (arp_notify, ARP announcement of RFC 5227).
+  /// Sends a gratuitous ARP for each of a device's addresses (arp_notify, RFC 5227).
   ///
-  /// One that is sent while the link comes up passes before packet sockets are hooked in again, so nobody sees it there.
+  /// - Parameter isSeen: false while the link is coming up. The kernel then sends the announcement
+  ///   before packet sockets are reattached, so captures on this device miss it.
   mutating func announce(_ interface: InterfaceID, isSeen: Bool = true) {
     guard let device = self[interface], device.isUp, device.isEthernet else { return }
-    for address in device.addresses {
-      let own = address.cidr.address
-      let arp = ARP.Packet(ARP.request, sender: (device.mac, own), target: (.zero, own))
+    for address in device.addresses.map(\.cidr.address) {
+      let arp = ARP.Packet(ARP.request, sender: (device.mac, address), target: (.zero, address))
       trail = []
-      note(.sent(.gratuitousARP(address: own, mac: device.mac)))
+      note(.sent(.gratuitousARP(address: address, mac: device.mac)))
       transmit(
         Packet(
           arp.frame(to: .broadcast, from: device.mac), network: 14, lineage: newLineage()),
@@ -198,6 +204,7 @@ extension Fabric {
     }
   }
 
+  /// The packet without its Ethernet header.
   func bare(_ packet: Packet) -> Packet {
     guard packet.network != 0 else { return packet }
     var packet = packet
@@ -206,7 +213,7 @@ extension Fabric {
     return packet
   }
 
-  /// The packet behind a new Ethernet header.
+  /// The packet with a new Ethernet header.
   func framed(_ packet: Packet, to target: MACAddress, from source: MACAddress) -> Packet {
     var packet = packet
     let source = packet.bridgedSource ?? source
@@ -230,7 +237,8 @@ extension Fabric {
 }
 
 extension Fabric {
-  /// Drops the ARP requests in progress. A copy has none of their timers, so they would never end.
+  /// Drops the ARP resolutions in progress. A copied fabric lacks their timers, so they would never
+  /// end.
   mutating func forgetPendingNeighbors() {
     for index in slots.indices {
       guard let namespace = slots[index].live.first,

@@ -7,7 +7,7 @@ extension Fabric {
   /// The names of a namespace's parameters.
   package func settingNames(in here: NamespaceID) -> [String] { self[here].settingNames }
 
-  /// Gives a machine's parameters the values that it was built with.
+  /// Resets a machine's kernel parameters to their values at boot.
   package mutating func resetSettings(in here: NamespaceID) {
     self[here].settings = []
     self[here].isForwarding = machines[self[here].machine.index].forwardsAtBoot
@@ -73,7 +73,7 @@ extension Fabric {
 }
 
 extension NetworkNamespace {
-  /// Defaults of the settings that have no effect of their own here.
+  /// The default values of parameters that are only stored, without a dedicated property.
   static let defaults: [(name: String, value: String)] = [
     ("net.ipv4.icmp_echo_ignore_all", "0"), ("net.ipv4.icmp_ratelimit", "1000"),
     ("net.ipv4.ip_local_port_range", "32768\t60999"),
@@ -94,7 +94,7 @@ extension NetworkNamespace {
     ("vm.swappiness", "60"),
   ]
 
-  /// Prefixes of the real kernel's parameters that the model lacks.
+  /// The prefixes of real kernel parameters that are not simulated.
   static let otherSettings: [String] = [
     "kernel.", "vm.", "fs.", "user.", "net.core.", "net.ipv6.", "net.netfilter.", "net.unix.",
     "net.ipv4.tcp_", "net.ipv4.udp_", "net.ipv4.icmp_", "net.ipv4.neigh.", "net.ipv4.vs.",
@@ -119,10 +119,10 @@ extension NetworkNamespace {
     let perDevice = (["all", "default"] + devices).flatMap { device in
       keys.map { "net.ipv4.conf.\(device).\($0)" }
     }
-    let own = [
+    let dedicated = [
       "net.ipv4.ip_forward", "net.ipv4.ip_default_ttl", "net.bridge.bridge-nf-call-iptables",
     ]
-    return (own + Self.defaults.map(\.name) + perDevice).sorted { $0.precedes($1) }
+    return (dedicated + Self.defaults.map(\.name) + perDevice).sorted { $0.precedes($1) }
   }
 
   package func setting(_ name: String) -> String? {
@@ -139,8 +139,10 @@ extension NetworkNamespace {
       return nil
     }
     let deviceName = parts[3...].dropLast().joined(separator: ".")
-    let own = device(named: deviceName).flatMap { devices[$0]?.settings }
-    guard let values = own ?? (["all", "default"].contains(deviceName) ? Device.Settings() : nil)
+    let deviceSettings = device(named: deviceName).flatMap { devices[$0]?.settings }
+    guard
+      let values = deviceSettings
+        ?? (["all", "default"].contains(deviceName) ? Device.Settings() : nil)
     else { return nil }
     switch parts.last ?? "" {
     case "rp_filter": return "\(values.reversePathFilter)"

@@ -2,7 +2,8 @@ import Simulation
 import Wire
 
 extension Fabric {
-  /// A namespace with everything that its tables stand for, as a program reads it.
+  /// A snapshot of a namespace for programs to read, including the entries derived from flannel's
+  /// leases.
   package func view(of here: NamespaceID) -> HostView {
     let space = space(here)
     var routes = space.routes
@@ -30,16 +31,17 @@ extension Fabric {
       namedNamespaces: machines[space.machine.index].namedNamespaces)
   }
 
-  /// The entries that the leases stand for, in the order in which flanneld wrote them.
+  /// Adds the routes, neighbors and FDB entries derived from the leases, in the order that flanneld
+  /// wrote them.
   private func addLeased(
     _ view: FlannelView, _ space: NetworkNamespace, _ routes: inout [Route],
     _ neighbours: inout [Neighbour],
     _ forwarding: inout [(device: DeviceIndex, entry: ForwardingEntry)]
   ) {
-    let own = view.subnet.network
+    let localSubnet = view.subnet.network
     let leased = leases.all(at: view.seen)
-    let gone = view.stale.filter { old in !leased.contains { $0.subnet == old.subnet } }
-    for lease in gone + leased where lease.subnet != own {
+    let leftover = view.stale.filter { old in !leased.contains { $0.subnet == old.subnet } }
+    for lease in leftover + leased where lease.subnet != localSubnet {
       if !space.deletedShared.routes.contains(lease.subnet), let route = route(for: lease, view),
         space.devices[route.device]?.isUp == true
       {
@@ -54,7 +56,7 @@ extension Fabric {
       }
     }
     guard view.backend == .vxlan, let device = view.device else { return }
-    for lease in view.stale + leases.forwarded(at: view.seen) where lease.subnet != own {
+    for lease in view.stale + leases.forwarded(at: view.seen) where lease.subnet != localSubnet {
       guard !space.deletedShared.forwarding.contains(lease.vtep),
         space.devices[device]?.forwarding[key: lease.vtep] == nil
       else { continue }
@@ -70,7 +72,7 @@ extension Fabric {
 }
 
 extension Fabric {
-  /// Every namespace that is in use, machines' and pods', in the order in which they came.
+  /// All built namespaces of machines and pods, in order of creation.
   package var spaces: [NetworkNamespace] {
     slots.compactMap { $0.live.first }.filter { !$0.isDeleted }
   }

@@ -1,11 +1,32 @@
 import Simulation
 import Wire
 
-/// All machines, namespaces and links between them, and everything that runs there: a value that handles one signal at a time.
+/// The simulated network: all machines, with their namespaces, devices, sockets and processes.
 ///
-/// It owns no clock: whoever embeds it keeps a queue, and schedules what `FabricOutput` asks for.
+/// A fabric is a value that handles one `FabricSignal` at a time. It has no clock or queue. Its
+/// owner, a `World` or a `Lab`, passes in the time and schedules the signals in `FabricOutput`.
+///
+/// Invariants:
+/// - Work that can send a frame or resume a process must run inside `handle` or `within`. Otherwise
+///   `now` is stale and the output is lost.
+/// - A `NamespaceID` is never reused. `self[id]` traps unless the namespace is built, so build a
+///   planned one first (see `PodPlan`), or read it with `space`. By convention, `here` is the
+///   namespace being worked in.
+/// - Timers are never canceled. Handlers ignore stale signals, usually by comparing a generation.
+/// - `trail` holds the decisions about the current packet. Clear it before starting on another
+///   packet, or they appear in that packet's trace.
+///
+/// The extensions, by folder:
+/// - `Fabric`: the link layer (devices, bridges, ARP), configuration changes and sysctls.
+/// - `Stack`: IP, routing, ICMP, UDP, TCP, sockets, and the VXLAN and TUN devices.
+/// - `Netfilter`: iptables chains, connection tracking and NAT.
+/// - `Processes`: running tools, their system calls, and supervised daemons.
+/// - `Flannel`: CNI plugins, flanneld and its leases, and the construction of networks.
+/// - `Proxy`: kube-proxy's rules and cloud load balancers.
+/// - `Names`: DNS and the simulated internet hosts.
+/// - `Namespaces` and `Diagnosis`: networks that a learner builds by hand, and their faults.
 package struct Fabric: Sendable {
-  /// A namespace that is in use, or the plan of one that nobody has touched yet.
+  /// The storage of one namespace: built (`live` has one element), planned, or removed (neither).
   struct Slot: Sendable {
     var live: ContiguousArray<NetworkNamespace> = []
     var plan: PodPlan?
@@ -23,14 +44,18 @@ package struct Fabric: Sendable {
   var hostsClusterNames: Bool = false
   /// Internet hosts that a world adds. Programs find them as if `/etc/hosts` listed them.
   package var ownHosts: [String] = []
+  /// Each node's CNI configuration, by machine index.
   var podNetworks = PagedDictionary<Int, PodNetwork>()
+  /// Namespaces by name or alias.
   var hosts = PagedDictionary<String, NamespaceID>()
   var machineNames: [String: MachineID] = [:]
-  /// Waits with a timeout: each waiter, with the generation that a timeout signal must carry to be valid.
+  /// The blocked callers, each with the generation that its timeout signal must carry to be valid.
   var waits: [Waiter: UInt64] = [:]
+  /// The namespace whose sockets each outside caller is blocked on.
   var outsideWaits: [Waiter: NamespaceID] = [:]
   var nextWait: UInt64 = 1
   var nextProcess = 100
+  /// The last partition group that was assigned; 0 if the network was never partitioned.
   var nextGroup = 0
   var nextLineage: UInt64 = 1
   /// How many frames have crossed an interface so far.
@@ -39,17 +64,19 @@ package struct Fabric: Sendable {
   var tapCount = 0
   /// True when a program on any machine captures frames.
   package var hasTaps: Bool { tapCount > 0 }
-  /// A fingerprint of what programs have changed: devices, addresses, tables, settings, rules.
+  /// A hash of the commands that have changed devices, addresses, tables, settings or rules.
   package internal(set) var changeDigest: UInt64 = 0
   /// The number of calls that programs have made or replayed so far.
   package internal(set) var effort = 0
   var random: Random
   let seed: UInt64
 
-  // While a signal is being handled: what it leads to, and how far the work has got.
+  // The state below is valid only while a signal is being handled.
   var now = Instant.zero
+  /// The microseconds of processing since `now`. Each interface crossing adds one.
   var elapsed: Int64 = 0
   var outbox = FabricOutput()
+  /// The decisions about the current packet since it last crossed an interface.
   var trail: [Hop] = []
 
   package init(seed: UInt64 = 1) {
@@ -63,7 +90,7 @@ package struct Fabric: Sendable {
   }
 
   subscript(interface: InterfaceID) -> Device? {
-    // Lent: a device that is read through its namespace's array is copied.
+    // Yield in place, because reading the device through its namespace's array would copy it.
     _read {
       let live = slots[interface.namespace.index].live
       if !live.isEmpty, live[0].devices.indices.contains(interface.device) {
@@ -75,14 +102,14 @@ package struct Fabric: Sendable {
     _modify { yield &slots[interface.namespace.index].live[0].devices[interface.device] }
   }
 
-  /// Handles one signal; what follows from it is put into `out`.
+  /// Handles one signal and adds the results to `out`.
   package mutating func handle(
     _ signal: FabricSignal, at now: Instant, out: inout FabricOutput
   ) {
     within(now, &out) { fabric in fabric.dispatch(signal) }
   }
 
-  /// Runs work that may send frames or wake processes, and collects what follows.
+  /// Runs work that may send frames or resume processes, and adds the results to `out`.
   package mutating func within<Result>(
     _ now: Instant, _ out: inout FabricOutput, _ work: (inout Fabric) -> Result
   ) -> Result {
@@ -126,7 +153,7 @@ package struct Fabric: Sendable {
     return nextLineage - 1
   }
 
-  /// The moment within the signal that the work has reached.
+  /// The current time, including the processing of this signal so far.
   var moment: Instant { now.after(microseconds: elapsed) }
 }
 
@@ -136,6 +163,7 @@ extension Fabric {
     if outbox.observesFrames { trail.append(hop) }
   }
 
+  /// Records that a packet was dropped, and why.
   mutating func drop(_ packet: Packet, _ namespace: NamespaceID, _ reason: DropReason) {
     outbox.drops.append(
       DropObservation(
@@ -143,7 +171,7 @@ extension Fabric {
     trail = []
   }
 
-  /// A frame crosses an interface.
+  /// Records that a frame crosses an interface, and gives a copy to the packet sockets there.
   mutating func observe(
     _ packet: Packet, at interface: InterfaceID, _ direction: FrameObservation.Direction
   ) {
@@ -160,7 +188,7 @@ extension Fabric {
     trail = []
   }
 
-  /// Packet sockets get what crosses their device (tcpdump, arping).
+  /// Delivers a frame to the packet sockets on its device, such as those of tcpdump and arping.
   private mutating func tap(
     _ packet: Packet, at interface: InterfaceID, _ direction: FrameObservation.Direction
   ) {

@@ -1,25 +1,28 @@
 import Wire
 
-/// An event of the fabric: a frame arrives, a timer runs out, a process goes on.
+/// An event for the fabric: a frame arrives, a timer expires or a process resumes.
 package enum FabricSignal: Sendable {
   /// A frame reaches an interface from its other end.
   indirect case frame(InterfaceID, Packet)
+  /// The timer of a neighbor entry expires.
   case neighbour(InterfaceID, IPv4Address, generation: UInt32)
+  /// A bridge port whose link came up starts to forward.
   case portForwards(InterfaceID)
+  /// The reassembly queue with this number times out.
   case reassembly(NamespaceID, UInt64)
   case tcp(NamespaceID, SocketID, TCPTimer, generation: UInt32)
-  /// A process that has an answer runs on.
+  /// A process resumes, because its pending call has a result.
   case run(ProcessID)
-  /// A wait with a time limit is over.
+  /// A blocking call times out.
   case timeout(Waiter, generation: UInt64)
-  /// The process at a TUN device reads a packet.
+  /// flanneld reads the packets queued on its TUN device.
   case tunRead(InterfaceID)
-  /// A process reads what came for its datagram socket.
+  /// flanneld reads the datagrams queued on its UDP socket.
   case relayRead(NamespaceID, SocketID)
-  /// A service answers what a connection or a datagram asked.
+  /// A `SocketService` handles the data that its socket has received.
   case serve(NamespaceID, SocketID)
   case restart(MachineID, unit: String)
-  /// flanneld of the host-gw backend looks whether its routes are there.
+  /// flanneld's host-gw backend restores any of its routes that are missing.
   case checkRoutes(MachineID)
 
   /// The signal's namespace; nil for signals addressed to a process, a waiter or a machine.
@@ -47,17 +50,17 @@ package enum FabricSignal: Sendable {
 
 /// The results of handling a signal.
 package struct FabricOutput: Sendable {
-  /// Signals to be handled so many microseconds later.
+  /// Signals to schedule, each with its delay in microseconds.
   package var scheduled: [(signal: FabricSignal, after: Int64)] = []
   /// Frames that crossed an interface, if frames are being observed.
   package var frames: [FrameObservation] = []
-  /// Dropped packets, if frames are being observed.
+  /// Dropped packets. They are recorded even if frames are not being observed.
   package var drops: [DropObservation] = []
-  /// Answers to calls that were begun from outside.
+  /// The results of calls that a `Waiter.outside` made.
   package var answers: [(token: UInt64, answer: HostAnswer)] = []
   /// Requests to servers whose responses are computed outside the fabric.
   package var questions: [ServiceRequest] = []
-  /// The hosts whose servers answered a connection, in order.
+  /// The names of the namespaces whose servers responded on a connection, in order.
   package var served: [String] = []
   package var edits: [NetworkEdit] = []
   /// Processes that ended.

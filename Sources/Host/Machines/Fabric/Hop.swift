@@ -1,7 +1,7 @@
 import Simulation
 import Wire
 
-/// A frame that crossed an interface, and what led it there.
+/// A frame that crossed an interface, with the decisions that led there.
 package struct FrameObservation: Sendable {
   package enum Direction: String, Hashable, Sendable {
     case incoming = "in"
@@ -21,14 +21,14 @@ package struct FrameObservation: Sendable {
   /// `HOST/INTERFACE`.
   package var place: String { "\(host)/\(device)" }
 
-  /// The same with a decision before its others.
+  /// A copy with `hop` inserted before the other decisions.
   func led(by hop: Hop) -> FrameObservation {
     var frame: FrameObservation = self
     frame.hops.insert(hop, at: 0)
     return frame
   }
 
-  /// The hop in words, as for a capture's comment.
+  /// A description of the decisions, for the frame's comment in a capture file.
   package var comment: String {
     if hops.isEmpty {
       return direction == .incoming ? "comes in at \(place)" : "leaves by \(place)"
@@ -37,7 +37,8 @@ package struct FrameObservation: Sendable {
   }
 }
 
-/// A decision: the table and the entry of it, as the tool that lists the table shows it.
+/// One decision about a packet, such as the route, neighbor entry or iptables rule that matched.
+/// Its text imitates the tool that lists that table.
 package enum Hop: Sendable {
   /// What forwards a packet and decrements its TTL.
   package enum Forwarder: String, Sendable {
@@ -63,6 +64,7 @@ package enum Hop: Sendable {
   /// A proxy has read a request and opens a connection of its own for it.
   case relayed(request: String, to: String)
   case delivered(Recipient)
+  /// The frame crossed a veth pair from this host and device.
   case wire(from: String, String)
   case dropped(DropReason)
 
@@ -103,7 +105,7 @@ package struct DropObservation: Sendable {
 
   package var lineage: UInt64 { packet.lineage }
 
-  /// Nil unless it is an IP packet. ICMP has port 0.
+  /// The packet's addresses, protocol and destination port (0 for ICMP); nil if it is not IPv4.
   package var flow: (from: IPv4Address, to: IPv4Address, transport: String, port: UInt16)? {
     guard packet.bytes.count > packet.network + 20, packet.isIPv4 else { return nil }
     let transport: String? = [IPv4.tcp: "TCP", IPv4.udp: "UDP"][packet.kind]
@@ -118,10 +120,11 @@ extension Route {
   package func text(device: String) -> String {
     var words: [String] = []
     if kind != .unicast { words.append(kind.rawValue) }
-    words.append(
-      destination.length == 0
-        ? "default"
-        : destination.length == 32 ? "\(destination.address)" : "\(destination)")
+    switch destination.length {
+    case 0: words.append("default")
+    case 32: words.append("\(destination.address)")
+    default: words.append("\(destination)")
+    }
     if let gateway { words += ["via", "\(gateway)"] }
     if kind == .unicast || kind == .local || kind == .broadcast { words += ["dev", device] }
     if origin != .boot { words += ["proto", origin.rawValue] }

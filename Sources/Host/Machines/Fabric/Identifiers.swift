@@ -35,7 +35,7 @@ package struct SocketID: Hashable, Sendable {
   package init(_ number: Int) { self.number = number }
 }
 
-/// The caller that waits for an answer: a process of the fabric, or an outside caller with its own token.
+/// The caller of a blocking call: a process of the fabric, or outside code identified by a token.
 package enum Waiter: Hashable, Sendable {
   case process(ProcessID)
   case outside(UInt64)

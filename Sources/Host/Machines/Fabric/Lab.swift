@@ -1,20 +1,21 @@
 import Simulation
 import Wire
 
-/// A fabric with a clock of its own: for tests and for worlds that are made of machines alone.
+/// A fabric with its own event queue and clock. Tests use it, and so do traces and diagnoses, which
+/// run a probe on a copy of the network.
 package struct Lab: Sendable {
   package var fabric: Fabric
   package private(set) var queue = EventQueue<FabricSignal>()
   package var isRecording = false
   package var frames: [FrameObservation] = []
   package var drops: [DropObservation] = []
-  /// The fabric as it was when each of `frames` had crossed its interface.
+  /// For each of `frames`, a snapshot of the fabric after the signal that produced the frame.
   package private(set) var scenes: [Fabric] = []
-  /// True for a trace, which lets the learner look into each of them.
+  /// True to fill `scenes`, so that the learner can inspect each step of a trace.
   var keepsScenes = false
   package private(set) var answers: [(token: UInt64, answer: HostAnswer)] = []
-  /// Signals on their way that are more than deadlines.
-  private var work = 0
+  /// The number of queued signals that are not deadlines.
+  private var pendingWork = 0
 
   package init(_ fabric: Fabric, at instant: Instant = .zero) {
     self.fabric = fabric
@@ -31,7 +32,7 @@ package struct Lab: Sendable {
     package var errors: String { output.errors }
   }
 
-  /// Does something to the fabric at this moment.
+  /// Runs an action on the fabric at the current time, and schedules the resulting signals.
   @discardableResult
   package mutating func perform<Result>(_ action: (inout Fabric) -> Result) -> Result {
     var out = FabricOutput(observesFrames: isRecording)
@@ -44,17 +45,17 @@ package struct Lab: Sendable {
   @discardableResult
   package mutating func step() -> Bool {
     guard let event = queue.next() else { return false }
-    if !event.signal.isDeadline { work -= 1 }
+    if !event.signal.isDeadline { pendingWork -= 1 }
     var out = FabricOutput(observesFrames: isRecording)
     fabric.handle(event.signal, at: queue.now, out: &out)
     take(&out)
     return true
   }
 
-  /// Schedules what a fabric asked for before it came here.
+  /// Schedules signals, such as those that the fabric produced before this lab was created.
   package mutating func take(_ scheduled: [(signal: FabricSignal, after: Int64)]) {
     for (signal, delay) in scheduled {
-      if !signal.isDeadline { work += 1 }
+      if !signal.isDeadline { pendingWork += 1 }
       queue.schedule(signal, at: queue.now.after(microseconds: delay), cause: nil)
     }
   }
@@ -69,10 +70,10 @@ package struct Lab: Sendable {
     answers += out.answers
   }
 
-  /// Goes on until only deadlines are left, a minute of model time at most.
+  /// Handles signals until only deadlines remain, for at most one simulated minute.
   package mutating func settle() {
     let limit = queue.now.after(microseconds: 60_000_000)
-    while work > 0, let next = queue.agenda.first?.at, next <= limit { step() }
+    while pendingWork > 0, let next = queue.agenda.first?.at, next <= limit { step() }
   }
 
   package mutating func sleep(microseconds: Int64) {
@@ -81,7 +82,7 @@ package struct Lab: Sendable {
     queue.advance(to: end)
   }
 
-  /// Starts a command and lets it run to its end; what it set in motion settles.
+  /// Runs a command to completion, and then lets the network settle.
   package mutating func run(
     on host: String, _ arguments: [String], input: String = ""
   ) -> Result {

@@ -1,7 +1,7 @@
 import Simulation
 import Wire
 
-/// Mutated input for everything that reads frames.
+/// Fuzz tests for the code that parses frames.
 package enum MachinesFuzz {
   /// Real frames of every kind, as seeds for mutation.
   package static func seeds() -> [(bytes: [UInt8], link: Link)] {
@@ -22,30 +22,30 @@ package enum MachinesFuzz {
     var bytes = bytes
     for _ in 0...random.below(4) {
       guard !bytes.isEmpty else { break }
-      let place = random.below(min(bytes.count, 120))
+      let offset = random.below(min(bytes.count, 120))
       switch random.below(6) {
-      case 0: bytes[place] = UInt8(random.below(256))
-      case 1: bytes[place] ^= 1 << UInt8(random.below(8))
-      case 2: bytes[place] = [0, 1, 15, 64, 69, 127, 128, 255][random.below(8)]
+      case 0: bytes[offset] = UInt8(random.below(256))
+      case 1: bytes[offset] ^= 1 << UInt8(random.below(8))
+      case 2: bytes[offset] = [0, 1, 15, 64, 69, 127, 128, 255][random.below(8)]
       case 3: bytes.removeLast(random.below(bytes.count + 1))
-      case 4: bytes.remove(at: place)
-      default: bytes.insert(UInt8(random.below(256)), at: place)
+      case 4: bytes.remove(at: offset)
+      default: bytes.insert(UInt8(random.below(256)), at: offset)
       }
     }
     return bytes
   }
 
-  /// Takes mutated frames apart and prints them; how many were read to the end.
+  /// Dissects and prints mutated frames. Returns how many were parsed without error.
   package static func dissectors(runs: Int, seed: UInt64) -> Int {
     let seeds = seeds()
     var random = Random(seed: seed)
     var printer = Tcpdump()
-    var good = 0
+    var parsedCount = 0
     for run in 0..<runs {
       let chosen = seeds[random.below(seeds.count)]
       let bytes = mutate(chosen.bytes, &random)
       let dissection = Dissection(bytes, link: chosen.link)
-      if dissection.problem == nil { good += 1 }
+      if dissection.problem == nil { parsedCount += 1 }
       for layer in dissection.layers {
         precondition(layer.range.upperBound <= bytes.count)
         for field in layer.fields { precondition(field.range.upperBound <= bytes.count) }
@@ -53,10 +53,10 @@ package enum MachinesFuzz {
       if run % 1024 == 0 { printer = Tcpdump() }
       _ = printer.line(bytes, link: chosen.link)
     }
-    return good
+    return parsedCount
   }
 
-  /// Lets mutated frames arrive at every interface of a laboratory.
+  /// Injects mutated frames at random interfaces of a lab network. Returns how many were handled.
   package static func stack(runs: Int, seed: UInt64) -> Int {
     let seeds = seeds()
     var random = Random(seed: seed)

@@ -1,6 +1,7 @@
 import Wire
 
-/// A change that a program makes to its namespace, as over netlink or /proc/sys.
+/// A change that a program makes to its namespace, as if through netlink or /proc/sys. Devices are
+/// identified by name.
 package enum NetworkChange: Sendable {
   package enum Mode: Hashable, Sendable { case add, replace, change, append, prepend }
 
@@ -21,7 +22,7 @@ package enum NetworkChange: Sendable {
   case deleteAddress(CIDR, String)
   case flushAddresses(String)
   case addRoute(Route, Mode)
-  /// Removes the first route that matches what is given.
+  /// Removes the first route that matches every non-nil value.
   case deleteRoute(CIDR, via: IPv4Address?, device: String?, metric: UInt32?)
   case flushRoutes(device: String?)
   case setNeighbour(IPv4Address, String, MACAddress?, Neighbour.State, Mode)

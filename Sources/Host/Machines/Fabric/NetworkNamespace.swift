@@ -10,36 +10,43 @@ package struct NetworkNamespace: Sendable {
   package internal(set) var ownName: String?
   var isDeleted: Bool = false
   package internal(set) var devices: ContiguousArray<Device?> = []
-  /// A cache of all devices' addresses, for quick lookups; rebuilt when an address changes.
+  /// A cache of all devices' addresses. Call `indexAddresses` after any address changes.
   private(set) var own: [OwnAddress] = []
   /// The main table, in the order of lookup.
   package internal(set) var routes: [Route] = []
   package internal(set) var neighbours = OrderedTable<Neighbour.Key, Neighbour>()
   package internal(set) var sockets = OrderedTable<SocketID, Socket>()
-  /// Connections whose traffic is simulated as messages. Tools list them, but the stack ignores them.
+  /// Connections whose traffic is simulated as messages. Tools list them, but the stack ignores
+  /// them.
   var nominalConnections: [Socket] = []
   package internal(set) var pathMTUs: [PathMTU] = []
   var reassembly: [Reassembly] = []
   var icmpBudgets: [ICMPBudget] = []
   package internal(set) var netfilter: Netfilter?
   package internal(set) var flannel: FlannelView?
+  /// The entries derived from flannel's leases that were deleted or replaced in this namespace.
   var deletedShared = DeletedEntries()
   package internal(set) var proxy: ProxyView?
-  /// True when packets visit netfilter's hooks; a kube-proxy writes its rules when the first packet comes.
+  /// True when packets traverse netfilter's hooks. A kube-proxy counts even before it has rules,
+  /// because it writes them when the first packet arrives.
   var hasRules: Bool { netfilter != nil || proxy != nil }
   package var isForwarding = false
   package var timeToLive: UInt8 = 64
   /// `net.bridge.bridge-nf-call-iptables`.
   package var bridgeCallsNetfilter = true
-  /// Files that this namespace's programs see instead of the machine's, such as a pod's /etc/resolv.conf.
+  /// Files that this namespace's programs see instead of the machine's, such as a pod's
+  /// /etc/resolv.conf.
   package var files: [(path: String, text: String)] = []
+  /// Kernel parameters that were set and have no dedicated property.
   package var settings: [(name: String, value: String)] = []
   /// True once a command has changed devices, routes or firewall rules.
   package internal(set) var isChangedByHand: Bool = false
   var nextSocket = 1
   /// The number of packet sockets in this namespace.
   var taps = 0
+  /// The counter for the identification field of IPv4 headers.
   var nextIdentification: UInt16
+  /// The packet counter of iptables' `statistic --mode nth`.
   var ruleTicks: UInt32 = 0
   var random: Random
 
@@ -73,7 +80,7 @@ package struct NetworkNamespace: Sendable {
     }
   }
 
-  /// A learned smaller MTU towards a destination (fib_nh_exception).
+  /// A path MTU that was learned for a destination (fib_nh_exception).
   package struct PathMTU: Hashable, Sendable {
     package let destination: IPv4Address
     package var mtu: Int
@@ -87,7 +94,8 @@ package struct NetworkNamespace: Sendable {
     devices.indices.contains(index) ? devices[index]?.name ?? "?" : "?"
   }
 
-  /// The device whose address this is; 127.0.0.0/8 belongs to the loopback device once that has been up.
+  /// The device that has this address. 127.0.0.0/8 belongs to the loopback device once that has
+  /// been up.
   func localDevice(_ address: IPv4Address) -> DeviceIndex? {
     for entry in own where entry.address == address { return entry.device }
     return address.isLoopback && own.contains(where: \.address.isLoopback) ? 0 : nil
@@ -99,20 +107,23 @@ package struct NetworkNamespace: Sendable {
     return nil
   }
 
-  /// As `inet_select_addr`: the device's first address, else one of any other device.
+  /// Chooses a source address like `inet_select_addr`: the device's address in the destination's
+  /// subnet, then its first address, then a global address of any device.
   func address(of device: DeviceIndex, towards destination: IPv4Address? = nil) -> IPv4Address? {
-    if let own = devices[device] {
-      if let destination, let near = own.addresses.first(where: { $0.cidr.contains(destination) }) {
-        return near.cidr.address
+    if let candidate = devices[device] {
+      if let destination,
+        let sameSubnet = candidate.addresses.first(where: { $0.cidr.contains(destination) })
+      {
+        return sameSubnet.cidr.address
       }
-      if let first = own.addresses.first(where: { $0.scope != .host || device == 0 }) {
+      if let first = candidate.addresses.first(where: { $0.scope != .host || device == 0 }) {
         return first.cidr.address
       }
     }
     return globalAddress
   }
 
-  /// The first address of any device that is valid beyond this host.
+  /// The first address with global scope on any device.
   package var globalAddress: IPv4Address? {
     for other in devices {
       if let first = other?.addresses.first(where: { $0.scope == .universe }) {
@@ -128,7 +139,7 @@ package struct NetworkNamespace: Sendable {
   }
 
   mutating func addRoute(_ route: Route) {
-    let place = routes.firstIndex { Route.precedes(route, $0) } ?? routes.count
-    routes.insert(route, at: place)
+    let position = routes.firstIndex { Route.precedes(route, $0) } ?? routes.count
+    routes.insert(route, at: position)
   }
 }

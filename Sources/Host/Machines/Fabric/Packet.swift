@@ -1,27 +1,29 @@
 import Wire
 
-/// A packet on its way through the stack: what the kernel calls an skb.
+/// A packet in the stack with its metadata, like the kernel's `sk_buff`.
 package struct Packet: Sendable {
   /// The frame, or the bare IP packet of a TUN device.
   package var bytes: [UInt8]
-  /// Where the network header begins: behind the Ethernet header, or at zero.
+  /// The offset of the network header: 14 after an Ethernet header, or 0 for a bare IP packet.
   package var network: Int
-  /// The number of the packet that a program or the kernel first sent; encapsulation and forwarding keep it.
+  /// Identifies the original packet that this one derives from. Forwarding and encapsulation keep
+  /// it.
   package var lineage: UInt64
+  /// The netfilter mark (fwmark).
   var mark: UInt32 = 0
-  /// The tracked connection and whether this goes in its reply direction.
+  /// The packet's conntrack entry and direction.
   var tracked: Tracked?
-  /// Where it came in, for netfilter's and the ICMP errors' sake.
+  /// The ingress device, which netfilter needs.
   var ingress: DeviceIndex?
-  /// The bridge port, while a bridged packet visits the IP hooks.
+  /// The ingress bridge port, while a bridged packet traverses the IP hooks.
   var bridgeIngress: DeviceIndex?
-  /// The source address that a translated packet keeps while the bridge sends it on.
+  /// The source MAC address that a bridged packet keeps when it is sent on after DNAT.
   var bridgedSource: MACAddress?
-  /// The decisions about it so far, while it waits for an address.
+  /// The decisions recorded so far, while the packet waits for ARP resolution.
   var decisions: [Hop] = []
-  /// Sent by this host itself.
+  /// True if this host generated the packet.
   var isLocal = false
-  /// IP hooks that the bridge has called already.
+  /// True if the bridge has already run the PREROUTING hook.
   var hasVisitedPrerouting = false
 
   package init(_ bytes: [UInt8], network: Int, lineage: UInt64) {
@@ -30,14 +32,16 @@ package struct Packet: Sendable {
     self.lineage = lineage
   }
 
-  /// The IP packet, without padding.
+  /// The total length from the IP header, which excludes any padding.
   var ipLength: Int { Int(bytes.number16(at: network + 2)) }
   var source: IPv4Address { bytes.address(at: network + 12) }
   var destination: IPv4Address { bytes.address(at: network + 16) }
   var timeToLive: UInt8 { bytes[network + 8] }
+  /// The IP protocol number.
   var kind: UInt8 { bytes[network + 9] }
   var dontFragment: Bool { bytes[network + 6] & 0x40 != 0 }
   var isFragment: Bool { bytes.number16(at: network + 6) & 0x3FFF != 0 }
+  /// The offset of the transport header.
   var transport: Int { network + Int(bytes[network] & 15) * 4 }
   var isIPv4: Bool { network == 0 || bytes.number16(at: 12) == Ethernet.ipv4 }
 

@@ -1,12 +1,12 @@
 import Wire
 
-/// The frames that crossed interfaces while a page was asked for, and what came of it.
+/// The frames, drops and outcome that were recorded during one HTTP request.
 package struct RequestRecord: Sendable {
   /// A proxy's connection to another server, on behalf of a request that it has read.
   package struct Relay: Sendable {
     let space: NamespaceID
     let hop: Hop
-    /// How many frames there had been before.
+    /// The number of frames recorded before the proxy connected.
     let start: Int
 
     package init(in space: NamespaceID, after start: Int, request: [UInt8], to target: String) {
@@ -15,7 +15,7 @@ package struct RequestRecord: Sendable {
       hop = .relayed(request: Self.summary(request), to: target)
     }
 
-    /// `GET http://shop.example/cart`.
+    /// Summarizes a request, such as `GET http://shop.example/cart`.
     private static func summary(_ request: [UInt8]) -> String {
       let head = HTTPHead(request)
       let words = head.startLine.split(separator: " ")
@@ -25,7 +25,7 @@ package struct RequestRecord: Sendable {
   }
 
   package var frames: [FrameObservation] = []
-  /// The machines as they were when each frame had crossed its interface.
+  /// A snapshot of the fabric for each of `frames`.
   package var scenes: [Fabric] = []
   package var drops: [DropObservation] = []
   package var relays: [Relay] = []
@@ -35,8 +35,8 @@ package struct RequestRecord: Sendable {
 }
 
 extension Trace {
-  /// The way of a request: the last DNS query and its answer, then the first packet of the client's
-  /// connection and of each one that a proxy opened for it.
+  /// Traces a request: the last DNS query and its response, then the first packet of the client's
+  /// connection and of each connection that a proxy opened for it.
   package init(_ record: RequestRecord, from space: NamespaceID) {
     let stages: RequestStages = record.stages
     failure = stages.failure
@@ -56,7 +56,7 @@ extension Trace {
     if isResolved { lineages.append(stages.lineages.last) }
     for lineage in lineages { follow(lineage, among: record.frames, record.scenes) }
     for relay in record.relays {
-      guard let next = record.opening(in: relay.space, after: relay.start) else { continue }
+      guard let next = record.firstConnection(in: relay.space, after: relay.start) else { continue }
       lineages.append(next)
       follow(next, among: record.frames, record.scenes, after: relay.hop)
     }
@@ -65,16 +65,15 @@ extension Trace {
 }
 
 extension RequestRecord {
-  /// The flow of the first connection that is opened in a place from some frame on.
-  ///
-  /// Where nobody answers ARP, the question is all that there is of it.
-  fileprivate func opening(in space: NamespaceID, after start: Int) -> UInt64? {
-    let own = frames.dropFirst(start).filter { frame in
+  /// The lineage of the first SYN that a namespace sends from frame `start` on. If there is none
+  /// because ARP got no reply, it is the lineage of the ARP request.
+  fileprivate func firstConnection(in space: NamespaceID, after start: Int) -> UInt64? {
+    let outgoing = frames.dropFirst(start).filter { frame in
       frame.interface.namespace == space && frame.direction == .outgoing
         && !frame.place.hasSuffix("/lo")
     }
     func first(_ name: String, flags: String?) -> FrameObservation? {
-      own.first { frame in
+      outgoing.first { frame in
         Dissection(frame.bytes, link: frame.link).layers.contains {
           $0.name == name && (flags == nil || $0.value("flags") == flags)
         }

@@ -2,11 +2,12 @@ import Simulation
 import Tree
 import Wire
 
-/// One packet's way: what each table decided, and each frame with what the last hop changed in it.
+/// The path of one packet: each frame that carried it, the decisions on the way, and the fields
+/// that changed at each step.
 package struct Trace: Sendable {
   package enum Probe: Hashable, Sendable {
     case ping
-    /// An echo request with so many bytes of data, not to be fragmented.
+    /// An echo request with this many data bytes and Don't Fragment set.
     case sized(Int)
     case connect(UInt16)
     case datagram(UInt16)
@@ -25,13 +26,13 @@ package struct Trace: Sendable {
   package struct Step: Sendable {
     package fileprivate(set) var frame: FrameObservation
     package let dissection: Dissection
-    /// Fields that differ from the step before, as places in `dissection`.
+    /// The fields that changed since the previous step, as indices into `dissection`.
     package let changed: [(layer: Int, field: Int)]
-    /// Layers that the packet had at the step before and has no more, outermost first.
+    /// The layers that decapsulation removed since the previous step, outermost first.
     package let removed: [String]
     /// A snapshot of the machines at the moment of this frame, for inspection.
     package let scene: Fabric
-    /// A frame that only finds out an address.
+    /// True for an ARP frame.
     package var isResolution: Bool { dissection.layers.contains { $0.name == "ARP" } }
   }
 
@@ -40,7 +41,7 @@ package struct Trace: Sendable {
   /// The final result, as the sending program reports it.
   package internal(set) var outcome = ""
   package internal(set) var isAnswered = false
-  /// The HTTP status of the answer, where a page was asked for.
+  /// The HTTP status code, if the trace is of an HTTP request.
   package internal(set) var status: String?
   /// The stage at which the client failed.
   package var failure: RequestStages.Failure?
@@ -63,14 +64,14 @@ package struct Trace: Sendable {
     return trace
   }
 
-  /// The same without the frames that only find out addresses.
+  /// A copy without the ARP frames.
   package var withoutResolutions: Trace {
     var trace = self
     trace.steps.removeAll(where: \.isResolution)
     return trace
   }
 
-  /// Shows network namespaces under other names.
+  /// Replaces the displayed name of each network namespace.
   package mutating func rename(_ name: (String) -> String) {
     for index in steps.indices {
       steps[index].frame.host = name(steps[index].frame.host)
@@ -80,7 +81,8 @@ package struct Trace: Sendable {
     }
   }
 
-  /// Keeps the frames of the first packet's flow: the packets themselves, their answers, and ARP on their behalf.
+  /// Adds the frames that share the lineage of the first packet sent: that packet, its replies, and
+  /// the ARP exchanges that they caused.
   private mutating func follow(_ lab: Lab, from space: NamespaceID, to target: IPv4Address) {
     let first = lab.frames.first { frame in
       frame.interface.namespace == space && frame.direction == .outgoing
@@ -90,7 +92,7 @@ package struct Trace: Sendable {
     drops = lab.drops.filter { $0.lineage == first.lineage }
   }
 
-  /// Adds the frames of a flow, behind the decision that led to it where there was one.
+  /// Adds a step for each frame of a lineage. `hop` is the decision that started it, if any.
   mutating func follow(
     _ lineage: UInt64, among frames: [FrameObservation], _ scenes: [Fabric], after hop: Hop? = nil
   ) {
@@ -116,7 +118,8 @@ package struct Trace: Sendable {
     }
   }
 
-  /// A packet's identity, which stays the same on its way: the innermost addresses and the fragment offset.
+  /// A key that identifies a packet across hops: its innermost addresses, protocol and fragment
+  /// offset.
   private static func identity(_ dissection: Dissection) -> String {
     let names = [
       "ARP": ["operation", "sender IP", "target IP"],
@@ -133,7 +136,8 @@ package struct Trace: Sendable {
     }
   }
 
-  /// The way in lines: a numbered line a frame, the decisions before it, the changed fields behind it.
+  /// Formats the trace. Each frame has a numbered line, preceded by its decisions and followed by
+  /// its changed fields.
   package func text() -> String {
     var lines: [String] = []
     var printer = Tcpdump()

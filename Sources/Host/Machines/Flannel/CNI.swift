@@ -44,6 +44,7 @@ package struct PodNetwork: Sendable {
   package var mtu: Int
   package var hairpin: Bool
   var bridgeMAC: MACAddress = .zero
+  /// The last allocated address, as an offset into the subnet. `used` also holds offsets.
   var last: UInt32 = 1
   var used: [UInt32] = []
 
@@ -55,7 +56,8 @@ package struct PodNetwork: Sendable {
     self.hairpin = hairpin
   }
 
-  /// The next free address after the last one given (host-local's round robin); .1 is the gateway.
+  /// Allocates the next free address in round-robin order, like host-local. Offset 1 is the
+  /// gateway.
   mutating func take() -> IPv4Address? {
     let size = UInt32(1) << UInt32(32 - subnet.length)
     var offset = last
@@ -80,7 +82,8 @@ package struct PodInterface: Hashable, Sendable {
 }
 
 extension Fabric {
-  /// Makes a node's bridge, as the first ADD does.
+  /// Stores a node's CNI configuration and, with `hasBridge`, creates its bridge as the first ADD
+  /// does.
   package mutating func installPodNetwork(
     _ network: PodNetwork, on machine: MachineID, bridgeMAC: MACAddress, hasBridge: Bool = true
   ) {
@@ -89,7 +92,8 @@ extension Fabric {
     if hasBridge { ensurePodBridge(on: machine) }
   }
 
-  /// Every ADD of the bridge plugin ensures the bridge. The pods of a deleted one are not attached again.
+  /// Creates the bridge if it is missing, as every ADD of the bridge plugin does. Pods that were on
+  /// a deleted bridge are not attached again.
   private mutating func ensurePodBridge(on machine: MachineID) {
     guard let network = podNetworks[machine.index] else { return }
     ensureBridge(
@@ -98,7 +102,8 @@ extension Fabric {
       in: machines[machine.index].namespace)
   }
 
-  /// False in the netlab worlds, which reproduce a recording whose addresses were added without `brd`.
+  /// False in the netlab worlds, which reproduce a recording whose addresses were added without
+  /// `brd`.
   private var setsBroadcast: Bool { hosts[Self.underlayName] != nil }
 
   /// Creates a bridge unless a device has its name, gives it its address and sets it up.
@@ -118,26 +123,27 @@ extension Fabric {
     self[here].addRoute(Route(CIDR(address, 32), device: index))
   }
 
-  /// CNI ADD: a veth pair, its host end on the bridge, an address of host-local, the routes of flannel's plugin.
+  /// CNI ADD for flannel: creates a veth pair with its host end on the bridge, and allocates an
+  /// address unless one is passed.
   ///
-  /// The pod's namespace is only planned; it comes to life with the first frame or command in it.
+  /// The pod's namespace is only planned. `wake` builds it when a frame or command first needs it.
   package mutating func addPod(
     _ name: String, on machine: MachineID, hostDevice: String? = nil, hostMAC: MACAddress? = nil,
-    address given: IPv4Address? = nil
+    address requested: IPv4Address? = nil
   ) -> PodInterface? {
     let here = machines[machine.index].namespace
     ensurePodBridge(on: machine)
-    guard var network = podNetworks[machine.index], let address = given ?? network.take(),
+    guard var network = podNetworks[machine.index], let address = requested ?? network.take(),
       let bridge = self[here].device(named: network.bridge)
     else { return nil }
     podNetworks[machine.index] = network
-    var draw = random.derived(UInt64(slots.count) << 8 | 1)
+    var generator = random.derived(UInt64(slots.count) << 8 | 1)
     let mac = MACAddress(0x0A58_0000_0000 | UInt64(address.bits))
     let space = NamespaceID(slots.count)
-    let device = hostDevice ?? "veth" + hexadecimal(draw.next(), digits: 8)
-    let own = hostMAC ?? MACAddress(draw.next() & 0xFCFF_FFFF_FFFF | 0x0200_0000_0000)
+    let device = hostDevice ?? "veth" + hexadecimal(generator.next(), digits: 8)
+    let endMAC = hostMAC ?? MACAddress(generator.next() & 0xFCFF_FFFF_FFFF | 0x0200_0000_0000)
     var end = Device(
-      device, .veth(peer: InterfaceID(space, 1)), mac: own, mtu: network.mtu)
+      device, .veth(peer: InterfaceID(space, 1)), mac: endMAC, mtu: network.mtu)
     end.isUp = true
     let index = addDevice(end, in: here)
     enslave(index, to: bridge, here)
@@ -152,18 +158,18 @@ extension Fabric {
     return PodInterface(namespace: space, address: address, mac: mac, hostDevice: device)
   }
 
-  /// Calico's ADD: a veth pair whose host end has a route of its own and answers for every address
+  /// CNI ADD for Calico: creates a veth pair whose host end has a /32 route and proxy ARP
   /// (cni-plugin/pkg/dataplane/linux).
   package mutating func addRoutedPod(
-    _ name: String, on machine: MachineID, hostDevice: String, address given: IPv4Address? = nil
+    _ name: String, on machine: MachineID, hostDevice: String, address requested: IPv4Address? = nil
   ) -> PodInterface? {
     let here = machines[machine.index].namespace
-    guard var network = podNetworks[machine.index], let address = given ?? network.take() else {
+    guard var network = podNetworks[machine.index], let address = requested ?? network.take() else {
       return nil
     }
     podNetworks[machine.index] = network
-    var draw = random.derived(UInt64(slots.count) << 8 | 1)
-    let mac = MACAddress(draw.next() & 0xFCFF_FFFF_FFFF | 0x0200_0000_0000)
+    var generator = random.derived(UInt64(slots.count) << 8 | 1)
+    let mac = MACAddress(generator.next() & 0xFCFF_FFFF_FFFF | 0x0200_0000_0000)
     let space = NamespaceID(slots.count)
     var end = Device(
       hostDevice, .veth(peer: InterfaceID(space, 1)), mac: MACAddress(0xEEEE_EEEE_EEEE),
@@ -182,7 +188,7 @@ extension Fabric {
     return PodInterface(namespace: space, address: address, mac: mac, hostDevice: hostDevice)
   }
 
-  /// CNI DEL: the veth pair goes, the address is free again.
+  /// CNI DEL: removes the veth pair, releases the address and kills the namespace's processes.
   package mutating func removePod(_ name: String) {
     guard let space = hosts[name] else { return }
     if let plan = slots[space.index].plan {
@@ -207,7 +213,7 @@ extension Fabric {
     podNetworks[machine.index]?.used.removeAll { subnet.host($0) == address }
   }
 
-  /// Builds a planned namespace.
+  /// Builds a namespace that is only planned. Does nothing for any other namespace.
   package mutating func wake(_ space: NamespaceID) {
     guard slots[space.index].live.isEmpty, let plan = slots[space.index].plan else { return }
     slots[space.index].plan = nil
@@ -241,7 +247,8 @@ extension Fabric {
     }
   }
 
-  /// Sets a pod's servers; a namespace that is only planned stays unbuilt. The `spared` ports have other owners.
+  /// Replaces a pod's servers, without building a planned namespace. Servers on the `spared` ports
+  /// have other owners and are kept.
   package mutating func setServices(
     _ services: [PodService], of name: String, sparing spared: [UInt16] = []
   ) {
@@ -255,9 +262,11 @@ extension Fabric {
         && !spared.contains($0.localPort)
     }
     // A set for quick lookups, since a container may publish thousands of ports.
-    let wanted = Set(services.map { SocketAddress($0.address, $0.port) })
-    let closed: [UInt16] = before.filter { !wanted.contains(SocketAddress($0.local, $0.localPort)) }
-      .map(\.localPort)
+    let desired = Set(services.map { SocketAddress($0.address, $0.port) })
+    let closed: [UInt16] = before.filter {
+      !desired.contains(SocketAddress($0.local, $0.localPort))
+    }
+    .map(\.localPort)
     for port in closed { stopServing(port, in: space) }
     let closedPorts = Set(closed)
     let present = Dictionary(
@@ -270,7 +279,8 @@ extension Fabric {
     }
   }
 
-  /// An ARP request for another address does not build a planned namespace.
+  /// True if a frame requires a planned namespace to be built. A broadcast ARP request for another
+  /// address does not, unless frames are being observed.
   func wantsToWake(_ packet: Packet, _ space: NamespaceID) -> Bool {
     guard let plan = slots[space.index].plan else { return false }
     guard !outbox.observesFrames, packet.bytes.count >= 42,

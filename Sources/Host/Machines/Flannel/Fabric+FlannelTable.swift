@@ -2,7 +2,7 @@ import Wire
 
 /// flanneld's in-memory table, and the entries that it writes into the kernel when it starts.
 extension Fabric {
-  /// A subnet with the node that it is on, as a flanneld has it.
+  /// A remote subnet and its node's address, as a flanneld knows them.
   package struct FlannelRow: Hashable, Sendable {
     package let subnet: CIDR
     package let node: IPv4Address
@@ -10,7 +10,7 @@ extension Fabric {
     package let vtep: MACAddress?
   }
 
-  /// The table of a machine's flanneld; nil where none runs.
+  /// The table of a machine's flanneld; nil if none is running.
   package func flannelTable(on machine: MachineID) -> [FlannelRow]? {
     guard let view = space(machines[machine.index].namespace).flannel,
       machines[machine.index].units.contains(where: { $0.name == "flanneld" && $0.process != nil })
@@ -21,8 +21,8 @@ extension Fabric {
     }
   }
 
-  /// A starting flanneld treats every lease as newly added, and overwrites existing entries (flannel's
-  /// backend/vxlan/vxlan_network.go, handleSubnetEvents; backend/route_network.go).
+  /// A starting flanneld treats every lease as newly added, and overwrites existing entries
+  /// (flannel's backend/vxlan/vxlan_network.go, handleSubnetEvents; backend/route_network.go).
   mutating func flanneldWrites(on machine: MachineID) {
     let here = machines[machine.index].namespace
     guard let view = self[here].flannel, view.backend != .udp else { return }

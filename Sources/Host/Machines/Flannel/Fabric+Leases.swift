@@ -1,7 +1,8 @@
 import Simulation
 import Wire
 
-/// How a node's flanneld comes by its leases: what its watch tells, and what a start lists.
+/// How a node's flanneld learns the subnet leases: from watch events, and from a list when it
+/// starts.
 extension Fabric {
   package mutating func announceLease(
     _ subnet: CIDR, node: IPv4Address, vtep: MACAddress, at revision: Int? = nil
@@ -11,7 +12,7 @@ extension Fabric {
     leases.remove(subnet, at: revision)
   }
 
-  /// A watch event has reached a node's flanneld: it now knows the leases up to here.
+  /// Advances a running flanneld's view of the leases to a revision, or to the latest one.
   package mutating func flanneldSees(_ revision: Int? = nil, on machine: MachineID) {
     let here = machines[machine.index].namespace
     guard isFlanneldAwake(on: machine) else { return }
@@ -29,8 +30,9 @@ extension Fabric {
     machines[machine.index].units.first { $0.name == "flanneld" }?.process
   }
 
-  /// The event about one subnet reaches a flanneld, which writes its entries anew over what somebody has put there,
-  /// or takes them out (handleSubnetEvents of flannel's backend/vxlan).
+  /// Handles a watch event for one subnet. If the lease has changed, flanneld overwrites or removes
+  /// its kernel entries, including any manual changes (handleSubnetEvents in flannel's
+  /// backend/vxlan).
   package mutating func flanneldTakes(
     _ subnet: CIDR, at revision: Int, on machine: MachineID
   ) {
@@ -44,6 +46,8 @@ extension Fabric {
     rewrite(network, [lease, old].compactMap { $0?.vtep }, view, here)
   }
 
+  /// Discards a namespace's overrides for a subnet, so that the entries derived from its lease
+  /// apply.
   private mutating func rewrite(
     _ subnet: CIDR, _ vteps: [MACAddress], _ view: FlannelView, _ here: NamespaceID
   ) {
@@ -57,16 +61,17 @@ extension Fabric {
     for vtep in vteps { _ = self[here].devices[device]?.forwarding.remove(vtep) }
   }
 
-  /// A flanneld that starts lists the nodes and writes what it finds; what has gone in the meantime stays in the kernel.
+  /// Handles the initial list of a starting flanneld, which writes the entries of all current
+  /// leases. The entries of leases that ended while it was down stay in the kernel.
   package mutating func flanneldLists(_ revision: Int, on machine: MachineID) {
     let here = machines[machine.index].namespace
     guard let view = self[here].flannel, isFlanneldAwake(on: machine) else { return }
     let leased = leases.all(at: revision)
     if view.backend == .vxlan || view.backend == .hostGateway {
-      let left = (view.stale + leases.all(at: view.seen)).filter { old in
+      let leftover = (view.stale + leases.all(at: view.seen)).filter { old in
         !leased.contains { $0.subnet == old.subnet }
       }
-      self[here].flannel?.stale = left
+      self[here].flannel?.stale = leftover
     }
     for lease in leased where lease.subnet != view.subnet.network {
       rewrite(lease.subnet, [lease.vtep], view, here)

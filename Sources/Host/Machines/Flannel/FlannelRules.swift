@@ -6,7 +6,8 @@ extension Fabric {
   /// `--iptables-resync`, in microseconds.
   private static let resyncPeriod: Int64 = 5_000_000
 
-  /// After a change to a node's rules, flanneld's next check matters. It runs when the rules are next used.
+  /// Sets the time of flanneld's next resync after a node's rules change. The resync runs lazily,
+  /// when the rules are next used.
   mutating func expectFlannelResync(in here: NamespaceID) {
     guard self[here].proxy?.flannelResync == nil else { return }
     let due = Instant(microseconds: now.microseconds + Self.resyncPeriod)
@@ -24,17 +25,17 @@ extension Fabric {
   mutating func ensureFlannelRules(in here: NamespaceID) {
     guard let view = self[here].proxy, let present = self[here].netfilter else { return }
     self[here].proxy?.flannelResync = nil
-    let wanted: Netfilter = .flannel(view)
-    if !present.hasRules(of: wanted) { self[here].netfilter?.ensure(wanted) }
+    let desired: Netfilter = .flannel(view)
+    if !present.hasRules(of: desired) { self[here].netfilter?.ensure(desired) }
   }
 }
 
 extension Netfilter {
   fileprivate static func flannel(_ view: ProxyView) -> Netfilter {
     var next = Netfilter()
-    let all = Rule.Inverted(value: view.node.clusterRange)
-    let others = Rule.Inverted(value: view.node.clusterRange, isInverted: true)
-    let own = Rule.Inverted(value: view.subnet)
+    let pods = Rule.Inverted(value: view.node.clusterRange)
+    let nonPods = Rule.Inverted(value: view.node.clusterRange, isInverted: true)
+    let nodeSubnet = Rule.Inverted(value: view.subnet)
     let filter = next.place("filter")
     next.tables[filter].append(
       Rule(comment: "flanneld forward", .chain("FLANNEL-FWD")), to: "FORWARD")
@@ -42,7 +43,7 @@ extension Netfilter {
       Chain(
         name: "FLANNEL-FWD", policy: nil,
         rules: [
-          Rule.flannel("forward", from: all, .accept), Rule.flannel("forward", to: all, .accept),
+          Rule.flannel("forward", from: pods, .accept), Rule.flannel("forward", to: pods, .accept),
         ]))
     let nat = next.place("nat")
     next.tables[nat].append(
@@ -54,11 +55,11 @@ extension Netfilter {
       Chain(
         name: "FLANNEL-POSTRTG", policy: nil,
         rules: [
-          marked, Rule.flannel("masq", from: own, to: all, .return),
-          Rule.flannel("masq", from: all, to: own, .return),
-          Rule.flannel("masq", from: others, to: own, .return),
-          Rule.flannel("masq", from: all, to: unicast, .masquerade(isRandom: true)),
-          Rule.flannel("masq", from: others, to: all, .masquerade(isRandom: true)),
+          marked, Rule.flannel("masq", from: nodeSubnet, to: pods, .return),
+          Rule.flannel("masq", from: pods, to: nodeSubnet, .return),
+          Rule.flannel("masq", from: nonPods, to: nodeSubnet, .return),
+          Rule.flannel("masq", from: pods, to: unicast, .masquerade(isRandom: true)),
+          Rule.flannel("masq", from: nonPods, to: pods, .masquerade(isRandom: true)),
         ]))
     next.settle()
     return next
@@ -67,10 +68,10 @@ extension Netfilter {
 
 extension Rule {
   fileprivate static func flannel(
-    _ what: String, from source: Inverted<CIDR>? = nil, to destination: Inverted<CIDR>? = nil,
+    _ purpose: String, from source: Inverted<CIDR>? = nil, to destination: Inverted<CIDR>? = nil,
     _ target: Target
   ) -> Rule {
-    var rule = Rule(comment: "flanneld " + what, target)
+    var rule = Rule(comment: "flanneld " + purpose, target)
     rule.source = source
     rule.destination = destination
     return rule

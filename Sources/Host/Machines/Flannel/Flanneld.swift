@@ -27,9 +27,8 @@ package struct FlannelNode: Sendable {
 }
 
 extension Fabric {
-  /// Sets up a node as a starting flanneld does: the device, its address, the view of the leases.
-  ///
-  /// `subnet` is the node's podCIDR. A `seen` of nil reads all leases that there are.
+  /// Configures a node for flannel and starts its flanneld, which knows all current leases.
+  /// `node.subnet` is the node's podCIDR.
   package mutating func installFlannel(_ node: FlannelNode, on machine: MachineID) {
     let here = machines[machine.index].namespace
     guard let underlay = self[here].device(named: node.underlay) else { return }
@@ -67,7 +66,8 @@ extension Fabric {
     if self[here].devices[index]?.isUp == false { setUp(InterfaceID(here, index), true) }
   }
 
-  /// Puts back the routes that somebody has deleted (routeCheck of flannel's backend/route_network.go).
+  /// Restores deleted host-gw routes, and schedules the next check (routeCheck in flannel's
+  /// backend/route_network.go).
   mutating func checkRoutes(on machine: MachineID) {
     let here = machines[machine.index].namespace
     guard self[here].flannel?.backend == .hostGateway else { return }
@@ -78,7 +78,7 @@ extension Fabric {
     schedule(.checkRoutes(machine), after: FlannelBackend.routeCheck)
   }
 
-  /// The udp backend opens its TUN device and its socket.
+  /// Creates the TUN device and the UDP socket of flanneld's UDP backend.
   mutating func flanneldStarts(_ process: ProcessID, on machine: MachineID) {
     let here = machines[machine.index].namespace
     guard let view = self[here].flannel, view.backend == .udp, view.device == nil else { return }
@@ -104,7 +104,7 @@ extension Fabric {
     self[here].flannel?.seen = latest
   }
 
-  /// A TUN device lives as long as the process that holds it open.
+  /// Removes a process's TUN devices, which exist only while it holds them open.
   mutating func flanneldEnds(_ process: ProcessID, on machine: MachineID) {
     let here = machines[machine.index].namespace
     for index in self[here].devices.indices where self[here].devices[index]?.tun?.process == process

@@ -9,6 +9,7 @@ package enum FlannelBackend: String, Hashable, Sendable {
 
   package static let udpPort: UInt16 = 8285
   package static let vni: UInt32 = 1
+  /// The interval of host-gw's route check, in microseconds.
   static let routeCheck: Int64 = 10_000_000
 
   /// The bytes that the encapsulation takes from the underlay's MTU.
@@ -21,15 +22,19 @@ package enum FlannelBackend: String, Hashable, Sendable {
   }
 }
 
-/// A subnet that a node has: from its podCIDR and the annotations of its flanneld.
+/// A node's pod subnet, from its podCIDR and flannel's annotations. `vtep` is the MAC address of
+/// its VXLAN device.
 package struct SubnetLease: Hashable, Sendable {
   package let subnet: CIDR
   package let node: IPv4Address
   package let vtep: MACAddress
+  /// The revision at which the lease was added.
   let added: Int
-  /// When its route and neighbour entry went, or were taken over by a newer lease of the subnet.
+  /// The revision at which its route and neighbor entry were removed, or replaced by a newer
+  /// lease's.
   var removed: Int?
-  /// When its forwarding entry went: one whose MAC has been replaced stays (flannel's vxlan backend never takes it out).
+  /// The revision at which its FDB entry was removed. If a newer lease has another MAC address, the
+  /// old entry stays, because flannel's VXLAN backend never removes it.
   var forgotten: Int?
 
   package static func == (left: SubnetLease, right: SubnetLease) -> Bool {
@@ -38,18 +43,20 @@ package struct SubnetLease: Hashable, Sendable {
   }
 }
 
-/// Every lease there ever was, in the order of the watch; a node's view is how far its flanneld has read.
+/// All past and current leases, in watch order. Each flanneld sees them as of the revision that it
+/// has read.
 package struct LeaseHistory: Sendable {
   package private(set) var revision = 0
   private var records = PagedArray<SubnetLease>()
   private var bySubnet = PagedDictionary<UInt32, [Int]>()
   private var byVTEP = PagedDictionary<MACAddress, [Int]>()
 
-  /// A node appears, or its lease changes, at a revision of the API server where there is one.
+  /// Adds or replaces a subnet's lease. The revision is the API server's, or the next one if it is
+  /// nil.
   package mutating func add(
-    _ subnet: CIDR, node: IPv4Address, vtep: MACAddress, at given: Int? = nil
+    _ subnet: CIDR, node: IPv4Address, vtep: MACAddress, at newRevision: Int? = nil
   ) {
-    revision = given ?? revision + 1
+    revision = newRevision ?? revision + 1
     let key = subnet.network.address.bits
     for number in bySubnet[key] ?? [] where records[number].removed == nil {
       records[number].removed = revision
@@ -60,9 +67,9 @@ package struct LeaseHistory: Sendable {
     byVTEP[vtep, default: []].append(records.count - 1)
   }
 
-  /// A node is gone.
-  package mutating func remove(_ subnet: CIDR, at given: Int? = nil) {
-    revision = given ?? revision + 1
+  /// Ends a subnet's lease.
+  package mutating func remove(_ subnet: CIDR, at newRevision: Int? = nil) {
+    revision = newRevision ?? revision + 1
     for number in bySubnet[subnet.network.address.bits] ?? [] where records[number].removed == nil {
       records[number].removed = revision
       records[number].forgotten = revision
@@ -95,18 +102,19 @@ package struct LeaseHistory: Sendable {
   func all(at revision: Int) -> [SubnetLease] { records.filter { isLive($0, at: revision) } }
 }
 
-/// The entries that a node's flanneld has derived from the leases that it has seen.
+/// A node's flannel configuration, and how far its flanneld has read the leases.
 ///
-/// The entries are not stored a node: 5,000 nodes with 5,000 peers each would be 25 million. They follow from the
-/// history and the revision, and are the base of the kernel's tables (`SharedEntries.swift`).
+/// The kernel entries for other nodes are not stored on each node, because 5,000 nodes would need
+/// 25 million. They are derived from `LeaseHistory` and `seen` (see `SharedEntries.swift`).
 package struct FlannelView: Sendable {
   package let backend: FlannelBackend
   package let network: CIDR
   package let subnet: CIDR
   package let publicAddress: IPv4Address
-  /// The VXLAN device's address, which flanneld reads back from its node's annotations.
+  /// The VXLAN device's MAC address, which flanneld reads back from its node's annotations.
   let vtep: MACAddress
   package var subnetLength = 24
+  /// The last lease revision that this flanneld has read.
   package var seen = 0
   package var device: DeviceIndex?
   package var underlay: DeviceIndex
@@ -122,7 +130,7 @@ extension Fabric {
       ?? view.stale.last { $0.subnet.address.bits == key }
   }
 
-  /// The route that stands for a lease; the udp backend needs none.
+  /// The route derived from a lease. The UDP backend needs none.
   func route(for lease: SubnetLease, _ view: FlannelView) -> Route? {
     switch view.backend {
     case .udp: return nil

@@ -1,6 +1,7 @@
 import Wire
 
-/// The laboratory of two nodes and four pods whose frames a real kernel has recorded, with the same addresses.
+/// A lab network of two nodes and four pods. It has the same addresses as a recording from a real
+/// kernel, so that their frames can be compared.
 package enum Netlab {
   package static func fabric(_ backend: FlannelBackend, seed: UInt64 = 1) -> Fabric {
     var fabric = Fabric(seed: seed)
@@ -23,7 +24,8 @@ package enum Netlab {
 }
 
 extension Fabric {
-  /// Brings the application in a laboratory's pod to a state. One that hangs keeps its sockets and answers nothing.
+  /// Sets the state of the servers in a lab pod. A hung server keeps its sockets but never
+  /// responds.
   package mutating func setApplication(
     in pod: String, isRunning: Bool, isHung: Bool, delayMicroseconds: Int64
   ) {
@@ -33,11 +35,12 @@ extension Fabric {
     setServices(isRunning ? services : [], of: pod)
     for position in 0..<self[here].sockets.count {
       let socket = self[here].sockets[position]
-      guard let usual = services.first(where: { $0.service.name == socket.service?.name })?.service
+      guard
+        let original = services.first(where: { $0.service.name == socket.service?.name })?.service
       else { continue }
       self[here].sockets[position].service = SocketService(
-        usual.name, delayMicroseconds: usual.delayMicroseconds + delayMicroseconds
-      ) { isHung ? nil : usual.answer($0) }
+        original.name, delayMicroseconds: original.delayMicroseconds + delayMicroseconds
+      ) { isHung ? nil : original.answer($0) }
     }
   }
 
@@ -50,7 +53,7 @@ extension Fabric {
     addOutsideHosts(behind: router)
   }
 
-  /// Its bridge has the address of the LAN's gateway.
+  /// Adds the machine that acts as the LAN's switch. Its bridge has the gateway's address.
   private mutating func addLaboratorySwitch(named name: String, bridge bridgeName: String)
     -> MachineID
   {
@@ -86,9 +89,9 @@ extension Fabric {
 
   fileprivate mutating func buildNetlab(_ backend: FlannelBackend) {
     let network = CIDR(IPv4Address(10, 244, 0, 0), 16)
-    let ground: MachineID = addLaboratorySwitch(named: "sw", bridge: "sw0")
+    let lanSwitch: MachineID = addLaboratorySwitch(named: "sw", bridge: "sw0")
     for number in UInt8(1)...2 {
-      let node: MachineID = addLaboratoryMachine(number, behind: ground)
+      let node: MachineID = addLaboratoryMachine(number, behind: lanSwitch)
       self[machines[node.index].namespace].isForwarding = true
       let subnet = CIDR(IPv4Address(10, 244, number, 0), 24)
       let pods = PodNetwork(
@@ -96,12 +99,12 @@ extension Fabric {
         hairpin: false)
       installPodNetwork(
         pods, on: node, bridgeMAC: MACAddress(0x0A58_0AF4_0001 | UInt64(number) << 8))
-      for place in 0..<2 {
-        let name = "pod\(Int(number) * 2 - 1 + place)"
+      for podIndex in 0..<2 {
+        let name = "pod\(Int(number) * 2 - 1 + podIndex)"
         guard
           let pod = addPod(
-            name, on: node, hostDevice: "veth\(place)",
-            hostMAC: MACAddress(0x0200_0000_00A0 | UInt64(number) << 8 | UInt64(place)))
+            name, on: node, hostDevice: "veth\(podIndex)",
+            hostMAC: MACAddress(0x0200_0000_00A0 | UInt64(number) << 8 | UInt64(podIndex)))
         else { continue }
         machines[node.index].namedNamespaces.append(
           NamedNamespace(name: name, id: pod.namespace, key: name))

@@ -2,10 +2,10 @@ import Wire
 
 /// The underlay and nodes of an ordinary cluster.
 extension Fabric {
-  /// The namespace that stands for the physical network.
+  /// The name of the machine that simulates the physical network.
   package static let underlayName: String = "lan"
 
-  /// A LAN: a switch whose bridge has the router's address.
+  /// Adds a LAN: a machine whose bridge acts as the switch and has the router's address.
   package mutating func addUnderlay(_ router: CIDR, name: String = underlayName) -> MachineID {
     let machine = addMachine(name)
     let here = machines[machine.index].namespace
@@ -18,7 +18,7 @@ extension Fabric {
     return machine
   }
 
-  /// A node with eth0 on the LAN and a default route to its router.
+  /// Adds a node with eth0 on the LAN and a default route to the LAN's router.
   package mutating func addNode(
     _ name: String, address: CIDR, on underlay: MachineID, mac: MACAddress? = nil, mtu: Int = 1500
   ) -> MachineID {
@@ -26,16 +26,16 @@ extension Fabric {
     let here = machines[node.index].namespace
     let lan = machines[underlay.index].namespace
     self[here].isForwarding = true
-    let own = mac ?? MACAddress(0x0800_2700_0000 | UInt64(address.address.bits & 0xFF_FFFF))
-    var eth0 = Device("eth0", .dummy, mac: own, mtu: mtu)
+    let nodeMAC = mac ?? MACAddress(0x0800_2700_0000 | UInt64(address.address.bits & 0xFF_FFFF))
+    var eth0 = Device("eth0", .dummy, mac: nodeMAC, mtu: mtu)
     var port = Device(
       "port\(node.index)", .dummy, mac: MACAddress(0x0200_0000_0000 | UInt64(node.index)), mtu: mtu)
     eth0.isUp = true
     port.isUp = true
     link(eth0, in: here, port, in: lan)
-    let ports = self[lan].devices.count - 1
+    let portIndex = self[lan].devices.count - 1
     if let bridge = self[lan].devices.firstIndex(where: { $0?.kind == .bridge }) {
-      enslave(ports, to: bridge, lan)
+      enslave(portIndex, to: bridge, lan)
       if let router = self[lan].devices[bridge]?.primaryAddress {
         _ = addAddress(address, to: 1, scope: .universe, hasBroadcast: true, here)
         self[here].addRoute(Route(.everything, via: router, device: 1))

@@ -1,11 +1,11 @@
 import Wire
 
-/// The ports of a machine that lead to a pod's (`hostPort`), as the CNI plugin portmap is told them.
+/// A pod's `hostPort` mappings, as the CNI plugin portmap receives them.
 package struct PortMap: Hashable, Sendable {
   package struct Port: Hashable, Sendable {
     /// `tcp` or `udp`.
     package let transport: String
-    /// The machine's address that it is open on; empty for all.
+    /// The `hostIP`; empty for all of the machine's addresses.
     package let address: String
     package let outer: UInt16
     package let inner: UInt16
@@ -22,7 +22,7 @@ package struct PortMap: Hashable, Sendable {
   package static let network = "cbr0"
 
   package let sandbox: String
-  /// Its own chain: `CNI-DN-` and 21 digits that tell network and sandbox.
+  /// The pod's DNAT chain: `CNI-DN-` and 21 digits that derive from the network and the sandbox.
   package let chain: String
   package let address: IPv4Address
   package let ports: [Port]
@@ -46,23 +46,23 @@ package struct PortMap: Hashable, Sendable {
       )
     }
     for port in ports {
-      let place = port.address.isEmpty ? "" : "-d \(port.address)/32 "
+      let destination = port.address.isEmpty ? "" : "-d \(port.address)/32 "
       let match = "-p \(port.transport) -m \(port.transport) --dport \(port.outer)"
       lines += [
-        "-A \(chain) -s \(subnet) \(place)\(match) -j CNI-HOSTPORT-SETMARK",
-        "-A \(chain) -s 127.0.0.1/32 \(place)\(match) -j CNI-HOSTPORT-SETMARK",
-        "-A \(chain) \(place)\(match) -j DNAT --to-destination \(address):\(port.inner)",
+        "-A \(chain) -s \(subnet) \(destination)\(match) -j CNI-HOSTPORT-SETMARK",
+        "-A \(chain) -s 127.0.0.1/32 \(destination)\(match) -j CNI-HOSTPORT-SETMARK",
+        "-A \(chain) \(destination)\(match) -j DNAT --to-destination \(address):\(port.inner)",
       ]
     }
     return lines
   }
 
-  /// All chains of the plugin on a machine, with the jumps out of the built-in ones.
+  /// All of the plugin's chains on a machine and the jumps to them, in `iptables-save` format.
   fileprivate static func text(_ maps: [PortMap], _ subnet: CIDR) -> String {
-    let own =
+    let chains =
       ["CNI-HOSTPORT-DNAT", "CNI-HOSTPORT-MASQ", "CNI-HOSTPORT-SETMARK"] + maps.map(\.chain)
     return
-      (["*nat"] + own.map { ":\($0) - [0:0]" } + [
+      (["*nat"] + chains.map { ":\($0) - [0:0]" } + [
         "-A PREROUTING -m addrtype --dst-type LOCAL -j CNI-HOSTPORT-DNAT",
         "-A OUTPUT -m addrtype --dst-type LOCAL -j CNI-HOSTPORT-DNAT",
         "-A POSTROUTING -m comment --comment \"CNI portfwd requiring masquerade\" -j CNI-HOSTPORT-MASQ",
@@ -73,7 +73,7 @@ package struct PortMap: Hashable, Sendable {
 }
 
 extension Fabric {
-  /// Opens the ports of a machine that lead to its pods, and closes those of pods that have gone.
+  /// Installs the rules for a machine's host ports, and removes the chains of deleted pods.
   package mutating func mapPorts(_ maps: [PortMap], on machine: MachineID) {
     let here = machines[machine.index].namespace
     guard let subnet = podNetworks[machine.index]?.subnet else { return }

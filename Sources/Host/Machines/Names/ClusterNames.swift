@@ -1,7 +1,8 @@
 import Simulation
 import Wire
 
-/// CoreDNS's records of a cluster, and how it answers (its plugin kubernetes; the specification is kubernetes/dns).
+/// The cluster's DNS records, and the query logic of CoreDNS's kubernetes plugin (specified in
+/// kubernetes/dns).
 package struct ClusterNames: Sendable {
   /// A Service by name.
   package struct Service: Hashable, Sendable {
@@ -11,7 +12,7 @@ package struct ClusterNames: Sendable {
     package var address: IPv4Address?
     package var ports: [Port] = []
     package var hosts: [Host] = []
-    /// The name that an ExternalName Service stands for.
+    /// The target of an ExternalName Service.
     package var alias: String?
 
     package init(_ name: String, in namespace: String) {
@@ -38,7 +39,7 @@ package struct ClusterNames: Sendable {
     package let name: String
     package let address: IPv4Address
     package let ports: [Port]
-    /// Without a name it goes by its address, with dashes.
+    /// An endpoint without a hostname is named after its address, with dashes for dots.
     package init(_ name: String?, _ address: IPv4Address, _ ports: [Port]) {
       self.name = name ?? "\(address)".replacing(".", with: "-")
       self.address = address
@@ -49,13 +50,14 @@ package struct ClusterNames: Sendable {
   package static let zone = "cluster.local"
 
   private var services = PagedDictionary<String, Service>()
-  /// The name of an address: a Service's before an endpoint's.
+  /// The PTR names of each address. A Service's name comes before an endpoint's.
   private var pointers = PagedDictionary<UInt32, [String]>()
+  /// The number of Services in each namespace.
   private var namespaces: [String: Int] = [:]
 
   package init() {}
 
-  /// Sets a Service, `NAMESPACE/NAME`; nil takes it out.
+  /// Adds or replaces the Service with the key `NAMESPACE/NAME`. Nil removes it.
   package mutating func set(_ key: String, _ service: Service?) {
     if let old = services[key] {
       for (address, name) in old.pointers { pointers[address.bits]?.removeAll { $0 == name } }
@@ -64,29 +66,29 @@ package struct ClusterNames: Sendable {
     services[key] = service
     guard let service else { return }
     for (address, name) in service.pointers {
-      let isOwn = address == service.address
+      let isClusterIP = address == service.address
       pointers[address.bits, default: []].insert(
-        name, at: isOwn ? 0 : pointers[address.bits]?.count ?? 0)
+        name, at: isClusterIP ? 0 : pointers[address.bits]?.count ?? 0)
     }
     namespaces[service.namespace, default: 0] += 1
   }
 
-  /// Answers a question.
+  /// The response to a query.
   package func answer(_ question: DNS.Message) -> DNS.Message {
     let labels = question.name.split(separator: ".").map(String.init)
     if labels.suffix(2) == ["in-addr", "arpa"] { return reverse(question, labels.dropLast(2)) }
     guard labels.suffix(2) == ["cluster", "local"] else { return Self.forwarded(question) }
     guard let records = find(labels.dropLast(2), question) else {
-      return nothing(question, .nameError)
+      return negativeResponse(question, .nameError)
     }
-    let wanted = records.filter { record in
+    let matching = records.filter { record in
       record.data.type == question.type || record.data.type == DNS.alias
     }
-    guard !wanted.isEmpty else { return nothing(question, .noError) }
-    // The plugin loadbalance gives them in another order each time.
-    let first = Int(question.identifier) % wanted.count
-    var answer = question.answer(records: Array(wanted[first...] + wanted[..<first]))
-    if question.type == DNS.service { answer.additional = targets(wanted) }
+    guard !matching.isEmpty else { return negativeResponse(question, .noError) }
+    // Rotate the records, because CoreDNS's loadbalance plugin varies their order.
+    let first = Int(question.identifier) % matching.count
+    var answer = question.answer(records: Array(matching[first...] + matching[..<first]))
+    if question.type == DNS.service { answer.additional = targets(matching) }
     return answer
   }
 
@@ -95,15 +97,18 @@ package struct ClusterNames: Sendable {
     let address = OutsideHosts.address(of: question.name)
     let records = address.map { [DNS.Record(question.name, .address($0))] } ?? []
     var answer =
-      address != nil
-      ? question.answer(records: question.type == DNS.address ? records : [])
-      : question.answer([], code: .nameError)
+      if address == nil {
+        question.answer([], code: .nameError)
+      } else {
+        question.answer(records: question.type == DNS.address ? records : [])
+      }
     answer.isAuthoritative = false
     answer.isRecursionAvailable = true
     return answer
   }
 
-  private func nothing(_ question: DNS.Message, _ code: DNS.Code) -> DNS.Message {
+  /// A response without answers, with the zone's SOA record as its authority.
+  private func negativeResponse(_ question: DNS.Message, _ code: DNS.Code) -> DNS.Message {
     var answer = question.answer([], code: code)
     answer.authorities = [
       DNS.Record(
@@ -123,14 +128,14 @@ package struct ClusterNames: Sendable {
       answer.code = .nameError
       return answer
     }
-    guard question.type == DNS.pointer else { return nothing(question, .noError) }
+    guard question.type == DNS.pointer else { return negativeResponse(question, .noError) }
     return question.answer(records: [DNS.Record(question.name, .pointer(name))])
   }
 
-  /// Every record of a name; nil where there is no such name.
+  /// All records of a name, from its labels before `cluster.local`; nil if the name does not exist.
   private func find(_ labels: ArraySlice<String>, _ question: DNS.Message) -> [DNS.Record]? {
     let labels = Array(labels)
-    guard let last = labels.last else { return nothing(question, .noError).authorities }
+    guard let last = labels.last else { return negativeResponse(question, .noError).authorities }
     if last == "pod" { return pod(labels, question.name) }
     guard last == "svc" else { return nil }
     if labels.count == 1 { return [] }
@@ -152,7 +157,8 @@ package struct ClusterNames: Sendable {
     }
   }
 
-  /// `10-244-1-2.default.pod.cluster.local`: any address, because the plugin is told `pods insecure`.
+  /// Resolves a name such as `10-244-1-2.default.pod.cluster.local`. Any address works, because the
+  /// plugin is configured with `pods insecure`.
   private func pod(_ labels: [String], _ name: String) -> [DNS.Record]? {
     guard labels.count == 3 else { return labels.count < 3 ? [] : nil }
     return IPv4Address(parsing: labels[0].replacing("-", with: ".")).map {
@@ -171,7 +177,7 @@ package struct ClusterNames: Sendable {
       next.answers.append(record)
       return [record] + answer(next).answers
     }
-    // A headless Service without endpoints has no name at all.
+    // A headless Service without endpoints does not resolve at all.
     if service.address == nil, service.hosts.isEmpty { return nil }
     let addresses = service.address.map { [$0] } ?? service.hosts.map(\.address)
     return addresses.map { DNS.Record(question.name, .address($0)) }
@@ -179,13 +185,13 @@ package struct ClusterNames: Sendable {
   }
 
   private func portRecords(
-    of service: Service, _ name: String, where isWanted: (Port) -> Bool
+    of service: Service, _ name: String, where isIncluded: (Port) -> Bool
   ) -> [DNS.Record] {
     let found: [(port: Port, target: String)] =
       service.address != nil
-      ? service.ports.filter(isWanted).map { ($0, service.full) }
+      ? service.ports.filter(isIncluded).map { ($0, service.full) }
       : service.hosts.flatMap { host in
-        host.ports.filter(isWanted).map { ($0, "\(host.name).\(service.full)") }
+        host.ports.filter(isIncluded).map { ($0, "\(host.name).\(service.full)") }
       }
     let weight = UInt16(100 / max(1, found.count))
     return found.map { port, target in

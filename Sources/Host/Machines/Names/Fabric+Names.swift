@@ -27,7 +27,8 @@ extension SocketService {
 extension Fabric {
   /// Lets pods resolve internet names in a cluster that has no DNS add-on.
   ///
-  /// - Parameter withServices: true to serve the cluster's names too; otherwise their queries time out.
+  /// - Parameter withServices: true to serve the cluster's names too; otherwise their queries time
+  ///   out.
   package mutating func resolveNamesForPods(on router: MachineID, withServices: Bool) {
     hostsClusterNames = withServices
     let here: NamespaceID = machines[router.index].namespace
@@ -35,7 +36,8 @@ extension Fabric {
     _ = addAddress(CIDR(SocketService.clusterDNS, 32), to: loopback, scope: .universe, here)
   }
 
-  /// The response to a query for the cluster's DNS, if the router hosts that.
+  /// The response to a query for the cluster's DNS address, if the router serves the cluster's
+  /// names.
   func hostedAnswer(to request: SocketService.Request) -> [UInt8]? {
     guard hostsClusterNames, request.local == SocketService.clusterDNS,
       request.localPort == DNS.port

@@ -1,8 +1,8 @@
 import Wire
 
-/// `/etc/hosts`: an address a line, and its names.
+/// Parses `/etc/hosts`, in which each line has an address followed by its names.
 package enum HostsFile {
-  /// The IPv4 address that a text has for a name.
+  /// The first IPv4 address that the file lists for a name.
   package static func address(of name: String, in text: String) -> IPv4Address? {
     entries(in: text).first { $0.name == name }?.address
   }

@@ -1,6 +1,6 @@
 import Wire
 
-/// The few internet hosts that the model has. They can be resolved and pinged, and they accept HTTP and HTTPS.
+/// The simulated internet hosts. They can be resolved and pinged, and they accept HTTP and HTTPS.
 package enum OutsideHosts {
   /// Sites that people use to test connectivity.
   private static let sites: [(name: String, address: IPv4Address)] = [
@@ -29,7 +29,7 @@ package enum OutsideHosts {
     ("storage.googleapis.com", IPv4Address(142, 250, 185, 91)),
   ]
 
-  /// The address of a world's own hosts, which share the server of `storage.googleapis.com`.
+  /// The address of the hosts that a world adds. They share the server of `storage.googleapis.com`.
   static let ownHostAddress = IPv4Address(142, 250, 185, 91)
 
   static let all: [(name: String, address: IPv4Address)] = sites + fileHosts
@@ -39,7 +39,7 @@ package enum OutsideHosts {
     "114.114.114.114", "114.114.115.115", "223.5.5.5", "223.6.6.6", "119.29.29.29", "180.76.76.76",
   ]
 
-  /// The header of a response for a URL that the model has no copy of. Its value is the URL.
+  /// The header that marks the response for a URL that is not simulated. Its value is the URL.
   package static let unsimulatedHeader: String = "Kubestep-Not-Simulated"
 
   /// True for the address of a well-known public resolver.
@@ -52,7 +52,8 @@ package enum OutsideHosts {
     "224.0.0.0/3",
   ].compactMap { CIDR(parsing: $0) }
 
-  /// True for a name that the real internet may have. Subdomains of the documentation domains (RFC 2606) do not exist.
+  /// True for a name that the real internet may have. Subdomains of the documentation domains (RFC
+  /// 2606) do not exist.
   package static func isPublic(_ name: some StringProtocol) -> Bool {
     let labels: [Substring] = name.lowercased().split(separator: ".")
     guard labels.count > 1, let last = labels.last, TopLevelDomains.contains(last) else {
@@ -63,7 +64,7 @@ package enum OutsideHosts {
     return !isExample || labels.count == 2 || labels.dropLast(2) == ["www"]
   }
 
-  /// True for a host that the model lacks but the real internet may have.
+  /// True for a host that is not simulated but may exist on the real internet.
   static func isUnsimulated(_ host: String) -> Bool {
     if let address = IPv4Address(parsing: host) {
       return name(of: address) == nil && !isResolver(host)
@@ -78,12 +79,12 @@ package enum OutsideHosts {
     return all.first { $0.name == plain }?.address
   }
 
-  /// The first host that has an address.
+  /// The name of the first host with this address.
   package static func name(of address: IPv4Address) -> String? {
     all.first { $0.address == address }?.name
   }
 
-  /// True for a host that only serves files, and so has no home page in the model.
+  /// True for a host that only serves files, and so has no simulated home page.
   package static func isFileHost(_ name: String) -> Bool { fileHosts.contains { $0.name == name } }
 
   /// A name in lowercase, without `www.` and a trailing dot.
@@ -103,7 +104,8 @@ extension Fabric {
   /// The LAN's router, which is the first machine of every network.
   package var router: MachineID? { machines.isEmpty ? nil : MachineID(0) }
 
-  /// Lets the router of a LAN stand for the internet behind it, and resolve its names. A second call does nothing.
+  /// Simulates the internet on a LAN's router, which gets the hosts' addresses and a DNS resolver.
+  /// A second call does nothing.
   package mutating func addOutsideHosts(behind router: MachineID) {
     let here = machines[router.index].namespace
     guard let loopback = self[here].device(named: "lo"), let first = OutsideHosts.all.first,
@@ -124,9 +126,9 @@ extension Fabric {
       _ = addAddress(CIDR(address, 32), to: loopback, scope: .universe, here)
     }
     serve(.resolver, on: DNS.port, kind: .udp, in: here)
-    // Packets for any other address, a Service's among them, are lost out there without a word.
-    var rest = Route(CIDR(.any, 0), device: loopback)
-    rest.kind = .blackhole
-    self[here].addRoute(rest)
+    // Silently drop packets for any other address, including a Service's.
+    var blackhole = Route(CIDR(.any, 0), device: loopback)
+    blackhole.kind = .blackhole
+    self[here].addRoute(blackhole)
   }
 }

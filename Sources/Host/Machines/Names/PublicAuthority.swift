@@ -12,12 +12,12 @@ package enum PublicAuthority {
   }
 
   /// One certificate for all hosts, because each signature is expensive.
-  private static let usual: SecureIdentity? = makeIdentity(adding: [])
+  private static let defaultIdentity: SecureIdentity? = makeIdentity(adding: [])
   private static let hostKey: RSAKey? = RSAKey(bits: 2048, seed: Array("internet hosts".utf8))
 
-  /// The identity of all simulated hosts, and of a world's own.
+  /// The TLS identity of the simulated hosts. `names` are the hosts that a world adds.
   package static func identity(adding names: [String]) -> SecureIdentity? {
-    names.isEmpty ? usual : makeIdentity(adding: names)
+    names.isEmpty ? defaultIdentity : makeIdentity(adding: names)
   }
 
   private static func makeIdentity(adding names: [String]) -> SecureIdentity? {
@@ -26,11 +26,14 @@ package enum PublicAuthority {
         + (OutsideHosts.isResolver("\($0.address)") ? ",IP:\($0.address)" : "")
     }.joined(separator: ",")
     let subject = DistinguishedName([("O", "kubestep"), ("CN", "Simulated Internet")])
-    guard let own = hostKey,
+    guard let subjectKey = hostKey,
       let certificate = sign(
-        subject, own, serial: 2, [("extendedKeyUsage", "serverAuth"), ("subjectAltName", hosts)])
+        subject, subjectKey, serial: 2,
+        [("extendedKeyUsage", "serverAuth"), ("subjectAltName", hosts)])
     else { return nil }
-    return (try? KeyPair(certificate: certificate.pem, key: own.pem)).map { SecureIdentity($0) }
+    return (try? KeyPair(certificate: certificate.pem, key: subjectKey.pem)).map {
+      SecureIdentity($0)
+    }
   }
 
   /// The default trust anchors that matter for a server's chain.
@@ -39,13 +42,14 @@ package enum PublicAuthority {
   }
 
   private static func sign(
-    _ subject: DistinguishedName, _ own: RSAKey, serial: UInt8,
+    _ subject: DistinguishedName, _ subjectKey: RSAKey, serial: UInt8,
     _ extensions: [(name: String, value: String)]
   ) -> Certificate? {
     guard let key else { return nil }
     var body = CertificateBody(
-      subject, own.open, serial: [serial], from: Instant.epochUnixSeconds - 86_400, days: 7300)
-    body.extensions = CertificateExtension.all(extensions, key: own.open, issuer: key.open)
+      subject, subjectKey.open, serial: [serial], from: Instant.epochUnixSeconds - 86_400,
+      days: 7300)
+    body.extensions = CertificateExtension.all(extensions, key: subjectKey.open, issuer: key.open)
     return body.signed(by: name, key)
   }
 }

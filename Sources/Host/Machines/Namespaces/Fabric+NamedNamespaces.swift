@@ -6,12 +6,13 @@ extension Fabric {
     machineNames[machine].map { machines[$0.index].namedNamespaces } ?? []
   }
 
-  /// Those that `ip netns add` has created, on all machines.
+  /// The namespaces that `ip netns add` has created, on all machines.
   package var handMadeNamespaces: [NamedNamespace] {
     machines.flatMap(\.namedNamespaces).filter { NamedNamespace.machine(inKey: $0.key) != nil }
   }
 
-  /// Its loopback device is down and has no address. The forwarding setting comes from the machine.
+  /// Creates a namespace as `ip netns add` does. Its loopback device is down and has no address,
+  /// and it inherits the machine's forwarding setting.
   mutating func addNamedNamespace(_ name: String, on machine: MachineID) -> Errno? {
     let owner: Machine = machines[machine.index]
     if owner.namedNamespaces.contains(where: { $0.name == name }) { return .exists }
@@ -48,7 +49,8 @@ extension Fabric {
     }
   }
 
-  /// The device arrives down, without addresses, routes or a bridge (`__dev_change_net_namespace`).
+  /// Moves a device to another namespace. It arrives down, without addresses, routes or a bridge
+  /// (`__dev_change_net_namespace`).
   mutating func move(_ source: InterfaceID, to there: NamespaceID) -> Errno? {
     guard let old = self[source], source.namespace != there else { return nil }
     if old.kind == .loopback || old.kind == .bridge { return .invalid }
@@ -76,7 +78,8 @@ extension Fabric {
     return nil
   }
 
-  /// The VXLAN devices whose UDP socket is in a namespace. A device that moves leaves its socket behind.
+  /// The VXLAN devices whose UDP socket is in a namespace. A device that moves leaves its socket
+  /// behind.
   func tunnels(withSocketIn here: NamespaceID) -> [InterfaceID] {
     let machine: Machine = machines[self[here].machine.index]
     let others: [NamespaceID] = ([machine.namespace] + machine.namedNamespaces.map(\.id))

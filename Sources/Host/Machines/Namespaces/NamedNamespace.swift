@@ -1,6 +1,6 @@
 /// A network namespace that `ip netns` finds by name on its machine.
 package struct NamedNamespace: Hashable, Sendable {
-  /// The most that one machine can have at a time.
+  /// The maximum number of named namespaces on one machine.
   package static let limit: Int = 64
 
   package let name: String

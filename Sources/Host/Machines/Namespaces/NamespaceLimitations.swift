@@ -1,6 +1,6 @@
 import Messages
 
-/// What the model of hand-built networks leaves out.
+/// The notes about features of hand-built networks that are not simulated.
 package enum NamespaceLimitations {
   private static let table = LimitationTable("Networks built by hand", in: .networkTools)
   package static let tables: [LimitationTable] = [table]

@@ -1,7 +1,8 @@
 import Simulation
 import Wire
 
-/// The two ends of a flow; ICMP has its identifier for ports, and the type of a query.
+/// The addresses, ports and protocol that identify one direction of a flow. For ICMP, both ports
+/// hold the query's identifier.
 package struct FlowTuple: Hashable, Sendable {
   package var kind: UInt8
   package var source: IPv4Address
@@ -10,14 +11,18 @@ package struct FlowTuple: Hashable, Sendable {
   package var destinationPort: UInt16
   package var icmpType: UInt8 = 0
 
+  /// The tuple of the opposite direction.
   var inverted: FlowTuple {
-    var other = self
-    other.source = destination
-    other.destination = source
-    other.sourcePort = destinationPort
-    other.destinationPort = sourcePort
-    if kind == IPv4.icmp { other.icmpType = icmpType == 8 ? 0 : icmpType == 0 ? 8 : icmpType }
-    return other
+    var reverse = self
+    reverse.source = destination
+    reverse.destination = source
+    reverse.sourcePort = destinationPort
+    reverse.destinationPort = sourcePort
+    if kind == IPv4.icmp {
+      if icmpType == ICMP.echoRequest { reverse.icmpType = ICMP.echoReply }
+      if icmpType == ICMP.echoReply { reverse.icmpType = ICMP.echoRequest }
+    }
+    return reverse
   }
 }
 
@@ -52,6 +57,8 @@ package struct Connection: Sendable {
 
   package let id: Int
   package var original: FlowTuple
+  /// The tuple that replies are expected to have. It differs from the inverse of `original` under
+  /// NAT.
   package var reply: FlowTuple
   package var phase = Phase.none
   package var isReplied = false
@@ -64,6 +71,8 @@ package struct Connection: Sendable {
   var created: Instant
   var hasDestinationNAT = false
   var hasSourceNAT = false
+  /// True once a DNAT rule has been applied, even if it changed nothing. Likewise `isSourceDone`
+  /// for SNAT.
   var isDestinationDone = false
   var isSourceDone = false
 }
@@ -73,11 +82,12 @@ package struct ConnectionTable: Sendable {
   private var entries = PagedDictionary<Int, Connection>()
   private var index = PagedDictionary<FlowTuple, Int>()
   private var next = 1
-  /// Connections whose first packet is still on its way through the host.
-  private var fresh: [Int] = []
-  /// The longest that a packet takes through the host, in microseconds: a bridged one can wait for three ARP probes.
-  /// In a flood of dropped packets, entries go sooner so that `add` stays cheap.
-  private var passage: Int64 { fresh.count > 64 ? 1_000 : 4_000_000 }
+  /// The IDs of unconfirmed connections, whose first packet is still passing through the host.
+  private var unconfirmed: [Int] = []
+  /// How long an unconfirmed entry is kept, in microseconds. A bridged packet can wait for three
+  /// ARP probes. During a flood of dropped packets, entries expire sooner so that `add` stays
+  /// cheap.
+  private var unconfirmedLifetime: Int64 { unconfirmed.count > 64 ? 1_000 : 4_000_000 }
 
   package init() {}
 
@@ -88,7 +98,8 @@ package struct ConnectionTable: Sendable {
     set { entries[id] = newValue }
   }
 
-  /// The connection of a tuple, unless its time is over, and whether the tuple is that of the replies.
+  /// Finds a tuple's connection, and whether the tuple is its reply direction. An expired entry is
+  /// removed.
   mutating func find(_ tuple: FlowTuple, _ now: Instant) -> (id: Int, isReply: Bool)? {
     guard let id = index[tuple], let entry = entries[id] else { return nil }
     guard entry.expires > now else {
@@ -101,29 +112,31 @@ package struct ConnectionTable: Sendable {
   func isTaken(_ tuple: FlowTuple) -> Bool { index[tuple] != nil }
 
   mutating func add(_ tuple: FlowTuple, _ now: Instant) -> Int {
-    // Packets that were dropped never confirm theirs. Others may be on their way beside this one: a resolver sends two
-    // questions at once from one port, and each answer has to find the way back.
-    for id in fresh {
+    // Expire the entries of dropped packets, which are never confirmed. Keep recent ones, because
+    // several can be in flight: a resolver sends two queries at once from one port, and each needs
+    // its response.
+    for id in unconfirmed {
       guard let entry = entries[id], !entry.isConfirmed else { continue }
-      if entry.created.after(microseconds: passage) < now { entries[id] = nil }
+      if entry.created.after(microseconds: unconfirmedLifetime) < now { entries[id] = nil }
     }
-    fresh.removeAll { entries[$0] == nil || entries[$0]?.isConfirmed == true }
+    unconfirmed.removeAll { entries[$0] == nil || entries[$0]?.isConfirmed == true }
     let id = next
     next += 1
     entries[id] = Connection(
       id: id, original: tuple, reply: tuple.inverted, expires: now.after(microseconds: 30_000_000),
       created: now)
-    fresh.append(id)
+    unconfirmed.append(id)
     return id
   }
 
-  /// The first packet has left the host or reached a socket: the connection is in the table (nf_conntrack_confirm).
+  /// Makes a connection findable, once its first packet has left the host or reached a socket
+  /// (nf_conntrack_confirm).
   mutating func confirm(_ id: Int) {
     guard let entry = entries[id], !entry.isConfirmed else { return }
     entries[id]?.isConfirmed = true
     index[entry.original] = id
     index[entry.reply] = id
-    fresh.removeAll { $0 == id }
+    unconfirmed.removeAll { $0 == id }
   }
 
   mutating func remove(_ id: Int) {
@@ -135,7 +148,7 @@ package struct ConnectionTable: Sendable {
   package mutating func removeAll() {
     entries = PagedDictionary()
     index = PagedDictionary()
-    fresh = []
+    unconfirmed = []
   }
 
   /// In the order of creation.

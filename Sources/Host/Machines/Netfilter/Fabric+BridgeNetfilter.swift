@@ -3,7 +3,8 @@ import Wire
 
 /// br_netfilter: bridged IPv4 packets visit the IP hooks (net/bridge/br_netfilter_hooks.c).
 extension Fabric {
-  /// The PREROUTING hook within the bridge; a packet with a new destination is routed or bridged on from here.
+  /// Runs the PREROUTING hook on a bridged packet. After DNAT, it readdresses the frame for
+  /// bridging or routing. Returns nil if the packet was dropped or has already been sent.
   mutating func bridgePrerouting(
     _ packet: Packet, _ interface: InterfaceID, bridge: DeviceIndex
   ) -> Packet? {
@@ -34,7 +35,7 @@ extension Fabric {
       note(.neighbour(decision.nextHop, mac, known.state))
       return next
     }
-    // The slow way: out through the bridge device, with the address that it came from.
+    // The next hop needs ARP, so send through the bridge device but keep the source MAC address.
     next.bridgedSource = next.bytes.mac(at: 6)
     next.bridgeIngress = interface.device
     sendToNeighbour(next, parent, nextHop: decision.nextHop)

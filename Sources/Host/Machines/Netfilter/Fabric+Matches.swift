@@ -3,27 +3,38 @@ import Wire
 
 /// Matches packets against a rule's conditions.
 extension Fabric {
+  /// True if a packet meets all of a rule's conditions. `names` are its ingress and egress devices.
   mutating func matches(
     _ rule: Rule, _ packet: Packet, _ here: NamespaceID, _ names: (String, String)
   ) -> Bool {
-    if let want = rule.source, want.value.contains(packet.source) == want.isInverted {
+    if let condition = rule.source, condition.value.contains(packet.source) == condition.isInverted
+    {
       return false
     }
-    if let want = rule.destination, want.value.contains(packet.destination) == want.isInverted {
+    if let condition = rule.destination,
+      condition.value.contains(packet.destination) == condition.isInverted
+    {
       return false
     }
-    if let want = rule.kind, (want.value == packet.kind) == want.isInverted { return false }
-    if let want = rule.ingress, isNamed(names.0, want.value) == want.isInverted { return false }
-    if let want = rule.egress, isNamed(names.1, want.value) == want.isInverted { return false }
+    if let condition = rule.kind, (condition.value == packet.kind) == condition.isInverted {
+      return false
+    }
+    if let condition = rule.ingress, isNamed(names.0, condition.value) == condition.isInverted {
+      return false
+    }
+    if let condition = rule.egress, isNamed(names.1, condition.value) == condition.isInverted {
+      return false
+    }
     for match in rule.matches where !holds(match, packet, here) { return false }
     return true
   }
 
-  /// `eth+` stands for every name that begins so.
+  /// Matches an interface name. A trailing `+` is a wildcard, as in `eth+`.
   func isNamed(_ name: String, _ pattern: String) -> Bool {
     pattern.hasSuffix("+") ? name.hasPrefix(pattern.dropLast()) : name == pattern
   }
 
+  /// Evaluates one match extension. The `statistic` and `recent` matches change state.
   mutating func holds(
     _ match: Rule.Match, _ packet: Packet, _ here: NamespaceID
   ) -> Bool {
@@ -67,8 +78,15 @@ extension Fabric {
       let isLocal = self[here].localDevice(address) != nil
       let isBroadcast = address == .broadcast || self[here].broadcastDevice(address) != nil
       let found =
-        isLocal
-        ? "LOCAL" : isBroadcast ? "BROADCAST" : address.isMulticast ? "MULTICAST" : "UNICAST"
+        if isLocal {
+          "LOCAL"
+        } else if isBroadcast {
+          "BROADCAST"
+        } else if address.isMulticast {
+          "MULTICAST"
+        } else {
+          "UNICAST"
+        }
       return (found == type) != isInverted
     case .random(let share): return self[here].random.next() >> 33 < UInt64(share)
     case .nth(let every, let offset):
@@ -79,15 +97,17 @@ extension Fabric {
     case .set(let name, let isSource, _, let isInverted):
       guard let set = self[here].netfilter?.sets[name] else { return false }
       let hasPorts = [IPv4.tcp, IPv4.udp].contains(packet.kind) && packet.bytes.count >= at + 4
-      let port = hasPorts ? packet.bytes.number16(at: at + (isSource ? 0 : 2)) : 0
+      let portOffset = at + (isSource ? 0 : 2)
+      let port = hasPorts ? packet.bytes.number16(at: portOffset) : 0
       let address = isSource ? packet.source : packet.destination
       return set.contains(address, kind: packet.kind, port: port) != isInverted
-    case .recent(let recent): return remembers(packet.source, recent, here)
+    case .recent(let recent): return matchesRecent(packet.source, recent, here)
     }
   }
 
-  /// `recent --set` always holds; `--rcheck` where the address came within the time.
-  private mutating func remembers(
+  /// Evaluates `-m recent`. `--set` records the address and always matches. `--rcheck` matches if
+  /// the address was recorded recently enough.
+  private mutating func matchesRecent(
     _ address: IPv4Address, _ recent: Rule.Recent, _ here: NamespaceID
   ) -> Bool {
     let now = now

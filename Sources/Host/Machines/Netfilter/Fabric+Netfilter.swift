@@ -1,11 +1,12 @@
 import Simulation
 import Wire
 
-/// A packet's way through the chains.
+/// Runs packets through the iptables chains. `names` is always the pair of ingress and egress
+/// device names, and tables and chains are passed by index.
 extension Fabric {
   enum Verdict { case accept, drop, `return` }
 
-  /// The hook of packets that come in: tracking, the tables, destination translation.
+  /// Runs the PREROUTING hook. If connections are tracked, fragments are reassembled first.
   mutating func prerouting(_ packet: Packet, _ interface: InterfaceID) -> Packet? {
     let here = interface.namespace
     writeProxyRules(here)
@@ -17,7 +18,8 @@ extension Fabric {
     return hook(.prerouting, packet, here, in: interface.device, out: nil)
   }
 
-  /// Visits a hook; nil when the packet's way ends there.
+  /// Runs a packet through every table of a hook. Returns the updated packet, or nil if it was
+  /// dropped.
   mutating func hook(
     _ hook: NetfilterHook, _ packet: Packet, _ here: NamespaceID, in ingress: DeviceIndex?,
     out: DeviceIndex?
@@ -26,19 +28,19 @@ extension Fabric {
     if self[here].proxy != nil { writeProxyRules(here) }
     if hook == .prerouting || hook == .output { packet = track(packet, here) }
     for table in hook.tables {
-      guard let place = self[here].netfilter?.tables.firstIndex(where: { $0.name == table }) else {
+      guard let index = self[here].netfilter?.tables.firstIndex(where: { $0.name == table }) else {
         if table == "nat" { packet = translate(packet, hook, here) }
         continue
       }
       if table == "nat" {
-        if let next = natTable(hook, packet, place, here, ingress, out) {
+        if let next = natTable(hook, packet, index, here, ingress, out) {
           packet = next
         } else {
           return nil
         }
         continue
       }
-      guard run(place, hook, &packet, here, ingress, out) else { return nil }
+      guard run(index, hook, &packet, here, ingress, out) else { return nil }
     }
     if hook == .postrouting || hook == .input, let tracked = packet.tracked {
       self[here].netfilter?.connections.confirm(tracked.connection)
@@ -46,22 +48,24 @@ extension Fabric {
     return packet
   }
 
-  /// The nat table sees the first packet of a connection only; the rest follow what it decided.
+  /// Runs the nat table for a connection's first packet. Later packets only get the stored
+  /// translation.
   mutating func natTable(
-    _ hook: NetfilterHook, _ packet: Packet, _ place: Int, _ here: NamespaceID,
+    _ hook: NetfilterHook, _ packet: Packet, _ index: Int, _ here: NamespaceID,
     _ ingress: DeviceIndex?, _ out: DeviceIndex?
   ) -> Packet? {
     var packet = packet
     guard let tracked = packet.tracked, tracked.state != .related,
       let entry = self[here].netfilter?.connections[tracked.connection], !entry.isConfirmed
     else { return translate(packet, hook, here) }
-    // A reused port must not shift the draws of later connections, which lesson files assert.
+    // A reused port must not advance the random sequence, because lesson files assert which
+    // endpoints later connections get.
     let random: Random = self[here].random
     if entry.isReopened { self[here].random = random.derived(UInt64(now.microseconds)) }
     defer { if entry.isReopened { self[here].random = random } }
     let isSource = hook == .postrouting || hook == .input
     if isSource ? !entry.isSourceDone : !entry.isDestinationDone {
-      guard run(place, hook, &packet, here, ingress, out) else { return nil }
+      guard run(index, hook, &packet, here, ingress, out) else { return nil }
       if self[here].netfilter?.connections[tracked.connection]?.isSourceDone == false, isSource {
         // If another connection has the same reply tuple, the port is changed even without a rule.
         if let reply = self[here].netfilter?.connections[tracked.connection]?.reply,
@@ -92,7 +96,7 @@ extension Fabric {
     if verdict == .accept, self[here].netfilter?.tables[table].name == "filter" {
       // An ACCEPT is left out of the trace when the chain's policy would accept the packet anyway.
       if self[here].netfilter?.tables[table].chains[chain].policy == .accept {
-        forget(after: before)
+        discardHops(after: before)
       }
     }
     if verdict != .return { return verdict == .accept }
@@ -104,23 +108,24 @@ extension Fabric {
     return false
   }
 
-  /// Takes back notes of a way that led nowhere.
-  private mutating func forget(after count: Int) {
+  /// Removes the hops recorded after `count`, because they did not affect the packet.
+  private mutating func discardHops(after count: Int) {
     if trail.count > count { trail.removeSubrange(count...) }
   }
 
+  /// Evaluates a chain's rules in order, following jumps. Returns `.return` if no rule decides.
   mutating func walk(
     _ table: Int, _ chain: Int, _ hook: NetfilterHook, _ packet: inout Packet,
     _ here: NamespaceID, _ names: (String, String), depth: Int
   ) -> Verdict {
     guard depth < 64, let count = self[here].netfilter?.tables[table].chains[chain].rules.count
     else { return .drop }
-    for place in 0..<count {
-      guard let rule = self[here].netfilter?.tables[table].chains[chain].rules[place],
+    for index in 0..<count {
+      guard let rule = self[here].netfilter?.tables[table].chains[chain].rules[index],
         matches(rule, packet, here, names)
       else { continue }
-      self[here].netfilter?.tables[table].chains[chain].rules[place].packets += 1
-      self[here].netfilter?.tables[table].chains[chain].rules[place].bytes += UInt64(
+      self[here].netfilter?.tables[table].chains[chain].rules[index].packets += 1
+      self[here].netfilter?.tables[table].chains[chain].rules[index].bytes += UInt64(
         packet.ipLength)
       let before = trail.count
       let mark = packet.mark
@@ -132,10 +137,10 @@ extension Fabric {
           packet.mark = packet.mark & ~mask ^ value
           continue
         }
-        let name = self[here].netfilter?.tables[table]
+        let current = self[here].netfilter?.tables[table]
         note(
           .netfilter(
-            table: name?.name ?? "", chain: name?.chains[chain].name ?? "",
+            table: current?.name ?? "", chain: current?.chains[chain].name ?? "",
             rule: RuleText.specification(rule)))
       }
       switch rule.target {
@@ -151,7 +156,7 @@ extension Fabric {
         guard let next = self[here].netfilter?.tables[table].position(name) else { continue }
         let verdict = walk(table, next, hook, &packet, here, names, depth: depth + 1)
         if verdict != .return { return verdict }
-        if packet.mark == mark { forget(after: before) }
+        if packet.mark == mark { discardHops(after: before) }
       case .goto(let name):
         guard let next = self[here].netfilter?.tables[table].position(name) else { return .return }
         return walk(table, next, hook, &packet, here, names, depth: depth + 1)
@@ -166,6 +171,7 @@ extension Fabric {
     return .return
   }
 
+  /// Sets up the translation that a NAT target specifies for the packet's connection.
   mutating func translate(
     _ target: Rule.Target, _ packet: Packet, _ here: NamespaceID, _ out: String
   ) -> Verdict {
@@ -195,6 +201,7 @@ extension Fabric {
     return .accept
   }
 
+  /// Drops a packet and sends the ICMP error or TCP reset that `--reject-with` names.
   mutating func reject(
     _ packet: Packet, _ with: String, _ here: NamespaceID, because comment: String? = nil
   ) {

@@ -3,7 +3,8 @@ import Wire
 
 /// Connection tracking and address translation (nf_conntrack, nf_nat).
 extension Fabric {
-  /// The tuple of a packet at a place in its bytes; nil for what is not tracked.
+  /// The tuple of the IP packet at offset `at`; nil if it is truncated or is ICMP other than an
+  /// echo or timestamp message.
   func tuple(_ bytes: [UInt8], _ at: Int) -> FlowTuple? {
     let header = Int(bytes[at] & 15) * 4
     guard header >= 20, bytes.count >= at + header + 8 else { return nil }
@@ -26,7 +27,7 @@ extension Fabric {
     return tuple
   }
 
-  /// Finds or makes the packet's connection (nf_conntrack_in).
+  /// Finds or creates the packet's connection (nf_conntrack_in).
   mutating func track(_ packet: Packet, _ here: NamespaceID) -> Packet {
     guard packet.tracked == nil, self[here].netfilter?.isTracking == true else { return packet }
     let now = now
@@ -46,7 +47,7 @@ extension Fabric {
     if tuple.kind == IPv4.icmp, tuple.icmpType == ICMP.echoReply { return packet }
     if tuple.kind == IPv4.tcp {
       let flags = TCP.Flags(rawValue: packet.bytes[packet.transport + 13])
-      // A reset or a SYN-ACK without a connection begins none.
+      // A reset or a SYN-ACK cannot start a connection.
       if flags.contains(.reset) || flags.isSuperset(of: [.syn, .acknowledge]) { return packet }
     }
     guard let id = self[here].netfilter?.connections.add(tuple, now) else { return packet }
@@ -56,7 +57,8 @@ extension Fabric {
     return packet
   }
 
-  /// A SYN with the ports of a closed connection begins a new one, which is translated anew.
+  /// True for a SYN that reuses the ports of a connection in TIME_WAIT. It starts a new connection,
+  /// with a new translation.
   private func reopens(_ id: Int, _ packet: Packet, _ here: NamespaceID) -> Bool {
     packet.kind == IPv4.tcp && TCP.Flags(rawValue: packet.bytes[packet.transport + 13]) == .syn
       && self[here].netfilter?.connections[id]?.phase == .timeWait
@@ -75,7 +77,7 @@ extension Fabric {
     return Tracked(connection: found.id, isReply: found.isReply, state: .related)
   }
 
-  /// Updates a connection for a packet: replied, assured, TCP's phase, the time left.
+  /// Updates a connection's flags, TCP state and expiry for a packet.
   private mutating func advance(
     _ id: Int, isReply: Bool, _ packet: Packet, _ here: NamespaceID
   ) -> Tracked {
@@ -106,7 +108,7 @@ extension Fabric {
       connection: id, isReply: isReply, state: isEstablished ? .established : .new)
   }
 
-  /// nf_conntrack_proto_tcp's table, for flows that begin with a SYN.
+  /// The TCP state transitions of nf_conntrack_proto_tcp, simplified.
   private static func next(
     _ phase: Connection.Phase, _ flags: TCP.Flags, isReply: Bool
   ) -> Connection.Phase {
@@ -132,7 +134,7 @@ extension Fabric {
     }
   }
 
-  /// Rewrites what the connection's translation asks for at a hook (nf_nat_manip_pkt).
+  /// Applies the part of the connection's translation that belongs to this hook (nf_nat_manip_pkt).
   mutating func translate(
     _ packet: Packet, _ hook: NetfilterHook, _ here: NamespaceID
   ) -> Packet {
@@ -140,6 +142,8 @@ extension Fabric {
       let entry = self[here].netfilter?.connections[tracked.connection]
     else { return packet }
     let changesSource = hook == .postrouting || hook == .input
+    // Replies are translated in reverse: undoing DNAT changes their source, and undoing SNAT their
+    // destination.
     let isNeeded =
       changesSource != tracked.isReply ? entry.hasSourceNAT : entry.hasDestinationNAT
     guard isNeeded else { return packet }
@@ -155,7 +159,8 @@ extension Fabric {
     return packet
   }
 
-  /// Sets an address and its port in a packet and makes the checksums anew.
+  /// Rewrites the source or destination of the IP packet at offset `at`, and updates its checksums.
+  /// `isQuoted` is true for the truncated packet inside an ICMP error.
   private func rewrite(
     _ bytes: inout [UInt8], _ at: Int, _ target: FlowTuple, source: Bool, isQuoted: Bool
   ) {
@@ -181,7 +186,7 @@ extension Fabric {
       guard [0, 8].contains(bytes[transport]) else { return }
       let before = bytes.number16(at: transport + 4)
       bytes.set16(target.sourcePort, at: transport + 4)
-      // Incremental (RFC 1624), because a quoted message is not all there.
+      // Update the checksum incrementally (RFC 1624), because a quoted message may be truncated.
       let sum =
         UInt64(~bytes.number16(at: transport + 2)) + UInt64(~before) + UInt64(target.sourcePort)
       bytes.set16(~Checksum.fold(sum), at: transport + 2)
@@ -189,7 +194,7 @@ extension Fabric {
     }
   }
 
-  /// Translates an ICMP error outside and inside (nf_nat_icmp_reply_translation).
+  /// Translates both an ICMP error and the packet that it quotes (nf_nat_icmp_reply_translation).
   private func translateError(
     _ packet: Packet, _ target: FlowTuple, _ changesSource: Bool, _ here: NamespaceID
   ) -> Packet {
@@ -206,7 +211,8 @@ extension Fabric {
     return packet
   }
 
-  /// Sets up a new translation (nf_nat_setup_info): the reply tuple must be unique.
+  /// Sets up SNAT or DNAT for a connection by changing its reply tuple (nf_nat_setup_info). SNAT
+  /// picks another port if that tuple is taken.
   mutating func setTranslation(
     _ id: Int, source: Bool, to address: IPv4Address, ports: ClosedRange<UInt16>?, isRandom: Bool,
     _ here: NamespaceID
@@ -214,22 +220,27 @@ extension Fabric {
     guard var entry = self[here].netfilter?.connections[id] else { return }
     if source {
       entry.reply.destination = address
-      let wanted = entry.original.sourcePort
-      entry.reply.destinationPort = wanted
+      let originalPort = entry.original.sourcePort
+      entry.reply.destinationPort = originalPort
       if isRandom || self[here].netfilter?.connections.isTaken(entry.reply) == true {
+        // Like the kernel, keep a privileged port in its own range.
+        let range: ClosedRange<Int> =
+          switch originalPort {
+          case ..<512: 1...511
+          case ..<1024: 600...1023
+          default: 1024...65_535
+          }
         for _ in 0..<128 {
-          let low = wanted < 512 ? 1 : wanted < 1024 ? 600 : 1024
-          let high = wanted < 512 ? 511 : wanted < 1024 ? 1023 : 65_535
           entry.reply.destinationPort =
             ports.map { $0.lowerBound }
-            ?? UInt16(low + self[here].random.below(high - low + 1))
+            ?? UInt16(range.lowerBound + self[here].random.below(range.count))
           if entry.reply.kind == IPv4.icmp { entry.reply.sourcePort = entry.reply.destinationPort }
           if self[here].netfilter?.connections.isTaken(entry.reply) == false { break }
         }
       }
       if entry.reply.kind == IPv4.icmp { entry.reply.sourcePort = entry.reply.destinationPort }
       entry.hasSourceNAT =
-        address != entry.original.source || entry.reply.destinationPort != wanted
+        address != entry.original.source || entry.reply.destinationPort != originalPort
       entry.isSourceDone = true
     } else {
       entry.reply.source = address

@@ -33,8 +33,8 @@ package struct IPSet: Hashable, Sendable {
 
   package let name: String
   package let kind: Kind
-  /// Wide networks, which have to be tried one by one, and single addresses, which are looked up.
-  private var wide: [Entry] = []
+  /// Entries shorter than /32, which are searched linearly. Single addresses are hashed.
+  private var subnets: [Entry] = []
   private var single = Set<Entry>()
 
   package init(_ name: String, _ kind: Kind, _ entries: [Entry] = []) {
@@ -43,34 +43,34 @@ package struct IPSet: Hashable, Sendable {
     for entry in entries { add(entry) }
   }
 
-  package var count: Int { wide.count + single.count }
+  package var count: Int { subnets.count + single.count }
 
-  package var entries: [Entry] { (wide + Array(single)).sorted(by: Entry.precedes) }
+  package var entries: [Entry] { (subnets + Array(single)).sorted(by: Entry.precedes) }
 
-  func has(_ entry: Entry) -> Bool { single.contains(entry) || wide.contains(entry) }
+  func has(_ entry: Entry) -> Bool { single.contains(entry) || subnets.contains(entry) }
 
   package mutating func add(_ entry: Entry) {
     if has(entry) { return }
-    if entry.network.length == 32 { single.insert(entry) } else { wide.append(entry) }
+    if entry.network.length == 32 { single.insert(entry) } else { subnets.append(entry) }
   }
 
   mutating func remove(_ entry: Entry) {
     single.remove(entry)
-    wide.removeAll { $0 == entry }
+    subnets.removeAll { $0 == entry }
   }
 
   mutating func removeAll() {
-    wide = []
+    subnets = []
     single = []
   }
 
   /// True when an address, with its port where the set has ports, is among the entries.
   func contains(_ address: IPv4Address, kind: UInt8, port: UInt16) -> Bool {
     let hasPorts = self.kind == .addressAndPort
-    let wanted = Entry(CIDR(address, 32), kind: hasPorts ? kind : 0, port: hasPorts ? port : 0)
-    return single.contains(wanted)
-      || wide.contains { entry in
-        entry.network.contains(address) && entry.kind == wanted.kind && entry.port == wanted.port
+    let key = Entry(CIDR(address, 32), kind: hasPorts ? kind : 0, port: hasPorts ? port : 0)
+    return single.contains(key)
+      || subnets.contains { entry in
+        entry.network.contains(address) && entry.kind == key.kind && entry.port == key.port
       }
   }
 }

@@ -21,11 +21,11 @@ enum NetfilterHook: String, Sendable {
   }
 }
 
-/// The rules and connections of a namespace (nf_tables with iptables' eyes, nf_conntrack).
+/// A namespace's iptables rules, IP sets and tracked connections, as iptables-nft presents them.
 package struct Netfilter: Sendable {
   package struct Chain: Sendable {
     package let name: String
-    /// Nil for a user's chain.
+    /// The default verdict of a built-in chain; nil for a user-defined chain.
     package var policy: Rule.Target?
     package var rules: [Rule] = []
     package var packets: UInt64 = 0
@@ -58,12 +58,12 @@ package struct Netfilter: Sendable {
       chains.append(chain)
     }
     mutating func remove(_ name: String) {
-      guard let place = index[name] else { return }
-      chains.remove(at: place)
+      guard let position = index[name] else { return }
+      chains.remove(at: position)
       index = Dictionary(uniqueKeysWithValues: chains.enumerated().map { ($1.name, $0) })
     }
     mutating func append(_ rule: Rule, to chain: String) {
-      if let place = index[chain] { chains[place].rules.append(rule) }
+      if let position = index[chain] { chains[position].rules.append(rule) }
     }
     mutating func removeAll(_ names: [String]) {
       let gone = Set(names)
@@ -86,9 +86,9 @@ package struct Netfilter: Sendable {
   package internal(set) var tables: [Table] = []
   package internal(set) var connections = ConnectionTable()
   package internal(set) var sets: [String: IPSet] = [:]
-  /// When an address was last seen, by the lists of `recent`.
+  /// For each `-m recent` list, the time at which each address was last recorded.
   var recent: [String: [UInt32: Instant]] = [:]
-  /// Connections are tracked as soon as a rule needs it.
+  /// True if any rule needs connection tracking.
   package private(set) var isTracking = false
 
   package init() {}
@@ -102,7 +102,7 @@ package struct Netfilter: Sendable {
     return tables.count - 1
   }
 
-  /// To be called after the rules have changed.
+  /// Recomputes `isTracking`. Call it after changing any rule.
   package mutating func settle() {
     isTracking = tables.contains { table in
       table.chains.contains { chain in
@@ -115,7 +115,7 @@ package struct Netfilter: Sendable {
   }
 }
 
-/// A packet's place in a tracked connection.
+/// A packet's tracked connection, direction and state.
 struct Tracked: Hashable, Sendable {
   var connection: Int
   var isReply: Bool

@@ -1,6 +1,7 @@
 import Wire
 
-/// The input that the agent of a network policy plugin hands to `iptables-restore --noflush` and `ipset restore`.
+/// The input that the agent of a network policy plugin hands to `iptables-restore --noflush` and
+/// `ipset restore`.
 package struct PolicyRules: Hashable, Sendable {
   /// The prefix of the agent's chain names and rule comments.
   package let prefix: String
@@ -15,7 +16,7 @@ package struct PolicyRules: Hashable, Sendable {
 }
 
 extension Fabric {
-  /// Brings a machine's rules to what the agent wants; what others wrote stays.
+  /// Installs the agent's rules on a machine, and keeps the rules of other programs.
   package mutating func install(_ rules: PolicyRules, on machine: MachineID) {
     let here = machines[machine.index].namespace
     writeProxyRules(here)
@@ -27,26 +28,28 @@ extension Fabric {
 
 extension Netfilter {
   mutating func install(_ rules: PolicyRules) {
-    guard let wanted = Netfilter(parsing: rules.text) else {
+    guard let desired = Netfilter(parsing: rules.text) else {
       return assertionFailure("rules of a policy plugin that iptables-restore would refuse")
     }
-    for table in wanted.tables {
-      let place = place(table.name)
+    for table in desired.tables {
+      let tableIndex = self.place(table.name)
       for chain in table.chains {
-        guard let own = tables[place].position(chain.name) else {
-          tables[place].add(chain)
+        guard let existing = tables[tableIndex].position(chain.name) else {
+          tables[tableIndex].add(chain)
           continue
         }
-        let before = tables[place].chains[own].rules
+        let before = tables[tableIndex].chains[existing].rules
         if chain.policy == nil {
           // An unchanged chain keeps its counters.
-          if !before.isSame(as: chain.rules) { tables[place].chains[own].rules = chain.rules }
+          if !before.isSame(as: chain.rules) {
+            tables[tableIndex].chains[existing].rules = chain.rules
+          }
         } else {
-          tables[place].chains[own].rules = before.led(by: chain.rules, rules.prefix)
+          tables[tableIndex].chains[existing].rules = before.merging(chain.rules, rules.prefix)
         }
       }
-      tables[place].removeAll(
-        tables[place].chains.map(\.name).filter {
+      tables[tableIndex].removeAll(
+        tables[tableIndex].chains.map(\.name).filter {
           $0.hasPrefix(rules.prefix) && table.position($0) == nil
         })
     }
@@ -61,9 +64,10 @@ extension [Rule] {
     count == other.count && zip(self, other).allSatisfy { $0.isSame(as: $1) }
   }
 
-  /// The rules of a built-in chain with those of an agent: its jumps first, what else it has last.
-  fileprivate func led(by own: [Rule], _ prefix: String) -> [Rule] {
-    let kept = own.map { rule in first { $0.isSame(as: rule) } ?? rule }
+  /// Merges an agent's rules into this built-in chain: its jumps first, then other programs' rules,
+  /// then its remaining rules. Unchanged rules keep their counters.
+  fileprivate func merging(_ agentRules: [Rule], _ prefix: String) -> [Rule] {
+    let kept = agentRules.map { rule in first { $0.isSame(as: rule) } ?? rule }
     let others = filter { $0.comment?.hasPrefix(prefix) != true }
     let jumps = kept.filter { if case .chain = $0.target { true } else { false } }
     return jumps + others + kept.filter { if case .chain = $0.target { false } else { true } }
@@ -71,24 +75,25 @@ extension [Rule] {
 }
 
 extension Netfilter {
-  /// Why a rule of a chain drops a packet: where NetworkPolicies were asked before it, none of them allowed it.
+  /// The reason for a DROP rule in a chain. If the chain jumps to NetworkPolicy chains, the reason
+  /// is that none of those policies allowed the packet.
   func dropReason(_ table: Int, _ chain: Int) -> DropReason {
-    let own = tables[table].chains[chain]
+    let dropping = tables[table].chains[chain]
     let tableName: String = tables[table].name
     var names: [String] = []
     var isEgress = false
-    for case .chain(let next) in own.rules.map(\.target) {
-      guard let place = tables[table].position(next),
-        let words = tables[table].chains[place].rules.first?.policyComment
+    for case .chain(let next) in dropping.rules.map(\.target) {
+      guard let nextIndex = tables[table].position(next),
+        let words = tables[table].chains[nextIndex].rules.first?.policyComment
       else { continue }
       names.append(words[1].replacing("knp.default.", with: ""))
       isEgress = words[2] == "egress"
     }
-    if names.isEmpty { return .rule(table: tableName, chain: own.name) }
+    if names.isEmpty { return .rule(table: tableName, chain: dropping.name) }
     let policies: String = names.joined(separator: ", ")
     return isEgress
-      ? .egressDenied(policies: policies, table: tableName, chain: own.name)
-      : .ingressDenied(policies: policies, table: tableName, chain: own.name)
+      ? .egressDenied(policies: policies, table: tableName, chain: dropping.name)
+      : .ingressDenied(policies: policies, table: tableName, chain: dropping.name)
   }
 }
 

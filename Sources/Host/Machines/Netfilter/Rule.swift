@@ -1,7 +1,8 @@
 import Wire
 
-/// A rule of iptables: what a packet must be like, and what becomes of it.
+/// An iptables rule: the conditions that a packet must meet, and the target that then applies.
 package struct Rule: Hashable, Sendable {
+  /// The value of a condition that `!` can negate.
   package struct Inverted<Value: Hashable & Sendable>: Hashable, Sendable {
     package var value: Value
     package var isInverted = false
@@ -18,11 +19,11 @@ package struct Rule: Hashable, Sendable {
     case state([ConnectionState], isInverted: Bool, isOld: Bool)
     case mark(UInt32, mask: UInt32, isInverted: Bool)
     case addressType(isSource: Bool, String, isInverted: Bool)
-    /// A share of 2^31.
+    /// `statistic --mode random`, with the probability as a fraction of 2^31.
     case random(UInt32)
     case nth(every: UInt32, packet: UInt32)
     case recent(Recent)
-    /// `nfacct` counts what comes by, under a name.
+    /// `nfacct`, which always matches. The value names its counter.
     case account(String)
     /// `set`: whether the packet's source or destination is in a set of addresses.
     case set(String, isSource: Bool, hasPort: Bool, isInverted: Bool)
@@ -39,13 +40,15 @@ package struct Rule: Hashable, Sendable {
     case none
     case accept, drop, `return`
     case chain(String)
-    /// Like `chain`, but what returns from there goes on where this chain was called (`--goto`).
+    /// `--goto`: like `chain`, but a return from there also returns from this chain.
     case goto(String)
     case reject(String)
-    /// value xor (mark and not mask): MARK --set-xmark.
+    /// `MARK --set-xmark`: clears the bits in `mask`, and then XORs the value.
     case mark(UInt32, mask: UInt32)
     case masquerade(isRandom: Bool)
+    /// `DNAT`.
     case destination(IPv4Address?, ClosedRange<UInt16>?)
+    /// `SNAT`.
     case source(IPv4Address, isRandom: Bool)
     case redirect(UInt16?)
     case log(String)
@@ -61,7 +64,7 @@ package struct Rule: Hashable, Sendable {
   package var packets: UInt64 = 0
   package var bytes: UInt64 = 0
 
-  /// Without the counters, for `-D` and `-C`.
+  /// Compares rules without their counters, as `-D` and `-C` do.
   func isSame(as other: Rule) -> Bool {
     var left = self
     var right = other

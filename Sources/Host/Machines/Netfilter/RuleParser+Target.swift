@@ -3,7 +3,7 @@ import Wire
 
 /// `-j` and the options of targets.
 extension RuleParser {
-  /// `--goto` leads into chains alone.
+  /// Parses the argument of `--goto`, which must be a chain.
   mutating func goto(_ name: String) throws(Problem) {
     guard hasChain(name) else { throw Problem(text: "Chain '\(name)' does not exist") }
     rule.target = .goto(name)

@@ -1,7 +1,7 @@
 import Messages
 import Wire
 
-/// Reads a rule from iptables' words.
+/// Parses a rule from iptables arguments.
 struct RuleParser {
   /// An error message and exit status of iptables.
   struct Problem: Error {
@@ -13,7 +13,9 @@ struct RuleParser {
 
   var words: ArraySlice<String>
   var rule = Rule()
+  /// True after a `!`, until the next condition consumes it.
   var isInverted = false
+  /// The match extension that the last `-m` loaded.
   var module = ""
   private var hasJump = false
   /// Returns true when a chain of this name exists.
@@ -59,6 +61,7 @@ struct RuleParser {
     return word
   }
 
+  /// Wraps a condition's value, and consumes a preceding `!`.
   mutating func take<Value>(_ value: Value) -> Rule.Inverted<Value> {
     defer { isInverted = false }
     return Rule.Inverted(value: value, isInverted: isInverted)
@@ -136,23 +139,23 @@ struct RuleParser {
     guard rule.kind != nil else {
       throw Problem(text: "unknown option \"\(option)\"")
     }
-    let place = rule.matches.lastIndex { if case .ports(name, _, _) = $0 { true } else { false } }
+    let index = rule.matches.lastIndex { if case .ports(name, _, _) = $0 { true } else { false } }
     var source: Rule.Inverted<ClosedRange<UInt16>>?
     var destination: Rule.Inverted<ClosedRange<UInt16>>?
-    if let place, case .ports(_, let one, let other) = rule.matches[place] {
-      source = one
-      destination = other
+    if let index, case .ports(_, let oldSource, let oldDestination) = rule.matches[index] {
+      source = oldSource
+      destination = oldDestination
     }
     if isSource { source = take(range) } else { destination = take(range) }
     let match = Rule.Match.ports(name, source: source, destination: destination)
-    if let place { rule.matches[place] = match } else { rule.matches.append(match) }
+    if let index { rule.matches[index] = match } else { rule.matches.append(match) }
   }
 
   func number(_ word: String) -> UInt32? {
     word.hasPrefix("0x") ? UInt32(word.dropFirst(2), radix: 16) : UInt32(word)
   }
 
-  /// `0x4000/0x4000` as value and mask.
+  /// Parses `VALUE[/MASK]`, such as `0x4000/0x4000`.
   func masked(_ word: String) throws(Problem) -> (UInt32, UInt32) {
     let parts = word.split(separator: "/").map(String.init)
     guard let first = parts.first, let value = number(first),
@@ -242,8 +245,8 @@ struct RuleParser {
 
   /// The options of `-m recent`, in any order.
   private mutating func recentOption(_ word: String) throws(Problem) {
-    let place = rule.matches.lastIndex { if case .recent = $0 { true } else { false } }
-    guard let place, case .recent(let before) = rule.matches[place] else {
+    let index = rule.matches.lastIndex { if case .recent = $0 { true } else { false } }
+    guard let index, case .recent(let before) = rule.matches[index] else {
       throw Problem(text: "unknown option \"\(word)\"")
     }
     var (name, seconds): (String, Int?) =
@@ -258,10 +261,10 @@ struct RuleParser {
     case "--seconds": seconds = Int(try value(word)) ?? 0
     default: break
     }
-    rule.matches[place] = .recent(seconds.map { .check(name, seconds: $0) } ?? .set(name))
+    rule.matches[index] = .recent(seconds.map { .check(name, seconds: $0) } ?? .set(name))
   }
 
-  /// A decimal fraction as a share of 2^31, rounded as the kernel's tools do.
+  /// Parses a probability into a fraction of 2^31, rounded as iptables does.
   static func share(_ text: String) -> UInt32? {
     let parts = text.split(separator: ".", omittingEmptySubsequences: false)
     guard parts.count <= 2, let whole = UInt64(parts[0].isEmpty ? "0" : parts[0]), whole <= 1 else {

@@ -30,7 +30,7 @@ enum RuleText {
     return words.joined(separator: " ")
   }
 
-  /// A text as xtables_save_string writes it: in quotes where it is more than a plain word.
+  /// Quotes a string unless it is a plain word, like xtables_save_string.
   static func saved(_ text: String) -> String {
     let isPlain = text.utf8.allSatisfy { byte in
       (48...57).contains(byte) || (65...90).contains(byte) || (97...122).contains(byte)
@@ -77,10 +77,10 @@ enum RuleText {
     case .nth(let every, let packet):
       return ["-m", "statistic", "--mode", "nth", "--every", "\(every)", "--packet", "\(packet)"]
     case .recent(.set(let name)):
-      return ["-m", "recent", "--set", "--name", name] + everyBit
+      return ["-m", "recent", "--set", "--name", name] + recentDefaults
     case .recent(.check(let name, let seconds)):
       return ["-m", "recent", "--rcheck", "--seconds", "\(seconds)", "--reap", "--name", name]
-        + everyBit
+        + recentDefaults
     case .account(let name): return ["-m", "nfacct", "--nfacct-name", name]
     case .set(let name, let isSource, let hasPort, let isInverted):
       return ["-m", "set"] + not(isInverted) + ["--match-set", name, ends(isSource, hasPort)]
@@ -92,14 +92,14 @@ enum RuleText {
     return hasPort ? "\(word),\(word)" : word
   }
 
-  private static let everyBit = ["--mask", "255.255.255.255", "--rsource"]
+  private static let recentDefaults = ["--mask", "255.255.255.255", "--rsource"]
 
   private static func masked(_ value: UInt32, _ mask: UInt32) -> String {
     let text = "0x" + String(value, radix: 16)
     return mask == .max ? text : text + "/0x" + String(mask, radix: 16)
   }
 
-  /// A share of 2^31 with eleven digits behind the point.
+  /// Formats a fraction of 2^31 with eleven decimal places.
   static func probability(_ share: UInt32) -> String {
     let product = UInt64(share).multipliedFullWidth(by: 100_000_000_000)
     let half = product.low &+ (1 << 30)
@@ -209,12 +209,12 @@ enum RuleText {
     case .reject(let with): words.append("reject-with \(with)")
     case .mark(let value, let mask):
       let hex = "0x\(String(value, radix: 16))"
-      words.append(
-        mask == 0
-          ? "MARK xor \(hex)"
-          : mask == value
-            ? "MARK or \(hex)"
-            : mask == .max ? "MARK set \(hex)" : "MARK xset \(hex)/0x\(String(mask, radix: 16))")
+      switch mask {
+      case 0: words.append("MARK xor \(hex)")
+      case value: words.append("MARK or \(hex)")
+      case .max: words.append("MARK set \(hex)")
+      default: words.append("MARK xset \(hex)/0x\(String(mask, radix: 16))")
+      }
     case .masquerade(true): words.append("random-fully")
     case .destination(let address, let ports): words.append("to:\(endpoint(address, ports))")
     case .source(let address, let isRandom):

@@ -2,7 +2,8 @@ import Simulation
 import Wire
 
 extension Fabric {
-  /// Begins a call; nil when the answer comes later, to `waiter`.
+  /// Starts a system call and returns its result. Returns nil if it blocks; `waiter` gets the
+  /// result later.
   package mutating func begin(
     _ call: HostCall, in here: NamespaceID, for waiter: Waiter
   ) -> HostAnswer? {
@@ -38,8 +39,8 @@ extension Fabric {
       noteChange(of: .setting, in: here, by: waiter)
       return .done
     case .read(let path):
-      let own = self[here].files.first { $0.path == path }?.text
-      var text: String? = own ?? file(path, on: self[here].machine)
+      let namespaceFile = self[here].files.first { $0.path == path }?.text
+      var text: String? = namespaceFile ?? file(path, on: self[here].machine)
       if path == "/etc/hosts", !ownHosts.isEmpty {
         text =
           (text ?? "")
@@ -55,7 +56,8 @@ extension Fabric {
     }
   }
 
-  /// Mixes the namespace's name and the changing process's arguments and input into the fingerprint.
+  /// Reports a process's change as a `NetworkEdit`, and mixes the namespace's name and the
+  /// process's arguments and input into `changeDigest` (FNV-1a).
   private mutating func noteChange(
     of target: NetworkEdit.Target, in here: NamespaceID, by waiter: Waiter
   ) {
@@ -63,7 +65,8 @@ extension Fabric {
     let edit = NetworkEdit(
       target: target, namespace: self[here].name, machine: machines[process.machine.index].name,
       arguments: process.arguments)
-    // Only the programs that a command line starts have rights. One of them may make several calls.
+    // Report only programs started from a command line, which have `rights`, and only once for a
+    // series of calls.
     if process.rights != nil, outbox.edits.last != edit { outbox.edits.append(edit) }
     for word in [self[here].name] + process.arguments + [process.input] {
       for byte in word.utf8 { changeDigest = (changeDigest ^ UInt64(byte)) &* 0x100_0000_01B3 }

@@ -2,7 +2,7 @@ import Simulation
 import Wire
 
 extension Fabric {
-  /// Starts a program in a namespace; it runs at once until its first wait.
+  /// Starts a program in a namespace. It runs immediately, until its first blocking call.
   @discardableResult
   package mutating func start(
     _ tool: HostTool, arguments: [String], input: String = "", in namespace: NamespaceID,
@@ -21,7 +21,8 @@ extension Fabric {
     return id
   }
 
-  /// Runs a process over its log until it waits or ends.
+  /// Runs a process from the beginning, replaying the call results on its tape, until it blocks or
+  /// exits.
   mutating func run(_ id: ProcessID) {
     guard var process = processes[id.number], process.exitStatus == nil else { return }
     guard !process.isHung else {
@@ -32,14 +33,14 @@ extension Fabric {
     tape.rewind()
     process.tape = Tape()
     processes[id.number] = process
-    // The fabric moves into the calls and back, so that nothing is copied.
-    var inside = Fabric(seed: 0)
-    swap(&inside, &self)
+    // Move the fabric into the `HostSystem` and back, to avoid copying its storage.
+    var movedFabric = Fabric(seed: 0)
+    swap(&movedFabric, &self)
     var system = HostSystem(
       arguments: process.arguments, input: process.input, namespace: process.namespace,
-      process: id, tape: tape, fabric: inside, effort: process.effort)
+      process: id, tape: tape, fabric: movedFabric, effort: process.effort)
     system.lineages = process.stages.lineages
-    inside = Fabric(seed: 0)
+    movedFabric = Fabric(seed: 0)
     tape = Tape()
     var status: Int32?
     do {
@@ -51,7 +52,7 @@ extension Fabric {
     }
     if let status, status != 0 { system.reportOutsideTarget() }
     swap(&system.fabric, &self)
-    // It may have been killed by what it did itself.
+    // The process's own calls may have killed it.
     guard processes[id.number]?.exitStatus == nil, processes[id.number] != nil else { return }
     process.isHung = processes[id.number]?.isHung ?? false
     process.delay = processes[id.number]?.delay ?? 0
@@ -75,15 +76,15 @@ extension Fabric {
     outbox.exits.append(id)
   }
 
-  /// Closes what a process had open.
+  /// Cancels a process's wait and closes its sockets.
   mutating func release(_ id: ProcessID) {
     guard let process = processes[id.number] else { return }
     let here = process.namespace
     waits[.process(id)] = nil
     stopWaiting(.process(id), here)
-    let own = (0..<self[here].sockets.count).filter { self[here].sockets[$0].owner == id }
+    let sockets = (0..<self[here].sockets.count).filter { self[here].sockets[$0].owner == id }
       .map { self[here].sockets.key(at: $0) }
-    for socket in own where self[here].sockets[key: socket]?.isOrphan == false {
+    for socket in sockets where self[here].sockets[key: socket]?.isOrphan == false {
       if self[here].sockets[key: socket]?.kind == .tcp {
         closeConnection(socket, here)
       } else {
@@ -92,7 +93,7 @@ extension Fabric {
     }
   }
 
-  /// Forgets a process that has ended; the world has taken its output.
+  /// Removes an exited process, after its output has been collected.
   package mutating func reap(_ id: ProcessID) { processes[id.number] = nil }
 
   /// True when a process is blocked in receive, accept or select without a timeout.
@@ -103,7 +104,7 @@ extension Fabric {
     }
   }
 
-  /// Gives a waiting call its answer.
+  /// Completes a blocked call, and schedules its process to resume.
   mutating func complete(_ waiter: Waiter, _ answer: HostAnswer) {
     waits[waiter] = nil
     switch waiter {
@@ -122,7 +123,7 @@ extension Fabric {
     if let timeout { schedule(.timeout(waiter, generation: number), after: max(0, timeout)) }
   }
 
-  /// A wait's time is over, unless it had its answer before.
+  /// Times out a blocked call, unless it has already completed.
   mutating func timeout(_ waiter: Waiter, _ generation: UInt64) {
     guard waits[waiter] == generation else { return }
     if case .process(let id) = waiter, let here = processes[id.number]?.namespace {

@@ -1,7 +1,8 @@
 import Simulation
 import Wire
 
-/// The calls on sockets.
+/// The socket system calls. A nil result means that the call blocks. Timeouts are in microseconds,
+/// and a nil timeout waits forever.
 extension Fabric {
   mutating func socketCall(
     _ call: HostCall, _ here: NamespaceID, _ waiter: Waiter
@@ -16,16 +17,16 @@ extension Fabric {
       }
       return .socket(open(socket, here))
     case .setOptions(let id, let options):
-      guard let place = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
-      self[here].sockets[place].options = options
+      guard let position = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
+      self[here].sockets[position].options = options
       return .done
     case .attach(let id, let device, let isPromiscuous):
-      guard let place = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
+      guard let position = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
       guard let device else { return .done }
       guard let index = self[here].device(named: device) else { return .failure(.noDevice, 0) }
-      self[here].sockets[place].device = index
-      if isPromiscuous, !self[here].sockets[place].isPromiscuous {
-        self[here].sockets[place].isPromiscuous = true
+      self[here].sockets[position].device = index
+      if isPromiscuous, !self[here].sockets[position].isPromiscuous {
+        self[here].sockets[position].isPromiscuous = true
         self[here].devices[index]?.promiscuity += 1
       }
       return .done
@@ -34,17 +35,17 @@ extension Fabric {
       guard let socket = self[here].sockets[key: id] else { return .failure(.invalid, 0) }
       return .address(socket.local, socket.localPort)
     case .listen(let id):
-      guard let place = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
-      self[here].sockets[place].kind = .listener
+      guard let position = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
+      self[here].sockets[position].kind = .listener
       return .done
-    case .connect(let id, let address, let port, let limit):
-      return connect(id, address, port, limit, here, waiter)
-    case .accept(let id, let limit):
-      guard let place = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
-      if !self[here].sockets[place].backlog.isEmpty {
-        return .socket(self[here].sockets[place].backlog.removeFirst())
+    case .connect(let id, let address, let port, let timeout):
+      return connect(id, address, port, timeout, here, waiter)
+    case .accept(let id, let timeout):
+      guard let position = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
+      if !self[here].sockets[position].backlog.isEmpty {
+        return .socket(self[here].sockets[position].backlog.removeFirst())
       }
-      return wait(on: id, limit, here, waiter)
+      return wait(on: id, timeout, here, waiter)
     case .send(let id, let bytes): return send(bytes, on: id, here)
     case .sendTo(let id, let address, let port, let bytes):
       return sendTo(id, address, port, bytes, here)
@@ -57,8 +58,8 @@ extension Fabric {
       transmit(
         Packet(bytes, network: 14, lineage: newLineage()), on: InterfaceID(here, device))
       return .done
-    case .receive(let id, let limit): return receive(id, limit, here, waiter)
-    case .select(let ids, let limit): return select(ids, limit, here, waiter)
+    case .receive(let id, let timeout): return receive(id, timeout, here, waiter)
+    case .select(let ids, let timeout): return select(ids, timeout, here, waiter)
     case .join(let id, let name, let port): return join(id, with: name, port, here, waiter)
     case .shutdown(let id):
       update(id, here) {
@@ -78,34 +79,34 @@ extension Fabric {
   }
 
   mutating func wait(
-    on id: SocketID, _ limit: Int64?, _ here: NamespaceID, _ waiter: Waiter
+    on id: SocketID, _ timeout: Int64?, _ here: NamespaceID, _ waiter: Waiter
   ) -> HostAnswer? {
-    if limit == 0 { return .timeout }
-    guard let place = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
-    self[here].sockets[place].waiter = waiter
-    startWaiting(waiter, timeout: limit)
+    if timeout == 0 { return .timeout }
+    guard let position = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
+    self[here].sockets[position].waiter = waiter
+    startWaiting(waiter, timeout: timeout)
     if case .outside = waiter { outsideWaits[waiter] = here }
     return nil
   }
 
   mutating func select(
-    _ ids: [SocketID], _ limit: Int64?, _ here: NamespaceID, _ waiter: Waiter
+    _ ids: [SocketID], _ timeout: Int64?, _ here: NamespaceID, _ waiter: Waiter
   ) -> HostAnswer? {
     let positions = ids.compactMap { self[here].sockets.position(of: $0) }
-    for place in positions {
-      let socket = self[here].sockets[place]
+    for position in positions {
+      let socket = self[here].sockets[position]
       if !socket.queue.isEmpty || !socket.backlog.isEmpty || socket.error != nil
         || socket.tcp.map(wakeableBytes) ?? false
       {
-        return .socket(self[here].sockets.key(at: place))
+        return .socket(self[here].sockets.key(at: position))
       }
     }
-    if limit == 0 { return .timeout }
-    for place in positions {
-      self[here].sockets[place].waiter = waiter
-      self[here].sockets[place].isSelected = true
+    if timeout == 0 { return .timeout }
+    for position in positions {
+      self[here].sockets[position].waiter = waiter
+      self[here].sockets[position].isSelected = true
     }
-    startWaiting(waiter, timeout: limit)
+    startWaiting(waiter, timeout: timeout)
     if case .outside = waiter { outsideWaits[waiter] = here }
     return nil
   }
@@ -113,43 +114,43 @@ extension Fabric {
   mutating func bind(
     _ id: SocketID, _ address: IPv4Address, _ port: UInt16, _ here: NamespaceID
   ) -> HostAnswer {
-    guard let place = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
+    guard let position = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
     if address != .any, self[here].localDevice(address) == nil {
       return .failure(.noSuchAddress, 0)
     }
-    let kind = self[here].sockets[place].kind
+    let kind = self[here].sockets[position].kind
     if kind == .icmp {
-      self[here].sockets[place].localPort = port
+      self[here].sockets[position].localPort = port
       return .done
     }
     if port != 0, isTaken(port, kind, here) { return .failure(.addressInUse, 0) }
-    self[here].sockets[place].local = address
-    self[here].sockets[place].localPort = port == 0 ? freePort(kind, here) : port
+    self[here].sockets[position].local = address
+    self[here].sockets[position].localPort = port == 0 ? freePort(kind, here) : port
     return .done
   }
 
   mutating func connect(
-    _ id: SocketID, _ address: IPv4Address, _ port: UInt16, _ limit: Int64?, _ here: NamespaceID,
+    _ id: SocketID, _ address: IPv4Address, _ port: UInt16, _ timeout: Int64?, _ here: NamespaceID,
     _ waiter: Waiter
   ) -> HostAnswer? {
-    guard let place = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
+    guard let position = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
     trail = []
-    if self[here].sockets[place].kind == .tcp {
+    if self[here].sockets[position].kind == .tcp {
       if let reason = startConnecting(id, to: address, port: port, here) {
         return .failure(reason, 0)
       }
       if let reason = self[here].sockets[key: id]?.error { return .failure(reason, 0) }
-      return wait(on: id, limit, here, waiter)
+      return wait(on: id, timeout, here, waiter)
     }
     switch lookup(address, in: here) {
     case .failure(let reason): return .failure(reason, 0)
     case .success(let decision):
       let source = sourceAddress(decision, here) ?? .any
-      if self[here].sockets[place].local == .any { self[here].sockets[place].local = source }
-      self[here].sockets[place].remote = address
-      self[here].sockets[place].remotePort = port
-      if self[here].sockets[place].localPort == 0 {
-        self[here].sockets[place].localPort = freePort(.udp, here)
+      if self[here].sockets[position].local == .any { self[here].sockets[position].local = source }
+      self[here].sockets[position].remote = address
+      self[here].sockets[position].remotePort = port
+      if self[here].sockets[position].localPort == 0 {
+        self[here].sockets[position].localPort = freePort(.udp, here)
       }
       return .done
     }
@@ -158,10 +159,10 @@ extension Fabric {
   mutating func send(
     _ bytes: [UInt8], on id: SocketID, _ here: NamespaceID
   ) -> HostAnswer {
-    guard let place = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
-    let socket = self[here].sockets[place]
+    guard let position = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
+    let socket = self[here].sockets[position]
     if let reason = socket.error {
-      self[here].sockets[place].error = nil
+      self[here].sockets[position].error = nil
       return .failure(reason, 0)
     }
     guard let remote = socket.remote else { return .failure(.notConnected, 0) }
@@ -177,8 +178,8 @@ extension Fabric {
   mutating func sendTo(
     _ id: SocketID, _ address: IPv4Address, _ port: UInt16, _ bytes: [UInt8], _ here: NamespaceID
   ) -> HostAnswer {
-    guard let place = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
-    let socket = self[here].sockets[place]
+    guard let position = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
+    let socket = self[here].sockets[position]
     var options = SendOptions()
     options.timeToLive = socket.options.timeToLive
     options.typeOfService = socket.options.typeOfService
@@ -196,11 +197,11 @@ extension Fabric {
       )
     } else {
       if socket.localPort == 0 {
-        self[here].sockets[place].localPort = freePort(.udp, here)
+        self[here].sockets[position].localPort = freePort(.udp, here)
       }
-      let own = self[here].sockets[place].localPort
+      let sourcePort = self[here].sockets[position].localPort
       result = sendDatagram(
-        bytes, from: own, to: address, port, options, here,
+        bytes, from: sourcePort, to: address, port, options, here,
         describe: .packet(program: socket.ownerName)
       )
     }
@@ -216,25 +217,25 @@ extension Fabric {
   }
 
   mutating func receive(
-    _ id: SocketID, _ limit: Int64?, _ here: NamespaceID, _ waiter: Waiter
+    _ id: SocketID, _ timeout: Int64?, _ here: NamespaceID, _ waiter: Waiter
   ) -> HostAnswer? {
-    guard let place = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
-    if let connection = self[here].sockets[place].tcp {
+    guard let position = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
+    if let connection = self[here].sockets[position].tcp {
       if !connection.incoming.isEmpty {
         update(id, here) { $0.incoming = [] }
         return .bytes(connection.incoming)
       }
-      if let reason = self[here].sockets[place].error { return .failure(reason, 0) }
+      if let reason = self[here].sockets[position].error { return .failure(reason, 0) }
       if connection.isFinReceived || connection.state == .closed { return .bytes([]) }
-      return wait(on: id, limit, here, waiter)
+      return wait(on: id, timeout, here, waiter)
     }
-    if let reason = self[here].sockets[place].error {
-      self[here].sockets[place].error = nil
+    if let reason = self[here].sockets[position].error {
+      self[here].sockets[position].error = nil
       return .failure(reason, 0)
     }
-    if !self[here].sockets[place].queue.isEmpty {
-      return .delivery(self[here].sockets[place].queue.removeFirst())
+    if !self[here].sockets[position].queue.isEmpty {
+      return .delivery(self[here].sockets[position].queue.removeFirst())
     }
-    return wait(on: id, limit, here, waiter)
+    return wait(on: id, timeout, here, waiter)
   }
 }

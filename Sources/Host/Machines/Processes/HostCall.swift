@@ -1,10 +1,11 @@
 import Simulation
 import Wire
 
-/// A system call of a program: the log of a process is made of these and their answers.
+/// A system call of a tool. A process's tape records these with their results. Durations are in
+/// microseconds.
 package enum HostCall: Sendable {
   case now
-  /// The namespace as it is, with the entries that flannel's leases stand for.
+  /// Reads a snapshot of the namespace (`HostView`).
   case space
   case change(NetworkChange)
   case socket(Socket.Kind, SocketOptions)
@@ -14,17 +15,19 @@ package enum HostCall: Sendable {
   case accept(SocketID, timeout: Int64?)
   case send(SocketID, [UInt8])
   case sendTo(SocketID, IPv4Address, UInt16, [UInt8])
-  /// A whole frame, or an ICMP message with its header.
+  /// Sends a whole Ethernet frame on a packet socket.
   case sendFrame(SocketID, [UInt8])
   case receive(SocketID, timeout: Int64?)
-  /// Which of several sockets has something first, as select(2).
+  /// Waits until one of several sockets is readable, like select(2).
   case select([SocketID], timeout: Int64?)
   case setOptions(SocketID, SocketOptions)
-  /// Joins a connection with one to a port of another namespace's own loopback, as setns(2) and connect(2) do.
+  /// Splices a connection to a loopback port in another namespace, as if by setns(2) and
+  /// connect(2).
   case join(SocketID, with: String, port: UInt16)
   case shutdown(SocketID)
   case close(SocketID)
   case localAddress(SocketID)
+  /// Binds a packet socket to a device; nil leaves it on all devices.
   case attach(SocketID, device: String?, isPromiscuous: Bool)
   case sleep(Int64)
   case random(Int)
@@ -39,7 +42,7 @@ package enum HostCall: Sendable {
 package struct RouteAnswer: Hashable, Sendable {
   package let decision: RouteDecision
   package let source: IPv4Address?
-  /// A learned MTU and for how long it holds.
+  /// The learned path MTU and the time until it expires.
   package let learned: LearnedMTU?
 
   package struct LearnedMTU: Hashable, Sendable {
@@ -48,6 +51,7 @@ package struct RouteAnswer: Hashable, Sendable {
   }
 }
 
+/// The result of a `HostCall`.
 package enum HostAnswer: Sendable {
   case done
   case number(Int64)
@@ -61,23 +65,24 @@ package enum HostAnswer: Sendable {
   case list([String])
   case route(Result<RouteAnswer, Errno>)
   case timeout
-  /// The error, and a number that goes with it (an MTU).
+  /// The error, and the MTU if it is EMSGSIZE.
   case failure(Errno, Int)
 }
 
-/// A namespace as programs read it.
+/// A snapshot of a namespace for tools to read, including the entries derived from flannel's
+/// leases.
 package struct HostView: Sendable {
   package let space: NetworkNamespace
   package let routes: [Route]
   package let neighbours: [Neighbour]
-  /// Each with the device whose database it is in.
+  /// The FDB entries, each with the bridge or VXLAN device that holds it.
   package let forwarding: [(device: DeviceIndex, entry: ForwardingEntry)]
   package let host: String
   package let machine: String
   package let now: Instant
-  /// Names of the namespaces at the other ends of veth pairs.
+  /// For each veth, its peer's namespace (empty if it is this one) and interface index.
   package let peers: [DeviceIndex: (name: String, index: Int)]
-  /// The machine's own namespace, and those that have names on it.
+  /// The machine's root namespace.
   let root: NamespaceID
   let namedNamespaces: [NamedNamespace]
 }

@@ -3,7 +3,10 @@ import Simulation
 import Tree
 import Wire
 
-/// A program as text in, text out: straight-line code that is run again over its log.
+/// A network program, such as ip or curl. It is sequential code that returns an exit status.
+///
+/// To resume, it runs again from the beginning and gets the recorded results of its earlier calls.
+/// It must therefore get all input through `HostSystem`, and let `Interruption` propagate.
 package struct HostTool: Sendable {
   package let name: String
   /// True for a tool that shows which process has a socket.
@@ -34,7 +37,7 @@ package struct HostOutput: Hashable, Sendable {
   package struct Piece: Hashable, Sendable {
     package let isError: Bool
     package var text: String
-    /// Where the text goes instead of onto the screen.
+    /// The file that receives the text; nil for standard output and standard error.
     package var file: String?
   }
   package private(set) var pieces: [Piece] = []
@@ -58,18 +61,23 @@ package struct HostOutput: Hashable, Sendable {
   package var everything: String { pieces.map(\.text).joined() }
 }
 
-/// How much of its network a process may change.
+/// A process's permission to change its network configuration, from least to most.
 package enum NetworkRights: Comparable, Sendable {
   /// An ordinary user on a machine, where /proc/sys is writable but belongs to root.
   case user
   case none
   /// Devices, addresses, routes and rules (CAP_NET_ADMIN).
   case administration
-  /// Also the settings in /proc/sys, which a runtime mounts read-only unless the container is privileged.
+  /// Also the settings in /proc/sys, which a runtime mounts read-only unless the container is
+  /// privileged.
   case all
 
+  /// The error that these rights cause for a change; nil if the change is allowed.
   func refusal(of change: NetworkChange) -> Errno? {
-    if case .setting = change { return self == .user ? .permission : self < .all ? .readOnly : nil }
+    if case .setting = change {
+      if self == .user { return .permission }
+      return self < .all ? .readOnly : nil
+    }
     return self < .administration ? .notPermitted : nil
   }
 }
@@ -92,12 +100,13 @@ package struct HostProcess: Sendable {
   package internal(set) var isHung = false
   /// Nil for a program of the system itself.
   var rights: NetworkRights?
+  /// True if the process became runnable while it was stopped.
   var isReady = false
-  /// SIGINT came while it had something to do.
+  /// True if SIGINT arrived while the process was runnable. Its next blocking call is interrupted.
   var isInterrupted = false
-  /// How much later than usual it does everything.
+  /// Extra latency in microseconds each time the process resumes, which simulates a slow process.
   package internal(set) var delay: Int64 = 0
-  /// The supervisor's name for it.
+  /// The name of the supervisor's unit that runs this process, if any.
   package var unit: String?
   package let started: Instant
 

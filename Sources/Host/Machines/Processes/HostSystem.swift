@@ -2,11 +2,11 @@ import Messages
 import Simulation
 import Wire
 
-/// The calls of a program, and what it prints.
+/// A tool's interface to its machine during one run: its arguments, system calls and output.
 package struct HostSystem: Sendable {
   package internal(set) var arguments: [String]
   package let input: String
-  /// Where its calls go. Only `ip`, which opens no sockets, changes it.
+  /// The namespace that calls apply to. Only `ip`, which opens no sockets, changes it.
   var namespace: NamespaceID
   let process: ProcessID
   var tape: Tape<HostCall, HostAnswer>
@@ -14,18 +14,21 @@ package struct HostSystem: Sendable {
   var fabric: Fabric
   /// Why the last name could not be resolved.
   var nameProblem: LookupError = .noName
-  /// The last host that was given as an address.
+  /// The last host that the user specified as an IP address instead of a name.
   var literalTarget: IPv4Address?
-  /// Every run builds the stages again, but only the run that sends a packet learns its lineage.
+  /// The progress of the latest request, which every run rebuilds.
   var stages = RequestStages()
+  /// See `RequestStages.lineages`. They are kept between runs, because a replayed call sends no
+  /// packet.
   var lineages: (previous: UInt64, last: UInt64) = (0, 0)
-  /// True once the program waits: code that runs while the stack unwinds must not make further calls.
+  /// True once the program waits: code that runs while the stack unwinds must not make further
+  /// calls.
   private var isStopped = false
   /// The number of calls in this run, including replayed calls.
   private(set) var calls = 0
-  /// Calls of all runs before.
+  /// The number of calls in all earlier runs.
   private let effort: Int
-  /// One run is one event, which is to be over in a moment.
+  /// Limits on the calls of one run and of all runs. A run is a single event, so it must be short.
   private static let callLimit = 100_000
   private static let effortLimit = 4_000_000
 
@@ -42,6 +45,7 @@ package struct HostSystem: Sendable {
     self.fabric = fabric
   }
 
+  /// Makes a system call, or replays its result from the tape. Throws `.suspended` if it blocks.
   package mutating func call(_ call: HostCall) throws(Interruption) -> HostAnswer {
     if isStopped { throw .suspended }
     calls += 1
@@ -52,7 +56,7 @@ package struct HostSystem: Sendable {
         isError: true)
       throw .exited(137)
     }
-    if let known = try? tape.perform(call) { return known }
+    if let recorded = try? tape.perform(call) { return recorded }
     let lineage: UInt64 = fabric.nextLineage
     let answer: HostAnswer? = fabric.begin(call, in: namespace, for: .process(process))
     if case .socket = call, lineages.last != 0 { lineages = (lineages.last, 0) }
@@ -62,8 +66,8 @@ package struct HostSystem: Sendable {
       throw .suspended
     }
     tape.resolve(answer)
-    guard let now = try? tape.perform(call) else { throw .suspended }
-    return now
+    guard let result = try? tape.perform(call) else { throw .suspended }
+    return result
   }
 
   package mutating func print(_ text: String, terminator: String = "\n") {
@@ -72,9 +76,9 @@ package struct HostSystem: Sendable {
   package mutating func printError(_ text: String, terminator: String = "\n") {
     output.add(text + terminator, isError: true)
   }
-  /// Writes a file where the program was started.
+  /// Writes a file, relative to the directory in which the program was started.
   package mutating func save(_ text: String, as file: String) { output.save(text, as: file) }
-  /// Has the tutor show a note. Nil reports nothing.
+  /// Reports a feature that is not simulated, for the tutor to show as a note. Nil reports nothing.
   package mutating func report(_ limitation: Limitation?) {
     if let limitation, !output.limitations.contains(limitation) {
       output.limitations.append(limitation)
@@ -121,7 +125,7 @@ package struct HostSystem: Sendable {
   package mutating func connect(
     _ socket: SocketID, _ address: IPv4Address, _ port: UInt16, timeoutMicroseconds: Int64? = nil
   ) throws(Interruption) -> Errno? {
-    // A connection to any other address belongs to the lookup.
+    // A connection to any other address is part of the DNS lookup.
     let isTarget: Bool = address == stages.address
     if isTarget {
       stages.port = port

@@ -7,7 +7,7 @@ package struct Machine: Sendable {
   package let name: String
   package let namespace: NamespaceID
   package var isPlugged = true
-  /// Machines of different groups are walled off from each other.
+  /// The machine's network partition. Machines in different groups cannot reach each other.
   package var group = 0
   package var files: [String: String] = [:]
   package var units: [Unit] = []
@@ -26,7 +26,7 @@ package struct Unit: Sendable {
     case always(afterMicroseconds: Int64)
   }
   package enum Work: Hashable, Sendable {
-    /// flanneld of the udp backend carries packets; the others only write tables.
+    /// Relays packets, as flanneld's UDP backend does. The other backends only write kernel tables.
     case flanneld
     case idle
   }
@@ -34,11 +34,13 @@ package struct Unit: Sendable {
   package var restart: Restart
   package var work: Work
   package var process: ProcessID?
+  /// False after the unit was stopped on purpose, so that it is not restarted.
   package var isWanted = true
 }
 
 extension Fabric {
-  /// The program of a supervised process: it waits for ever, its work is in the kernel or in the relay.
+  /// The program of every unit. It only sleeps, because the fabric does the daemon's work while it
+  /// runs.
   static let waiting = HostTool("daemon") { host throws(Interruption) in
     while true { try host.sleep(microseconds: 3_600_000_000_000) }
   }
@@ -64,15 +66,16 @@ extension Fabric {
   }
 
   package mutating func startUnit(_ name: String, on machine: MachineID) {
-    guard let place = machines[machine.index].units.firstIndex(where: { $0.name == name }) else {
+    guard let unitIndex = machines[machine.index].units.firstIndex(where: { $0.name == name })
+    else {
       return
     }
-    let unit = machines[machine.index].units[place]
-    machines[machine.index].units[place].isWanted = true
+    let unit = machines[machine.index].units[unitIndex]
+    machines[machine.index].units[unitIndex].isWanted = true
     guard unit.process == nil else { return }
     let id = start(
       Self.waiting, arguments: [name], in: machines[machine.index].namespace, unit: name)
-    machines[machine.index].units[place].process = id
+    machines[machine.index].units[unitIndex].process = id
     if unit.work == .flanneld { flanneldStarts(id, on: machine) }
     if unit.name == "flanneld" {
       ensureVXLANDevice(on: machine)
@@ -83,11 +86,12 @@ extension Fabric {
   }
 
   mutating func restart(_ unit: String, on machine: MachineID) {
-    let wanted = machines[machine.index].units.first { $0.name == unit }?.isWanted ?? false
-    if wanted { startUnit(unit, on: machine) }
+    let isWanted = machines[machine.index].units.first { $0.name == unit }?.isWanted ?? false
+    if isWanted { startUnit(unit, on: machine) }
   }
 
-  /// Ends a process as SIGKILL does; the supervisor decides what follows.
+  /// Kills a process, as SIGKILL does. A unit's process is restarted according to its restart
+  /// policy.
   package mutating func kill(_ id: ProcessID) {
     guard let process = processes[id.number], process.exitStatus == nil else { return }
     if process.unit == "kube-proxy" { writeProxyRules(process.namespace) }
@@ -98,12 +102,13 @@ extension Fabric {
     outbox.exits.append(id)
     guard let name = process.unit else { return }
     let machine = process.machine
-    guard let place = machines[machine.index].units.firstIndex(where: { $0.name == name }) else {
+    guard let unitIndex = machines[machine.index].units.firstIndex(where: { $0.name == name })
+    else {
       return
     }
     processes[id.number] = nil
-    machines[machine.index].units[place].process = nil
-    let unit = machines[machine.index].units[place]
+    machines[machine.index].units[unitIndex].process = nil
+    let unit = machines[machine.index].units[unitIndex]
     if unit.isWanted, case .always(let delay) = unit.restart {
       schedule(.restart(machine, unit: name), after: delay)
     }
@@ -111,18 +116,20 @@ extension Fabric {
 
   /// Stops a unit until it is started again.
   package mutating func stopUnit(_ name: String, on machine: MachineID) {
-    guard let place = machines[machine.index].units.firstIndex(where: { $0.name == name }) else {
+    guard let unitIndex = machines[machine.index].units.firstIndex(where: { $0.name == name })
+    else {
       return
     }
-    machines[machine.index].units[place].isWanted = false
-    if let id = machines[machine.index].units[place].process { kill(id) }
+    machines[machine.index].units[unitIndex].isWanted = false
+    if let id = machines[machine.index].units[unitIndex].process { kill(id) }
   }
 
-  /// SIGINT: the waiting call fails with EINTR, and a program that handles this prints its final output.
+  /// SIGINT: the waiting call fails with EINTR, and a program that handles this prints its final
+  /// output.
   package mutating func interrupt(_ id: ProcessID) {
     guard let process = processes[id.number], process.exitStatus == nil else { return }
     guard process.tape.pending != nil else {
-      // It is about to go on with an answer: its next wait ends at once.
+      // The process is about to resume with a result, so interrupt its next blocking call instead.
       processes[id.number]?.isInterrupted = true
       return
     }
@@ -130,12 +137,12 @@ extension Fabric {
     complete(.process(id), .failure(.interrupted, 0))
   }
 
-  /// Makes every answer of a process that much later.
+  /// Slows a process down by adding a delay each time it resumes.
   package mutating func setDelay(_ id: ProcessID, microseconds: Int64) {
     processes[id.number]?.delay = microseconds
   }
 
-  /// SIGSTOP and SIGCONT.
+  /// Stops or continues a process, like SIGSTOP and SIGCONT.
   package mutating func setHung(_ id: ProcessID, _ isHung: Bool) {
     guard let process = processes[id.number], process.isHung != isHung else { return }
     if isHung, process.unit == "kube-proxy" { writeProxyRules(process.namespace) }
@@ -156,7 +163,7 @@ extension Fabric {
     }
   }
 
-  /// The running process of a unit or of a program's name on a machine.
+  /// The running process of the unit or program with this name on a machine.
   package func process(named name: String, on machine: MachineID) -> ProcessID? {
     if let unit = machines[machine.index].units.first(where: { $0.name == name }) {
       return unit.process

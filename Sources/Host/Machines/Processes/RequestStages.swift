@@ -1,6 +1,7 @@
 import Wire
 
-/// How far a client's latest request got: the lookup, the connection, the TLS handshake and the response.
+/// How far a client's latest request got: the lookup, the connection, the TLS handshake and the
+/// response.
 package struct RequestStages: Sendable {
   /// The first stage that failed, or the one that the client still waits for.
   package enum Failure: Hashable, Sendable {
@@ -9,7 +10,7 @@ package struct RequestStages: Sendable {
     case certificate(owner: String, problem: String)
   }
 
-  /// The host as it was given; empty if the program sent no request.
+  /// The host as the user typed it; empty if the program sent no request.
   package var name: String
   /// The full names that were looked up.
   package var queries: [String] = []
@@ -23,7 +24,8 @@ package struct RequestStages: Sendable {
   package var isUnixSocket: Bool = false
   /// The destination of `ip route get`.
   package var routeQuery: IPv4Address?
-  /// The lineages of the first packets of the last two sockets, usually the lookup's and the connection's. 0 is none.
+  /// The lineages of the first packets of the last two sockets, usually the lookup's and the
+  /// connection's. 0 is none.
   package var lineages: (previous: UInt64, last: UInt64) = (0, 0)
 
   package init(_ name: String = "") { self.name = name }

@@ -1,6 +1,7 @@
 import Wire
 
-/// A port of a cloud's load balancer: it passes connections on to the nodes, with the client's address as it is.
+/// One port of a cloud load balancer. It forwards connections to node ports and preserves the
+/// client's address.
 package struct Balancer: Hashable, Sendable {
   package let name: String
   package let kind: UInt8
@@ -33,15 +34,16 @@ package struct Balancer: Hashable, Sendable {
     return rule
   }
 
-  /// For each allowed range, one node after the other, each with its share of what is left.
+  /// A DNAT rule for each allowed source range and node. Each rule matches with probability 1/n,
+  /// where n is the number of nodes that remain, so that all nodes get an equal share.
   fileprivate var rules: [Rule] {
     let ranges: [CIDR?] = sources.isEmpty ? [nil] : sources
     return ranges.flatMap { range in
-      nodes.enumerated().map { place, node in
+      nodes.enumerated().map { index, node in
         var rule = rule(.destination(node, nodePort...nodePort))
         rule.source = range.map { Rule.Inverted(value: $0.network) }
-        if place < nodes.count - 1 {
-          rule.matches.append(.random(Rule.share(oneOf: nodes.count - place)))
+        if index < nodes.count - 1 {
+          rule.matches.append(.random(Rule.share(oneOf: nodes.count - index)))
         }
         return rule
       }
@@ -53,10 +55,10 @@ extension Fabric {
   /// The ports of Services that have a load balancer's address.
   package var openPorts: [ProxyPort] { proxyRules?.balanced ?? [] }
 
-  /// The addresses that a cloud gives out, TEST-NET-3 of RFC 5737.
+  /// The range of load balancer addresses: TEST-NET-3 (RFC 5737).
   private static let cloudRange = CIDR(IPv4Address(203, 0, 113, 0), 24)
 
-  /// Sets the load balancers that stand before a LAN, on its router.
+  /// Replaces the load balancers in front of a LAN, which are simulated as rules on its router.
   package mutating func setBalancers(_ balancers: [Balancer], on router: MachineID) {
     let here = machines[router.index].namespace
     guard !balancers.isEmpty || self[here].netfilter != nil else { return }
@@ -67,22 +69,23 @@ extension Fabric {
     }
     var netfilter = self[here].netfilter ?? Netfilter()
     let translations = balancers.flatMap(\.rules)
-    // A packet that still has the balancer's address is from a client that is not allowed, or found no healthy node.
+    // A packet that still has the balancer's address is from a client that is not allowed, or found
+    // no healthy node.
     let drops = balancers.map { $0.rule(.drop) }
     for (name, hook, rules) in [
       ("nat", "PREROUTING", translations), ("nat", "OUTPUT", translations),
       ("filter", "FORWARD", drops), ("filter", "OUTPUT", drops),
     ] {
       let table = netfilter.place(name)
-      if let place = netfilter.tables[table].position(hook) {
-        netfilter.tables[table].chains[place].rules = rules
+      if let index = netfilter.tables[table].position(hook) {
+        netfilter.tables[table].chains[index].rules = rules
       }
     }
     netfilter.settle()
     self[here].netfilter = netfilter
   }
 
-  /// Has a LAN's router accept connections to port 80 of these addresses, and of no other address of the cloud.
+  /// Makes a LAN's router accept HTTP connections on exactly these load balancer addresses.
   package mutating func setHTTPBalancers(_ addresses: [IPv4Address], on router: MachineID) {
     let here = machines[router.index].namespace
     guard let loopback = self[here].device(named: "lo") else { return }

@@ -1,8 +1,9 @@
-/// The endpoints that a node's rules use for a port (`CategorizeEndpoints` in pkg/proxy/topology.go).
+/// The endpoints that a node's rules use for a port (`CategorizeEndpoints` in
+/// pkg/proxy/topology.go).
 struct EndpointChoice {
-  /// For traffic that may go anywhere.
+  /// The endpoints for the Cluster traffic policy.
   var all: [ProxyEndpoint] = []
-  /// For traffic that stays on the node.
+  /// The endpoints on this node, for the Local traffic policy.
   var own: [ProxyEndpoint] = []
   /// The endpoints that any rule leads to.
   var reachable: [ProxyEndpoint] = []
@@ -22,14 +23,14 @@ struct EndpointChoice {
       reachable = all
       return
     }
-    let ending = port.endpoints.filter { !$0.isReady && $0.isServing && $0.isTerminating }
-    isAny = isAny || !ending.isEmpty || port.endpoints.contains(where: \.isReady)
+    let terminating = port.endpoints.filter { !$0.isReady && $0.isServing && $0.isTerminating }
+    isAny = isAny || !terminating.isEmpty || port.endpoints.contains(where: \.isReady)
     own = port.endpoints.filter { $0.node == node.name && $0.isReady }
-    if own.isEmpty { own = ending.filter { $0.node == node.name } }
+    if own.isEmpty { own = terminating.filter { $0.node == node.name } }
     reachable = port.endpoints.filter { all.contains($0) || own.contains($0) }
   }
 
-  /// Hints count only where every ready endpoint has one and some are meant for this zone.
+  /// True if topology hints apply: every ready endpoint has one, and at least one names this zone.
   private static func hasHints(_ endpoints: [ProxyEndpoint], for zone: String) -> Bool {
     let ready = endpoints.filter(\.isReady)
     return !zone.isEmpty && ready.allSatisfy { !$0.zones.isEmpty }

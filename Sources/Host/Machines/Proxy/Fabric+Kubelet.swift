@@ -1,5 +1,6 @@
 extension Fabric {
-  /// A starting kubelet ensures its firewall chain and its kernel parameters (`initNetworkUtil`, `setupKernelTunables`).
+  /// A starting kubelet ensures its firewall chain and its kernel parameters (`initNetworkUtil`,
+  /// `setupKernelTunables`).
   package mutating func kubeletStarts(in here: NamespaceID) {
     self[here].netfilter?.ensure(RuleSet.kubeletRules, prepending: ["INPUT", "OUTPUT"])
     let tunables: KeyValuePairs<String, String> = [

@@ -1,23 +1,24 @@
 import Simulation
 import Wire
 
-/// A node's kube-proxy, as far as its rules have got.
+/// The state of a node's kube-proxy: its settings, and which rules it has written.
 package struct ProxyView: Sendable {
   package var node: ProxyNode
   /// The part of the pods' network that is on this node, for flannel's own rules.
   let subnet: CIDR
-  /// The revision that the rules stand for; nil before the first ones.
+  /// The `ProxyRules` revision that was last written; nil if a full sync is needed.
   var written: Int?
   /// The rules written at that revision: an unchanged chain is not rewritten.
   var last = Netfilter()
   /// True when this kube-proxy gets no updates from the API server.
   var isCutOff = false
-  /// When flanneld next checks its own rules; nil if nobody has changed any since its last check.
+  /// When flanneld next checks its own rules; nil if no rule has changed since its last check.
   var flannelResync: Instant?
 }
 
 extension Fabric {
-  /// Puts a kube-proxy on a node: its rules are written when a packet or a person needs them.
+  /// Starts kube-proxy on a node. Its rules are written lazily, when a packet or a command needs
+  /// them.
   package mutating func installProxy(
     _ node: ProxyNode, subnet: CIDR, restart: Unit.Restart, on machine: MachineID
   ) {
@@ -26,7 +27,8 @@ extension Fabric {
     addUnit(Unit(name: "kube-proxy", restart: restart, work: .idle), on: machine)
   }
 
-  /// Changes what all kube-proxies know.
+  /// Updates the Services and endpoints that all kube-proxies know. The rules are moved out
+  /// meanwhile, so that they are not copied.
   package mutating func setServices(_ change: (inout ProxyRules) -> Void) {
     if var rules = proxyRules {
       proxyRules = nil
@@ -37,7 +39,8 @@ extension Fabric {
 
   package mutating func installProxies(_ rules: ProxyRules) { proxyRules = rules }
 
-  /// Cuts a node's kube-proxy off from updates, or reconnects it; while cut off it keeps its current rules.
+  /// Cuts a node's kube-proxy off from updates, or reconnects it; while cut off it keeps its
+  /// current rules.
   package mutating func setProxyCutOff(_ isCutOff: Bool, on machine: MachineID) {
     let here = machines[machine.index].namespace
     if isCutOff { writeProxyRules(here) }
@@ -50,35 +53,36 @@ extension Fabric {
     return processes[id.number]?.isHung == false
   }
 
-  /// Brings a node's rules up to what its kube-proxy knows.
+  /// Syncs a node's rules with the current Services, if its kube-proxy is running and connected.
   mutating func writeProxyRules(_ here: NamespaceID) {
     resyncFlannelIfDue(in: here)
-    // Every packet comes by here: the view is copied only where there is something to write.
+    // This runs for every packet, so copy the view only if there is something to write.
     guard let revision = proxyRules?.revision, self[here].proxy?.written != revision,
       let view = self[here].proxy, !view.isCutOff
     else { return }
     let isAwake = isProxyAwake(here)
     guard isAwake || self[here].netfilter == nil else { return }
-    guard isAwake, let wanted = proxyRules?.netfilter(on: view.node) else {
+    guard isAwake, let desired = proxyRules?.netfilter(on: view.node) else {
       self[here].netfilter = Netfilter()
       return ensureFlannelRules(in: here)
     }
     // A partial sync fails if a chain was deleted, and a full one follows.
     if view.written == nil || self[here].netfilter?.hasChains(of: view.last) == false {
       let before = self[here].netfilter
-      var first = wanted
+      var first = desired
       if let before { first.takeOver(before) }
       self[here].netfilter = first
       // A node without flanneld, such as minikube's, needs the same rules for its pods.
       ensureFlannelRules(in: here)
     } else {
-      self[here].netfilter?.update(from: view.last, to: wanted)
+      self[here].netfilter?.update(from: view.last, to: desired)
     }
     self[here].proxy?.written = revision
-    self[here].proxy?.last = wanted
+    self[here].proxy?.last = desired
   }
 
-  /// A kube-proxy that starts writes everything anew, and lets NodePorts answer on loopback.
+  /// Forces a full sync, and sets route_localnet so that NodePorts work on loopback, as a starting
+  /// kube-proxy does.
   mutating func proxyStarts(on machine: MachineID) {
     let here: NamespaceID = machines[machine.index].namespace
     self[here].proxy?.written = nil
@@ -93,49 +97,50 @@ extension Netfilter {
     recent = before.recent
     sets = before.sets
     for old in before.tables {
-      let place = place(old.name)
+      let tableIndex = self.place(old.name)
       for chain in old.chains where chain.policy == nil && !chain.name.hasPrefix("KUBE-") {
-        if tables[place].position(chain.name) == nil { tables[place].add(chain) }
+        if tables[tableIndex].position(chain.name) == nil { tables[tableIndex].add(chain) }
       }
       for chain in old.chains where chain.policy != nil {
-        guard let own = tables[place].position(chain.name) else { continue }
-        tables[place].chains[own].policy = chain.policy
-        // kube-proxy leaves a jump of its own where it stands, and puts a missing one first.
-        let missing = tables[place].chains[own].rules.filter { rule in
+        guard let chainIndex = tables[tableIndex].position(chain.name) else { continue }
+        tables[tableIndex].chains[chainIndex].policy = chain.policy
+        // kube-proxy leaves its existing jumps in place, and inserts missing ones first.
+        let missing = tables[tableIndex].chains[chainIndex].rules.filter { rule in
           !chain.rules.contains { $0.isSame(as: rule) }
         }
-        tables[place].chains[own].rules = missing + chain.rules
+        tables[tableIndex].chains[chainIndex].rules = missing + chain.rules
       }
     }
     settle()
   }
 
-  /// Rewrites the chains that kube-proxy restores after a change: those shared by all Services, and the changed ones.
-  fileprivate mutating func update(from last: Netfilter, to wanted: Netfilter) {
-    for table in wanted.tables {
-      let place = place(table.name)
+  /// Rewrites the chains that kube-proxy restores after a change: those shared by all Services, and
+  /// the changed ones.
+  fileprivate mutating func update(from last: Netfilter, to desired: Netfilter) {
+    for table in desired.tables {
+      let tableIndex = self.place(table.name)
       let old = last.table(table.name)
       for chain in table.chains where chain.policy == nil {
         let before = old?.position(chain.name).flatMap { old?.chains[$0] }
-        let isShared = !chain.name.isOfOneService
+        let isShared = !chain.name.isPerServiceChain
         if let before, !isShared, before.rules == chain.rules { continue }
-        if let own = tables[place].position(chain.name) {
-          tables[place].chains[own] = chain
+        if let chainIndex = tables[tableIndex].position(chain.name) {
+          tables[tableIndex].chains[chainIndex] = chain
         } else {
-          tables[place].add(chain)
+          tables[tableIndex].add(chain)
         }
       }
-      let gone = (old?.chains ?? []).map(\.name).filter {
-        $0.isOfOneService && table.position($0) == nil
+      let obsolete = (old?.chains ?? []).map(\.name).filter {
+        $0.isPerServiceChain && table.position($0) == nil
       }
-      if !gone.isEmpty { tables[place].removeAll(gone) }
+      if !obsolete.isEmpty { tables[tableIndex].removeAll(obsolete) }
     }
     settle()
   }
 }
 
 extension String {
-  fileprivate var isOfOneService: Bool {
+  fileprivate var isPerServiceChain: Bool {
     ["KUBE-SVC-", "KUBE-SVL-", "KUBE-EXT-", "KUBE-FW-", "KUBE-SEP-"].contains { hasPrefix($0) }
   }
 }

@@ -1,16 +1,18 @@
 import Wire
 
-/// The rules that kube-proxy writes for one port of a Service (`syncProxyRules` in pkg/proxy/iptables/proxier.go).
+/// The rules that kube-proxy writes for one port of a Service (`syncProxyRules` in
+/// pkg/proxy/iptables/proxier.go).
 struct PortRules: Sendable {
-  /// In `KUBE-SERVICES` and `KUBE-NODEPORTS` of nat.
+  /// The rules for the nat table's `KUBE-SERVICES` and `KUBE-NODEPORTS` chains.
   var services: [Rule] = []
   var nodePorts: [Rule] = []
-  /// In filter: `KUBE-SERVICES`, `KUBE-EXTERNAL-SERVICES`, `KUBE-NODEPORTS`, `KUBE-PROXY-FIREWALL`.
+  /// The rules for the filter table's `KUBE-SERVICES`, `KUBE-EXTERNAL-SERVICES`, `KUBE-NODEPORTS`
+  /// and `KUBE-PROXY-FIREWALL` chains, in that order.
   var refused: [Rule] = []
   var refusedOutside: [Rule] = []
   var healthChecks: [Rule] = []
   var firewall: [Rule] = []
-  /// Its own chains in nat.
+  /// The port's own chains in the nat table.
   var chains: [Netfilter.Chain] = []
 
   private let port: ProxyPort
@@ -18,38 +20,39 @@ struct PortRules: Sendable {
   private let isCommented: Bool
   private let choice: EndpointChoice
 
-  /// `isCommented` is false in large clusters: the comments of endpoints would take too long to read back.
+  /// - Parameter isCommented: false in large clusters, where kube-proxy omits the endpoints'
+  ///   comments to keep the rules small.
   init(_ port: ProxyPort, on node: ProxyNode, isCommented: Bool = true) {
     self.port = port
     self.node = node
     self.isCommented = isCommented
     choice = EndpointChoice(port, on: node)
-    capture()
+    writeEntryRules()
     if choice.isAny {
-      writeInside()
-      writeOutside()
+      writeInternalChain()
+      writeExternalChain()
       writeFirewall()
     }
-    if port.usesAllEndpoints { writeChoice(all, choice.all) }
-    if port.usesOwnEndpoints { writeChoice(own, choice.own) }
+    if port.usesAllEndpoints { writeEndpointChoice(clusterChain, choice.all) }
+    if port.usesOwnEndpoints { writeEndpointChoice(localChain, choice.own) }
     for endpoint in choice.reachable { writeEndpoint(endpoint) }
   }
 
   // MARK: Names
 
-  private var all: String { "KUBE-SVC-" + port.identifier }
-  private var own: String { "KUBE-SVL-" + port.identifier }
-  private var outside: String { "KUBE-EXT-" + port.identifier }
-  private var ranges: String { "KUBE-FW-" + port.identifier }
-  private var inside: String { port.staysInside ? own : all }
+  private var clusterChain: String { "KUBE-SVC-" + port.identifier }
+  private var localChain: String { "KUBE-SVL-" + port.identifier }
+  private var externalChain: String { "KUBE-EXT-" + port.identifier }
+  private var firewallChain: String { "KUBE-FW-" + port.identifier }
+  private var internalChain: String { port.staysInside ? localChain : clusterChain }
 
-  private var hasInside: Bool { port.staysInside ? !choice.own.isEmpty : choice.isAny }
-  private var hasOutside: Bool { port.staysOutside ? !choice.own.isEmpty : choice.isAny }
-  private var hasRanges: Bool {
+  private var hasInternalEndpoints: Bool { port.staysInside ? !choice.own.isEmpty : choice.isAny }
+  private var hasExternalEndpoints: Bool { port.staysOutside ? !choice.own.isEmpty : choice.isAny }
+  private var hasSourceRanges: Bool {
     choice.isAny && !port.balancerAddresses.isEmpty && !port.sourceRanges.isEmpty
   }
 
-  /// A rule for what is sent to an address and a port.
+  /// A rule that matches this port's protocol, a destination port and optionally an address.
   private func rule(
     _ comment: String, to address: IPv4Address? = nil, _ number: UInt16,
     _ target: Rule.Target
@@ -63,32 +66,35 @@ struct PortRules: Sendable {
 
   // MARK: Rules that lead to this port
 
-  private mutating func capture() {
-    let why = "\(port.name) has no \(choice.isAny ? "local " : "")endpoints"
+  private mutating func writeEntryRules() {
+    let refusalComment = "\(port.name) has no \(choice.isAny ? "local " : "")endpoints"
     let refusal: Rule.Target = choice.isAny ? .drop : .reject("icmp-port-unreachable")
-    if hasInside {
+    if hasInternalEndpoints {
       services.append(
-        rule("\(port.name) cluster IP", to: port.address, port.port, .chain(inside)))
+        rule("\(port.name) cluster IP", to: port.address, port.port, .chain(internalChain)))
     } else {
-      refused.append(rule(why, to: port.address, port.port, refusal))
+      refused.append(rule(refusalComment, to: port.address, port.port, refusal))
     }
-    let balanced = hasRanges ? ranges : outside
-    let ways =
-      port.externalAddresses.map { ($0, "external IP", outside) }
-      + port.balancerAddresses.map { ($0, "loadbalancer IP", balanced) }
-    for (address, what, chain) in ways {
+    let balancerChain = hasSourceRanges ? firewallChain : externalChain
+    let destinations =
+      port.externalAddresses.map { ($0, "external IP", externalChain) }
+      + port.balancerAddresses.map { ($0, "loadbalancer IP", balancerChain) }
+    for (address, label, chain) in destinations {
       if choice.isAny {
-        services.append(rule("\(port.name) \(what)", to: address, port.port, .chain(chain)))
+        services.append(rule("\(port.name) \(label)", to: address, port.port, .chain(chain)))
       }
-      if !hasOutside { refusedOutside.append(rule(why, to: address, port.port, refusal)) }
+      if !hasExternalEndpoints {
+        refusedOutside.append(rule(refusalComment, to: address, port.port, refusal))
+      }
     }
-    if hasRanges {
+    if hasSourceRanges {
       for address in port.balancerAddresses {
         firewall.append(
-          rule("\(port.name) traffic not accepted by \(ranges)", to: address, port.port, .drop))
+          rule(
+            "\(port.name) traffic not accepted by \(firewallChain)", to: address, port.port, .drop))
       }
     }
-    if port.nodePort != 0 { captureNodePort(why, refusal) }
+    if port.nodePort != 0 { writeNodePortRules(refusalComment, refusal) }
     if port.healthCheckPort != 0 {
       var check = Rule(comment: "\(port.name) health check node port", .accept)
       check.kind = Rule.Inverted(value: IPv4.tcp)
@@ -97,80 +103,86 @@ struct PortRules: Sendable {
     }
   }
 
-  private mutating func captureNodePort(_ why: String, _ refusal: Rule.Target) {
+  private mutating func writeNodePortRules(_ refusalComment: String, _ refusal: Rule.Target) {
     if choice.isAny {
-      var local = rule(port.name, port.nodePort, .chain(outside))
+      var local = rule(port.name, port.nodePort, .chain(externalChain))
       local.destination = Rule.Inverted(value: CIDR(IPv4Address(127, 0, 0, 0), 8))
       local.matches.append(.account("localhost_nps_accepted_pkts"))
-      nodePorts += [local, rule(port.name, port.nodePort, .chain(outside))]
+      nodePorts += [local, rule(port.name, port.nodePort, .chain(externalChain))]
     }
-    if !hasOutside {
-      var refused = rule(why, port.nodePort, refusal)
+    if !hasExternalEndpoints {
+      var refused = rule(refusalComment, port.nodePort, refusal)
       refused.matches.insert(.addressType(isSource: false, "LOCAL", isInverted: false), at: 1)
       refusedOutside.append(refused)
     }
   }
 
-  // MARK: Its own chains
+  // MARK: The port's own chains
 
   private mutating func add(_ name: String, _ rules: [Rule]) {
-    if let place = chains.firstIndex(where: { $0.name == name }) {
-      chains[place].rules += rules
+    if let index = chains.firstIndex(where: { $0.name == name }) {
+      chains[index].rules += rules
     } else {
       chains.append(Netfilter.Chain(name: name, policy: nil, rules: rules))
     }
   }
 
-  /// Clients from outside of the cluster's range may have come by any node: the answer has to come back by this one.
-  private mutating func writeInside() {
-    guard hasInside else { return }
+  /// Masquerades cluster IP traffic from outside the pod range. It can arrive at any node, and the
+  /// reply must return through that node.
+  private mutating func writeInternalChain() {
+    guard hasInternalEndpoints else { return }
     var mark = rule(
       "\(port.name) cluster IP", to: port.address, port.port, .chain(ProxyRules.markChain))
     if !node.masqueradesAll {
       mark.source = Rule.Inverted(value: node.clusterRange, isInverted: true)
     }
-    add(inside, [mark])
+    add(internalChain, [mark])
   }
 
-  private mutating func writeOutside() {
+  private mutating func writeExternalChain() {
     guard port.isOpen else { return }
     var rules: [Rule] = []
-    let what = "\(port.name) external destinations"
+    let label = "\(port.name) external destinations"
     if port.staysOutside {
-      var pods = Rule(comment: "pod traffic for \(what)", .chain(all))
+      var pods = Rule(comment: "pod traffic for \(label)", .chain(clusterChain))
       pods.source = Rule.Inverted(value: node.clusterRange)
       var mark = Rule(
-        comment: "masquerade LOCAL traffic for \(what)", .chain(ProxyRules.markChain))
+        comment: "masquerade LOCAL traffic for \(label)", .chain(ProxyRules.markChain))
       mark.matches.append(.addressType(isSource: true, "LOCAL", isInverted: false))
-      var route = Rule(comment: "route LOCAL traffic for \(what)", .chain(all))
+      var route = Rule(comment: "route LOCAL traffic for \(label)", .chain(clusterChain))
       route.matches.append(.addressType(isSource: true, "LOCAL", isInverted: false))
       rules = [pods, mark, route]
     } else {
-      rules = [Rule(comment: "masquerade traffic for \(what)", .chain(ProxyRules.markChain))]
+      rules = [Rule(comment: "masquerade traffic for \(label)", .chain(ProxyRules.markChain))]
     }
-    if hasOutside { rules.append(Rule(.chain(port.staysOutside ? own : all))) }
-    add(outside, rules)
+    if hasExternalEndpoints {
+      rules.append(Rule(.chain(port.staysOutside ? localChain : clusterChain)))
+    }
+    add(externalChain, rules)
   }
 
   private mutating func writeFirewall() {
-    guard hasRanges else { return }
+    guard hasSourceRanges else { return }
     var sources = port.sourceRanges
-    // A request from the node to the balancer's address may loop back with that address as its source.
+    // A request from the node to the balancer's address may loop back with that address as its
+    // source.
     if sources.contains(where: { $0.contains(node.address) }) {
       sources += port.balancerAddresses.map { CIDR($0, 32) }
     }
     var rules = sources.map { range in
-      var rule = Rule(comment: "\(port.name) loadbalancer IP", .chain(outside))
+      var rule = Rule(comment: "\(port.name) loadbalancer IP", .chain(externalChain))
       rule.source = Rule.Inverted(value: range.network)
       return rule
     }
     rules.append(
       Rule(comment: "other traffic to \(port.name) will be dropped by KUBE-PROXY-FIREWALL", .none))
-    add(ranges, rules)
+    add(firewallChain, rules)
   }
 
-  /// One endpoint after the other, each with its share of what is left.
-  private mutating func writeChoice(_ chain: String, _ endpoints: [ProxyEndpoint]) {
+  /// Writes the rules that choose an endpoint: session affinity first, then a rule for each
+  /// endpoint. Each matches with probability 1/n, where n endpoints remain, so that all get an
+  /// equal share.
+  private mutating func writeEndpointChoice(_ chain: String, _ endpoints: [ProxyEndpoint]) {
     guard !endpoints.isEmpty else { return }
     var rules: [Rule] = []
     if let seconds = port.affinitySeconds {
@@ -180,10 +192,10 @@ struct PortRules: Sendable {
         rules.append(rule)
       }
     }
-    for (place, endpoint) in endpoints.enumerated() {
+    for (index, endpoint) in endpoints.enumerated() {
       var rule = self.rule(to: endpoint)
-      if place < endpoints.count - 1 {
-        rule.matches.append(.random(Rule.share(oneOf: endpoints.count - place)))
+      if index < endpoints.count - 1 {
+        rule.matches.append(.random(Rule.share(oneOf: endpoints.count - index)))
       }
       rules.append(rule)
     }
@@ -202,9 +214,10 @@ struct PortRules: Sendable {
 
   private mutating func writeEndpoint(_ endpoint: ProxyEndpoint) {
     let comment = isCommented ? port.name : nil
-    // Hairpin traffic is masqueraded: a pod that is sent back to itself would not recognise the reply.
-    var loop = Rule(comment: comment, .chain(ProxyRules.markChain))
-    loop.source = Rule.Inverted(value: CIDR(endpoint.address, 32))
+    // Hairpin traffic is masqueraded: a pod that is sent back to itself would not recognise the
+    // reply.
+    var hairpin = Rule(comment: comment, .chain(ProxyRules.markChain))
+    hairpin.source = Rule.Inverted(value: CIDR(endpoint.address, 32))
     var translation = Rule(
       comment: comment, .destination(endpoint.address, endpoint.port...endpoint.port))
     translation.kind = Rule.Inverted(value: port.kind)
@@ -212,6 +225,6 @@ struct PortRules: Sendable {
       translation.matches.append(.recent(.set(endpointChain(of: endpoint))))
     }
     translation.matches.append(.port(nil, kind: port.kind))
-    add(endpointChain(of: endpoint), [loop, translation])
+    add(endpointChain(of: endpoint), [hairpin, translation])
   }
 }

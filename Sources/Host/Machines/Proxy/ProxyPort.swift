@@ -2,9 +2,9 @@ import Wire
 
 /// One port of a Service as kube-proxy holds it (Kubernetes' pkg/proxy/serviceport.go).
 package struct ProxyPort: Hashable, Sendable {
-  /// `NAMESPACE/SERVICE:PORT`, as the comments of the rules say it.
+  /// `NAMESPACE/SERVICE:PORT`, as it appears in the rules' comments.
   package let name: String
-  /// Sixteen letters that end the names of its chains.
+  /// The 16-character hash at the end of the port's chain names.
   package let identifier: String
   package let kind: UInt8
   package let address: IPv4Address
@@ -15,11 +15,13 @@ package struct ProxyPort: Hashable, Sendable {
   package var balancerAddresses: [IPv4Address] = []
   package var sourceRanges: [CIDR] = []
   package var healthCheckPort: UInt16 = 0
-  /// For how long a client stays with its endpoint; nil without session affinity.
+  /// The session affinity timeout; nil without session affinity.
   package var affinitySeconds: Int?
+  /// True for `internalTrafficPolicy: Local`.
   package var staysInside = false
+  /// True for `externalTrafficPolicy: Local`.
   package var staysOutside = false
-  /// In the order of their texts.
+  /// Sorted by `text`.
   package var endpoints: [ProxyEndpoint] = []
 
   package init(
@@ -36,8 +38,10 @@ package struct ProxyPort: Hashable, Sendable {
   var isOpen: Bool {
     nodePort != 0 || !balancerAddresses.isEmpty || !externalAddresses.isEmpty
   }
-  /// Short cuts from inside use all endpoints, even where outside traffic stays on its node.
+  /// True if the port needs a chain with all endpoints. An exposed port always does, because pods
+  /// that use its external address bypass the external traffic policy.
   var usesAllEndpoints: Bool { !staysInside || isOpen }
+  /// True if the port needs a chain with only this node's endpoints.
   var usesOwnEndpoints: Bool { staysInside || staysOutside && isOpen }
   /// True when the port's rules differ between nodes.
   var differsByNode: Bool {
@@ -54,7 +58,7 @@ package struct ProxyEndpoint: Hashable, Sendable {
   package var isReady = true
   package var isServing = true
   package var isTerminating = false
-  /// The zones that it is meant for; none without hints.
+  /// The zones in its topology hints, if any.
   package var zones: [String] = []
 
   package init(address: IPv4Address, port: UInt16, identifier: String) {
@@ -71,7 +75,7 @@ package struct ProxyNode: Hashable, Sendable {
   package var name: String
   package var zone = ""
   package var address: IPv4Address
-  /// The range by which it tells the cluster's own clients from others (`--cluster-cidr`).
+  /// The pod range, which distinguishes traffic from inside the cluster (`--cluster-cidr`).
   package var clusterRange: CIDR
   package var masqueradesAll = false
   /// True when iptables can choose source ports at random, as every current version can.

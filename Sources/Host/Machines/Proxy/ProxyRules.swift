@@ -1,10 +1,11 @@
 import Wire
 
-/// The rules that kube-proxy writes on the nodes of a cluster: one rule set that they share, and the ports
-/// whose rules differ by node.
+/// The rules that kube-proxy writes on the nodes of a cluster: one rule set that they share, and
+/// the ports whose rules differ by node.
 package struct ProxyRules: Sendable {
   static let markChain = "KUBE-MARK-MASQ"
-  /// With more endpoints than this the rules go without comments (`largeClusterEndpointsThreshold`).
+  /// Above this number of endpoints, their rules have no comments
+  /// (`largeClusterEndpointsThreshold`).
   private static let commentLimit = 1000
 
   fileprivate struct Service: Sendable {
@@ -13,7 +14,7 @@ package struct ProxyRules: Sendable {
     let rules: [PortRules]
   }
 
-  /// Goes up with every change.
+  /// Incremented by every change.
   package private(set) var revision = 1
   private let node: ProxyNode
   /// In byte order of their keys.
@@ -21,11 +22,12 @@ package struct ProxyRules: Sendable {
   private var endpointCount = 0
   private var shared: RuleSet?
 
-  /// `node` stands for every node: its range and settings are theirs.
+  /// - Parameter node: any node, for the settings that all nodes share.
   package init(_ node: ProxyNode) { self.node = node }
 
-  /// Sets the ports of a Service, `NAMESPACE/NAME`; none takes it out.
+  /// Replaces the ports of the Service with the key `NAMESPACE/NAME`. An empty list removes it.
   package mutating func set(_ key: String, _ ports: [ProxyPort]) {
+    // Binary search for the key's position.
     let bytes = key.utf8
     var low = 0
     var high = services.count
@@ -37,9 +39,9 @@ package struct ProxyRules: Sendable {
         high = middle
       }
     }
-    let isThere = low < services.count && services[low].key == key
-    if isThere ? services[low].ports == ports : ports.isEmpty { return }
-    if isThere { endpointCount -= services.remove(at: low).endpointCount }
+    let exists = low < services.count && services[low].key == key
+    if exists ? services[low].ports == ports : ports.isEmpty { return }
+    if exists { endpointCount -= services.remove(at: low).endpointCount }
     if !ports.isEmpty {
       let rules = ports.filter { !$0.differsByNode }.map { PortRules($0, on: node) }
       let service = Service(key: key, ports: ports, rules: rules)
@@ -60,12 +62,12 @@ package struct ProxyRules: Sendable {
     let isCommented = endpointCount <= Self.commentLimit
     let common = shared ?? makeShared(isCommented)
     shared = common
-    let particular = services.lazy.flatMap(\.ports).filter(\.differsByNode)
-    if particular.isEmpty { return common.netfilter }
-    var own = common
-    for port in particular { own.add(PortRules(port, on: node, isCommented: isCommented)) }
-    own.build(node)
-    return own.netfilter
+    let nodeSpecific = services.lazy.flatMap(\.ports).filter(\.differsByNode)
+    if nodeSpecific.isEmpty { return common.netfilter }
+    var nodeRules = common
+    for port in nodeSpecific { nodeRules.add(PortRules(port, on: node, isCommented: isCommented)) }
+    nodeRules.build(node)
+    return nodeRules.netfilter
   }
 
   private func makeShared(_ isCommented: Bool) -> RuleSet {

@@ -12,7 +12,8 @@ extension Rule {
     matches.lazy.compactMap { if case .comment(let text) = $0 { text } else { nil } }.first
   }
 
-  /// A share of 2^31, as `--probability` with ten digits behind the point gives it.
+  /// The probability 1/`count` as a fraction of 2^31. It is first rounded to ten decimal places, as
+  /// in kube-proxy's `--probability` argument.
   static func share(oneOf count: Int) -> UInt32 {
     let count = UInt64(count)
     let digits = (10_000_000_000 + count / 2) / count
@@ -21,7 +22,7 @@ extension Rule {
 }
 
 extension Rule.Match {
-  /// The destination port of a protocol; nil names the protocol alone.
+  /// Matches a protocol and a destination port; with nil, only the protocol.
   static func port(_ number: UInt16?, kind: UInt8) -> Rule.Match {
     .ports(
       RuleText.protocolWord(kind), source: nil,
@@ -30,7 +31,7 @@ extension Rule.Match {
 }
 
 extension Netfilter {
-  /// The rules of a text as iptables-restore takes it; nil where it would refuse it.
+  /// Parses rules in `iptables-save` format; nil if iptables-restore would reject them.
   package init?(parsing text: String) {
     self.init()
     do throws(IPTablesSave.RestoreProblem) { try IPTablesSave.read(text, into: &self) } catch {

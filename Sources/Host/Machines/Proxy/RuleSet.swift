@@ -1,6 +1,6 @@
 import Wire
 
-/// The tables that the rules of many ports make together, with the chains that are always there.
+/// Assembles kube-proxy's tables from the rules of many ports and its fixed chains.
 struct RuleSet: Sendable {
   private var services: [Rule] = []
   private var nodePorts: [Rule] = []
@@ -21,7 +21,7 @@ struct RuleSet: Sendable {
     chains += port.chains
   }
 
-  /// Makes the tables of what has been added.
+  /// Builds `netfilter` from the ports that were added.
   mutating func build(_ node: ProxyNode) {
     netfilter = Netfilter()
     let filter = netfilter.place("filter")
@@ -35,7 +35,7 @@ struct RuleSet: Sendable {
       netfilter.tables[filter].add(Netfilter.Chain(name: name, policy: nil, rules: rules))
     }
     for (name, rules) in [
-      ("KUBE-NODEPORTS", nodePorts), ("KUBE-SERVICES", services + [Self.last]),
+      ("KUBE-NODEPORTS", nodePorts), ("KUBE-SERVICES", services + [Self.nodePortsJump]),
       (ProxyRules.markChain, [Rule(.mark(Self.mark, mask: Self.mark))]),
       ("KUBE-POSTROUTING", Self.postrouting(node)),
     ] {
@@ -48,7 +48,8 @@ struct RuleSet: Sendable {
   /// The mark bit of packets that must be masqueraded to the node's address.
   private static let mark: UInt32 = 0x4000
 
-  /// The jumps out of the built-in chains, in the order that `iptables -I` leaves behind: the last one first.
+  /// The jumps from the built-in chains, in their final order. kube-proxy inserts each with
+  /// `iptables -I`, so this reverses the order in which it adds them.
   static let jumps: [Jump] = [
     Jump("filter", "INPUT", "KUBE-FIREWALL", ""),
     Jump(
@@ -102,23 +103,23 @@ struct RuleSet: Sendable {
     ]
     var marked = Rule(comment: "kubernetes forwarding rules", .accept)
     marked.matches.append(.mark(mark, mask: mark, isInverted: false))
-    var known = Rule(comment: "kubernetes forwarding conntrack rule", .accept)
-    known.matches.append(.state([.related, .established], isInverted: false, isOld: false))
-    return [invalid, marked, known]
+    var established = Rule(comment: "kubernetes forwarding conntrack rule", .accept)
+    established.matches.append(.state([.related, .established], isInverted: false, isOld: false))
+    return [invalid, marked, established]
   }()
 
   private static func postrouting(_ node: ProxyNode) -> [Rule] {
-    var other = Rule(.return)
-    other.matches = [.mark(mark, mask: mark, isInverted: true)]
+    var unmarked = Rule(.return)
+    unmarked.matches = [.mark(mark, mask: mark, isInverted: true)]
     return [
-      other, Rule(.mark(mark, mask: 0)),
+      unmarked, Rule(.mark(mark, mask: 0)),
       Rule(
         comment: "kubernetes service traffic requiring SNAT",
         .masquerade(isRandom: node.isFullyRandom)),
     ]
   }
 
-  private static let last: Rule = {
+  private static let nodePortsJump: Rule = {
     var rule = Rule(
       comment: "kubernetes service nodeports; NOTE: this must be the last rule in this chain",
       .chain("KUBE-NODEPORTS"))
@@ -144,9 +145,9 @@ struct RuleSet: Sendable {
 }
 
 extension Netfilter.Table {
-  /// Adds a jump behind the rules of its built-in chain.
+  /// Appends a jump to its built-in chain.
   fileprivate mutating func put(_ jump: RuleSet.Jump) {
-    guard let place = position(jump.hook) else { return }
-    chains[place].rules.append(jump.rule)
+    guard let index = position(jump.hook) else { return }
+    chains[index].rules.append(jump.rule)
   }
 }

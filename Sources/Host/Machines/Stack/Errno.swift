@@ -23,7 +23,7 @@ package enum Errno: Int, Error, Hashable, Sendable {
   case noSuchProcess = 3
   case notSupported = 95
 
-  /// As strerror says it.
+  /// The message from strerror(3).
   package var text: String {
     switch self {
     case .notPermitted: "Operation not permitted"

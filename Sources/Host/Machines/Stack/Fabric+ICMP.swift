@@ -1,7 +1,8 @@
 import Simulation
 import Wire
 
-/// How many errors a destination may still get (icmp_ratelimit: one a second, six at once).
+/// The token bucket that limits ICMP errors to one destination (icmp_ratelimit). Tokens are
+/// microseconds: an error costs one second, and the bucket holds six.
 struct ICMPBudget: Sendable {
   let destination: IPv4Address
   var tokens: Int64
@@ -10,17 +11,18 @@ struct ICMPBudget: Sendable {
 
 /// ICMP (net/ipv4/icmp.c).
 extension Fabric {
-  /// Tells a packet's sender what became of it; the source is chosen by the route back, the quote as long as 576 bytes allow.
+  /// Sends an ICMP error about a packet to its sender. It quotes as much of the packet as fits in a
+  /// 576-byte message.
   mutating func sendICMPError(
     _ type: UInt8, _ code: UInt8, mtu: Int = 0, about packet: Packet, _ here: NamespaceID
   ) {
     guard let view = try? IPv4.View(packet.bytes, packet.network..<packet.bytes.count),
-      view.fragmentOffset == 0, mayComplain(about: packet, view, here)
+      view.fragmentOffset == 0, maySendError(about: packet, view, here)
     else { return }
-    let back = view.source
-    guard case .success(let decision) = lookup(back, in: here) else { return }
-    let pays = !(type == ICMP.unreachable && code == ICMP.fragmentationNeeded)
-    if pays, !decision.isLocal, !takeToken(back, here) { return }
+    let sender = view.source
+    guard case .success(let decision) = lookup(sender, in: here) else { return }
+    let isRateLimited = !(type == ICMP.unreachable && code == ICMP.fragmentationNeeded)
+    if isRateLimited, !decision.isLocal, !takeToken(sender, here) { return }
     let quote = view.bytes[view.start..<view.start + min(view.totalLength, 548)]
     let message = ICMP.Message(
       type: type, code: code, sequence: UInt16(truncatingIfNeeded: mtu), payload: Array(quote))
@@ -28,17 +30,19 @@ extension Fabric {
     options.discovery = .never
     options.typeOfService = view.typeOfService & 0x1E | 0xC0
     options.lineage = packet.lineage
-    if let own = self[here].localDevice(view.destination), own != 0 || decision.isLocal {
+    if let localDevice = self[here].localDevice(view.destination),
+      localDevice != 0 || decision.isLocal
+    {
       options.source = view.destination
     }
     trail = []
     send(
-      message.bytes, kind: IPv4.icmp, to: back, options, here,
+      message.bytes, kind: IPv4.icmp, to: sender, options, here,
       describe: .icmpError(source: view.source, destination: view.destination))
   }
 
-  /// No errors about errors, groups, or what came as a broadcast.
-  private func mayComplain(
+  /// False for ICMP errors, multicasts and broadcasts, which must not trigger an error.
+  private func maySendError(
     about packet: Packet, _ view: IPv4.View, _ here: NamespaceID
   ) -> Bool {
     guard !view.destination.isMulticast, view.destination != .broadcast, view.source != .any,
@@ -52,20 +56,20 @@ extension Fabric {
   }
 
   private mutating func takeToken(_ destination: IPv4Address, _ here: NamespaceID) -> Bool {
-    let place =
+    let position =
       self[here].icmpBudgets.firstIndex { $0.destination == destination }
       ?? {
         self[here].icmpBudgets.append(
           ICMPBudget(destination: destination, tokens: 6_000_000, last: now))
         return self[here].icmpBudgets.count - 1
       }()
-    var budget = self[here].icmpBudgets[place]
+    var budget = self[here].icmpBudgets[position]
     budget.tokens = min(
       6_000_000, budget.tokens + now.microseconds - budget.last.microseconds)
     budget.last = now
     let allowed = budget.tokens >= 1_000_000
     if allowed { budget.tokens -= 1_000_000 }
-    self[here].icmpBudgets[place] = budget
+    self[here].icmpBudgets[position] = budget
     return allowed
   }
 
@@ -88,9 +92,9 @@ extension Fabric {
     guard setting("net.ipv4.icmp_echo_ignore_all", here) != "1" else {
       return drop(packet, here, .echoIgnored)
     }
-    let group =
+    let isBroadcast =
       outer.destination.isMulticast || self[here].broadcastDevice(outer.destination) != nil
-    guard !group else { return drop(packet, here, .broadcastEcho) }
+    guard !isBroadcast else { return drop(packet, here, .broadcastEcho) }
     var reply = ICMP.Message(view)
     reply.type = ICMP.echoReply
     var options = SendOptions()
@@ -122,7 +126,7 @@ extension Fabric {
     trail = []
   }
 
-  /// An error about a packet of this host goes to the socket that sent it.
+  /// Delivers a received ICMP error to the socket that sent the quoted packet.
   private mutating func icmpError(
     _ packet: Packet, _ outer: IPv4.View, _ view: ICMP.View, _ here: NamespaceID
   ) {
@@ -137,7 +141,7 @@ extension Fabric {
       at: moment)
     note(.delivered(.originatingSocket))
     trail = []
-    // The error can remove a half-open connection from the table.
+    // Iterate over a copy, because the error can remove a half-open connection from the table.
     let sockets: OrderedTable<SocketID, Socket> = self[here].sockets
     for position in 0..<sockets.count {
       let socket = sockets[position]

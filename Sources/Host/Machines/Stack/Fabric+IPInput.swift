@@ -18,7 +18,7 @@ extension Fabric {
     route(packet, interface)
   }
 
-  /// Local delivery, forwarding or the end (ip_route_input).
+  /// Delivers a packet locally, forwards it or drops it (ip_route_input).
   mutating func route(_ packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace
     let destination = packet.destination
@@ -31,7 +31,7 @@ extension Fabric {
       return deliver(packet, interface)
     }
     if let device = self[here].localDevice(destination) {
-      // 127.0.0.0/8 never comes from outside.
+      // Only the loopback device accepts packets for 127.0.0.0/8, unless route_localnet is set.
       guard
         device != 0 || interface.device == 0 || !destination.isLoopback
           || routesLocalnet(interface)
@@ -46,7 +46,7 @@ extension Fabric {
     forward(packet, interface)
   }
 
-  /// The setting for `all` also covers devices that are added later.
+  /// True if route_localnet is set. The setting for `all` also covers devices that are added later.
   private func routesLocalnet(_ interface: InterfaceID) -> Bool {
     self[interface]?.settings.routeLocalnet == true
       || self[interface.namespace].settings.contains {
@@ -54,7 +54,8 @@ extension Fabric {
       }
   }
 
-  /// A source that cannot have come in here (fib_validate_source).
+  /// True if the source address is invalid on this interface, or fails rp_filter
+  /// (fib_validate_source).
   private func isMartian(_ packet: Packet, _ interface: InterfaceID) -> Bool {
     let source = packet.source
     guard interface.device != 0 else { return false }
@@ -66,11 +67,11 @@ extension Fabric {
       return !settings.acceptLocal
     }
     guard settings.reversePathFilter > 0, source != .any else { return false }
-    guard case .success(let back) = lookup(source, in: interface.namespace) else { return true }
-    return settings.reversePathFilter == 1 && back.route.device != interface.device
+    guard case .success(let reverse) = lookup(source, in: interface.namespace) else { return true }
+    return settings.reversePathFilter == 1 && reverse.route.device != interface.device
   }
 
-  /// Passes a packet on (ip_forward): the order of the checks shows in what the errors quote.
+  /// Forwards a packet (ip_forward). The order of the checks determines what an ICMP error quotes.
   private mutating func forward(_ packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace
     let destination = packet.destination
@@ -102,6 +103,7 @@ extension Fabric {
     output(packet, decision, here, mtu: mtu)
   }
 
+  /// Drops a packet that has no usable route, and sends the matching ICMP error.
   private mutating func refuse(_ packet: Packet, _ reason: Errno, _ here: NamespaceID) {
     drop(packet, here, .noRoute(destination: packet.destination))
     switch reason {
@@ -115,7 +117,7 @@ extension Fabric {
     }
   }
 
-  /// The host takes a packet for itself (ip_local_deliver).
+  /// Delivers a packet to this host's transport layer (ip_local_deliver).
   mutating func deliver(_ packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace
     var packet = packet

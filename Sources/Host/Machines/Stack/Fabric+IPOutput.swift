@@ -1,13 +1,14 @@
 import Simulation
 import Wire
 
-/// How a socket treats the MTU (IP_MTU_DISCOVER).
+/// A socket's path MTU discovery mode (IP_MTU_DISCOVER). DF is the Don't Fragment flag.
 package enum PathDiscovery: Hashable, Sendable {
-  /// DF on what fits, fragments of what does not: the default of UDP and raw sockets.
+  /// Sets DF on packets that fit, and fragments the others. This is the default for UDP and raw
+  /// sockets.
   case want
-  /// DF always; what does not fit is refused.
+  /// Always sets DF, and refuses packets that do not fit.
   case require
-  /// Never DF.
+  /// Never sets DF.
   case never
 }
 
@@ -25,7 +26,8 @@ struct SendOptions: Sendable {
 
 /// The output path of IPv4 packets (net/ipv4/ip_output.c).
 extension Fabric {
-  /// Sends a payload in a packet made here.
+  /// Builds and sends an IP packet, and returns its source address. `describe` supplies the first
+  /// hop of a trace.
   @discardableResult
   mutating func send(
     _ payload: [UInt8], kind: UInt8, to destination: IPv4Address, _ options: SendOptions,
@@ -39,7 +41,7 @@ extension Fabric {
         found.nextHop = destination
       }
       decision = found
-    case .failure(let reason): return .failure(reason == .invalid ? .invalid : reason)
+    case .failure(let reason): return .failure(reason)
     }
     guard let source = options.source ?? sourceAddress(decision, here) else {
       return .failure(.networkUnreachable)
@@ -62,7 +64,8 @@ extension Fabric {
     return .success(source)
   }
 
-  /// The OUTPUT hook, a second look at the route when that changed the packet, and out (ip_local_out).
+  /// Runs the OUTPUT hook, routes again if it changed the destination or mark, and sends the packet
+  /// (ip_local_out).
   private mutating func sendLocally(
     _ packet: Packet, _ decision: RouteDecision, _ here: NamespaceID, mtu: Int
   ) -> Errno? {
@@ -77,20 +80,21 @@ extension Fabric {
       }
       packet = next
       if (packet.destination, packet.mark) != before {
-        guard case .success(let again) = lookup(packet.destination, in: here) else {
+        guard case .success(let rerouted) = lookup(packet.destination, in: here) else {
           drop(packet, here, .noRoute(destination: packet.destination))
           return .networkUnreachable
         }
-        decision = again
-        mtu = self.mtu(again, to: packet.destination, learned: true, here)
-        note(again, here)
+        decision = rerouted
+        mtu = self.mtu(rerouted, to: packet.destination, learned: true, here)
+        note(rerouted, here)
       }
     }
     output(packet, decision, here, mtu: mtu)
     return nil
   }
 
-  /// The POSTROUTING hook, fragmentation and the next hop (ip_output, ip_finish_output).
+  /// Runs the POSTROUTING hook, fragments if necessary, and sends to the next hop (ip_output,
+  /// ip_finish_output).
   mutating func output(
     _ packet: Packet, _ decision: RouteDecision, _ here: NamespaceID, mtu: Int
   ) {
@@ -113,9 +117,9 @@ extension Fabric {
     }
     let pieces = fragments(of: packet, mtu: mtu)
     note(.fragmented(mtu: mtu, pieces: pieces.count))
-    let kept = trail
+    let savedTrail = trail
     for piece in pieces {
-      trail = kept
+      trail = savedTrail
       sendToNeighbour(piece, interface, nextHop: decision.nextHop)
     }
   }

@@ -1,13 +1,14 @@
 import Simulation
 import Wire
 
-/// Connections of two namespaces that carry one stream, as when a kubelet takes a stream into a pod's network: what comes in
-/// at one end goes out at the other.
+/// Splices two TCP connections in different namespaces, as port forwarding does: bytes that one
+/// receives are sent on the other. Each socket's `Joint` refers to its counterpart.
 extension Fabric {
-  /// How long the way between two joined ends takes: over the API server, the kubelet and the runtime.
-  private static let wayBetween: Int64 = 900
+  /// The latency in microseconds through the API server, the kubelet and the container runtime.
+  private static let spliceLatency: Int64 = 900
 
-  /// Connects a port of another namespace's own loopback, and joins that connection with an open one of this namespace.
+  /// Connects to a loopback port in the namespace `name`, and splices that connection to the socket
+  /// `id`. Returns nil while the connection is pending.
   mutating func join(
     _ id: SocketID, with name: String, _ port: UInt16, _ here: NamespaceID, _ waiter: Waiter
   ) -> HostAnswer? {
@@ -16,28 +17,31 @@ extension Fabric {
     var socket = Socket(.tcp)
     socket.ownerName = self[here].sockets[key: id]?.ownerName ?? ""
     socket.joint = Joint(namespace: here, socket: id)
-    let other = open(socket, there)
-    guard let place = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
-    self[here].sockets[place].joint = Joint(namespace: there, socket: other)
+    let counterpart = open(socket, there)
+    guard let position = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
+    self[here].sockets[position].joint = Joint(namespace: there, socket: counterpart)
     trail = []
-    let lineage: UInt64 = self[here].sockets[place].lineage
-    if let reason = startConnecting(other, to: .loopback, port: port, there, lineage: lineage) {
+    let lineage: UInt64 = self[here].sockets[position].lineage
+    if let reason = startConnecting(counterpart, to: .loopback, port: port, there, lineage: lineage)
+    {
       part(id, here)
       return .failure(reason, 0)
     }
     wakeJoint(id, here)
-    return wait(on: other, nil, there, waiter)
+    return wait(on: counterpart, nil, there, waiter)
   }
 
-  /// Something has come for the other end, or the stream is over.
+  /// Schedules the forwarding of a spliced socket's received bytes or end of stream.
   mutating func wakeJoint(_ id: SocketID, _ here: NamespaceID) {
-    guard let place = self[here].sockets.position(of: id), !self[here].sockets[place].isScheduled
+    guard let position = self[here].sockets.position(of: id),
+      !self[here].sockets[position].isScheduled
     else { return }
-    self[here].sockets[place].isScheduled = true
-    schedule(.serve(here, id), after: Self.wayBetween)
+    self[here].sockets[position].isScheduled = true
+    schedule(.serve(here, id), after: Self.spliceLatency)
   }
 
-  /// Passes on what has come in, and the end behind it.
+  /// Forwards a socket's received bytes to its counterpart, followed by a FIN if the stream has
+  /// ended.
   mutating func passOn(_ id: SocketID, _ joint: Joint, _ here: NamespaceID) {
     guard let connection = self[here].sockets[key: id]?.tcp else { return }
     update(id, here) { $0.incoming = [] }
@@ -51,24 +55,24 @@ extension Fabric {
     push(joint.socket, joint.namespace)
   }
 
-  /// One end is gone: the other one is closed.
+  /// Ends a splice after one socket has closed, and closes its counterpart.
   mutating func part(_ id: SocketID, _ here: NamespaceID) {
-    guard let place = self[here].sockets.position(of: id),
-      let joint = self[here].sockets[place].joint
+    guard let position = self[here].sockets.position(of: id),
+      let joint = self[here].sockets[position].joint
     else { return }
-    // Whoever carries the bytes has taken what there is.
-    self[here].sockets[place].joint = nil
-    self[here].sockets[place].tcp?.incoming = []
+    // Discard unread bytes, so that closing sends a FIN instead of a reset.
+    self[here].sockets[position].joint = nil
+    self[here].sockets[position].tcp?.incoming = []
     guard !slots[joint.namespace.index].live.isEmpty,
-      let other = self[joint.namespace].sockets.position(of: joint.socket)
+      let counterpart = self[joint.namespace].sockets.position(of: joint.socket)
     else { return }
-    self[joint.namespace].sockets[other].joint = nil
-    self[joint.namespace].sockets[other].tcp?.incoming = []
+    self[joint.namespace].sockets[counterpart].joint = nil
+    self[joint.namespace].sockets[counterpart].tcp?.incoming = []
     closeConnection(joint.socket, joint.namespace)
   }
 }
 
-/// The other end of a stream that goes on in another namespace.
+/// The socket in another namespace that a socket is spliced to.
 struct Joint: Hashable, Sendable {
   let namespace: NamespaceID
   let socket: SocketID

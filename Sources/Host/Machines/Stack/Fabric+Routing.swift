@@ -8,7 +8,8 @@ extension Fabric {
     trail.append(.route(decision, device: self[here].deviceName(decision.route.device)))
   }
 
-  /// The routing decision for a destination: the local table, then the longest prefix of the main table.
+  /// The routing decision for a destination: the local table, then the longest prefix of the main
+  /// table.
   func lookup(_ destination: IPv4Address, in here: NamespaceID) -> Result<RouteDecision, Errno> {
     if let device = self[here].localDevice(destination) {
       var route = Route(CIDR(destination, 32), device: device)
@@ -24,13 +25,13 @@ extension Fabric {
       route.origin = .kernel
       return .success(RouteDecision(route: route, nextHop: destination))
     }
-    let own = ownRoute(destination, here)
+    let stored = storedRoute(destination, here)
     if let shared = sharedRoute(destination, here),
-      own.map({ $0.destination.length < shared.destination.length }) ?? true
+      stored.map({ $0.destination.length < shared.destination.length }) ?? true
     {
       return .success(RouteDecision(route: shared, nextHop: shared.gateway ?? destination))
     }
-    guard let route = own else { return .failure(.networkUnreachable) }
+    guard let route = stored else { return .failure(.networkUnreachable) }
     switch route.kind {
     case .blackhole: return .failure(.invalid)
     case .unreachable: return .failure(.hostUnreachable)
@@ -44,7 +45,8 @@ extension Fabric {
     }
   }
 
-  /// The routes of the main table that cover a destination, the chosen one first. Empty for a local address.
+  /// The routes of the main table that cover a destination, the chosen one first. Empty for a local
+  /// address.
   package func routes(to destination: IPv4Address, in here: NamespaceID) -> [Route] {
     guard !slots[here.index].live.isEmpty,
       case .success(let decision) = lookup(destination, in: here), decision.route.kind == .unicast
@@ -57,21 +59,23 @@ extension Fabric {
     return [decision.route] + others.sorted(by: Route.precedes)
   }
 
-  /// The first entry of the main table that covers a destination; its device must be up.
-  private func ownRoute(_ destination: IPv4Address, _ here: NamespaceID) -> Route? {
-    for place in 0..<self[here].routes.count
-    where self[here].routes[place].destination.contains(destination) {
-      let device = self[here].routes[place].device
-      if self[here].routes[place].kind != .unicast
+  /// The first stored route that covers a destination. A unicast route's device must be up.
+  private func storedRoute(_ destination: IPv4Address, _ here: NamespaceID) -> Route? {
+    for index in 0..<self[here].routes.count
+    where self[here].routes[index].destination.contains(destination) {
+      let device = self[here].routes[index].device
+      if self[here].routes[index].kind != .unicast
         || self[InterfaceID(here, device)]?.isUp == true
       {
-        return self[here].routes[place]
+        return self[here].routes[index]
       }
     }
     return nil
   }
 
-  /// The MTU towards a destination: the device's, the route's own, a learned smaller one for packets made here.
+  /// The MTU toward a destination: the route's if it has one, otherwise the device's. With
+  /// `learned`, which is for locally generated packets, a smaller learned path MTU takes
+  /// precedence.
   func mtu(
     _ decision: RouteDecision, to destination: IPv4Address, learned: Bool, _ here: NamespaceID
   ) -> Int {
@@ -100,7 +104,7 @@ extension Fabric {
         destination: destination, mtu: mtu, expires: now.after(microseconds: 600_000_000)))
   }
 
-  /// The address that a packet made here gets as its source.
+  /// The source address of a locally generated packet.
   func sourceAddress(_ decision: RouteDecision, _ here: NamespaceID) -> IPv4Address? {
     if decision.isLocal { return decision.nextHop }
     return decision.route.source

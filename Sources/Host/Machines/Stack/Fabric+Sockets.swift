@@ -14,7 +14,7 @@ extension Fabric {
     return id
   }
 
-  /// Removes a socket; whoever waits on it is left waiting.
+  /// Removes a socket without resuming a caller that is blocked on it.
   mutating func discard(_ id: SocketID, _ here: NamespaceID) {
     if let socket = self[here].sockets.remove(id), socket.kind == .packet {
       self[here].taps -= 1
@@ -25,7 +25,8 @@ extension Fabric {
     }
   }
 
-  /// Sets the `holder` of each socket of a namespace, and replaces its nominal connections.
+  /// Records which process holds each socket of a namespace, for tools such as `ss -p`, and
+  /// replaces the namespace's `nominalConnections`.
   package mutating func nameHolders(
     in here: NamespaceID, connections: [Socket], _ holder: (Socket) -> (number: Int, name: String)?
   ) {
@@ -54,7 +55,8 @@ extension Fabric {
     _ = open(socket, here)
   }
 
-  /// Starts a service of a program that holds its port: it can have only one that is free, on an address of its own.
+  /// Starts a TCP service with the checks of bind(2): the address must be local and the port free.
+  /// Port 0 picks a free port. Returns the bound port.
   package mutating func listen(
     for service: SocketService, on address: IPv4Address, _ port: UInt16, in here: NamespaceID
   ) -> Result<UInt16, Errno> {
@@ -71,7 +73,7 @@ extension Fabric {
     return .success(socket.localPort)
   }
 
-  /// Ends the service on a port: its connections are reset.
+  /// Stops the service on a port, and resets its connections.
   package mutating func stopServing(_ port: UInt16, in here: NamespaceID) {
     guard !slots[here.index].live.isEmpty else { return }
     let ids = (0..<self[here].sockets.count).filter {
@@ -87,30 +89,30 @@ extension Fabric {
     }
   }
 
-  /// Hands something to a socket: to the call that waits there, or into its queue.
+  /// Delivers a datagram, error or frame to the caller that is blocked on a socket, or queues it.
   mutating func give(_ delivery: Delivery, to id: SocketID, _ here: NamespaceID) {
-    guard let place = self[here].sockets.position(of: id) else { return }
-    if let waiter = self[here].sockets[place].waiter {
-      if self[here].sockets[place].isSelected {
-        self[here].sockets[place].queue.append(delivery)
+    guard let index = self[here].sockets.position(of: id) else { return }
+    if let waiter = self[here].sockets[index].waiter {
+      if self[here].sockets[index].isSelected {
+        self[here].sockets[index].queue.append(delivery)
         stopWaiting(waiter, here)
         return complete(waiter, .socket(id))
       }
-      self[here].sockets[place].waiter = nil
+      self[here].sockets[index].waiter = nil
       return complete(waiter, .delivery(delivery))
     }
-    guard self[here].sockets[place].queue.count < 4096 else { return }
-    self[here].sockets[place].queue.append(delivery)
-    let socket = self[here].sockets[place]
+    guard self[here].sockets[index].queue.count < 4096 else { return }
+    self[here].sockets[index].queue.append(delivery)
+    let socket = self[here].sockets[index]
     if socket.relay != nil {
       wakeRelay(id, here)
     } else if let service = socket.service, !socket.isScheduled {
-      self[here].sockets[place].isScheduled = true
+      self[here].sockets[index].isScheduled = true
       schedule(.serve(here, id), after: service.delayMicroseconds)
     }
   }
 
-  /// Takes a waiter off every socket that it looks at.
+  /// Removes a waiter from every socket that it is blocked on.
   mutating func stopWaiting(_ waiter: Waiter, _ here: NamespaceID) {
     for position in 0..<self[here].sockets.count
     where self[here].sockets[position].waiter == waiter {
@@ -136,24 +138,24 @@ extension Fabric {
     }
   }
 
-  /// A service answers what has come in.
+  /// Handles the data that a service's socket, or a spliced socket, has received.
   mutating func serve(_ here: NamespaceID, _ id: SocketID) {
-    guard let place = self[here].sockets.position(of: id) else { return }
-    self[here].sockets[place].isScheduled = false
-    let socket = self[here].sockets[place]
+    guard let index = self[here].sockets.position(of: id) else { return }
+    self[here].sockets[index].isScheduled = false
+    let socket = self[here].sockets[index]
     if let joint = socket.joint { return passOn(id, joint, here) }
     guard let service = socket.service else { return }
     trail = []
     if socket.kind == .tcp { return serveConnection(id, service, here) }
-    while let place = self[here].sockets.position(of: id),
-      !self[here].sockets[place].queue.isEmpty
+    while let index = self[here].sockets.position(of: id),
+      !self[here].sockets[index].queue.isEmpty
     {
-      guard case .datagram(let asked) = self[here].sockets[place].queue.removeFirst() else {
+      guard case .datagram(let datagram) = self[here].sockets[index].queue.removeFirst() else {
         continue
       }
       let request = SocketService.Request(
-        host: self[here].name, peer: asked.source, peerPort: asked.sourcePort,
-        local: asked.destination, localPort: socket.localPort, bytes: asked.bytes)
+        host: self[here].name, peer: datagram.source, peerPort: datagram.sourcePort,
+        local: datagram.destination, localPort: socket.localPort, bytes: datagram.bytes)
       if service.isAnsweredOutside {
         outbox.questions.append(
           ServiceRequest(
@@ -164,15 +166,15 @@ extension Fabric {
         continue
       }
       var options = SendOptions()
-      options.source = asked.destination
+      options.source = datagram.destination
       sendDatagram(
-        answer, from: socket.localPort, to: asked.source, asked.sourcePort, options, here,
+        answer, from: socket.localPort, to: datagram.source, datagram.sourcePort, options, here,
         describe: .reply(program: service.name))
     }
   }
 
-  /// Sends a response that was computed outside the fabric; an incomplete request is delivered again with
-  /// the bytes that follow. A handshake message does not count as a served response.
+  /// Sends a response that was computed outside the fabric; an incomplete request is delivered
+  /// again with the bytes that follow. A handshake message does not count as a served response.
   /// Returns false if the socket has closed.
   @discardableResult
   package mutating func reply(

@@ -1,7 +1,7 @@
 import Simulation
 import Wire
 
-/// Segments that come in (net/ipv4/tcp_input.c).
+/// TCP input: finds a segment's socket and runs the handshake (net/ipv4/tcp_input.c).
 extension Fabric {
   mutating func tcpInput(_ packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace
@@ -22,6 +22,7 @@ extension Fabric {
     process(segment, outer, id, here)
   }
 
+  /// The socket for a segment: its connection if there is one, otherwise a listener.
   func tcpSocket(
     _ outer: IPv4.View, _ segment: TCP.Segment, _ here: NamespaceID
   ) -> SocketID? {
@@ -57,7 +58,7 @@ extension Fabric {
     return found
   }
 
-  /// RST for what belongs to no connection (tcp_v4_send_reset).
+  /// Sends a reset in reply to a segment that belongs to no connection (tcp_v4_send_reset).
   mutating func refuse(
     _ segment: TCP.Segment, _ outer: IPv4.View, _ here: NamespaceID, lineage: UInt64
   ) {
@@ -80,7 +81,7 @@ extension Fabric {
       options, here, describe: .tcpReset)
   }
 
-  /// A listening socket answers a SYN and keeps the half-open connection as a socket of its own.
+  /// Handles a segment for a listener. A SYN creates a half-open socket and gets a SYN-ACK.
   mutating func listen(
     _ segment: TCP.Segment, _ outer: IPv4.View, _ id: SocketID, _ listener: Socket,
     _ here: NamespaceID, lineage: UInt64
@@ -104,24 +105,25 @@ extension Fabric {
     connection.receiveNext = segment.sequence &+ 1
     connection.listener = id
     child.tcp = connection
-    let own = open(child, here)
-    readOptions(segment, own, here)
-    sendSegment(own, [.syn, .acknowledge], here, lineage: lineage)
-    armRetransmission(own, here)
+    let childID = open(child, here)
+    readOptions(segment, childID, here)
+    sendSegment(childID, [.syn, .acknowledge], here, lineage: lineage)
+    armRetransmission(childID, here)
   }
 
-  /// Takes size, scale and timestamps from a SYN's options.
+  /// Reads the maximum segment size (MSS), window scale and timestamps from a SYN's options.
   mutating func readOptions(
     _ segment: TCP.Segment, _ id: SocketID, _ here: NamespaceID
   ) {
     guard let socket = self[here].sockets[key: id], let remote = socket.remote else { return }
-    let own = ownSegmentSize(towards: remote, here)
+    let localMSS = ownSegmentSize(towards: remote, here)
     update(id, here) { connection in
       connection.usesTimestamps = false
-      connection.segmentSize = min(own, 536)
+      connection.segmentSize = min(localMSS, 536)
       for option in segment.options {
         switch option {
-        case .maximumSegmentSize(let size): connection.segmentSize = min(own, max(48, Int(size)))
+        case .maximumSegmentSize(let size):
+          connection.segmentSize = min(localMSS, max(48, Int(size)))
         case .windowScale(let shift): connection.peerScale = min(shift, 14)
         case .timestamps(let value, _):
           connection.usesTimestamps = true
@@ -133,21 +135,24 @@ extension Fabric {
     }
   }
 
+  /// This host's maximum segment size toward a peer: the MTU minus the IP and TCP headers.
   func ownSegmentSize(towards remote: IPv4Address, _ here: NamespaceID) -> Int {
     guard case .success(let decision) = lookup(remote, in: here) else { return 536 }
     // The loopback device's MTU is one byte more than an IPv4 packet can have.
     return min(mtu(decision, to: remote, learned: true, here), 65_535) - 40
   }
 
+  /// Changes a socket's connection in place. It is moved out meanwhile, so its buffers are not
+  /// copied.
   mutating func update(
     _ id: SocketID, _ here: NamespaceID, _ change: (inout TCPConnection) -> Void
   ) {
-    guard let place = self[here].sockets.position(of: id),
-      var connection = self[here].sockets[place].tcp
+    guard let position = self[here].sockets.position(of: id),
+      var connection = self[here].sockets[position].tcp
     else { return }
-    self[here].sockets[place].tcp = nil
+    self[here].sockets[position].tcp = nil
     change(&connection)
-    self[here].sockets[place].tcp = connection
+    self[here].sockets[position].tcp = connection
   }
 
   mutating func process(
@@ -183,15 +188,18 @@ extension Fabric {
     takeData(segment, id, here)
   }
 
+  /// Handles a segment in the SYN-SENT state: a SYN-ACK or a reset.
   mutating func answerOfServer(
     _ segment: TCP.Segment, _ id: SocketID, _ connection: TCPConnection, _ here: NamespaceID
   ) {
-    let isRight = segment.acknowledgement == connection.sendNext
+    let acknowledgesSYN = segment.acknowledgement == connection.sendNext
     if segment.flags.contains(.reset) {
-      if segment.flags.contains(.acknowledge), isRight { reset(id, .connectionRefused, here) }
+      if segment.flags.contains(.acknowledge), acknowledgesSYN {
+        reset(id, .connectionRefused, here)
+      }
       return
     }
-    guard segment.flags.contains([.syn, .acknowledge]), isRight else { return }
+    guard segment.flags.contains([.syn, .acknowledge]), acknowledgesSYN else { return }
     readOptions(segment, id, here)
     update(id, here) {
       $0.state = .established
@@ -206,6 +214,7 @@ extension Fabric {
     push(id, here)
   }
 
+  /// Marks the next hop toward a socket's peer as reachable.
   mutating func confirm(_ id: SocketID, _ here: NamespaceID) {
     if let remote = self[here].sockets[key: id]?.remote { confirmNeighbour(towards: remote, here) }
   }

@@ -1,7 +1,7 @@
 import Simulation
 import Wire
 
-/// Acknowledgements and bytes that come in, in their order (net/ipv4/tcp_input.c).
+/// TCP input on a connection: acknowledgments and in-order delivery of data (net/ipv4/tcp_input.c).
 extension Fabric {
   /// Processes the peer's acknowledgement (tcp_ack).
   mutating func acknowledge(
@@ -9,13 +9,13 @@ extension Fabric {
   ) {
     guard segment.flags.contains(.acknowledge), var connection = self[here].sockets[key: id]?.tcp
     else { return }
-    let newly = Int(Int32(bitPattern: segment.acknowledgement &- connection.unacknowledged))
+    let newlyAcked = Int(Int32(bitPattern: segment.acknowledgement &- connection.unacknowledged))
     let outstanding = Int(Int32(bitPattern: connection.sendNext &- connection.unacknowledged))
-    guard newly >= 0, newly <= outstanding else { return }
+    guard newlyAcked >= 0, newlyAcked <= outstanding else { return }
     connection.peerWindow = Int(segment.window) << Int(connection.peerScale)
-    if newly > 0 {
+    if newlyAcked > 0 {
       let isSynAcked = connection.unacknowledged == connection.initialSend
-      let data = min(newly - (isSynAcked ? 1 : 0), connection.outgoing.count)
+      let data = min(newlyAcked - (isSynAcked ? 1 : 0), connection.outgoing.count)
       connection.outgoing.removeFirst(max(0, data))
       connection.unacknowledged = segment.acknowledgement
       connection.retries = 0
@@ -23,44 +23,47 @@ extension Fabric {
     }
     let isAllAcked = connection.unacknowledged == connection.sendNext
     let isFinAcked = connection.isFinSent && isAllAcked
-    var isUp = false
+    var didEstablish = false
     switch connection.state {
     case .synReceived where isAllAcked:
       connection.state = .established
-      isUp = true
+      didEstablish = true
     case .finWait1 where isFinAcked: connection.state = .finWait2
     case .closing where isFinAcked: connection.state = .timeWait
     case .lastAck where isFinAcked: connection.state = .closed
     default: break
     }
     update(id, here) { $0 = connection }
-    if newly > 0 { confirm(id, here) }
-    if isUp { accepted(id, connection.listener, here) }
+    if newlyAcked > 0 { confirm(id, here) }
+    if didEstablish { accepted(id, connection.listener, here) }
     if connection.state == .closed { return discard(id, here) }
     if connection.state == .timeWait { armTimeWait(id, here) }
     if !isAllAcked { armRetransmission(id, here) }
     push(id, here)
   }
 
+  /// Hands a newly established connection to a caller blocked on its listener, or adds it to the
+  /// backlog.
   mutating func accepted(
     _ id: SocketID, _ listener: SocketID?, _ here: NamespaceID
   ) {
-    guard let listener, let place = self[here].sockets.position(of: listener),
-      self[here].sockets[place].service == nil
+    guard let listener, let position = self[here].sockets.position(of: listener),
+      self[here].sockets[position].service == nil
     else { return }
-    if let waiter = self[here].sockets[place].waiter, self[here].sockets[place].isSelected {
-      self[here].sockets[place].backlog.append(id)
+    if let waiter = self[here].sockets[position].waiter, self[here].sockets[position].isSelected {
+      self[here].sockets[position].backlog.append(id)
       stopWaiting(waiter, here)
       complete(waiter, .socket(listener))
-    } else if let waiter = self[here].sockets[place].waiter {
-      self[here].sockets[place].waiter = nil
+    } else if let waiter = self[here].sockets[position].waiter {
+      self[here].sockets[position].waiter = nil
       complete(waiter, .socket(id))
     } else {
-      self[here].sockets[place].backlog.append(id)
+      self[here].sockets[position].backlog.append(id)
     }
   }
 
-  /// Takes bytes and the end of the stream in their order (tcp_data_queue).
+  /// Processes a segment's data and FIN. A segment that arrives out of order is held until the gap
+  /// is filled (tcp_data_queue).
   mutating func takeData(
     _ segment: TCP.Segment, _ id: SocketID, _ here: NamespaceID
   ) {
@@ -77,7 +80,7 @@ extension Fabric {
       return sendSegment(id, .acknowledge, here)
     }
     if !segment.payload.isEmpty, self[here].sockets[key: id]?.isOrphan == true {
-      // Data for a socket that nobody can read any more.
+      // The program has closed the socket, so this data can never be read.
       sendSegment(id, .reset, here)
       return discard(id, here)
     }
@@ -98,6 +101,7 @@ extension Fabric {
     wakeReader(id, here)
   }
 
+  /// Appends in-order bytes to the receive buffer. `isLast` is true if a FIN follows them.
   mutating func take(
     _ bytes: [UInt8], _ isLast: Bool, _ id: SocketID, _ here: NamespaceID
   ) {
@@ -111,7 +115,7 @@ extension Fabric {
       switch connection.state {
       case .established, .synReceived:
         connection.state = .closeWait
-        // The end of the stream puts the socket into interactive mode: its ACK may wait for ours.
+        // A FIN ends quick-ACK mode, so that its ACK can be sent together with our own FIN.
         connection.quickAcknowledgements = 0
       case .finWait1: connection.state = .closing
       case .finWait2:
@@ -126,7 +130,8 @@ extension Fabric {
     }
   }
 
-  /// Acknowledges at once at the connection's start, later after 40 ms unless data goes out before.
+  /// Acknowledges immediately early in a connection. Later it delays the ACK by 40 ms, unless
+  /// outgoing data carries it first.
   mutating func scheduleAcknowledgement(_ id: SocketID, _ here: NamespaceID) {
     guard let connection = self[here].sockets[key: id]?.tcp, connection.owesAcknowledgement else {
       return

@@ -1,9 +1,9 @@
 import Simulation
 import Wire
 
-/// Segments that go out, timers, and the calls of programs (net/ipv4/tcp_output.c, tcp_timer.c).
+/// TCP output, timers, and connecting and closing (net/ipv4/tcp_output.c, tcp_timer.c).
 extension Fabric {
-  /// Sends one segment of a connection as it stands.
+  /// Sends one segment, with header fields from the connection's current state.
   mutating func sendSegment(
     _ id: SocketID, _ flags: TCP.Flags, _ here: NamespaceID, sequence: UInt32? = nil,
     payload: [UInt8] = [], lineage: UInt64? = nil
@@ -19,6 +19,8 @@ extension Fabric {
     let size = ownSegmentSize(towards: remote, here)
     if isSyn {
       segment.options = [.maximumSegmentSize(UInt16(clamping: size))]
+      // The window is a multiple of the segment size, less 12 bytes of timestamp option in a
+      // SYN-ACK.
       let room = flags.contains(.acknowledge) ? size - 12 : size
       segment.window = UInt16(clamping: 65_535 / max(1, room) * max(1, room))
       if connection.usesTimestamps {
@@ -51,7 +53,7 @@ extension Fabric {
     let result = send(
       segment.bytes(from: socket.local, to: remote), kind: IPv4.tcp, to: remote, options, here,
       describe: .tcpSegment(flags: flags.names))
-    // A SYN that the machine itself drops is sent again: tcp_connect listens to ECONNREFUSED alone.
+    // Like tcp_connect, fail only on ECONNREFUSED. A SYN that is dropped locally is retransmitted.
     if case .failure(.connectionRefused) = result, connection.state == .synSent {
       reset(id, .connectionRefused, here)
     }
@@ -63,22 +65,23 @@ extension Fabric {
       guard [.established, .closeWait, .finWait1, .closing, .lastAck].contains(connection.state)
       else { return }
       let sent = Int(Int32(bitPattern: connection.sendNext &- connection.unacknowledged))
-      let flight = min(sent - (connection.isFinSent ? 1 : 0), connection.outgoing.count)
-      let left = connection.outgoing.count - flight
-      let room = min(connection.peerWindow, 10 * connection.segmentSize) - flight
-      let largest = connection.segmentSize - (connection.usesTimestamps ? 12 : 0)
-      let length = min(left, room, largest)
+      let inFlight = min(sent - (connection.isFinSent ? 1 : 0), connection.outgoing.count)
+      let unsent = connection.outgoing.count - inFlight
+      // The congestion window is fixed at ten segments.
+      let room = min(connection.peerWindow, 10 * connection.segmentSize) - inFlight
+      let maximumPayload = connection.segmentSize - (connection.usesTimestamps ? 12 : 0)
+      let length = min(unsent, room, maximumPayload)
       if length > 0, !connection.isFinSent {
-        let bytes = Array(connection.outgoing[flight..<flight + length])
+        let bytes = Array(connection.outgoing[inFlight..<inFlight + length])
         let sequence = connection.sendNext
         update(id, here) { $0.sendNext &+= UInt32(length) }
         sendSegment(
-          id, length == left ? [.push, .acknowledge] : .acknowledge, here, sequence: sequence,
+          id, length == unsent ? [.push, .acknowledge] : .acknowledge, here, sequence: sequence,
           payload: bytes)
         armRetransmission(id, here)
         continue
       }
-      guard left == 0, connection.isFinQueued, !connection.isFinSent else { return }
+      guard unsent == 0, connection.isFinQueued, !connection.isFinSent else { return }
       let sequence = connection.sendNext
       update(id, here) {
         $0.sendNext &+= 1
@@ -96,13 +99,13 @@ extension Fabric {
     push(id, here)
   }
 
-  /// close(): the end of the stream behind what is queued, or a reset when something was not read.
+  /// Implements close(2): sends a FIN after the queued data, or a reset if received data is unread.
   mutating func closeConnection(_ id: SocketID, _ here: NamespaceID) {
     guard let connection = self[here].sockets[key: id]?.tcp else { return discard(id, here) }
     part(id, here)
-    if let place = self[here].sockets.position(of: id) {
-      self[here].sockets[place].isOrphan = true
-      self[here].sockets[place].service = nil
+    if let index = self[here].sockets.position(of: id) {
+      self[here].sockets[index].isOrphan = true
+      self[here].sockets[index].service = nil
     }
     switch connection.state {
     case .synSent, .closed: discard(id, here)
@@ -117,26 +120,26 @@ extension Fabric {
     }
   }
 
-  /// Starts connecting; the answer comes when the handshake is over.
+  /// Sends the SYN of a new connection. Returns an error if there is no route or source address.
   mutating func startConnecting(
     _ id: SocketID, to remote: IPv4Address, port: UInt16, _ here: NamespaceID,
     lineage: UInt64? = nil
   ) -> Errno? {
-    guard let place = self[here].sockets.position(of: id) else { return .invalid }
+    guard let index = self[here].sockets.position(of: id) else { return .invalid }
     switch lookup(remote, in: here) {
     case .failure(let reason): return reason
     case .success(let decision):
       guard let source = sourceAddress(decision, here) else { return .networkUnreachable }
-      if self[here].sockets[place].local == .any { self[here].sockets[place].local = source }
+      if self[here].sockets[index].local == .any { self[here].sockets[index].local = source }
     }
-    if self[here].sockets[place].localPort == 0 {
-      self[here].sockets[place].localPort = freePort(.tcp, here)
+    if self[here].sockets[index].localPort == 0 {
+      self[here].sockets[index].localPort = freePort(.tcp, here)
     }
-    self[here].sockets[place].remote = remote
-    self[here].sockets[place].remotePort = port
-    self[here].sockets[place].tcp = TCPConnection(
+    self[here].sockets[index].remote = remote
+    self[here].sockets[index].remotePort = port
+    self[here].sockets[index].tcp = TCPConnection(
       .synSent, initialSend: UInt32(truncatingIfNeeded: self[here].random.next()))
-    discardPredecessor(of: self[here].sockets[place], here)
+    discardPredecessor(of: self[here].sockets[index], here)
     sendSegment(id, .syn, here, lineage: lineage)
     armRetransmission(id, here)
     return nil
@@ -173,7 +176,7 @@ extension Fabric {
     forgetOldest(here)
   }
 
-  /// Ends the oldest waiting connection where there are more than `net.ipv4.tcp_max_tw_buckets`.
+  /// Discards the oldest TIME-WAIT socket if there are more than `net.ipv4.tcp_max_tw_buckets`.
   private mutating func forgetOldest(_ here: NamespaceID) {
     let sockets = self[here].sockets
     guard sockets.count > TCPConnection.mostWaiting else { return }
@@ -202,21 +205,24 @@ extension Fabric {
   ) {
     guard connection.unacknowledged != connection.sendNext else { return }
     let limit =
-      connection.state == .synSent
-      ? TCPConnection.connectRetries + 1 : connection.state == .synReceived ? 5 : 15
+      switch connection.state {
+      case .synSent: TCPConnection.connectRetries + 1
+      case .synReceived: 5
+      default: 15
+      }
     guard connection.retries < limit else { return reset(id, .timedOut, here) }
     update(id, here) { $0.retries += 1 }
     switch connection.state {
     case .synSent: sendSegment(id, .syn, here)
     case .synReceived: sendSegment(id, [.syn, .acknowledge], here)
     default:
-      let largest = connection.segmentSize - (connection.usesTimestamps ? 12 : 0)
+      let maximumPayload = connection.segmentSize - (connection.usesTimestamps ? 12 : 0)
       let sent = Int(Int32(bitPattern: connection.sendNext &- connection.unacknowledged))
-      let flight = min(sent - (connection.isFinSent ? 1 : 0), connection.outgoing.count)
-      if flight > 0 {
+      let inFlight = min(sent - (connection.isFinSent ? 1 : 0), connection.outgoing.count)
+      if inFlight > 0 {
         sendSegment(
           id, [.push, .acknowledge], here, sequence: connection.unacknowledged,
-          payload: Array(connection.outgoing.prefix(min(flight, largest))))
+          payload: Array(connection.outgoing.prefix(min(inFlight, maximumPayload))))
       } else {
         sendSegment(id, [.fin, .acknowledge], here, sequence: connection.unacknowledged)
       }
@@ -224,32 +230,33 @@ extension Fabric {
     armRetransmission(id, here)
   }
 
-  /// The connection is over: whoever waits fails.
+  /// Aborts a connection. A blocked caller gets the error; otherwise the next call does.
   mutating func reset(_ id: SocketID, _ reason: Errno, _ here: NamespaceID) {
-    guard let place = self[here].sockets.position(of: id) else { return }
-    let socket = self[here].sockets[place]
-    self[here].sockets[place].tcp?.state = .closed
-    self[here].sockets[place].tcp?.generation &+= 1
-    self[here].sockets[place].tcp?.acknowledgementGeneration &+= 1
+    guard let index = self[here].sockets.position(of: id) else { return }
+    let socket = self[here].sockets[index]
+    self[here].sockets[index].tcp?.state = .closed
+    self[here].sockets[index].tcp?.generation &+= 1
+    self[here].sockets[index].tcp?.acknowledgementGeneration &+= 1
     if let waiter = socket.waiter {
-      self[here].sockets[place].waiter = nil
+      self[here].sockets[index].waiter = nil
       complete(waiter, .failure(reason, 0))
     } else {
-      self[here].sockets[place].error = reason
+      self[here].sockets[index].error = reason
     }
     part(id, here)
     if socket.isOrphan || socket.service != nil { discard(id, here) }
   }
 
-  /// An ICMP error about a segment: while connecting it ends the attempt (tcp_v4_err).
+  /// Handles an ICMP error for a connection (tcp_v4_err). "Fragmentation needed" lowers the segment
+  /// size. Any other "unreachable" aborts a connection only during its handshake.
   mutating func tcpError(_ notice: ICMPNotice, _ id: SocketID, _ here: NamespaceID) {
     guard let connection = self[here].sockets[key: id]?.tcp else { return }
     if notice.type == ICMP.unreachable, notice.code == ICMP.fragmentationNeeded {
       guard let remote = self[here].sockets[key: id]?.remote else { return }
       let size = ownSegmentSize(towards: remote, here)
       update(id, here) { $0.segmentSize = min($0.segmentSize, size) }
-      if connection.state != .synSent, let now = self[here].sockets[key: id]?.tcp {
-        retransmit(id, now, here)
+      if connection.state != .synSent, let current = self[here].sockets[key: id]?.tcp {
+        retransmit(id, current, here)
       }
       return
     }
@@ -263,35 +270,36 @@ extension Fabric {
     reset(id, reasons[notice.code] ?? .hostUnreachable, here)
   }
 
+  /// True if a read would not block: there is data, or the stream has ended.
   func wakeableBytes(_ connection: TCPConnection) -> Bool {
     !connection.incoming.isEmpty || connection.isFinReceived || connection.state == .closed
   }
 
-  /// Bytes have come: the reader or the service goes on.
+  /// Resumes the blocked reader, or schedules the service, after data has arrived.
   mutating func wakeReader(_ id: SocketID, _ here: NamespaceID) {
-    guard let place = self[here].sockets.position(of: id) else { return }
-    let socket = self[here].sockets[place]
+    guard let index = self[here].sockets.position(of: id) else { return }
+    let socket = self[here].sockets[index]
     guard let connection = socket.tcp else { return }
     if socket.joint != nil { return wakeJoint(id, here) }
     if let waiter = socket.waiter, socket.isSelected {
       stopWaiting(waiter, here)
       complete(waiter, .socket(id))
     } else if let waiter = socket.waiter {
-      self[here].sockets[place].waiter = nil
+      self[here].sockets[index].waiter = nil
       let bytes = connection.incoming
       update(id, here) { $0.incoming = [] }
       complete(waiter, .bytes(bytes))
     } else if let service = socket.service, !socket.isScheduled {
-      self[here].sockets[place].isScheduled = true
+      self[here].sockets[index].isScheduled = true
       schedule(.serve(here, id), after: service.delayMicroseconds)
     }
   }
 
   mutating func wakeSocket(_ id: SocketID, _ answer: HostAnswer, _ here: NamespaceID) {
-    guard let place = self[here].sockets.position(of: id),
-      let waiter = self[here].sockets[place].waiter
+    guard let index = self[here].sockets.position(of: id),
+      let waiter = self[here].sockets[index].waiter
     else { return }
-    self[here].sockets[place].waiter = nil
+    self[here].sockets[index].waiter = nil
     complete(waiter, answer)
   }
 }

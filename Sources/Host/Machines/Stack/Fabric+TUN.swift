@@ -1,9 +1,10 @@
 import Simulation
 import Wire
 
-/// TUN devices and flanneld's relay between one and a UDP socket (flannel's backend/udp, proxy_amd64.c).
+/// TUN devices and flanneld's relay between one and a UDP socket (flannel's backend/udp,
+/// proxy_amd64.c).
 extension Fabric {
-  /// The device queues for the process that holds it open (tun_net_xmit).
+  /// Queues a packet for the process that holds the TUN device open (tun_net_xmit).
   mutating func tunTransmit(_ packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace
     guard let tun = self[interface]?.tun, tun.queue.count < Device.Tun.longestQueue else {
@@ -14,7 +15,7 @@ extension Fabric {
     wakeTun(interface)
   }
 
-  /// Lets the process read, unless it hangs or is on its way.
+  /// Schedules a read by the device's process, unless that process is stopped or a read is pending.
   mutating func wakeTun(_ interface: InterfaceID) {
     guard let tun = self[interface]?.tun, !tun.isScheduled, !tun.queue.isEmpty,
       let process = tun.process, processes[process.number]?.isHung == false
@@ -38,7 +39,8 @@ extension Fabric {
     }
   }
 
-  /// tun_to_udp: looks up the lease, lowers the TTL, sends the packet to the other node's flanneld.
+  /// Looks up the destination's lease, decrements the TTL, and sends the packet to that node's
+  /// flanneld (tun_to_udp).
   private mutating func relayOut(_ packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace
     trail = []
@@ -50,7 +52,7 @@ extension Fabric {
     let before = packet.timeToLive
     let after = IPv4.decrementTimeToLive(&bytes, at: 0)
     note(.timeToLive(from: before, to: after, by: .flanneld))
-    // flanneld discards without a word.
+    // flanneld sends no ICMP error for an expired TTL.
     guard after > 0 else { return drop(packet, here, .ttlExceededInFlanneld) }
     var options = SendOptions()
     options.lineage = packet.lineage
@@ -64,13 +66,16 @@ extension Fabric {
     self[interface.namespace].sockets.elements.first { $0.relay == interface }
   }
 
-  /// flanneld's own ICMP: never about ICMP, TTL 8, from the device's address (send_net_unreachable).
+  /// Drops a packet and sends flanneld's own ICMP error, with TTL 8 and the device's address as its
+  /// source. ICMP packets get no error (send_net_unreachable).
   private mutating func netUnreachable(about packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace
     drop(packet, here, .noLease(destination: packet.destination))
-    guard packet.kind != IPv4.icmp, let own = self[interface]?.primaryAddress else { return }
+    guard packet.kind != IPv4.icmp, let deviceAddress = self[interface]?.primaryAddress else {
+      return
+    }
     let quote = packet.datagram.prefix(Int(packet.bytes[packet.network] & 15) * 4 + 8)
-    var header = IPv4.Header(from: own, to: packet.source, kind: IPv4.icmp)
+    var header = IPv4.Header(from: deviceAddress, to: packet.source, kind: IPv4.icmp)
     header.timeToLive = 8
     header.typeOfService = 0xC0
     header.identification = self[here].identification()
@@ -83,26 +88,27 @@ extension Fabric {
   }
 
   mutating func wakeRelay(_ id: SocketID, _ here: NamespaceID) {
-    guard let place = self[here].sockets.position(of: id) else { return }
-    let socket = self[here].sockets[place]
+    guard let position = self[here].sockets.position(of: id) else { return }
+    let socket = self[here].sockets[position]
     guard !socket.isScheduled, let owner = socket.owner,
       processes[owner.number]?.isHung == false
     else { return }
-    self[here].sockets[place].isScheduled = true
+    self[here].sockets[position].isScheduled = true
     schedule(
       .relayRead(here, id), after: LinkTiming.relay + (processes[owner.number]?.delay ?? 0))
   }
 
-  /// udp_to_tun: lowers the TTL and writes the packet into the TUN device, where it comes in.
+  /// Decrements the TTL of each packet received over UDP, and writes it to the TUN device
+  /// (udp_to_tun).
   mutating func relayRead(_ here: NamespaceID, _ id: SocketID) {
-    guard let place = self[here].sockets.position(of: id) else { return }
-    self[here].sockets[place].isScheduled = false
-    let socket = self[here].sockets[place]
+    guard let position = self[here].sockets.position(of: id) else { return }
+    self[here].sockets[position].isScheduled = false
+    let socket = self[here].sockets[position]
     guard let interface = socket.relay, let owner = socket.owner,
       processes[owner.number]?.isHung == false
     else { return }
     let queue = socket.queue
-    self[here].sockets[place].queue = []
+    self[here].sockets[position].queue = []
     for case .datagram(let datagram) in queue {
       trail = []
       guard (try? IPv4.View(datagram.bytes)) != nil else { continue }

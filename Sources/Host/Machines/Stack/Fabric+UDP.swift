@@ -28,6 +28,8 @@ extension Fabric {
     sendICMPError(ICMP.unreachable, ICMP.portUnreachable, about: packet, here)
   }
 
+  /// The most specific socket for a datagram: a connected one, then one bound to the address, then
+  /// any.
   private func udpSocket(
     _ outer: IPv4.View, _ view: UDP.View, _ here: NamespaceID
   ) -> SocketID? {
@@ -70,21 +72,22 @@ extension Fabric {
       here, describe: describe())
   }
 
-  /// A connected socket fails with what the error says; others hear of it only when they asked to.
+  /// Handles an ICMP error for a UDP socket. A socket with IP_RECVERR receives it as a notice.
+  /// Otherwise only a connected socket is affected, and fails with ECONNREFUSED.
   mutating func udpError(_ notice: ICMPNotice, _ id: SocketID, _ here: NamespaceID) {
-    guard let place = self[here].sockets.position(of: id) else { return }
-    let socket = self[here].sockets[place]
+    guard let index = self[here].sockets.position(of: id) else { return }
+    let socket = self[here].sockets[index]
     if let remote = socket.remote, remote != notice.quoted.destination { return }
     if socket.options.reportsErrors { return give(.notice(notice), to: id, here) }
-    // Only a port or protocol that is not there is a hard error.
+    // Only "protocol unreachable" (2) and "port unreachable" are hard errors.
     guard socket.remote != nil, notice.type == ICMP.unreachable,
       [2, ICMP.portUnreachable].contains(notice.code)
     else { return }
     if let waiter = socket.waiter {
-      self[here].sockets[place].waiter = nil
+      self[here].sockets[index].waiter = nil
       complete(waiter, .failure(.connectionRefused, 0))
     } else {
-      self[here].sockets[place].error = .connectionRefused
+      self[here].sockets[index].error = .connectionRefused
     }
   }
 }

@@ -3,7 +3,8 @@ import Wire
 
 /// VXLAN devices (drivers/net/vxlan).
 extension Fabric {
-  /// Wraps a frame for the remote end that the device's forwarding database names (vxlan_xmit).
+  /// Encapsulates a frame and sends it to the remote endpoint in the device's FDB (vxlan_xmit). The
+  /// all-zero MAC address is the default entry.
   mutating func encapsulate(_ packet: Packet, _ interface: InterfaceID) {
     guard let tunnel = self[interface]?.tunnel else { return }
     let here: NamespaceID = tunnel.socketHome ?? interface.namespace
@@ -46,7 +47,8 @@ extension Fabric {
     send(payload, kind: IPv4.udp, to: remote, options, here)
   }
 
-  /// The outer source port: a hash of the inner flow (udp_flow_src_port), so that a flow keeps to its path.
+  /// The outer UDP source port: a hash of the inner flow, so that a flow stays on one path
+  /// (udp_flow_src_port).
   private func flowPort(_ packet: Packet, _ here: NamespaceID) -> UInt16 {
     guard packet.isIPv4, packet.bytes.count >= packet.network + 20 else { return 32_768 }
     let ends = [packet.source.bits, packet.destination.bits].sorted()
@@ -77,7 +79,7 @@ extension Fabric {
     }
   }
 
-  /// Unwraps a frame and lets it come out of the device (vxlan_rcv).
+  /// Decapsulates a frame and receives it on the VXLAN device (vxlan_rcv).
   mutating func decapsulate(
     _ packet: Packet, _ view: UDP.View, _ outer: IPv4.View, _ here: NamespaceID
   ) {
@@ -110,6 +112,6 @@ extension Fabric {
 }
 
 extension Packet {
-  /// The IP length behind an Ethernet header.
+  /// The length of the frame without its Ethernet header.
   fileprivate var ipFrameLength: Int { bytes.count - network }
 }

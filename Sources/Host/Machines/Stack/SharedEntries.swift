@@ -7,8 +7,9 @@ struct DeletedEntries: Sendable {
   var forwarding: [MACAddress] = []
 }
 
-// Each table of the kernel has two layers: a base that all nodes share, with an entry for every other node, and the
-// namespace's own entries and deletions over it. Lookups reach the base through this file; flannel's leases fill it.
+// The routing table, neighbor cache and FDB each have two layers. The shared base has an entry for
+// every other node, derived from flannel's leases. A namespace stores only its own entries and its
+// deletions from the base. These methods look up the base, minus those deletions.
 extension Fabric {
   func sharedRoute(_ destination: IPv4Address, _ here: NamespaceID) -> Route? {
     guard let route = leasedRoute(destination, here) else { return nil }

@@ -15,7 +15,7 @@ package struct Datagram: Hashable, Sendable {
   var lineage: UInt64 = 0
 }
 
-/// An ICMP error about something that the socket sent.
+/// An ICMP error about a packet that the socket sent.
 package struct ICMPNotice: Hashable, Sendable {
   package let from: IPv4Address
   package let type: UInt8
@@ -34,6 +34,7 @@ package struct SeenFrame: Hashable, Sendable {
   package let at: Instant
 }
 
+/// An item in a socket's receive queue.
 package enum Delivery: Hashable, Sendable {
   case datagram(Datagram)
   case notice(ICMPNotice)
@@ -55,30 +56,33 @@ package struct Socket: Sendable {
   package var remotePort: UInt16 = 0
   package var owner: ProcessID?
   package var ownerName = ""
-  /// The ID and name of its process for the tool that was started last; nil where that cannot see the process.
+  /// The PID and name of the process that holds the socket, as the most recently started tool sees
+  /// it; nil if that tool cannot see the process.
   var holder: (number: Int, name: String)?
   package var options = SocketOptions()
-  /// A packet socket that has made its device promiscuous.
+  /// True for a packet socket that has made its device promiscuous.
   var isPromiscuous = false
   /// The device of a packet socket.
   package var device: DeviceIndex?
   var queue: [Delivery] = []
   var error: Errno?
   var waiter: Waiter?
-  /// The waiter only asks whether there is something.
+  /// True if the waiter is in select(2), so that received data stays queued.
   var isSelected = false
   package var tcp: TCPConnection?
+  /// A listener's established connections that have not been accepted yet.
   var backlog: [SocketID] = []
   /// The server that answers on this socket without a process of its own.
   package var service: SocketService?
-  /// Where the stream goes on in another namespace.
+  /// The socket in another namespace that this connection is spliced to.
   var joint: Joint?
-  /// The TUN device that flanneld carries packets from and to.
+  /// For flanneld's UDP socket, the TUN device that it relays packets to and from.
   var relay: InterfaceID?
+  /// True while a signal to handle the received data is pending.
   var isScheduled = false
   /// The lineage of the SYN that opened an accepted connection.
   var lineage: UInt64 = 0
-  /// Closed by its program; what is left is the protocol's business.
+  /// True once the program has closed the socket. TCP keeps it until the connection has shut down.
   var isOrphan = false
 
   init(_ kind: Kind) { self.kind = kind }
@@ -100,29 +104,32 @@ package struct SocketOptions: Hashable, Sendable {
   package var timeToLive: UInt8?
   package var typeOfService: UInt8 = 0
   package var discovery = PathDiscovery.want
-  /// Errors come as notices (IP_RECVERR).
+  /// True to receive ICMP errors as notices (IP_RECVERR).
   package var reportsErrors = false
   package var mark: UInt32 = 0
-  /// Each packet tells that the next hop is known to work (MSG_CONFIRM).
+  /// True if each send confirms the next hop's neighbor entry (MSG_CONFIRM).
   package var confirms = false
   /// SO_BINDTODEVICE.
   package var device: String?
   package init() {}
 }
 
-/// A server that needs no process: what it answers to a datagram or to the first bytes of a connection.
+/// A server without a process: a function from a datagram or a connection's received bytes to a
+/// response.
 package struct SocketService: Sendable {
   package let name: String
   package let delayMicroseconds: Int64
   package typealias Answer = (bytes: [UInt8], closes: Bool)
-  /// Nil leaves the asker without an answer; the second result closes the connection behind it.
+  /// Computes the response, or nil to send none. If `closes` is true, the connection is then
+  /// closed.
   let answer: @Sendable (Request) -> Answer?
   /// True when the code that embeds the fabric computes the responses: `FabricOutput.questions`.
   let isAnsweredOutside: Bool
   /// The ports that a listener on `anyPort` refuses.
   private(set) var reservedPorts: [UInt16] = []
 
-  /// A listener on this port takes the TCP connections to every port that has no listener. It blocks no bind.
+  /// A listener on this port accepts TCP connections to every port that has no listener of its own.
+  /// It does not prevent other sockets from binding.
   package static let anyPort: UInt16 = 0
 
   package struct Request: Hashable, Sendable {
@@ -144,7 +151,7 @@ package struct SocketService: Sendable {
     isAnsweredOutside = false
   }
 
-  /// A server whose answers come from outside of the fabric.
+  /// A server whose responses are computed outside the fabric.
   package init(
     answeredOutside name: String, delayMicroseconds: Int64 = 80, reservedPorts: [UInt16] = []
   ) {

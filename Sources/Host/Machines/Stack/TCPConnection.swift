@@ -23,15 +23,17 @@ package struct TCPConnection: Sendable {
 
   package var state: State
   var initialSend: UInt32
-  /// The oldest byte that is not acknowledged, and the next to send.
+  /// The oldest unacknowledged sequence number (SND.UNA). `sendNext` is SND.NXT.
   var unacknowledged: UInt32
   var sendNext: UInt32
   var receiveNext: UInt32 = 0
-  /// Bytes from `unacknowledged` on, sent or not.
+  /// The send buffer, starting at `unacknowledged`. It includes bytes that are not sent yet.
   var outgoing: [UInt8] = []
   var incoming: [UInt8] = []
-  /// The TLS session between the client and a server whose responses are computed outside the fabric.
+  /// The TLS session between the client and a server whose responses are computed outside the
+  /// fabric.
   var session: SecureSession?
+  /// Segments that arrived out of order. `isLast` marks a FIN.
   var early: [(sequence: UInt32, bytes: [UInt8], isLast: Bool)] = []
   var isFinQueued = false
   var isFinSent = false
@@ -40,12 +42,15 @@ package struct TCPConnection: Sendable {
   var peerWindow: Int = 65_535
   var peerScale: UInt8 = 0
   var usesTimestamps = true
+  /// The peer's latest timestamp, which the next segment echoes.
   var echoTime: UInt32 = 0
   var retries = 0
+  /// Incremented to invalidate the pending retransmission or TIME-WAIT timer.
   var generation: UInt32 = 0
+  /// Incremented to invalidate the pending delayed-ACK timer.
   var acknowledgementGeneration: UInt32 = 0
   var owesAcknowledgement = false
-  /// How many segments are still acknowledged at once (tcp_enter_quickack_mode).
+  /// The number of further segments to acknowledge without delay (tcp_enter_quickack_mode).
   var quickAcknowledgements = 8
   var listener: SocketID?
   var connectLimit: Int64?
@@ -61,13 +66,16 @@ package struct TCPConnection: Sendable {
   package var receiveQueue: Int { incoming.count }
   package var sendQueue: Int { outgoing.count }
 
+  // Timeouts, in microseconds.
   static let firstRetransmission: Int64 = 1_024_000
   static let laterRetransmission: Int64 = 204_000
   static let delayedAcknowledgement: Int64 = 40_000
   static let timeWait: Int64 = 60_000_000
-  /// `net.ipv4.tcp_max_tw_buckets`: fewer than a real machine's, since all sockets are gone over for each segment.
+  /// `net.ipv4.tcp_max_tw_buckets`. It is lower than on a real machine, because each segment scans
+  /// all sockets.
   static let mostWaiting = 128
-  /// net.ipv4.tcp_syn_retries, and how many of them wait no longer than the first (tcp_syn_linear_timeouts).
+  /// `net.ipv4.tcp_syn_retries`.
   static let connectRetries = 6
+  /// The number of SYN retries before exponential backoff starts (`tcp_syn_linear_timeouts`).
   static let linearRetries = 4
 }

@@ -26,9 +26,9 @@ package struct Neighbour: Sendable {
   package var confirmed = Instant.zero
   package var used = Instant.zero
   var probes = 0
-  /// Counts changes of the timer, so that an old timer's signal is known.
+  /// Incremented whenever the timer is reset, so that an old timer's signal is ignored.
   var generation: UInt32 = 0
-  /// Packets that wait for the answer.
+  /// The packets that are queued until the address is resolved.
   var waiting: [Packet] = []
 
   package init(_ address: IPv4Address, device: DeviceIndex, mac: MACAddress?, state: State) {
@@ -38,11 +38,12 @@ package struct Neighbour: Sendable {
     self.state = state
   }
 
+  /// True if the entry can be used without further checks (NUD_CONNECTED).
   var isConnected: Bool { [.reachable, .permanent, .noarp].contains(state) }
   var isUsable: Bool { mac != nil && state != .incomplete && state != .failed }
 }
 
-/// How long the kernel waits (net.ipv4.neigh defaults), in microseconds.
+/// The defaults of net.ipv4.neigh. Durations are in microseconds.
 enum NeighbourTiming {
   static let retransmit: Int64 = 1_020_000
   static let delayFirstProbe: Int64 = 5_030_000

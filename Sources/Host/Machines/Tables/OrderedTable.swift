@@ -1,9 +1,10 @@
-/// Entries in the order in which they were added, found by key: a list while it is short, indexed when it is long.
+/// A dictionary that keeps insertion order. It searches linearly while it is small, and builds a
+/// hash index when it grows.
 package struct OrderedTable<Key: Hashable & Sendable, Element: Sendable>: Sendable {
   private var keys: ContiguousArray<Key> = []
   private var items: ContiguousArray<Element> = []
   private var index: [Key: Int] = [:]
-  private static var longest: Int { 24 }
+  private static var linearSearchLimit: Int { 24 }
 
   package init() {}
 
@@ -23,39 +24,39 @@ package struct OrderedTable<Key: Hashable & Sendable, Element: Sendable>: Sendab
   package subscript(key key: Key) -> Element? { position(of: key).map { items[$0] } }
   package func key(at position: Int) -> Key { keys[position] }
 
-  /// Adds an entry or replaces the one that has its key; its position.
+  /// Adds or replaces the entry for a key, and returns its position.
   @discardableResult
   package mutating func set(_ key: Key, _ element: Element) -> Int {
-    if let place = position(of: key) {
-      items[place] = element
-      return place
+    if let offset = position(of: key) {
+      items[offset] = element
+      return offset
     }
     keys.append(key)
     items.append(element)
     if !index.isEmpty {
       index[key] = keys.count - 1
-    } else if keys.count > Self.longest {
-      for (place, key) in keys.enumerated() { index[key] = place }
+    } else if keys.count > Self.linearSearchLimit {
+      for (offset, key) in keys.enumerated() { index[key] = offset }
     }
     return keys.count - 1
   }
 
   @discardableResult
   package mutating func remove(_ key: Key) -> Element? {
-    guard let place = position(of: key) else { return nil }
-    let item = items.remove(at: place)
-    keys.remove(at: place)
+    guard let offset = position(of: key) else { return nil }
+    let item = items.remove(at: offset)
+    keys.remove(at: offset)
     if !index.isEmpty {
       index = [:]
-      if keys.count > Self.longest {
-        for (place, key) in keys.enumerated() { index[key] = place }
+      if keys.count > Self.linearSearchLimit {
+        for (offset, key) in keys.enumerated() { index[key] = offset }
       }
     }
     return item
   }
 
-  package mutating func removeAll(where unwanted: (Key, Element) -> Bool) {
-    for key in keys.indices.filter({ unwanted(keys[$0], items[$0]) }).map({ keys[$0] }) {
+  package mutating func removeAll(where shouldRemove: (Key, Element) -> Bool) {
+    for key in keys.indices.filter({ shouldRemove(keys[$0], items[$0]) }).map({ keys[$0] }) {
       remove(key)
     }
   }

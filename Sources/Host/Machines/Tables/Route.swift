@@ -6,7 +6,7 @@ package struct Route: Hashable, Sendable {
     case unicast, local, broadcast, blackhole, unreachable, prohibit
   }
   package enum Scope: Hashable, Sendable { case universe, link, host }
-  /// Who made it: `boot` is iproute2's default, and is not printed.
+  /// The route's `proto`. `boot` is iproute2's default, and is not printed.
   package enum Origin: String, Hashable, Sendable { case kernel, boot, `static` }
 
   package var destination: CIDR
@@ -27,7 +27,7 @@ package struct Route: Hashable, Sendable {
     if gateway == nil { scope = .link }
   }
 
-  /// Longest prefix first, then the lower metric: the order in which a lookup tries them.
+  /// The order of lookup: longest prefix first, then lowest metric.
   static func precedes(_ left: Route, _ right: Route) -> Bool {
     if left.destination.length != right.destination.length {
       return left.destination.length > right.destination.length
@@ -39,7 +39,7 @@ package struct Route: Hashable, Sendable {
   }
 }
 
-/// Where a packet goes: the entry that decided and the next hop.
+/// The result of a route lookup: the matching route and the next hop.
 package struct RouteDecision: Hashable, Sendable {
   package var route: Route
   package var nextHop: IPv4Address

@@ -5,50 +5,55 @@ import Wire
 /// arping of iputils 20221126.
 struct Arping {
   static let tool = HostTool("arping") { host throws(Interruption) in
-    let given = Arguments(host.arguments.dropFirst(), flags: "0AbDfqUV", values: "cIisSTtw")
-    guard let name = given.operands.first else {
+    let commandLine = Arguments(host.arguments.dropFirst(), flags: "0AbDfqUV", values: "cIisSTtw")
+    guard let name = commandLine.operands.first else {
       throw host.fail("arping: destination required\n", status: 1)
     }
     guard let target = try host.resolve(name) else {
       throw host.fail("arping: \(name): Name or service not known", status: 2)
     }
     let view = try host.view()
-    let word =
-      given["I"] ?? view.space.devices.compactMap { $0 }.first { $0.kind != .loopback }?.name
-    guard let word, let index = view.space.device(named: word),
+    let deviceName =
+      commandLine["I"] ?? view.space.devices.compactMap { $0 }.first { $0.kind != .loopback }?.name
+    guard let deviceName, let index = view.space.device(named: deviceName),
       let device = view.space.devices[index]
     else {
-      throw host.fail("arping: Device \(given["I"] ?? "") not available.", status: 2)
+      throw host.fail("arping: Device \(commandLine["I"] ?? "") not available.", status: 2)
     }
-    guard device.isUp else { throw host.fail("Interface \"\(word)\" is down", status: 2) }
+    guard device.isUp else { throw host.fail("Interface \"\(deviceName)\" is down", status: 2) }
     guard device.isEthernet, device.kind != .loopback else {
-      throw host.fail("Interface \"\(word)\" is not ARPable", status: 2)
+      throw host.fail("Interface \"\(deviceName)\" is not ARPable", status: 2)
     }
-    let isAnnouncement = given.has("U") || given.has("A")
-    let own =
-      isAnnouncement
-      ? target : given.has("D") ? .any : view.space.address(of: index, towards: target) ?? .any
-    let source = given["s"].flatMap { IPv4Address(parsing: $0) } ?? own
-    host.print("ARPING \(target) from \(source) \(word)")
+    let isAnnouncement = commandLine.has("U") || commandLine.has("A")
+    let defaultSource: IPv4Address =
+      if isAnnouncement {
+        target
+      } else if commandLine.has("D") {
+        .any
+      } else {
+        view.space.address(of: index, towards: target) ?? .any
+      }
+    let source = commandLine["s"].flatMap { IPv4Address(parsing: $0) } ?? defaultSource
+    host.print("ARPING \(target) from \(source) \(deviceName)")
     let socket = try host.socket(.packet)
-    _ = try host.call(.attach(socket, device: word, isPromiscuous: false))
+    _ = try host.call(.attach(socket, device: deviceName, isPromiscuous: false))
     var arping = Arping(
-      target: target, source: source, mac: device.mac, isQuiet: given.has("q"),
-      keepsBroadcasting: given.has("b"),
-      operation: given.has("A") ? ARP.reply : ARP.request)
-    let count = given.integer("c")
-    let deadline = given.microseconds("w")
+      target: target, source: source, mac: device.mac, isQuiet: commandLine.has("q"),
+      keepsBroadcasting: commandLine.has("b"),
+      operation: commandLine.has("A") ? ARP.reply : ARP.request)
+    let count = commandLine.integer("c")
+    let deadline = commandLine.microseconds("w")
     let start = try host.now()
     while count.map({ arping.sent < $0 }) ?? true {
       let sentAt = try host.now()
       if let deadline, sentAt.microseconds - start.microseconds >= deadline { break }
       try arping.probe(socket, &host)
       try arping.collect(socket, from: sentAt, &host)
-      if given.has("f") || given.has("D"), arping.received > 0 { break }
+      if commandLine.has("f") || commandLine.has("D"), arping.received > 0 { break }
     }
     host.print("Sent \(arping.sent) probes (\(arping.broadcasts) broadcast(s))")
     host.print("Received \(arping.received) response(s)")
-    if given.has("D") { return arping.received > 0 ? 1 : 0 }
+    if commandLine.has("D") { return arping.received > 0 ? 1 : 0 }
     return isAnnouncement || arping.received > 0 ? 0 : 1
   }
 
@@ -62,15 +67,16 @@ struct Arping {
   var sent = 0
   var broadcasts = 0
   var received = 0
-  var known: MACAddress?
+  /// The target's MAC address once it has replied. Later probes are then unicast.
+  var targetMAC: MACAddress?
 
   private mutating func probe(_ socket: SocketID, _ host: inout HostSystem) throws(Interruption) {
     let arp = ARP.Packet(
       operation, sender: (mac, source),
-      target: (operation == ARP.reply ? mac : known ?? .broadcast, target))
+      target: (operation == ARP.reply ? mac : targetMAC ?? .broadcast, target))
     sent += 1
-    if known == nil { broadcasts += 1 }
-    _ = try host.call(.sendFrame(socket, arp.frame(to: known ?? .broadcast, from: mac)))
+    if targetMAC == nil { broadcasts += 1 }
+    _ = try host.call(.sendFrame(socket, arp.frame(to: targetMAC ?? .broadcast, from: mac)))
   }
 
   private mutating func collect(
@@ -80,8 +86,9 @@ struct Arping {
     while true {
       let now = try host.now()
       guard now < end else { return }
-      let left = end.microseconds - now.microseconds
-      guard case .delivery(.frame(let frame)) = try host.receive(socket, timeoutMicroseconds: left)
+      let remaining = end.microseconds - now.microseconds
+      guard
+        case .delivery(.frame(let frame)) = try host.receive(socket, timeoutMicroseconds: remaining)
       else {
         return
       }
@@ -94,7 +101,7 @@ struct Arping {
       let time = frame.at.microseconds - sentAt.microseconds
       let from = arp.senderMAC.description.uppercased()
       if !isQuiet { host.print("Unicast reply from \(target) [\(from)]  \(thousandths(time))ms") }
-      if !keepsBroadcasting { known = arp.senderMAC }
+      if !keepsBroadcasting { targetMAC = arp.senderMAC }
     }
   }
 }

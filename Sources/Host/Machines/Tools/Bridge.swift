@@ -59,7 +59,8 @@ enum BridgeTool {
     return 0
   }
 
-  /// A device's lines: what its bridge knows behind it, its group addresses, a tunnel's remote ends.
+  /// The `bridge fdb` lines of a device: its bridge's entries for it, its multicast addresses, and
+  /// a tunnel's remote endpoints.
   private static func lines(
     _ index: DeviceIndex, _ device: Device, _ view: HostView
   ) -> [String] {
@@ -93,6 +94,7 @@ enum BridgeTool {
     return lines
   }
 
+  /// Adds or replaces an FDB entry, or deletes it if `mode` is nil.
   private static func change(
     _ host: inout HostSystem, _ words: inout Words, _ mode: NetworkChange.Mode?
   ) throws(Interruption) -> Int32 {
@@ -172,11 +174,12 @@ enum BridgeTool {
     return 0
   }
 
-  /// bridge(8) looks the other end's index up among its own devices, wherever that end is.
+  /// A port's name with its peer. bridge(8) looks up the peer's index among the local devices, even
+  /// if the peer is in another namespace.
   private static func name(_ text: LinkText, _ view: HostView) -> String {
     guard let peer = view.peers[text.index] else { return text.device.name }
-    let other = view.space.deviceName(peer.index - 1)
-    return "\(text.device.name)@\(other == "?" ? "if\(peer.index)" : other)"
+    let peerName = view.space.deviceName(peer.index - 1)
+    return "\(text.device.name)@\(peerName == "?" ? "if\(peer.index)" : peerName)"
   }
 
   private static func setLink(

@@ -1,6 +1,7 @@
 import Wire
 
-/// The part of pcap-filter(7) that lessons need: icmp, arp, tcp, udp, ip, host, net, port, src, dst, not, and, or.
+/// The part of pcap-filter(7) that lessons need: icmp, arp, tcp, udp, ip, host, net, port, src,
+/// dst, not, and, or.
 struct CaptureFilter: Sendable {
   private indirect enum Term: Sendable {
     case all
@@ -128,7 +129,7 @@ struct CaptureFilter: Sendable {
     return try? IPv4.View(bytes, 14..<bytes.count)
   }
 
-  /// Source and destination, of ARP packets too.
+  /// Tests the source and destination addresses of an IPv4 or ARP packet; nil for any other frame.
   private func ends(
     _ bytes: [UInt8], _ link: Link, _ accepts: (IPv4Address) -> Bool
   ) -> (source: Bool, destination: Bool)? {

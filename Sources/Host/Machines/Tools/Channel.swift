@@ -2,18 +2,18 @@ import Simulation
 import TLS
 import Wire
 
-/// A program's connection to a server, in the open or encrypted.
+/// A client's TCP connection to a server, either plaintext or TLS.
 struct Channel {
   let socket: SocketID
   private(set) var session: SecureSession?
-  /// The beginning of a record whose rest has not come.
-  private var waiting: [UInt8] = []
-  /// The number of session tickets received since the last check.
+  /// The received bytes of an incomplete TLS record.
+  private var partialRecord: [UInt8] = []
+  /// The number of session tickets received.
   private(set) var tickets = 0
 
   init(_ socket: SocketID) { self.socket = socket }
 
-  /// Why a handshake came to nothing.
+  /// Why a TLS handshake failed.
   enum Failure: Error {
     case network(Errno)
     case timeout
@@ -22,15 +22,16 @@ struct Channel {
     case alert(UInt8)
   }
 
-  /// Sends the client's greeting and waits for all that the server says to it.
+  /// Sends the ClientHello and reads the server's first flight. `timeout` is in microseconds, for
+  /// each read.
   func greet(
-    _ hello: ClientHello, patience: Int64?, _ host: inout HostSystem
+    _ hello: ClientHello, timeout: Int64?, _ host: inout HostSystem
   ) throws(Interruption) -> Result<ServerFlight, Failure> {
     host.stages.failure = .closed
     if let reason = try host.send(socket, hello.record) { return .failure(.network(reason)) }
     var bytes: [UInt8] = []
     while true {
-      switch try host.receive(socket, timeoutMicroseconds: patience) {
+      switch try host.receive(socket, timeoutMicroseconds: timeout) {
       case .bytes(let more):
         if more.isEmpty { return .failure(.closed) }
         bytes += more
@@ -50,7 +51,7 @@ struct Channel {
     }
   }
 
-  /// Ends the handshake: from here on all is encrypted.
+  /// Sends the client's final handshake messages. All later traffic is encrypted.
   mutating func accept(
     _ flight: ServerFlight, presenting certificate: Certificate? = nil, _ host: inout HostSystem
   ) throws(Interruption) {
@@ -73,7 +74,7 @@ struct Channel {
     return try host.send(socket, session?.seal(bytes) ?? bytes)
   }
 
-  /// The next bytes that the server's program has written; none at the end.
+  /// Receives the next application data. Empty bytes mean the end of the stream.
   mutating func receive(
     timeoutMicroseconds timeout: Int64?, _ host: inout HostSystem
   ) throws(Interruption) -> HostAnswer {
@@ -84,9 +85,9 @@ struct Channel {
         if case .failure = answer { host.stages.failure = .closed }
       }
       guard session != nil, case .bytes(let more) = answer, !more.isEmpty else { return answer }
-      waiting += more
-      guard let incoming = session?.receive(waiting) else { return .bytes([]) }
-      waiting.removeFirst(incoming.length)
+      partialRecord += more
+      guard let incoming = session?.receive(partialRecord) else { return .bytes([]) }
+      partialRecord.removeFirst(incoming.length)
       tickets += incoming.tickets
       if !incoming.content.isEmpty || incoming.alert != nil { return .bytes(incoming.content) }
     }
@@ -99,7 +100,7 @@ struct Channel {
 }
 
 extension HostSystem {
-  /// A number that a handshake's secrets follow from.
+  /// A random seed for a TLS handshake.
   mutating func secretSeed() throws(Interruption) -> UInt64 {
     UInt64(try random(below: 1 << 62))
   }

@@ -1,12 +1,15 @@
 import Wire
 
-/// Components exchange API requests as events, which firewalls, links and captures never see.
+/// Detects commands that would affect traffic between cluster components on a real node. Here that
+/// traffic is simulated as events, which firewalls, links and captures never see, so the command
+/// gets a note.
 enum ComponentTraffic {
   /// The ports of the API server, etcd and the kubelet.
   static let ports: [UInt16] = [6443, 2379, 2380, 10250]
   static let chains: [String] = ["INPUT", "OUTPUT", "PREROUTING"]
   private static let uplink: String = "eth0"
 
+  /// True if a change would disconnect the node from the network.
   static func isCut(by change: NetworkChange) -> Bool {
     switch change {
     case .setUp(let device, false), .deleteAddress(_, let device), .flushAddresses(let device):
@@ -16,6 +19,7 @@ enum ComponentTraffic {
     }
   }
 
+  /// True if a rule could drop or reject TCP traffic on one of `ports`.
   static func mayBeBlocked(by rule: Rule) -> Bool {
     switch rule.target {
     case .drop, .reject: break

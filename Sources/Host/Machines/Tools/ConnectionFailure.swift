@@ -13,7 +13,7 @@ package enum ConnectionFailure: Hashable, Sendable {
     return try host.connect(socket, address, port, timeoutMicroseconds: 30_000_000) == nil ? 0 : 1
   }
 
-  /// The failure at a place that has no working network.
+  /// The failure on a machine or container that has no working network.
   package static let noNetwork: ConnectionFailure = .lookup(.temporary)
 
   /// How a process of `tool` failed; nil if it connected.

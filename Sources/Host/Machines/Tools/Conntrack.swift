@@ -6,18 +6,18 @@ import Wire
 /// conntrack 1.4.7.
 enum ConntrackTool {
   static let tool = HostTool("conntrack") { host throws(Interruption) in
-    let given = Arguments(
+    let commandLine = Arguments(
       host.arguments.dropFirst(), flags: "LDFCng", values: "psdrq<>",
       long: ["sport": "<", "dport": ">"])
     let view = try host.view()
     var filter = view.space.netfilter ?? Netfilter()
     var entries = filter.connections.all(at: view.now)
-    let isForComponents: Bool = ComponentTraffic.ports.contains { given[">"] == "\($0)" }
-    if !given.has("F"), !given.has("D"), entries.isEmpty || isForComponents {
+    let isForComponents: Bool = ComponentTraffic.ports.contains { commandLine[">"] == "\($0)" }
+    if !commandLine.has("F"), !commandLine.has("D"), entries.isEmpty || isForComponents {
       host.reportComponentTraffic()
     }
     let kinds: [String: UInt8] = ["tcp": 6, "udp": 17, "icmp": 1]
-    if let word = given["p"] {
+    if let word = commandLine["p"] {
       guard let kind = kinds[word] else {
         throw host.fail(
           "conntrack v1.4.7 (conntrack-tools): `\(word)' unsupported protocol\nTry `conntrack -h' or 'conntrack --help' for more information.",
@@ -25,10 +25,10 @@ enum ConntrackTool {
       }
       entries = entries.filter { $0.original.kind == kind }
     }
-    if let address = given["s"].flatMap({ IPv4Address(parsing: $0) }) {
+    if let address = commandLine["s"].flatMap({ IPv4Address(parsing: $0) }) {
       entries = entries.filter { $0.original.source == address }
     }
-    if let address = given["d"].flatMap({ IPv4Address(parsing: $0) }) {
+    if let address = commandLine["d"].flatMap({ IPv4Address(parsing: $0) }) {
       entries = entries.filter { $0.original.destination == address }
     }
     entries = entries.filter { entry in
@@ -36,14 +36,15 @@ enum ConntrackTool {
         ("<", "\(entry.original.sourcePort)"), (">", "\(entry.original.destinationPort)"),
         ("r", "\(entry.reply.source)"), ("q", "\(entry.reply.destination)"),
       ]
-      return fields.allSatisfy { given[$0] ?? $1 == $1 }
-        && (!given.has("n") || entry.hasSourceNAT) && (!given.has("g") || entry.hasDestinationNAT)
+      return fields.allSatisfy { commandLine[$0] ?? $1 == $1 }
+        && (!commandLine.has("n") || entry.hasSourceNAT)
+        && (!commandLine.has("g") || entry.hasDestinationNAT)
     }
-    if given.has("C") {
+    if commandLine.has("C") {
       host.print("\(entries.count)")
       return 0
     }
-    if given.has("F") {
+    if commandLine.has("F") {
       filter.connections.removeAll()
       _ = try host.change(.setNetfilter(filter))
       host.printError(
@@ -51,14 +52,14 @@ enum ConntrackTool {
       return 0
     }
     for entry in entries { host.print(text(entry, view.now)) }
-    if given.has("D") {
+    if commandLine.has("D") {
       for entry in entries { filter.connections.remove(entry.id) }
       _ = try host.change(.setNetfilter(filter))
     }
-    let verb = given.has("D") ? "deleted" : "shown"
+    let verb = commandLine.has("D") ? "deleted" : "shown"
     host.printError(
       "conntrack v1.4.7 (conntrack-tools): \(entries.count) flow entries have been \(verb).")
-    return given.has("D") && entries.isEmpty ? 1 : 0
+    return commandLine.has("D") && entries.isEmpty ? 1 : 0
   }
 
   private static func text(_ entry: Connection, _ now: Instant) -> String {

@@ -3,7 +3,8 @@ import Wire
 
 /// Opens and closes a TCP connection, for a Go client whose requests are not sent as frames.
 package enum Dialer {
-  /// The arguments are `go-dial HOST PORT MICROSECONDS`. It prints the peer's address, or the error of `net.Dial`.
+  /// The arguments are `go-dial HOST PORT MICROSECONDS`. It prints the peer's address, or the error
+  /// of `net.Dial`.
   package static let tool = HostTool("go-dial") { host throws(Interruption) in
     let words: [String] = host.arguments
     guard words.count == 4, let port = UInt16(words[2]), let limit = Int64(words[3]) else {

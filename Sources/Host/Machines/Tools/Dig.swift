@@ -1,7 +1,7 @@
 import Simulation
 import Wire
 
-/// dig 9.18 for one question.
+/// dig 9.18, for a single query.
 struct Dig {
   static let tool = HostTool("dig") { host throws(Interruption) in
     var dig = Dig()
@@ -23,7 +23,7 @@ struct Dig {
   private var timeoutSeconds: Int64 = 5
   private var searches = false
   private var isShort = false
-  /// Parts that are shown beside the answers.
+  /// True to print everything besides the answer section. `+noall` clears it.
   private var showsAll = true
   private var showsAnswers = true
 
@@ -41,14 +41,14 @@ struct Dig {
       "\n; <<>> DiG \(Self.version) <<>> \(words.joined(separator: " "))\n;; global options: +cmd"
     host.stages = RequestStages(name)
     let names = searches ? settings.candidates(name) : [name]
-    for (place, name) in names.enumerated() {
+    for (index, name) in names.enumerated() {
       let start = try host.now()
-      guard let answer = try ask(name, server, &host) else {
+      guard let answer = try query(name, server, &host) else {
         if showsAll { host.print(banner) }
         host.print(";; no servers could be reached")
         return 9
       }
-      if answer.code == .nameError, place < names.count - 1 { continue }
+      if answer.code == .nameError, index < names.count - 1 { continue }
       if answer.code == .nameError { host.reportIfOutside(self.name) }
       if answer.answers.isEmpty, type != DNS.address,
         words.contains(where: { OutsideHosts.address(of: $0) != nil || OutsideHosts.isResolver($0) }
@@ -58,7 +58,7 @@ struct Dig {
           NetworkToolLimitations.differences[
             "other DNS records of internet hosts", shownAs: "dig \(DNS.word(type)) \(name)"])
       }
-      let spent = (try host.now().microseconds - start.microseconds) / 1000
+      let elapsed = (try host.now().microseconds - start.microseconds) / 1000
       if isShort {
         for record in answer.answers { host.print(Self.text(record.data)) }
         return 0
@@ -70,7 +70,7 @@ struct Dig {
         let day = date[2].count == 1 ? "0" + date[2] : date[2]
         let when = "\(date[0]) \(date[1]) \(day) \(date[3]) UTC \(date[4])"
         host.print(
-          ";; Query time: \(spent) msec\n;; SERVER: \(server)#\(port)(\(server)) (UDP)\n;; WHEN: \(when)\n;; MSG SIZE  rcvd: \(answer.bytes.count)\n"
+          ";; Query time: \(elapsed) msec\n;; SERVER: \(server)#\(port)(\(server)) (UDP)\n;; WHEN: \(when)\n;; MSG SIZE  rcvd: \(answer.bytes.count)\n"
         )
       }
       return 0
@@ -79,9 +79,9 @@ struct Dig {
   }
 
   private mutating func read(
-    _ given: [String], _ host: inout HostSystem
+    _ arguments: [String], _ host: inout HostSystem
   ) throws(Interruption) {
-    var words = given[...]
+    var words = arguments[...]
     while let word = words.popFirst() {
       if word.hasPrefix("@") {
         server = try host.resolve(String(word.dropFirst()))
@@ -138,7 +138,7 @@ struct Dig {
     }
   }
 
-  private func ask(
+  private func query(
     _ name: String, _ server: IPv4Address, _ host: inout HostSystem
   ) throws(Interruption) -> DNS.Message? {
     for _ in 0..<tries {
@@ -146,7 +146,7 @@ struct Dig {
         question: name, identifier: UInt16(try host.random(below: 65_536)), type: type)
       question.extensionSize = 1232
       switch try host.exchange(
-        [question], with: server, port: port, patience: timeoutSeconds * 1_000_000)
+        [question], with: server, port: port, timeout: timeoutSeconds * 1_000_000)
       {
       case .answers(let answers): return answers.first
       case .refused:
@@ -185,9 +185,9 @@ struct Dig {
     let flags =
       "qr" + (answer.isAuthoritative ? " aa" : "") + " rd"
       + (answer.isRecursionAvailable ? " ra" : "")
-    let more = answer.additional.count + (answer.extensionSize == nil ? 0 : 1)
+    let additionalCount = answer.additional.count + (answer.extensionSize == nil ? 0 : 1)
     host.print(
-      ";; ->>HEADER<<- opcode: QUERY, status: \(answer.code.word), id: \(answer.identifier)\n;; flags: \(flags); QUERY: 1, ANSWER: \(answer.answers.count), AUTHORITY: \(answer.authorities.count), ADDITIONAL: \(more)"
+      ";; ->>HEADER<<- opcode: QUERY, status: \(answer.code.word), id: \(answer.identifier)\n;; flags: \(flags); QUERY: 1, ANSWER: \(answer.answers.count), AUTHORITY: \(answer.authorities.count), ADDITIONAL: \(additionalCount)"
     )
     if !answer.isRecursionAvailable {
       host.print(";; WARNING: recursion requested but not available")
@@ -201,7 +201,7 @@ struct Dig {
         + DNS.word(answer.type) + "\n")
   }
 
-  /// Fields at their columns, by tabs and then spaces; one space at least.
+  /// Pads each field to its column with tabs and then spaces, leaving at least one blank.
   private static func columns(_ fields: [String], at stops: [Int]) -> String {
     var text = ""
     var column = 0

@@ -2,10 +2,11 @@ import Simulation
 import TLS
 import Wire
 
-/// A request from one server to another: bytes sent over one connection, and the whole response.
+/// A tool with which one simulated server sends a request to another, and reads the whole response.
 package enum Exchange {
-  /// The arguments are `NAME HOST [PORT [tls]]`, the input the bytes to send, a scalar each; so is the output. Without a port the
-  /// host's name is resolved and its address printed; with `tls` behind it the connection is encrypted, whoever answers.
+  /// The arguments are `exchange HOST [PORT [tls]]`. The input is the request and the output is the
+  /// response, both with one Unicode scalar for each byte. Without a port, it only resolves the
+  /// host and prints its address. With `tls`, it encrypts but does not verify the certificate.
   package static let tool = HostTool("exchange") { host throws(Interruption) in
     let words = host.arguments
     guard words.count >= 2 else { return 2 }
@@ -25,7 +26,7 @@ package enum Exchange {
     if words.last == secure {
       let hello = ClientHello(
         to: "", protocols: [], version: .tls13, isPadded: false, seed: try host.secretSeed())
-      guard case .success(let flight) = try channel.greet(hello, patience: 60_000_000, &host) else {
+      guard case .success(let flight) = try channel.greet(hello, timeout: 60_000_000, &host) else {
         try host.close(socket)
         return notSecure
       }
@@ -47,12 +48,13 @@ package enum Exchange {
   package static let readinessCheck: String = "check"
   /// The argument after the port from a client that would use a Unix socket.
   package static let unixSocket: String = "unix"
+  // Exit statuses, which match curl's.
   package static let unknownName: Int32 = 6
   package static let refused: Int32 = 7
   package static let notSecure: Int32 = 35
   package static let unreachable: Int32 = 28
 
-  /// Bytes as text, a scalar each.
+  /// Encodes bytes as a string, with one Unicode scalar for each byte.
   package static func text(_ bytes: [UInt8]) -> String {
     String(String.UnicodeScalarView(bytes.map { Unicode.Scalar($0) }))
   }

@@ -1,6 +1,6 @@
 import Tree
 
-/// A number with its last three digits behind the point: 1234 is `1.234`.
+/// Formats a count of thousandths as a decimal: 1234 is `1.234`.
 func thousandths(_ number: Int64) -> String {
   "\(number / 1000)." + (number % 1000).zeroPadded(to: 3)
 }

@@ -17,17 +17,17 @@ enum Getent {
     }
     var status: Int32 = 0
     for name in words.dropFirst() {
-      guard let (full, addresses) = try find(name, &host) else {
+      guard let (canonicalName, addresses) = try find(name, &host) else {
         status = 2
         continue
       }
       for address in addresses {
         if database == "hosts" {
-          host.print(address.description.rightPadded(to: 15) + " " + full)
+          host.print(address.description.rightPadded(to: 15) + " " + canonicalName)
         } else {
           host.print(
             address.description.rightPadded(to: 15) + " STREAM "
-              + (address == addresses[0] ? full : ""))
+              + (address == addresses[0] ? canonicalName : ""))
           host.print(address.description.rightPadded(to: 15) + " DGRAM  ")
           host.print(address.description.rightPadded(to: 15) + " RAW    ")
         }
@@ -41,11 +41,11 @@ enum Getent {
   ) throws(Interruption) -> (name: String, addresses: [IPv4Address])? {
     if let address = IPv4Address(parsing: name) {
       guard let answer = try host.lookUp(address.reverseName + ".", [DNS.pointer]),
-        case .pointer(let full)? = answer.answers.first?.data
+        case .pointer(let canonicalName)? = answer.answers.first?.data
       else { return nil }
-      return (full, [address])
+      return (canonicalName, [address])
     }
-    if let known = try host.listedAddress(name) { return (name, [known]) }
+    if let listed = try host.listedAddress(name) { return (name, [listed]) }
     guard let answer = try host.lookUp(name, [DNS.address, DNS.address6]),
       !answer.addresses.isEmpty
     else { return nil }
@@ -54,7 +54,7 @@ enum Getent {
 }
 
 extension IPv4Address {
-  /// The name under which the name of an address is asked for.
+  /// The name to query in a reverse DNS lookup.
   package var reverseName: String {
     "\(self)".split(separator: ".").reversed().joined(separator: ".") + ".in-addr.arpa"
   }

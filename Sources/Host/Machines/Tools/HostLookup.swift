@@ -4,11 +4,11 @@ import Wire
 /// host of BIND 9.18, in its short form.
 struct HostLookup {
   static let tool = HostTool("host") { host throws(Interruption) in
-    let given = Arguments(host.arguments.dropFirst(), flags: "", values: "tWR")
-    guard given.problem == nil, let name = given.operands.first else {
+    let commandLine = Arguments(host.arguments.dropFirst(), flags: "", values: "tWR")
+    guard commandLine.problem == nil, let name = commandLine.operands.first else {
       throw host.fail("Usage: host [-t type] [-W time] [-R number] hostname [server]")
     }
-    return try HostLookup(given, &host).run(name, &host)
+    return try HostLookup(commandLine, &host).run(name, &host)
   }
 
   private let type: UInt16?
@@ -18,16 +18,16 @@ struct HostLookup {
   private let tries: Int
   private let timeoutSeconds: Int64
 
-  private init(_ given: Arguments, _ host: inout HostSystem) throws(Interruption) {
-    try host.refuse(given["t"]?.uppercased(), of: "DNS record type")
-    type = given["t"].flatMap(DNS.type)
-    if let text = given["t"], type == nil {
+  private init(_ commandLine: Arguments, _ host: inout HostSystem) throws(Interruption) {
+    try host.refuse(commandLine["t"]?.uppercased(), of: "DNS record type")
+    type = commandLine["t"].flatMap(DNS.type)
+    if let text = commandLine["t"], type == nil {
       throw host.fail("host: invalid type: \(text)\n", status: 2)
     }
     var file: String = ""
     if case .text(let text) = try host.call(.read(path: "/etc/resolv.conf")) { file = text }
     settings = ResolverSettings(file)
-    serverName = given.operands.dropFirst().first
+    serverName = commandLine.operands.dropFirst().first
     if let name = serverName {
       guard let address = try host.resolve(name) else {
         throw host.fail("host: couldn't get address for '\(name)': not found")
@@ -36,8 +36,8 @@ struct HostLookup {
     } else {
       server = settings.servers.first ?? .loopback
     }
-    tries = min(max(given.integer("R") ?? 1, 1), 255) + 1
-    timeoutSeconds = Int64(min(max(given.integer("W") ?? 5, 1), 3600))
+    tries = min(max(commandLine.integer("R") ?? 1, 1), 255) + 1
+    timeoutSeconds = Int64(min(max(commandLine.integer("W") ?? 5, 1), 3600))
   }
 
   private func run(_ name: String, _ host: inout HostSystem) throws(Interruption) -> Int32 {

@@ -1,4 +1,4 @@
-/// The programs of a host, by name.
+/// The registry of network tools.
 package enum HostTools {
   package static let all: [HostTool] = [
     Ping.tool, Traceroute.tool, Netcat.tool, IPTool.tool, BridgeTool.tool, SysctlTool.tool,
@@ -16,12 +16,12 @@ package enum HostTools {
     Wget.refusing,
   ]
 
-  /// Resolves a tool's name to the version that a container has.
+  /// The name of the tool version that a container has. `release` is its BusyBox version, if any.
   package static func name(_ name: String, busybox release: String?) -> String {
     let minor = release?.split(separator: ".").dropFirst().first.flatMap { Int($0) }
     if name == "nslookup", let minor, minor < 29 { return OldNameLookup.tool.name }
-    let own = (release != nil ? "busybox/" : "bind/") + name
-    return versions.contains { $0.name == own } ? own : name
+    let versioned = (release != nil ? "busybox/" : "bind/") + name
+    return versions.contains { $0.name == versioned } ? versioned : name
   }
 
   /// The file that wget names after its URL.
@@ -29,14 +29,14 @@ package enum HostTools {
     Wget.defaultFile(["wget"] + arguments)
   }
 
-  /// Tools that other programs use, and that have no name at a prompt.
-  private static let inner = [
+  /// Tools that only other simulated programs run. They are not commands in a shell.
+  private static let internalTools = [
     Exchange.tool, SecureClient.tool, PortForwarding.tool, ConnectionFailure.tool, Dialer.tool,
   ]
 
   package static func find(_ name: String) -> HostTool? {
     if let version = versions.first(where: { $0.name == name }) { return version }
     let base = name.split(separator: "/").last.map(String.init) ?? name
-    return (all + inner).first { $0.name == base }
+    return (all + internalTools).first { $0.name == base }
   }
 }

@@ -1,6 +1,6 @@
 import Wire
 
-/// ip of iproute2 6.1: picks the object and the command by any prefix, as iproute2 does.
+/// ip of iproute2 6.1. Like the real one, it accepts any prefix of an object or command name.
 enum IPTool {
   static let tool = HostTool("ip") { host throws(Interruption) in
     var words = Array(host.arguments.dropFirst())
@@ -51,7 +51,7 @@ enum IPTool {
     """
 }
 
-/// How `ip` prints.
+/// The global options of `ip`.
 struct IPStyle: Sendable {
   var isBrief = false
   var hasDetails = false
@@ -63,7 +63,7 @@ struct IPStyle: Sendable {
   var family: Character?
 }
 
-/// The words of a command, taken from the front.
+/// The arguments of a command that have not been parsed yet.
 struct Words {
   private var rest: ArraySlice<String>
   init(_ words: [String]) { rest = words[...] }
@@ -71,7 +71,7 @@ struct Words {
   var first: String? { rest.first }
   mutating func next() -> String? { rest.popFirst() }
 
-  /// The device of `ip link set`, which stands anywhere behind `dev`, or first.
+  /// Removes the device name of `ip link set`, which follows `dev` or is the first argument.
   mutating func takeDevice() -> String? { takeValue(of: "dev") ?? rest.popFirst() }
 
   /// Removes a keyword and its value from anywhere in the rest.
@@ -82,7 +82,7 @@ struct Words {
     return value
   }
 
-  /// The value behind a keyword.
+  /// Removes the next argument as a keyword's value. Exits if there is none.
   mutating func value(
     _ keyword: String, _ host: inout HostSystem
   ) throws(Interruption) -> String {
@@ -100,16 +100,28 @@ func isCommand(_ word: String?, _ names: String...) -> Bool {
 }
 
 extension HostSystem {
-  /// Reports the kernel's error, if any, in iproute2's words.
+  /// Exits with iproute2's message for a kernel error. Returns 0 if there is no error.
   mutating func answer(_ reason: Errno?) throws(Interruption) -> Int32 {
     guard let reason else { return 0 }
     throw fail("RTNETLINK answers: \(reason.text)", status: 2)
   }
 
+  /// The index of a named device. Exits if it does not exist.
   mutating func needDevice(_ name: String, _ view: HostView) throws(Interruption) -> DeviceIndex {
     guard let index = view.space.device(named: name) else {
       throw fail("Cannot find device \"\(name)\"", status: 1)
     }
     return index
+  }
+}
+
+extension Route.Scope {
+  /// Parses the value of a `scope` keyword. Anything but `link` and `host` means global.
+  init(keyword: String) {
+    switch keyword {
+    case "link": self = .link
+    case "host": self = .host
+    default: self = .universe
+    }
   }
 }

@@ -77,7 +77,12 @@ enum IPAddressCommand {
   }
 
   private static func inet(_ address: Device.Address, _ device: Device) -> String {
-    let scope = address.scope == .universe ? "global" : address.scope == .host ? "host" : "link"
+    let scope =
+      switch address.scope {
+      case .universe: "global"
+      case .host: "host"
+      case .link: "link"
+      }
     let broadcast = address.hasBroadcast ? " brd \(address.cidr.broadcast)" : ""
     let secondary = address.isSecondary ? " secondary" : ""
     return "inet \(address.cidr)\(broadcast) scope \(scope)\(secondary) \(device.name)"
@@ -94,8 +99,7 @@ enum IPAddressCommand {
       case "dev": name = try words.value(word, &host)
       case "broadcast", "brd", "label", "metric": _ = try words.value(word, &host)
       case "scope":
-        let value = try words.value(word, &host)
-        scope = value == "host" ? .host : value == "link" ? .link : .universe
+        scope = Route.Scope(keyword: try words.value(word, &host))
       case "local": continue
       default:
         guard let found = CIDR(parsing: word) else {

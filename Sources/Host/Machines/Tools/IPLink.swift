@@ -107,9 +107,9 @@ enum IPLinkCommand {
         continue
       case "nomaster": change = .setMaster(name, nil)
       case "name":
-        let new: String = try host.interfaceName(words.value(word, &host), after: word)
-        if let reason = try host.change(.rename(name, new)) { return try host.answer(reason) }
-        name = new
+        let newName: String = try host.interfaceName(words.value(word, &host), after: word)
+        if let reason = try host.change(.rename(name, newName)) { return try host.answer(reason) }
+        name = newName
         continue
       case "promisc": change = .setPromiscuous(name, try words.value(word, &host) == "on")
       case "arp", "multicast", "allmulticast", "txqueuelen", "qlen", "alias", "group":

@@ -16,10 +16,10 @@ struct LinkText {
     self.device = device
   }
 
-  /// True for a machine's network card, which the model builds as a veth to the underlay.
+  /// True for a machine's network card, which is simulated as a veth to the LAN.
   var isPhysical: Bool { view.peers[index]?.name == Fabric.underlayName }
 
-  /// The name with the other end of its link.
+  /// The device's name, with `@PEER` for a veth.
   var name: String {
     if let tunnelled = device.tunnel, view.space.devices.indices.contains(tunnelled.underlay) {
       return device.name
@@ -63,7 +63,8 @@ struct LinkText {
     switch device.kind {
     case .loopback, .tun, .vxlan, .dummy: return "UNKNOWN"
     case .bridge:
-      return device.bridge?.ports.isEmpty ?? true ? "UNKNOWN" : hasCarrier ? "UP" : "DOWN"
+      if device.bridge?.ports.isEmpty ?? true { return "UNKNOWN" }
+      return hasCarrier ? "UP" : "DOWN"
     case .veth: return hasCarrier ? "UP" : "LOWERLAYERDOWN"
     }
   }
@@ -120,9 +121,7 @@ struct LinkText {
     default: break
     }
     if let port = device.port { text += "\n    bridge_slave " + portDetails(port) }
-    let queues =
-      device.kind == .loopback
-        || device.kind != .veth(peer: InterfaceID(NamespaceID(0), 0)) && !isVeth ? 1 : 2
+    let queues = isVeth ? 2 : 1
     return text
       + "addrgenmode eui64 numtxqueues \(queues) numrxqueues \(queues) gso_max_size 65536 "
       + "gso_max_segs 65535 tso_max_size \(device.kind == .tun ? 65_536 : 524_280) "
@@ -138,7 +137,8 @@ struct LinkText {
   }
 
   private var bridgeDetails: String {
-    let nf = view.space.bridgeCallsNetfilter ? 0 : 0
+    // This per-bridge flag is independent of the bridge-nf-call-iptables sysctl.
+    let callsIPTables = 0
     return "forward_delay 1500 hello_time 200 max_age 2000 ageing_time "
       + "\((device.bridge?.ageingSeconds ?? 300) * 100) stp_state 0 priority 32768 "
       + "vlan_filtering 0 bridge_id \(bridgeIdentifier) designated_root \(bridgeIdentifier) "
@@ -150,7 +150,7 @@ struct LinkText {
       + "mcast_startup_query_count 2 mcast_last_member_interval 100 "
       + "mcast_membership_interval 26000 mcast_querier_interval 25500 mcast_query_interval 12500 "
       + "mcast_query_response_interval 1000 mcast_startup_query_interval 3124 "
-      + "mcast_stats_enabled 0 mcast_igmp_version 2 mcast_mld_version 1 nf_call_iptables \(nf) "
+      + "mcast_stats_enabled 0 mcast_igmp_version 2 mcast_mld_version 1 nf_call_iptables \(callsIPTables) "
       + "nf_call_ip6tables 0 nf_call_arptables 0 "
   }
 
@@ -201,6 +201,6 @@ struct LinkText {
       """
   }
 
-  /// `-br` of `ip link`.
+  /// The name and state columns of `-br` output.
   var brief: String { name.rightPadded(to: 16) + " " + state.rightPadded(to: 14) + " " }
 }

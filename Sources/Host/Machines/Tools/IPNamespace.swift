@@ -96,7 +96,7 @@ extension HostView {
     isOfMachine ? namedNamespaces.first { $0.name == name } : nil
   }
 
-  /// The other namespaces that links lead to, in the order of their IDs.
+  /// The other namespaces that veths lead to. A namespace's index here is its `link-netnsid`.
   var peerNamespaces: [String] {
     var seen: Set<String> = ["", Fabric.underlayName]
     return peers.sorted { $0.key < $1.key }.map(\.value.name).filter { seen.insert($0).inserted }

@@ -28,7 +28,8 @@ enum IPRouteCommand {
            ip route { add | del | change | append | replace } ROUTE
     """
 
-  /// In the order of the kernel's trie: by address, the longer prefix first.
+  /// Sorts routes as the kernel's trie lists them: by address, then longest prefix, then lowest
+  /// metric.
   static func sorted(_ routes: [Route]) -> [Route] {
     routes.sorted {
       if $0.destination.address != $1.destination.address {
@@ -47,8 +48,8 @@ enum IPRouteCommand {
     let view = try host.view()
     var routes = sorted(view.routes)
     var hiddenDevice: DeviceIndex?
-    var isExact: CIDR?
-    var ownCount = routes.count
+    var exactPrefix: CIDR?
+    var mainTableCount = routes.count
     var isAll = false
     if style.family == "6" { routes = [] }
     while let word = words.next() {
@@ -57,7 +58,7 @@ enum IPRouteCommand {
         switch try words.value(word, &host) {
         case "local", "255": routes = local(view)
         case "all":
-          ownCount = routes.count
+          mainTableCount = routes.count
           routes += local(view)
           isAll = true
         case "main", "254": break
@@ -77,29 +78,27 @@ enum IPRouteCommand {
         let origin = try words.value(word, &host)
         routes = routes.filter { $0.origin.rawValue == origin }
       case "scope":
-        let scope = try words.value(word, &host)
-        routes = routes.filter {
-          $0.scope == (scope == "link" ? .link : scope == "host" ? .host : .universe)
-        }
+        let scope = Route.Scope(keyword: try words.value(word, &host))
+        routes = routes.filter { $0.scope == scope }
       case "root", "match", "exact", "to":
         let value = try words.value(word, &host)
         guard let cidr = prefix(value) else { continue }
         switch word {
         case "root": routes = routes.filter { cidr.contains($0.destination) }
         case "match": routes = routes.filter { $0.destination.contains(cidr) }
-        default: isExact = cidr
+        default: exactPrefix = cidr
         }
       default:
         guard let cidr = prefix(word) else {
           throw host.fail("Error: any valid prefix is expected rather than \"\(word)\".", status: 1)
         }
-        isExact = cidr
+        exactPrefix = cidr
       }
     }
-    if let isExact { routes = routes.filter { $0.destination == isExact } }
-    for (place, route) in routes.enumerated() {
+    if let exactPrefix { routes = routes.filter { $0.destination == exactPrefix } }
+    for (row, route) in routes.enumerated() {
       var text = route.text(device: view.space.deviceName(route.device))
-      if isAll, place >= ownCount {
+      if isAll, row >= mainTableCount {
         text = text.replacing(" proto kernel", with: " table local proto kernel")
       }
       if hiddenDevice != nil {
@@ -113,7 +112,7 @@ enum IPRouteCommand {
     return 0
   }
 
-  /// The local table, which follows from the addresses.
+  /// The local routing table, derived from the devices' addresses.
   private static func local(_ view: HostView) -> [Route] {
     var routes: [Route] = []
     func add(_ kind: Route.Kind, _ cidr: CIDR, _ index: DeviceIndex, _ source: IPv4Address) {
@@ -126,11 +125,11 @@ enum IPRouteCommand {
     }
     for (index, device) in view.space.devices.enumerated() {
       for address in device?.addresses ?? [] where device?.isUp == true {
-        let own = address.cidr.address
-        add(.local, CIDR(own, 32), index, own)
-        if index == 0 { add(.local, address.cidr.network, index, own) }
+        let localAddress = address.cidr.address
+        add(.local, CIDR(localAddress, 32), index, localAddress)
+        if index == 0 { add(.local, address.cidr.network, index, localAddress) }
         if address.cidr.length < 31 {
-          add(.broadcast, CIDR(address.cidr.broadcast, 32), index, own)
+          add(.broadcast, CIDR(address.cidr.broadcast, 32), index, localAddress)
         }
       }
     }
@@ -180,8 +179,7 @@ enum IPRouteCommand {
       case "proto":
         route.origin = Route.Origin(rawValue: try words.value(word, &host)) ?? .static
       case "scope":
-        let value = try words.value(word, &host)
-        scope = value == "link" ? .link : value == "host" ? .host : .universe
+        scope = Route.Scope(keyword: try words.value(word, &host))
       case "table", "advmss": _ = try words.value(word, &host)
       case "to": continue
       case "blackhole", "unreachable", "prohibit":
@@ -216,12 +214,12 @@ enum IPRouteCommand {
         throw host.fail("RTNETLINK answers: No such device", status: 2)
       }
       let view = try host.view()
-      let near = view.routes.filter { $0.gateway == nil && $0.destination.contains(gateway) }
+      let connected = view.routes.filter { $0.gateway == nil && $0.destination.contains(gateway) }
         .max { $0.destination.length < $1.destination.length }
-      guard let near else {
+      guard let connected else {
         throw host.fail("Error: Nexthop has invalid gateway.", status: 2)
       }
-      route.device = near.device
+      route.device = connected.device
     }
     let reason = try host.change(.addRoute(route, mode))
     if reason == .networkUnreachable || reason == .invalid, route.gateway != nil {
@@ -296,7 +294,9 @@ enum IPRouteCommand {
     case .success(let found):
       let decision = found.decision
       let device = view.space.deviceName(decision.isLocal ? 0 : decision.route.device)
-      var text = decision.isLocal ? "local " : decision.isBroadcast ? "broadcast " : ""
+      var text = ""
+      if decision.isLocal { text = "local " }
+      if decision.isBroadcast { text = "broadcast " }
       text += "\(destination)"
       if let from { text += " from \(from)" }
       if let gateway = decision.route.gateway { text += " via \(gateway)" }

@@ -4,7 +4,7 @@ import Wire
 enum IPSetTool {
   static let tool = HostTool("ipset") { host throws(Interruption) in
     var words = host.arguments.dropFirst().filter { $0 != "-exist" && $0 != "-!" }
-    let isQuiet = host.arguments.contains("-exist") || host.arguments.contains("-!")
+    let ignoresExisting = host.arguments.contains("-exist") || host.arguments.contains("-!")
     let namesOnly = words.contains("-n") || words.contains("-name")
     words.removeAll { ["-n", "-name", "-t", "-terse"].contains($0) }
     guard let command = words.first else {
@@ -36,7 +36,7 @@ enum IPSetTool {
         throw problem(&host, "Syntax error: unknown or missing set type", status: 1)
       }
       if filter.sets[name] != nil {
-        if isQuiet { return 0 }
+        if ignoresExisting { return 0 }
         throw problem(&host, "Set cannot be created: set with the same name already exists")
       }
       filter.sets[name] = IPSet(name, kind)
@@ -61,14 +61,14 @@ enum IPSetTool {
         )
       }
       if command == "test" || command == "-T" {
-        let isThere = set.contains(entry.network.address, kind: entry.kind, port: entry.port)
-        let text = "\(entry.text) is \(isThere ? "" : "NOT ")in set \(name)."
-        host.printError(isThere ? "Warning: \(text)" : text)
-        return isThere ? 0 : 1
+        let isMember = set.contains(entry.network.address, kind: entry.kind, port: entry.port)
+        let text = "\(entry.text) is \(isMember ? "" : "NOT ")in set \(name)."
+        host.printError(isMember ? "Warning: \(text)" : text)
+        return isMember ? 0 : 1
       }
       let isAdding = command == "add" || command == "-A"
       if set.has(entry) == isAdding {
-        if isQuiet { return 0 }
+        if ignoresExisting { return 0 }
         throw problem(
           &host,
           isAdding
@@ -94,7 +94,7 @@ enum IPSetTool {
   }
 
   private static func header(_ set: IPSet) -> String {
-    // The kernel draws a number for each set; here it follows from the name.
+    // The kernel picks a random `initval` for each set. Here it is a hash of the name.
     let seed = set.name.utf8.reduce(UInt32(2_166_136_261)) { ($0 ^ UInt32($1)) &* 16_777_619 }
     return
       "family inet hashsize 1024 maxelem 1048576 bucketsize 12 initval 0x\(String(seed, radix: 16))"
@@ -117,7 +117,7 @@ enum IPSetTool {
     for entry in set.entries { host.print(entry.text) }
   }
 
-  /// `10.244.1.0/24`, or `10.244.1.3,tcp:80`.
+  /// Parses an entry, such as `10.244.1.0/24` or `10.244.1.3,tcp:80`.
   private static func entry(_ text: String, _ kind: IPSet.Kind) -> IPSet.Entry? {
     let parts = text.split(separator: ",").map(String.init)
     guard let first = parts.first, let network = CIDR(parsing: first) else { return nil }
@@ -133,17 +133,9 @@ enum IPSetTool {
 }
 
 extension Netfilter {
-  /// How many rules name a set.
+  /// The number of matches in all rules that refer to a set.
   func references(toSet name: String) -> Int {
-    tables.reduce(0) { sum, table in
-      table.chains.reduce(sum) { sum, chain in
-        sum
-          + chain.rules.reduce(0) { count, rule in
-            count
-              + rule.matches.filter { if case .set(name, _, _, _) = $0 { true } else { false } }
-              .count
-          }
-      }
-    }
+    let matches = tables.flatMap(\.chains).flatMap(\.rules).flatMap(\.matches)
+    return matches.count { if case .set(name, _, _, _) = $0 { true } else { false } }
   }
 }

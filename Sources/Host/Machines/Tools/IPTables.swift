@@ -16,7 +16,8 @@ struct IPTables {
       status: status)
   }
 
-  /// One command; the rest of the words are taken apart by what it needs.
+  /// Splits the arguments into the table, the command, its operands (such as a chain and a rule
+  /// number) and the rule specification in `rest`, and then runs the command.
   static func run(
     _ host: inout HostSystem, _ arguments: [String]
   ) throws(Interruption) -> Int32 {
@@ -32,8 +33,8 @@ struct IPTables {
       "--policy": "-P", "--new-chain": "-N", "--new": "-N", "--delete-chain": "-X", "--flush": "-F",
       "--list": "-L", "--list-rules": "-S", "--zero": "-Z", "--rename-chain": "-E",
     ]
-    while let given = words.popFirst() {
-      let word = long[given] ?? given
+    while let argument = words.popFirst() {
+      let word = long[argument] ?? argument
       switch word {
       case "-t", "--table": table = words.popFirst() ?? ""
       case "-tfilter", "-tmangle", "-tnat", "-traw": table = String(word.dropFirst(2))
@@ -61,14 +62,15 @@ struct IPTables {
         } else if word.hasPrefix("-"), !word.hasPrefix("--"), word.count > 2,
           command.isEmpty || command == "-L"
         {
-          // A cluster such as -nvL.
+          // Expand combined flags such as -nvL, with the command last so that its operands follow
+          // it.
           var letters = word.dropFirst().map { "-\($0)" }
           if let verb = letters.firstIndex(where: { takesChain.contains($0) }) {
             letters.append(letters.remove(at: verb))
           }
           words = letters[...] + words
         } else {
-          rest.append(given)
+          rest.append(argument)
         }
       }
     }
@@ -95,29 +97,29 @@ struct IPTables {
   ) throws(Interruption) -> Int32 {
     let view = try host.view()
     var filter = view.space.netfilter ?? Netfilter()
-    let place = filter.place(table)
+    let tableIndex = filter.place(table)
     let chain = operands.first
     if command == "-L" || command == "-S" {
-      if let chain, filter.tables[place].position(chain) == nil {
+      if let chain, filter.tables[tableIndex].position(chain) == nil {
         throw host.fail(
           banner + "chain `\(chain)' in table `\(table)' is incompatible, use 'nft' tool.",
           status: 1)
       }
       if command == "-L" {
-        list(&host, filter.tables[place], only: chain, style)
+        list(&host, filter.tables[tableIndex], only: chain, style)
       } else {
-        specify(&host, filter.tables[place], only: chain, style)
+        specify(&host, filter.tables[tableIndex], only: chain, style)
       }
       return 0
     }
     for (option, value) in zip(rest, rest.dropFirst()) {
       if option == "-m" || option == "--match" { try host.refuse(value, of: "iptables -m") }
-      if option == "-j" || option == "--jump", filter.tables[place].position(value) == nil {
+      if option == "-j" || option == "--jump", filter.tables[tableIndex].position(value) == nil {
         try host.refuse(value, of: "iptables -j")
       }
     }
     do throws(RuleParser.Problem) {
-      try change(&filter.tables[place], command, operands, rest)
+      try change(&filter.tables[tableIndex], command, operands, rest)
     } catch {
       if let note = error.limitation { throw host.lacks(note, status: error.status) }
       if error.status == 1 { throw host.fail("iptables: \(error.text)", status: 1) }
@@ -138,7 +140,7 @@ struct IPTables {
     return 0
   }
 
-  /// Does what one command says to a table.
+  /// Applies a modifying command, such as `-A`, to a table.
   static func change(
     _ table: inout Netfilter.Table, _ command: String, _ operands: [String], _ rest: [String]
   ) throws(RuleParser.Problem) {
@@ -148,8 +150,8 @@ struct IPTables {
       return found
     }
     func rule() throws(RuleParser.Problem) -> Rule {
-      let known = table
-      return try RuleParser.parse(rest[...]) { known.position($0) != nil }
+      let snapshot = table
+      return try RuleParser.parse(rest[...]) { snapshot.position($0) != nil }
     }
     switch command {
     case "-A":
@@ -157,34 +159,35 @@ struct IPTables {
       table.chains[try position(operands.first)].rules.append(rule)
     case "-I":
       let rule = try rule()
-      let place = try position(operands.first)
+      let chainIndex = try position(operands.first)
       let number = operands.count > 1 ? Int(operands[1]) ?? 1 : 1
-      guard (1...table.chains[place].rules.count + 1).contains(number) else {
+      guard (1...table.chains[chainIndex].rules.count + 1).contains(number) else {
         throw RuleParser.Problem(text: "Index of insertion too big.", status: 1)
       }
-      table.chains[place].rules.insert(rule, at: number - 1)
+      table.chains[chainIndex].rules.insert(rule, at: number - 1)
     case "-R":
       let rule = try rule()
-      let place = try position(operands.first)
+      let chainIndex = try position(operands.first)
       guard operands.count > 1, let number = Int(operands[1]),
-        table.chains[place].rules.indices.contains(number - 1)
+        table.chains[chainIndex].rules.indices.contains(number - 1)
       else { throw RuleParser.Problem(text: "Index of replacement too big.", status: 1) }
-      table.chains[place].rules[number - 1] = rule
+      table.chains[chainIndex].rules[number - 1] = rule
     case "-D", "-C":
-      let place = try position(operands.first)
+      let chainIndex = try position(operands.first)
       if operands.count > 1, let number = Int(operands[1]), rest.isEmpty {
-        guard table.chains[place].rules.indices.contains(number - 1) else {
+        guard table.chains[chainIndex].rules.indices.contains(number - 1) else {
           throw RuleParser.Problem(text: "Index of deletion too big.", status: 1)
         }
-        table.chains[place].rules.remove(at: number - 1)
+        table.chains[chainIndex].rules.remove(at: number - 1)
         return
       }
       let rule = try rule()
-      guard let found = table.chains[place].rules.firstIndex(where: { $0.isSame(as: rule) }) else {
+      guard let found = table.chains[chainIndex].rules.firstIndex(where: { $0.isSame(as: rule) })
+      else {
         throw RuleParser.Problem(
           text: "Bad rule (does a matching rule exist in that chain?).", status: 1)
       }
-      if command == "-D" { table.chains[place].rules.remove(at: found) }
+      if command == "-D" { table.chains[chainIndex].rules.remove(at: found) }
     case "-N":
       guard let name = operands.first else { throw absent }
       guard table.position(name) == nil else {
@@ -195,9 +198,9 @@ struct IPTables {
       let names =
         operands.first.map { [$0] } ?? table.chains.filter { $0.policy == nil }.map(\.name)
       for name in names {
-        let place = try position(name)
-        guard table.chains[place].policy == nil else { throw absent }
-        guard table.chains[place].rules.isEmpty, table.references(to: name) == 0 else {
+        let chainIndex = try position(name)
+        guard table.chains[chainIndex].policy == nil else { throw absent }
+        guard table.chains[chainIndex].rules.isEmpty, table.references(to: name) == 0 else {
           throw RuleParser.Problem(
             text: " CHAIN_DEL failed (Device or resource busy): chain \(name)", status: 4)
         }
@@ -207,27 +210,27 @@ struct IPTables {
       if let name = operands.first {
         table.chains[try position(name)].rules = []
       } else {
-        for place in table.chains.indices { table.chains[place].rules = [] }
+        for chainIndex in table.chains.indices { table.chains[chainIndex].rules = [] }
       }
     case "-Z":
-      for place in table.chains.indices
-      where operands.isEmpty || operands.first == table.chains[place].name {
-        table.chains[place].packets = 0
-        table.chains[place].bytes = 0
-        for index in table.chains[place].rules.indices {
-          table.chains[place].rules[index].packets = 0
-          table.chains[place].rules[index].bytes = 0
+      for chainIndex in table.chains.indices
+      where operands.isEmpty || operands.first == table.chains[chainIndex].name {
+        table.chains[chainIndex].packets = 0
+        table.chains[chainIndex].bytes = 0
+        for index in table.chains[chainIndex].rules.indices {
+          table.chains[chainIndex].rules[index].packets = 0
+          table.chains[chainIndex].rules[index].bytes = 0
         }
       }
     case "-P":
-      guard let place = operands.first.flatMap({ table.position($0) }),
-        table.chains[place].policy != nil
+      guard let chainIndex = operands.first.flatMap({ table.position($0) }),
+        table.chains[chainIndex].policy != nil
       else { throw RuleParser.Problem(text: "Bad built-in chain name.", status: 1) }
       guard operands.count > 1, ["ACCEPT", "DROP"].contains(operands[1]) else {
         throw RuleParser.Problem(
           text: "Bad policy name. Run `dmesg' for more information.", status: 1)
       }
-      table.chains[place].policy = operands[1] == "DROP" ? .drop : .accept
+      table.chains[chainIndex].policy = operands[1] == "DROP" ? .drop : .accept
     default:
       throw RuleParser.Problem(
         text: "Invalid argument. Run `dmesg' for more information.", status: 1)

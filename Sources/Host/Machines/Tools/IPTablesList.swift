@@ -3,7 +3,7 @@ import Wire
 
 /// The output of `iptables -L` and `-S`.
 extension IPTables {
-  /// Counters as iptables shortens them.
+  /// Formats a counter, abbreviating a large one with K, M, G or T unless `-x` is set.
   static func short(_ number: UInt64, _ style: ListStyle) -> String {
     if style.isExact || number <= 99_999 { return "\(number)" }
     let units = ["K", "M", "G", "T"]
@@ -55,7 +55,8 @@ extension IPTables {
       text += short(rule.bytes, style).leftPadded(to: widths.1) + " "
     }
     let code: UInt8 = rule.kind?.value ?? 0
-    let word: String = style.isNumeric ? "\(code)" : code == 0 ? "all" : RuleText.protocolWord(code)
+    let protocolName: String = code == 0 ? "all" : RuleText.protocolWord(code)
+    let word: String = style.isNumeric ? "\(code)" : protocolName
     let kind: String = (rule.kind?.isInverted == true ? "!" : "") + word
     let anywhere: String = style.isNumeric ? "0.0.0.0/0" : "anywhere"
     text +=
@@ -80,6 +81,7 @@ extension IPTables {
     return text + (matches.isEmpty ? "" : " " + matches)
   }
 
+  /// Prints a table for `-S`.
   static func specify(
     _ host: inout HostSystem, _ table: Netfilter.Table, only: String?, _ style: ListStyle
   ) {
@@ -109,15 +111,17 @@ extension IPTables {
 }
 
 extension String {
-  /// Where the last `-j ` begins.
+  /// The index of the last occurrence of `word` at the start of an argument.
   fileprivate func range(ofJump word: String) -> String.Index? {
     var found: String.Index?
-    var place = startIndex
-    while place < endIndex {
-      if self[place...].hasPrefix(word), place == startIndex || self[index(before: place)] == " " {
-        found = place
+    var position = startIndex
+    while position < endIndex {
+      if self[position...].hasPrefix(word),
+        position == startIndex || self[index(before: position)] == " "
+      {
+        found = position
       }
-      place = index(after: place)
+      position = index(after: position)
     }
     return found
   }

@@ -1,7 +1,7 @@
 import Tree
 import Wire
 
-/// ifconfig of net-tools 2.10 and BusyBox: a namespace's devices. Its changes can be made with `ip` too.
+/// ifconfig of net-tools 2.10 and BusyBox. It lists devices, and can only set them up or down.
 enum InterfaceTool {
   static let tool = HostTool("ifconfig") { host throws(Interruption) in
     try show(&host, isBusybox: false)
@@ -30,16 +30,17 @@ enum InterfaceTool {
         }
         return try IPLinkCommand.run(&host, ["set", name, isUp ? "up" : "down"], IPStyle())
       }
-      host.print(isBusybox ? brief(device) : text(device))
+      host.print(isBusybox ? busyboxText(device) : text(device))
       return 0
     }
     for device in view.space.devices.compactMap({ $0 }).sorted(by: { $0.name < $1.name })
     where device.isUp || words.contains("-a") {
-      host.print(isBusybox ? brief(device) : text(device))
+      host.print(isBusybox ? busyboxText(device) : text(device))
     }
     return 0
   }
 
+  /// The device's flags, with their IFF_* values.
   private static func flags(_ device: Device) -> [(bit: Int, word: String)] {
     let isLoopback = device.kind == .loopback
     let isPlain = device.isEthernet && !isLoopback
@@ -64,10 +65,11 @@ enum InterfaceTool {
       }
       text += "\n"
     }
-    text +=
-      device.kind == .loopback
-      ? "        loop  txqueuelen 1000  (Local Loopback)\n"
-      : device.isEthernet ? "        ether \(device.mac)  txqueuelen 1000  (Ethernet)\n" : ""
+    if device.kind == .loopback {
+      text += "        loop  txqueuelen 1000  (Local Loopback)\n"
+    } else if device.isEthernet {
+      text += "        ether \(device.mac)  txqueuelen 1000  (Ethernet)\n"
+    }
     let counts = device.statistics
     return text + """
               RX packets \(counts.receivedPackets)  bytes \(counts.receivedBytes) (\(size(counts.receivedBytes)))
@@ -78,7 +80,7 @@ enum InterfaceTool {
       """
   }
 
-  private static func brief(_ device: Device) -> String {
+  private static func busyboxText(_ device: Device) -> String {
     let name: String = device.name.rightPadded(to: 9) + " "
     var text =
       device.kind == .loopback
@@ -103,7 +105,7 @@ enum InterfaceTool {
       """
   }
 
-  /// `298.2 KiB`.
+  /// Formats a byte count, such as `298.2 KiB`.
   private static func size(_ bytes: UInt64) -> String {
     var tenths = bytes * 10
     var units = ["B", "KiB", "MiB", "GiB"][...]

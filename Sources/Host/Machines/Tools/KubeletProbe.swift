@@ -1,26 +1,28 @@
 import Simulation
 import Wire
 
-/// The kubelet's own HTTP and TCP checks (`pkg/probe/http`, `pkg/probe/tcp`): silent when all is well.
+/// The kubelet's HTTP and TCP probes (`pkg/probe/http`, `pkg/probe/tcp`). A successful probe prints
+/// nothing.
 package enum KubeletProbe {
   /// The arguments are `kubelet ADDRESS PORT MICROSECONDS [PATH [HEADER...]]`.
   package static let tool = HostTool("kubelet") { host throws(Interruption) in
     let words = host.arguments
     guard words.count >= 4, let address = IPv4Address(parsing: words[1]),
-      let port = UInt16(words[2]), let limit = Int64(words[3])
+      let port = UInt16(words[2]), let timeout = Int64(words[3])
     else { return 2 }
-    let deadline = try host.now().microseconds + limit
+    let deadline = try host.now().microseconds + timeout
     let headers = Array(words.dropFirst(5))
     var path = words.count > 4 ? words[4] : nil
     for _ in 0..<mostRedirects {
-      let left = max(0, deadline - (try host.now().microseconds))
-      guard let next = try check(address, port, left, path, headers, &host) else { return 0 }
+      let remaining = max(0, deadline - (try host.now().microseconds))
+      guard let next = try check(address, port, remaining, path, headers, &host) else { return 0 }
       path = next
     }
     throw host.fail(tooManyRedirects(path ?? ""))
   }
 
-  /// How a check failed. It reaches the kubelet as the check's exit status.
+  /// How a probe failed, which the kubelet decodes from the exit status: 1 to 5 for the plain
+  /// cases, or 1000 plus the HTTP status.
   package enum Failure: Hashable, Sendable {
     case other, unreachable, late, notTLS, notHTTP
     case response(Int)
@@ -44,7 +46,7 @@ package enum KubeletProbe {
   package enum Verdict {
     case passed
     case failed(Failure, String)
-    /// It follows a redirect to another path of the same server.
+    /// The probe must follow a redirect to this path on the same server.
     case redirected(String)
   }
 
@@ -54,10 +56,11 @@ package enum KubeletProbe {
     "Get \"\(path)\": stopped after \(mostRedirects) redirects"
   }
 
-  /// Each header is `Name: value`. It replaces the default of the same name, and an empty one removes it.
-  package static func request(_ path: String, to place: String, headers: [String]) -> [UInt8] {
+  /// Each header is `Name: value`. It replaces the default of the same name, and an empty one
+  /// removes it.
+  package static func request(_ path: String, to authority: String, headers: [String]) -> [UInt8] {
     let defaults = HTTPHead.defaults(
-      ["Host: \(place)", "User-Agent: kube-probe/1.32", "Accept: */*"], notIn: headers)
+      ["Host: \(authority)", "User-Agent: kube-probe/1.32", "Accept: */*"], notIn: headers)
     let lines = ["GET \(path) HTTP/1.1"] + defaults + headers.filter { !$0.hasSuffix(": ") }
     return Array(HTTPHead(lines: lines + ["Connection: close"]).text.utf8)
   }
@@ -85,44 +88,45 @@ package enum KubeletProbe {
     return target.hasPrefix("/") && !target.hasPrefix("//") ? .redirected(String(target)) : .passed
   }
 
-  /// Makes one connection; returns the path that it is redirected to, if any.
+  /// Runs one probe, and returns the path that it is redirected to, if any. A nil `path` means a
+  /// TCP probe.
   private static func check(
-    _ address: IPv4Address, _ port: UInt16, _ limit: Int64, _ path: String?, _ headers: [String],
+    _ address: IPv4Address, _ port: UInt16, _ timeout: Int64, _ path: String?, _ headers: [String],
     _ host: inout HostSystem
   ) throws(Interruption) -> String? {
     let start = try host.now().microseconds
-    let place = "\(address):\(port)"
+    let authority = "\(address):\(port)"
     let socket = try host.socket(.tcp)
-    let prefix = path.map { "Get \"http://\(place)\($0)\": " } ?? ""
-    if let reason = try host.connect(socket, address, port, timeoutMicroseconds: limit) {
+    let prefix = path.map { "Get \"http://\(authority)\($0)\": " } ?? ""
+    if let reason = try host.connect(socket, address, port, timeoutMicroseconds: timeout) {
       try host.close(socket)
       if reason == .timedOut {
         throw host.fail(
-          prefix + (path == nil ? "dial tcp \(place): i/o timeout" : late),
+          prefix + (path == nil ? "dial tcp \(authority): i/o timeout" : late),
           status: (path == nil ? Failure.unreachable : .late).status)
       }
-      let why = reason.text.prefix(1).lowercased() + reason.text.dropFirst()
+      let detail = reason.text.prefix(1).lowercased() + reason.text.dropFirst()
       throw host.fail(
-        prefix + "dial tcp \(place): connect: \(why)", status: Failure.unreachable.status)
+        prefix + "dial tcp \(authority): connect: \(detail)", status: Failure.unreachable.status)
     }
     guard let path else {
       try host.close(socket)
       return nil
     }
-    _ = try host.send(socket, request(path, to: place, headers: headers))
+    _ = try host.send(socket, request(path, to: authority, headers: headers))
     let answer = try host.receive(
-      socket, timeoutMicroseconds: max(0, limit - (try host.now().microseconds - start)))
+      socket, timeoutMicroseconds: max(0, timeout - (try host.now().microseconds - start)))
     try host.close(socket)
     switch answer {
     case .bytes(let bytes):
-      switch verdict(on: bytes, origin: "http://" + place, path: path) {
+      switch verdict(on: bytes, origin: "http://" + authority, path: path) {
       case .passed: return nil
       case .failed(let failure, let message): throw host.fail(message, status: failure.status)
       case .redirected(let next): return next
       }
     case .failure(let reason, _):
-      let why = reason.text.prefix(1).lowercased() + reason.text.dropFirst()
-      throw host.fail(prefix + "read: \(why)")
+      let detail = reason.text.prefix(1).lowercased() + reason.text.dropFirst()
+      throw host.fail(prefix + "read: \(detail)")
     default: throw host.fail(prefix + late, status: Failure.late.status)
     }
   }

@@ -13,7 +13,7 @@ struct LinkAddition {
   }
 
   private let view: HostView
-  private var own = End()
+  private var primary = End()
   private var peer = End()
   private var kind: String = ""
   private var tunnel = Device.VXLANTunnel(identifier: 0, local: .any, underlay: 0, learning: true)
@@ -21,7 +21,7 @@ struct LinkAddition {
 
   init(_ words: inout Words, _ host: inout HostSystem) throws(Interruption) {
     view = try host.view()
-    own = try readEnd(&words, &host)
+    primary = try readEnd(&words, &host)
     guard words.next() == "type" else {
       throw host.fail("Not enough information: \"type\" argument is required", status: 255)
     }
@@ -131,23 +131,24 @@ struct LinkAddition {
   // MARK: Creating the device
 
   func apply(_ host: inout HostSystem) throws(Interruption) -> Int32 {
-    if let master = own.master, view.space.device(named: master) == nil {
+    if let master = primary.master, view.space.device(named: master) == nil {
       throw host.wrongArgument(master, "Device does not exist\n")
     }
-    host.namespace = own.namespace?.id ?? view.space.id
+    host.namespace = primary.namespace?.id ?? view.space.id
     // The peer is created first, so it takes the first free name.
-    let peerName: String? = kind == "veth" ? peer.name ?? freeName(besides: own.name) : nil
-    var device: Device = try makeDevice(own, named: own.name ?? freeName(besides: peerName), &host)
+    let peerName: String? = kind == "veth" ? peer.name ?? freeName(besides: primary.name) : nil
+    var device: Device = try makeDevice(
+      primary, named: primary.name ?? freeName(besides: peerName), &host)
     var changes: [NetworkChange] = []
     if let peerName {
-      let other: Device = try makeDevice(peer, named: peerName, &host)
-      changes = [.addVeth(device, peer: other, namespace: peer.namespace?.key ?? view.host)]
+      let peerDevice: Device = try makeDevice(peer, named: peerName, &host)
+      changes = [.addVeth(device, peer: peerDevice, namespace: peer.namespace?.key ?? view.host)]
     } else {
       if kind == "vxlan" { configureTunnel(of: &device, in: host.namespace) }
       changes = [.addDevice(device)]
     }
-    if let master = own.master { changes.append(.setMaster(device.name, master)) }
-    if own.isUp { changes.append(.setUp(device.name, true)) }
+    if let master = primary.master { changes.append(.setMaster(device.name, master)) }
+    if primary.isUp { changes.append(.setUp(device.name, true)) }
     for change in changes {
       let error: Errno? = try host.change(change)
       if error == .addressInUse {
@@ -179,8 +180,9 @@ struct LinkAddition {
   private func configureTunnel(of device: inout Device, in target: NamespaceID) {
     device.tunnel = tunnel
     if target != view.space.id { device.tunnel?.socketHome = view.space.id }
-    if own.mtu == nil, tunnel.underlay != 0, let below = view.space.devices[tunnel.underlay] {
-      device.mtu = below.mtu - VXLAN.overhead
+    if primary.mtu == nil, tunnel.underlay != 0, let underlay = view.space.devices[tunnel.underlay]
+    {
+      device.mtu = underlay.mtu - VXLAN.overhead
     }
     guard let remote, remote != .any else { return }
     // The all-zeros MAC address is the default FDB entry: it matches unknown destinations.
@@ -191,7 +193,8 @@ struct LinkAddition {
 }
 
 extension HostSystem {
-  /// The model's bridges behave as real ones do without the spanning tree protocol, which is the default.
+  /// Skips a bridge's options, with a note for those that would matter. Simulated bridges behave
+  /// like real ones without the spanning tree protocol, which is the default.
   mutating func skipBridgeOptions(_ words: inout Words) throws(Interruption) {
     while let word = words.next() {
       let value: String = try words.value(word, &self)
@@ -204,7 +207,7 @@ extension HostSystem {
     fail("Error: argument \"\(word)\" is wrong: \(reason)", status: 255)
   }
 
-  /// A name has at most 15 bytes, and no slash or space.
+  /// Validates an interface name, which has at most 15 bytes and no slash or space.
   mutating func interfaceName(_ name: String, after keyword: String) throws(Interruption) -> String
   {
     let hasBadCharacter: Bool = name.contains { $0 == "/" || $0.isWhitespace }

@@ -1,7 +1,8 @@
 import Simulation
 import Wire
 
-/// nslookup of BIND, and BusyBox's, which is also what `on POD` runs.
+/// nslookup of BIND and of BusyBox. Plain `nslookup` is BIND's on a machine, and BusyBox's
+/// elsewhere, as with `on POD`.
 struct NameLookup {
   static let tool = HostTool("nslookup") { host throws(Interruption) in
     try run(&host, isBusybox: try !host.view().isMachine)
@@ -41,9 +42,9 @@ struct NameLookup {
       throw host.fail(";; no servers could be reached")
     }
     let settings = ResolverSettings(text)
-    var given = settings.servers.first
-    if names.count > 1 { given = try host.resolve(names[1]) }
-    guard let server = given else { throw host.fail(";; no servers could be reached") }
+    var chosenServer = settings.servers.first
+    if names.count > 1 { chosenServer = try host.resolve(names[1]) }
+    guard let server = chosenServer else { throw host.fail(";; no servers could be reached") }
     host.stages = RequestStages(name)
     let lookup = NameLookup(name: name, type: type, server: server, settings: settings)
     return isBusybox ? try lookup.asBusyBox(&host) : try lookup.asBIND(&host)
@@ -58,11 +59,12 @@ struct NameLookup {
 
   // MARK: BusyBox
 
-  /// All questions at once, a plain word with every domain of the search list; each answer is printed, found or not.
+  /// Sends all queries at once, with every search domain for a name without dots. Prints every
+  /// response, including the failures.
   private func asBusyBox(_ host: inout HostSystem) throws(Interruption) -> Int32 {
     let types = type.map { [$0] } ?? [address == nil ? DNS.address : DNS.pointer]
     let all = type == nil && address == nil ? types + [DNS.address6] : types
-    // A name with a dot is asked for as it is, whatever ndots says.
+    // A name with a dot is queried as it is, regardless of ndots.
     let plain = address?.reverseName ?? name
     let names =
       plain.contains(".") || settings.search.isEmpty
@@ -76,7 +78,7 @@ struct NameLookup {
       }
     }
     for _ in 0..<2 {
-      switch try host.exchange(questions, with: server, patience: 2_500_000) {
+      switch try host.exchange(questions, with: server, timeout: 2_500_000) {
       case .answers(let answers):
         host.print("Server:\t\t\(server)\nAddress:\t\(server):53\n")
         for answer in answers { host.print(Self.busyBox(answer)) }
@@ -104,12 +106,12 @@ struct NameLookup {
   private func asBIND(_ host: inout HostSystem) throws(Interruption) -> Int32 {
     let names = address.map { [$0.reverseName] } ?? settings.candidates(name)
     let kind = type ?? (address == nil ? DNS.address : DNS.pointer)
-    for (place, name) in names.enumerated() {
+    for (index, name) in names.enumerated() {
       guard let answer = try ask(name, kind, &host) else {
         host.print(";; no servers could be reached\n")
         return 1
       }
-      if answer.code == .nameError, place < names.count - 1 { continue }
+      if answer.code == .nameError, index < names.count - 1 { continue }
       if address == nil { host.print("Server:\t\t\(server)\nAddress:\t\(server)#53\n") }
       guard answer.code == .noError else {
         host.print("** server can't find \(self.name): \(answer.code.word)\n")
@@ -119,7 +121,7 @@ struct NameLookup {
       if !answer.isAuthoritative { host.print("Non-authoritative answer:") }
       if answer.answers.isEmpty { host.print("*** Can't find \(self.name): No answer") }
       for record in answer.answers { host.print(Self.line(record, dot: ".")) }
-      // The same name again, for IPv6.
+      // Also query the AAAA record, as the real tool does.
       if type == nil, address == nil { _ = try ask(name, DNS.address6, &host) }
       host.print("")
       return 0
@@ -137,7 +139,8 @@ struct NameLookup {
     return answer
   }
 
-  /// A record as both print it; BIND ends names with their dot.
+  /// Formats a record. `dot` follows target names: BIND prints a trailing dot, and BusyBox does
+  /// not.
   private static func line(_ record: DNS.Record, dot: String) -> String {
     switch record.data {
     case .address(let address): "Name:\t\(record.name)\nAddress: \(address)"
@@ -159,7 +162,7 @@ extension HostSystem {
     for _ in 0..<tries {
       let question = DNS.Message(
         question: name, identifier: UInt16(try random(below: 65_536)), type: type)
-      switch try exchange([question], with: server, patience: timeoutSeconds * 1_000_000) {
+      switch try exchange([question], with: server, timeout: timeoutSeconds * 1_000_000) {
       case .answers(let answers): return answers.first
       case .refused: print(";; communications error to \(server)#53: connection refused")
       case .silent: print(";; communications error to \(server)#53: timed out")

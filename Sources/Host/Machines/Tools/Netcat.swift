@@ -2,7 +2,7 @@ import Getopt
 import Simulation
 import Wire
 
-/// nc of netcat-openbsd 1.219, and BusyBox's with its own words (`nc_bloaty.c`).
+/// nc of netcat-openbsd 1.219, and of BusyBox with its own messages (`nc_bloaty.c`).
 struct Netcat {
   static let tool = HostTool("nc") { host throws(Interruption) in
     var netcat = try Netcat(&host, isBusybox: false)
@@ -13,16 +13,16 @@ struct Netcat {
     return try netcat.run(&host)
   }
 
-  private let given: Arguments
+  private let commandLine: Arguments
   private let isBusybox: Bool
-  private var isVerbose: Bool { given.has("v") }
-  private var limit: Int64? { given.microseconds("w") }
+  private var isVerbose: Bool { commandLine.has("v") }
+  private var waitLimit: Int64? { commandLine.microseconds("w") }
 
   private init(_ host: inout HostSystem, isBusybox: Bool) throws(Interruption) {
-    given = Arguments(
+    commandLine = Arguments(
       host.arguments.dropFirst(), flags: "46bCDdFhklNnrStUuvZz", values: "IiMmOPpqsTVWwXx")
     self.isBusybox = isBusybox
-    if let problem = given.problem { throw host.fail("nc: \(problem)\n" + Self.usage) }
+    if let problem = commandLine.problem { throw host.fail("nc: \(problem)\n" + Self.usage) }
   }
 
   private static let usage = """
@@ -34,17 +34,17 @@ struct Netcat {
     """
 
   private mutating func run(_ host: inout HostSystem) throws(Interruption) -> Int32 {
-    if given.has("l") { return try listen(&host) }
-    guard given.operands.count == 2 else { throw host.fail(Self.usage) }
-    guard let address = try host.resolve(given.operands[0]) else {
-      if isBusybox { throw host.fail("nc: bad address '\(given.operands[0])'") }
+    if commandLine.has("l") { return try listen(&host) }
+    guard commandLine.operands.count == 2 else { throw host.fail(Self.usage) }
+    guard let address = try host.resolve(commandLine.operands[0]) else {
+      if isBusybox { throw host.fail("nc: bad address '\(commandLine.operands[0])'") }
       throw host.fail(
-        "nc: getaddrinfo for host \"\(given.operands[0])\" port \(given.operands[1]): \(host.nameProblem)"
+        "nc: getaddrinfo for host \"\(commandLine.operands[0])\" port \(commandLine.operands[1]): \(host.nameProblem)"
       )
     }
-    let range = given.operands[1].split(separator: "-").compactMap { UInt16($0) }
+    let range = commandLine.operands[1].split(separator: "-").compactMap { UInt16($0) }
     guard let first = range.first, first > 0 else {
-      throw host.fail("nc: port number invalid: \(given.operands[1])")
+      throw host.fail("nc: port number invalid: \(commandLine.operands[1])")
     }
     var status: Int32 = 1
     for port in first...max(first, range.last ?? first) {
@@ -53,20 +53,21 @@ struct Netcat {
     return status
   }
 
+  /// Connects to one port and, without `-z`, exchanges data. Returns true on success.
   private func attempt(
     _ address: IPv4Address, _ port: UInt16, _ host: inout HostSystem
   ) throws(Interruption) -> Bool {
-    let isDatagram = given.has("u")
-    let word = isDatagram ? "udp" : "tcp"
+    let isDatagram = commandLine.has("u")
+    let transport = isDatagram ? "udp" : "tcp"
     let socket = try host.socket(isDatagram ? .udp : .tcp)
-    if given.has("p") || given.has("s") {
-      let own = given["p"].flatMap { UInt16($0) } ?? 0
-      let source = given["s"].flatMap { IPv4Address(parsing: $0) } ?? .any
-      if let reason = try host.bind(socket, source, own) {
+    if commandLine.has("p") || commandLine.has("s") {
+      let sourcePort = commandLine["p"].flatMap { UInt16($0) } ?? 0
+      let source = commandLine["s"].flatMap { IPv4Address(parsing: $0) } ?? .any
+      if let reason = try host.bind(socket, source, sourcePort) {
         throw host.fail("nc: bind failed: \(reason.text)")
       }
     }
-    if let reason = try host.connect(socket, address, port, timeoutMicroseconds: limit) {
+    if let reason = try host.connect(socket, address, port, timeoutMicroseconds: waitLimit) {
       if reason == .connectionRefused,
         OutsideHosts.isResolver("\(address)") || OutsideHosts.name(of: address) != nil
       {
@@ -76,20 +77,21 @@ struct Netcat {
       }
       if isBusybox {
         // A refused connection is reported only with `-vv`.
-        if given.options.count(where: { $0.letter == "v" }) > (reason == .connectionRefused ? 1 : 0)
+        if commandLine.options.count(where: { $0.letter == "v" })
+          > (reason == .connectionRefused ? 1 : 0)
         {
-          host.printError("nc: \(given.operands[0]) (\(address):\(port)): \(reason.text)")
+          host.printError("nc: \(commandLine.operands[0]) (\(address):\(port)): \(reason.text)")
         }
       } else if isVerbose {
-        let isLate = reason == .timedOut && limit != nil
-        let text = isLate ? "timed out: Operation now in progress" : "failed: \(reason.text)"
-        host.printError("nc: connect to \(address) port \(port) (\(word)) \(text)")
+        let didTimeOut = reason == .timedOut && waitLimit != nil
+        let text = didTimeOut ? "timed out: Operation now in progress" : "failed: \(reason.text)"
+        host.printError("nc: connect to \(address) port \(port) (\(transport)) \(text)")
       }
       try host.close(socket)
       return false
     }
-    if given.has("z"), isDatagram {
-      // Four datagrams; a refusal that comes back meanwhile counts.
+    if commandLine.has("z"), isDatagram {
+      // A UDP scan sends four datagrams, and fails if an ICMP error comes back meanwhile.
       for _ in 0..<4 {
         if try host.send(socket, [UInt8(ascii: "X")]) != nil { return false }
         try host.sleep(microseconds: 250_000)
@@ -98,26 +100,27 @@ struct Netcat {
     if isVerbose {
       host.printError(
         isBusybox
-          ? "\(given.operands[0]) (\(address):\(port)) open"
-          : "Connection to \(address) \(port) port [\(word)/\(Self.service(port))] succeeded!")
+          ? "\(commandLine.operands[0]) (\(address):\(port)) open"
+          : "Connection to \(address) \(port) port [\(transport)/\(Self.service(port))] succeeded!")
     }
-    if given.has("z") {
+    if commandLine.has("z") {
       try host.close(socket)
       return true
     }
     return try exchange(socket, &host)
   }
 
-  /// Sends the input, prints what comes, until the end of the stream or the idle time.
+  /// Sends the input, and prints what arrives until the stream ends or the idle timeout expires.
+  /// Returns false on an error.
   private func exchange(_ socket: SocketID, _ host: inout HostSystem) throws(Interruption) -> Bool {
     if !host.input.isEmpty, let reason = try host.send(socket, Array(host.input.utf8)) {
       host.printError("nc: write failed: \(reason.text)")
       return false
     }
-    if given.has("N") { _ = try host.call(.shutdown(socket)) }
-    let patience = given.microseconds("q").map { min($0, limit ?? $0) } ?? limit
+    if commandLine.has("N") { _ = try host.call(.shutdown(socket)) }
+    let idleTimeout = commandLine.microseconds("q").map { min($0, waitLimit ?? $0) } ?? waitLimit
     while true {
-      switch try host.receive(socket, timeoutMicroseconds: patience) {
+      switch try host.receive(socket, timeoutMicroseconds: idleTimeout) {
       case .bytes(let bytes):
         if bytes.isEmpty {
           try host.close(socket)
@@ -127,7 +130,7 @@ struct Netcat {
       case .delivery(.datagram(let datagram)):
         host.print(String(decoding: datagram.bytes, as: UTF8.self), terminator: "")
       case .failure(let reason, _):
-        if !given.has("u") { host.printError("nc: read failed: \(reason.text)") }
+        if !commandLine.has("u") { host.printError("nc: read failed: \(reason.text)") }
         try host.close(socket)
         return false
       default:
@@ -138,26 +141,27 @@ struct Netcat {
   }
 
   private func listen(_ host: inout HostSystem) throws(Interruption) -> Int32 {
-    let words = given["p"].map { [$0] } ?? given.operands.suffix(1)
+    let words = commandLine["p"].map { [$0] } ?? commandLine.operands.suffix(1)
     guard let port = words.last.flatMap({ UInt16($0) }), port > 0 else {
       throw host.fail("nc: missing port with option -l")
     }
-    let socket = try host.socket(given.has("u") ? .udp : .tcp)
-    let operand: String? = given["p"] == nil ? given.operands.dropLast().last : given.operands.last
-    let name: String = given["s"] ?? operand ?? ""
+    let socket = try host.socket(commandLine.has("u") ? .udp : .tcp)
+    let operand: String? =
+      commandLine["p"] == nil ? commandLine.operands.dropLast().last : commandLine.operands.last
+    let name: String = commandLine["s"] ?? operand ?? ""
     let address: IPv4Address = name == "localhost" ? .loopback : IPv4Address(parsing: name) ?? .any
     if let reason = try host.bind(socket, address, port) { throw host.fail("nc: \(reason.text)") }
     if isVerbose {
       host.printError(
         isBusybox ? "listening on [::]:\(port) ..." : "Listening on \(address) \(port)")
     }
-    if given.has("u") { return try exchange(socket, &host) ? 0 : 1 }
+    if commandLine.has("u") { return try exchange(socket, &host) ? 0 : 1 }
     _ = try host.call(.listen(socket))
     repeat {
       guard case .socket(let peer) = try host.call(.accept(socket, timeout: nil)) else { return 1 }
       if isVerbose { host.printError("Connection received") }
       _ = try exchange(peer, &host)
-    } while given.has("k")
+    } while commandLine.has("k")
     return 0
   }
 

@@ -1,7 +1,7 @@
 import Wire
 
-/// nslookup of BusyBox up to 1.28. It asks the C library, so the search list counts for names with dots too: that is
-/// why the documentation of Kubernetes stays with this release.
+/// nslookup of BusyBox 1.28 and earlier. It uses the C library's resolver, so the search list also
+/// applies to names with dots. That is why the Kubernetes documentation still uses this release.
 enum OldNameLookup {
   static let tool = HostTool("busybox-1.28/nslookup") { host throws(Interruption) in
     let words = Array(host.arguments.dropFirst())
@@ -12,28 +12,29 @@ enum OldNameLookup {
     if server == nil, case .text(let text) = try host.call(.read(path: "/etc/resolv.conf")) {
       server = ResolverSettings(text).servers.first
     }
-    let asked = server ?? .loopback
-    host.print("Server:    \(asked)")
-    try show([asked], asked, &host)
+    let nameServer = server ?? .loopback
+    host.print("Server:    \(nameServer)")
+    try show([nameServer], nameServer, &host)
     host.print("")
     var addresses = [try host.listedAddress(name) ?? IPv4Address(parsing: name)].compactMap { $0 }
     if addresses.isEmpty {
-      addresses = try host.lookUp(name, [DNS.address, DNS.address6], at: asked)?.addresses ?? []
+      addresses =
+        try host.lookUp(name, [DNS.address, DNS.address6], at: nameServer)?.addresses ?? []
     }
     guard !addresses.isEmpty else {
       throw host.fail("nslookup: can't resolve '\(name)'", status: 1)
     }
     host.print("Name:      \(name)")
-    try show(addresses, asked, &host)
+    try show(addresses, nameServer, &host)
     return 0
   }
 
-  /// Prints each address with the name that points back from it.
+  /// Prints each address with its reverse DNS name.
   private static func show(
     _ addresses: [IPv4Address], _ server: IPv4Address, _ host: inout HostSystem
   ) throws(Interruption) {
-    for (place, address) in addresses.enumerated() {
-      var line = "Address \(place + 1): \(address)"
+    for (index, address) in addresses.enumerated() {
+      var line = "Address \(index + 1): \(address)"
       let answer = try host.lookUp(address.reverseName + ".", [DNS.pointer], at: server)
       if case .pointer(let name)? = answer?.answers.first?.data { line += " " + name }
       host.print(line)

@@ -2,48 +2,51 @@ import Getopt
 import Tree
 import Wire
 
-/// `lsof -i`: which program has which socket (lsof 4.95). Other files of processes are listed by who knows those.
+/// `lsof -i` of lsof 4.95, which lists sockets and their processes. Other open files are not listed
+/// here.
 enum OpenSockets {
   static let tool = HostTool("lsof", showsHolders: true) { host throws(Interruption) in
-    // The value of -i is optional: one in a word of its own is read as an operand.
+    // The value of -i is optional, so a value in a separate argument is read as an operand.
     let words = host.arguments.dropFirst().flatMap {
       $0.hasPrefix("-") && $0.hasSuffix("i") ? [$0, ""] : [$0]
     }
-    let given = Arguments(words, flags: "Pnta", values: "i")
+    let commandLine = Arguments(words, flags: "Pnta", values: "i")
     for word in words { try host.refuse(String(word.prefix(2)), of: "lsof") }
-    if let problem = given.problem { throw host.fail("lsof: \(problem)") }
-    let filter = given.operands.first ?? given["i"] ?? ""
+    if let problem = commandLine.problem { throw host.fail("lsof: \(problem)") }
+    let filter = commandLine.operands.first ?? commandLine["i"] ?? ""
     let port = filter.split(separator: ":", omittingEmptySubsequences: false).last
       .flatMap { UInt16($0) }
-    let wanted = filter.lowercased()
+    let lowercasedFilter = filter.lowercased()
     var rows: [[String]] = []
     let view: HostView = try host.view()
     let hasNominal: Bool =
-      !wanted.hasPrefix("udp")
+      !lowercasedFilter.hasPrefix("udp")
       && view.space.nominalConnections.contains {
         port == nil || $0.localPort == port || $0.remotePort == port
       }
-    for (place, socket) in host.sockets(in: view, withConnections: hasNominal).enumerated() {
+    for (index, socket) in host.sockets(in: view, withConnections: hasNominal).enumerated() {
       guard let holder = socket.holder, [.listener, .tcp, .udp].contains(socket.kind) else {
         continue
       }
       if let port, socket.localPort != port, socket.remotePort != port { continue }
       let isDatagram = socket.kind == .udp
-      if wanted.hasPrefix(isDatagram ? "tcp" : "udp") { continue }
+      if lowercasedFilter.hasPrefix(isDatagram ? "tcp" : "udp") { continue }
       let local = (socket.local == .any ? "*" : "\(socket.local)") + ":\(socket.localPort)"
       let remote = socket.remote.map { "->\($0):\(socket.remotePort)" } ?? ""
       let state =
-        isDatagram
-        ? ""
-        : socket.kind == .listener ? " (LISTEN)" : " (\(socket.tcp.map(Netstat.word) ?? "CLOSED"))"
+        switch socket.kind {
+        case .udp: ""
+        case .listener: " (LISTEN)"
+        default: " (\(socket.tcp.map(Netstat.word) ?? "CLOSED"))"
+        }
       rows.append([
         String(holder.name.prefix(9)), "\(holder.number)", "root",
-        "\(3 + place % 10)u", "IPv4", "\(20_000 + place * 7)", "0t0", isDatagram ? "UDP" : "TCP",
+        "\(3 + index % 10)u", "IPv4", "\(20_000 + index * 7)", "0t0", isDatagram ? "UDP" : "TCP",
         local + remote + state,
       ])
     }
     guard !rows.isEmpty else { return 1 }
-    if given.has("t") {
+    if commandLine.has("t") {
       var seen: Set<String> = []
       for row in rows where seen.insert(row[1]).inserted { host.print(row[1]) }
       return 0
@@ -68,7 +71,8 @@ enum OpenSockets {
 }
 
 extension HostSystem {
-  /// The sockets to list. Nominal connections come with a note.
+  /// The sockets to list. `withConnections` adds the namespace's `nominalConnections`, with a note
+  /// that they carry no packets.
   mutating func sockets(in view: HostView, withConnections: Bool) -> [Socket] {
     let nominal: [Socket] = withConnections ? view.space.nominalConnections : []
     if !nominal.isEmpty { report(NetworkToolLimitations.connections["kube-apiserver"]) }

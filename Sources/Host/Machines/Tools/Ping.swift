@@ -2,7 +2,7 @@ import Getopt
 import Simulation
 import Wire
 
-/// ping of iputils 20221126, and BusyBox's with its own words.
+/// ping of iputils 20221126, and of BusyBox with its own messages. Durations are in microseconds.
 struct Ping {
   static let tool = HostTool("ping") { host throws(Interruption) in
     var ping = Ping()
@@ -20,6 +20,7 @@ struct Ping {
   var size = 56
   var count: Int?
   var interval: Int64 = 1_000_000
+  /// `-W`: how long to wait after the last probe if no reply has arrived.
   var linger: Int64 = 10_000_000
   var deadline: Int64?
   var identifier: UInt16 = 0
@@ -33,35 +34,40 @@ struct Ping {
   var received = 0
   var duplicates = 0
   var errors = 0
+  /// The round-trip times.
   var times: [Int64] = []
+  /// The sequence numbers of the replies.
   var seen: [UInt16] = []
   var start = Instant.zero
   var lastSent = Instant.zero
+  /// The send time of each probe.
   var stamps: [Instant] = []
-  /// The most probes that were on their way when one was answered.
+  /// The largest number of probes in flight, which the summary prints as `pipe`.
   var pipe = 0
   var isInterrupted = false
 
   mutating func run(_ host: inout HostSystem) throws(Interruption) -> Int32 {
-    let given = Arguments(
+    let commandLine = Arguments(
       host.arguments.dropFirst(), flags: "4aAbBdDfhLnOqrRUvV", values: "ceFiIlmMpQsStTwW")
-    if let problem = given.problem { throw host.fail("ping: \(problem)\n" + Self.usage, status: 2) }
-    if given.has("V") {
+    if let problem = commandLine.problem {
+      throw host.fail("ping: \(problem)\n" + Self.usage, status: 2)
+    }
+    if commandLine.has("V") {
       host.print(
         "ping from iputils 20221126\nlibcap: yes, IDN: yes, NLS: no, error.h: yes, getrandom(): yes, __fpending(): yes"
       )
       return 0
     }
-    guard let name = given.operands.last else {
+    guard let name = commandLine.operands.last else {
       throw host.fail("ping: usage error: Destination address required", status: 1)
     }
-    try read(given, &host)
+    try read(commandLine, &host)
     guard let address = try host.resolve(name) else {
       if isBusybox { throw host.fail("ping: bad address '\(name)'") }
       throw host.fail("ping: \(name): \(host.nameProblem)", status: 2)
     }
     target = address
-    let socket = try open(given, &host, name)
+    let socket = try open(commandLine, &host, name)
     host.stages.port = nil
     try loop(socket, &host)
     if received == 0 { host.stages.failure = .unanswered }
@@ -69,8 +75,8 @@ struct Ping {
     return received == 0 || deadline != nil && received < count ?? 0 ? 1 : 0
   }
 
-  mutating func read(_ given: Arguments, _ host: inout HostSystem) throws(Interruption) {
-    for (letter, value) in given.options {
+  mutating func read(_ commandLine: Arguments, _ host: inout HostSystem) throws(Interruption) {
+    for (letter, value) in commandLine.options {
       let number = Int(value)
       switch letter {
       case "c":
@@ -87,7 +93,7 @@ struct Ping {
         guard let time = parseSeconds(value) else {
           throw host.fail("ping: option argument contains garbage: \(value)", status: 2)
         }
-        // Less than a millisecond is a flood: a hundred probes a second where no answer comes.
+        // Treat an interval below a millisecond as a flood ping, at 100 probes a second.
         interval = time < 1_000 ? 10_000 : time
       case "W":
         guard let time = parseSeconds(value) else {
@@ -155,33 +161,34 @@ struct Ping {
   }
 
   mutating func open(
-    _ given: Arguments, _ host: inout HostSystem, _ name: String
+    _ commandLine: Arguments, _ host: inout HostSystem, _ name: String
   ) throws(Interruption) -> SocketID {
     var from = ""
     var source = IPv4Address.any
-    if let word = given["I"] {
-      if let address = IPv4Address(parsing: word) {
+    if let interface = commandLine["I"] {
+      if let address = IPv4Address(parsing: interface) {
         source = address
         from = " from \(address) :"
       } else {
         let view = try host.view()
-        guard let index = view.space.device(named: word) else {
-          throw host.fail("ping: SO_BINDTODEVICE \(word): No such device", status: 2)
+        guard let index = view.space.device(named: interface) else {
+          throw host.fail("ping: SO_BINDTODEVICE \(interface): No such device", status: 2)
         }
-        options.device = word
-        let own = view.space.devices[index]?.primaryAddress ?? .any
-        from = " from \(own) \(word):"
+        options.device = interface
+        let deviceAddress = view.space.devices[index]?.primaryAddress ?? .any
+        from = " from \(deviceAddress) \(interface):"
       }
     }
     let space = try host.view().space
     if target == .broadcast || space.broadcastDevice(target) != nil {
-      guard given.has("b") else {
+      guard commandLine.has("b") else {
         throw host.fail(
           "ping: Do you want to ping broadcast? Then -b. If not, check your local firewall rules",
           status: 2)
       }
       host.printError("WARNING: pinging broadcast address")
     }
+    // Like the real ping, check for a route by connecting a UDP socket.
     let probe = try host.socket(.udp)
     if let reason = try host.connect(probe, target, 1025) {
       host.stages.port = nil
@@ -210,19 +217,19 @@ struct Ping {
   ) throws(Interruption) {
     start = try host.now()
     let end = deadline.map { start.after(microseconds: $0) }
-    var leave: Instant?
+    var exitTime: Instant?
     while true {
       if let count, received + errors >= count { return }
       if deadline != nil, errors > 0 { return }
       var wait: Instant
       let isDone = count.map { sent >= $0 } ?? false
       if isDone, deadline == nil {
-        if leave == nil {
+        if exitTime == nil {
           let longest = times.max() ?? 0
-          let patience = received > 0 ? max(2 * longest, interval) : linger
-          leave = lastSent.after(microseconds: patience)
+          let gracePeriod = received > 0 ? max(2 * longest, interval) : linger
+          exitTime = lastSent.after(microseconds: gracePeriod)
         }
-        wait = leave ?? lastSent
+        wait = exitTime ?? lastSent
       } else {
         if showsMissing, sent > 0, !seen.contains(UInt16(truncatingIfNeeded: sent)) {
           host.print("no answer yet for icmp_seq=\(sent)")
@@ -235,7 +242,7 @@ struct Ping {
       if isInterrupted { return }
       let now = try host.now()
       if let end, now >= end { return }
-      if let leave, now >= leave { return }
+      if let exitTime, now >= exitTime { return }
     }
   }
 
@@ -273,7 +280,7 @@ struct Ping {
     }
   }
 
-  /// Takes what comes until the next probe is due, or until everything is there.
+  /// Handles replies and errors until the time `wait`, or until all probes are accounted for.
   mutating func collect(
     _ socket: SocketID, until wait: Instant, _ host: inout HostSystem
   ) throws(Interruption) {

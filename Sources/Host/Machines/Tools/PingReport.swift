@@ -3,6 +3,7 @@ import Wire
 
 /// ping's output for replies and errors, and its final statistics.
 extension Ping {
+  /// Records and prints an echo reply.
   mutating func take(
     _ datagram: Datagram, _ socket: SocketID, _ host: inout HostSystem
   ) throws(Interruption) {
@@ -34,8 +35,9 @@ extension Ping {
     return "[\(at.unixSeconds).\(String(repeating: "0", count: 6 - micros.count))\(micros)] "
   }
 
+  /// Records and prints an ICMP error.
   mutating func complain(_ notice: ICMPNotice, _ host: inout HostSystem) {
-    // BusyBox takes only answers.
+    // BusyBox ignores ICMP errors.
     if isBusybox { return }
     errors += 1
     let sequence = notice.quoted.rest & 0xFFFF
@@ -70,8 +72,8 @@ extension Ping {
     guard !times.isEmpty else { return host.print(pipeline) }
     let sum = times.reduce(0, +)
     let average = sum / Int64(times.count)
-    let squares = times.reduce(Int64(0)) { $0 + $1 * $1 } / Int64(times.count) - average * average
-    let numbers = [times.min() ?? 0, average, times.max() ?? 0, Self.root(squares)]
+    let variance = times.reduce(Int64(0)) { $0 + $1 * $1 } / Int64(times.count) - average * average
+    let numbers = [times.min() ?? 0, average, times.max() ?? 0, Self.root(variance)]
     host.print(
       "rtt min/avg/max/mdev = \(numbers.map(thousandths).joined(separator: "/")) ms"
         + (pipe > 1 ? ", \(pipeline)" : ""))
@@ -88,7 +90,7 @@ extension Ping {
     host.print("round-trip min/avg/max = \(numbers) ms")
   }
 
-  /// As ping rounds times: three digits that count.
+  /// Formats a round-trip time in milliseconds, with three significant digits.
   static func time(_ microseconds: Int64) -> String {
     switch microseconds {
     case 99_950...: return "\((microseconds + 500) / 1000)"
@@ -103,12 +105,17 @@ extension Ping {
     }
   }
 
-  /// `%g` of a percentage.
+  /// Formats a percentage like `%g`, with six significant digits.
   static func percent(_ part: Int, of whole: Int) -> String {
     if part == 0 { return "0" }
     let millions = (part * 100_000_000 + whole / 2) / whole
     let integral = millions / 1_000_000
-    let digits = integral >= 100 ? 3 : integral >= 10 ? 4 : 5
+    let digits =
+      switch integral {
+      case 100...: 3
+      case 10...: 4
+      default: 5
+      }
     var scale = 1
     for _ in 0..<(6 - digits) { scale *= 10 }
     let rounded = (millions + scale / 2) / scale
@@ -120,6 +127,7 @@ extension Ping {
     return text.isEmpty ? "\(rounded / unit)" : "\(rounded / unit).\(text)"
   }
 
+  /// The integer square root, by Newton's method.
   static func root(_ number: Int64) -> Int64 {
     guard number > 0 else { return 0 }
     var guess = number

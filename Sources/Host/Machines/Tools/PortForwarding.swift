@@ -1,11 +1,13 @@
 import Simulation
 import Wire
 
-/// Ports of this machine whose connections go on in a pod's network (client-go's `tools/portforward`).
+/// The local end of `kubectl port-forward`: it listens on this machine and splices each connection
+/// into a pod's network namespace (client-go's `tools/portforward`).
 package struct PortForwarding {
-  /// The arguments are the number of the user, the pod's namespace of the network, and `ADDRESS:LOCAL:REMOTE` for each port.
+  /// The arguments are the user ID, the name of the pod's network namespace, and
+  /// `ADDRESS:LOCAL:REMOTE` for each port.
   ///
-  /// It ends when a connection could not go on in the pod; `failure` says of the exit status which port that was.
+  /// It exits when it cannot connect in the pod. `failure(of:)` decodes the exit status.
   package static let tool = HostTool("port-forward") { host throws(Interruption) in
     guard host.arguments.count > 3 else { return 2 }
     var forwarding = PortForwarding(user: host.arguments[1], pod: host.arguments[2])
@@ -26,13 +28,14 @@ package struct PortForwarding {
     let socket: SocketID
     let local: UInt16
     let remote: UInt16
+    /// The port's position among the port arguments.
     let place: Int
   }
 
   private static let firstFailure: Int32 = 10
 
-  /// The port, by its place among the arguments, that ended the program, and whether the pod itself was gone; nil for any
-  /// other end.
+  /// Decodes an exit status into the index of the port argument that failed, and whether the pod
+  /// was gone. Returns nil for any other status.
   package static func failure(of status: Int32) -> (place: Int, isPodGone: Bool)? {
     guard status >= firstFailure, status < 120 else { return nil }
     return (Int(status - firstFailure) / 2, (status - firstFailure) % 2 == 1)
@@ -68,7 +71,8 @@ package struct PortForwarding {
     }
   }
 
-  /// Listens on an address of the machine; `localhost` means both of its addresses, of which one will do.
+  /// Listens on an address of the machine. `localhost` means both 127.0.0.1 and ::1, and one of
+  /// them is enough.
   private mutating func open(
     _ name: String, _ local: UInt16, _ remote: UInt16, _ place: Int, _ host: inout HostSystem
   ) throws(Interruption) {
@@ -91,7 +95,7 @@ package struct PortForwarding {
     }
     _ = try host.call(.listen(socket))
     var port = local
-    if case .address(_, let own) = try host.call(.localAddress(socket)) { port = own }
+    if case .address(_, let boundPort) = try host.call(.localAddress(socket)) { port = boundPort }
     listeners.append(Listener(socket: socket, local: port, remote: remote, place: place))
     host.print("Forwarding from \(address):\(port) -> \(remote)")
   }

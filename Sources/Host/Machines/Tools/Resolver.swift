@@ -1,6 +1,7 @@
 import Wire
 
-/// getaddrinfo(3) of glibc for IPv4: /etc/hosts, then the servers of /etc/resolv.conf with its search list.
+/// Name resolution like glibc's getaddrinfo(3) for IPv4: /etc/hosts, then the servers and search
+/// list of /etc/resolv.conf.
 extension HostSystem {
   /// - Parameter deadline: the time in microseconds at which the caller gives up.
   package mutating func resolve(_ name: String, deadline: Int64? = nil) throws(Interruption)
@@ -22,9 +23,8 @@ extension HostSystem {
     return found
   }
 
-  /// res_search(3): the first name of the search list that has what is asked for.
-  ///
-  /// All types are asked for at once, as getaddrinfo(3) does with IPv4 and IPv6.
+  /// Tries each candidate from the search list, and returns the first response with records, like
+  /// res_search(3). All types are queried at once, as getaddrinfo(3) does for IPv4 and IPv6.
   mutating func lookUp(
     _ name: String, _ types: [UInt16], at server: IPv4Address? = nil, deadline: Int64? = nil
   ) throws(Interruption) -> DNS.Message? {
@@ -35,7 +35,7 @@ extension HostSystem {
     var candidates = settings.candidates(name)[...]
     while let candidate = candidates.popFirst() {
       guard
-        let found = try ask(
+        let found = try queryServers(
           server.map { [$0] } ?? settings.servers, candidate, types, settings, deadline)
       else {
         // No server responds: skip the rest of the search list and try only the name as given.
@@ -57,7 +57,8 @@ extension HostSystem {
     return nil
   }
 
-  /// Explains the failure of a tool that was given a public address other than a load balancer's.
+  /// After a tool fails, adds a note if its target was a public IP address that is not a load
+  /// balancer's.
   mutating func reportOutsideTarget() {
     guard let address = literalTarget,
       !fabric.openPorts.contains(where: { $0.balancerAddresses.contains(address) })
@@ -65,7 +66,7 @@ extension HostSystem {
     reportIfOutside("\(address)")
   }
 
-  /// Notes a host that is missing only because the model has no internet.
+  /// Adds a note if a host is missing only because it is not part of the simulated internet.
   mutating func reportIfOutside(_ host: String) {
     guard OutsideHosts.isUnsimulated(host) else { return }
     let name = String(host.dropLast(host.hasSuffix(".") ? 1 : 0))
@@ -80,22 +81,22 @@ extension HostSystem {
   }
 
   /// Sends a name's queries to each server in turn; nil if no server responds.
-  private mutating func ask(
+  private mutating func queryServers(
     _ servers: [IPv4Address], _ name: String, _ types: [UInt16], _ settings: ResolverSettings,
     _ deadline: Int64?
   ) throws(Interruption) -> [DNS.Message]? {
     for _ in 0..<settings.attempts {
       for server in servers {
-        var patience: Int64 = Int64(settings.timeoutSeconds) * 1_000_000
-        if let deadline { patience = min(patience, deadline - (try now().microseconds)) }
-        guard patience > 0 else { return nil }
+        var timeout: Int64 = Int64(settings.timeoutSeconds) * 1_000_000
+        if let deadline { timeout = min(timeout, deadline - (try now().microseconds)) }
+        guard timeout > 0 else { return nil }
         var questions: [DNS.Message] = []
         for type in types {
           let identifier = UInt16(try random(below: 65_536))
           questions.append(DNS.Message(question: name, identifier: identifier, type: type))
         }
         if case .answers(let found) = try exchange(
-          questions, with: server, patience: patience),
+          questions, with: server, timeout: timeout),
           found.count == questions.count
         {
           return found
@@ -106,17 +107,18 @@ extension HostSystem {
   }
 
   enum Exchange {
-    /// In the order of the questions.
+    /// The responses that arrived.
     case answers([DNS.Message])
     case refused
     case silent
   }
 
-  /// Sends questions from one socket and waits for all answers.
+  /// Sends queries from one socket and waits for all responses. `timeout` is in microseconds, for
+  /// each read.
   mutating func exchange(
-    _ questions: [DNS.Message], with server: IPv4Address, port: UInt16 = DNS.port, patience: Int64
+    _ questions: [DNS.Message], with server: IPv4Address, port: UInt16 = DNS.port, timeout: Int64
   ) throws(Interruption) -> Exchange {
-    // Reverse lookups only decorate a program's output.
+    // A reverse lookup only adds names to a program's output, so it is not recorded in `stages`.
     let isStage: Bool = questions.first?.type != DNS.pointer
     if isStage {
       stages.nameServer = server
@@ -136,7 +138,7 @@ extension HostSystem {
       }
     }
     while found.count < questions.count {
-      switch try receive(socket, timeoutMicroseconds: patience) {
+      switch try receive(socket, timeoutMicroseconds: timeout) {
       case .delivery(.datagram(let datagram)):
         if let answer = try? DNS.Message(parsing: datagram.bytes),
           questions.contains(where: { $0.identifier == answer.identifier })
@@ -165,7 +167,7 @@ extension HostSystem {
 struct ResolverSettings {
   var servers: [IPv4Address] = []
   private(set) var search: [String] = []
-  private var dots = 1
+  private var ndots = 1
   private(set) var attempts: Int = 2
   private(set) var timeoutSeconds: Int = 5
 
@@ -179,7 +181,7 @@ struct ResolverSettings {
       case "options":
         for parts in words.map({ $0.split(separator: ":") }) {
           guard parts.count == 2, let number = Int(parts[1]) else { continue }
-          if parts[0] == "ndots" { dots = number }
+          if parts[0] == "ndots" { ndots = number }
           if parts[0] == "attempts" { attempts = min(5, max(1, number)) }
           if parts[0] == "timeout" { timeoutSeconds = min(30, max(1, number)) }
         }
@@ -188,10 +190,10 @@ struct ResolverSettings {
     }
   }
 
-  /// The names to ask for, in order: few dots begin with the search list.
+  /// The names to query, in order. A name with fewer than `ndots` dots tries the search list first.
   func candidates(_ name: String) -> [String] {
     if name.hasSuffix(".") { return [String(name.dropLast())] }
     let listed = search.map { "\(name).\($0)" }
-    return name.filter { $0 == "." }.count >= dots ? [name] + listed : listed + [name]
+    return name.filter { $0 == "." }.count >= ndots ? [name] + listed : listed + [name]
   }
 }

@@ -1,7 +1,7 @@
 import Tree
 import Wire
 
-/// route and `netstat -r` of net-tools 2.10 and BusyBox: the main table, widest prefix last but for the default.
+/// route and `netstat -r` of net-tools 2.10 and BusyBox, which list the main routing table.
 enum RouteTool {
   static let tool = HostTool("route") { host throws(Interruption) in
     try run(&host, isBusybox: false)
@@ -20,7 +20,7 @@ enum RouteTool {
     return 0
   }
 
-  /// `route add -net 10.1.0.0/16 gw 10.0.0.1 dev eth0` is `ip route add` in other words.
+  /// Translates a command such as `route add -net 10.1.0.0/16 gw 10.0.0.1 dev eth0` to `ip route`.
   private static func change(
     _ verb: String, _ words: [String], _ host: inout HostSystem
   ) throws(Interruption) -> Int32 {
@@ -55,10 +55,10 @@ enum RouteTool {
       let cidr = route.destination
       let isDefault = cidr.length == 0
       let target = isDefault && !isNumeric ? "default" : "\(cidr.address)"
-      let way = route.gateway.map { "\($0)" } ?? (isNumeric || !isBusybox ? "0.0.0.0" : "*")
+      let gateway = route.gateway.map { "\($0)" } ?? (isNumeric || !isBusybox ? "0.0.0.0" : "*")
       let flags = "U" + (route.gateway == nil ? "" : "G") + (cidr.length == 32 ? "H" : "")
       let start =
-        target.rightPadded(to: 15) + " " + way.rightPadded(to: 15) + " "
+        target.rightPadded(to: 15) + " " + gateway.rightPadded(to: 15) + " "
         + "\(IPv4Address(cidr.mask))".rightPadded(to: 15)
         + " " + flags.rightPadded(to: 5)
       let name = view.space.deviceName(route.device)
@@ -92,15 +92,17 @@ enum ARPTool {
       let mac = entry.mac.map { "\($0)" }
       let isPermanent: Bool = entry.state == .permanent
       if isBrief {
-        host.print(
-          "? (\(entry.address)) at \(mac.map { $0 + " [ether]" + (isPermanent ? " PERM" : isBusybox ? " " : "") } ?? "<incomplete>") on \(name)"
-        )
+        let padding = isBusybox ? " " : ""
+        let suffix = isPermanent ? " PERM" : padding
+        let hardware = mac.map { $0 + " [ether]" + suffix } ?? "<incomplete>"
+        host.print("? (\(entry.address)) at \(hardware) on \(name)")
       } else {
+        let flags = isPermanent ? "CM" : "C"
         host.print(
           entry.address.description.rightPadded(to: 25)
             + (mac == nil ? "" : "ether").rightPadded(to: 8)
             + (mac ?? "(incomplete)").rightPadded(to: 20)
-            + (mac == nil ? "" : isPermanent ? "CM" : "C").rightPadded(to: 22) + name)
+            + (mac == nil ? "" : flags).rightPadded(to: 22) + name)
       }
     }
     return 0

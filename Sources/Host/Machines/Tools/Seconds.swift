@@ -1,11 +1,11 @@
 import Getopt
 
 extension Arguments {
-  /// Seconds with a fraction, in microseconds.
+  /// An option's value in seconds, which may have a fraction, converted to microseconds.
   func microseconds(_ letter: Character) -> Int64? { self[letter].flatMap(parseSeconds) }
 }
 
-/// `0.3` as 300,000 microseconds.
+/// Parses decimal seconds to microseconds: `0.3` is 300,000.
 func parseSeconds(_ text: String) -> Int64? {
   let parts = text.split(separator: ".", omittingEmptySubsequences: false)
   guard (1...2).contains(parts.count), let whole = Int64(parts[0].isEmpty ? "0" : parts[0]),

@@ -2,7 +2,7 @@ import Simulation
 import TLS
 import Wire
 
-/// `openssl s_client`: begins an encrypted conversation and says what the server has shown.
+/// `openssl s_client`: performs a TLS handshake and prints the server's certificates.
 struct SecureClient {
   static let tool = HostTool("s_client") { host throws(Interruption) in
     var client = try SecureClient(&host)
@@ -18,7 +18,7 @@ struct SecureClient {
   private var showsAll = false
   private var waitsForAnswer = false
 
-  /// `-trusted` is followed by the text of the file that was given as `-CAfile`.
+  /// The caller replaces `-CAfile PATH` with `-trusted` and the file's text.
   private init(_ host: inout HostSystem) throws(Interruption) {
     var words = host.arguments.dropFirst()
     while let word = words.popFirst() {
@@ -50,23 +50,27 @@ struct SecureClient {
     }
     let socket = try host.socket(.tcp)
     if let reason = try host.connect(socket, address, port, timeoutMicroseconds: 130_000_000) {
-      let number = reason == .connectionRefused ? 111 : reason == .timedOut ? 110 : 113
+      let number =
+        switch reason {
+        case .connectionRefused, .timedOut: reason.rawValue
+        default: Errno.hostUnreachable.rawValue
+        }
       throw host.fail(
         "error:\(String(0x8000_0000 + number, radix: 16, uppercase: true)):system library:BIO_connect:\(reason.text):calling connect()\nconnect:errno=\(number)",
         status: 1)
     }
-    // A name without a dot is taken for none.
-    let asked = serverName ?? (name.contains(".") ? name : "")
+    // By default, SNI is sent only for a name that contains a dot.
+    let sniName = serverName ?? (name.contains(".") ? name : "")
     let hello = ClientHello(
-      to: asked, protocols: protocols, version: version, isPadded: false,
+      to: sniName, protocols: protocols, version: version, isPadded: false,
       seed: try host.secretSeed())
     var channel = Channel(socket)
-    switch try channel.greet(hello, patience: 60_000_000, &host) {
+    switch try channel.greet(hello, timeout: 60_000_000, &host) {
     case .failure(let failure):
       try host.close(socket)
-      return refuse(failure, hello, &host)
+      return printFailure(failure, hello, &host)
     case .success(let flight):
-      if asked.isEmpty { host.printError("Can't use SSL_get_servername") }
+      if sniName.isEmpty { host.printError("Can't use SSL_get_servername") }
       let code = check(flight, at: try host.now().unixSeconds, &host)
       try channel.accept(flight, &host)
       show(flight, hello, code, &host)
@@ -86,7 +90,8 @@ struct SecureClient {
     return 0
   }
 
-  /// Tells of each certificate on the way what is wrong with it; gives back the last number.
+  /// Verifies the chain and prints the result for each certificate. Returns OpenSSL's last error
+  /// code, or 0.
   private func check(
     _ flight: ServerFlight, at now: Int64, _ host: inout HostSystem
   ) -> Int {
@@ -118,8 +123,8 @@ struct SecureClient {
   ) {
     if waitsForAnswer { return }
     host.print("CONNECTED(00000003)\n---\nCertificate chain")
-    for (place, certificate) in flight.certificates.enumerated() {
-      host.print(" \(place) s:\(certificate.subject.text)\n   i:\(certificate.issuer.text)")
+    for (index, certificate) in flight.certificates.enumerated() {
+      host.print(" \(index) s:\(certificate.subject.text)\n   i:\(certificate.issuer.text)")
       host.print("   a:PKEY: rsaEncryption, \(certificate.key.length) (bit); sigalg: RSA-SHA256")
       let start = CertificateText.date(certificate.notBefore)
       let end = CertificateText.date(certificate.notAfter)
@@ -127,9 +132,9 @@ struct SecureClient {
       if showsAll { host.print(certificate.pem, terminator: "") }
     }
     host.print("---\nServer certificate")
-    if let own = flight.certificates.first {
-      if !showsAll { host.print(own.pem, terminator: "") }
-      host.print("subject=\(own.subject.text)\nissuer=\(own.issuer.text)")
+    if let leaf = flight.certificates.first {
+      if !showsAll { host.print(leaf.pem, terminator: "") }
+      host.print("subject=\(leaf.subject.text)\nissuer=\(leaf.issuer.text)")
     }
     var last = flight
     let written = hello.record.count + last.finish().count
@@ -151,11 +156,11 @@ struct SecureClient {
   }
 
   private func end(
-    _ application: String, _ isOld: Bool, _ code: Int, _ host: inout HostSystem
+    _ application: String, _ isTLS12: Bool, _ code: Int, _ host: inout HostSystem
   ) {
     host.print(
       """
-      Secure Renegotiation IS \(isOld ? "" : "NOT ")supported
+      Secure Renegotiation IS \(isTLS12 ? "" : "NOT ")supported
       Compression: NONE
       Expansion: NONE
       \(application.isEmpty ? "No ALPN negotiated" : "ALPN protocol: \(application)")
@@ -165,7 +170,7 @@ struct SecureClient {
       """)
   }
 
-  private func refuse(
+  private func printFailure(
     _ failure: Channel.Failure, _ hello: ClientHello, _ host: inout HostSystem
   ) -> Int32 {
     var read = 0

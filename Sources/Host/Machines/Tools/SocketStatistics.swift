@@ -5,43 +5,45 @@ import Wire
 /// ss of iproute2 6.1.
 enum SocketStatistics {
   static let tool = HostTool("ss", showsHolders: true) { host throws(Interruption) in
-    let given = Arguments(
+    let commandLine = Arguments(
       host.arguments.dropFirst().filter { !$0.hasPrefix("--") }, flags: "ltuanpeioH4swx")
-    if !given.operands.isEmpty { throw host.lacks("ss " + given.operands.joined(separator: " ")) }
+    if !commandLine.operands.isEmpty {
+      throw host.lacks("ss " + commandLine.operands.joined(separator: " "))
+    }
     let view = try host.view()
-    let wantsTCP = given.has("t") || !given.has("u")
-    let wantsUDP = given.has("u") || !given.has("t")
+    let wantsTCP = commandLine.has("t") || !commandLine.has("u")
+    let wantsUDP = commandLine.has("u") || !commandLine.has("t")
     var rows: [[String]] = []
-    let wantsConnections: Bool = wantsTCP && (given.has("a") || !given.has("l"))
+    let wantsConnections: Bool = wantsTCP && (commandLine.has("a") || !commandLine.has("l"))
     for socket in host.sockets(in: view, withConnections: wantsConnections) {
       let isListener = socket.kind == .listener || socket.kind == .udp && socket.remote == nil
-      guard given.has("a") || given.has("l") == isListener else { continue }
+      guard commandLine.has("a") || commandLine.has("l") == isListener else { continue }
       switch socket.kind {
       case .udp where wantsUDP:
-        rows.append(row(socket, "udp", isListener ? "UNCONN" : "ESTAB", given, view))
-      case .listener where wantsTCP: rows.append(row(socket, "tcp", "LISTEN", given, view))
+        rows.append(row(socket, "udp", isListener ? "UNCONN" : "ESTAB", commandLine, view))
+      case .listener where wantsTCP: rows.append(row(socket, "tcp", "LISTEN", commandLine, view))
       case .tcp where wantsTCP:
-        rows.append(row(socket, "tcp", socket.tcp?.state.rawValue ?? "CLOSED", given, view))
+        rows.append(row(socket, "tcp", socket.tcp?.state.rawValue ?? "CLOSED", commandLine, view))
       default: continue
       }
     }
-    show(rows, showsKind: wantsTCP && wantsUDP, hasHeader: !given.has("H"), &host)
+    show(rows, showsKind: wantsTCP && wantsUDP, hasHeader: !commandLine.has("H"), &host)
     return 0
   }
 
   private static func row(
-    _ socket: Socket, _ kind: String, _ state: String, _ given: Arguments, _ view: HostView
+    _ socket: Socket, _ kind: String, _ state: String, _ commandLine: Arguments, _ view: HostView
   ) -> [String] {
     let local = socket.local == .any ? "0.0.0.0" : "\(socket.local)"
     let remote = socket.remote.map { "\($0):\(socket.remotePort)" } ?? "0.0.0.0:*"
-    let holder = given.has("p") ? socket.holder : nil
+    let holder = commandLine.has("p") ? socket.holder : nil
     let process = holder.map { "users:((\"\($0.name)\",pid=\($0.number),fd=3))" } ?? ""
     let receive = socket.tcp?.receiveQueue ?? 0
     let send = socket.kind == .listener ? 4096 : socket.tcp?.sendQueue ?? 0
     return [kind, state, "\(receive)", "\(send)", "\(local):\(socket.localPort)", remote, process]
   }
 
-  /// Addresses end at their colon, ports begin behind it, as the columns of ss do.
+  /// Prints the table. As in ss, addresses and ports are aligned on the colon between them.
   private static func show(
     _ rows: [[String]], showsKind: Bool, hasHeader: Bool, _ host: inout HostSystem
   ) {
@@ -63,10 +65,11 @@ enum SocketStatistics {
     for row in hasHeader ? table : rows {
       var text = showsKind ? row[0].rightPadded(to: width(0)) + " " : ""
       for column in 1...3 { text += row[column].rightPadded(to: width(column)) + " " }
-      let own = parts(row[4])
-      let other = parts(row[5])
-      text += own.address.leftPadded(to: local.0) + own.port.rightPadded(to: local.1) + " "
-      text += other.address.leftPadded(to: peer.0) + other.port.rightPadded(to: peer.1)
+      let localParts = parts(row[4])
+      let peerParts = parts(row[5])
+      text +=
+        localParts.address.leftPadded(to: local.0) + localParts.port.rightPadded(to: local.1) + " "
+      text += peerParts.address.leftPadded(to: peer.0) + peerParts.port.rightPadded(to: peer.1)
       let process = row[6].isEmpty || row == titles ? row[6] : " " + row[6]
       host.print(text + process.rightPadded(to: 7))
     }

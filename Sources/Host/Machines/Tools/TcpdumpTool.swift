@@ -6,25 +6,25 @@ import Wire
 /// tcpdump 4.99, live on an interface or on `any`.
 struct TcpdumpTool {
   static let tool = HostTool("tcpdump") { host throws(Interruption) in
-    let given = Arguments(
+    let commandLine = Arguments(
       host.arguments.dropFirst(), flags: "AbdDefhIJKlLnNOpqStuUvxX#", values: "icswryBQ")
-    if let word = given["c"], Int(word).map({ $0 > 0 }) != true {
+    if let word = commandLine["c"], Int(word).map({ $0 > 0 }) != true {
       throw host.fail("tcpdump: invalid packet count \(word)", status: 1)
     }
-    if let length = given.integer("s"), (1..<1514).contains(length) {
+    if let length = commandLine.integer("s"), (1..<1514).contains(length) {
       host.report(NetworkToolLimitations.skipped("tcpdump -s"))
     }
     let view = try host.view()
-    let name = given["i"] ?? "any"
+    let name = commandLine["i"] ?? "any"
     if name != "any", view.space.device(named: name) == nil {
       throw host.fail("tcpdump: \(name): No such device exists\n(No such device exists)", status: 1)
     }
-    let words: [String] = given.operands.flatMap {
+    let words: [String] = commandLine.operands.flatMap {
       $0.split { " ()".contains($0) }.map(String.init)
     }
-    guard let filter = CaptureFilter(parsing: given.operands) else {
-      let expression = given.operands.joined(separator: " ")
-      let lacking = [
+    guard let filter = CaptureFilter(parsing: commandLine.operands) else {
+      let expression = commandLine.operands.joined(separator: " ")
+      let unsupportedKeywords = [
         "[", "portrange", "less", "greater", "vlan", "ip6", "ether", "proto", "cast", "icmp6",
         "igmp", "sctp", "vrrp", "geneve", "bound", "mask",
       ]
@@ -38,7 +38,7 @@ struct TcpdumpTool {
         default: false
         }
       }
-      if hasOtherValue || lacking.contains(where: { expression.contains($0) }) {
+      if hasOtherValue || unsupportedKeywords.contains(where: { expression.contains($0) }) {
         throw host.lacks("tcpdump '\(expression)'")
       }
       throw host.fail("tcpdump: can't parse filter expression: syntax error", status: 1)
@@ -46,15 +46,21 @@ struct TcpdumpTool {
     if !words.contains("not"), ComponentTraffic.ports.contains(where: { words.contains("\($0)") }) {
       host.reportComponentTraffic()
     }
-    if given["i"] == nil, view.space.devices.count(where: { $0 != nil }) > 2 {
+    if commandLine["i"] == nil, view.space.devices.count(where: { $0 != nil }) > 2 {
       host.report(NetworkToolLimitations.defaults["tcpdump -i"])
     }
     let isRaw =
       view.space.device(named: name).flatMap { view.space.devices[$0]?.isEthernet } == false
     let kind =
-      name == "any" ? "LINUX_SLL2 (Linux cooked v2)" : isRaw ? "RAW (Raw IP)" : "EN10MB (Ethernet)"
+      if name == "any" {
+        "LINUX_SLL2 (Linux cooked v2)"
+      } else if isRaw {
+        "RAW (Raw IP)"
+      } else {
+        "EN10MB (Ethernet)"
+      }
     if name == "any" { host.printError("tcpdump: data link type LINUX_SLL2") }
-    let isVerbose = given.has("v")
+    let isVerbose = commandLine.has("v")
     if !isVerbose {
       host.printError("tcpdump: verbose output suppressed, use -v[v]... for full protocol decode")
     }
@@ -63,33 +69,34 @@ struct TcpdumpTool {
     )
     let socket = try host.socket(.packet)
     _ = try host.call(
-      .attach(socket, device: name == "any" ? nil : name, isPromiscuous: !given.has("p")))
-    var printer = Tcpdump(showsLink: given.has("e"), isVerbose: isVerbose)
+      .attach(socket, device: name == "any" ? nil : name, isPromiscuous: !commandLine.has("p")))
+    var printer = Tcpdump(showsLink: commandLine.has("e"), isVerbose: isVerbose)
     var count = 0
-    let limit = given.integer("c") ?? Int.max
+    let limit = commandLine.integer("c") ?? Int.max
     while count < limit {
       guard case .delivery(.frame(let frame)) = try host.receive(socket) else { break }
       guard filter.accepts(frame.bytes, frame.link) else { continue }
       count += 1
-      let stamp = given.has("t") ? "" : clock(frame.at) + " "
+      let stamp = commandLine.has("t") ? "" : clock(frame.at) + " "
       if name == "any" {
         let device = view.space.device(named: frame.interface)
         let text = printer.cooked(frame.bytes, link: frame.link, interfaceIndex: (device ?? 0) + 1)
-        let own = device.flatMap { view.space.devices[$0]?.mac }
+        let deviceMAC = device.flatMap { view.space.devices[$0]?.mac }
         host.print(
-          stamp + frame.interface.rightPadded(to: 5) + " " + kindWord(frame, own) + " " + text)
+          stamp + frame.interface.rightPadded(to: 5) + " " + kindWord(frame, deviceMAC) + " " + text
+        )
       } else {
         host.print(stamp + printer.line(frame.bytes, link: frame.link))
       }
-      if given.has("A") {
+      if commandLine.has("A") {
         let bytes = frame.bytes.dropFirst(frame.link == .raw ? 0 : 14).filter { $0 != 13 }
         let shown = bytes.map { (32...126).contains($0) || $0 == 9 || $0 == 10 ? $0 : 46 }
         host.print(String(decoding: shown, as: UTF8.self))
-      } else if given.has("x") || given.has("X") {
+      } else if commandLine.has("x") || commandLine.has("X") {
         let start =
-          given.options.filter { $0.letter == "x" || $0.letter == "X" }.count > 1
+          commandLine.options.filter { $0.letter == "x" || $0.letter == "X" }.count > 1
             || frame.link == .raw ? 0 : 14
-        host.print(hex(frame.bytes, from: start, withText: given.has("X")), terminator: "")
+        host.print(hex(frame.bytes, from: start, withText: commandLine.has("X")), terminator: "")
       }
     }
     if count < limit { host.printError("") }
@@ -98,13 +105,15 @@ struct TcpdumpTool {
     return 0
   }
 
-  /// Out, In, Broadcast, Multicast or for another host.
-  static func kindWord(_ frame: SeenFrame, _ own: MACAddress?) -> String {
+  /// The packet type column of a capture on `any`: Out, In, B (broadcast), M (multicast) or P (for
+  /// another host).
+  static func kindWord(_ frame: SeenFrame, _ deviceMAC: MACAddress?) -> String {
     if frame.isOutgoing { return "Out" }
     guard frame.link == .ethernet, frame.bytes.count >= 14 else { return "In " }
     let target = frame.bytes.mac(at: 0)
     if target.isBroadcast { return "B  " }
-    return target.isMulticast ? "M  " : target == own || own == .zero ? "In " : "P  "
+    if target.isMulticast { return "M  " }
+    return target == deviceMAC || deviceMAC == .zero ? "In " : "P  "
   }
 
   static func clock(_ at: Instant) -> String {
@@ -112,13 +121,13 @@ struct TcpdumpTool {
       + (at.microseconds % 1_000_000).zeroPadded(to: 6)
   }
 
-  /// Lines of sixteen bytes, as with -x and -X.
+  /// A hex dump with 16 bytes on each line, as with -x and -X.
   static func hex(_ bytes: [UInt8], from start: Int, withText: Bool) -> String {
     var text = ""
-    var place = start
-    while place < bytes.count {
-      let row = bytes[place..<min(place + 16, bytes.count)]
-      var line = "\t0x" + (place - start).zeroPadded(to: 4, radix: 16) + ": "
+    var offset = start
+    while offset < bytes.count {
+      let row = bytes[offset..<min(offset + 16, bytes.count)]
+      var line = "\t0x" + (offset - start).zeroPadded(to: 4, radix: 16) + ": "
       for (index, byte) in row.enumerated() { line += (index % 2 == 0 ? " " : "") + hexByte(byte) }
       if withText {
         line = line.rightPadded(to: 49) + "  "
@@ -126,7 +135,7 @@ struct TcpdumpTool {
           String.UnicodeScalarView(row.map { (33...126).contains($0) ? Unicode.Scalar($0) : "." }))
       }
       text += line + "\n"
-      place += 16
+      offset += 16
     }
     return text
   }

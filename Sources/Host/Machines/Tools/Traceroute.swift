@@ -25,7 +25,7 @@ struct Traceroute {
   private var simultaneous = 16
   private var wait: Int64 = 5_000_000
   private var isNumeric = false
-  /// ICMP echo requests (`-I`), all from one socket and told apart by their sequence.
+  /// True for `-I`: the probes are echo requests from one socket, distinguished by sequence number.
   private var usesEcho = false
   private var echoSocket: SocketID?
   private var identifier: UInt16 = 0
@@ -34,28 +34,31 @@ struct Traceroute {
   private var probes: [Probe] = []
 
   private mutating func run(_ host: inout HostSystem) throws(Interruption) -> Int32 {
-    let given = Arguments(host.arguments.dropFirst(), flags: "46dFInrTU", values: "fmNpqsitwz")
-    if let option: String = given.unknown.first {
+    let commandLine = Arguments(
+      host.arguments.dropFirst(), flags: "46dFInrTU", values: "fmNpqsitwz")
+    if let option: String = commandLine.unknown.first {
       throw host.fail("Bad option `\(option)' (argc 1)", status: 2)
     }
-    if let letter: Character = given.incomplete {
+    if let letter: Character = commandLine.incomplete {
       throw host.fail("Option `-\(letter)' (argc 1) requires an argument", status: 2)
     }
-    guard let name = given.operands.first else {
+    guard let name = commandLine.operands.first else {
       throw host.fail(
         "Usage:\n  traceroute [ -46dFITnreAUDV ] [ -f first_ttl ] [ -m max_ttl ] host [ packetlen ]",
         status: 0)
     }
-    usesEcho = given.has("I")
-    isNumeric = given.has("n")
-    first = given.integer("f") ?? 1
-    last = given.integer("m") ?? 30
-    queries = given.integer("q") ?? 3
-    simultaneous = max(1, given.integer("N") ?? 16)
-    wait = given.microseconds("w") ?? 5_000_000
-    options.discovery = given.has("F") ? .require : .never
+    usesEcho = commandLine.has("I")
+    isNumeric = commandLine.has("n")
+    first = commandLine.integer("f") ?? 1
+    last = commandLine.integer("m") ?? 30
+    queries = commandLine.integer("q") ?? 3
+    simultaneous = max(1, commandLine.integer("N") ?? 16)
+    wait = commandLine.microseconds("w") ?? 5_000_000
+    options.discovery = commandLine.has("F") ? .require : .never
     options.reportsErrors = true
-    if given.operands.count > 1, let length = Int(given.operands[1]) { size = max(28, length) }
+    if commandLine.operands.count > 1, let length = Int(commandLine.operands[1]) {
+      size = max(28, length)
+    }
     guard (1...255).contains(first), (first...255).contains(last) else {
       throw host.fail("first hop out of range", status: 2)
     }
@@ -142,11 +145,11 @@ struct Traceroute {
   }
 
   private mutating func collectEcho(
-    _ oldest: Int, _ left: Int64, _ host: inout HostSystem
+    _ oldest: Int, _ remaining: Int64, _ host: inout HostSystem
   ) throws(Interruption) {
     guard let socket = echoSocket else { return }
     let index: Int
-    switch try host.receive(socket, timeoutMicroseconds: left) {
+    switch try host.receive(socket, timeoutMicroseconds: remaining) {
     case .delivery(.notice(let notice)):
       index = Int(notice.quoted.rest & 0xFFFF) - 1
       guard probes.indices.contains(index), !probes[index].isDone else { return }
@@ -165,17 +168,17 @@ struct Traceroute {
     probes[index].isDone = true
   }
 
-  /// Waits for the next answer, or until the oldest probe's time is over.
+  /// Waits for the next reply, or until the oldest probe times out.
   private mutating func collect(_ host: inout HostSystem) throws(Interruption) {
     let waiting = probes.indices.filter { !probes[$0].isDone }
     guard let oldest = waiting.first else { return }
     let now = try host.now()
-    let left = probes[oldest].sent.microseconds + wait - now.microseconds
-    if usesEcho, left > 0 { return try collectEcho(oldest, left, &host) }
-    guard left > 0 else { return try finish(oldest, &host) }
+    let remaining = probes[oldest].sent.microseconds + wait - now.microseconds
+    if usesEcho, remaining > 0 { return try collectEcho(oldest, remaining, &host) }
+    guard remaining > 0 else { return try finish(oldest, &host) }
     guard
       case .socket(let ready) = try host.call(
-        .select(waiting.map { probes[$0].socket }, timeout: left)),
+        .select(waiting.map { probes[$0].socket }, timeout: remaining)),
       let index = waiting.first(where: { probes[$0].socket == ready })
     else { return try finish(oldest, &host) }
     let answer = try host.receive(ready, timeoutMicroseconds: 0)
@@ -196,15 +199,15 @@ struct Traceroute {
   }
 
   private func show(_ index: Int, _ host: inout HostSystem) {
-    let place = index % queries
+    let queryIndex = index % queries
     let probe = probes[index]
-    var text = place == 0 ? "\n\(String(probe.hop).leftPadded(to: 2)) " : ""
+    var text = queryIndex == 0 ? "\n\(String(probe.hop).leftPadded(to: 2)) " : ""
     guard let answer = probe.answer else {
       host.print(text + " *", terminator: "")
       return
     }
     let before =
-      place == 0 ? nil : probes[(index - place)..<index].last { $0.answer != nil }?.answer
+      queryIndex == 0 ? nil : probes[(index - queryIndex)..<index].last { $0.answer != nil }?.answer
     if before?.from != answer.from {
       text += " " + (isNumeric ? "\(answer.from)" : "\(answer.from) (\(answer.from))")
     }
@@ -212,6 +215,7 @@ struct Traceroute {
     host.print(text, terminator: "")
   }
 
+  /// The annotation for an ICMP error, such as ` !H` for "host unreachable".
   private static func mark(_ notice: ICMPNotice) -> String {
     guard notice.type == ICMP.unreachable else { return "" }
     switch notice.code {

@@ -4,17 +4,19 @@ import TLS
 import Tree
 import Wire
 
-/// wget for http and https URLs, with the messages and exit codes of BusyBox 1.36 or of GNU Wget 1.21.
+/// wget for http and https URLs, with the messages and exit codes of BusyBox 1.36 or of GNU Wget
+/// 1.21.
 struct Wget {
   static let tool = HostTool("wget") { host throws(Interruption) in try run(isGNU: false, &host) }
   static let gnu = HostTool("gnu/wget") { host throws(Interruption) in try run(isGNU: true, &host) }
 
-  /// BusyBox's, for a download whose file exists.
+  /// BusyBox's wget for a download whose file already exists, which it refuses to overwrite.
   static let refusing = HostTool("refusing/wget") { host throws(Interruption) in
     try run(isGNU: false, fileExists: true, &host)
   }
 
-  /// The file that a download gets from its URL; nil with `-O` or `-c`, which may write to an existing one.
+  /// The file that a download gets from its URL; nil with `-O` or `-c`, which may write to an
+  /// existing one.
   static func defaultFile(_ arguments: [String]) -> String? {
     let options: Arguments = options(arguments)
     guard options["O"] == nil, !options.has("c") else { return nil }
@@ -22,7 +24,7 @@ struct Wget {
   }
 
   private static func options(_ arguments: [String]) -> Arguments {
-    Arguments(given(arguments), flags: "qcS", values: "OTUPoYtHD")
+    Arguments(shortened(arguments), flags: "qcS", values: "OTUPoYtHD")
   }
 
   private static func run(isGNU: Bool, fileExists: Bool = false, _ host: inout HostSystem)
@@ -37,10 +39,10 @@ struct Wget {
     for _ in 0..<16 {
       let answer = try wget.fetch(&host)
       try answer.requireSimulated(by: "wget", &host)
-      guard (300..<400).contains(answer.status), let place = answer.place else {
+      guard (300..<400).contains(answer.status), let location = answer.place else {
         return try wget.keep(answer, fileExists: fileExists, &host)
       }
-      wget.parts = Curl.split(place.hasPrefix("/") ? wget.parts.origin + place : place)
+      wget.parts = Curl.split(location.hasPrefix("/") ? wget.parts.origin + location : location)
     }
     throw host.fail("wget: too many redirections", status: 1)
   }
@@ -50,8 +52,9 @@ struct Wget {
     \t[-T SEC] [-U AGENT] URL
     """
 
-  /// The long options that it has, as letters.
-  private static func given(_ arguments: [String]) -> [String] {
+  /// The arguments with supported long options replaced by letters, or removed if they take no
+  /// value.
+  private static func shortened(_ arguments: [String]) -> [String] {
     let letters = ["--header": "-H", "--post-data": "-D"]
     return arguments.dropFirst().filter { $0 != "--spider" && $0 != "--no-check-certificate" }
       .map { letters[$0] ?? $0 }
@@ -65,38 +68,38 @@ struct Wget {
   private let agent: String
   private let headers: [String]
   private let data: String?
-  private let patience: Int64
+  private let timeout: Int64
   private var bytes: [UInt8] = []
 
-  private init(_ given: Arguments, _ url: String, isGNU: Bool) {
+  private init(_ commandLine: Arguments, _ url: String, isGNU: Bool) {
     self.isGNU = isGNU
     parts = Curl.split(url)
-    isQuiet = given.has("q")
-    showsHead = given.has("S")
+    isQuiet = commandLine.has("q")
+    showsHead = commandLine.has("S")
     let last = parts.path.split(separator: "/", omittingEmptySubsequences: false).last ?? ""
-    let folder = given["P"].map { $0 + "/" } ?? ""
-    output = given["O"] ?? folder + (last.isEmpty ? "index.html" : String(last))
-    agent = given["U"] ?? "Wget"
-    headers = given.all("H")
-    data = given["D"]
+    let folder = commandLine["P"].map { $0 + "/" } ?? ""
+    output = commandLine["O"] ?? folder + (last.isEmpty ? "index.html" : String(last))
+    agent = commandLine["U"] ?? "Wget"
+    headers = commandLine.all("H")
+    data = commandLine["D"]
     // The default timeout is 15 minutes.
-    patience = given.microseconds("T") ?? 900_000_000
+    timeout = commandLine.microseconds("T") ?? 900_000_000
   }
 
   private var isForStandardOutput: Bool { output == "-" }
   private var name: String { parts.host + (parts.hasPort ? ":\(parts.port)" : "") }
 
   private var request: String {
-    var own = ["Host: \(name)", "User-Agent: \(agent)", "Connection: close"]
-    if let user = parts.user { own.append(Curl.authorization(user)) }
+    var defaults = ["Host: \(name)", "User-Agent: \(agent)", "Connection: close"]
+    if let user = parts.user { defaults.append(Curl.authorization(user)) }
     if let data {
-      own += [
+      defaults += [
         "Content-Type: application/x-www-form-urlencoded", "Content-Length: \(data.utf8.count)",
       ]
     }
-    own = HTTPHead.defaults(own, notIn: headers)
+    defaults = HTTPHead.defaults(defaults, notIn: headers)
     let first = "\(data == nil ? "GET" : "POST") \(parts.path) HTTP/1.1"
-    return HTTPHead(lines: [first] + own + headers).text + (data ?? "")
+    return HTTPHead(lines: [first] + defaults + headers).text + (data ?? "")
   }
 
   private mutating func fetch(_ host: inout HostSystem) throws(Interruption) -> CurlAnswer {
@@ -113,19 +116,19 @@ struct Wget {
     }
     var connecting: String = "Connecting to \(address):\(parts.port)... "
     if !isGNU {
-      say("Connecting to \(name) (\(address):\(parts.port))", &host)
+      log("Connecting to \(name) (\(address):\(parts.port))", &host)
     } else if IPv4Address(parsing: parts.host) == nil {
-      say("Resolving \(parts.host) (\(parts.host))... \(address)", &host)
+      log("Resolving \(parts.host) (\(parts.host))... \(address)", &host)
       connecting = "Connecting to \(parts.host) (\(parts.host))|\(address)|:\(parts.port)... "
     }
     let socket = try host.socket(.tcp)
-    if let reason = try host.connect(socket, address, parts.port, timeoutMicroseconds: patience) {
+    if let reason = try host.connect(socket, address, parts.port, timeoutMicroseconds: timeout) {
       throw fail(
         reason == .timedOut
           ? "download timed out" : "can't connect to remote host (\(address)): \(reason.text)",
         gnu: connecting + "failed: \(reason.text).", &host)
     }
-    if isGNU { say(connecting + "connected.", &host) }
+    if isGNU { log(connecting + "connected.", &host) }
     var channel = Channel(socket)
     if parts.scheme == "https" { try secure(&channel, &host) }
     if let reason = try channel.send(Array(request.utf8), &host) {
@@ -136,7 +139,7 @@ struct Wget {
     guard let answer = CurlAnswer(bytes, isToHead: false, isOver: true)
     else { throw fail("error getting response", gnu: Self.waiting + "No data received.", &host) }
     host.stages.status = answer.status
-    if isGNU { say(Self.waiting + answer.head.startLine.drop { $0 != " " }.dropFirst(), &host) }
+    if isGNU { log(Self.waiting + answer.head.startLine.drop { $0 != " " }.dropFirst(), &host) }
     if showsHead { for line in answer.head.lines + [""] { host.printError("  \(line)") } }
     return answer
   }
@@ -148,7 +151,7 @@ struct Wget {
     _ busybox: String, gnu: String, status: Int32 = 4, _ host: inout HostSystem
   ) -> Interruption {
     guard isGNU else { return host.fail("wget: " + busybox, status: 1) }
-    say(gnu, &host)
+    log(gnu, &host)
     return .exited(status)
   }
 
@@ -160,7 +163,7 @@ struct Wget {
     }
     let hello = ClientHello(
       to: parts.host, protocols: [], version: .tls12, seed: try host.secretSeed())
-    switch try channel.greet(hello, patience: patience, &host) {
+    switch try channel.greet(hello, timeout: timeout, &host) {
     case .success(let flight):
       if verifies, isGNU { try verify(flight.certificates, &host) }
       try channel.accept(flight, &host)
@@ -181,22 +184,22 @@ struct Wget {
     if let problem = Trust(anchors, acceptsAnyAnchor: true).check(chain, at: now).problem {
       host.stages.failure = .certificate(
         owner: problem.certificate.subject.shortText, problem: problem.text)
-      say("ERROR: The certificate of ‘\(parts.host)’ is not trusted.", &host)
+      log("ERROR: The certificate of ‘\(parts.host)’ is not trusted.", &host)
       throw .exited(5)
     }
     if chain.first?.match(host: parts.host) == Certificate.HostMatch.none {
-      say("The certificate's owner does not match hostname ‘\(parts.host)’", &host)
+      log("The certificate's owner does not match hostname ‘\(parts.host)’", &host)
       throw .exited(5)
     }
   }
 
-  /// Reads until the announced length, or until the server closes.
+  /// Reads until the response is complete or the server closes the connection.
   private mutating func receive(
     _ channel: inout Channel, _ host: inout HostSystem
   ) throws(Interruption) {
     while true {
       if HTTPResponse(bytes, isClosed: false) != nil { return }
-      switch try channel.receive(timeoutMicroseconds: patience, &host) {
+      switch try channel.receive(timeoutMicroseconds: timeout, &host) {
       case .bytes(let more):
         if more.isEmpty { return }
         bytes += more
@@ -212,6 +215,7 @@ struct Wget {
     }
   }
 
+  /// Prints or saves the response body, and returns the exit status.
   private func keep(_ answer: CurlAnswer, fileExists: Bool, _ host: inout HostSystem)
     throws(Interruption) -> Int32
   {
@@ -222,7 +226,7 @@ struct Wget {
         status: answer.status == 401 ? 6 : 8, &host)
     }
     if host.arguments.contains("--spider") {
-      say(isGNU ? "Remote file exists.\n" : "remote file exists", &host)
+      log(isGNU ? "Remote file exists.\n" : "remote file exists", &host)
       return 0
     }
     if fileExists { throw host.fail("wget: can't open '\(output)': File exists", status: 1) }
@@ -230,10 +234,10 @@ struct Wget {
     let size = String(body.utf8.count)
     if isGNU {
       let type: Substring = answer.head.headers["Content-Type"]?.prefix { $0 != ";" } ?? ""
-      say("Length: \(size)" + (type.isEmpty ? "" : " [\(type)]"), &host)
-      say("Saving to: ‘\(isForStandardOutput ? "STDOUT" : output)’\n", &host)
+      log("Length: \(size)" + (type.isEmpty ? "" : " [\(type)]"), &host)
+      log("Saving to: ‘\(isForStandardOutput ? "STDOUT" : output)’\n", &host)
     } else {
-      say(isForStandardOutput ? "writing to stdout" : "saving to '\(output)'", &host)
+      log(isForStandardOutput ? "writing to stdout" : "saving to '\(output)'", &host)
     }
     if isForStandardOutput {
       host.print(body, terminator: "")
@@ -241,19 +245,19 @@ struct Wget {
       host.save(body, as: output)
     }
     if isGNU {
-      say(
+      log(
         (isForStandardOutput ? "written to stdout" : "‘\(output)’ saved") + " [\(size)/\(size)]\n",
         &host)
       return 0
     }
-    say(
+    log(
       String(output.prefix(20)).rightPadded(to: 20) + " 100% |" + String(repeating: "*", count: 32)
         + "|" + size.leftPadded(to: 6) + "  0:00:00 ETA", &host)
-    say(isForStandardOutput ? "written to stdout" : "'\(output)' saved", &host)
+    log(isForStandardOutput ? "written to stdout" : "'\(output)' saved", &host)
     return 0
   }
 
-  private func say(_ text: String, _ host: inout HostSystem) {
+  private func log(_ text: String, _ host: inout HostSystem) {
     if !isQuiet { host.printError(text) }
   }
 }

@@ -1,11 +1,11 @@
 import TLS
 import Wire
 
-// The handshake, and what curl thinks of the server's certificate.
+// curl's TLS handshake and certificate verification, with their `-v` output.
 extension Curl {
   private static let library = "OpenSSL/3.0.17: "
 
-  /// Encrypts a connection, or ends with what is wrong with the server.
+  /// Performs the TLS handshake. Exits with curl's error if it or the verification fails.
   func secure(
     _ channel: inout Channel, _ parts: Parts, _ host: inout HostSystem
   ) throws(Interruption) {
@@ -18,9 +18,9 @@ extension Curl {
       note(" CAfile: \(options.trustedFile ?? "/etc/ssl/certs/ca-certificates.crt")", &host)
       note(" CApath: /etc/ssl/certs", &host)
     }
-    let patience = options.connectLimit ?? options.limit ?? 300_000_000
-    switch try channel.greet(hello, patience: patience, &host) {
-    case .failure(let failure): throw try refuse(failure, hello, channel, parts, &host)
+    let timeout = options.connectLimit ?? options.limit ?? 300_000_000
+    switch try channel.greet(hello, timeout: timeout, &host) {
+    case .failure(let failure): throw try handshakeError(failure, hello, channel, parts, &host)
     case .success(let flight):
       // With `-k` and without `-v` the certificate need not be verified.
       var anchors = Certificate.all(in: host.input) ?? []
@@ -31,7 +31,7 @@ extension Curl {
         ? nil
         : Trust(anchors, acceptsAnyAnchor: true).check(flight.certificates, at: now).problem
       let isRefused = problem != nil && !options.isInsecure
-      tell(flight, hello, upTo: isRefused ? 11 : 20, &host)
+      logServerMessages(flight, hello, upTo: isRefused ? 11 : 20, &host)
       if let problem, isRefused {
         let version = flight.session.version.name
         let name = SecureAlert.name(problem.alert)
@@ -39,16 +39,17 @@ extension Curl {
         _ = try host.send(channel.socket, SecureAlert.record(problem.alert))
         host.stages.failure = .certificate(
           owner: problem.certificate.subject.shortText, problem: problem.text)
-        throw try distrust("SSL certificate problem: \(problem.text)", channel, &host)
+        throw try certificateError("SSL certificate problem: \(problem.text)", channel, &host)
       }
       try channel.accept(flight, presenting: options.certificate, &host)
-      finish(flight, &host)
-      try inspect(flight, problem, &channel, parts, &host)
+      logHandshakeEnd(flight, &host)
+      try checkHostName(flight, problem, &channel, parts, &host)
     }
   }
 
-  /// The server's messages, up to the one at which curl leaves.
-  private func tell(
+  /// Logs the server's handshake messages for `-v`, through the one of type `last`: Certificate
+  /// (11) or Finished (20).
+  private func logServerMessages(
     _ flight: ServerFlight, _ hello: ClientHello, upTo last: UInt8, _ host: inout HostSystem
   ) {
     let names: [UInt8: String] = [
@@ -62,7 +63,8 @@ extension Curl {
     }
   }
 
-  private func finish(_ flight: ServerFlight, _ host: inout HostSystem) {
+  /// Logs the end of the handshake for `-v`.
+  private func logHandshakeEnd(_ flight: ServerFlight, _ host: inout HostSystem) {
     let version = flight.session.version
     if version == .tls12 {
       note("\(version.name) (OUT), TLS handshake, Client key exchange (16):", &host)
@@ -78,8 +80,8 @@ extension Curl {
         : "ALPN: server accepted \(application)", &host)
   }
 
-  /// Tells what the certificate says, and leaves where it is not for this host.
-  private func inspect(
+  /// Logs the server's certificate for `-v`, and exits if it does not match the host.
+  private func checkHostName(
     _ flight: ServerFlight, _ problem: TrustProblem?, _ channel: inout Channel, _ parts: Parts,
     _ host: inout HostSystem
   ) throws(Interruption) {
@@ -102,7 +104,7 @@ extension Curl {
           : "SSL: certificate subject name '\(certificate.subject.commonName ?? "")' does not match target host name '\(parts.host)'"
         host.stages.failure = .certificate(
           owner: certificate.subject.shortText, problem: "subjectAltName")
-        throw try distrust(text, channel, &host)
+        throw try certificateError(text, channel, &host)
       }
     }
     note(" issuer: \(certificate.issuer.shortText)", &host)
@@ -113,7 +115,8 @@ extension Curl {
     if flight.session.application != "h2" { note("using HTTP/1.1", &host) }
   }
 
-  private func distrust(
+  /// Closes the connection and returns exit 60, for a certificate that failed verification.
+  private func certificateError(
     _ text: String, _ channel: Channel, _ host: inout HostSystem
   ) throws(Interruption) -> Interruption {
     note(text, &host)
@@ -135,7 +138,8 @@ extension Curl {
       """)
   }
 
-  private func refuse(
+  /// Closes the connection and returns the exit for a failed handshake.
+  private func handshakeError(
     _ failure: Channel.Failure, _ hello: ClientHello, _ channel: Channel, _ parts: Parts,
     _ host: inout HostSystem
   ) throws(Interruption) -> Interruption {

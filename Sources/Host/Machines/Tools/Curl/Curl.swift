@@ -57,13 +57,13 @@ struct Curl {
       let answer = try fetch(parts, method, &host)
       try answer.requireSimulated(by: "curl", &host)
       lastAnswer = answer
-      guard options.follows, let place = answer.place, (300..<400).contains(answer.status) else {
+      guard options.follows, let location = answer.place, (300..<400).contains(answer.status) else {
         return try show(answer, &host)
       }
       if options.showsHead || options.onlyHead, options.output ?? "-" == "-" {
         host.print(answer.head.text, terminator: "")
       }
-      url = place.hasPrefix("/") ? parts.origin + place : place
+      url = location.hasPrefix("/") ? parts.origin + location : location
       // Only 307 and 308 repeat the request with the same method.
       if method == "POST", answer.status < 304 { method = "GET" }
       note("Issue another request to this URL: '\(url)'", &host)
@@ -71,7 +71,7 @@ struct Curl {
     throw complain(&host, 47, "Maximum (50) redirects followed")
   }
 
-  /// One request and its answer.
+  /// Sends one request and receives its response.
   private mutating func fetch(
     _ parts: Parts, _ method: String, _ host: inout HostSystem
   ) throws(Interruption) -> CurlAnswer {
@@ -95,11 +95,11 @@ struct Curl {
   private mutating func connect(
     _ parts: Parts, _ host: inout HostSystem
   ) throws(Interruption) -> SocketID {
-    let known = options.addresses.last {
+    let preresolved = options.addresses.last {
       $0.name == parts.host.lowercased() && $0.port == parts.port
     }
-    if known != nil { note("Hostname \(parts.host) was found in DNS cache", &host) }
-    var found = known?.address
+    if preresolved != nil { note("Hostname \(parts.host) was found in DNS cache", &host) }
+    var found = preresolved?.address
     let limit: Int64? = [options.connectLimit, options.limit].compactMap { $0 }.min()
     let deadline: Int64? = limit.flatMap { $0 > 0 ? start.microseconds +| $0 : nil }
     variables = [("url_effective", parts.origin + parts.path)]
@@ -109,23 +109,23 @@ struct Curl {
     guard let address = found else {
       let now: Int64 = try host.now().microseconds
       if let deadline, now >= deadline {
-        let spent: Int64 = (now - start.microseconds) / 1000
-        throw complain(&host, 28, "Resolving timed out after \(spent) milliseconds")
+        let elapsed: Int64 = (now - start.microseconds) / 1000
+        throw complain(&host, 28, "Resolving timed out after \(elapsed) milliseconds")
       }
       throw complain(&host, 6, "Could not resolve host: \(parts.host)")
     }
     let socket = try host.socket(.tcp)
     let begin = try host.now()
     note("  Trying \(address):\(parts.port)...", &host)
-    let patience = limit ?? 300_000_000
-    if let reason = try host.connect(socket, address, parts.port, timeoutMicroseconds: patience) {
-      let spent = (try host.now().microseconds - begin.microseconds) / 1000
+    let timeout = limit ?? 300_000_000
+    if let reason = try host.connect(socket, address, parts.port, timeoutMicroseconds: timeout) {
+      let elapsed = (try host.now().microseconds - begin.microseconds) / 1000
       if reason == .timedOut, options.connectLimit != nil || options.limit != nil {
-        throw complain(&host, 28, "Connection timed out after \(spent) milliseconds")
+        throw complain(&host, 28, "Connection timed out after \(elapsed) milliseconds")
       }
       throw complain(
         &host, reason == .timedOut ? 28 : 7,
-        "Failed to connect to \(parts.host) port \(parts.port) after \(spent) ms: \(reason == .timedOut ? "Connection timed out" : "Couldn't connect to server")"
+        "Failed to connect to \(parts.host) port \(parts.port) after \(elapsed) ms: \(reason == .timedOut ? "Connection timed out" : "Couldn't connect to server")"
       )
     }
     let connected = try host.now().microseconds
@@ -141,13 +141,13 @@ struct Curl {
 
   // MARK: Requests
 
-  /// The bytes of the request, in the version of HTTP that both sides have agreed upon.
+  /// Encodes the request in the negotiated HTTP version, and logs it for `-v`.
   private func request(
     _ parts: Parts, _ method: String, _ session: SecureSession?, _ host: inout HostSystem
   ) -> [UInt8] {
-    let isNew = session?.application == "h2"
-    let own = options.headers.first { $0.lowercased().hasPrefix("host:") }
-    let name = own.map { String($0.dropFirst(5)).trimmed } ?? parts.authority
+    let isHTTP2 = session?.application == "h2"
+    let hostHeader = options.headers.first { $0.lowercased().hasPrefix("host:") }
+    let name = hostHeader.map { String($0.dropFirst(5)).trimmed } ?? parts.authority
     let body = method == "GET" && options.method == "POST" ? nil : options.body
     var lines = (parts.user.map { [Self.authorization($0)] } ?? [])
     lines += ["User-Agent: " + options.agent, "Accept: */*"]
@@ -158,9 +158,11 @@ struct Curl {
       lines += HTTPHead.defaults(
         ["Content-Type: application/x-www-form-urlencoded"], notIn: options.headers)
     }
-    if isNew { lines = lines.map { $0.prefix { $0 != ":" }.lowercased() + $0.drop { $0 != ":" } } }
-    lines = ["\(method) \(parts.path) HTTP/\(isNew ? "2" : "1.1")", "Host: \(name)"] + lines
-    guard isNew else {
+    if isHTTP2 {
+      lines = lines.map { $0.prefix { $0 != ":" }.lowercased() + $0.drop { $0 != ":" } }
+    }
+    lines = ["\(method) \(parts.path) HTTP/\(isHTTP2 ? "2" : "1.1")", "Host: \(name)"] + lines
+    guard isHTTP2 else {
       show(lines, &host)
       return Array((HTTPHead(lines: lines).text + (body ?? "")).utf8)
     }
@@ -181,11 +183,12 @@ struct Curl {
 
   // MARK: Messages
 
-  /// A line of `-v`.
+  /// Prints an informational line if `-v` is set.
   func note(_ text: String, _ host: inout HostSystem) {
     if options.isVerbose { host.printError("* \(text)") }
   }
 
+  /// Prints an error unless `-s` hides it, and returns the exit to throw.
   func complain(_ host: inout HostSystem, _ status: Int32, _ text: String) -> Interruption {
     if options.isSilent, !options.showsErrors { return .exited(status) }
     return host.fail("curl: (\(status)) \(text)", status: status)
@@ -199,11 +202,12 @@ extension Curl {
     var host = ""
     var port: UInt16 = 80
     var path = "/"
+    /// True if the port is not the scheme's default.
     var hasPort = false
     /// `NAME:PASSWORD` before the host.
     var user: String?
 
-    /// The host as a request names it.
+    /// The value of the Host header.
     var authority: String { host + (hasPort ? ":\(port)" : "") }
     var origin: String { "\(scheme)://\(authority)" }
   }
@@ -213,12 +217,12 @@ extension Curl {
   }
 
   static func split(_ url: String, keepsDots: Bool = false) -> Parts {
-    let given = URLParts(url)
-    let usual: UInt16 = given.scheme == "https" ? 443 : 80
-    let port: UInt16 = given.port.flatMap { UInt16($0) } ?? usual
+    let parsed = URLParts(url)
+    let defaultPort: UInt16 = parsed.scheme == "https" ? 443 : 80
+    let port: UInt16 = parsed.port.flatMap { UInt16($0) } ?? defaultPort
     return Parts(
-      scheme: given.scheme ?? "http", host: given.host, port: port,
-      path: keepsDots && !given.path.isEmpty ? given.target : given.requestTarget,
-      hasPort: port != usual, user: given.user)
+      scheme: parsed.scheme ?? "http", host: parsed.host, port: port,
+      path: keepsDots && !parsed.path.isEmpty ? parsed.target : parsed.requestTarget,
+      hasPort: port != defaultPort, user: parsed.user)
   }
 }

@@ -3,19 +3,21 @@ import TLS
 import Tree
 import Wire
 
-/// A server's answer to a request.
+/// An HTTP response, as curl and wget receive it.
 struct CurlAnswer {
   /// As received, for `-i` and `-v`.
   let head: HTTPHead
   let body: [UInt8]
-  /// The number of bytes of the body that were printed as they arrived; nil if nothing was, not even the head.
+  /// The number of bytes of the body that were printed as they arrived; nil if nothing was, not
+  /// even the head.
   var streamed: Int?
 
   var status: Int { head.status?.code ?? 0 }
-  /// Where a redirect leads.
+  /// The target of a redirect.
   var place: String? { head.headers["Location"] }
 
-  /// Exits if the model has no copy of the URL, so that the client saves nothing. The server has reported the note.
+  /// Exits if the URL is not simulated, so that the client saves nothing. The server has already
+  /// reported the limitation.
   func requireSimulated(by tool: String, _ host: inout HostSystem) throws(Interruption) {
     guard status == 501, let url = head.headers[OutsideHosts.unsimulatedHeader] else {
       return
@@ -23,7 +25,10 @@ struct CurlAnswer {
     throw host.fail("\(tool): unable to fetch \(url)")
   }
 
-  /// Reads what has come so far; nil while something is missing. `isOver`: the server has closed the connection.
+  /// Parses an HTTP/1 response; nil while it is incomplete.
+  ///
+  /// - Parameter isToHead: true if the request was HEAD.
+  /// - Parameter isOver: true if the server has closed the connection.
   init?(_ bytes: [UInt8], isToHead: Bool, isOver: Bool) {
     head = HTTPHead(bytes)
     guard head.length != nil, head.status != nil else { return nil }
@@ -32,7 +37,7 @@ struct CurlAnswer {
     body = response?.body ?? []
   }
 
-  /// The same of HTTP/2, as curl writes it out.
+  /// Converts an HTTP/2 response to the form in which curl prints it.
   init?(_ message: HTTP2Message?) {
     guard let message, let status = message[":status"] else { return nil }
     let lines = message.fields.filter { !$0.name.hasPrefix(":") }
@@ -42,14 +47,15 @@ struct CurlAnswer {
 }
 
 extension Curl {
-  /// Reads until the answer is whole, or until the server closes.
+  /// Reads until the response is complete or the server closes the connection, which `isOver`
+  /// reports.
   private func receive(
     _ channel: inout Channel, _ host: inout HostSystem
   ) throws(Interruption) -> (answer: CurlAnswer, isOver: Bool) {
     var bytes: [UInt8] = []
-    let isNew = channel.session?.application == "h2"
+    let isHTTP2 = channel.session?.application == "h2"
     func read(isOver: Bool) -> CurlAnswer? {
-      isNew
+      isHTTP2
         ? CurlAnswer(HTTP2Message(bytes))
         : CurlAnswer(bytes, isToHead: options.onlyHead, isOver: isOver)
     }
@@ -60,19 +66,19 @@ extension Curl {
         answer.streamed = streamed
         return (answer, isOver)
       }
-      if !isNew { stream(bytes, &streamed, &host) }
+      if !isHTTP2 { stream(bytes, &streamed, &host) }
       if isOver {
         try channel.close(&host)
         if bytes.isEmpty { throw complain(&host, 52, "Empty reply from server") }
         throw complain(&host, 1, "Received HTTP/0.9 when not allowed")
       }
-      let spentSoFar = try host.now().microseconds - start.microseconds
-      let news = try channel.receive(
-        timeoutMicroseconds: options.limit.map { $0 - spentSoFar }, &host)
-      if case .bytes(let more) = news {
+      let elapsed = try host.now().microseconds - start.microseconds
+      let received = try channel.receive(
+        timeoutMicroseconds: options.limit.map { $0 - elapsed }, &host)
+      if case .bytes(let more) = received {
         bytes += more
         isOver = more.isEmpty
-      } else if case .failure(let reason, _) = news {
+      } else if case .failure(let reason, _) = received {
         throw complain(&host, 56, "Recv failure: \(reason.text)")
       } else {
         let spent = (try host.now().microseconds - start.microseconds) / 1000
@@ -114,7 +120,7 @@ extension Curl {
     return answer
   }
 
-  /// Prints or keeps an answer, as the options say.
+  /// Prints or saves a response according to the options, and returns the exit status.
   func show(_ answer: CurlAnswer, _ host: inout HostSystem) throws(Interruption) -> Int32 {
     if options.failsOnError, answer.status >= 400 {
       throw complain(&host, 22, "The requested URL returned error: \(answer.status)")
@@ -142,14 +148,15 @@ extension Curl {
   /// Prints the text of `--write-out`, which follows failed transfers too.
   func writeOut(_ answer: CurlAnswer?, size: Int, _ host: inout HostSystem) throws(Interruption) {
     guard let format = options.format else { return }
-    let line = written(format, answer, try host.now().microseconds - start.microseconds, size)
+    let line = expandedFormat(
+      format, answer, try host.now().microseconds - start.microseconds, size)
     for part in line.split(separator: "%{", omittingEmptySubsequences: false).dropFirst() {
       host.report(NetworkToolLimitations.skipped("curl -w %{\(part.prefix { $0 != "}" })}"))
     }
     host.print(line, terminator: "")
   }
 
-  /// The last state of the progress meter.
+  /// Prints the final state of the progress meter.
   private func showProgress(_ count: Int, _ host: inout HostSystem) {
     guard !options.isSilent, !host.arguments.contains("--no-progress-meter") else { return }
     if host.arguments.contains("-#") {
@@ -184,7 +191,8 @@ extension Curl {
     "\(microseconds / 1_000_000)." + (microseconds % 1_000_000).zeroPadded(to: 6)
   }
 
-  private func written(
+  /// Expands the variables of a `--write-out` format. `total` is in microseconds.
+  private func expandedFormat(
     _ format: String, _ answer: CurlAnswer?, _ total: Int64, _ size: Int
   ) -> String {
     let seconds = Self.seconds(total)

@@ -11,22 +11,26 @@ struct CurlOptions {
   private(set) var showsErrors = false
   private(set) var showsHead = false
   private(set) var onlyHead = false
+  /// `--path-as-is`: keeps `.` and `..` in the URL's path.
   private(set) var keepsDots: Bool = false
   private(set) var isVerbose = false
   private(set) var failsOnError = false
   private(set) var follows = false
-  /// `-k`: any certificate is good enough.
+  /// `-k`: skips certificate verification.
   private(set) var isInsecure = false
+  /// The format of `--write-out`.
   private(set) var format: String?
   private var outputs: ArraySlice<String> = []
   var output: String? { outputs.first }
+  /// `--connect-timeout`, in microseconds.
   private(set) var connectLimit: Int64?
+  /// `--max-time`, in microseconds.
   private(set) var limit: Int64?
   private var urls: ArraySlice<String> = []
   var url: String { urls.first ?? "" }
-  /// `--resolve`: addresses that no resolver is asked for.
+  /// `--resolve`: addresses to use instead of a DNS lookup.
   private(set) var addresses: [(name: String, port: UInt16, address: IPv4Address)] = []
-  /// The file of `--cacert`; its text comes on standard input.
+  /// The path of `--cacert`. The file's text arrives on standard input.
   private(set) var trustedFile: String?
   /// The client certificate; the shell replaces the path of `--cert` with the file's text.
   private(set) var certificate: Certificate?
@@ -42,7 +46,7 @@ struct CurlOptions {
 
   init(_ host: inout HostSystem) throws(Interruption) {
     var words = Array(host.arguments.dropFirst())[...]
-    var short: [String] = []
+    var remaining: [String] = []
     while let word = words.popFirst() {
       switch word {
       case "--connect-timeout": connectLimit = words.popFirst().flatMap(parseSeconds)
@@ -53,12 +57,12 @@ struct CurlOptions {
       case "-#", "--no-progress-meter": continue
       case "--path-as-is": keepsDots = true
       case "--http1.1": speaksHTTP2 = false
-      case "--url": short.append(words.popFirst() ?? "")
-      case "--data-raw": short += ["-d", words.popFirst() ?? ""]
-      case "--data-urlencode": short += ["-d", Self.encoded(words.popFirst() ?? "")]
+      case "--url": remaining.append(words.popFirst() ?? "")
+      case "--data-raw": remaining += ["-d", words.popFirst() ?? ""]
+      case "--data-urlencode": remaining += ["-d", Self.encoded(words.popFirst() ?? "")]
       case "--json":
-        short += ["-d", words.popFirst() ?? "", "-H", "Content-Type: application/json"]
-        short += ["-H", "Accept: application/json"]
+        remaining += ["-d", words.popFirst() ?? "", "-H", "Content-Type: application/json"]
+        remaining += ["-H", "Accept: application/json"]
       case "--oauth2-bearer": headers.append("Authorization: Bearer " + (words.popFirst() ?? ""))
       case "-V":
         host.print("curl 7.88.1 (x86_64-pc-linux-gnu) libcurl/7.88.1 OpenSSL/3.0.17 nghttp2/1.52.0")
@@ -70,32 +74,34 @@ struct CurlOptions {
           throw host.fail("curl: (49) Couldn't parse CURLOPT_RESOLVE entry '\(text)'", status: 49)
         }
         addresses.append(entry)
-      default: short.append(word)
+      default: remaining.append(word)
       }
     }
-    let given = Arguments(short, flags: "sSiIvfkLGO", values: "XHdowmAuebcD")
-    if let problem = given.problem {
+    let commandLine = Arguments(remaining, flags: "sSiIvfkLGO", values: "XHdowmAuebcD")
+    if let problem = commandLine.problem {
       throw host.fail(
         "curl: option \(problem)\ncurl: try 'curl --help' or 'curl --manual' for more information",
         status: 2)
     }
-    for (letter, value) in given.options { take(letter, value) }
-    urls = given.operands[...]
-    if let file = given.all("d").first(where: { $0.hasPrefix("@") }),
+    for (letter, value) in commandLine.options { take(letter, value) }
+    urls = commandLine.operands[...]
+    if let file = commandLine.all("d").first(where: { $0.hasPrefix("@") }),
       !host.arguments.contains("--data-raw")
     {
       throw host.lacks("curl -d " + file, status: 2)
     }
-    if given.has("O") { outputs += urls.map { String($0.split(separator: "/").last ?? "") } }
+    if commandLine.has("O") { outputs += urls.map { String($0.split(separator: "/").last ?? "") } }
     if sendsQuery, let query = body {
       urls = urls.map { $0 + ($0.contains("?") ? "&" : "?") + query }[...]
-      (body, method) = (nil, hasMethod || onlyHead ? method : "GET")
+      body = nil
+      if !hasMethod, !onlyHead { method = "GET" }
     }
   }
 
-  /// Goes on to the next URL and its `-o`; false behind the last.
+  /// Moves to the next URL and its `-o`. Returns false if there is none.
   mutating func advance() -> Bool {
-    (urls, outputs) = (urls.dropFirst(), outputs.dropFirst())
+    urls = urls.dropFirst()
+    outputs = outputs.dropFirst()
     return !urls.isEmpty
   }
 
@@ -145,7 +151,7 @@ struct CurlOptions {
       }.joined()
   }
 
-  /// `shop.example:443:10.0.0.7`.
+  /// Parses a `--resolve` entry, such as `shop.example:443:10.0.0.7`.
   private static func address(
     _ text: String
   ) -> (name: String, port: UInt16, address: IPv4Address)? {

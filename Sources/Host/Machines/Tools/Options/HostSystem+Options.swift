@@ -3,8 +3,8 @@ import Messages
 import Tree
 
 extension HostSystem {
-  /// Rewrites the arguments of a tool that has a table of options. Only the simulated ones remain,
-  /// each under its first name and with its value in the next word.
+  /// Rewrites the arguments of a tool that has a flag table. Only simulated options remain, each
+  /// under its first name and with its value as a separate argument.
   mutating func normalizeOptions(of tool: String) throws(Interruption) {
     let table: FlagTable = FlagTables.network[tool]
     guard !table.flags.isEmpty else { return }
@@ -31,9 +31,12 @@ extension HostSystem {
         }
         var value: String?
         if option.value != nil {
-          value = rest.isEmpty ? words.popFirst() : String(rest.dropFirst(isLong ? 1 : 0))
+          // A long option's attached value follows an equals sign.
+          let attached = rest.dropFirst(isLong ? 1 : 0)
+          value = rest.isEmpty ? words.popFirst() : String(attached)
         }
         if isLong || option.value != nil { rest = "" }
+        // Only an option that is not simulated has a description.
         switch (option.description, option.isIgnored) {
         case (nil, false): result += [option.names[0]] + (value.map { [$0] } ?? [])
         case (nil, true): continue

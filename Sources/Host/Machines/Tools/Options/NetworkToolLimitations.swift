@@ -52,7 +52,8 @@ package enum NetworkToolLimitations {
     real: Text("A real kernel has about a thousand parameters.", "真实的内核有上千个参数。"),
     instead: Text("The model has only those listed here.", "模型只有这里列出的参数。"))
 
-  /// For a feature without which the command cannot run.
+  /// The note for a feature without which the command cannot run.
+  ///
   /// - Parameter inFull: the subject without abbreviations.
   static func missing(_ subject: String, inFull: String? = nil) -> Limitation {
     let command: String = inFull ?? subject
@@ -68,7 +69,7 @@ package enum NetworkToolLimitations {
     return instead
   }
 
-  /// For an option that the command runs without.
+  /// The note for an option that the command ignores.
   static func skipped(_ subject: String) -> Limitation {
     Limitation(
       subject, real: real(subject),

@@ -1,10 +1,10 @@
-/// The times of one attempt, in Unix seconds.
+/// The timing of one attempt. Times are in Unix seconds.
 package struct AttemptClock: Hashable, Sendable {
   package var start: Int64
   package var lastInput: Int64
-  /// An exam's time limit, as recorded.
+  /// An exam's time limit, as recorded; nil for other kinds of work.
   package var minutes: Int?
-  /// The number of an exam's tasks.
+  /// The number of tasks or questions that were drawn.
   package var tasks: Int
   package var isFinished: Bool
 

@@ -2,12 +2,14 @@ import Messages
 import Tree
 import Typography
 
-/// How a student's first try at a question, a prediction or a task went.
+/// The result of a student's first try at a question, a prediction or a task. The class report uses
+/// it to find what to reteach.
 package struct FirstTry: Hashable, Sendable {
   package struct Mistake: Hashable, Sendable {
-    /// The same for every student who made this mistake, in either language.
+    /// Groups the students who made the same mistake, in either language.
     package let key: String
-    /// The wrong answer or the goal that failed. A language that the transcript lacks is empty.
+    /// The wrong answer or the failed goal. The text is empty in a language that the transcript
+    /// does not use.
     package let text: Text
     package let isGoal: Bool
 
@@ -17,17 +19,18 @@ package struct FirstTry: Hashable, Sendable {
       self.isGoal = isGoal
     }
 
-    /// A wrong answer that an older transcript does not have.
+    /// A placeholder for a wrong answer that an older transcript did not record.
     package static let notRecorded = Mistake(key: "", text: Text("Not recorded", "未记录"))
 
     package init(goal: Text) { self.init(key: goal.english, text: goal, isGoal: true) }
   }
 
+  /// The ID of the step, question or task.
   package let item: String
-  /// The step that teaches it.
+  /// The lesson step that teaches the item.
   package let link: StudyLink
   package let isRight: Bool
-  /// Nil also if the student gave up or took a hint without trying.
+  /// Nil for a correct try, and if the student gave up or took a hint without trying.
   package let mistake: Mistake?
 
   package init(item: String, link: StudyLink, isRight: Bool, mistake: Mistake?) {
@@ -37,6 +40,8 @@ package struct FirstTry: Hashable, Sendable {
     self.mistake = isRight ? nil : mistake
   }
 
+  /// The JSON form: `[item, lesson, step, isRight]`, followed by a mistake's key, text and
+  /// `isGoal`.
   package var tree: Value {
     let parts: [Value] = mistake.map { [.string($0.key), $0.text.pair, .bool($0.isGoal)] } ?? []
     return .array(
@@ -57,7 +62,7 @@ package struct FirstTry: Hashable, Sendable {
 }
 
 extension Text {
-  /// `[English, Chinese]`.
+  /// The JSON form `[English, Chinese]`, with control characters made safe to print.
   package var pair: Value {
     .array([english, chinese].map { .string(TerminalSanitizer.line($0)) })
   }

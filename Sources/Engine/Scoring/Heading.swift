@@ -1,6 +1,6 @@
 import Tree
 
-/// The step, question or task that a session shows.
+/// The number and title of the step, question or task that a session shows.
 package struct Heading: Hashable, Sendable {
   /// Counted from 1.
   package let number: Int

@@ -1,6 +1,8 @@
-/// A wrong prediction at a walk's pause, which is not a scored item.
+/// A wrong prediction at a pause in a lesson's `walk` step. Such predictions are not scored items,
+/// so they are recorded separately.
 package struct MissedGuess: Hashable, Sendable {
   package let answer: String
+  /// The correct answer.
   package let truth: String
 
   package init(answer: String, truth: String) {

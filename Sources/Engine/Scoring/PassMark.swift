@@ -1,13 +1,13 @@
-/// The share of the points that it takes to pass.
+/// The percentage of the points that is required to pass.
 package struct PassMark: Hashable, Sendable {
   package let percent: Int
 
-  /// The mark of a lesson unless another is given.
+  /// The default for a lesson.
   package static let lesson = PassMark(percent: 60)
 
   package init(percent: Int) { self.percent = min(max(percent, 0), 100) }
 
-  /// The fewest points that pass.
+  /// The minimum passing score, rounded up. Dividing `maximum` first avoids an overflow.
   package func needed(of maximum: Int) -> Int {
     maximum / 100 * percent + (maximum % 100 * percent + 99) / 100
   }

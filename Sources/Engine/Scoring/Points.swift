@@ -13,12 +13,13 @@ package struct Points: Hashable, Sendable {
     maximum = items.reduce(0) { $0 + $1.maximum }
   }
 
-  /// The score in thousandths of a percent, rounded to two decimals. Nil without a maximum.
+  /// The score in thousandths of a percent, rounded to 0.01%: 2 of 3 gives 66,670. Nil if the
+  /// maximum is 0.
   package var percent: Int? {
     maximum > 0 ? (score * 20_000 + maximum) / (2 * maximum) * 10 : nil
   }
 
-  /// Compares shares, because two attempts can have different maximums.
+  /// Compares percentages rather than scores, because two attempts can have different maximums.
   package func exceeds(_ other: Points) -> Bool { percent ?? 0 > other.percent ?? 0 }
 
   /// `7.5/10`.

@@ -1,8 +1,8 @@
-/// What a quiz or an exam has unless its learner or assignment chooses otherwise.
+/// The defaults for quizzes and exams. A learner or an assignment can override them.
 package enum PracticeDefaults {
   package static let questionCount: Int = 10
   package static let taskCount: Int = 16
   package static let minutesPerTask: Int = 7
-  /// In percent, as at the CKA.
+  /// In percent, as in the Certified Kubernetes Administrator (CKA) exam.
   package static let examPassMark: Int = 66
 }

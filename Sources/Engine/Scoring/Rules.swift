@@ -1,10 +1,13 @@
 import Tree
 
-/// The rules that affect a score, by the release that introduced them. A transcript replays under
+/// The behavior that affects a score, by the release that introduced it. A transcript replays under
 /// the rules that it was recorded with, so it keeps its grade.
 ///
-/// A fix needs no rule. Add one only with a transcript from a release whose grade changes without it,
-/// and name the input that depends on it. The simulator's rules are in `Console/Rules+Switches.swift`.
+/// Each property below is one rule. Its comment describes the behavior while the rule applies, and
+/// names an input whose replay depends on it.
+///
+/// A fix needs no rule. Add one only if a transcript from a release changes its grade without the
+/// rule. The simulator's rules are in `Console/Rules+Switches.swift`.
 package enum Rules: Comparable, Hashable, Sendable {
   /// 0.2.0, whose transcripts have format 1.
   case v020
@@ -27,38 +30,43 @@ package enum Rules: Comparable, Hashable, Sendable {
 
   // MARK: Commands, in every kind of session
 
-  /// A command that ends by itself is waited for, and a line continues after a watch is stopped.
+  /// The console waits for a command that ends by itself, and continues a line after it stops a
+  /// watch.
   /// Input: `kubectl get pods --watch; echo next > after`.
   package var finishesWaits: Bool { self >= .v070 }
-  /// Interrupting a command keeps a container's shell open, and tcpdump waits for background traffic.
+  /// Interrupting a command keeps a container's shell open, and tcpdump waits for background
+  /// traffic.
   /// Input: `sleep infinity` in `kubectl exec -it web -- sh`, Ctrl-C, and another command.
   package var revisesInterrupts: Bool { self >= .v080 }
   /// `k` runs kubectl on every machine, and counts as kubectl in checks and answers.
   /// Input: `k get pods`.
   package var hasKubectlShortcut: Bool { self >= .v080 }
-  /// A command with more changes than this also groups those of different objects. `rewind` counts them.
+  /// If a command causes more visible changes than this, similar changes to different objects are
+  /// merged into one entry. That matters to a replay because `rewind` counts entries.
   /// Input: `rewind 5` after a command with 31 to 100 changes.
   package var longestChangeList: Int { self >= .v070 ? 30 : 100 }
 
   // MARK: Answers and checks, in every kind of session
 
-  /// A line is asked again if some of its words contradict or qualify the answer that the others give.
+  /// The tutor asks again if some words of a line contradict or qualify the answer in the others.
   /// Input: "too many HTTP requests" at the question `hpa-unknown`.
   package var readsQualifiers: Bool { self >= .v070 }
   /// An answer may use synonyms, or only the words that set a choice apart.
   /// Input: "adopt it" for the choice "Take it over as a replica."
   package var readsOwnWords: Bool { self >= .v070 }
-  /// Only a certain reading of an answer is scored. Earlier rules use the frozen reader.
-  /// Input: the same answer, which is now only offered.
+  /// An answer is scored only if its meaning is certain. Earlier rules use the frozen reader in
+  /// `Answers/Frozen`.
+  /// Input: the same answer, which is now only offered for confirmation.
   package var scoresOnlyCertainAnswers: Bool { self >= .v080 }
-  /// A repair that only waits for a back-off is judged with that in mind.
+  /// Judging allows for a correct repair that has not taken effect yet because of a back-off.
   /// Input: `submit` within a minute of fixing a pod that is in CrashLoopBackOff.
   package var allowsForBackOffs: Bool { self >= .v080 }
-  /// A terminal sets commands apart and shows a response before the pause, and `typed` ignores line
-  /// continuations. An older replay needs its own rows to match the generated names.
+  /// In a terminal, commands get their own rows, a command's response is shown before a walk
+  /// pauses, and the `typed` check ignores line continuations. An older replay needs the older
+  /// layout, because it matches generated names by their rows on the screen.
   /// Input: a command that is continued with a backslash, at a task with a `typed` check.
   package var laysOutCommands: Bool { self >= .v080 }
-  /// A check that meets an unsimulated feature gives no verdict.
+  /// A check that needs an unsimulated feature neither passes nor fails.
   /// Input: `done` at a task whose check runs a command that is not simulated.
   package var holdsUncheckedTasks: Bool { self >= .v090 }
   /// Checks leave warnings out of a command's output.
@@ -67,10 +75,12 @@ package enum Rules: Comparable, Hashable, Sendable {
 
   // MARK: Lessons, which switch to the current rules when they are resumed
 
-  /// An unasked hint about the state hides the later ones for as long as it holds.
+  /// An automatic hint about the cluster's state suppresses later automatic hints about the state
+  /// for as long as its condition holds.
   /// Input: two commands in a state for which two hints have a `when` that holds.
   package var ordersUnaskedHints: Bool { self >= .v070 }
-  /// `skip` runs the lines after a solution's `ssh` on that machine. That changes later generated names.
+  /// `skip` runs the lines that follow a solution's `ssh` on the remote machine. That changes the
+  /// names that are generated later.
   /// Input: `skip` at a task whose solution begins with `ssh`.
   package var skipFollowsSSH: Bool { self >= .v080 }
   /// A correct prediction earns points.
@@ -82,22 +92,24 @@ package enum Rules: Comparable, Hashable, Sendable {
   /// The points of a solved task no longer change.
   /// Input: `reset`, `yes` and `skip` at a solved task.
   package var freezesSolvedTasks: Bool { self >= .v060 }
-  /// During a visit, a finished step counts with its better result instead of the visit's.
+  /// While the learner revisits a finished step, the better of its two results counts, instead of
+  /// the visit's result.
   /// Input: `visit` to a solved task and `skip`, as the last lines.
   package var keepsScoreDuringVisit: Bool { self >= .v060 }
   /// Hints and solutions that a visit shows for an unfinished step are charged.
   /// Input: `visit` to the open task, `hint` and `return`.
   package var chargesVisitsToOpenSteps: Bool { self >= .v060 }
-  /// Enter in the past only returns to the present, and `visit` includes walks with a wrong guess.
+  /// After a rewind, Enter only returns to the present. Also, `visit` without an argument includes
+  /// the walks that had a wrong prediction.
   /// Input: `rewind` and then Enter, at a step that is done.
   package var revisesNavigation: Bool { self >= .v070 }
 
   // MARK: Quizzes, interviews and exams, which keep the rules that they began with
 
   /// The world of a question or a task is built when it is first needed.
-  /// Input: none is known. Only completion and the reading of a first line see the difference.
+  /// Input: none is known. Only tab completion and the interpretation of the first line differ.
   package var defersWorlds: Bool { self >= .v050 }
-  /// An exam's clusters run while its clock does.
+  /// Simulated time in an exam's clusters advances with the exam's clock.
   /// Input: `kubectl get pods` a minute after the previous command.
   package var clustersFollowClock: Bool { self >= .v050 }
   /// In an exam, `k` runs kubectl on every machine and in scripts.
@@ -109,7 +121,8 @@ package enum Rules: Comparable, Hashable, Sendable {
   /// With piped input, an exam's commands work in a nested shell, which has no prompt there.
   /// Input: piped `kubectl exec -it web -- sh` and then `next`.
   package var detectsShellsWithoutPrompt: Bool { self >= .v050 }
-  /// The seed picks a task's fault. An older exam that is resumed keeps the first, which its tasks had.
+  /// The seed picks one of a task's faults. A resumed older exam keeps the first fault, which its
+  /// tasks always had.
   /// Input: any command at a task whose seed picks its second fault.
   package var variesFaults: Bool { self >= .v070 }
   /// An interview asks its scored follow-ups before it shows the model answer.
@@ -123,7 +136,8 @@ package enum Rules: Comparable, Hashable, Sendable {
 // MARK: Markers in a transcript
 
 extension Rules {
-  /// The rules of the inputs that follow a record's `around` field; nil for an unknown `scoring`.
+  /// Reads the rules from recorded session settings, which are a record's `around` field. Returns
+  /// nil for a `scoring` value that this release does not know.
   package init?(settings: Value) {
     guard let scoring = settings["scoring"] else {
       self = .v050
@@ -135,12 +149,15 @@ extension Rules {
 
   private static let scorings: [Rules: Value] = [.v060: 2, .v070: 3, .v080: 4, .v090: 5, .v0100: 6]
 
+  /// Writes these rules into the JSON form of session settings.
   package func mark(settings: inout Value) {
     settings["scoring"] = Self.scorings[self]
   }
 
-  /// The rules of a quiz, an interview or an exam that starts with this setup.
+  /// The rules of a quiz, an interview or an exam. Releases 0.4.0 and 0.5.0 recorded the same
+  /// settings, so only the `rules` field of the setup distinguishes them.
   package func limited(bySetup setup: Value) -> Rules { setup["rules"] == nil ? .v040 : self }
 
+  /// Adds the field that `limited(bySetup:)` looks for.
   package func mark(setup: inout Value) { if self >= .v050 { setup["rules"] = 2 } }
 }

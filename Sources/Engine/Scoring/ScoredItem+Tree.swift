@@ -32,7 +32,7 @@ extension ScoredItem {
 }
 
 extension Int {
-  /// Thousandths as a number with as few digits as it needs.
+  /// Formats a value in thousandths as a decimal without trailing zeros: 7,500 gives `7.5`.
   package var points: String {
     let digits = String(magnitude % 1000 + 1000).dropFirst()
     let end = digits.lastIndex { $0 != "0" }
@@ -40,12 +40,13 @@ extension Int {
     return (self < 0 ? "-" : "") + String(magnitude / 1000) + fraction
   }
 
-  /// The same as a report has it: equal to what is read back from there.
+  /// `points` as a JSON number. Whole values are integers, so that parsing the JSON gives an equal
+  /// `Value`.
   package var pointsTree: Value {
     isMultiple(of: 1000) ? .int(Int64(self / 1000)) : .decimal(points)
   }
 
-  /// Points of a report in thousandths.
+  /// Converts a nonnegative JSON number with at most three decimals to thousandths.
   package init?(points value: Value) {
     switch value {
     case .int(let number) where (0...1_000_000).contains(number): self = Int(number) * 1000

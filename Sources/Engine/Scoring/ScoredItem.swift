@@ -1,13 +1,13 @@
-/// Something that points can be earned with: a step of a lesson, a question, a task of an exam.
+/// A unit of scoring: a lesson step, a quiz question or an exam task.
 package struct ScoredItem: Hashable, Sendable {
   package enum Outcome: String, Sendable, CaseIterable {
     /// Not finished.
     case open
     case passed
     case failed
-    /// Left with the answer shown.
+    /// The learner gave up and was shown the answer.
     case skipped
-    /// Done in a session that is not part of this one: it earns nothing here.
+    /// Completed in an earlier session, so it earns no points in this one.
     case earlier
     /// Its check could not run, so a teacher has to decide.
     case unchecked
@@ -18,17 +18,18 @@ package struct ScoredItem: Hashable, Sendable {
   package var kind: String
   package var outcome: Outcome
   package var attempts = 0
-  /// Hints that were asked for.
+  /// The number of hints that the learner asked for.
   package var hints = 0
   /// In thousandths of a point, so that halves need no fractions.
   package var score = 0
   package var maximum: Int
-  /// The last answer, and the right one; neither where nothing was asked or it is still open.
+  /// The learner's last answer; nil if the item asks no question or has not been answered.
   package var answer: String?
+  /// The correct answer; nil if the item asks no question or is still open.
   package var truth: String?
-  /// The unsimulated feature that left it unchecked.
+  /// For an `unchecked` item, the unsimulated feature that its check needed.
   package var reason: String?
-  /// True in a report if a prediction in it was wrong, which costs nothing.
+  /// True if the item had a wrong prediction, which costs no points. Only reports set it.
   package var isMispredicted: Bool = false
 
   package init(id: String, kind: String, outcome: Outcome = .open, maximum: Int) {

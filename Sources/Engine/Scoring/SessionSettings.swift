@@ -1,6 +1,7 @@
 import Messages
 
-/// The settings that shape a session's output: the terminal, the language, the learner's earlier progress.
+/// The settings that affect a session's output: the terminal, the language and the learner's
+/// earlier progress. A transcript records them, so that a replay gives the same output.
 package struct SessionSettings: Hashable, Sendable {
   package var language = Language.english
   package var columns = 80
@@ -8,25 +9,26 @@ package struct SessionSettings: Hashable, Sendable {
   package var isTerminal = false
   /// True when a person types the input, so that a lesson can ask for confirmation.
   package var isInteractive: Bool = false
-  /// The rules by which the next inputs run and are scored.
+  /// The rules under which the next inputs run and are scored.
   package var rules: Rules = .current
   /// True when the output can show styles.
   package var isStyled = false
-  /// Sentences in place of boxes.
+  /// True for screen readers: diagrams and boxes are replaced with sentences.
   package var isAccessible = false
-  /// Ids of lessons that were completed before.
+  /// The IDs of the lessons that the learner has already completed.
   package var completed: [String] = []
-  /// The ID of the track that a lesson's ending follows; nil for the course's first.
+  /// The ID of the track from which the next lesson is suggested; nil for the course's first track.
   package var track: String?
-  /// The mark by which a lesson tells its result; a grade goes by the grader's own.
+  /// The pass mark that a lesson shows in its result. Grading uses the grader's pass mark instead.
   package var mark = PassMark.lesson
-  /// True while a class server keeps an assignment's solutions closed.
+  /// True until a class server releases the assignment's solutions.
   package var withholdsSolutions: Bool = false
   /// The seconds from an exam's start until its assignment closes on a class server.
   package var closingTime: Int?
   /// True when only the score is needed, so that pages are not rendered. It is never recorded.
   package var isHeadless: Bool = false
 
+  /// True if commands are laid out so that they can be copied from a terminal.
   package var hasTerminalLayout: Bool { isTerminal && rules.laysOutCommands }
 
   package init(language: Language = .english, columns: Int = 80) {

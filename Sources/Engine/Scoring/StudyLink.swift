@@ -1,11 +1,11 @@
 import Tree
 
-/// The step that teaches a task, a question or one of their points.
+/// A link to the lesson step that teaches a task, a question or one of their key points.
 package struct StudyLink: Hashable, Sendable {
   package let lesson: String
   /// Empty for the lesson as a whole.
   package let step: String
-  /// False for a point that belongs with the lesson, but that no step teaches.
+  /// False for a key point that belongs to the lesson's topic but is not taught in any step.
   package let isTaught: Bool
 
   package init(lesson: String, step: String?, isTaught: Bool = true) {
@@ -13,11 +13,10 @@ package struct StudyLink: Hashable, Sendable {
     self.step = step ?? ""
     self.isTaught = isTaught
   }
-
 }
 
 extension [StudyLink] {
-  /// Each step once, in order.
+  /// The links to taught steps, in order and without duplicates.
   package var taught: [StudyLink] {
     var seen: Set<StudyLink> = []
     return filter { $0.isTaught && seen.insert($0).inserted }

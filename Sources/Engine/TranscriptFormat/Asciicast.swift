@@ -1,9 +1,11 @@
 import Tree
 
-/// One event of an asciicast v3 recording: milliseconds since the one before, a code, and text.
+/// One event of an asciicast v3 recording.
 package struct CastEvent: Hashable, Sendable {
+  /// The interval since the previous event.
   package var milliseconds: Int64
-  /// `o` output, `m` marker, `r` resize, `x` exit status, `k` kubestep's own record.
+  /// The event type: `o` for output, `m` for a marker, `r` for a resize, `x` for the exit status,
+  /// and `k` for a kubestep record, whose `data` is JSON.
   package var code: String
   package var data: String
 
@@ -13,7 +15,7 @@ package struct CastEvent: Hashable, Sendable {
     self.data = data
   }
 
-  /// The event as a line of the file, without the line's end.
+  /// The event as a line of the file, without the newline.
   package var line: String {
     let fraction = String(milliseconds % 1000 + 1000).dropFirst()
     let interval = Value.decimal("\(milliseconds / 1000).\(fraction)")
@@ -27,6 +29,7 @@ package struct CastEvent: Hashable, Sendable {
     self.init(milliseconds: milliseconds, code: code, data: data)
   }
 
+  /// Parses an interval in seconds, truncating it to milliseconds.
   private static func milliseconds(_ value: Value) -> Int64? {
     switch value {
     case .int(let seconds):
@@ -48,7 +51,7 @@ package struct CastHeader: Hashable, Sendable {
   package var columns = 80
   package var rows = 24
   package var terminal = ""
-  /// Seconds of Unix time at the start.
+  /// The start of the recording, in Unix seconds.
   package var timestamp: Int64 = 0
   package var command = ""
   package var title = ""

@@ -1,10 +1,12 @@
-/// The point at which a line was ended for its work. A replay ends the line there, whatever that work costs now.
+/// The point at which a command line was stopped for exceeding the work limit. A replay stops the
+/// line at the same point, even if this release counts work differently.
 package enum Cutoff: Hashable, Sendable {
-  /// Counted from the start of the line.
+  /// The simulated seconds and the events since the line started.
   case line(seconds: Int64, events: Int)
-  /// Counted from the start of a polling loop, as 0.8.0 reported it.
+  /// The simulated seconds since a polling loop started, with the loop's source text. Release 0.8.0
+  /// reported cutoffs in this form.
   case loop(source: String, seconds: Int64)
-  /// One run of the program reached its own limit, at a time that was not reported. The replay reaches it in the same way.
+  /// A single run of the program reached its step limit. No time was reported, but the replay
+  /// reaches the same limit by itself.
   case runLimit
-
 }

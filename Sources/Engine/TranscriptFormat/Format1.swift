@@ -2,8 +2,9 @@ import Messages
 import Scoring
 import Tree
 
-/// The transcripts and progress files of release 0.2.0.
+/// Converts the transcripts and progress files of release 0.2.0, which used format 1.
 package enum Format1 {
+  /// Converts the start record; nil for any other record.
   static func start(_ record: Value, columns: Int) -> SessionStart? {
     guard let mode = record["mode"]?.string, ["lesson", "sandbox"].contains(mode) else {
       return nil
@@ -26,6 +27,8 @@ package enum Format1 {
     return start
   }
 
+  /// Converts the record of an input; nil if it is invalid.
+  ///
   /// - Parameter time: milliseconds since the recording began.
   static func line(_ record: Value, time: Int64) -> LineRecord? {
     var converted: Value = ["asked": .int(time), "time": .int(time)]
@@ -62,5 +65,4 @@ package enum Format1 {
     }
     return nil
   }
-
 }

@@ -2,7 +2,8 @@ import Simulation
 import Tree
 
 extension LineRecord {
-  /// The disk's response to a request: a text, the metadata of a deferred file, or a problem.
+  /// The result of a program's request for a disk file: its text, its metadata if reading was
+  /// deferred, or an error message in `problem`.
   package struct File: Hashable, Sendable {
     package var path: String
     package var text: String?
@@ -19,9 +20,10 @@ extension LineRecord {
     }
   }
 
-  /// A program's read of a deferred file, which this line or an earlier one copied.
+  /// A program's read of a deferred file, which this line or an earlier one copied without reading.
   package struct Read: Hashable, Sendable {
     package let path: String
+    /// Identifies the file's content. It is the digest, unless the file is secret.
     package let version: String
     package let access: DeferredFile.Access
 

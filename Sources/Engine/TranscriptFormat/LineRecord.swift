@@ -1,9 +1,10 @@
 import Scoring
 import Tree
 
-/// One line of a session as it was taken in, with everything that came in for it, and what it earned.
+/// The record of one input line: its text, the outside data that it consumed, and its result.
 package struct LineRecord: Hashable, Sendable {
-  /// The text that the learner's editor returned; if the editor failed, no text and the problem.
+  /// The text that the learner's editor returned. If the editor failed, `text` is nil and `problem`
+  /// says why.
   package struct Edit: Hashable, Sendable {
     package var text: String?
     package var problem: String
@@ -15,22 +16,26 @@ package struct LineRecord: Hashable, Sendable {
   }
 
   package var line: String
-  /// Grading ignores it.
+  /// A wrong prediction that this line revealed. Grading ignores it.
   package var missedGuess: MissedGuess?
-  /// The input that an answer in other words was taken for, such as `answer = b`. A replay submits it instead.
+  /// The interpretation of an answer that the learner gave in their own words, such as
+  /// `answer = b`. A replay submits it instead of `line`.
   package var reading: String?
-  /// The answers before this line that were only offered or asked again. Grading ignores them.
+  /// The attempts to answer since the previous record that were not scored, because the tutor asked
+  /// for confirmation or for another try. Grading ignores them.
   package var ownWords: [String] = []
-  /// The wording of the choices in a wrong answer and in the right one, by letter. Grading ignores them.
+  /// After a wrong answer, the text of the chosen and the correct choice, by letter. Grading
+  /// ignores it.
   package var choices: [String: String] = [:]
-  /// What the prompt belonged to, if the transcript does not say so yet, as after resuming.
+  /// The heading at the prompt, if the transcript has not recorded it yet, as after resuming.
   package var headingBefore: Heading?
-  /// What the line led to, if that differs.
+  /// The heading after the line, if the line changed it.
   package var heading: Heading?
   /// The generated names in the line.
   package var names: [TypedName] = []
-  /// When the prompt was there and when the line was, in milliseconds since the session began.
+  /// When the prompt appeared, in milliseconds since the session began.
   package var asked: Int64
+  /// When the line was entered, on the same clock.
   package var time: Int64
   /// When the line was entered, in Unix seconds.
   package var date: Int64?
@@ -38,7 +43,7 @@ package struct LineRecord: Hashable, Sendable {
   package var step: String?
   /// The ID of the browser's request, by which a retry is recognized after a restart.
   package var request: String?
-  /// The surroundings where they are others than before.
+  /// The session settings, if they have changed since the previous record.
   package var surroundings: SessionSettings?
   /// An exam's time limit from this line on, if it was extended or reopened since the previous one.
   package var minutes: Int?
@@ -46,24 +51,26 @@ package struct LineRecord: Hashable, Sendable {
   package var reads: [Read] = []
   /// In the order in which the line asked for them.
   package var edits: [Edit] = []
-  /// The round of `advance` after which Ctrl-C came; nil when it did not.
+  /// The number of `advance` rounds after which the learner pressed Ctrl-C; nil if they did not.
   package var interrupted: Int?
-  /// The same in format 1, which counted events.
+  /// Replaces `interrupted` in format 1, which counted events instead of rounds.
   package var interruptedAtEvent: Int?
-  /// How often a loop was reported as a long wait.
+  /// How many times the console reported that a loop had been waiting for a long time.
   package var longWaits: Int = 0
-  /// Where the line was ended for its work.
+  /// Where the line was stopped for exceeding the work limit.
   package var cutoff: Cutoff?
-  /// True when Ctrl-C came within one long event: the line was taken back whole, and a replay passes over it.
+  /// True if Ctrl-C arrived during one long event. The whole line was then rolled back, and a
+  /// replay skips it.
   package var isAbandoned = false
   package var exit: Int32 = 0
   /// The scored items that have changed since the previous line.
   package var items: [ScoredItem] = []
-  /// On the line that ends an exam: the indexes of each task's missed marks. Grading ignores them.
+  /// On the line that ends an exam, the indexes of the scoring criteria (marks) that each task
+  /// missed. Grading ignores them.
   package var missedMarks: [[Int]] = []
-  /// True when everything that earns points is done after this line.
+  /// True if, after this line, the learner has done everything that the session asks for.
   package var isComplete = false
-  /// True when only the last page is left, or nothing.
+  /// True if all graded work is done, even if the last page is still open.
   package var isFinished: Bool = false
 
   package init(line: String, asked: Int64, time: Int64) {
@@ -83,7 +90,7 @@ package struct LineRecord: Hashable, Sendable {
     tree["request"] = request.map(Value.string)
     tree["minutes"] = minutes.map { .int(Int64($0)) }
     if isFinished, !isComplete { tree["finished"] = true }
-    if let surroundings { tree["around"] = surroundings.tree }
+    if let changed = surroundings { tree["around"] = changed.tree }
     tree["guess"] = missedGuess.map { ["answer": .string($0.answer), "truth": .string($0.truth)] }
     tree["headingBefore"] = headingBefore?.tree
     tree["heading"] = heading?.tree
@@ -110,6 +117,7 @@ package struct LineRecord: Hashable, Sendable {
     return tree
   }
 
+  /// The JSON form of a text or an error, which files and edits share.
   static func tree(of text: String?, _ problem: String) -> Value {
     var entry = Value.emptyObject
     if let text { entry["text"] = .string(text) }

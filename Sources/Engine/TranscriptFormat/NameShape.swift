@@ -1,5 +1,8 @@
 /// Recognizes the names and addresses that a cluster or Docker generates.
 package enum NameShape {
+  /// Returns a pattern that stays the same when the name is generated again, or nil for an ordinary
+  /// word. The patterns are `ip`, `node port`, `#12` for a hexadecimal ID of 12 digits,
+  /// `container_name` for Docker's `adjective_surname`, and `web-*-*` for a pod.
   package static func of(_ word: Substring) -> String? {
     guard word.utf8.count >= 5 else { return nil }
     if isIPv4Address(word) { return "ip" }

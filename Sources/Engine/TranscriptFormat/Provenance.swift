@@ -2,8 +2,9 @@ import Tree
 
 /// The engine and the course content that produced a transcript.
 package struct Provenance: Hashable, Sendable {
+  /// The kubestep version.
   package var engine: String = Engine.version
-  /// Empty before 0.5.0, and until a session is recorded.
+  /// The digest of kubestep's source files; empty before 0.5.0, and until a session is recorded.
   package var build: String = ""
   /// The digest of the lesson or question bank; empty for a sandbox, and before 0.5.0.
   package var content: String = ""
@@ -12,7 +13,7 @@ package struct Provenance: Hashable, Sendable {
 
   package init() {}
 
-  /// True from 0.9.0 on.
+  /// True from 0.9.0 on. Earlier releases showed a line's `Cutoff` only on the screen.
   package var recordsCutoffs: Bool {
     !engine.split(separator: ".").compactMap { Int($0) }.lexicographicallyPrecedes([0, 9])
   }

@@ -5,7 +5,7 @@ package struct QuestionRecord: Hashable, Sendable {
   package let text: String
   /// The lesson step at which it was asked.
   package let step: String?
-  /// The number of inputs before it, in a transcript.
+  /// The number of inputs that precede the question in its transcript.
   package var position: Int = 0
 
   package init(text: String, step: String?, position: Int = 0) {
@@ -20,7 +20,8 @@ package struct QuestionRecord: Hashable, Sendable {
     return tree
   }
 
-  /// Splits the screen before a record into the session's output and the question with its reply.
+  /// Splits the screen output before a question's record into the session's output and the question
+  /// with its reply. The record's `bytes` field is the length of the second part.
   static func split(_ screen: String, at record: Value) -> (session: String, question: String) {
     let count = Int(clamping: max(0, record["bytes"]?.int ?? 0))
     let bytes = Array(screen.utf8)

@@ -2,8 +2,10 @@ import Messages
 import Scoring
 import Tree
 
-/// The start parameters of a session: enough to restart it on another machine with only the course's files.
+/// The start record of a transcript. With the course's files, it is enough to restart the session
+/// on another machine.
 package struct SessionStart: Hashable, Sendable {
+  /// The transcript format that this release writes.
   package static let format: Int64 = 2
 
   package var provenance = Provenance()
@@ -18,15 +20,16 @@ package struct SessionStart: Hashable, Sendable {
   package var assignment: String = ""
   /// The first step, question or task; nil in a sandbox, and before 0.10.0.
   package var heading: Heading?
-  /// The results of the transcript's previous part; derived from its records, never stored.
+  /// The results that are carried over from the transcript's previous part. They are derived from
+  /// its records, and never stored.
   package var carried: [ScoredItem]?
 
   package var lesson: String { setup["lesson"]?.string ?? "" }
-  /// The IDs of the questions or tasks.
+  /// The IDs of the questions or tasks that were drawn.
   package var chosen: [String] { (setup["chosen"]?.array ?? []).compactMap(\.string) }
   /// The time limit that an exam began with.
   package var minutes: Int? { Self.minutes(in: setup) }
-  /// The attempt whose seed this session has.
+  /// The attempt number from which the seed was derived.
   package var attempt: Int { setup["attempt"]?.int.map { Int(clamping: $0) } ?? 1 }
   /// The rules that the session began with.
   package var rules: Rules {
@@ -62,10 +65,10 @@ package struct SessionStart: Hashable, Sendable {
 
   init?(_ tree: Value) {
     guard tree["format"]?.int == Self.format, let kind = tree["kind"]?.string,
-      let setup = tree["setup"], let around = tree["around"].flatMap(SessionSettings.init),
+      let setup = tree["setup"], let settings = tree["around"].flatMap(SessionSettings.init),
       let seed = tree["seed"]?.string.flatMap({ UInt64($0) })
     else { return nil }
-    self.init(kind: kind, setup: setup, surroundings: around, seed: seed)
+    self.init(kind: kind, setup: setup, surroundings: settings, seed: seed)
     provenance = Provenance(tree)
     assignment = tree["assignment"]?.string ?? ""
     learner = tree["learner"]?.string ?? ""

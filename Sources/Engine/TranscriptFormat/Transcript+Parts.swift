@@ -43,6 +43,7 @@ extension Transcript {
   package var isFinished: Bool { lines.last?.record.isFinished ?? false }
   package var lastDate: Int64 { lines.last.map(date) ?? startDate }
 
+  /// The attempt's timing, for comparison with an assignment's schedule.
   package var clock: AttemptClock {
     AttemptClock(
       start: startDate, lastInput: lastDate, minutes: minutes, tasks: start?.chosen.count ?? 0,
@@ -57,7 +58,7 @@ extension Transcript {
     Self.validDate(max(line.record.date ?? 0, startDate + line.record.time / 1_000))
   }
 
-  /// The step that each input of a lesson belongs to.
+  /// The ID of the lesson step at which each input of a part was typed.
   ///
   /// Releases before 0.5.0 did not record it. Their prompts show the step's number, and the
   /// recorded items (format 2) or the lesson itself (format 1) supply the IDs.
@@ -71,7 +72,7 @@ extension Transcript {
       guard isNumbered, line.screen.hasPrefix(prefix),
         let number = Int(line.screen.dropFirst(prefix.count).prefix(while: \.isNumber))
       else { return nil }
-      // A visit shows an earlier step's number.
+      // While the learner revisits an earlier step, the prompt shows that step's number.
       reached = max(reached, number)
       return ids.indices.contains(reached - 1) ? ids[reached - 1] : nil
     }
@@ -79,9 +80,10 @@ extension Transcript {
 }
 
 extension Transcript.Line {
-  /// The screen before the prompt, and the output after the echoed input.
+  /// The screen output before the prompt's row, and the output after the echoed input.
   package var splitScreen: (before: String, output: String) {
     let echo = record.line + "\n"
+    // The input's text can also occur in earlier output, so prefer an occurrence after a prompt.
     let prompts: [String] = ["> ", "? ", "？ ", ": ", "：", "# ", "$ "]
     guard let first = screen.firstRange(of: echo) else { return ("", screen) }
     let echoes = sequence(first: first) {

@@ -6,12 +6,13 @@ extension Transcript {
     /// Output that precedes the prompt, such as questions or the banner of a resumed session.
     package var before: String = ""
     package var prompt: String = ""
-    /// nil for the opening, and when the screen has no echo of the input.
+    /// Nil for the opening, and if the screen has no echo of the input.
     package var input: String?
     package var output: String = ""
   }
 
-  /// The whole screen: the opening, then one turn for each input.
+  /// The whole screen: a turn for the opening, which is the output before the first prompt, and
+  /// then one for each input.
   package var turns: [Turn] {
     var turns = [Turn()]
     var pending = ""
@@ -38,6 +39,7 @@ extension Transcript {
     return turns
   }
 
+  /// True if a record is a valid record of an input line.
   package func isInput(_ tree: Value) -> Bool {
     if format == 1 { return Format1.line(tree, time: 0) != nil }
     return tree["what"] == "line" && LineRecord(tree) != nil

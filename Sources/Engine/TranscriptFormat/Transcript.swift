@@ -2,9 +2,9 @@ import Messages
 import Scoring
 import Tree
 
-/// Why a file is no transcript, or one that cannot be replayed, with the place.
+/// The reason why a file is not a transcript or cannot be replayed.
 package struct TranscriptError: Error, Hashable, Sendable {
-  /// Counted from 1.
+  /// The line of the file, counted from 1.
   package let line: Int
   package let problem: Text
   package var message: Text {
@@ -12,9 +12,9 @@ package struct TranscriptError: Error, Hashable, Sendable {
   }
 }
 
-/// A recorded session: what was seen, and what was put in.
+/// A parsed transcript file: the inputs of a session and its screen output.
 package struct Transcript: Sendable {
-  /// A line that was typed.
+  /// An input line with its screen output.
   package struct Line: Sendable {
     package let record: LineRecord
     /// The screen output since the previous line, prompt included, without carriage returns.
@@ -23,43 +23,47 @@ package struct Transcript: Sendable {
 
   package let header: CastHeader
   package private(set) var events: [CastEvent] = []
-  /// nil for a recording that is not kubestep's.
+  /// Nil for an asciicast file that kubestep did not record.
   package private(set) var start: SessionStart?
   package private(set) var lines: [Line] = []
   package private(set) var questions: [QuestionRecord] = []
-  /// The session's output that came before a question, and belongs to the next input's screen.
+  /// Session output that preceded a question to the tutor. It belongs to the next input's screen.
   package private(set) var pendingScreen: String = ""
   package private(set) var parts: [Part] = []
   /// 1 for release 0.2.0, which had no digest chain.
   package private(set) var format: Int64 = SessionStart.format
-  /// True when another engine or other content has continued the session.
+  /// True if the session was continued with another engine or other course content.
   package private(set) var hasUpgrade: Bool = false
   /// True when the file's last line is truncated, as after a machine crash.
   package private(set) var isTorn = false
-  /// True when the session was ended and not cut off.
+  /// True if the file has its end record. It does not mean that the learner finished the work.
   package private(set) var isComplete = false
-  /// The first place in the file that is not as it was recorded, counted from 1.
+  /// The first line of the file that was modified after recording, counted from 1.
   package private(set) var changedAt: Int?
-  /// How many bytes of the file come before what follows the last whole line of the session.
+  /// The length of the file through the last valid record other than the end record. Resuming
+  /// continues the file at this offset.
   package private(set) var wholeBytes = 0
-  /// The chain's end at that place.
+  /// The state of the hash chain at `wholeBytes`.
   package private(set) var chain: Chain
-  /// The chain as it is while the file is read.
-  private var reading: Chain
+  /// The state of the hash chain at the event that is being parsed.
+  private var runningChain: Chain
+  /// The first record that could not be understood. The file can still be played, but not replayed.
   private var problem: TranscriptError?
   /// Milliseconds up to the event that is being read.
   private var elapsed: Int64 = 0
   private let isBrief: Bool
 
-  /// Reads a file; a last line that is torn is no error.
+  /// Parses a file. A truncated last line sets `isTorn`, and is not an error.
   ///
   /// - Parameter isBrief: skips the screen and the digests, which take most of the time.
   package init(parsing text: String, isBrief: Bool = false) throws(TranscriptError) {
     self.isBrief = isBrief
-    // The mark that some editors put before a text.
-    let mark = text.unicodeScalars.first == "\u{FEFF}" ? 3 : 0
+    // Some editors add a byte order mark.
+    let byteOrderMarkLength = text.unicodeScalars.first == "\u{FEFF}" ? 3 : 0
     let rows = text.utf8Lines
-    guard let first = rows.first, let tree = try? Value(json: Array(first.dropFirst(mark))) else {
+    guard let first = rows.first,
+      let tree = try? Value(json: Array(first.dropFirst(byteOrderMarkLength)))
+    else {
       throw TranscriptError(
         line: 1,
         problem: Text(
@@ -72,13 +76,15 @@ package struct Transcript: Sendable {
     }
     self.header = header
     chain = Chain(header)
-    reading = chain
-    var bytes = first.count + 1
+    runningChain = chain
+    var endOffset = first.count + 1
     for (index, row) in rows.enumerated().dropFirst() {
-      bytes += row.count + 1
+      endOffset += row.count + 1
+      // Skip comments and blank lines.
       if row.first == UInt8(ascii: "#") || row.allSatisfy({ $0 == 32 || $0 == 9 || $0 == 13 }) {
         continue
       }
+      // The first quoted string is the event's code, so output is skipped without parsing its JSON.
       if isBrief, row.drop(while: { $0 != 34 }).starts(with: #""o""#.utf8) { continue }
       guard let value = try? Value(json: row), let event = CastEvent(value) else {
         if index == rows.count - 1 {
@@ -90,60 +96,61 @@ package struct Transcript: Sendable {
           problem: Text("expected an event: [seconds, code, text]", "此处应为事件 [秒数, 代码, 文本]"))
       }
       events.append(event)
-      try take(event, place: index + 1, bytes)
+      try process(event, lineNumber: index + 1, endOffset: endOffset)
     }
   }
 
-  private mutating func take(
-    _ event: CastEvent, place: Int, _ bytes: Int
+  /// - Parameter endOffset: the offset in the file just after the event's line.
+  private mutating func process(
+    _ event: CastEvent, lineNumber: Int, endOffset: Int
   ) throws(TranscriptError) {
     elapsed = min(elapsed + event.milliseconds, 1 << 59)
     if format == 1, event.code == "x" { isComplete = true }
     // No digest covers what follows the end record.
-    if event.code == "o", isComplete, changedAt == nil { changedAt = place }
-    if event.code == "o" { return reading.show(event.data) }
+    if event.code == "o", isComplete, changedAt == nil { changedAt = lineNumber }
+    if event.code == "o" { return runningChain.show(event.data) }
     guard event.code == "k" else { return }
     guard let tree = try? Value(json: event.data), tree.object != nil else {
       throw TranscriptError(
-        line: place, problem: Text("the event's record is not valid JSON", "该事件的记录不是有效的 JSON"))
+        line: lineNumber, problem: Text("the event's record is not valid JSON", "该事件的记录不是有效的 JSON"))
     }
-    let (screen, isWhole) = isBrief ? ("", true) : reading.take(tree)
+    let (screen, isIntact) = isBrief ? ("", true) : runningChain.take(tree)
     if start == nil, tree["format"] == 1, tree["what"] == nil { format = 1 }
-    if format == 1 { return takeFormat1(tree, screen: screen, place: place) }
-    if !isWhole, changedAt == nil { changedAt = place }
+    if format == 1 { return processFormat1(tree, screen: screen, lineNumber: lineNumber) }
+    if !isIntact, changedAt == nil { changedAt = lineNumber }
     isComplete = false
     switch tree["what"]?.string {
     case "start" where start == nil && lines.isEmpty:
-      guard let start = SessionStart(tree) else { return refuse(tree, place) }
+      guard let start = SessionStart(tree) else { return reject(tree, lineNumber) }
       begin(start)
-      keep(bytes)
+      markResumePoint(endOffset)
     case "upgrade":
       upgrade(to: Provenance(tree), isRestart: tree["restart"] == true)
       pendingScreen = ""
-      keep(bytes)
+      markResumePoint(endOffset)
     case "line":
-      guard let record = LineRecord(tree) else { return refuse(tree, place) }
+      guard let record = LineRecord(tree) else { return reject(tree, lineNumber) }
       append(Line(record: record, screen: pendingScreen + screen))
       pendingScreen = ""
-      keep(bytes)
+      markResumePoint(endOffset)
     case "question":
       questions.append(QuestionRecord(tree))
       questions[questions.count - 1].position = lines.count
       pendingScreen += QuestionRecord.split(screen, at: tree).session
-      keep(bytes)
+      markResumePoint(endOffset)
     case "end": isComplete = true
-    default: refuse(tree, place)
+    default: reject(tree, lineNumber)
     }
   }
 
-  private mutating func takeFormat1(_ tree: Value, screen: String, place: Int) {
+  private mutating func processFormat1(_ tree: Value, screen: String, lineNumber: Int) {
     if start == nil, let start = Format1.start(tree, columns: header.columns) {
       return begin(start)
     }
-    guard let record = Format1.line(tree, time: elapsed) else { return refuse(tree, place) }
+    guard let record = Format1.line(tree, time: elapsed) else { return reject(tree, lineNumber) }
     // Without a chain, only the echo on the screen can show that an input was edited.
     let echo = record.line.withoutCarriageReturns + "\n"
-    if changedAt == nil, screen.utf8.firstRange(of: echo.utf8) == nil { changedAt = place }
+    if changedAt == nil, screen.utf8.firstRange(of: echo.utf8) == nil { changedAt = lineNumber }
     append(Line(record: record, screen: screen))
   }
 
@@ -158,6 +165,8 @@ package struct Transcript: Sendable {
     parts[last].range = parts[last].range.lowerBound..<lines.count
   }
 
+  /// Applies an upgrade record. A lesson that restarts begins a new part; otherwise the last part
+  /// only gets the new provenance.
   private mutating func upgrade(to provenance: Provenance, isRestart: Bool) {
     guard var part = parts.last else { return }
     hasUpgrade = true
@@ -171,13 +180,13 @@ package struct Transcript: Sendable {
     parts.append(part)
   }
 
-  private mutating func keep(_ bytes: Int) {
-    wholeBytes = bytes
-    chain = reading
+  private mutating func markResumePoint(_ endOffset: Int) {
+    wholeBytes = endOffset
+    chain = runningChain
   }
 
-  /// A record that this version makes nothing of.
-  private mutating func refuse(_ tree: Value, _ place: Int) {
+  /// Remembers the first record that this release cannot read, for `replayable()` to throw.
+  private mutating func reject(_ tree: Value, _ lineNumber: Int) {
     guard problem == nil else { return }
     var marker: String?
     if let format = tree["format"]?.int, format > SessionStart.format {
@@ -188,10 +197,10 @@ package struct Transcript: Sendable {
     let text: Text =
       marker.map { Text("recorded by a newer kubestep (\($0))", "由更新版本的 kubestep 记录（\($0)）") }
       ?? Text("this record cannot be read", "无法读取这条记录")
-    problem = TranscriptError(line: place, problem: text)
+    problem = TranscriptError(line: lineNumber, problem: text)
   }
 
-  /// The beginning of the session, where all of it can be played again.
+  /// Returns the start record, or throws if the session cannot be replayed.
   package func replayable() throws(TranscriptError) -> SessionStart {
     if let problem { throw problem }
     guard let start else {

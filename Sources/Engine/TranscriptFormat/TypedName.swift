@@ -1,12 +1,13 @@
 import Tree
 
-/// A generated name in an input, with what identifies its object on an engine that generates other names.
+/// A generated name in an input, such as a pod's. The other fields identify the object in a replay
+/// on an engine that generates different names.
 package struct TypedName: Hashable, Sendable {
   package let name: String
   /// Empty if no object had the name.
   package var kind: String = ""
   package var namespace: String = ""
-  /// The object's position among those whose names have the same shape, the oldest first.
+  /// The object's index among the objects whose names have the same `NameShape`, oldest first.
   package var index: Int = 0
 
   package init(name: String) { self.name = name }

@@ -1,13 +1,13 @@
 import CourseFormat
 
-/// More time, later deadlines or more attempts for named students. It never takes anything away.
+/// More time, later deadlines or more attempts for specific students. It never reduces anything.
 package struct Accommodation: Sendable {
-  /// The fields that grant something.
+  /// The YAML fields that grant something. An entry needs at least one.
   package static let fields: [String] = [
     "extraMinutes", "minutes", "due", "closes", "attempts", "resume",
   ]
 
-  /// The IDs as written.
+  /// The student IDs as written in the file, not normalized.
   package let learners: [String]
   /// Added to an exam's time limit, its deadline and its closing time.
   let extraMinutes: Int?
@@ -15,11 +15,12 @@ package struct Accommodation: Sendable {
   package let minutes: Int?
   let due: Deadline?
   let closes: Deadline?
-  /// The total, including the standard ones.
+  /// The total number of attempts, including those that every student has.
   let attempts: Int?
-  /// The minutes from `granted` for which an exam that had begun by then can continue.
+  /// Reopens an exam that began before `granted`, until this many minutes after `granted`.
   let resume: Int?
-  /// When the teacher entered this. Only an entry that is newer than `closed` outlasts it.
+  /// When the teacher granted this. If the teacher closes the assignment, only the accommodations
+  /// that are granted later still apply.
   let granted: Deadline?
 
   /// An extension that a learning platform reports.

@@ -1,7 +1,7 @@
 import Messages
 import Typography
 
-/// The entries of an assignment file that do not do what they say.
+/// Warnings about entries of an assignment file that are valid but have no effect.
 extension AssignmentFile {
   package var ineffectiveEntries: [Text] {
     var warnings: [Text] = []
@@ -14,6 +14,7 @@ extension AssignmentFile {
     return warnings + accommodations.flatMap(ineffectiveFields) + contradictions
   }
 
+  /// A warning for each student whose decisions contradict each other.
   private var contradictions: [Text] {
     var seen: Set<String> = []
     return decisions.compactMap { entry in
@@ -34,15 +35,15 @@ extension AssignmentFile {
           "the accommodation's \(field) for \(names) has no effect: \(english)",
           "\(names) 的特殊安排中的 \(field) 不起作用：\(chinese)"))
     }
-    func compare(_ field: String, _ own: Deadline?, with standard: Deadline?) {
-      guard let own else { return }
+    func compare(_ field: String, _ granted: Deadline?, with standard: Deadline?) {
+      guard let granted else { return }
       guard let standard else {
         return warn(field, "the assignment has no \(field)", "作业没有设置 \(field)")
       }
-      guard own < standard else { return }
+      guard granted < standard else { return }
       warn(
-        field, "the extension ends at \(own.text), before the class's \(standard.text)",
-        "延期到 \(own.text)，早于全班的 \(standard.text)")
+        field, "the extension ends at \(granted.text), before the class's \(standard.text)",
+        "延期到 \(granted.text)，早于全班的 \(standard.text)")
     }
     // An extension that is granted after the teacher closed the assignment reopens it.
     let mayReopen: Bool = closed != nil && entry.granted != nil
@@ -50,13 +51,13 @@ extension AssignmentFile {
       compare("due", entry.due, with: schedule.deadline)
       compare("closes", entry.closes, with: schedule.closes)
     }
-    if let own = entry.attempts, own < attempts ?? .max {
+    if let granted = entry.attempts, granted < attempts ?? .max {
       let standard: Text = attempts.map { Text("\($0)", " \($0) 次") } ?? Text("no limit", "不限次数")
       warn(
         "attempts", "it is a total, and everyone has \(standard.english)",
         "它表示总次数，而所有人都可作答\(standard.chinese)")
     }
-    if let own = entry.minutes, own < standardWindow.minutes() ?? 0 {
+    if let granted = entry.minutes, granted < standardWindow.minutes() ?? 0 {
       warnings.append(
         Text(
           "minutes for \(names) is a total below the exam's, so it has no effect; to add time, use extraMinutes",

@@ -3,21 +3,23 @@ import Messages
 import Scoring
 import Tree
 
-/// What a teacher assigns: a lesson, a quiz or an exam, with a pass mark and a schedule.
+/// A parsed assignment file: a lesson, a quiz or an exam, with a pass mark and a schedule.
 package struct AssignmentFile: Sendable {
   package enum Work: Hashable, Sendable {
     case lesson(String)
     case quiz(topics: [String], count: Int)
-    /// Without `minutes`, the limit follows from the number of tasks.
+    /// If `minutes` is nil, the time limit is derived from the number of tasks.
     case exam(topics: [String], tasks: Int, minutes: Int?)
 
-    /// True if attempts at the old work remain attempts at this one: only an exam's limit may rise.
+    /// True if attempts at `old` still count after the teacher changed it to this work. The only
+    /// change that is allowed is a higher time limit for an exam.
     package func continues(_ old: Work) -> Bool {
       guard case .exam(let topics, let tasks, let before) = old,
         case .exam(topics, tasks, let after) = self
       else { return self == old }
       // The default may be lower, if few tasks match the topics.
-      return after == before || after ?? 0 >= before ?? tasks * PracticeDefaults.minutesPerTask
+      let oldLimit: Int = before ?? tasks * PracticeDefaults.minutesPerTask
+      return after == before || after ?? 0 >= oldLimit
     }
   }
 
@@ -25,15 +27,15 @@ package struct AssignmentFile: Sendable {
   package var work: Work
   package let passMark: PassMark
   package let title: Text?
-  /// The times as stated. `window(for:)` gives those that apply.
+  /// The times as written in the file. `window(for:)` gives those that apply to a student.
   package private(set) var schedule: Schedule
-  /// When the teacher ended all work, whatever the schedule says.
+  /// When the teacher closed the assignment by hand, which overrides the schedule.
   package private(set) var closed: Deadline?
-  /// When the teacher put the assignment away, which also closes it.
+  /// When the teacher archived the assignment, which also closes it.
   package let archived: Deadline?
   /// Percent off for each started day after the deadline; nil if the teacher decides each case.
   package let latePenalty: Int?
-  /// How often a student without an accommodation may start; nil for a lesson without a limit.
+  /// The number of attempts without an accommodation; nil for a lesson without a limit.
   package private(set) var attempts: Int?
   /// The folder with a quiz's questions or an exam's tasks, as written in the file.
   package let folder: String?
@@ -41,10 +43,10 @@ package struct AssignmentFile: Sendable {
   package let decisions: [Decision]
   /// The IDs of the steps, questions or tasks for which every attempt gets full points.
   package let fullCredit: [String]
-  /// True if the work is open-book.
+  /// True if the work is open-book, so that the `docs` command is available.
   package let allowsDocs: Bool
   package let zone: ClassTimeZone
-  package var enrollment = Enrollment() { didSet { index() } }
+  package var enrollment = Enrollment() { didSet { rebuildStudentIndexes() } }
   /// By `Enrollment.key`.
   private var accommodationsByStudent: [String: [Accommodation]] = [:]
   private var decisionsByStudent: [String: Decision] = [:]
@@ -102,16 +104,16 @@ package struct AssignmentFile: Sendable {
     decisions = try (root["decisions"]?.list() ?? []).mapping(Decision.init)
     fullCredit = try root["fullCredit"]?.words() ?? []
     allowsDocs = try root["docs"]?.flag() ?? false
-    index()
+    rebuildStudentIndexes()
   }
 
   /// Adds an extension that a learning platform reports.
   package mutating func extend(_ learners: [String], until due: Deadline) {
     accommodations.append(Accommodation(learners: learners, due: due))
-    index()
+    rebuildStudentIndexes()
   }
 
-  private mutating func index() {
+  private mutating func rebuildStudentIndexes() {
     accommodationsByStudent = [:]
     for entry in accommodations {
       for key in Set(entry.learners.map(enrollment.key)) {
@@ -132,7 +134,7 @@ package struct AssignmentFile: Sendable {
     }
   }
 
-  /// The assignment as its teacher tries it: always open, and with solutions.
+  /// A copy for the teacher to try out: always open, with solutions and unlimited attempts.
   package var trial: AssignmentFile {
     var trial: AssignmentFile = self
     trial.schedule = Schedule()
@@ -157,18 +159,18 @@ package struct AssignmentFile: Sendable {
       return schedule.solutions?.unixSeconds
     }
     guard let stated = schedule.solutions else {
-      let standing: [String] = enrollment.students.filter { $0.extraTime + $0.extraDays > 0 }.map(
-        \.id)
-      return (standing + accommodationsByStudent.keys).compactMap {
-        window(for: $0).schedule.closes
-      }
-      .reduce(closes, max).unixSeconds + 1
+      // Students get extensions from the roster as well as from this file.
+      let extendedByRoster: [String] =
+        enrollment.students.filter { $0.extraTime + $0.extraDays > 0 }.map(\.id)
+      let extendedClosings: [Deadline] = (extendedByRoster + accommodationsByStudent.keys)
+        .compactMap { window(for: $0).schedule.closes }
+      return extendedClosings.reduce(closes, max).unixSeconds + 1
     }
     // An extension also postpones the solutions, unless everyone gets them before closing.
-    guard closes <= stated, let own = window(for: learner).schedule.closes else {
+    guard closes <= stated, let studentCloses = window(for: learner).schedule.closes else {
       return stated.unixSeconds
     }
-    return max(stated.unixSeconds, own.unixSeconds + 1)
+    return max(stated.unixSeconds, studentCloses.unixSeconds + 1)
   }
 
   /// All of the teacher's decisions about the learner's grade, merged.
@@ -176,7 +178,7 @@ package struct AssignmentFile: Sendable {
     decisionsByStudent[enrollment.key(learner)]
   }
 
-  /// The same for a student with IDs that no roster links, such as a mistyped one.
+  /// Merges the decisions for a student who has IDs that no roster links, such as a mistyped one.
   package func decision(forAnyOf ids: [String]) -> Decision? {
     let found: [Decision] = Set(ids.map(enrollment.key)).sorted().compactMap {
       decisionsByStudent[$0]
@@ -208,7 +210,7 @@ package struct AssignmentFile: Sendable {
 }
 
 extension Entry {
-  /// One word, or a list of them.
+  /// Reads a scalar or a list of scalars as strings.
   func words() throws(LessonProblem) -> [String] {
     try (value.array == nil ? [self] : list()).mapping { item throws(LessonProblem) in
       try item.word()

@@ -1,6 +1,6 @@
 /// The time zone in which a class states its times and counts its days.
 package struct ClassTimeZone: Sendable {
-  /// Nil if the class has none, so that the machine's stands in for it.
+  /// Nil if the class has not set a zone. `offset` is then that of the machine's zone.
   package let name: String?
   /// Seconds east of UTC at a Unix time.
   let offset: @Sendable (Int64) -> Int
@@ -10,10 +10,13 @@ package struct ClassTimeZone: Sendable {
     self.offset = offset
   }
 
-  /// The offset when the zone's clocks show a time, which is given as if it were UTC.
+  /// The UTC offset at a local time.
+  ///
+  /// - Parameter time: the local date and time, converted to Unix seconds as if they were in UTC.
   func offset(onClock time: Int64) -> Int { offset(time - Int64(offset(time))) }
 
-  /// The times at which the offset changed, oldest first. It finds one change in each week.
+  /// The Unix times at which the offset changes, as for daylight saving time, oldest first. A
+  /// binary search finds at most one change in each week.
   package func changes(in period: Range<Int64>) -> [Int64] {
     let week: Int64 = 7 * 86_400
     return stride(from: period.lowerBound, to: period.upperBound, by: Int(week)).compactMap {

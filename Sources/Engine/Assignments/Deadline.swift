@@ -6,7 +6,7 @@ package struct Deadline: Hashable, Comparable, Sendable {
   package private(set) var unixSeconds: Int64
   /// Seconds east of UTC.
   private var offset: Int
-  /// True if neither the time nor the class has a zone, so that the machine's applies.
+  /// True if neither the text nor the class specifies a zone, so that the machine's zone applies.
   package let isLocal: Bool
 
   package init(at unixSeconds: Int64, in zone: ClassTimeZone) {
@@ -24,10 +24,12 @@ package struct Deadline: Hashable, Comparable, Sendable {
     self = deadline
   }
 
-  /// Reads `YYYY-MM-DD[ HH:MM[:SS]][Z|±HH:MM]`. The stated day or minute counts to its end, or
-  /// with `isStart` from its beginning. A time without an offset is in the class's zone.
+  /// Parses `YYYY-MM-DD[ HH:MM[:SS]][Z|±HH:MM]`. A time without an offset is in the class's zone.
+  ///
+  /// - Parameter isStart: true if a bare day or minute means its first second instead of its last.
   package init?(_ text: String, isStart: Bool = false, zone: ClassTimeZone) {
     var rest = text.narrowed.trimmed.uppercased()[...]
+    /// Consumes the next run of digits and separators. An invalid number becomes -1.
     func numbers(separatedBy separators: String) -> [Int] {
       let field = rest.prefix { $0.isASCII && $0.isNumber || separators.contains($0) }
       rest = rest.dropFirst(field.count)
@@ -65,7 +67,8 @@ package struct Deadline: Hashable, Comparable, Sendable {
     return later
   }
 
-  /// The same time of day on a later date. Without a zone of the class, a stated offset stays fixed.
+  /// The same local time on a later date, across daylight saving changes. If the class has no zone,
+  /// an explicit offset stays fixed.
   func adding(days: Int, in zone: ClassTimeZone) -> Deadline {
     var later: Deadline = adding(minutes: days * 1_440)
     guard days > 0, isLocal || zone.name != nil else { return later }
@@ -89,12 +92,15 @@ package struct Deadline: Hashable, Comparable, Sendable {
       + CivilTime.twoDigits(minutes / 60) + ":" + CivilTime.twoDigits(minutes % 60)
   }
 
+  /// Parses `Z`, `UTC`, `+8`, `+0800` or `+08:00` into seconds east of UTC.
   private static func offset(ofZone zone: String) -> Int? {
     if zone == "Z" || zone == "UTC" { return 0 }
     let digits = zone.dropFirst().filter { $0 != ":" }
     guard let sign = zone.first, "+-".contains(sign), digits.count <= 4, let value = UInt(digits)
     else { return nil }
-    let (hours, minutes) = digits.count > 2 ? (value / 100, value % 100) : (value, 0)
+    let hasMinutes: Bool = digits.count > 2
+    let hours: UInt = hasMinutes ? value / 100 : value
+    let minutes: UInt = hasMinutes ? value % 100 : 0
     guard hours <= 14, minutes < 60 else { return nil }
     return Int(hours * 3_600 + minutes * 60) * (sign == "-" ? -1 : 1)
   }

@@ -3,19 +3,20 @@ import Messages
 import Scoring
 import Tree
 
-/// What a teacher decided about one student's grade, in one entry or in several that are merged.
+/// A teacher's decision about one student's grade: one entry of `decisions`, or several merged.
 package struct Decision: Sendable {
-  /// The ID as written.
+  /// The student ID as written in the file, not normalized.
   package let learner: String
-  /// The flags that no longer hold the grade, such as `late`.
+  /// The flags that the teacher accepts, such as `late`, so that they no longer hold the grade.
   package private(set) var accepted: [String]
   /// A grade that replaces the replayed one, in thousandths of a percent.
   package private(set) var percent: Int?
-  /// For the student.
+  /// A comment that the student sees.
   package private(set) var comment: String
-  /// Identifies the work and the deadline that the teacher saw. Only the teacher's page writes it.
+  /// Identifies the work and the deadline at the time of the decision, so that a later change can
+  /// be detected. Only the teacher's web page writes it.
   package private(set) var basis: String?
-  /// Names two entries that cannot both apply. The decision then has no percent and excuses nobody.
+  /// Describes two merged entries that conflict. If it is set, `percent` and `excused` are nil.
   package private(set) var contradiction: Text?
   /// The line of `accept`, for errors.
   package let line: Int?
@@ -25,7 +26,7 @@ package struct Decision: Sendable {
   /// True if the assignment counts neither for nor against the student.
   package var isExcused: Bool { excused == true }
 
-  /// False for a comment alone.
+  /// False if the decision is only a comment.
   package var affectsGrade: Bool {
     percent != nil || !accepted.isEmpty || isExcused || contradiction != nil
   }
@@ -67,11 +68,13 @@ package struct Decision: Sendable {
     return merged
   }
 
-  /// True for a hand-written entry that confirms the student's other entries for the present work.
+  /// True for a hand-written entry that accepts `outdated-decision`. It confirms that the student's
+  /// other entries apply to the current work.
   private var isConfirmation: Bool { basis == nil && accepted.contains("outdated-decision") }
 
-  /// True if the teacher's page showed the other entry, under an ID that it could not match, and
-  /// the teacher accepted the work in spite of it. A platform's sheet can match that ID.
+  /// True if this decision replaces `other` instead of merging with it. That happens if the
+  /// teacher's page showed `other` under an ID that it could not match to the student, and the
+  /// teacher accepted the work anyway. A learning platform's gradebook can match that ID later.
   private func overrules(_ other: Decision) -> Bool {
     basis != nil && accepted.contains("outdated-decision") && other.basis == nil
       && other.learner != learner
@@ -79,8 +82,8 @@ package struct Decision: Sendable {
 
   private func conflict(with later: Decision) -> Text? {
     func differ<Field: Equatable>(_ field: (Decision) -> Field?) -> Bool {
-      guard let own = field(self), let other = field(later) else { return false }
-      return own != other
+      guard let earlierValue = field(self), let laterValue = field(later) else { return false }
+      return earlierValue != laterValue
     }
     if differ(\.excused) {
       return Text("`excused: true` and `excused: false`", "`excused: true` 与 `excused: false`")
@@ -104,7 +107,7 @@ package struct Decision: Sendable {
       "accept " + accepted.joined(separator: ", "), "接受 " + accepted.joined(separator: "、"))
   }
 
-  /// What the teacher must do about a contradiction.
+  /// The warning for a contradiction, with its remedy.
   package var problem: Text? {
     contradiction.map {
       Text(
@@ -113,6 +116,7 @@ package struct Decision: Sendable {
     }
   }
 
+  /// Reads a percentage in thousandths of a percent, rounded to 0.01%.
   private static func percent(_ entry: Entry) throws(LessonProblem) -> Int {
     guard case .decimal(let text) = entry.value else {
       return try entry.integer(in: 0...100) * 1_000

@@ -1,10 +1,10 @@
-/// What a class's rosters add to every assignment: the IDs that mean one student, and standing
-/// accommodations.
+/// The roster data that applies to every assignment of a class: which IDs belong to the same
+/// student, and each student's permanent accommodations.
 package struct Enrollment: Sendable {
   package struct Student: Sendable {
     package let id: String
     package let name: String
-    /// A percentage of each exam's minutes.
+    /// The percentage that is added to each exam's time limit.
     package fileprivate(set) var extraTime: Int
     /// Calendar days that are added to the deadline and the closing time of each lesson and quiz.
     package fileprivate(set) var extraDays: Int
@@ -18,15 +18,18 @@ package struct Enrollment: Sendable {
   }
 
   package private(set) var students: [Student] = []
+  /// Indexes into `students`, by normalized ID.
   private var indices: [String: Int] = [:]
 
   package init() {}
 
-  /// An ID stays with the first student who has it.
+  /// Adds a student, or merges them with an existing one. An ID that is already in use keeps its
+  /// first owner.
   ///
   /// - Parameters:
-  ///   - ids: the other IDs that can mean only this student.
-  ///   - known: an ID under which another roster has listed the student. The larger accommodation applies.
+  ///   - ids: other IDs that identify only this student.
+  ///   - known: an ID under which another roster has listed the student. The larger accommodation
+  ///     applies.
   package mutating func add(_ student: Student, ids: [String], knownAs known: String? = nil) {
     let unused: [String] = ([student.id] + ids).filter { indices[Self.normalized($0)] == nil }
     let index: Int = known.flatMap { indices[Self.normalized($0)] } ?? students.count
@@ -43,7 +46,7 @@ package struct Enrollment: Sendable {
     indices[Self.normalized(id)].map { students[$0] }
   }
 
-  /// The same for every ID of a student.
+  /// A canonical key that is the same for every ID of a student.
   package func key(_ id: String) -> String { Self.normalized(student(id)?.id ?? id) }
 
   /// Like a roster, this ignores the leading zeros of a numeric ID.

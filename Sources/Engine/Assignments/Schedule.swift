@@ -15,7 +15,7 @@ package struct Schedule: Sendable {
   /// The first second at which solutions are shown, as stated in the file.
   package var solutions: Deadline?
 
-  /// The last second at which work is on time.
+  /// The effective deadline: the earlier of `due` and `closes`.
   package var deadline: Deadline? { [due, closes].compactMap(\.self).min() }
 
   init() {}

@@ -1,16 +1,17 @@
 import Messages
 
-/// A lesson as its course lists it.
+/// A lesson's entry in `course.yaml`.
 package struct CourseItem: Sendable {
   package let id: String
   package let folder: String
   package let title: Text
+  /// False for a lesson that is listed but not available yet.
   package let isPresent: Bool
   /// True for a lesson of the short track that everyone should take first.
   package var isCore: Bool = false
   /// The heading that the course page lists it under, if it is not on the core track.
   package var group: Text?
-  /// False if `check` could not read the lesson's ID and made one up.
+  /// False if `kubestep check` could not read the lesson's ID and generated a placeholder.
   package var hasID: Bool = true
 
   package init(

@@ -2,16 +2,16 @@ import Manifest
 import Messages
 import Tree
 
-/// One YAML file of the course, which knows where everything in it stands.
+/// A parsed YAML file of a course, with the line number of each value.
 package final class DataFile: Sendable {
   package let path: String
-  /// The path for messages.
+  /// The path as error messages show it.
   package let location: String
   let requiresBothLanguages: Bool
   package let log: ProblemLog?
   /// The course that it belongs to.
   package let files: LessonFiles?
-  /// The lines whose ambiguous keys and values went to the log.
+  /// The lines with ambiguous YAML keys or values, which were reported to the log.
   let ambiguousLines: Set<Int>
   private let document: ManifestDocument
 
@@ -44,7 +44,8 @@ package final class DataFile: Sendable {
     for error in ambiguities { log?.add(LessonProblem(location, error.line, error.problem)) }
   }
 
-  /// The likely fix for a syntax error.
+  /// Suggests a fix for a syntax error at a line, as a suffix for the message; empty if none is
+  /// likely.
   private static func advice(for text: String, at line: Int) -> String {
     let rows: ArraySlice<Substring> = text.split(separator: "\n", omittingEmptySubsequences: false)
       .prefix(line)
@@ -52,6 +53,8 @@ package final class DataFile: Sendable {
     if row.contains(": `") || row.contains("- `") {
       return "; put quotes around a text that starts with a backtick"
     }
+    // A line is probably misindented if no earlier line or list item starts in its column, unless
+    // the previous line opens a block.
     let margins: [Int] = rows.dropLast().flatMap {
       [$0.prefix { $0 == " " }.count, $0.prefix(while: " -".contains).count]
     }
@@ -64,10 +67,11 @@ package final class DataFile: Sendable {
   package func line(of path: String) -> Int? { document.place(of: path)?.line }
 }
 
-/// A value of a file with its place, read as the type that is wanted there.
+/// A value in a YAML file, with its path. Its accessors convert the value to the expected type, and
+/// report a problem at the value's line if that fails.
 package struct Entry: Sendable {
   package let value: Value
-  /// As in API errors: `steps[2].answer`.
+  /// The field path, in the style of Kubernetes API errors: `steps[2].answer`.
   package let path: String
   package let file: DataFile
 
@@ -88,13 +92,13 @@ package struct Entry: Sendable {
 
   // MARK: Members
 
-  /// Makes sure that this is a mapping with no members but these.
+  /// Checks that this is a mapping and has no fields other than these.
   @discardableResult
   package func only(_ names: String...) throws(LessonProblem) -> Entry { try only(names) }
 
   @discardableResult
   package func only(_ names: [String]) throws(LessonProblem) -> Entry {
-    guard value.object != nil else { return try wanted("a mapping", else: self) }
+    guard value.object != nil else { return try reportMismatch("a mapping", else: self) }
     for name in value.object?.names ?? [] where !names.contains(name) {
       let field: Entry = member(name, .null)
       try field.report(
@@ -127,6 +131,7 @@ package struct Entry: Sendable {
     return member(name, found)
   }
 
+  /// Returns a field. If it is missing and problems go to a log, returns a null placeholder.
   package func required(_ name: String) throws(LessonProblem) -> Entry {
     if let found = self[name] { return found }
     var failure: LessonProblem = problem("missing required field \(name)")
@@ -149,6 +154,7 @@ package struct Entry: Sendable {
       case .array: "a list"
       case .object: "a mapping"
       }
+    // YAML reads unquoted prose that contains ": " as a mapping with one key.
     let isSplit: Bool = members.count == 1 && members[0].name.contains(" ")
     var problem: LessonProblem = problem(
       "expected \(type), found \(found)"
@@ -157,7 +163,9 @@ package struct Entry: Sendable {
     return problem
   }
 
-  private func wanted<Result>(_ type: String, else placeholder: Result) throws(LessonProblem)
+  /// Reports that the value has the wrong type. Returns the placeholder if problems go to a log.
+  private func reportMismatch<Result>(_ type: String, else placeholder: Result)
+    throws(LessonProblem)
     -> Result
   {
     try report(mismatch(type), leavesGap: type == "a list")
@@ -165,27 +173,29 @@ package struct Entry: Sendable {
   }
 
   package func list() throws(LessonProblem) -> [Entry] {
-    guard value.array != nil else { return try wanted("a list", else: []) }
+    guard value.array != nil else { return try reportMismatch("a list", else: []) }
     return items
   }
 
   package func string() throws(LessonProblem) -> String {
-    guard let text = value.string else { return try wanted("a string", else: "") }
+    guard let text = value.string else { return try reportMismatch("a string", else: "") }
     return text
   }
 
-  /// Text as it is, or a number or truth value as it was written.
+  /// Reads any scalar as a string: text, a number or a Boolean.
   package func word() throws(LessonProblem) -> String {
     switch value {
     case .string(let text), .decimal(let text): text
     case .int(let number): String(number)
     case .bool(let flag): flag ? "true" : "false"
-    default: try wanted("a string or a number", else: "")
+    default: try reportMismatch("a string or a number", else: "")
     }
   }
 
   package func integer(in range: ClosedRange<Int>) throws(LessonProblem) -> Int {
-    guard let number = value.int else { return try wanted("an integer", else: range.lowerBound) }
+    guard let number = value.int else {
+      return try reportMismatch("an integer", else: range.lowerBound)
+    }
     guard range.contains(Int(number)) else {
       try report("must be between \(range.lowerBound) and \(range.upperBound), found \(number)")
       return range.lowerBound
@@ -194,11 +204,11 @@ package struct Entry: Sendable {
   }
 
   package func flag() throws(LessonProblem) -> Bool {
-    guard let flag = value.bool else { return try wanted("true or false", else: false) }
+    guard let flag = value.bool else { return try reportMismatch("true or false", else: false) }
     return flag
   }
 
-  /// An id: letters, digits and hyphens.
+  /// Reads an ID, which consists of lowercase letters, digits and hyphens.
   package func identifier() throws(LessonProblem) -> String {
     let text = try word()
     if text.isEmpty || !text.utf8.allSatisfy(\.isIdentifier) {
@@ -218,33 +228,35 @@ package struct Entry: Sendable {
     return found
   }
 
-  /// `{en: …, zh-Hans: …}`; unless both are required, also one of them or a string.
+  /// Reads `{en: …, zh-Hans: …}`. Unless the file requires both languages, one of them or a plain
+  /// string is enough.
   package func bothLanguages() throws(LessonProblem) -> Text {
     if !file.requiresBothLanguages, value.object == nil { return try Text(word(), word()) }
     return try Text(translation(.english).string(), translation(.chinese).string())
   }
 
-  /// The member of `{en: …, zh-Hans: …}` for a language, or the other one as a fallback.
+  /// The field of `{en: …, zh-Hans: …}` for a language. Falls back to another language, unless the
+  /// file requires both.
   package func translation(_ language: Language) throws(LessonProblem) -> Entry {
     let tags: [String] =
       file.files?.isBuiltIn == true
       ? ["en", "zh-Hans"] : members.map(\.name).filter(\.isLanguageTag)
     try only(["en", "zh-Hans"] + tags.filter { Language(rawValue: $0) == nil })
-    let wanted: String? = LessonFiles.tag(
+    let preferredTag: String? = LessonFiles.tag(
       for: language, preferring: file.files?.languageTag, among: tags)
     guard !file.requiresBothLanguages,
-      let found = ([wanted ?? "", "en", "zh-Hans"] + tags).lazy.compactMap({ self[$0] }).first
+      let found = ([preferredTag ?? "", "en", "zh-Hans"] + tags).lazy.compactMap({ self[$0] }).first
     else { return try required(language.rawValue) }
     return found
   }
 
-  /// One line, or a list of them.
+  /// Reads a string or a list of strings.
   package func lines() throws(LessonProblem) -> [String] {
     if let text = value.string { return [text] }
     return try list().mapping { entry throws(LessonProblem) in try entry.string() }
   }
 
-  /// The format that a file is written in, which must not be newer than this program.
+  /// Checks that the file's `format` version is not newer than this program supports.
   package func checkFormat(upTo newest: Int = 1) throws(LessonProblem) {
     let format = try required("format").integer(in: 1...1_000_000)
     guard format <= newest else {

@@ -2,7 +2,8 @@ import Messages
 import Tree
 
 extension LessonFiles {
-  /// The tags of a lesson's texts other than `en.md` and `zh-Hans.md`. A file such as `faq.md` has no step.
+  /// The language tags of a lesson's translations other than `en.md` and `zh-Hans.md`. A file such
+  /// as `faq.md` is named like a translation, but is excluded because it has no step heading.
   package func otherLanguages(in folder: String) -> [String] {
     guard !isBuiltIn else { return [] }
     return (list(folder) ?? []).filter { $0.hasSuffix(".md") }.map { String($0.dropLast(3)) }.filter
@@ -15,11 +16,17 @@ extension LessonFiles {
     }
   }
 
-  /// Of some tags, the one for a session in which the tutor speaks a language.
-  package static func tag(for language: Language, preferring wanted: String?, among tags: [String])
+  /// Chooses the content language among the available tags.
+  ///
+  /// - Parameters:
+  ///   - language: the language of the tutor's own messages.
+  ///   - preferred: a third language, such as `es`. It applies only if `language` is English.
+  package static func tag(
+    for language: Language, preferring preferred: String?, among tags: [String]
+  )
     -> String?
   {
-    if language == .english, let found = wanted?.bestMatch(among: tags) { return found }
+    if language == .english, let found = preferred?.bestMatch(among: tags) { return found }
     return tags.first { $0 == language.rawValue } ?? tags.first { Language(typed: $0) == language }
   }
 }
@@ -35,7 +42,7 @@ extension String {
       }
   }
 
-  /// This tag in any case, or else one of the same language.
+  /// The tag that equals this one, ignoring case, or else the first with the same primary language.
   package func bestMatch(among tags: [String]) -> String? {
     tags.first { $0.lowercased() == lowercased() }
       ?? tags.first { $0.prefix { $0 != "-" } == prefix { $0 != "-" } }
@@ -43,7 +50,7 @@ extension String {
 }
 
 extension Language {
-  /// A language as people name it.
+  /// Parses a language tag, a locale such as `zh_CN.UTF-8`, or a name such as `English` or `中文`.
   package init?(typed word: String) {
     let tag = word.narrowed.lowercased().prefix { $0 != "." }.replacing("_", with: "-")
     switch String(tag) {

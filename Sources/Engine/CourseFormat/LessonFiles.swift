@@ -1,35 +1,39 @@
 import Manifest
 import Tree
 
-/// Where the course's files are read from; who drives the lessons gives access to them.
+/// Access to a course's files, with the settings for reading them. The caller supplies the closures
+/// that do the I/O.
 package struct LessonFiles: Sendable {
-  /// A file as it is stored. `text` also checks and normalizes it.
+  /// Returns a file's raw content. `text` also validates and normalizes it.
   package var read: @Sendable (String) -> String?
-  /// The course's folder, as messages name it.
+  /// The course's folder, as error messages show it.
   package let root: String
   /// The lesson folders of a course without `course.yaml`; `.` if the root is itself a lesson.
   package var standaloneFolders: [String] = []
-  /// The names in a folder; nil for a file, or if the course is not on a disk.
+  /// Returns the names in a folder; nil for a file, or if the course is not on a disk.
   package var list: @Sendable (String) -> [String]? = { _ in nil }
-  /// The read policy's filter for a folder that a world uses. Archived revisions and replays have none.
+  /// The read policy's filter for a folder that a world loads. Archived revisions and replays have
+  /// no filter.
   package var folderFilter: (@Sendable (_ folder: String) -> WorldFolder.Filter)?
   /// The scenarios among `standaloneFolders`, whose `lesson.yaml` and `en.md` are generated.
   package var scenarios: [String: CourseItem] = [:]
-  /// What the search for lessons and scenarios left out.
+  /// Warnings about what was skipped while searching the folder for lessons and scenarios.
   package var discoveryWarnings: [LessonProblem] = []
-  /// Why a generated file is missing.
+  /// Returns the reason why the generated file at a path is missing.
   package var generationProblem: @Sendable (String) -> LessonProblem? = { _ in nil }
-  /// The language of the content while the tutor speaks English, such as `es`.
+  /// The preferred language of the content, such as `es`, while the tutor's messages are in
+  /// English.
   package var languageTag: String?
   /// True if the built-in course's style rules apply, such as having both languages.
   package var isStrict: Bool
-  /// True for the course that ships with kubestep, which is strict without being asked.
+  /// True for the course that ships with kubestep, which is always strict.
   package let isBuiltIn: Bool
-  /// Keeps what is built from these files, such as worlds; nil where each is needed only once.
+  /// A cache for what is built from these files, such as worlds; nil if each is needed only once.
   package var cache: (any Sendable)?
-  /// Takes the problems in these files; without it, the first one is thrown.
+  /// Collects the problems in these files. Without a log, the first problem is thrown.
   package var log: ProblemLog?
-  /// The Kubernetes release of worlds that name none, from the enclosing `lesson.yaml`, `practice.yaml` or `course.yaml`.
+  /// The default Kubernetes release of worlds, from the enclosing `lesson.yaml`, `practice.yaml` or
+  /// `course.yaml`.
   package var releaseName: String?
   /// True if worlds without CoreDNS get hosted DNS, from the same files.
   package var hostedDNS: Bool = false
@@ -38,7 +42,8 @@ package struct LessonFiles: Sendable {
   /// The `guardSettings` field of `practice.yaml`.
   package var guardsSettings: Bool = false
 
-  /// - Parameter read: the text of a file by its path inside the root, such as `course.yaml`; nil where there is none.
+  /// - Parameter read: returns the text of a file, given a path relative to the root such as
+  ///   `course.yaml`; nil if the file does not exist.
   package init(
     root: String = "lessons", isStrict: Bool = true, _ read: @escaping @Sendable (String) -> String?
   ) {
@@ -62,9 +67,10 @@ package struct LessonFiles: Sendable {
     return files
   }
 
-  /// The paths of all files, outside `.git`; nil if there are too many files and folders.
+  /// The paths of all files outside `.git`; nil if there are more than `limit` files and folders.
   ///
-  /// - Parameter isIncluded: false for a file or a whole folder to skip, which then does not count.
+  /// - Parameter isIncluded: returns false to skip a file or a whole folder, which then does not
+  ///   count toward the limit.
   package func allPaths(atMost limit: Int, where isIncluded: (String) -> Bool = { _ in true })
     -> [String]?
   {
@@ -82,7 +88,7 @@ package struct LessonFiles: Sendable {
     return nil
   }
 
-  /// Makes `list` answer from the paths of files that are not on a disk.
+  /// Implements `list` with a fixed set of paths, for a course that is not on a disk.
   package mutating func listFiles(among paths: [String]) {
     list = { folder in
       let names: [String] = paths.filter { $0.hasPrefix(folder + "/") }.map {
@@ -92,11 +98,12 @@ package struct LessonFiles: Sendable {
     }
   }
 
-  /// A text as `text` gives it, or a binary file as it is.
+  /// The normalized content of a text file, or the raw content of a binary file.
   package func contents(_ path: String) -> String? { (try? text(path)) ?? read(path) }
 
   package func has(_ path: String) -> Bool { read(path) != nil }
 
+  /// Reads a text file, without a byte order mark and with Unix line endings.
   package func text(_ path: String) throws(LessonProblem) -> String {
     guard let text = read(path) else {
       throw generationProblem(path)
@@ -113,12 +120,12 @@ package struct LessonFiles: Sendable {
 /// An error in a course file: its location, the problem and the remedy.
 package struct LessonProblem: Error, Hashable, Sendable, CustomStringConvertible {
   package var file: String
-  /// Counted from 1; nil when the whole file is meant.
+  /// Counted from 1; nil for a problem with the whole file.
   package var line: Int?
   package var message: String
-  /// The path of the field that is wrong, such as `exam.tasks`; empty if it is no single field.
+  /// The path of the invalid field, such as `exam.tasks`; empty if no single field is at fault.
   package var field: String
-  /// True if it only follows from a problem that is in the log already.
+  /// True if this is only a consequence of a problem that is already in the log.
   package var isFollowUp: Bool = false
 
   package init(_ file: String, _ line: Int?, _ message: String, field: String = "") {

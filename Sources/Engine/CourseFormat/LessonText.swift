@@ -1,21 +1,25 @@
 import Markdown
 import Messages
 
-/// A lesson's text in one language: Markdown with a heading a step (`## id: Title`) and below it, by
-/// `### name`, what is said at pauses, after answers, as hints and at the end.
+/// A lesson's Markdown text in one language.
+///
+/// Each step starts with a heading `## id: Title`. Within a step, `### name` starts a named
+/// section, which the tutor shows at a pause, after an answer, as a hint or at the end of the step.
 package struct LessonText: Sendable {
   package struct StepText: Sendable {
     package let id: String
     package let title: String
     package let line: Int
+    /// The text before the first named section.
     package var opening: [Block] = []
+    /// The named sections.
     package var parts: [(name: String, line: Int, blocks: [Block])] = []
 
     package func part(_ name: String) -> [Block]? { parts.first { $0.name == name }?.blocks }
   }
 
   package let path: String
-  /// The path for messages.
+  /// The path as error messages show it.
   package let location: String
   package let warnings: [LessonProblem]
   package let includedPaths: [String]
@@ -53,7 +57,8 @@ package struct LessonText: Sendable {
     for problem in problems { try files.report(problem) }
   }
 
-  /// True for a section's name. A misspelled one counts, or else its text would give the answer away.
+  /// True if a level-3 heading starts a named section. A misspelled name counts too, because the
+  /// section would otherwise be shown as ordinary text and give the answer away.
   private static func namesPart(_ heading: String) -> Bool {
     let names: [String] = [
       "explain", "solved", "right", "wrong", "hint", "skipped", "pause", "seen",
@@ -66,7 +71,8 @@ package struct LessonText: Sendable {
       || Spelling.nearest(to: word, among: names) != nil
   }
 
-  /// Starts a step even if its heading has a problem, so that its sections do not count as the previous step's.
+  /// Starts a step. It does so even if the heading is invalid, so that the step's sections are not
+  /// added to the previous step.
   private mutating func begin(_ text: String, _ line: Int) throws(LessonProblem) {
     let parts = text.split(separator: ":", maxSplits: 1).map(String.init)
     guard parts.count == 2, parts[1].first == " " else {

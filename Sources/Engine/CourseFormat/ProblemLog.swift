@@ -1,18 +1,21 @@
 import Synchronization
 import Tree
 
-/// Collects the problems in a course's files, so that `check` can report all of them in one run.
+/// Collects the problems in a course's files, so that `kubestep check` can report all of them in
+/// one run.
 ///
-/// With a log, an `Entry` of the wrong type records its problem and reads as a placeholder, and a list leaves out the
-/// items that cannot be read. The result is good only for finding more problems.
+/// With a log, an `Entry` of the wrong type records its problem and reads as a placeholder, and a
+/// list omits the items that cannot be read. The decoded result is good only for finding more
+/// problems.
 package final class ProblemLog: Sendable {
   private struct State {
     var problems: [LessonProblem] = []
     var warnings: [LessonProblem] = []
     var known: Set<LessonProblem> = []
-    /// Entries whose further problems would only follow from one that is recorded.
+    /// The `[file, path]` of each entry whose further problems would only be consequences of a
+    /// recorded one.
     var explained: Set<[String]> = []
-    /// Entries that have a problem or contain one.
+    /// The `[file, path]` of each entry that has a problem or contains one.
     var damaged: Set<[String]> = []
   }
 
@@ -36,7 +39,8 @@ package final class ProblemLog: Sendable {
     state.withLock { if $0.known.insert(problem).inserted { $0.problems.append(problem) } }
   }
 
-  /// - Parameter leavesGap: true if the enclosing mapping now lacks something.
+  /// - Parameter leavesGap: true if the enclosing mapping is now incomplete, so that its own
+  ///   problems are suppressed as consequences.
   func add(_ problem: LessonProblem, at entry: Entry, leavesGap: Bool) {
     add(problem)
     let file: String = entry.file.location
@@ -44,9 +48,8 @@ package final class ProblemLog: Sendable {
     state.withLock { state in
       state.explained.insert([file, path])
       if leavesGap {
-        state.explained.insert([
-          file, String(path[..<(path.lastIndex(of: ".") ?? path.startIndex)]),
-        ])
+        let parent = String(path[..<(path.lastIndex(of: ".") ?? path.startIndex)])
+        state.explained.insert([file, parent])
       }
       state.damaged.insert([file, path])
       for end in path.indices where path[end] == "." || path[end] == "[" {
@@ -55,6 +58,7 @@ package final class ProblemLog: Sendable {
     }
   }
 
+  /// True if a recorded problem already accounts for any further problem with this entry.
   func explains(_ entry: Entry) -> Bool {
     state.withLock { $0.explained.contains([entry.file.location, entry.path]) }
   }

@@ -1,7 +1,8 @@
 import Tree
 
 extension String {
-  /// Without characters that control a terminal or the direction of text. Line separators become LF; tabs are kept.
+  /// The text without terminal control characters and bidirectional overrides. Line separators
+  /// become LF, and tabs are kept.
   package var withoutControlCharacters: String {
     if utf8.allSatisfy({ ($0 >= 0x20 && $0 < 0x7F) || $0 == 10 || $0 == 9 }) { return self }
     var result = UnicodeScalarView()

@@ -1,5 +1,6 @@
 extension String {
-  /// As HTML without tabs, line breaks or double quotes, which are special in Anki's text files.
+  /// The text escaped as HTML, without the tabs, line breaks and double quotes that are special in
+  /// Anki's import files.
   package var escapingHTML: String {
     var result = ""
     for scalar in unicodeScalars {

@@ -1,7 +1,7 @@
 import Markdown
 import Tree
 
-/// Parses Markdown, and loads the images and the scenario texts that it names.
+/// Parses Markdown, and loads the images and included scenario texts that it references.
 package struct TextLoader {
   private static let imageLimit: Int = 2 << 20
   private static let imageTypes: [String: String] = [
@@ -13,11 +13,12 @@ package struct TextLoader {
   package private(set) var warnings: [LessonProblem] = []
   private(set) var includedPaths: [String] = []
   private(set) var imagePaths: [String] = []
-  /// The bytes that further images and included texts may take.
+  /// The remaining size limit for images and included texts, in bytes.
   private var budget: Int = 16 << 20
 
   package init(_ files: LessonFiles?) { self.files = files }
 
+  /// - Parameter before: the number of lines that precede `text` in its file.
   package mutating func blocks(
     of text: String, in path: String, before: Int = 0, dialect: MarkdownDocument.Dialect = .lesson
   ) -> [Block] {
@@ -44,12 +45,16 @@ package struct TextLoader {
     }
   }
 
+  /// Parses an included file; nil if it is unreadable or too large.
+  ///
+  /// - Parameter fold: the ID of the `<details>` element that contains the inclusion, if any.
   private mutating func include(_ path: String, in fold: Int?) -> [Block]? {
     guard let text = files?.read(path)?.decodingByteOrderMark, text.utf8.count <= budget else {
       return nil
     }
     budget -= text.utf8.count
     includedPaths.append(path)
+    // The high bits keep the `<details>` IDs of different files distinct.
     let firstFold: Int = includedPaths.count << 32
     return blocks(of: text.withoutControlCharacters, in: path, dialect: .scenario).map { block in
       var block: Block = block
@@ -62,17 +67,17 @@ package struct TextLoader {
     }
   }
 
-  /// Returns the reason if the image cannot be shown.
-  private mutating func load(_ image: inout MarkdownImage, beside text: String) -> String? {
+  /// Embeds an image as a data URL. Returns an error message if it cannot be shown.
+  private mutating func load(_ image: inout MarkdownImage, beside textPath: String) -> String? {
     let name: String = image.path.prefix { $0 != "?" }.replacing("%20", with: " ").description
     guard let type = Self.imageTypes[name.split(separator: ".").last?.lowercased() ?? ""] else {
       return "expected a PNG, JPEG, GIF, WebP or SVG file"
     }
-    var path: String = text.sibling(name)
+    var path: String = textPath.sibling(name)
     // Katacoda serves a scenario's assets at `SCENARIO/assets/`, whichever folder the text is in.
     if files?.has(path) == false, let start = name.firstRange(of: "assets/") {
-      let candidates: [String] = text.indices.reversed().filter { text[$0] == "/" }.map {
-        String(text[...$0] + name[start.lowerBound...])
+      let candidates: [String] = textPath.indices.reversed().filter { textPath[$0] == "/" }.map {
+        String(textPath[...$0] + name[start.lowerBound...])
       }
       path = candidates.first { files?.has($0) == true } ?? path
     }

@@ -1,8 +1,8 @@
 import Messages
 
-/// The files that a world takes from a folder, for an image or a URL.
+/// The files that a world loads from a course folder, to build an image or to serve at a URL.
 package struct WorldFolder {
-  /// A file or folder that is kept out of a world, and so out of transcripts.
+  /// A file or folder that is excluded from a world, and therefore from transcripts.
   package struct Omission: Hashable, Sendable {
     package enum Reason: Sendable, CaseIterable {
       case credential, ignored
@@ -20,22 +20,22 @@ package struct WorldFolder {
     package let reason: Reason
   }
 
-  /// Says why a path is left out of one folder; nil to keep it. The path is relative to that folder.
+  /// Returns the reason to exclude a path, or nil to keep it. The path is relative to the folder.
   package typealias Filter = (String) -> Omission.Reason?
 
-  private static let mostFiles: Int = 1_000
+  private static let fileLimit: Int = 1_000
 
   /// Relative to the folder.
   package let paths: [String]
   package let omissions: [Omission]
 
-  /// Nil if there are too many files. Those that are left out do not count.
+  /// Returns nil if there are too many files. Excluded files do not count.
   package init?(at path: String, in course: LessonFiles) {
     let filter: Filter? = course.folderFilter?(path)
-    let isWorldsOwn: Bool = path.split(separator: "/").last == "."
+    let isBesideWorldFile: Bool = path.split(separator: "/").last == "."
     var omissions: [Omission] = []
-    let paths: [String]? = course.subfolder(path).allPaths(atMost: Self.mostFiles) { inner in
-      if Self.isHidden(inner) || isWorldsOwn && Self.isOutput(inner) { return false }
+    let paths: [String]? = course.subfolder(path).allPaths(atMost: Self.fileLimit) { inner in
+      if Self.isHidden(inner) || isBesideWorldFile && Self.isOutput(inner) { return false }
       guard let reason = filter?(inner) else { return true }
       omissions.append(Omission(path: path + "/" + inner, reason: reason))
       return false
@@ -51,7 +51,8 @@ package struct WorldFolder {
     return name.hasPrefix(".") && name != ".dockerignore"
   }
 
-  /// True for what kubestep writes beside a world. With it, each archive or recording would change the world.
+  /// True for files that kubestep itself writes beside a world. If they were included, each archive
+  /// or recording would change the world.
   private static func isOutput(_ path: String) -> Bool {
     path == "revisions" || path.hasSuffix(".cast")
   }

@@ -3,7 +3,8 @@ import Scoring
 import TranscriptFormat
 import Tree
 
-/// When an attempt earned its points. With it, a grade follows another deadline without a replay.
+/// A record of when an attempt earned its points. It lets a grade be recomputed for a different
+/// deadline without another replay.
 package struct AttemptHistory: Hashable, Sendable {
   /// The score after a number of inputs.
   package struct Milestone: Hashable, Sendable {
@@ -30,22 +31,26 @@ package struct AttemptHistory: Hashable, Sendable {
   }
 
   package var clock = AttemptClock()
-  /// For each input, the latest time so far, in Unix seconds.
+  /// The time of each input in Unix seconds, adjusted so that the times never decrease.
   package var dates: [Int64] = []
-  /// Changes with the work, but not when a page is read or an expired exam submits itself.
+  /// A measure of how much work was done, used to detect that the work has changed: the score, or
+  /// for an exam the number of inputs. Reading a page does not change it, and neither does the
+  /// automatic submission of an expired exam.
   package var extent: Int = 0
   /// The number of the last input that affected the result; 0 if none did.
   package var lastScoringInput: Int = 0
-  /// Each change of a lesson's or a quiz's score, or each time that an exam ended.
+  /// Each change of a lesson's or a quiz's score, or each time that an exam ended. An exam can end
+  /// more than once if it is reopened.
   package var milestones: [Milestone] = []
-  /// An exam's score at the deadline. Judging clusters is slow, so no other moment is known.
+  /// An exam's score at the deadline. Judging clusters is slow, so no other intermediate score is
+  /// computed.
   package var checkpoint: Milestone?
   /// `lastScoringInput` at the checkpoint.
   package var checkpointInput: Int = 0
 
   package init() {}
 
-  /// What is known without a replay.
+  /// The part of the history that is known without a replay.
   package init(_ transcript: Transcript) {
     clock = transcript.clock
     for line in transcript.lines { dates.append(max(dates.last ?? 0, transcript.date(of: line))) }
@@ -56,14 +61,16 @@ package struct AttemptHistory: Hashable, Sendable {
 
   package var isExam: Bool { clock.minutes != nil }
 
-  /// The time of an input, counted from 1; for 0, the start.
+  /// The time of an input, counted from 1. Number 0 gives the start of the attempt.
   package func date(ofInput number: Int) -> Int64 { dates.prefix(number).last ?? clock.start }
 
+  /// The number of inputs that were typed by the deadline.
   func inputs(until deadline: Deadline?) -> Int {
     dates.prefix { $0 <= deadline?.unixSeconds ?? .max }.count
   }
 
-  /// False if only another replay can find the score at this deadline.
+  /// True if this history determines the score at the deadline, and false if that takes another
+  /// replay.
   package func covers(_ deadline: Deadline?) -> Bool {
     let count: Int = inputs(until: deadline)
     return !isExam || count == 0 || count >= lastScoringInput || checkpoint?.inputs == count

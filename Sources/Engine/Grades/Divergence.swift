@@ -39,6 +39,7 @@ extension Divergence {
     self.init(number: number, line: recorded.record.line, expected: text(old), found: text(new))
   }
 
+  /// Describes the items that a record changed.
   private static func earned(_ record: LineRecord) -> String {
     let items = record.items.map {
       "\($0.id) \($0.outcome.rawValue) \($0.score.points)/\($0.maximum.points)"

@@ -1,12 +1,12 @@
 import Hashing
 import TranscriptFormat
 
-/// Digests by which copied work is recognized. Neither depends on the learner's ID.
+/// Digests for recognizing copied work. Neither depends on the learner's ID.
 package struct Fingerprints: Hashable, Sendable {
-  /// The start time and seed, and every input with its time to the millisecond.
+  /// A digest of the start time, the seed, and every input with its time to the millisecond.
   package var recording: String = ""
-  /// Every input. Empty unless two are mistakes of the student's own, since whatever a lesson
-  /// invites is often identical.
+  /// A digest of every input's text. It is empty unless at least two inputs are the student's own
+  /// mistakes, because honest students often type exactly what a lesson suggests.
   package var mistakes: String = ""
 
   package init() {}

@@ -1,7 +1,7 @@
 import Scoring
 
 extension Grade {
-  /// The result as if these items had been right from the first input on.
+  /// The result as if these items had been correct from the first input on.
   package func givingFullCredit(for ids: [String]) -> Grade {
     let credited: [Int] = items.indices.filter {
       ids.contains(items[$0].id) && items[$0].maximum > 0
@@ -12,14 +12,16 @@ extension Grade {
       grade.items[index].score = items[index].maximum
       grade.items[index].outcome = .passed
     }
-    func adjusted(_ point: AttemptHistory.Milestone, _ scores: inout [String: Int])
+    /// Adds the points that the credited items lacked at a milestone. `scores` accumulates each
+    /// item's score across calls.
+    func adjusted(_ milestone: AttemptHistory.Milestone, _ scores: inout [String: Int])
       -> AttemptHistory.Milestone
     {
-      scores.merge(point.changes) { $1 }
+      scores.merge(milestone.changes) { $1 }
       let missing: Int = credited.reduce(0) {
         $0 + items[$1].maximum - scores[items[$1].id, default: 0]
       }
-      return AttemptHistory.Milestone(inputs: point.inputs, score: point.score + missing)
+      return AttemptHistory.Milestone(inputs: milestone.inputs, score: milestone.score + missing)
     }
     var scores: [String: Int] = [:]
     grade.history.milestones = ([.init(inputs: 1, score: 0)] + history.milestones).map {

@@ -2,7 +2,9 @@ import Messages
 import Scoring
 import TranscriptFormat
 
-/// One row of a grade report. It round-trips through JSON, because worker processes compute it.
+/// The result of grading one transcript, and one row of a grade report. It round-trips through
+/// JSON, because worker processes compute it. `GradeRecord` combines a student's results into their
+/// grade.
 package struct Grade: Hashable, Sendable {
   /// How far the score can be trusted. Later cases take precedence.
   package enum Status: String, CaseIterable, Sendable {
@@ -26,8 +28,9 @@ package struct Grade: Hashable, Sendable {
   package struct Resemblance: Hashable, Sendable {
     package let file: String
     package let learner: String
-    /// The distinct inputs that both runs have, and that either has.
+    /// The number of distinct inputs that both runs have.
     package let shared: Int
+    /// The number of distinct inputs that either run has.
     package let total: Int
 
     package init(file: String, learner: String, shared: Int, total: Int) {
@@ -42,14 +45,15 @@ package struct Grade: Hashable, Sendable {
   package private(set) var status: Status
   /// Why there is no replayed score.
   package var problem: String?
-  /// The exit code of a problem with the course rather than with the transcript.
+  /// The exit code to report if the problem is in the course rather than in the transcript.
   package var problemExitCode: Int32?
   package var remarks: [GradeFlag] = []
 
+  /// The kind of session, such as `lesson` or `exam`.
   package var kind: String = ""
-  /// The ID in the transcript.
+  /// The student ID that the transcript records.
   package var learner: String = ""
-  /// The roster ID and name of whoever handed the file in.
+  /// The roster ID and name of the student who submitted the file.
   package var student: String = ""
   package var name: String = ""
   package var assignment: String = ""
@@ -58,29 +62,31 @@ package struct Grade: Hashable, Sendable {
   package var lesson: String = ""
   package var lessonVersion: String = ""
   package var replayedVersion: String = ""
+  /// The recording's `Provenance`: kubestep's version, its source digest and the content's digest.
   package var engine: String = ""
   package var build: String = ""
   package var content: String = ""
   package var seed: String = ""
   /// An exam's time limit.
   package var minutes: Int?
-  /// The start, and the last input that affected the result, as RFC 3339 times.
+  /// The times of the start and of the last input that affected the result, in RFC 3339 format.
   package var started: String = ""
   package var finished: String = ""
 
+  /// The number of inputs.
   package var lines: Int = 0
   package var questions: [QuestionRecord] = []
-  /// The free help other than hints and questions.
+  /// The learner's uses of free help, other than hints and questions.
   package var help: [Moment] = []
   /// Milliseconds from the start to the last input.
   package var time: Int64 = 0
-  /// What the inputs earn in the replay.
+  /// The items as the replay scored them.
   package var items: [ScoredItem] = []
-  /// What the transcript says they earned.
+  /// The score that the transcript claims.
   package var recorded: Points?
   /// The score at the student's deadline, if the work continued past it.
   package var atDeadline: Points?
-  /// The grade that the teacher gave instead, in thousandths of a percent.
+  /// The grade that the teacher set instead, in thousandths of a percent.
   package var decidedPercent: Int?
   package var isCompleted: Bool = false
   /// True when the file's last line is truncated.
@@ -94,19 +100,20 @@ package struct Grade: Hashable, Sendable {
   package var mark: PassMark = .lesson
   /// Digests that copies of this work share.
   package var fingerprints = Fingerprints()
-  /// What the search for near copies compares. Reports leave it out.
+  /// The inputs as the search for near copies compares them. Reports omit this.
   package var inputs = InputProfile()
 
   package var history = AttemptHistory()
   /// The attempt's number on a class server.
   package var attemptNumber: Int = 1
-  /// True if the teacher has changed the work, and the student has begun the new one.
+  /// True if the teacher has changed the assignment's work, and the student has started the new
+  /// work.
   package var isSuperseded: Bool = false
   /// True if `items` are as recorded, because there has been no replay yet.
   package var isPending: Bool = false
-  /// The student's grade record. Only a report's row has it.
+  /// The summary of the student's grade record. It is set only on the rows of a report.
   package var summary: GradeSummary?
-  /// False for a report's row if another row of the student has the attempt that counts.
+  /// False if the attempt that determines the student's grade is in another row of the report.
   package var isCounted: Bool = true
   package var resemblance: Resemblance?
 
@@ -124,7 +131,7 @@ package struct Grade: Hashable, Sendable {
 
   package var points: Points { Points(items) }
 
-  /// Adds a remark, and takes the status that it implies unless the present one is more serious.
+  /// Adds a flag, and takes the status that it implies unless the current status is more serious.
   package mutating func add(_ remark: GradeFlag) {
     remarks.append(remark)
     status = Status.allCases.last { $0 == status || $0 == remark.code.status } ?? status
@@ -145,7 +152,10 @@ package struct Grade: Hashable, Sendable {
     add(.unverified, "recorded \(score), not replayed", "记录得分 \(score)，未能重放")
   }
 
-  /// Records that the replay was cut off, which says nothing about the work.
+  /// Records that the replay exceeded a limit or crashed. That is not the student's fault, so the
+  /// work gets no score instead of a zero.
+  ///
+  /// - Parameter retry: the flag that tells the teacher how to try again.
   package mutating func leaveUngraded(_ reason: String, retry: GradeFlag) {
     items = []
     atDeadline = nil
@@ -160,7 +170,7 @@ package struct Grade: Hashable, Sendable {
   /// True if `points` is only the score so far.
   package var isInProgress: Bool { has(.inProgress) }
 
-  /// True if the replay was cut off, and nothing else rules the work out.
+  /// True if the replay was cut off, and no more serious status applies.
   package var isUngraded: Bool { status == .unverified && has(.notGraded) }
 
   /// The points to report; nil if the replay was cut off.
@@ -169,16 +179,18 @@ package struct Grade: Hashable, Sendable {
   /// True if the score is verified and was not earned with `--solve`.
   package var isCredited: Bool { status == .verified && !has(.solve) }
 
-  /// `points.percent`, if the work is credited, final, the submitter's own and not self-assessed.
+  /// `points.percent` if the work is credited, finished, matched to a known student and not
+  /// self-assessed; otherwise nil.
   package var credit: Int? {
     let isSelfAssessed: Bool = items.contains { $0.kind == "interview" }
     guard isCredited, !isInProgress, !isSelfAssessed, !has(.unknownSubmitter), !has(.notOnRoster)
     else {
       return nil
     }
-    // The score of the wrong attempt, or of only some tasks, must not pass for a grade.
-    return summary?.state == .held && (has(.betterAttempt) || has(.notChecked))
-      ? nil : points.percent
+    // A held score that comes from the wrong attempt, or from only some tasks, must not be mistaken
+    // for a grade.
+    let isMisleading: Bool = summary?.state == .held && (has(.betterAttempt) || has(.notChecked))
+    return isMisleading ? nil : points.percent
   }
 
   /// True if the learner or the teacher can still add points.
@@ -193,9 +205,10 @@ package struct Grade: Hashable, Sendable {
     return isUndecided && !isPassed ? nil : isPassed
   }
 
+  /// The exit code of `kubestep grade` for this transcript.
   package var exitStatus: Int32 {
     switch status {
-    case .verified: hasPassed ?? !isUndecided ? 0 : 1
+    case .verified: (hasPassed ?? !isUndecided) ? 0 : 1
     case .wrongAssignment, .missing: 1
     case .unreadable: 2
     case .unverified: problemExitCode ?? 4

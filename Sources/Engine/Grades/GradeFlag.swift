@@ -1,7 +1,9 @@
 import Messages
 
-/// Something that a teacher should know about a submission, with its evidence.
+/// A finding about a submission that the teacher should know, with its evidence.
 package struct GradeFlag: Hashable, Sendable {
+  /// The raw values appear in reports and in the `accept` field of decisions.
+  /// `docs/reference/grading.md` explains each one.
   package enum Code: String, CaseIterable, Sendable {
     case modified, unverified, solve, late, clock, duplicate, missing, unfinished, truncated
     case wrongSetup = "wrong-setup"
@@ -27,13 +29,13 @@ package struct GradeFlag: Hashable, Sendable {
     case inProgress = "in-progress"
     /// The replay exceeded a limit or crashed, so the work has no score.
     case notGraded = "not-graded"
-    /// A task's check met something that is not simulated.
+    /// A task's check needed a feature that is not simulated.
     case notChecked = "not-checked"
-    /// Begun before the assignment opens.
+    /// The work began before the assignment opened.
     case early
     /// The assignment has a decision about this learner.
     case decision
-    /// From the student's row in a Moodle worksheet.
+    /// The submission is only a draft, according to the student's row in a Moodle worksheet.
     case draft
     case unknownStatus = "unknown-status"
     /// A learning platform and the transcript disagree on how late the work is.
@@ -41,7 +43,7 @@ package struct GradeFlag: Hashable, Sendable {
     /// The assignment gives everyone full points for an item.
     case fullCredit = "full-credit"
 
-    /// True if a gradebook stays blank for this work until the teacher has decided what it earns.
+    /// True if the flag holds the grade: the gradebook stays blank until the teacher decides.
     package var needsDecision: Bool {
       switch self {
       case .missing, .unfinished, .truncated, .viewedSolution, .assignmentNotChecked, .attempt,
@@ -51,13 +53,14 @@ package struct GradeFlag: Hashable, Sendable {
       }
     }
 
-    /// True for a flag that needs a decision but leaves the credit alone.
+    /// True if a decision can accept the flag. That requires a flag that holds the grade without
+    /// invalidating the score.
     package var isAcceptable: Bool {
       needsDecision && status == .verified
         && ![.solve, .notOnRoster, .unknownSubmitter].contains(self)
     }
 
-    /// The best status that a submission with this remark can have.
+    /// The best status that a submission with this flag can have.
     var status: Grade.Status {
       switch self {
       case .modified: .modified

@@ -2,7 +2,8 @@ import Messages
 import Tree
 import Typography
 
-/// A place in a transcript that a reader may want to open.
+/// A notable event in a transcript, such as a mistake or the start of a step. The player and the
+/// reports list these.
 package struct Moment: Hashable, Sendable {
   package enum Kind: String, Sendable {
     /// The start of a step, a question or a task.
@@ -22,15 +23,15 @@ package struct Moment: Hashable, Sendable {
   }
 
   package let kind: Kind
-  /// The number of inputs up to here.
+  /// The number of inputs up to and including this one.
   package let position: Int
   /// A title, or what the learner typed or chose.
   package let text: String
   /// The ID of its step, question or task.
   package var id: String?
-  /// The right answer in words.
+  /// The text of the correct answer.
   package var truth: String?
-  /// A wrong answer in the lesson's words, without the learner's own.
+  /// The text of a wrong answer as the lesson words it, without anything that the learner typed.
   package var answer: String?
 
   package init(_ kind: Kind, at position: Int, _ text: String, id: String?) {
@@ -47,7 +48,7 @@ package struct Moment: Hashable, Sendable {
   package var isMistake: Bool { [.skipped, .wrong, .failed, .lost].contains(kind) }
   package var isHelp: Bool { kind != .task && !isMistake }
 
-  /// What happened, on one line. Both answers of a wrong prediction get a share of the width.
+  /// A one-line description. For a wrong answer, the given and the correct answer share the width.
   package func label(_ language: Language, width: Int = 200) -> String {
     if let truth {
       let room: Int = max(8, width - 20)

@@ -2,7 +2,7 @@ import Messages
 import Scoring
 import Tree
 
-/// What the class report's grid needs to know about a replay, beyond its scored items.
+/// The details of a replay, beyond its scored items, that the class report's grid shows.
 package struct StepOutline: Hashable, Sendable {
   /// The lesson's title; empty for other sessions.
   package var title: Text = .none
@@ -14,7 +14,7 @@ package struct StepOutline: Hashable, Sendable {
   package var wrongPredictions: [String] = []
   /// The item at which an unfinished session stopped.
   package var stoppedAt: String?
-  /// For each item that the student has tried.
+  /// The first try at each item that the student has tried.
   package var firstTries: [FirstTry] = []
 
   package init() {}

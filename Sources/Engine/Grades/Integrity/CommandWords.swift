@@ -1,6 +1,7 @@
 import TranscriptFormat
 
-/// The words of a command or of a row on the screen, without their order and spelling variants.
+/// The words of a command or of a screen row as a set, with abbreviations, plurals and generated
+/// names normalized.
 package struct CommandWords {
   package static let synonyms: [Substring: Substring] = [
     "k": "kubectl", "po": "pod", "deploy": "deployment", "rs": "replicaset", "svc": "service",
@@ -21,7 +22,8 @@ package struct CommandWords {
     }
   }
 
-  /// True if the command is this one, a part of it, or this one with its PLACEHOLDERS filled in.
+  /// True if `command` equals this one, has only some of its words, or is this one with its
+  /// uppercase placeholders filled in. Each placeholder can become up to three words.
   func offers(_ command: CommandWords) -> Bool {
     if command.words.isSubset(of: words) { return true }
     let fixed: Set<Substring> = words.filter { $0.count < 3 || !$0.allSatisfy(\.isUppercase) }

@@ -20,14 +20,17 @@ package struct FastInputs: Sendable {
     var isFast: Bool { milliseconds < min(1_000, 300 + 40 * Int64(characters)) }
   }
 
-  /// Inputs that need no reading and earn nothing.
-  private static let passing: Set<String> = ["", "next", "n", "skip", "quit", "submit", "yes"]
+  /// Inputs that need no reading and earn nothing, so their characters are not counted.
+  private static let trivialInputs: Set<String> = [
+    "", "next", "n", "skip", "quit", "submit", "yes",
+  ]
   private static let examNavigation: Set<String> = ["task", "next", "previous", "skip"]
 
   private let fast: [Item]
   private let total: Int
 
-  /// Returns nil unless three items were fast, or both of two.
+  /// Returns nil unless at least three items were fast, or both items if the student worked on only
+  /// two.
   package init?(_ transcript: Transcript) {
     // Format 1 does not record when the prompt appeared.
     guard transcript.format > 1 else { return nil }
@@ -55,6 +58,7 @@ package struct FastInputs: Sendable {
     var wasNavigation: Bool = false
     for (index, line) in transcript.lines.enumerated() {
       let record: LineRecord = line.record
+      // Outside a lesson, records have no step, so an item ends with navigation or a score change.
       let isNewItem: Bool =
         previous.map {
           record.step == nil ? wasNavigation || !$0.items.isEmpty : $0.step != record.step
@@ -65,7 +69,7 @@ package struct FastInputs: Sendable {
       wasNavigation = isExam && examNavigation.contains(String(text.prefix { $0 != " " }))
       let last: Int = items.count - 1
       items[last].inputs += 1
-      items[last].characters += wasNavigation || passing.contains(text) ? 0 : text.count
+      items[last].characters += wasNavigation || trivialInputs.contains(text) ? 0 : text.count
       items[last].milliseconds += min(record.time - record.asked, 1_000)
       previous = record
     }

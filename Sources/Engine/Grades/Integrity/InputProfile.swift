@@ -2,19 +2,19 @@ import Scoring
 import TranscriptFormat
 import Tree
 
-/// A transcript's distinct inputs, sorted by how much it means when two students share one.
+/// A transcript's distinct inputs, classified by how suspicious it is for two students to share
+/// one. Each entry is a normalized input, a tab, and the step's ID.
 package struct InputProfile: Hashable, Sendable {
-  /// The most inputs of each kind that are kept, and the most characters of each.
+  /// The limit on the entries of each kind, and on the characters of each input.
   static let limit: Int = 200
-  /// How many inputs back a command on the screen counts as a suggestion.
-  private static let memory: Int = 30
+  /// A command counts as suggested if it was on the screen within this many inputs.
+  private static let screenLookback: Int = 30
 
-  // An entry is the normalized input, a tab, and the step.
-  /// Whatever the lesson invites.
+  /// The inputs that the lesson or the screen suggested, which any student might type.
   private(set) var expected: [String] = []
-  /// The student's own commands.
+  /// The student's own commands, other than mistakes.
   private(set) var detours: [String] = []
-  /// Those of the student's own commands that were rejected or undone.
+  /// The student's own commands that were rejected or undone.
   private(set) var mistakes: [String] = []
 
   /// The entries of any kind that failed.
@@ -36,9 +36,9 @@ package struct InputProfile: Hashable, Sendable {
       let command = CommandWords(text)
       let isRejected: Bool = record.exit != 0 && !invitations.blamelessFailures.contains(index)
       func wasShown() -> Bool {
-        (max(0, index - Self.memory)...index).reversed().contains { place in
-          let rows: [CommandWords] = screens[place] ?? Self.rows(before: place, in: lines)
-          screens[place] = rows
+        (max(0, index - Self.screenLookback)...index).reversed().contains { earlier in
+          let rows: [CommandWords] = screens[earlier] ?? Self.rows(before: earlier, in: lines)
+          screens[earlier] = rows
           return rows.contains { command.words.isSubset(of: $0.words) }
         }
       }
@@ -49,22 +49,29 @@ package struct InputProfile: Hashable, Sendable {
         || command.words.contains("--help") || offered.contains { $0.offers(command) } || wasShown()
       let isUndone: Bool = lines.dropFirst(index + 1).first?.record.line.trimmed == "undo"
       let kind: WritableKeyPath<InputProfile, [String]> =
-        isInvited ? \.expected : isRejected || isUndone ? \.mistakes : \.detours
+        if isInvited {
+          \.expected
+        } else if isRejected || isUndone {
+          \.mistakes
+        } else {
+          \.detours
+        }
       if self[keyPath: kind].count < Self.limit { self[keyPath: kind].append(entry) }
       if record.exit != 0 { failures.append(entry) }
     }
   }
 
-  /// True for an input that `init` will find among the commands that the content lists.
+  /// True if the course content lists the input, so that `init` will classify it as expected.
   package static func isListed(_ record: LineRecord, in invitations: Invitations) -> Bool {
     record.edits.isEmpty && invitations.lines.contains(record.line)
       && CommandWords(record.line).offers(CommandWords(normalized(record.line)))
   }
 
   var all: [String] { expected + personal }
+  /// The student's own commands, which nothing suggested.
   var personal: [String] { mistakes + detours }
 
-  /// The same profile, in which those of its entries that are in `invited` are not personal.
+  /// A copy in which the entries in `invited` are reclassified as expected.
   func expecting(_ invited: Set<String>) -> InputProfile {
     var profile: InputProfile = self
     profile.expected += personal.filter(invited.contains)
@@ -76,8 +83,8 @@ package struct InputProfile: Hashable, Sendable {
   /// An entry without its step.
   static func input(of entry: String) -> String { String(entry.prefix { $0 != "\t" }) }
 
-  /// Removes what a copier can vary without thought: blanks, quotes, `=` after a flag, the alias `k`
-  /// and generated Pod names.
+  /// Removes the differences that are easy to introduce when copying: spaces, quotes, `=` after a
+  /// flag, the alias `k` and generated Pod names.
   package static func normalized(_ line: String) -> String {
     var words: [Substring] = line.prefix(4 * limit).filter { $0 != "'" && $0 != "\"" }
       .split(whereSeparator: \.isWhitespace)
@@ -89,8 +96,9 @@ package struct InputProfile: Hashable, Sendable {
     return String(words.joined(separator: " ").prefix(limit))
   }
 
-  /// What appeared between an input and the one before it. It is the only source of an archived
-  /// revision's prose. Each row is joined to the next, because a command may wrap.
+  /// The screen rows between an input and the previous one. For an archived revision of a lesson,
+  /// the screen is the only source of its text. Each row is joined with the next, because a command
+  /// may wrap.
   private static func rows(before index: Int, in lines: [Transcript.Line]) -> [CommandWords] {
     let text: String =
       (index > 0 ? lines[index - 1].splitScreen.output : "") + lines[index].splitScreen.before

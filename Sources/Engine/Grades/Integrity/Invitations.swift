@@ -1,10 +1,11 @@
-/// What a lesson, a quiz or an exam leads every student to type, collected during a replay.
+/// The inputs that a lesson, a quiz or an exam leads every student to type. A replay collects them,
+/// so that copy detection can ignore them.
 package struct Invitations: Sendable {
   /// The commands that the content lists or quotes.
   package var lines: Set<String> = []
-  /// The indices of answers, tutor commands, and mistakes that have a hint.
+  /// The indexes of the inputs that are answers, tutor commands, or mistakes that have a hint.
   package var inputs: Set<Int> = []
-  /// The indices of the failed inputs that were not rejected, such as a request during an outage.
+  /// The indexes of the valid commands that failed anyway, such as a request during an outage.
   package var blamelessFailures: Set<Int> = []
 
   package init() {}
@@ -14,5 +15,4 @@ package struct Invitations: Sendable {
     inputs.formUnion(other.inputs)
     blamelessFailures.formUnion(other.blamelessFailures)
   }
-
 }

@@ -5,25 +5,28 @@ import Messages
 /// Students who solve a task the obvious way type the same commands, so matching inputs alone are
 /// not evidence. The two must also share what no lesson asks for: mistakes and detours.
 package struct NearCopy: Sendable {
-  /// The weight of shared inputs that is evidence.
+  /// The total weight of shared personal inputs that counts as evidence.
   fileprivate static let threshold: Int = 6
 
   private let shared: Int
   private let total: Int
   private let examples: [String]
 
+  /// Returns nil unless the profiles share two thirds of their personal entries, three fifths of
+  /// all entries, and personal entries whose weights reach `threshold`.
+  ///
   /// - Parameters:
   ///   - personal: the personal entries that both have.
-  ///   - weight: how much it means that both have an entry, given whether it is a mistake.
+  ///   - weight: returns the weight of a shared entry, given whether it is a mistake in both.
   init?(
-    _ one: InputProfile, of other: InputProfile, sharing personal: [String],
+    _ profile: InputProfile, of other: InputProfile, sharing personal: [String],
     weight: (String, _ isMistake: Bool) -> Int
   ) {
-    // Measured against the shorter one, so that padding a copy with extra commands does not hide it.
-    guard personal.count * 3 >= min(one.personal.count, other.personal.count) * 2 else {
+    // Compare with the shorter profile, so that padding a copy with commands does not hide it.
+    guard personal.count * 3 >= min(profile.personal.count, other.personal.count) * 2 else {
       return nil
     }
-    let mistakes: Set<String> = Set(one.mistakes).intersection(other.mistakes)
+    let mistakes: Set<String> = Set(profile.mistakes).intersection(other.mistakes)
     // An input that is repeated at several steps is one habit, so it counts once.
     var counted: Set<String> = []
     let weighed: [(input: String, weight: Int)] = personal.map {
@@ -32,8 +35,8 @@ package struct NearCopy: Sendable {
     guard weighed.reduce(0, { $0 + $1.weight }) >= Self.threshold else { return nil }
     examples = weighed.map(\.input)
     let theirs = Set(other.all)
-    shared = one.all.count(where: theirs.contains)
-    total = one.all.count
+    shared = profile.all.count(where: theirs.contains)
+    total = profile.all.count
     guard shared * 5 >= min(total, theirs.count) * 3 else { return nil }
   }
 
@@ -47,20 +50,22 @@ package struct NearCopy: Sendable {
 }
 
 extension InputProfile {
-  /// Compares with a published transcript, most of whose own commands must be repeated. One is
-  /// enough if every other input is repeated too.
+  /// Compares with a published sample transcript. This transcript must repeat two thirds of the
+  /// sample's personal commands. If it repeats every input of the sample, one weighted command is
+  /// enough.
   package func nearCopy(ofPublished published: InputProfile) -> NearCopy? {
-    // The sample is not replayed, so its profile takes an inspection or a mistake with a hint for
-    // a command of its own. This transcript's replay shows which of those the lesson invites.
+    // The sample is not replayed, so its profile classifies an inspection, or a mistake that has a
+    // hint, as personal. This transcript's replay shows which of those the lesson suggests.
     let sample: InputProfile = published.expecting(Set(expected))
     let repeated: Int = sample.personal.count(where: Set(personal).contains)
     guard repeated * 3 >= sample.personal.count * 2 else { return nil }
-    let isWhole: Bool = Set(sample.all).isSubset(of: all)
+    let repeatsEveryInput: Bool = Set(sample.all).isSubset(of: all)
     let both: [String] = personal.filter(Set(sample.personal).contains)
     return NearCopy(self, of: sample, sharing: both) { entry, isMistake in
-      // There is no class to show which detours are common, and short ones are.
+      // Without a class to show which detours are common, assume that the short ones are.
       guard isMistake || InputProfile.input(of: entry).count > 25 else { return 0 }
-      return isWhole ? NearCopy.threshold : isMistake ? 4 : 2
+      if repeatsEveryInput { return NearCopy.threshold }
+      return isMistake ? 4 : 2
     }
   }
 }

@@ -1,13 +1,13 @@
 import Messages
 
-/// Evidence that an exam's inputs came from `--solve`.
+/// Evidence that an exam's inputs were copied from the reference solutions that `--solve` types.
 package struct ReferenceCopy: Sendable {
   /// Shorter solutions are too obvious for a match to mean anything, unless every input matches.
   private static let minimumCharacters: Int = 200
 
   package let message: Text
 
-  /// - Parameter profile: tells the commands that the exam showed from those that the student chose.
+  /// - Parameter profile: distinguishes the commands that the exam showed from the student's own.
   package init?(_ inputs: [String], reference: [String], profile: InputProfile) {
     if inputs == reference {
       message = Text(

@@ -2,7 +2,7 @@ import Assignments
 import Messages
 
 extension AssignmentFile {
-  /// Each name in a decision's `accept` that is not a flag which can be accepted, with its line.
+  /// An error for each name in a decision's `accept` that is not an acceptable flag, with its line.
   package var unacceptableFlags: [(line: Int?, problem: Text)] {
     decisions.flatMap { decision in
       decision.accepted.compactMap(Self.problem(accepting:)).map { (decision.line, $0) }

@@ -2,8 +2,9 @@ import Assignments
 import Messages
 
 extension GradeRecord.Work {
-  /// A class server numbers its own attempts. Among files, the number is that of the attempts so
-  /// far, where a second copy of a file, an empty file and other work count for nothing.
+  /// The number of each attempt. A class server numbers its own attempts. Files are numbered in
+  /// order, without counting second copies, files without input, or work for another assignment or
+  /// student.
   func attemptNumbers(at assignment: AssignmentFile?) -> [Int] {
     var recordings: Set<String> = []
     return attempts.enumerated().map { index, attempt in
@@ -19,7 +20,8 @@ extension GradeRecord.Work {
 
 /// The flags that concern a student's attempts as a whole.
 extension GradeRecord {
-  /// More attempts than allowed. A class server prevents that, except across two sign-ins.
+  /// A flag for more attempts than allowed. A class server prevents that, unless the student signs
+  /// in under two IDs.
   var surplusAttempts: GradeFlag? {
     let hosted: [Grade] = work.attempts.dropFirst(work.fileCount).filter {
       !$0.isSuperseded && $0.lines > 0
@@ -50,7 +52,8 @@ extension GradeRecord {
         "以 \(ids.joined(separator: "、")) 的身份共作答 \(count) 次，而上限是 \(limit) 次"))
   }
 
-  /// A classmate's work in any attempt holds the grade, whichever attempt counts.
+  /// The copy flag of another attempt. Copied work in any attempt holds the grade, even if that
+  /// attempt does not count.
   var copiedAttempt: GradeFlag? {
     let isCopy = { (flag: GradeFlag) in flag.code == .duplicate || flag.code == .similar }
     guard attempt?.grade.remarks.contains(where: isCopy) == false else { return nil }
@@ -64,15 +67,15 @@ extension GradeRecord {
     return nil
   }
 
-  /// Says that an exam ended with a shorter time limit than the student's accommodation gives.
+  /// A warning if an exam ended with a shorter time limit than the student's accommodation grants.
   package var missedExtraTime: Text? {
-    guard let grade = attempt?.grade, grade.isCredited, !canContinue, let had = grade.minutes,
+    guard let grade = attempt?.grade, grade.isCredited, !canContinue, let actual = grade.minutes,
       let standard = assignment?.standardWindow.minutes(forTasks: grade.history.clock.tasks),
       let granted = window?.minutes(forTasks: grade.history.clock.tasks),
-      granted > max(had, standard)
+      granted > max(actual, standard)
     else { return nil }
     return Text(
-      "had \(had) of their \(granted) minutes, because the extra time was not in the assignment that they started",
-      "应有 \(granted) 分钟，实际只有 \(had) 分钟，因为该学生开始作答时所用的作业中没有这段额外时间")
+      "had \(actual) of their \(granted) minutes, because the extra time was not in the assignment that they started",
+      "应有 \(granted) 分钟，实际只有 \(actual) 分钟，因为该学生开始作答时所用的作业中没有这段额外时间")
   }
 }

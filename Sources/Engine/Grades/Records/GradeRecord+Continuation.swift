@@ -1,15 +1,17 @@
 import Assignments
 import Scoring
 
-/// Which attempts count yet, and whether the grade has to wait for more work.
+/// Decides which attempts can count yet, and whether the grade has to wait for more work.
 extension GradeRecord {
   /// The work that a grade is waiting for.
   enum Continuation: Sendable {
-    /// The latest attempt takes input until this Unix time, or with `.max` indefinitely.
+    /// The latest attempt accepts input until this Unix time; `.max` if there is no limit.
     case attempt(end: Int64)
+    /// The teacher granted an extra attempt that the student has not used.
     case grantedAttempt
   }
 
+  /// True if the attempt is an extra one that an accommodation granted.
   func isGranted(_ index: Int) -> Bool {
     let number: Int = attemptNumbers[index]
     // A file beyond the student's own limit is not granted, but a duplicate.
@@ -17,26 +19,30 @@ extension GradeRecord {
     return !isSurplus && number > assignment?.attempts ?? .max
   }
 
+  /// The index of the latest attempt that is readable and not superseded; nil unless the work is on
+  /// a class server.
   private var latest: Int? {
     guard work.isHosted else { return nil }
     return work.attempts.lastIndex { !$0.isSuperseded && $0.status != .unreadable }
   }
 
-  /// When an attempt stops taking input; nil if it is finished or its time is up.
+  /// The Unix time at which an attempt stops accepting input; nil if it is finished or its time is
+  /// up.
   private func end(of index: Int) -> Int64? {
     let grade: Grade = work.attempts[index]
     let clock: AttemptClock = grade.history.clock
     var end: Int64? = window?.end(of: clock)
     if window == nil, !clock.isFinished {
       // A practice exam's clock stops while it is closed.
-      end =
-        clock.minutes.flatMap { grade.assignment.isEmpty ? nil : clock.start + Int64($0) * 60 }
-        ?? .max
+      let isPractice: Bool = grade.assignment.isEmpty
+      end = clock.minutes.flatMap { isPractice ? nil : clock.start + Int64($0) * 60 } ?? .max
     }
     return end.flatMap { $0 > now ? $0 : nil }
   }
 
-  /// True if the student works on an attempt only because the teacher allowed it, so the grade waits.
+  /// True if the attempt exists or is still running only because of an accommodation: it is an
+  /// extra attempt, a resumed exam, or an exam past the standard time limit. The grade waits for
+  /// it.
   private func isException(_ index: Int) -> Bool {
     let clock: AttemptClock = work.attempts[index].history.clock
     guard let minutes = assignment?.standardWindow.minutes(forTasks: clock.tasks), index == latest,
@@ -53,8 +59,8 @@ extension GradeRecord {
     }
   }
 
-  /// Leaves out attempts without input, and retries that cannot improve the grade yet. So starting
-  /// over never takes a grade away.
+  /// The indexes of the attempts that can affect the grade now. This omits attempts without input,
+  /// and retries that cannot improve the grade yet, so starting over never takes a grade away.
   var candidateAttempts: [Int] {
     let hasResult: Bool =
       work.decision?.percent != nil
@@ -65,13 +71,15 @@ extension GradeRecord {
     return attempts.indices.filter { index in
       let grade: Grade = attempts[index].grade
       if grade.isWithoutInput, hasResult { return false }
-      guard index > finished.first ?? .max, !isException(index) else { return true }
+      let isRetry: Bool = index > (finished.first ?? .max)
+      guard isRetry, !isException(index) else { return true }
       // The score of a running exam can still fall.
       if grade.history.isExam, index == running { return false }
       return !grade.isPending || grade.points.percent ?? .max > best
     }
   }
 
+  /// The work that can still change the grade; nil if there is none.
   var possibleContinuation: Continuation? {
     guard let latest else { return nil }
     let grade: Grade = work.attempts[latest]
@@ -80,10 +88,15 @@ extension GradeRecord {
     let isDecided: Bool = decision?.percent != nil && !candidates.contains(latest)
     let isRetry: Bool = latest > finishedAttempts.first ?? .max || isDecided
     if let end = end(of: latest), grade.status == .verified {
+      // An exam that counts is not final while it runs, because its score can still fall.
       let isUnsettled: Bool = grade.history.isExam && latest == counted
-      if isException(latest) ? canImprove || isUnsettled : !isRetry && (canRise || isUnsettled) {
-        return .attempt(end: end)
-      }
+      let mustWait: Bool =
+        if isException(latest) {
+          canImprove || isUnsettled
+        } else {
+          !isRetry && (canRise || isUnsettled)
+        }
+      if mustWait { return .attempt(end: end) }
     }
     guard canImprove, let window, let limit = window.attempts, limit != assignment?.attempts,
       grade.attemptNumber < limit, window.schedule.phase(at: now) != .closed
@@ -91,7 +104,7 @@ extension GradeRecord {
     return .grantedAttempt
   }
 
-  /// False if even full marks from now on would earn no more after the late penalty.
+  /// False if even a full score would not raise the grade after today's late penalty.
   private var canRise: Bool {
     let delay: Int64 = window?.schedule.deadline.map { now - $0.unixSeconds } ?? 0
     let highest: Int = 100 - (penalty ?? 0) * Self.days(in: delay)

@@ -3,18 +3,21 @@ import Hashing
 import Messages
 import Scoring
 
-/// Whether a decision still applies, and which ones would settle a grade.
+/// Checks whether the teacher's decision still applies, and proposes decisions that would make a
+/// grade final.
 extension GradeRecord {
   /// A decision that would make the grade final.
   package struct Option: Sendable {
     package let label: Text
     package var accepted: [String] = []
-    /// In thousandths of a percent, like `result`.
+    /// The grade to set, in thousandths of a percent; nil to only accept flags.
     package var percent: Int?
+    /// The resulting grade, in thousandths of a percent.
     package let result: Int
   }
 
-  /// The work and the deadline, as a decision stores them. This is part of the file format.
+  /// The current work and deadline in the form of `Decision.basis`: `DIGEST/DEADLINE/open` or
+  /// `DIGEST/DEADLINE/closed`. This is part of the file format.
   package var basis: String {
     [
       Self.digest(of: work.attempts[...]), String(window?.scheduledDeadline?.unixSeconds ?? 0),
@@ -28,11 +31,15 @@ extension GradeRecord {
     return String(SHA256.hex(of: extents.joined(separator: "\n")).prefix(8))
   }
 
-  /// True if the work is as the teacher saw it, apart from later attempts that earn no more.
+  /// True if the work is unchanged since the decision, apart from later regular attempts that earn
+  /// no more.
+  ///
+  /// - Parameter digest: the digest of the work in the decision's basis.
   private func isCovered(by decision: Decision, seen digest: Substring?) -> Bool {
     let best = { (part: ArraySlice<ScheduledAttempt>) in
       part.compactMap(\.points.percent).max() ?? 0
     }
+    // Look for the leading attempts that the teacher saw, dropping one later attempt at a time.
     for count in (0...attempts.count).reversed() {
       if count < attempts.count {
         let limit: Int = decision.percent ?? best(attempts[..<count])
@@ -43,10 +50,14 @@ extension GradeRecord {
     return false
   }
 
+  /// A flag if the decision no longer fits the work or the deadline and has not been confirmed.
   var outdatedDecision: GradeFlag? {
-    guard let decision = work.decision, decision.affectsGrade, !decision.isExcused,
-      !(work.accepted + (decision.basis == nil ? decision.accepted : [])).contains(
-        GradeFlag.Code.outdatedDecision.rawValue),
+    guard let decision = work.decision, decision.affectsGrade, !decision.isExcused else {
+      return nil
+    }
+    // Only a hand-written decision, which has no basis, can confirm itself.
+    let accepted: [String] = work.accepted + (decision.basis == nil ? decision.accepted : [])
+    guard !accepted.contains(GradeFlag.Code.outdatedDecision.rawValue),
       let change = change(since: decision)
     else { return nil }
     let summary: Text = decision.summary
@@ -57,15 +68,17 @@ extension GradeRecord {
         "你的决定（\(summary.chinese)）需要重新确认，因为\(change.chinese)"))
   }
 
+  /// Describes what has changed since the decision; nil if nothing has.
   private func change(since decision: Decision) -> Text? {
     guard let stored = decision.basis?.split(separator: "/") else {
-      return mayPostdate(decision)
+      return mayBeOutdated(decision)
         ? Text(
           "the student earned more with an extension or a granted attempt", "该学生在延期或增加作答机会后得分更高")
         : nil
     }
     let current: [Substring] = basis.split(separator: "/")
-    // A file that is graded alone is not all of the student's work.
+    // A file that is graded alone may not be all of the student's work, so only work on a class
+    // server is compared.
     if work.isHosted, !isCovered(by: decision, seen: stored.first) {
       return Text("the work has changed since", "此后作答有变化")
     }
@@ -74,8 +87,9 @@ extension GradeRecord {
       ? Text("the deadline has changed since", "此后截止时间有变化") : nil
   }
 
-  /// For a decision without a basis: true if an exception let the student earn more than it gives.
-  private func mayPostdate(_ decision: Decision) -> Bool {
+  /// True if a decision without a basis may be older than the work: with an extension or an extra
+  /// attempt, the student earned more than the decision gives.
+  private func mayBeOutdated(_ decision: Decision) -> Bool {
     guard work.isHosted, decision.basis == nil, let percent = decision.percent, let assignment
     else { return false }
     let standard: Int64 = assignment.schedule.deadline?.unixSeconds ?? .max
@@ -88,12 +102,13 @@ extension GradeRecord {
     }
   }
 
-  /// Up to 0.7.0, a decision about missing work was stored under the learning platform's ID.
+  /// A flag if a decision for an unknown ID may be about this student. Up to 0.7.0, a decision
+  /// about missing work was stored under the learning platform's ID.
   ///
-  /// - Parameter unmatched: the decisions whose ID means nobody in the class.
+  /// - Parameter unmatched: the decisions whose ID matches no student in the class.
   package func doubt(from unmatched: [Decision]) -> GradeFlag? {
     guard work.decision?.affectsGrade != true, wasMissing,
-      let decision = unmatched.first(where: mayPostdate)
+      let decision = unmatched.first(where: mayBeOutdated)
     else { return nil }
     return GradeFlag(
       .outdatedDecision,
@@ -107,6 +122,7 @@ extension GradeRecord {
     attempts.allSatisfy { $0.start > assignment?.schedule.deadline?.unixSeconds ?? .max }
   }
 
+  /// The decisions that the teacher's page offers. Each would change the grade or make it final.
   package var options: [Option] {
     var options: [Option] = []
     if decision == nil, let percent = work.decision?.percent {
@@ -134,7 +150,8 @@ extension GradeRecord {
     return options.filter { $0.result != points?.percent }
   }
 
-  /// The option that replaces the student's decision with accepted flags; nil if no flags are enough.
+  /// An option that replaces the student's decision with a list of accepted flags; nil if accepting
+  /// flags cannot make the grade final.
   private func settled(_ label: Text, accepting first: [GradeFlag.Code]) -> Option? {
     var trial: Work = work
     trial.decision = nil
@@ -142,7 +159,8 @@ extension GradeRecord {
     return settle(trial).map { Option(label: label, accepted: $0.accepted, result: $0.percent) }
   }
 
-  /// Accepts flags until the grade is final; nil if that is not enough.
+  /// Accepts one flag at a time until the grade is final. Returns all accepted flags and the
+  /// resulting grade, or nil if that is not enough.
   func settle(_ start: Work) -> (accepted: [String], percent: Int)? {
     var trial: Work = start
     while true {

@@ -2,9 +2,9 @@ import Assignments
 import Messages
 import Scoring
 
-/// The record in words.
+/// Explains a grade record in sentences.
 extension GradeRecord {
-  /// One sentence for the teacher.
+  /// The reason for the grade or its state, in one sentence for the teacher.
   package var reason: Text {
     switch state {
     case .held:
@@ -26,7 +26,8 @@ extension GradeRecord {
     }
   }
 
-  /// The same without any flag, because flags can accuse the student or name a classmate.
+  /// The reason for the student. It omits all flags, because they can accuse the student or name a
+  /// classmate.
   package var studentReason: Text {
     switch state {
     case .notStarted: return Text("Not started yet.", "尚未开始。")
@@ -60,18 +61,18 @@ extension GradeRecord {
   /// True if the grade is not simply the score of the attempt that counts.
   package var isAdjusted: Bool { isDecided || points?.percent != attempt?.grade.points.percent }
 
-  /// Why a final grade is not what the class's deadline and the replay alone would give, apart from
-  /// credit that everyone gets; nil if it is.
+  /// Explains why a final grade differs from what the replay and the class's deadline alone would
+  /// give; nil if it does not. Full credit that everyone gets is not an exception.
   package var exception: Text? {
     guard state == .final else { return nil }
     if isAdjusted || decision?.affectsGrade == true || attempt?.isLate == true { return reason }
     guard let attempt, let standard = assignment?.schedule.deadline,
       attempt.finish > standard.unixSeconds
     else { return nil }
-    let own: String = window?.schedule.deadline?.text ?? ""
+    let studentDeadline: String = window?.schedule.deadline?.text ?? ""
     let cause: Text =
       work.upload.flatMap { $0.isWithinExtension ? $0.evidence : nil }
-      ?? Text("the student's deadline is \(own)", "该学生的截止时间是 \(own)")
+      ?? Text("the student's deadline is \(studentDeadline)", "该学生的截止时间是 \(studentDeadline)")
     return Text(
       "\(result.english), within an extension: \(cause.english).",
       "\(result.chinese)，在延期内完成：\(cause.chinese)。")
@@ -101,6 +102,7 @@ extension GradeRecord {
     return Text(joining: parts)
   }
 
+  /// A clause on how the late penalty affected an attempt.
   func lateness(of attempt: ScheduledAttempt) -> Text {
     let (points, deduction): (Points, Int) = attempt.points(penalty: penalty ?? 0)
     guard attempt.points.exceeds(points) else {
@@ -136,6 +138,8 @@ extension GradeRecord {
       ?? Text("the work can continue until the assignment is closed", "作业关闭之前仍可继续作答")
   }
 
+  /// Explains why an attempt with a higher score does not count.
+  ///
   /// - Parameter points: nil if the attempt's score is unknown.
   func describe(leftOut index: Int, points: Points?) -> Text {
     let number: Int = index + 1

@@ -3,12 +3,15 @@ import Messages
 import Scoring
 import Tree
 
-/// A grade record as pages and reports show it: `StudentGrade` in `types/tutor.d.ts`.
+/// The part of a grade record that web pages and reports show. Its JSON form is `StudentGrade` in
+/// `types/tutor.d.ts`.
 package struct GradeSummary: Hashable, Sendable {
   let state: GradeRecord.State
-  /// Thousandths of a percent.
+  /// The final grade in thousandths of a percent; nil unless the state is `final`.
   let percent: Int?
+  /// What the work has earned so far, in the same unit.
   let earned: Int?
+  /// The number of the attempt that counts, from 1.
   let attempt: Int?
   let reason: String
   let comment: String
@@ -65,10 +68,10 @@ extension GradeRecord {
     return state == .excused || state == .final && isAdjusted ? studentReason : nil
   }
 
-  /// A report's rows: one for each file that was handed in, and one for all work on a class server.
-  /// Each has its own attempt and the student's record.
+  /// The student's rows in a report: one for each submitted file, and one for all work on a class
+  /// server. Each row has the result of its attempt and the summary of this record.
   ///
-  /// - Parameter absence: the row of a student without an attempt.
+  /// - Parameter absence: the row for a student without an attempt.
   package func rows(in language: Language, absence: Grade = Grade("")) -> [Grade] {
     var summary: GradeSummary = summary(in: language)
     summary.suggestion = suggestion(in: language)

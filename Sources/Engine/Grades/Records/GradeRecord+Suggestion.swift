@@ -4,8 +4,8 @@ import Scoring
 import Tree
 
 extension GradeRecord {
-  /// A sentence and an entry for `decisions` that makes a held grade final; empty for other grades.
-  /// The entry merges with any decision that the student already has.
+  /// For a held grade, two lines: an instruction, and an entry for `decisions` that makes the grade
+  /// final. Empty for other grades. The entry merges with any existing decision for the student.
   package func suggestion(in language: Language) -> [String] {
     let needsGrade: Bool = state == .held || state == .missing && hasNoInput
     guard needsGrade, assignment != nil, work.decision?.contradiction == nil,
@@ -25,7 +25,8 @@ extension GradeRecord {
     return (lead, "accept: [\(flags)]")
   }
 
-  /// Proposes the replay's score only for work whose sole fault is that its author is unclear.
+  /// Proposes a `percent` entry: the replayed score if the work is verified, so that only its
+  /// author can be in doubt, and otherwise 0.
   private var percentage: (lead: Text, fields: String) {
     let percent: Int = attempt?.grade.isCredited == true ? earned?.percent ?? 0 : 0
     let isOutdated: Bool = holds.contains { $0.code == .outdatedDecision }

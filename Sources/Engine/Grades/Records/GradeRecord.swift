@@ -3,6 +3,14 @@ import Messages
 import Scoring
 
 /// One student's grade in one assignment. Every page, report and export shows this record.
+///
+/// The initializer computes everything, as a pure function of the assignment, the replayed attempts
+/// and the time. It applies the student's window, the learning platform's dates, the late policy,
+/// full credit for faulty items and the teacher's decision. No other code chooses an attempt or a
+/// grade.
+///
+/// The extensions cover the number of attempts, work that can continue, decisions, uploads, and the
+/// sentences and rows of reports.
 package struct GradeRecord: Sendable {
   package enum State: String, Sendable {
     case notStarted = "not-started"
@@ -14,10 +22,10 @@ package struct GradeRecord: Sendable {
     case missing, final, excused
   }
 
-  /// What a student has done, and what the teacher decided about it.
+  /// A student's attempts, and the teacher's decision about them.
   package struct Work: Sendable {
     package let learner: String
-    /// Oldest first, and those that were handed in as files before those on a class server.
+    /// The submitted files, then the attempts on a class server, each oldest first.
     package var attempts: [Grade]
     /// The number of attempts that were handed in as files.
     package var fileCount: Int
@@ -46,7 +54,7 @@ package struct GradeRecord: Sendable {
   package private(set) var state: State = .missing
   /// The index of the attempt that counts.
   package private(set) var counted: Int?
-  /// Why the teacher has to decide.
+  /// The flags that hold the grade until the teacher decides.
   package private(set) var holds: [GradeFlag] = []
   /// The decision, unless the work or the deadline has changed since.
   private(set) var decision: Decision?
@@ -57,7 +65,7 @@ package struct GradeRecord: Sendable {
   private(set) var findings: [GradeFlag] = []
   let assignment: AssignmentFile?
   let window: StudentWindow?
-  /// The number of each attempt, by which the allowed and the granted ones are told apart.
+  /// The number of each attempt, which distinguishes regular attempts from granted ones.
   let attemptNumbers: [Int]
   let now: Int64
 
@@ -76,6 +84,7 @@ package struct GradeRecord: Sendable {
         attempt.givingFullCredit(for: assignment?.fullCredit ?? []), window,
         deadline: isExtended ? nil : window?.schedule.deadline, isHosted: index >= work.fileCount)
     }
+    // The order matters: each property below is computed from those above it.
     attemptNumbers = work.attemptNumbers(at: assignment)
     candidates = candidateAttempts
     let contradiction: GradeFlag? = work.decision?.problem.map { GradeFlag(.outdatedDecision, $0) }
@@ -92,8 +101,8 @@ package struct GradeRecord: Sendable {
 
   package var attempt: ScheduledAttempt? { counted.map { attempts[$0] } }
 
-  /// True if the student only opened the work. That is not a zero: they may have handed in the
-  /// wrong file.
+  /// True if the student only opened the work. That is not graded as zero, because they may have
+  /// submitted the wrong file.
   var hasNoInput: Bool { attempt?.grade.isWithoutInput == true }
 
   /// The grade; nil unless it is final.
@@ -122,13 +131,15 @@ package struct GradeRecord: Sendable {
     code.isAcceptable && (work.accepted + (decision?.accepted ?? [])).contains(code.rawValue)
   }
 
+  /// An attempt's points after the late penalty.
   private func value(of attempt: ScheduledAttempt) -> Points {
     attempt.points(penalty: penalty ?? 0).points
   }
 
   private var currentState: State {
     if decision?.isExcused == true { return .excused }
-    // A percentage without a basis overrides unfinished work, unless an exception may have followed it.
+    // A percentage without a basis overrides unfinished work, unless the student has an extension
+    // or an extra attempt, which may have been granted after the decision.
     let isUnconditional: Bool =
       decision?.percent != nil && decision?.basis == nil
       && window?.scheduledDeadline == assignment?.schedule.deadline
@@ -150,7 +161,8 @@ package struct GradeRecord: Sendable {
     return code.needsDecision && !accepts(code)
   }
 
-  /// The highest grade among the attempts that can count, and the earliest of equals.
+  /// The index of the attempt with the highest grade among those that can count. The earliest wins
+  /// a tie.
   private var bestAttempt: Int? {
     let hasPassed: Bool = attempts.contains { $0.grade.hasPassed == true }
     let ranks: [[Int]] = attempts.map { attempt in
@@ -158,18 +170,19 @@ package struct GradeRecord: Sendable {
       // Late work that is left unfinished must not cost a student their pass.
       let isLeftOut: Bool =
         penalty == nil && (attempt.beganLate || attempt.isLate && hasPassed && !grade.isCompleted)
-      let before: [Bool] = [!grade.isSuperseded, grade.isCredited, !isLeftOut]
-      let after: [Bool] = [!attempt.isLate, grade.isCompleted]
-      return before.map { $0 ? 1 : 0 } + [value(of: attempt).percent ?? -1]
-        + after.map { $0 ? 1 : 0 }
+      // The ranks are compared in order: eligibility, then the score, then the tiebreakers.
+      let eligibility: [Bool] = [!grade.isSuperseded, grade.isCredited, !isLeftOut]
+      let tiebreakers: [Bool] = [!attempt.isLate, grade.isCompleted]
+      return eligibility.map { $0 ? 1 : 0 } + [value(of: attempt).percent ?? -1]
+        + tiebreakers.map { $0 ? 1 : 0 }
     }
     return (candidates.isEmpty ? Array(attempts.indices) : candidates).max {
       ranks[$0].lexicographicallyPrecedes(ranks[$1])
     }
   }
 
-  /// An attempt that earns, or may earn, more than the grade. The late policy settles that only for
-  /// the attempts that everyone has.
+  /// A flag if an attempt earns, or may earn, more than the grade. A late penalty settles such a
+  /// case for regular attempts, but not for those that the teacher granted.
   private var betterAttempt: GradeFlag? {
     guard let earned, earned.score < earned.maximum, let counted else { return nil }
     for index in candidates.reversed() where !attempts[index].grade.isPending {
@@ -178,6 +191,7 @@ package struct GradeRecord: Sendable {
       if assignment != nil, isOtherAssignment { continue }
       if other.isValid, penalty != nil, !isGranted(index) { continue }
       let isUnknown: Bool = other.points.maximum == 0 && !other.grade.isCredited
+      // An attempt that could not be verified may be worth the score that it recorded.
       let claimed: Points =
         other.grade.recorded.flatMap { !other.isValid && $0.exceeds(other.points) ? $0 : nil }
         ?? other.points
@@ -189,6 +203,7 @@ package struct GradeRecord: Sendable {
     return nil
   }
 
+  /// A flag if the student's only work is under an assignment ID that no longer exists.
   private var formerWork: GradeFlag? {
     guard attempts.isEmpty, let id = work.formerAssignment else { return nil }
     return GradeFlag(

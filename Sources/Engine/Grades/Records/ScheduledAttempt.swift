@@ -13,7 +13,7 @@ package struct ScheduledAttempt: Sendable {
   /// The last input that counts toward lateness.
   private var lastInput: Int
 
-  /// - Parameter deadline: nil if no time is late.
+  /// - Parameter deadline: nil if the work cannot be late.
   init(_ replayed: Grade, _ window: StudentWindow?, deadline: Deadline?, isHosted: Bool) {
     grade = replayed
     self.deadline = deadline
@@ -21,7 +21,7 @@ package struct ScheduledAttempt: Sendable {
     guard replayed.status != .unreadable, !replayed.isPending else { return }
     if let window, !grade.has(.wrongSetup) { checkTimeLimit(window) }
     guard !replayed.history.dates.isEmpty else { return }
-    // A class server enforced the opening time that applied then.
+    // Only files are checked, because a class server enforced the opening time that applied then.
     if let opens = window?.schedule.opens, !isHosted, start < opens.unixSeconds {
       grade.add(
         .early, "early: started at \(opens.format(start)), but it opens \(opens.text)",
@@ -46,9 +46,12 @@ package struct ScheduledAttempt: Sendable {
 
   var pointsAtDeadline: Points { grade.atDeadline ?? points }
 
-  /// The best result at any moment, after the penalty for that moment. Continuing never costs points.
+  /// The best score at any moment, after the penalty for that moment, so continuing never costs
+  /// points.
   ///
-  /// - Parameter penalty: percent for each started day after the deadline.
+  /// - Parameter penalty: the percentage to deduct for each started day after the deadline.
+  /// - Returns: the points, and the percentage that was deducted. A deduction of 100 means that the
+  ///   score at the deadline counts. Penalized points are scaled by 100, with their maximum.
   func points(penalty: Int) -> (points: Points, deduction: Int) {
     guard isLate, let deadline else { return (points, 0) }
     var best: (points: Points, deduction: Int) = (pointsAtDeadline, 100)

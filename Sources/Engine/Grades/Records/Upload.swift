@@ -2,7 +2,7 @@ import Assignments
 import Messages
 import Scoring
 
-/// What a learning platform says about the time at which a student handed in their work.
+/// A learning platform's report of when a student submitted their work.
 package struct Upload: Sendable {
   package enum Timing: Equatable, Sendable {
     /// Nothing was uploaded, as when a class server has the work.
@@ -30,18 +30,20 @@ package struct Upload: Sendable {
   var isWithinExtension: Bool { hasExtension && timing == .onTime }
 }
 
-/// Compares the upload with the attempt that counts.
+/// Compares the upload's time with the times in the attempt that counts.
 extension GradeRecord {
   /// Seconds by which the assignment extends the student's deadline.
   private var extraTime: Int64 {
-    guard let own = window?.scheduledDeadline, let standard = assignment?.schedule.deadline else {
+    guard let studentDeadline = window?.scheduledDeadline,
+      let standard = assignment?.schedule.deadline
+    else {
       return 0
     }
-    return own.unixSeconds - standard.unixSeconds
+    return studentDeadline.unixSeconds - standard.unixSeconds
   }
 
-  /// The numbers of late days that the upload can mean, because the platform may or may not know
-  /// of the student's accommodation. It is empty if the platform gives no time.
+  /// The possible numbers of late days for the upload: with and without the student's
+  /// accommodation, which the platform may not know about. Empty if the platform gives no time.
   private var uploadDays: [Int] {
     switch work.upload?.timing {
     case .onTime?: [0]
@@ -54,7 +56,8 @@ extension GradeRecord {
   /// The number of started days in a delay.
   static func days(in seconds: Int64) -> Int { Int((max(0, seconds) + 86_399) / 86_400) }
 
-  /// False also if the student's accommodation explains why the platform calls the upload late.
+  /// True if the platform reports the upload as late, and the student's accommodation does not
+  /// cover it.
   private var isUploadLate: Bool {
     guard case .late? = work.upload?.timing else { return false }
     guard let attempt, !attempt.isLate, extraTime > 0, work.upload?.hasExtension == false else {
@@ -71,7 +74,7 @@ extension GradeRecord {
     // A class server recorded the times itself, but does not know the platform's extensions.
     case _ where upload.timing == .absent || upload.timing == .onTime && work.isHosted:
       return upload.hasExtension && attempt.isLate
-    // The upload's delay and the transcript's count from different dates.
+    // The platform's delay and the transcript's delay are measured from different deadlines.
     case .late where upload.hasExtension && extraTime == 0: return true
     case .late(nil): return attempt.isLate ? upload.hasExtension : isUploadLate
     default:
@@ -87,17 +90,17 @@ extension GradeRecord {
     }
     guard isDisputed else { return flags }
     let days: Int = attempt.lateDays
-    let own: Text =
+    let finishedWhen: Text =
       days == 0
       ? Text("on time", "按时完成")
       : Text("on late day \(days)", "于迟交第 \(days) 天完成")
     let text = Text(
-      "\(evidence.english), but the transcript was finished \(own.english); add an accommodation, set a percentage, or accept dates-differ to go by the transcript",
-      "\(evidence.chinese)，但记录显示作答\(own.chinese)；请添加特殊安排、指定成绩，或接受 dates-differ 以记录为准")
+      "\(evidence.english), but the transcript was finished \(finishedWhen.english); add an accommodation, set a percentage, or accept dates-differ to go by the transcript",
+      "\(evidence.chinese)，但记录显示作答\(finishedWhen.chinese)；请添加特殊安排、指定成绩，或接受 dates-differ 以记录为准")
     return flags + [GradeFlag(.datesDiffer, text)]
   }
 
-  /// While the dates differ, what the work earns if the platform is right.
+  /// While `dates-differ` holds the grade, the points that the work earns by the platform's time.
   var earnedByUpload: Points? {
     guard holds.contains(where: { $0.code == .datesDiffer }), let points = attempt?.points,
       let days = uploadDays.first

@@ -5,7 +5,7 @@ import Tree
 
 /// The data of `grade --format html`. `types/report.d.ts` in the front end describes its fields.
 package struct ClassReport: Sendable {
-  /// The submissions of one lesson, or of one kind of practice, which share a grid.
+  /// The submissions of one lesson, or of one quiz, interview or exam, which share a grid.
   private struct Group {
     let title: Text
     var steps: [Value] = []
@@ -88,7 +88,8 @@ package struct ClassReport: Sendable {
     return index
   }
 
-  /// An array rather than an object, because a report has a cell for each student and step.
+  /// One cell of the grid. It is an array rather than an object to save space, because a report has
+  /// a cell for each student and step.
   private func cell(_ item: ScoredItem, at step: Int, _ outline: StepOutline) -> Value {
     let outcome =
       if outline.stoppedAt == item.id, item.outcome == .open {

@@ -6,8 +6,8 @@ extension Grade {
   func testSuite(in language: Language, isDetailed: Bool) -> String {
     let name = [learner, file].filter { !$0.isEmpty }.joined(separator: " ")
     let remarks = messages.joined(separator: "; ")
-    var cases: [(name: String, failure: String?)] =
-      isUngraded ? [] : [("replay", isCredited ? nil : remarks)]
+    var cases: [(name: String, failure: String?)] = []
+    if !isUngraded { cases.append(("replay", isCredited ? nil : remarks)) }
     let isPending = { (item: ScoredItem) in
       isInProgress && item.outcome == .open || item.outcome == .unchecked
     }
@@ -19,10 +19,10 @@ extension Grade {
     let details = isDetailed ? items.map { $0.summary(in: language, isDetailed: true) } : []
     let output = (messages + details).map(\.xmlText).joined(separator: "\n")
     let failures = cases.count { $0.failure != nil }
-    var shares: [(String, Int?)] = [("percent", points.percent), ("credit", credit)]
-    if let summary, !assignment.isEmpty { shares.append(("grade", summary.percent)) }
-    if let atDeadline { shares.append(("percent_at_deadline", atDeadline.percent)) }
-    let properties: String = shares.map {
+    var percentages: [(String, Int?)] = [("percent", points.percent), ("credit", credit)]
+    if let summary, !assignment.isEmpty { percentages.append(("grade", summary.percent)) }
+    if let atDeadline { percentages.append(("percent_at_deadline", atDeadline.percent)) }
+    let properties: String = percentages.map {
       "      <property name=\"\($0.0)\" value=\"\($0.1?.points ?? "")\"/>\n"
     }.joined()
     let reason: String = isUngraded ? remarks : verdict[language]
@@ -48,7 +48,8 @@ extension Grade {
 }
 
 extension String {
-  /// Text for an attribute; what XML cannot have at all is shown in letters.
+  /// The text escaped for XML, on one line. Control characters, which XML forbids, are replaced
+  /// with visible forms.
   var xmlText: String {
     var text = ""
     for scalar in inOneLine.unicodeScalars {

@@ -4,7 +4,7 @@ import Scoring
 /// Table rows, for CSV and Markdown. New columns go at the end.
 extension Grade {
   static func columns(isDetailed: Bool) -> [Text] {
-    summaryColumns + (isDetailed ? detailColumns : []) + shareColumns
+    summaryColumns + (isDetailed ? detailColumns : []) + gradeColumns
   }
 
   private static let summaryColumns: [Text] = [
@@ -22,7 +22,7 @@ extension Grade {
     Text("answer", "作答"), Text("correct_answer", "正确答案"),
   ]
 
-  private static let shareColumns: [Text] = [
+  private static let gradeColumns: [Text] = [
     Text("percent", "得分率"), Text("credit", "有效得分率"), Text("score_at_deadline", "截止时得分"),
     Text("percent_at_deadline", "截止时得分率"), Text("decided_percent", "教师给定得分率"),
     Text("title", "作业标题"), Text("grade", "成绩"), Text("grade_state", "成绩状态"),
@@ -32,23 +32,23 @@ extension Grade {
   /// One row, or with `isDetailed` one for each question, prediction and task.
   func rows(isDetailed: Bool) -> [[String]] {
     var seen: Set<GradeFlag.Code> = []
-    let flags = remarks.map(\.code).filter { seen.insert($0).inserted }.map(\.rawValue)
+    let codes = remarks.map(\.code).filter { seen.insert($0).inserted }.map(\.rawValue)
     let score: String = replayedPoints?.score.points ?? ""
     let maximum: String = replayedPoints?.maximum.points ?? ""
     let row: [String] = [
       file, learner, lesson.isEmpty ? kind : lesson, score, maximum,
       hasPassed.map { $0 ? "yes" : "no" } ?? "", String(lines), String(time / 1_000),
       messages.joined(separator: "; "), status.rawValue, student, name, assignment,
-      flags.joined(separator: " "), recorded?.score.points ?? "", started, finished, seed,
+      codes.joined(separator: " "), recorded?.score.points ?? "", started, finished, seed,
       minutes.map(String.init) ?? "", engine,
     ]
     let record: [String?] = [
       summary?.percent?.points, summary?.state.rawValue, summary?.reason, summary?.comment,
     ]
-    let shares: [String] =
+    let gradeFields: [String] =
       [points.percent, credit, atDeadline?.score, atDeadline?.percent].map { $0?.points ?? "" }
       + [decidedPercent?.points ?? "", title] + record.map { $0 ?? "" }
-    guard isDetailed else { return [row + shares] }
+    guard isDetailed else { return [row + gradeFields] }
     let details = items.filter {
       $0.maximum > 0 || ["predict", "self-assessment"].contains($0.kind)
     }.map { item -> [String] in
@@ -58,14 +58,14 @@ extension Grade {
       ]
     }
     return (details.isEmpty ? [Self.detailColumns.map { _ in "" }] : details).map {
-      row + $0 + shares
+      row + $0 + gradeFields
     }
   }
 }
 
 extension String {
-  /// The text as an RFC 4180 field, with an apostrophe wherever a spreadsheet would see a formula:
-  /// at the start, and after a semicolon, which is the separator in many locales.
+  /// The text as an RFC 4180 field. An apostrophe is inserted wherever a spreadsheet would start a
+  /// formula: at the beginning, and after a semicolon, which is the separator in many locales.
   package var csvField: String {
     var text = ""
     var isAtStart = true

@@ -4,7 +4,7 @@ import TranscriptFormat
 import Typography
 
 extension Grade {
-  /// The grade for people to read.
+  /// The grade as a text report.
   package func text(in language: Language, isDetailed: Bool = false) -> String {
     var rows = [verdict[language]] + messages
     rows += items.filter { isDetailed || $0.maximum > 0 || $0.kind == "self-assessment" }
@@ -34,10 +34,10 @@ extension Grade {
     return heading(in: language).inOneLine + "\n" + rows.map { "  \($0.inOneLine)\n" }.joined()
   }
 
-  /// An assignment's grade after penalties and decisions.
+  /// The line with the assignment's grade after penalties and decisions; nil without an assignment.
   package var creditLine: Text? {
     guard let summary, !assignment.isEmpty else { return nil }
-    // The remarks give the reason for any other state.
+    // Only a final grade shows its reason here. For other states, the flags give it.
     let grade: Text =
       summary.percent.map {
         Text("\($0.points)%. \(summary.reason)", "\($0.points)%。\(summary.reason)")
@@ -46,7 +46,7 @@ extension Grade {
     return Text("grade: \(grade.english)", "成绩：\(grade.chinese)")
   }
 
-  /// A grade that awaits a decision, with the entry that settles it; empty for any other.
+  /// The lines that report a held grade and suggest a decision for it; empty for any other grade.
   package func heldLines(in language: Language) -> [String] {
     guard let summary, isCounted, !summary.suggestion.isEmpty else { return [] }
     let owner: String = [student.isEmpty ? learner : student, name].joined(separator: " ").trimmed
@@ -55,7 +55,7 @@ extension Grade {
     return [heading.inOneLine] + summary.suggestion.map { "  " + $0.inOneLine }
   }
 
-  /// The problem and the remarks.
+  /// The problem, if any, and the message of each flag.
   var messages: [String] { [problem].compactMap { $0 } + remarks.map(\.message) }
 
   package var verdict: Text {
@@ -110,9 +110,10 @@ extension Grade {
     }
     if screen == .same { notes.append(Text("replays as it was recorded", "重放结果与记录一致")) }
     for question in questions where isDetailed {
-      let place: Text = question.step.map { Text(" at \($0)", "（\($0)）") } ?? .none
+      let stepLabel: Text = question.step.map { Text(" at \($0)", "（\($0)）") } ?? .none
       notes.append(
-        Text("asked\(place.english): \(question.text)", "提问\(place.chinese)：\(question.text)"))
+        Text(
+          "asked\(stepLabel.english): \(question.text)", "提问\(stepLabel.chinese)：\(question.text)"))
     }
     if !isDetailed, !questions.isEmpty {
       notes.append(
@@ -121,13 +122,15 @@ extension Grade {
           "提问 \(questions.count) 次，详见 --detail"))
     }
     for moment in help.prefix(isDetailed ? .max : 10) {
-      let place: Text = moment.id.map { Text(" at \($0)", "（\($0)）") } ?? .none
+      let stepLabel: Text = moment.id.map { Text(" at \($0)", "（\($0)）") } ?? .none
       let what: Text =
         moment.kind == .study
         ? Text("study mode for " + moment.text, "温习 " + moment.text)
         : Text(moment.text, moment.text)
       notes.append(
-        Text("free help\(place.english): \(what.english)", "不扣分的帮助\(place.chinese)：\(what.chinese)")
+        Text(
+          "free help\(stepLabel.english): \(what.english)",
+          "不扣分的帮助\(stepLabel.chinese)：\(what.chinese)")
       )
     }
     if isDetailed, !started.isEmpty {
@@ -168,7 +171,7 @@ extension Grade.Status {
 }
 
 extension ScoredItem {
-  /// `PASSED  gold (task)  4/4, 1 attempt, 0 hints`.
+  /// The item's line in a report, such as `PASSED  gold (task)  4/4, 1 attempt, 0 hints`.
   func summary(in language: Language, isDetailed: Bool) -> String {
     if kind == "self-assessment" {
       let covered: Int = (answer ?? "").split(separator: " ").count { Int($0) != nil }
@@ -197,7 +200,7 @@ extension ScoredItem {
   }
 }
 
-/// Modes, kinds of items and outcomes, by the identifiers that reports use.
+/// The Chinese names of session modes, item kinds and outcomes, by their identifiers in reports.
 private let chineseTerms: [String: String] = [
   "lesson": "课程", "quiz": "测验", "exam": "考试", "interview": "面试", "sandbox": "沙箱",
   "text": "阅读", "walk": "演示", "predict": "预测", "question": "问答", "task": "任务",

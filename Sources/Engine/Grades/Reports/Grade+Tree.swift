@@ -70,7 +70,8 @@ extension Grade {
     return tree
   }
 
-  /// The row with what only the parent of a worker process needs.
+  /// The JSON that a worker process sends to its parent: `tree`, plus the input profile, the
+  /// history and both languages of each flag.
   package var workerTree: Value {
     var tree: Value = tree
     tree["inputs"] = inputs.tree

@@ -7,8 +7,8 @@ package enum GradeFormat: String, CaseIterable, Sendable {
   case junit, gradescope, markdown, html
 }
 
-/// Formats a report one grade at a time, so that its size does not affect memory use. For `html`,
-/// whose pages come from `ClassReport`, it gives only the closing summary.
+/// Formats a report one grade at a time, so that memory use does not grow with the class. For
+/// `html`, whose pages come from `ClassReport`, it produces only the closing summary.
 package struct GradeReport: Sendable {
   private let format: GradeFormat
   private let language: Language
@@ -45,6 +45,7 @@ package struct GradeReport: Sendable {
     }
   }
 
+  /// Counts a grade for the summary, and returns its text.
   package mutating func entry(_ grade: Grade) -> String {
     let separator = count == 0 ? "\n" : ",\n"
     count += 1
@@ -54,6 +55,7 @@ package struct GradeReport: Sendable {
     switch format {
     case .text: return grade.text(in: language, isDetailed: isDetailed)
     case .json:
+      // Format a one-element array and strip its brackets, to get an element's indentation.
       let array = Value.array([grade.tree]).indentedJSON(by: 2, escapingHTML: false).trimmed
       return separator + array.dropFirst(2).dropLast(2)
     case .csv, .csvExcel: return grade.rows(isDetailed: isDetailed).map(Self.csv).joined()

@@ -47,15 +47,15 @@ package struct GradescopeResults: Sendable {
     self.visibility = visibility
   }
 
-  /// The whole file.
+  /// The complete `results.json` for one student's transcripts.
   package func text(for grades: [Grade]) -> String {
     var results: GradescopeResults = self
     let entries: [String] = grades.map { results.entry($0) }
     return Self.opening + entries.joined() + results.closing
   }
 
-  /// A transcript's tests: whether it was accepted, and each scored item. None is hidden, because
-  /// Gradescope would then hide the total too.
+  /// A transcript's entries in `tests`: one for whether it was accepted, and one for each scored
+  /// item. No entry is hidden, because Gradescope would then hide the total too.
   mutating func entry(_ grade: Grade) -> String {
     if best.map({ rank(of: $0) < rank(of: grade) }) ?? true { best = grade }
     if grade.isOpenOnServer { hasUngraded = true }
@@ -117,6 +117,7 @@ package struct GradescopeResults: Sendable {
     (score(of: grade), grade.isCounted ? 1 : 0, grade.credit ?? -1)
   }
 
+  /// The score to report, in thousandths of a point, scaled to `total`.
   private func score(of grade: Grade) -> Int {
     guard !grade.isOpenOnServer, !grade.has(.wrongLearner) else { return 0 }
     // Gradescope cannot hold an upload for a decision, so flagged work gets what it earns.

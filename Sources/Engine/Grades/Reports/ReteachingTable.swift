@@ -2,10 +2,11 @@ import Messages
 import Scoring
 import Tree
 
-/// What a class got wrong at the first try, by the step that teaches it. It holds no names.
+/// Tallies what a class got wrong on the first try, by the lesson step that teaches it. It contains
+/// no student names.
 package struct ReteachingTable: Sendable {
   package struct Topic: Hashable, Sendable {
-    /// The folder of the course; nil for the usual one.
+    /// The course's folder; nil for the default course.
     package let course: String?
     package let link: StudyLink
   }
@@ -14,14 +15,14 @@ package struct ReteachingTable: Sendable {
     var count: Int = 0
     var text: Text = .none
     var isGoal: Bool = false
-    /// The quiz question or exam task.
+    /// The title of the quiz question or exam task; nil in a lesson.
     var item: Text?
   }
 
   private struct Tally {
     var tries: Int = 0
     var right: Int = 0
-    /// By item ID and key.
+    /// By `[item ID, mistake key]`.
     var mistakes: [[String]: Mistake] = [:]
   }
 
@@ -31,30 +32,31 @@ package struct ReteachingTable: Sendable {
 
   package init() {}
 
-  /// The first attempt in which a student tried each item counts.
+  /// Adds one student's results. Each item counts once, from the first attempt in which they tried
+  /// it.
   ///
-  /// - Parameter attempts: one student's at one assignment, oldest first.
+  /// - Parameter attempts: the student's attempts at one assignment, oldest first.
   package mutating func add(_ attempts: [Grade], course: String?) {
     var seen: Set<String> = []
     for attempt in attempts where attempt.isCredited {
-      for first in attempt.outline?.firstTries ?? [] where seen.insert(first.item).inserted {
-        let topic = Topic(course: course, link: first.link)
+      for firstTry in attempt.outline?.firstTries ?? [] where seen.insert(firstTry.item).inserted {
+        let topic = Topic(course: course, link: firstTry.link)
         tallies[topic, default: Tally()].tries += 1
-        if first.isRight { tallies[topic]?.right += 1 }
-        guard let own = first.mistake else { continue }
-        var mistake: Mistake = tallies[topic]?.mistakes[[first.item, own.key]] ?? Mistake()
+        if firstTry.isRight { tallies[topic]?.right += 1 }
+        guard let made = firstTry.mistake else { continue }
+        var mistake: Mistake = tallies[topic]?.mistakes[[firstTry.item, made.key]] ?? Mistake()
         mistake.count += 1
-        mistake.isGoal = own.isGoal
+        mistake.isGoal = made.isGoal
         mistake.text = Text(
-          mistake.text.english.isEmpty ? own.text.english : mistake.text.english,
-          mistake.text.chinese.isEmpty ? own.text.chinese : mistake.text.chinese)
-        if attempt.kind != "lesson" { mistake.item = attempt.outline?.titles[first.item] }
-        tallies[topic]?.mistakes[[first.item, own.key]] = mistake
+          mistake.text.english.isEmpty ? made.text.english : mistake.text.english,
+          mistake.text.chinese.isEmpty ? made.text.chinese : mistake.text.chinese)
+        if attempt.kind != "lesson" { mistake.item = attempt.outline?.titles[firstTry.item] }
+        tallies[topic]?.mistakes[[firstTry.item, made.key]] = mistake
       }
     }
   }
 
-  /// The topics with the most misses, ordered by the share of right tries.
+  /// The `maximumRows` topics with the most misses, lowest success rate first.
   package var topics: [Topic] {
     let name = { (topic: Topic) in "\(topic.link.lesson) \(topic.link.step) \(topic.course ?? "")" }
     let missed: [(topic: Topic, misses: Int, share: Int)] = tallies.filter { $1.right < $1.tries }
@@ -65,9 +67,10 @@ package struct ReteachingTable: Sendable {
     .prefix(Self.maximumRows).sorted { $0.share < $1.share }.map(\.topic)
   }
 
-  /// `ReteachingRow` in `types/report.d.ts`, for each of `topics`.
+  /// A `ReteachingRow` (see `types/report.d.ts`) for each of `topics`.
   ///
-  /// - Parameter describe: a topic's title, and the URL of a page with its lesson, if there is one.
+  /// - Parameter describe: returns a topic's title, and the URL of its lesson's page if there is
+  ///   one.
   package func tree(describe: (Topic) throws -> (title: Text, page: String?)) rethrows -> Value {
     .array(
       try topics.map { topic in

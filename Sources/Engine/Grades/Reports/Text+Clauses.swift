@@ -1,13 +1,13 @@
 import Messages
 
 extension Text {
-  /// Clauses with semicolons between them.
+  /// Joins clauses with semicolons.
   package init(joining parts: [Text]) {
     self.init(
       parts.map(\.english).joined(separator: "; "), parts.map(\.chinese).joined(separator: "；"))
   }
 
-  /// Up to 20 names with commas between them.
+  /// Joins up to 20 names with commas, and ends a longer list with an ellipsis.
   package init(listing names: [String]) {
     let shown: [String] = names.prefix(20) + (names.count > 20 ? ["…"] : [])
     self.init(shown.joined(separator: ", "), shown.joined(separator: "、"))

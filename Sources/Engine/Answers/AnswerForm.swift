@@ -5,8 +5,8 @@ package enum AnswerForm: String, Sendable, CaseIterable {
   case choice
   /// Several letters, in any order.
   case choices
-  /// All letters, in their order.
+  /// All letters, in a particular order.
   case order
-  /// A letter for each number.
+  /// A letter for each numbered item, as in `1b 2a`.
   case match
 }

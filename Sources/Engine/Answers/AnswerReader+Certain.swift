@@ -1,5 +1,7 @@
-/// The readings that can be scored.
+/// Finds the interpretations that are certain enough to be scored.
 extension AnswerReader {
+  /// Tries, in order: a bare answer, a known wording that is typed exactly, a plain answer with
+  /// fillers around it, a quantity with a unit, and a rewording. Returns nil if none fits.
   func certainReading(of text: String, as kind: LineKind) -> Reading? {
     let phrase = Phrase(text)
     guard !phrase.isEmpty, phrase.tokens.count <= Self.maximumTokens, !Self.isShrug(text) else {
@@ -25,18 +27,20 @@ extension AnswerReader {
     return rewording(text, of: known).map(Reading.reworded)
   }
 
-  /// The answer that all of these are. A word's synonyms are one answer.
+  /// The answer, if all of these are the same one; otherwise nil. A word's synonyms count as the
+  /// same answer.
   package func only(_ answers: [[String]]) -> [String]? {
     let equivalents: [[String]] = (subject?.equivalents ?? []).map { [Self.literal($0)] }
     return Set(answers).count == 1 || answers.allSatisfy(equivalents.contains) ? answers.first : nil
   }
 
-  /// False for an order or a matching that leaves out a choice.
+  /// False for an ordering or a matching that omits a choice.
   func isWhole(_ answer: [String]) -> Bool {
     form != .order && form != .match || answer.sorted() == letters.sorted()
   }
 
-  /// How certain the result of `plainAnswer` is; nil where it has passed over words that matter.
+  /// Decides how certain the result of `plainAnswer` is. Returns nil if it ignored words that
+  /// matter.
   private func reading(ofPlain answer: [String], in phrase: Phrase) -> Reading? {
     let hasReason: Bool = Vocabulary.reasons.occurs(in: phrase.words)
     let typed: [String] = Gist.verbatim(phrase.text)
@@ -47,13 +51,12 @@ extension AnswerReader {
       guard isCount(phrase), typed != ["no"] else { return nil }
       return typed == ["nothing"] ? .reworded(answer) : .answer(answer)
     case .choice:
-      let claim: [String] = Array(
-        phrase.words[
-          ..<(Vocabulary.reasons.firstRange(in: phrase.words)?.lowerBound ?? phrase.words.count)])
+      let claim: [String] = phrase.wordsBeforeReason
       let isReply: Bool = Self.polarity(of: phrase.clauses.first?.words ?? []) != nil
       if claim.contains(answer[0]) && !isReply || Int(phrase.text) != nil { return .answer(answer) }
       let isOpening: Bool = choices.contains { $0.clauses.first?.words == typed }
-      return isOpening ? .answer(answer) : hasReason ? nil : .reworded(answer)
+      if isOpening { return .answer(answer) }
+      return hasReason ? nil : .reworded(answer)
     case .word:
       let isBare: Bool = typed == Gist.verbatim(answer[0])
       let known: [String] = candidates.map(Self.literal)
@@ -64,7 +67,8 @@ extension AnswerReader {
           Self.isSpelling(answer[0], of: $0) || Gist($0).words == Gist(answer[0]).words
         })
       else { return nil }
-      return isBare ? .answer(answer) : isLikeName(answer[0]) ? .reworded(answer) : nil
+      if isBare { return .answer(answer) }
+      return isLikeName(answer[0]) ? .reworded(answer) : nil
     case .list:
       let known: [String] = candidates.flatMap { Phrase($0).words }
       let isBare: Bool = Set(Phrase(tokens: typed).removing(Vocabulary.conjunctions).words)
@@ -81,7 +85,7 @@ extension AnswerReader {
     word.contains { $0.isNumber || "./-".contains($0) }
   }
 
-  /// The answer in a line that consists of known wordings.
+  /// The answer in a line that consists only of known wordings, possibly shortened or joined.
   private func rewording(_ text: String, of known: [KnownWording]) -> [String]? {
     let match = WordingMatch(known, asked: askingSentences)
     switch form {
@@ -106,7 +110,7 @@ extension AnswerReader {
     }
   }
 
-  /// `b, it gets deleted`: a letter and a wording of the same choice.
+  /// Reads a letter followed by a wording of the same choice, as in `b, it gets deleted`.
   private func labeledChoice(in text: String, _ match: WordingMatch) -> [String]? {
     let tokens: [String] = Phrase(text).tokens
     guard form == .choice, let index = tokens.firstIndex(where: letters.contains),
@@ -117,7 +121,7 @@ extension AnswerReader {
     return match.answers(in: rest, links: ["and"]).flatMap(only) == [letter] ? [letter] : nil
   }
 
-  /// `the first two`, `后两个` and `all four`.
+  /// Reads a range of choices, such as `the first two`, `后两个` or `all four`.
   private func range(in text: String) -> [String]? {
     let words: [String] = Gist(text).words
     guard words.count == 2, let count = words.lazy.compactMap({ Int($0) }).first, count > 1,
@@ -126,5 +130,14 @@ extension AnswerReader {
     if words.contains("all") { return count == letters.count ? letters : nil }
     if ["first", "前"].contains(words[0]) { return Array(letters.prefix(count)) }
     return ["last", "after"].contains(words[0]) ? Array(letters.suffix(count)) : nil
+  }
+}
+
+extension Phrase {
+  /// The words up to the first one that introduces a reason, such as `because`.
+  var wordsBeforeReason: [String] {
+    let words: [String] = words
+    let end: Int = Vocabulary.reasons.firstRange(in: words)?.lowerBound ?? words.count
+    return Array(words[..<end])
   }
 }

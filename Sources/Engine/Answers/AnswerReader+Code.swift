@@ -1,8 +1,11 @@
 import Markdown
 
-/// Choices that are code. One character can reverse `env!=prod`, so they have no near matches.
+/// Handles choices that are code. One character can reverse the meaning of `env!=prod`, so code is
+/// never matched approximately.
 extension AnswerReader {
-  /// The known wordings that a line can be compared with loosely.
+  /// The known wordings that may be compared loosely with a line. A choice that is code qualifies
+  /// only if the line quotes it exactly, and its other wordings only if they have the line's
+  /// operators.
   func knownWordings(for line: String) -> [KnownWording] {
     let typed: String = line.narrowed.squeezed
     func operators(in text: String) -> String { text.bare.filter("!=<>".contains) }
@@ -35,7 +38,7 @@ extension [Inline] {
 }
 
 extension String {
-  /// True if it contains the code, and no further code touches it.
+  /// True if the text contains the code, and the code is not part of a longer expression.
   fileprivate func quotes(_ code: String) -> Bool {
     func isCode(_ character: Character) -> Bool { character.isASCII && !" `".contains(character) }
     return ranges(of: code).contains { range in

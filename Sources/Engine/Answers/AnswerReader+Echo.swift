@@ -1,6 +1,6 @@
 import Messages
 
-/// Telling the learner how a line was read.
+/// Shows the learner how their line was interpreted.
 extension AnswerReader {
   package static let notUnderstood = Text(
     "That isn't one clear answer, so it doesn't count as an attempt.", "没能读出明确的答案，这次不算作答。")
@@ -10,7 +10,7 @@ extension AnswerReader {
     Array(Phrase(line).words.drop { $0 == "answer" }) == answer
   }
 
-  /// An answer as it was read. A choice is repeated in words.
+  /// The message that confirms an interpreted answer. For a choice, it includes the choice's text.
   package func echo(_ answer: [String]) -> Text {
     let shown = form.written(answer)
     guard form == .choice, let index = letters.firstIndex(of: shown), index < wordings.count else {

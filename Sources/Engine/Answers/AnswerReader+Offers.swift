@@ -1,6 +1,7 @@
 import Messages
 
-/// Likely readings of a line that is not a certain answer. The learner has to confirm them.
+/// Guesses the meaning of a line that is not a certain answer. The learner must confirm a guess
+/// before it is scored.
 extension AnswerReader {
   /// The answer that the line probably means.
   package func offer(for line: String) -> [String]? {
@@ -14,18 +15,21 @@ extension AnswerReader {
     case .word: return likelyWord(in: text)
     case .choices:
       return likelySelection(in: text, among: choiceWordings(for: text))?.map { letters[$0] }
-    case .order, .match: return likelyRow(in: phrase, text)?.map { letters[$0] }
+    case .order, .match: return likelyOrder(in: phrase, text)?.map { letters[$0] }
     case .list:
       let names: [String] = Set(candidates.flatMap { Phrase($0).words }).sorted { $0.precedes($1) }
-      // `all but ann` would reveal the names.
-      return likelySelection(
-        in: text, among: names.map { [KnownWording($0, for: [$0], isChoiceText: true)] }
-      )
-      .map { $0.map { names[$0] } }.flatMap { $0.allSatisfy(phrase.words.contains) ? $0 : nil }
+      // Offer only names that the line contains. Expanding `all but ann` would reveal the others.
+      let choices: [[KnownWording]] = names.map {
+        [KnownWording($0, for: [$0], isChoiceText: true)]
+      }
+      guard let selection = likelySelection(in: text, among: choices) else { return nil }
+      let selected: [String] = selection.map { names[$0] }
+      return selected.allSatisfy(phrase.words.contains) ? selected : nil
     }
   }
 
-  /// True for a line with flags or a pipe, and for `kubeclt get pods`. The shell answers those.
+  /// True for a line with flags or a pipe, or with a misspelled tool as in `kubeclt get pods`. Such
+  /// lines go to the shell.
   package static func isMistypedCommand(_ line: String) -> Bool {
     let words: [String] = line.split(separator: " ").map(String.init)
     let tools: [String] = ["kubectl", "docker", "crictl", "etcdctl", "kubeadm"]
@@ -34,7 +38,7 @@ extension AnswerReader {
         || tools.contains { Spelling.distance(words[0], $0) == 1 })
   }
 
-  /// The question that offers an answer, with the text of each choice in it.
+  /// The "Did you mean" question for an answer, which quotes the text of each chosen choice.
   package func question(offering answer: [String]) -> Text {
     let shown: String = form.written(answer)
     let texts: [String] = answer.compactMap { letter in
@@ -56,6 +60,7 @@ extension AnswerReader {
     return letters.prefix(wordings.count).map { letter in known.filter { $0.answer == [letter] } }
   }
 
+  /// The index of the choice that a line names by its letter, or else resembles most.
   private func likelyChoice(in phrase: Phrase, _ text: String) -> Int? {
     let ranking = ChoiceRanking(choiceWordings(for: text), prompts: prompts)
     let clauses: [Sentence.Clause] = Sentence(text, letters: letters).clauses
@@ -72,7 +77,7 @@ extension AnswerReader {
     return isUndecided ? nil : ranking.best(for: text)
   }
 
-  /// The choices that the clauses name, without those that they exclude.
+  /// The indexes of the choices that the clauses name, except those that they exclude.
   private func likelySelection(in text: String, among choices: [[KnownWording]]) -> [Int]? {
     let ranking = ChoiceRanking(choices, prompts: prompts)
     var chosen: Set<Int> = []
@@ -92,9 +97,9 @@ extension AnswerReader {
         clause.letters.isEmpty
         ? scores.indices.filter { scores[$0] >= least }
         : clause.letters.compactMap(letters.firstIndex)
-      isExcluding =
-        isDenial || clause.link == .except || isExcluding && [.and, .or].contains(clause.link)
-        || clause.link == .but && !(chosen.isEmpty && !hasAll)
+      let continuesExclusion: Bool = isExcluding && [.and, .or].contains(clause.link)
+      let contrastsWithChosen: Bool = clause.link == .but && (!chosen.isEmpty || hasAll)
+      isExcluding = isDenial || clause.link == .except || continuesExclusion || contrastsWithChosen
       if isExcluding { excluded.formUnion(named) } else { chosen.formUnion(named) }
       hasAll =
         hasAll || clause.link == .except
@@ -106,8 +111,9 @@ extension AnswerReader {
     return found.isEmpty ? nil : found
   }
 
-  /// Every choice, in the order of the clauses or of the items that they name.
-  private func likelyRow(in phrase: Phrase, _ text: String) -> [Int]? {
+  /// The indexes of all choices: for an ordering in the order of the line's clauses, and for a
+  /// matching in the order of the numbered items.
+  private func likelyOrder(in phrase: Phrase, _ text: String) -> [Int]? {
     let clauses: [String] = Sentence(phrase.tokens.joined(separator: " ")).clauses.map {
       $0.tokens.joined(separator: " ")
     }
@@ -123,7 +129,8 @@ extension AnswerReader {
     return zip(order, inOrder(partOfChoice)).sorted { $0.0 < $1.0 }.map(\.1)
   }
 
-  /// A different part for each choice, closest pairs first. Only the last choice may lack a likeness.
+  /// Assigns a different part of the line to each choice, closest pairs first, and returns each
+  /// choice's part. Only the last choice to be assigned may have no similarity to its part.
   private static func assign(_ choices: [[KnownWording]], to parts: [String]) -> [Int]? {
     let scores: [[Double]] = parts.map(ChoiceRanking(choices, prompts: []).scores)
     let pairs: [(part: Int, choice: Int)] = parts.indices.flatMap { part in
@@ -145,11 +152,11 @@ extension AnswerReader {
   /// The first known answer that the line names without denying it.
   private func likelyWord(in text: String) -> [String]? {
     let known: [KnownWording] = knownWordings
-    // In `from Bound to Released` and `不写的话就是 latest`, the answer comes after the turn.
+    // In `from Bound to Released` and `不写的话就是 latest`, the answer follows a pivot word.
     let tokens: [String] = Phrase(text).tokens
-    let turn: Int = Self.turns.firstRange(in: tokens)?.upperBound ?? 0
+    let afterPivot: Int = Self.pivots.firstRange(in: tokens)?.upperBound ?? 0
     let clauses: [Sentence.Clause] =
-      Sentence(tokens[turn...].prefix { $0 != "," }.joined(separator: " ")).claims
+      Sentence(tokens[afterPivot...].prefix { $0 != "," }.joined(separator: " ")).claims
       + Sentence(text).claims
     for clause in clauses where !clause.isNegated {
       let named: [KnownWording] = known.filter { wording in
@@ -162,7 +169,8 @@ extension AnswerReader {
             }
           }
       }
-      // The longest, and not the first, because the order of the candidates tells which is right.
+      // Choose the longest rather than the first, because the order of the candidates reveals which
+      // one is correct.
       if let best = named.max(by: { ($0.text.count, $0.text) < ($1.text.count, $1.text) }) {
         return best.answer
       }
@@ -170,6 +178,6 @@ extension AnswerReader {
     return subject == nil ? plainAnswer(in: Phrase(text), mayBeCommand: false) : nil
   }
 
-  private static let turns = PhraseList("to|变成|变为|的话")
+  private static let pivots = PhraseList("to|变成|变为|的话")
   private static let negations: PhraseList = Vocabulary.list("sentence negations")
 }

@@ -1,4 +1,4 @@
-/// Numbers with a unit or with their derivation.
+/// Reads numbers that come with a unit or with a calculation.
 extension AnswerReader {
   private struct Unit {
     let dimension: Substring
@@ -7,8 +7,8 @@ extension AnswerReader {
     let names: PhraseList
   }
 
-  /// The answer that a line with only a number and its unit gives: the choice that states it, or
-  /// the number in the unit that the question asks for.
+  /// The answer in a line that has only a number and its unit: the letter of the choice that states
+  /// it, or the number converted to the unit that the question asks for.
   func quantity(in text: String) -> String? {
     let words: [String] = Phrase(tokens: Gist.verbatim(text).flatMap(Self.separatingUnit))
       .removing(Self.approximations).words
@@ -16,15 +16,15 @@ extension AnswerReader {
     if form == .number, let number = bareNumber(in: words) { return number }
     guard form == .number, let (number, length) = Numeral.leading(words[...]),
       let value = Double(number),
-      let wanted = Self.units.first(where: { unit in
+      let askedUnit = Self.units.first(where: { unit in
         askedWords.contains { Self.asks($0, in: unit.names) }
       }),
-      let given = Self.units.first(where: {
-        $0.dimension == wanted.dimension
+      let typedUnit = Self.units.first(where: {
+        $0.dimension == askedUnit.dimension
           && $0.names.contains(words.dropFirst(length).filter { $0 != "个" })
       })
     else { return nil }
-    let thousandths: Double = (value * given.size / wanted.size * 1_000).rounded()
+    let thousandths: Double = (value * typedUnit.size / askedUnit.size * 1_000).rounded()
     return abs(thousandths) < 1e15 ? Numeral.leading([String(thousandths / 1_000)])?.number : nil
   }
 
@@ -37,7 +37,7 @@ extension AnswerReader {
     }
   }
 
-  /// The only choice that has this quantity, and nothing that qualifies it.
+  /// The letter of the only choice that states this quantity without qualifying it.
   private func letter(stating words: [String]) -> String? {
     let count: String? = AnswerReader(.number).number(in: Phrase(tokens: words))
     guard let count, Self.polarity(of: words) == nil else { return nil }
@@ -51,22 +51,21 @@ extension AnswerReader {
     {
       return letter
     }
-    // A small number could also be a position.
+    // A small number could also be the position of a choice.
     if isBare, Int(count) ?? .max <= letters.count { return nil }
-    let given: [String] = Gist(words.joined(separator: " ")).words
+    let typed: [String] = Gist(words.joined(separator: " ")).words
     let gists: [[String]] = wordings.map { Gist($0).words }
-    let stating: [Int] = gists.indices.filter { !given.isEmpty && gists[$0].contains(given) }
+    let stating: [Int] = gists.indices.filter { !typed.isEmpty && gists[$0].contains(typed) }
     guard stating.count == 1,
       gists[stating[0]].filter(Gist.isEssential).allSatisfy([count, "after"].contains)
     else { return nil }
     return letters[stating[0]]
   }
 
-  /// False for `3 are left` where the question counts those that go, and for a unit of its own.
+  /// True if the phrase's number measures what the question asks for. It is false for `3 are left`
+  /// if the question counts those that are removed, and for a number in a different unit.
   func isCount(_ phrase: Phrase) -> Bool {
-    let claim = Array(
-      phrase.words[
-        ..<(Vocabulary.reasons.firstRange(in: phrase.words)?.lowerBound ?? phrase.words.count)])
+    let claim: [String] = phrase.wordsBeforeReason
     let asked: [[String]] = askedWords
     let lastClauses: [[String]] = askingSentences.compactMap { Phrase($0).clauses.last?.words }
     if Self.remainders.occurs(in: claim), lastClauses.contains(where: Self.changes.occurs),
@@ -78,18 +77,19 @@ extension AnswerReader {
       return false
     }
     let words: [String] = claim.flatMap(Self.separatingUnit).filter { $0 != "个" }
-    let wanted: [Unit] = Self.units.filter { unit in
+    let askedUnits: [Unit] = Self.units.filter { unit in
       asked.contains { Self.asks($0, in: unit.names) }
     }
-    return wanted.isEmpty
+    return askedUnits.isEmpty
       || !words.indices.dropFirst().contains { index in
-        let isHere = { (unit: Unit) -> Bool in !unit.names.lengths(in: words, at: index).isEmpty }
-        return Numeral.leading([words[index - 1]]) != nil && Self.units.contains(where: isHere)
-          && !wanted.contains(where: isHere)
+        let occursHere = { (unit: Unit) -> Bool in !unit.names.lengths(in: words, at: index).isEmpty
+        }
+        return Numeral.leading([words[index - 1]]) != nil && Self.units.contains(where: occursHere)
+          && !askedUnits.contains(where: occursHere)
       }
   }
 
-  /// The number that ends a derivation: `1500-50=1450`, `two hops, so 62`.
+  /// The result of a calculation, as in `1500-50=1450` or `two hops, so 62`.
   func conclusion(in text: String) -> String? {
     let tokens: [String] = Phrase(text.narrowed.replacing("=", with: " = ")).tokens
     guard !Self.doubts.occurs(in: tokens), !Self.conditions.occurs(in: tokens),
@@ -104,7 +104,7 @@ extension AnswerReader {
     return isCount(result) ? number(in: result) : nil
   }
 
-  /// Words with which a line gives several answers, or none.
+  /// Words that show that a line gives several answers, or none.
   static let doubts: PhraseList = Vocabulary.list("doubts")
   private static let conditions: PhraseList = Vocabulary.list("link condition")
   private static let conclusions: PhraseList = Gist.list("conclusions")

@@ -1,4 +1,5 @@
-/// Replies that are not answers to a question of the course: yes or no, a list of points, a shrug.
+/// Reads replies that are not answers to a course question: a confirmation, a list of key points,
+/// or "I don't know".
 extension AnswerReader {
   /// True for yes, false for no, and nil for any other line, including an empty one.
   package static func confirmation(_ line: String) -> Bool? {
@@ -7,7 +8,7 @@ extension AnswerReader {
     return Vocabulary.words("cancellations").contains(text) ? false : nil
   }
 
-  /// True for `I don't know` and its like.
+  /// True for a way of saying `I don't know`.
   package static func isShrug(_ line: String) -> Bool {
     var text = line.narrowed.lowercased().filter { $0.isLetter || $0.isNumber }
     for prefix in ["sorry", "im", "iam", "ihave", "i", "我", "也"]
@@ -17,8 +18,9 @@ extension AnswerReader {
     return Vocabulary.words("shrugs").contains(text)
   }
 
-  /// The points, counted from 1 and sorted, in `1 3`, `13`, `1-3`, `一和三`, `all but 2` or `none`.
-  /// Returns nil for an empty line, a number above `count`, or any other word.
+  /// Reads the key points that a learner claims in an interview, as in `1 3`, `13`, `1-3`,
+  /// `一和三`, `all but 2` or `none`. Returns their numbers, sorted and counted from 1. Returns nil
+  /// for an empty line, a number above `count`, or any other word.
   package static func points(in line: String, count: Int) -> [Int]? {
     let all = Array(stride(from: 1, through: count, by: 1))
     var text = line.narrowed.lowercased().bare

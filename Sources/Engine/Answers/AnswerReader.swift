@@ -1,18 +1,23 @@
 import Scoring
 
-/// Reads answers for lessons, quizzes and interviews.
+/// Interprets typed answers to one question of a lesson, a quiz or an interview.
 ///
-/// A line is an answer only if every meaningful word is accounted for. For any other line,
-/// `offer(for:)` finds a reading for the learner to confirm. Neither knows which choice is right.
+/// `read` accepts a line as an answer only if every meaningful word is accounted for. For any other
+/// line, `offer(for:)` guesses an answer for the learner to confirm. Neither knows which choice is
+/// correct.
+///
+/// The extensions in `Plain` read letters, numbers and words. Those beside this file read the
+/// learner's own words, and those in `Frozen` do so for old transcripts.
 package struct AnswerReader: Sendable {
   package enum Reading: Hashable, Sendable {
-    /// An answer, in the shape in which answers are compared.
+    /// A certain answer, normalized for comparison.
     case answer([String])
-    /// An answer that only rewords a choice or a listed phrase. A person confirms it first.
+    /// An answer that rewords a choice or a listed phrase. In an interactive session, the learner
+    /// confirms it first.
     case reworded([String])
-    /// Meant as an answer, but not one that can be given here: it counts as no attempt.
+    /// The line is meant as an answer, but is not a valid one. It does not count as an attempt.
     case notOffered
-    /// A line that is something else, such as a command.
+    /// The line is something else, such as a command.
     case none
 
     /// The answer, if the line is one.
@@ -24,15 +29,16 @@ package struct AnswerReader: Sendable {
     }
   }
 
-  /// What a quiz question offers for comparison. Each text is given in every language.
+  /// Extra information about a quiz or interview question; lessons have none. Each text is listed
+  /// in every language.
   package struct Subject: Sendable {
     package var choices: [[String]] = []
     /// Other wordings of each choice.
     package var synonyms: [[String]] = []
-    /// The items of a matching question.
+    /// The numbered items of a matching question.
     package var places: [[String]] = []
     package var explanation: [String] = []
-    /// The known words that are the same answer.
+    /// The accepted spellings of the correct word, which count as one answer.
     package var equivalents: [String] = []
 
     package init(
@@ -47,24 +53,25 @@ package struct AnswerReader: Sendable {
     }
   }
 
-  /// What a line can be, judging by its first word and its syntax. The default is an answer.
+  /// What a line can be, judging by its first word and its syntax. The defaults describe a line
+  /// that can only be an answer.
   struct LineKind {
     var mayBeCommand: Bool = false
     var mayBeProse: Bool = true
-    /// True unless it starts with a program that it may call.
+    /// False if the line starts with a program's name and may be a call of that program.
     var isStatement: Bool = true
   }
 
   package let form: AnswerForm
-  /// The letters on offer, for a choice.
+  /// The letters of the choices.
   package let letters: [String]
-  /// The number of items to be matched with a letter each.
+  /// The number of items in a matching question.
   package let places: Int
   /// The texts of the choices, in the order of their letters.
   package var wordings: [String]
-  /// The question, in each language. An answer may repeat the words of the sentence that asks.
+  /// The question, in each language. An answer may repeat words of the question's last sentence.
   package var prompts: [String] = []
-  /// The right and wrong answers that are known for a word or a list, which are never fillers.
+  /// The known right and wrong answers for a word or a list. They are never dropped as fillers.
   package var candidates: [String] = []
   /// The texts of the choices in each language. An answer may use the words of any.
   package var translations: [[String]] = []
@@ -74,12 +81,13 @@ package struct AnswerReader: Sendable {
   /// The question's entries in `phrases.yaml`.
   package var listed: [ListedPhrases] = []
   package var rules: Rules = .current
-  /// The words that tell `k get pods` from a sentence.
+  /// Returns kubectl's subcommands, which distinguish `k get pods` from a sentence.
   package var kubectlVerbs: @Sendable () -> [String] = { [] }
 
+  /// True if the rules require the frozen reader of release 0.7.0 and earlier.
   package var isFrozen: Bool { !rules.scoresOnlyCertainAnswers }
 
-  /// The most tokens that are searched for an answer.
+  /// A line with more tokens than this is not searched for an answer.
   static let maximumTokens: Int = 120
 
   package init(
@@ -91,9 +99,12 @@ package struct AnswerReader: Sendable {
     self.letters = letters.isEmpty ? ["a", "b", "c", "d", "e", "f", "g", "h"] : letters
   }
 
-  /// Reads a line that may as well be a command; `isCommand` knows the words that begin one.
+  /// Reads a line that may be either an answer or a command.
   ///
-  /// - Parameter isMisspelled: true for a word that `isCommand` only takes for a misspelled command.
+  /// - Parameters:
+  ///   - isCommand: returns true for a word that starts a command.
+  ///   - isMisspelled: returns true for a word that `isCommand` accepts only as a misspelled
+  ///     command.
   package func read(
     line: String, isCommand: (String) -> Bool, isMisspelled: (String) -> Bool = { _ in false }
   ) -> Reading {
@@ -104,7 +115,7 @@ package struct AnswerReader: Sendable {
     }
     let words = text.split(separator: " ").map(String.init)
     guard let first = words.first else { return .none }
-    // A letter is meant as an answer, though `b` and `c` are also debugger verbs.
+    // A single letter is an answer, although `b` and `c` are also debugger commands.
     let isLetter =
       words.count == 1 && ("a"..."h").contains(first.lowercased().bare)
       && first.bare.count == 1
@@ -124,7 +135,7 @@ package struct AnswerReader: Sendable {
       mayBeProse: isProse || Self.isSentence(text, startsWithCommand: isKnown),
       isStatement: !isKnown || isProse || isMisspelled(first) || Lexicon.isStatement(text))
     if let reading = reading(of: text, as: kind) { return reading }
-    // `b is wrong` and `yes or no` are neither answers nor commands, but `b 3` goes back.
+    // `b is wrong` and `yes or no` are neither answers nor commands, but `b 3` is `back 3`.
     if words.count > 1, !hasShellSyntax, Int(words[1]) == nil,
       startsWithLetterOrReply(Phrase(text))
     {
@@ -141,7 +152,7 @@ package struct AnswerReader: Sendable {
     return words.count == 1 || isSentence || isText ? .notOffered : .none
   }
 
-  /// Reads a text that is an answer, and nothing else.
+  /// Reads a text that cannot be a command.
   package func read(_ text: String) -> Reading {
     quotedAnswer(in: text).map(Reading.answer) ?? reading(of: text, as: LineKind()) ?? .notOffered
   }
@@ -161,9 +172,10 @@ package struct AnswerReader: Sendable {
       ? frozenAnswer(in: text, as: kind).map(Reading.answer) : certainReading(of: text, as: kind)
   }
 
-  /// The line that gives an answer without any interpretation.
+  /// The `answer = …` line that gives exactly this answer. Transcripts record it as the
+  /// interpretation of the learner's words.
   package func input(for answer: [String]) -> String {
-    // An item without a letter has no pair to write.
+    // In a matching, omit the items without a letter, which are marked with `-`.
     "answer = "
       + form.written(answer).split(separator: " ").filter { form != .match || $0.last != "-" }
       .joined(separator: " ")
@@ -181,23 +193,25 @@ package struct AnswerReader: Sendable {
     }
   }
 
-  /// A word or a phrase as it is compared: lowercase, with single spaces and no punctuation around it.
+  /// Normalizes a word or a phrase for comparison: lowercase, with single spaces and no surrounding
+  /// punctuation.
   package static func literal(_ text: String) -> String {
     text.narrowed.lowercased().split(whereSeparator: \.isWhitespace).joined(separator: " ").bare
   }
 
-  /// True unless the line looks like a command. `restart the Deployment` does not.
+  /// True unless the line looks like a command. `restart the Deployment` is a sentence.
   private static func isSentence(_ text: String, startsWithCommand: Bool) -> Bool {
     guard !text.contains(where: "|$".contains), !text.contains("&&") else { return false }
     return !startsWithCommand || text.hasHan || Vocabulary.grammar.occurs(in: Phrase(text).words)
   }
 
-  /// True for `helm uninstall web`, which is a command even where a choice says that Helm uninstalls web.
+  /// True for `helm uninstall web`, which is a command even if a choice says that Helm uninstalls
+  /// web.
   static func isCall(_ phrase: Phrase) -> Bool {
     Lexicon.isAboutProgram(phrase.words.prefix(1) + phrase.words.dropFirst().map { $0 + "s" })
   }
 
-  /// The letters, the number or the word in a line, with any hedge, correction or reason.
+  /// The letters, the number or the word in a line, ignoring any hedge, correction or reason.
   func plainAnswer(in phrase: Phrase, mayBeCommand: Bool) -> [String]? {
     guard !phrase.isEmpty else { return nil }
     guard phrase.tokens.count <= Self.maximumTokens else { return nil }
@@ -216,8 +230,8 @@ package struct AnswerReader: Sendable {
     }
   }
 
-  /// True when the first word is one that sentences start with. `wait` and `which` are commands,
-  /// but the test for a command also takes `maybe` for a misspelled one.
+  /// True if the first word is typical of sentences. This overrides `isCommand`, which accepts
+  /// `wait` and `which` as commands and even `maybe` as a misspelled one.
   private static func startsLikeProse(_ phrase: Phrase, isCommand: Bool) -> Bool {
     guard let first = phrase.tokens.first else { return false }
     if first.hasHan || !Vocabulary.leading.lengths(in: phrase.tokens, at: 0).isEmpty { return true }
@@ -229,7 +243,7 @@ package struct AnswerReader: Sendable {
         || Vocabulary.qualifiers.contains([first]))
   }
 
-  /// What follows a leading `answer`; nil when the line does not start with it.
+  /// The text after a leading `answer`; nil if the line does not start with that word.
   package static func afterAnswerVerb(_ line: String) -> String? {
     guard line.lowercased().hasPrefix("answer") else { return nil }
     let rest = line.dropFirst("answer".count)
@@ -239,7 +253,7 @@ package struct AnswerReader: Sendable {
 
   var askedWords: [[String]] { askingSentences.map { Phrase($0).words } }
 
-  /// The sentence that asks, in each language.
+  /// The sentence of the prompt that asks the question, in each language.
   var askingSentences: [String] {
     prompts.map { prompt in
       var text = prompt.trimmed
@@ -249,8 +263,9 @@ package struct AnswerReader: Sendable {
     }
   }
 
-  /// The words of a clause that the question does not use. A Chinese character counts as used only
-  /// together with a neighbor.
+  /// Removes the words that only repeat the question. Qualifiers and question words are always
+  /// kept. A Chinese character is removed only if it occurs in the question together with a
+  /// neighbor.
   func removingAskedWords(from words: [String], keeping isKept: (String) -> Bool) -> [String] {
     let asked = askedWords
     return words.indices.filter { index in

@@ -1,5 +1,5 @@
-/// The meaningful words of a text in their order, each in one spelling. Data/gist.txt says which
-/// words mean nothing and which mean the same; every other word is kept.
+/// The meaningful words of a text, in order and with equivalent words normalized to one spelling.
+/// `Data/gist.txt` lists the fillers to drop and the equivalents. Every other word is kept.
 package struct Gist {
   /// The words, with `,` between clauses.
   private(set) var tokens: [String] = []
@@ -43,7 +43,7 @@ package struct Gist {
     return words
   }
 
-  /// True for a word that an answer cannot leave out, such as a negation or a number.
+  /// True for a word that an answer cannot omit, such as a negation or a number.
   static func isEssential(_ word: String) -> Bool {
     essential.contains(word) || word.first?.isNumber == true
   }
@@ -62,10 +62,10 @@ package struct Gist {
 
   // MARK: Voice
 
-  /// Tells `the kubelet is restarted` from `the kubelet restarts it`.
+  /// A marker token that distinguishes `the kubelet is restarted` from `the kubelet restarts it`.
   private static let passive: String = "(passive)"
 
-  /// True if the clause so far ends with something that can also act.
+  /// True if the clause so far ends with a noun that could also be the actor.
   private var hasSubject: Bool {
     tokens.last { $0 != "not" }.map(Self.actors.contains) ?? false
   }
@@ -102,7 +102,7 @@ package struct Gist {
     Set(table.words(section).map(root))
   }
 
-  /// `nothing` and `note` must not become `noth` and `not`.
+  /// A word's root, except that `nothing` and `note` must not become `noth` and `not`.
   private static func root(_ word: String) -> String {
     word.allSatisfy(\.isLetter) && word.root != "not" && word != "nothing" ? word.root : word
   }

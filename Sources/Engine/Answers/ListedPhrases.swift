@@ -1,4 +1,4 @@
-/// Other ways to give one answer, as an author lists them.
+/// Other wordings of one answer, from a lesson's `phrases.yaml`.
 package struct ListedPhrases: Sendable {
   /// A number, a word, or the texts of one or more choices.
   package var answer: String
@@ -17,7 +17,8 @@ extension AnswerReader {
     return [wordings[index]] + others.filter { $0 != wordings[index] }
   }
 
-  /// The answer that an entry stands for; nil if this question does not have it.
+  /// The normalized answer that an entry lists phrases for; nil if this question has no such
+  /// answer.
   package func answer(of entry: ListedPhrases) -> [String]? {
     if [.number, .word, .list].contains(form) {
       return AnswerReader(form).read(line: "answer = " + entry.answer) { _ in false }.words
@@ -43,7 +44,7 @@ extension AnswerReader {
   }
 }
 
-/// A choice's text or a listed phrase.
+/// A text that is known to mean an answer: a choice's text, a synonym or a listed phrase.
 package struct KnownWording {
   package let text: String
   package let answer: [String]

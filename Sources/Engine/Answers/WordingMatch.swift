@@ -1,21 +1,23 @@
 /// Decides whether the known wordings of a question account for every meaningful word of a line.
 ///
-/// The line has to consist of wordings, word for word as `Gist` compares them. A wording can be
+/// The line must consist of wordings, compared word for word by their `Gist`. A wording may be
 /// shortened only by words that do not change its meaning.
 struct WordingMatch {
+  /// An accepted sequence of words: a whole wording, or a shortened one.
   private struct Form {
     let words: [String]
     let answer: [String]
-    /// True if it leaves out a subject that the question does not name, which `it` cannot stand for.
+    /// True if it omits a subject that the question does not name. A line may not replace that
+    /// subject with `it`, which would refer to something in the question.
     var isFragment: Bool = false
   }
 
   private var forms: [Form] = []
 
-  /// - Parameter asked: the sentence that asks, in each language.
+  /// - Parameter asked: the question's sentence, in each language.
   init(_ wordings: [KnownWording], asked: [String]) {
     let gists: [Gist] = wordings.map { Gist($0.text) }
-    let given = Set(asked.flatMap { Gist($0).words })
+    let questionWords = Set(asked.flatMap { Gist($0).words })
     let whole: [Form] = zip(gists, wordings).map { Form(words: $0.words, answer: $1.answer) }
     forms = whole.filter { !$0.words.isEmpty }
     for (wording, gist) in zip(wordings, gists) {
@@ -28,8 +30,10 @@ struct WordingMatch {
         variants.append(Form(words: ["only"] + gist.words, answer: wording.answer))
       }
       for statement in wording.isChoiceText ? Self.statements(in: gist) : [] {
-        variants += Self.parts(of: statement, for: wording.answer, given: given, beside: others)
+        variants += Self.parts(
+          of: statement, for: wording.answer, questionWords: questionWords, beside: others)
       }
+      // Drop the variants that could also mean another answer.
       let rivals: [[String]] = whole.filter { $0.answer != wording.answer }.map(\.words)
       forms += variants.filter { form in
         !form.words.isEmpty && !rivals.contains(form.words)
@@ -38,18 +42,20 @@ struct WordingMatch {
     }
   }
 
-  /// The parts of a choice that stand for all of it.
+  /// The shortened forms of a choice's statement that still identify the choice.
   ///
-  /// - Parameter given: the words of the question.
+  /// - Parameter others: the words of the other choices.
   private static func parts(
-    of statement: [String], for answer: [String], given: Set<String>, beside others: [[String]]
+    of statement: [String], for answer: [String], questionWords: Set<String>,
+    beside others: [[String]]
   ) -> [Form] {
-    let isKnown = { (word: String) -> Bool in given.contains(word) || Gist.isOptional(word) }
+    let isKnown = { (word: String) -> Bool in questionWords.contains(word) || Gist.isOptional(word)
+    }
     var parts: [Form] = []
     for start in statement.indices.prefix(while: { $0 == 0 || !Gist.isEssential(statement[$0 - 1]) }
     ) {
       let isFragment: Bool = !statement[..<start].allSatisfy(isKnown)
-      // A fragment is most of the choice, or the thing that it acts on with or without the verb.
+      // A fragment must be most of the choice, or its object with or without the verb.
       let hasObject: Bool = [start - 1, start].filter(statement.indices.dropLast().contains)
         .contains { verb in
           Sentence(statement[verb]).terms.contains(where: Lexicon.isVerb)
@@ -70,10 +76,10 @@ struct WordingMatch {
     return parts
   }
 
-  /// The answers that the parts of a line give, in their order; nil if any word is left over, or
-  /// if a part fits two answers.
+  /// The answers that the parts of a line give, in order; nil if any word is unmatched, or if a
+  /// part matches two answers.
   ///
-  /// - Parameter links: the words that may come between two parts, besides a comma.
+  /// - Parameter links: the words that may separate two parts, besides a comma.
   func answers(in line: String, links: Set<String>) -> [[String]]? {
     let tokens: [String] = Gist(line).tokens
     let hasPronoun: Bool = Self.pronouns.occurs(in: Phrase(line).words)
@@ -106,7 +112,8 @@ struct WordingMatch {
 
   private static let pronouns: PhraseList = Gist.list("pronouns")
 
-  /// A choice with and without its reason, and on each side of an opening yes or no.
+  /// The statements in a choice: its words without the reason and, if it opens with yes or no, that
+  /// opening and the rest separately.
   private static func statements(in gist: Gist) -> [[String]] {
     let claim: [String] = Array(gist.tokens.prefix { $0 != "because".root })
     var all: [[String]] = [claim]
@@ -118,8 +125,8 @@ struct WordingMatch {
     return all.map { $0.filter { $0 != "," } }
   }
 
-  /// Where a statement can end: before a detail such as `from the Service`, or before an ending
-  /// that another choice has too.
+  /// The indexes at which a statement may be cut: before a detail such as `from the Service`,
+  /// before an ending that another choice shares, and at its end.
   private static func ends(of statement: [String], beside others: [[String]]) -> [Int] {
     statement.indices.filter { end in
       let rest: ArraySlice<String> = statement[end...]

@@ -1,10 +1,11 @@
-/// The structure of a line: corrections, reasons, exclusions and repetitions around one answer.
+/// Parses the structure of a line: the corrections, reasons, exclusions and repetitions around one
+/// answer.
 extension AnswerReader {
-  /// The one answer that the line gives.
+  /// The single answer that the line gives, after any corrections; nil if there is none.
   func resolve(_ phrase: Phrase) -> [String]? {
     if let answer = statement(phrase) { return answer }
-    // `b, no wait, c`: what precedes the correction must be an answer too, so that
-    // `not actually b` is none.
+    // Handle a correction, as in `b, no wait, c`. The part before it must be an answer too, so that
+    // `not actually b` is not read as `b`.
     var tokens = phrase.tokens
     var start = 0
     var hasAnswer = false
@@ -18,13 +19,13 @@ extension AnswerReader {
       // `no` and `不` withdraw an answer only as a clause of their own; otherwise they negate.
       let isNegation = length == 1 && ["no", "不"].contains(tokens[start])
       let standsAlone = end < tokens.count && tokens[end] == ","
-      let follows = statement(head) != nil
-      guard follows || head.isFiller && (hasAnswer || !isNegation), !isNegation || standsAlone
+      let followsAnswer = statement(head) != nil
+      guard followsAnswer || head.isFiller && (hasAnswer || !isNegation), !isNegation || standsAlone
       else {
         start += 1
         continue
       }
-      hasAnswer = hasAnswer || follows
+      hasAnswer = hasAnswer || followsAnswer
       tokens = Array(tokens[end...].drop { $0 == "," })
       start = 0
       if let answer = statement(Phrase(tokens: tokens)) { return answer }
@@ -32,7 +33,7 @@ extension AnswerReader {
     return nil
   }
 
-  /// An answer, with or without a reason after it.
+  /// Reads an answer, with or without a reason after it.
   private func statement(_ phrase: Phrase) -> [String]? {
     if let answer = value(of: phrase) { return answer }
     guard let reason = Vocabulary.reasons.firstRange(in: phrase.tokens) else {
@@ -43,7 +44,8 @@ extension AnswerReader {
     guard let answer = value(of: head) ?? agreement(of: head),
       !Vocabulary.alternatives.occurs(in: tail.tokens)
     else { return nil }
-    // `b, because a is wrong` rejects another choice; any other verdict may be about the answer.
+    // `b, because a is wrong` rejects another choice. Any other rejection may be of the answer
+    // itself.
     if let verdict = Vocabulary.rejections.firstRange(in: tail.tokens),
       value(of: Phrase(tokens: tail.tokens[..<verdict.lowerBound])) ?? answer == answer
     {
@@ -66,8 +68,8 @@ extension AnswerReader {
     for clause in phrase.clauses {
       if let answer, form == .choice, isQuotation(clause, of: answer[0]) { continue }
       var stated = clause
-      var given = value(of: clause)
-      if given == nil, let mark = Vocabulary.exclusions.firstRange(in: clause.tokens) {
+      var clauseAnswer = value(of: clause)
+      if clauseAnswer == nil, let mark = Vocabulary.exclusions.firstRange(in: clause.tokens) {
         var before = clause.tokens[..<mark.lowerBound]
         var rest = clause.tokens[mark.upperBound...]
         if Phrase(tokens: before).isFiller,
@@ -79,17 +81,17 @@ extension AnswerReader {
         stated = Phrase(tokens: before)
         if let other = value(of: Phrase(tokens: rest)) {
           excluded.append(other)
-          given = value(of: stated)
+          clauseAnswer = value(of: stated)
         } else {
           stated = clause
         }
       }
-      if given == nil, !excluded.isEmpty, ["but", "而"].contains(stated.tokens.first) {
-        given = value(of: Phrase(tokens: stated.tokens.dropFirst()))
+      if clauseAnswer == nil, !excluded.isEmpty, ["but", "而"].contains(stated.tokens.first) {
+        clauseAnswer = value(of: Phrase(tokens: stated.tokens.dropFirst()))
       }
-      if let given {
-        guard answer ?? given == given else { return nil }
-        answer = given
+      if let clauseAnswer {
+        guard answer ?? clauseAnswer == clauseAnswer else { return nil }
+        answer = clauseAnswer
       } else if !stated.isFiller, Self.confirmation(stated.text) != true || hasYesOrNoChoices,
         answer != nil || !Self.isShrug(stated.text)
       {
@@ -99,7 +101,7 @@ extension AnswerReader {
     return answer.flatMap { excluded.contains($0) ? nil : $0 }
   }
 
-  /// The answer in a phrase that has nothing else but fillers.
+  /// The answer in a phrase that has nothing else except fillers.
   private func value(of phrase: Phrase) -> [String]? {
     guard !phrase.words.isEmpty else { return nil }
     return switch form {

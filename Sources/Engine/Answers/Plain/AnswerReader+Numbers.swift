@@ -1,6 +1,6 @@
-/// A number with the words that go with it: `3 pods`, `还剩三个`, `30s`, `none`.
+/// Reads a number with its surrounding words, as in `3 pods`, `还剩三个`, `30s` or `none`.
 extension AnswerReader {
-  /// The only number of a clause, in digits.
+  /// The only number in a clause, in digits; nil if any other word is unaccounted for.
   func number(in phrase: Phrase) -> String? {
     guard phrase.clauses.count == 1 else { return nil }
     let tokens = phrase.words.flatMap(Self.separatingUnit)
@@ -9,7 +9,7 @@ extension AnswerReader {
       prompts.isEmpty || asked.contains { Self.asks($0, in: unit) }
     }
     let ignored = [Vocabulary.leading, Vocabulary.trailing, Vocabulary.counting] + units
-    // Each word that is not a number, and whether a list accounts for it.
+    // Split the tokens into numbers and other words, noting which words are known fillers.
     var numbers = [String]()
     var others = [(word: String, isIgnored: Bool)]()
     var index = 0
@@ -33,7 +33,8 @@ extension AnswerReader {
     return left.contains(where: unknown.contains) ? nil : numbers[0]
   }
 
-  /// True for `how many seconds` and `in millicores`, but not for `a minute later`.
+  /// True if a question asks for a value in the unit: true for `how many seconds` and
+  /// `in millicores`, but not for `a minute later`.
   static func asks(_ words: [String], in unit: PhraseList) -> Bool {
     words.indices.dropFirst().contains { index in
       ["many", "in", "少", "几", "以", "按", "位", "用", "是", "个"].contains(words[index - 1])
@@ -41,7 +42,7 @@ extension AnswerReader {
     }
   }
 
-  /// `30s` as `30` and `s`.
+  /// Splits `30s` into `30` and `s`.
   static func separatingUnit(_ word: String) -> [String] {
     let digits = word.prefix { $0.isASCII && $0.isNumber || $0 == "." || $0 == "," }
     let unit = word.dropFirst(digits.count)

@@ -1,6 +1,7 @@
-/// Choices given by their exact texts, which may contain commas, `and` or shell syntax.
+/// Reads choices that are given by their exact text, which may contain commas, `and` or shell
+/// syntax.
 extension AnswerReader {
-  /// The answer in a line that has only texts of choices, their letters and separators.
+  /// The answer in a line that has only the texts of choices, their letters and separators.
   func quotedAnswer(in line: String) -> [String]? {
     guard
       [.choice, .choices, .order].contains(form) || form == .match && !isFrozen && subject != nil
@@ -15,7 +16,7 @@ extension AnswerReader {
     var rest: Substring = Self.quotable(line)[...]
     var found = [String]()
     var hasText = false
-    /// The letter whose text may follow.
+    // The letter that was just read, which may be followed by its own text, as in `b. Port 22`.
     var label: String?
     while !rest.isEmpty {
       let matches: [(letter: String, text: String)] = texts.filter {
@@ -53,7 +54,7 @@ extension AnswerReader {
 
   private static let separators: [String] = Vocabulary.words("separators")
 
-  /// A text without case, code marks and its final period.
+  /// Normalizes a text for comparison: lowercase, without backticks and the final period.
   private static func quotable(_ text: String) -> String {
     var text: String = text.narrowed.lowercased().replacing("’", with: "'").filter { $0 != "`" }
       .squeezed

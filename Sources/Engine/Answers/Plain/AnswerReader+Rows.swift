@@ -1,12 +1,12 @@
-/// Answers of several letters: those that apply, all in their order, one for each number.
+/// Reads answers of several letters: a selection, an ordering or a matching.
 extension AnswerReader {
   /// The letter for an index: `a` for 0, and `aa` after `z`.
-  package static func letter(at place: Int) -> String {
-    (place < 26 ? "" : letter(at: place / 26 - 1))
-      + String(UnicodeScalar(UInt8(ascii: "a") + UInt8(clamping: place % 26)))
+  package static func letter(at index: Int) -> String {
+    (index < 26 ? "" : letter(at: index / 26 - 1))
+      + String(UnicodeScalar(UInt8(ascii: "a") + UInt8(clamping: index % 26)))
   }
 
-  /// The letters that apply, sorted: `a and c`, `all`, `all but b`.
+  /// Reads a selection such as `a and c`, `all` or `all but b`, and returns its letters sorted.
   func selection(in phrase: Phrase) -> [String]? {
     for core in phrase.cores {
       if Vocabulary.everything.contains(core.words) { return letters }
@@ -18,12 +18,13 @@ extension AnswerReader {
         return letters.filter { !excluded.contains($0) }
       }
     }
-    // `a-c` is two letters to some and three to others.
+    // `a-c` is ambiguous: it can mean two letters or three.
     guard !phrase.words.contains(where: { $0.count == 3 && $0.contains("-") }) else { return nil }
     return row(in: phrase)?.sorted { $0.precedes($1) }
   }
 
-  /// The letters in the order in which they were given: `a, c`, `ac`, `a -> c`, `先 a 再 c`.
+  /// Reads distinct letters in the order in which they were typed: `a, c`, `ac`, `a -> c`,
+  /// `先 a 再 c`.
   func row(in phrase: Phrase) -> [String]? {
     guard let found = symbols(in: phrase)?.joined().map(String.init), !found.isEmpty,
       found.allSatisfy(letters.contains), Set(found).count == found.count
@@ -31,12 +32,13 @@ extension AnswerReader {
     return found
   }
 
-  /// A letter for each number: `1b 2a`, `1-b, 2-a`, `b1 a2` or `b a`; `-` where one was left out.
+  /// Reads a matching such as `1b 2a`, `1-b, 2-a`, `b1 a2` or `b a`. Returns the letter of each
+  /// item, or `-` for an item that was omitted.
   func pairs(in phrase: Phrase) -> [String]? {
     guard var rest = symbols(in: phrase)?.joined(separator: " ")[...] else { return nil }
     guard rest.contains(where: \.isNumber) else {
-      let given = rest.filter { $0 != " " }.map(String.init)
-      return given.count == places && given.allSatisfy(letters.contains) ? given : nil
+      let typed = rest.filter { $0 != " " }.map(String.init)
+      return typed.count == places && typed.allSatisfy(letters.contains) ? typed : nil
     }
     var parts: [String] = []
     while let first = rest.first {
@@ -57,16 +59,17 @@ extension AnswerReader {
     return found
   }
 
-  /// Runs of letters and digits; nil when there is anything else but fillers and separators.
+  /// The runs of letters and digits; nil if there is anything else except fillers and separators.
   private func symbols(in phrase: Phrase) -> [String]? {
     // `a, actually c` is a correction, and not two letters.
     guard !Vocabulary.corrections.occurs(in: Array(phrase.tokens.dropFirst().dropLast())) else {
       return nil
     }
-    // In a long matching question, `i` is a letter.
+    // In a long matching question, `i` is a letter and must not be dropped as a filler.
     let isPlain = phrase.words.allSatisfy { letters.contains($0) || $0.first?.isNumber == true }
     var words = phrase.words
     if !isPlain {
+      // In `a, c and b first` and in `last b, a and c`, the letters are not in the typed order.
       if form == .order, let first = words.lastIndex(of: "first"), first > 1,
         words[..<first].count(where: letters.contains) > 1
       {

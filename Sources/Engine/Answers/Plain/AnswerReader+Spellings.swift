@@ -1,9 +1,9 @@
 import Tree
 
-/// Tells another spelling of a word from another word.
+/// Distinguishes a different spelling of a word from a different word.
 extension AnswerReader {
-  /// True when an unknown word is clearly another answer: an address, a path or a domain name
-  /// that is not a variant of the right one.
+  /// True if an unknown word is clearly a different answer: an address, a path or a domain name
+  /// that is not a variant of the correct one.
   func isOtherAnswer(_ word: String) -> Bool {
     let equivalents: [String] = (subject?.equivalents ?? []).map(Self.literal)
     return equivalents.contains { Self.shape($0) == Self.shape(word) }
@@ -14,16 +14,16 @@ extension AnswerReader {
       }
   }
 
-  /// True for an address with a prefix length, other punctuation, and one wrong letter within a
-  /// long word.
+  /// True if the text is a variant of the word: an address with a prefix length, the word with
+  /// different punctuation, or a long word with one wrong letter inside it.
   static func isSpelling(_ text: String, of word: String) -> Bool {
     if shape(word) == .address { return text.prefix { $0 != "/" } == word }
     guard shape(word) == nil, word.contains(where: \.isLetter) else { return false }
-    let given = text.filter(\.isAlphanumeric)
+    let typed = text.filter(\.isAlphanumeric)
     let known = word.filter(\.isAlphanumeric)
-    return given == known
-      || known.count >= 8 && word.allSatisfy(\.isLetter) && given.first == known.first
-        && given.last == known.last && EditDistance.between(given, known) == 1
+    return typed == known
+      || known.count >= 8 && word.allSatisfy(\.isLetter) && typed.first == known.first
+        && typed.last == known.last && EditDistance.between(typed, known) == 1
   }
 
   private enum Shape { case address, path, domain }

@@ -1,4 +1,5 @@
-/// One choice, named by its letter, its position (`2`, `第二个`), yes or no, or its text.
+/// Reads one choice, identified by its letter, its position (`2`, `第二个`), yes or no, or its
+/// text.
 extension AnswerReader {
   /// The letter of the choice that a clause names.
   func letter(in phrase: Phrase) -> String? {
@@ -15,11 +16,12 @@ extension AnswerReader {
       if let letter = letter(replying: core, in: phrase) ?? letter(counted: core) { return letter }
     }
     if isFrozen, let letter = cores.lazy.compactMap(letter(mentioning:)).first { return letter }
-    // `b it runs`. The article in `a pod` is not a letter.
+    // A letter followed by a quotation, as in `b it runs`. The article in `a pod` is not a letter.
     return first != "a" && isQuotation(rest, of: first) ? first : nil
   }
 
-  /// The letter of the one choice whose whole text, or else whose first clause, the phrase repeats.
+  /// The letter of the only choice whose whole text, or else whose first clause, the phrase
+  /// repeats.
   package func letter(quotedBy phrase: Phrase) -> String? {
     let choices = choices
     let longest = choices.map(\.tokens.count).max() ?? 0
@@ -28,16 +30,16 @@ extension AnswerReader {
     let openings = choices.map { $0.clauses.first.map(Self.comparable) ?? [] }
     for core in phrase.cores {
       let words = core.words
-      // A letter on offer is that letter, even where another choice reads `B`.
+      // A valid letter means that choice, even if another choice's text is `B`.
       if words.count == 1, letters.contains(words[0]) { return nil }
-      let given = Self.comparable(core)
-      guard !given.isEmpty else { continue }
+      let typed = Self.comparable(core)
+      guard !typed.isEmpty else { continue }
       if let letter = onlyLetter(where: { choices[$0].words == words }) { return letter }
       if words.count == 2, letters.contains(words[0]), letters.contains(words[1]) { return nil }
       if phrase.tokens.starts(with: ["a", ","]) { return nil }
-      if let letter = onlyLetter(where: { texts[$0] == given }) { return letter }
+      if let letter = onlyLetter(where: { texts[$0] == typed }) { return letter }
       if phrase.clauses.count == 1, Self.polarity(of: core.words) == nil,
-        let letter = onlyLetter(where: { openings[$0] == given })
+        let letter = onlyLetter(where: { openings[$0] == typed })
       {
         return letter
       }
@@ -48,13 +50,13 @@ extension AnswerReader {
   /// True when a clause repeats a part of a choice without dropping a negation before that part.
   func isQuotation(_ clause: Phrase, of letter: String) -> Bool {
     guard let index = letters.firstIndex(of: letter), index < wordings.count else { return false }
-    let given = Self.comparable(clause)
-    guard !given.isEmpty, self.letter(quotedBy: clause) ?? letter == letter,
-      !Vocabulary.qualifiers.contains(given) || choices[index].clauses.contains(clause)
+    let typed = Self.comparable(clause)
+    guard !typed.isEmpty, self.letter(quotedBy: clause) ?? letter == letter,
+      !Vocabulary.qualifiers.contains(typed) || choices[index].clauses.contains(clause)
     else { return false }
     return choices[index].clauses.contains { part in
       let words = Self.comparable(part)
-      guard let range = words.firstRange(of: given) else { return false }
+      guard let range = words.firstRange(of: typed) else { return false }
       return !Vocabulary.qualifiers.occurs(in: Array(words[..<range.lowerBound]))
     }
   }
@@ -70,12 +72,14 @@ extension AnswerReader {
 
   var choices: [Phrase] { wordings.prefix(letters.count).map { Phrase($0) } }
 
+  /// The letter of the only choice whose index matches; nil if none or several do.
   func onlyLetter(where matches: (Int) -> Bool) -> String? {
     let found = (0..<min(wordings.count, letters.count)).filter(matches)
     return found.count == 1 ? letters[found[0]] : nil
   }
 
-  /// Words without articles, URL schemes and plural endings, and with numbers in digits.
+  /// Normalizes words for comparison: without articles, URL schemes and plural endings, and with
+  /// numbers in digits.
   static func comparable(_ phrase: Phrase) -> [String] {
     phrase.words.filter { !["a", "an", "the"].contains($0) }.flatMap { word -> [String] in
       if word == "it's" { return ["it", "is"] }
@@ -86,10 +90,13 @@ extension AnswerReader {
 
   // MARK: Yes and no
 
+  /// True if the words mean yes, false if they mean no, and otherwise nil.
   static func polarity(of words: [String]) -> Bool? {
-    Vocabulary.yes.contains(words) ? true : Vocabulary.no.contains(words) ? false : nil
+    if Vocabulary.yes.contains(words) { return true }
+    return Vocabulary.no.contains(words) ? false : nil
   }
 
+  /// The yes or no with which a choice begins, if any.
   static func polarity(ofChoice choice: Phrase) -> Bool? {
     guard let opening = choice.clauses.first else { return nil }
     if opening.words == ["不"] || opening.words == ["错"] || opening.words == ["错", "误"] {
@@ -99,20 +106,23 @@ extension AnswerReader {
     return polarity(of: opening.words.filter { $0 != "的" })
   }
 
+  /// The letter of the choice that begins with the same yes or no as the reply.
   private func letter(replying core: Phrase, in phrase: Phrase) -> String? {
-    // `能吗` asks the question back, and `不` alone is also the rest of `不正确`.
+    // `能吗` only repeats the question. `不` means no only as the whole phrase, because it is also
+    // what remains of `不正确` without fillers.
     guard phrase.words.last != "吗",
-      let given = phrase.words == ["不"] ? false : Self.polarity(of: core.words)
+      let isYes = phrase.words == ["不"] ? false : Self.polarity(of: core.words)
     else { return nil }
     let choices = choices
-    return onlyLetter { Self.polarity(ofChoice: choices[$0]) == given }
+    return onlyLetter { Self.polarity(ofChoice: choices[$0]) == isYes }
   }
 
   // MARK: Positions
 
   static let ordinals: [String] = ["first", "second", "third", "fourth", "fifth", "sixth"]
 
-  /// The choice at a position. A bare number is a position only when no choice states a number.
+  /// The letter of the choice at a position such as `second` or `第二个`. A bare number is a
+  /// position only if no choice states a number.
   private func letter(counted core: Phrase) -> String? {
     guard isFrozen || !mayDescribeChoice(core) else { return nil }
     var words = core.words
@@ -137,7 +147,8 @@ extension AnswerReader {
     return letters[number - 1]
   }
 
-  /// True when `the last one` or `2` can mean something in the question instead of a position.
+  /// True if `the last one` or `2` could refer to something in the question rather than to a
+  /// position.
   func mayDescribeChoice(_ core: Phrase) -> Bool {
     let texts: [String] = (0..<wordings.count).flatMap(texts(ofChoice:))
     if Numeral.integer(core.text) != nil {
@@ -150,7 +161,7 @@ extension AnswerReader {
     }
   }
 
-  /// True for `3 pods`, `two` and `两个`, which a typed number may mean rather than a position.
+  /// True for a choice such as `3 pods`, `two` or `两个`, which a typed number may refer to.
   private static func statesNumber(_ choice: Phrase) -> Bool {
     let words = choice.clauses.first?.words ?? []
     if words.contains(where: { Int($0) != nil }) { return true }

@@ -1,4 +1,4 @@
-/// Answers in free text: a word, a phrase, a command or a list of names.
+/// Reads free-text answers: a word, a phrase, a command or a list of names.
 extension AnswerReader {
   /// The known answer that has exactly these words.
   package func candidate(equalTo phrase: Phrase) -> String? {
@@ -6,7 +6,8 @@ extension AnswerReader {
     return candidates.first { !words.isEmpty && Phrase($0).words == words }.map(Self.literal)
   }
 
-  /// True when the answer is a whole command line, so that commands are judged instead of run.
+  /// True if the expected answer is a command line, so that typed commands are judged instead of
+  /// run.
   package func asksForCommand(isCommand: (String) -> Bool) -> Bool {
     let isNamed = askedWords.contains { $0.contains("command") || $0.contains(["命", "令"]) }
     return form == .word
@@ -16,14 +17,18 @@ extension AnswerReader {
       }
   }
 
-  /// True when a line that could run is an answer. Where the answer is the name of a program, such
-  /// as `kubelet`, other names are answers too, but longer commands still run.
+  /// True if a line that could run as a command is an answer instead. If the expected answer is a
+  /// program's name, such as `kubelet`, other single names are answers too, but longer commands
+  /// still run.
   func takesAsAnswer(command words: [String], isCommand: (String) -> Bool) -> Bool {
     if asksForCommand(isCommand: isCommand) { return true }
     guard words.count == 1 else { return false }
     if words[0].hasPrefix("/") { return candidates.contains { $0.hasPrefix("/") } }
-    let looks = ["ls", "pwd", "clear", "history", "map", "why", "undo", "back", "step", "basics"]
-    return !looks.contains(words[0]) && candidates.contains { !$0.contains("/") && isCommand($0) }
+    let exploringCommands = [
+      "ls", "pwd", "clear", "history", "map", "why", "undo", "back", "step", "basics",
+    ]
+    return !exploringCommands.contains(words[0])
+      && candidates.contains { !$0.contains("/") && isCommand($0) }
   }
 
   /// The word or phrase that a clause gives as its answer.
@@ -37,7 +42,8 @@ extension AnswerReader {
     let isKnown = { (word: String) in known.contains { $0.contains(word) } }
     var words = removingAskedWords(from: phrase.words, keeping: isKnown)
     words = Phrase(tokens: words).removing(Vocabulary.leading, Vocabulary.trailing).words
-    // `the default is latest`, but also `the default one`.
+    // Drop generic nouns, as in `the default is latest`, but keep the last word, as in
+    // `the default one`.
     for noun in ["one", "a", "value", "值", "name", "default"] where words.count > 1 {
       if !isKnown(noun) { words.removeAll { $0 == noun } }
     }
@@ -45,12 +51,11 @@ extension AnswerReader {
     guard !Vocabulary.qualifiers.occurs(in: core.words) else { return nil }
     if words.count == 1, !words[0].hasHan {
       let isOperator = words[0].first.map("!~<>=≠".contains) == true
-      return words[0].isLetterChoice || isOperator
-        || !words[0].contains { $0.isLetter || $0.isNumber }
-        ? nil : words[0]
+      let isOnlyPunctuation = !words[0].contains { $0.isLetter || $0.isNumber }
+      return words[0].isLetterChoice || isOperator || isOnlyPunctuation ? nil : words[0]
     }
     if core.words.count == 1, !core.text.hasHan { return core.text }
-    // Several unknown words are an answer only where the known ones are phrases or patterns too.
+    // Several unknown words are an answer only if the known answers are phrases or patterns too.
     let takesPhrases = candidates.contains { candidate in
       candidate.contains("*")
         || Phrase(candidate).words.count > 1 && candidate.hasHan == core.text.hasHan

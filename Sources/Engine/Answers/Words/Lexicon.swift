@@ -1,8 +1,11 @@
 import Messages
 
-/// The words of choices.txt, which add to the thesaurus, and the relations between all concepts.
+/// The loose synonyms and the relations between concepts in `Data/choices.txt`, which extend the
+/// `Thesaurus`. That file describes each of the word lists below.
 package enum Lexicon {
-  /// The longest entry at a position. Takes the roots of words.
+  /// The longest entry that starts at an index, with the number of words that it covers.
+  ///
+  /// - Parameter roots: the `root` of each word.
   static func entry(in roots: [String], at index: Int) -> (terms: [String], length: Int)? {
     entries[roots[index]]?.filter { roots[index...].starts(with: $0.roots) }
       .max { $0.roots.count < $1.roots.count }.map { ($0.terms, $0.roots.count) }
@@ -18,38 +21,40 @@ package enum Lexicon {
     isConcept(term) && !isNoun(term) && !ignored.contains(term)
   }
 
-  /// True for a thing, or a name in Latin letters.
+  /// True for a known noun, or an unknown word in Latin letters, which is taken to be a name.
   static func isNoun(_ term: String) -> Bool {
     isThing(term)
       || !isConcept(term) && !term.hasHan && term.first?.isLetter == true
   }
 
-  /// True when a line that starts with a program's name is about it: `helm deletes a pod`.
+  /// True if a line that starts with a program's name is a statement about the program rather than
+  /// a command, as in `helm deletes a pod`.
   package static func isStatement(_ line: String) -> Bool {
     let words: [String] = Phrase(line).words
     // `1/2` is not a path.
     if line.first?.isNumber == true { return true }
     guard words.count > 1 else { return words.allSatisfy(programs.contains) }
-    // `on node-1` has no command to run there.
+    // `on node-1` is a location, because it has no command to run there.
     let isPlace: Bool = words.count == 2 || words[2].stem == "node" || Int(words[2]) != nil
     if words[0] == "on", isPlace { return true }
     return !line.contains(" -")
       && (line.hasHan || Vocabulary.grammar.occurs(in: words) || isPredicate(words[1]))
   }
 
-  /// True for `docker restarts it`, which no program would accept.
+  /// True for a program's name followed by a predicate, as in `docker restarts it`, which no
+  /// program would accept as a command.
   package static func isAboutProgram(_ words: [String]) -> Bool {
     words.count > 1 && actors.contains(words[0]) && isPredicate(words[1])
   }
 
   private static func isPredicate(_ word: String) -> Bool {
     if predicates.contains(word) || word.hasHan { return true }
-    // Most commands end here, before the table of entries is built.
+    // Most commands return here, which avoids building the table of entries.
     guard word.hasSuffix("s") else { return false }
     return isVerb(Sentence(tokens: [word], isDetailed: true).terms.first ?? "pod")
   }
 
-  /// The tokens of a text, with numbers apart from their units and tags apart from their images.
+  /// The tokens of a text, with units split from their numbers and tags from their images.
   static func tokens(in text: String) -> [String] {
     var text: String = text
     if text.contains("over ") {
@@ -64,7 +69,8 @@ package enum Lexicon {
       }
   }
 
-  /// Tokens spelled as the question spells them: `node 2` and `pendng` as `node2` and `pending`.
+  /// Corrects tokens to the question's spelling: `node 2` becomes `node2`, and `pendng` becomes
+  /// `pending`.
   static func respell(_ tokens: [String], as known: [String]) -> [String] {
     tokens.reduce(into: []) { result, token in
       if let last = result.last, !token.hasHan, known.contains(last + token) {
@@ -114,7 +120,7 @@ package enum Lexicon {
     }
   ) { $0.roots[0] }
 
-  /// The lines `TERMS = REST` of a section.
+  /// Parses the `TERMS = REST` lines of a section.
   private static func rows(_ section: String) -> [(terms: [String], rest: Substring)] {
     table[section].map { line in
       let head: Substring = line.prefix { $0 != "=" }
@@ -122,6 +128,8 @@ package enum Lexicon {
     }
   }
 
+  /// Maps each term on the left of a section's rows to the terms on the right, and with `isMutual`
+  /// also the reverse.
   private static func relation(_ section: String, isMutual: Bool = false) -> [String: [String]] {
     rows(section).reduce(into: [:]) { found, row in
       let others: [String] = row.rest.split(separator: " ").map(String.init)

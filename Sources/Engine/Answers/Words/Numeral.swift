@@ -1,19 +1,20 @@
-/// Numbers as people write them: digits, English words, Chinese numerals.
+/// Parses numbers that are written in digits, English words or Chinese numerals.
 package enum Numeral {
-  /// The whole number that a text consists of.
+  /// The value of a text that is exactly one integer.
   package static func integer(_ text: String) -> Int? {
     let tokens = Phrase(text).words
     return leading(tokens[...]).flatMap { $0.length == tokens.count ? Int($0.number) : nil }
   }
 
-  /// The number at the start of the tokens, in digits without leading or trailing zeros.
+  /// The number at the start of the tokens, in digits without leading or trailing zeros, and the
+  /// number of tokens that it takes.
   static func leading(_ tokens: ArraySlice<String>) -> (number: String, length: Int)? {
     guard let first = tokens.first else { return nil }
     if let number = decimal(first) { return (number, 1) }
     return (english(tokens) ?? chinese(tokens)).map { (String($0.value), $0.length) }
   }
 
-  /// `3`, `-1`, `1,450`, `2.50`; not `10.244.0.3`.
+  /// Normalizes `3`, `-1`, `1,450` or `2.50`. Returns nil for `10.244.0.3`.
   private static func decimal(_ word: String) -> String? {
     let isNegative = word.hasPrefix("-")
     let parts = word.dropFirst(isNegative ? 1 : 0).filter { $0 != "," }
@@ -66,7 +67,8 @@ package enum Numeral {
   ]
   private static let units: [String: Int] = ["十": 10, "百": 100, "千": 1000]
 
-  /// `十二`, `一千四百五十`, `一百五`, and digit by digit `六二`; not the estimate `两三`.
+  /// Parses `十二`, `一千四百五十`, `一百五`, or digit by digit `六二`. Returns nil for an estimate
+  /// such as `两三`.
   private static func chinese(_ tokens: ArraySlice<String>) -> (value: Int, length: Int)? {
     let run = Array(tokens.prefix { digits[$0] != nil || units[$0] != nil })
     guard !run.isEmpty, run.count < 10 else { return nil }
@@ -93,6 +95,8 @@ package enum Numeral {
         figure = digits[token]
       }
     }
+    // A final digit belongs to the next lower unit, as in `一百五` (150), unless a zero precedes
+    // it.
     return (value + (figure ?? 0) * (hasGap ? 1 : lastUnit / 10), run.count)
   }
 }

@@ -18,6 +18,8 @@ package struct Phrase: Hashable, Sendable {
     for (index, character) in characters.enumerated() {
       let rest = characters[(index + 1)...]
       let continues = rest.first.map { $0.isASCII && !" .,!?)\"'`".contains($0) } ?? false
+      // Punctuation is part of a word in `1,450`, `10.0.0.1`, `nginx:1.27` and `!=`, but not in
+      // `b.`.
       let isInWord =
         switch character {
         case ",":
@@ -58,7 +60,8 @@ package struct Phrase: Hashable, Sendable {
     }
   }
 
-  /// The phrase and what remains as fillers are removed from its ends, longest first.
+  /// Every phrase that results from removing any number of fillers from the two ends, longest
+  /// first.
   var cores: [Phrase] {
     let words = words
     var starts = [0]
@@ -78,7 +81,7 @@ package struct Phrase: Hashable, Sendable {
     return ranges.sorted { $0.count > $1.count }.map { Phrase(tokens: words[$0]) }
   }
 
-  /// The tokens that are in none of the lists; the longest entry wins at each position.
+  /// Removes the phrases that are in any of the lists. The longest entry wins at each position.
   package func removing(_ lists: PhraseList...) -> Phrase {
     var kept = [String]()
     var index = 0
@@ -94,7 +97,7 @@ package struct Phrase: Hashable, Sendable {
   var isFiller: Bool { removing(Vocabulary.leading, Vocabulary.trailing).words.isEmpty }
 }
 
-/// A set of phrases, written with `|` between them.
+/// A set of phrases to search for in tokens. Its source text separates them with `|` or newlines.
 package struct PhraseList: Sendable {
   private let entries: [String: [[String]]]
 
@@ -108,11 +111,13 @@ package struct PhraseList: Sendable {
     (entries[tokens[index]] ?? []).filter { tokens[index...].starts(with: $0) }.map(\.count)
   }
 
+  /// True if the tokens are exactly one of the entries.
   package func contains(_ tokens: [String]) -> Bool {
     tokens.first.flatMap { entries[$0] }?.contains(tokens) ?? false
   }
 
-  /// The first entry in the tokens, at its greatest length.
+  /// The range of the first entry that occurs in the tokens. The longest entry at that position
+  /// wins.
   package func firstRange(in tokens: [String]) -> Range<Int>? {
     for index in tokens.indices {
       if let length = lengths(in: tokens, at: index).max() { return index..<index + length }
@@ -126,10 +131,10 @@ package struct PhraseList: Sendable {
 extension String {
   /// True for a single letter from a to z.
   var isLetterChoice: Bool { utf8.count == 1 && ("a"..."z").contains(self) }
-  /// A word without the ending of a plural or of the third person, for comparison only.
+  /// The word without the final `s` of a plural or a third-person verb. Use it only for comparison.
   var stem: String { count > 3 && hasSuffix("s") ? String(dropLast()) : self }
 
-  /// The part that `restarts`, `restarted` and `restarting` have in common.
+  /// The word without its inflection: `restarts`, `restarted` and `restarting` have the same root.
   var root: String {
     var root: Substring = self[...]
     if let ending = ["ing", "ed", "es", "s"].first(where: hasSuffix),
@@ -145,7 +150,7 @@ extension String {
     return String(root)
   }
 
-  /// Without the punctuation and quotes around it.
+  /// The text without surrounding punctuation and quotes.
   package var bare: String {
     let marks = ".,!?;:()'\"`“”‘’「」 、"
     var text = self[...]

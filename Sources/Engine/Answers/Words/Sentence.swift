@@ -1,5 +1,5 @@
-/// A line as clauses of terms: concepts of the thesaurus, roots of other words, and pairs of other
-/// Chinese characters.
+/// A line parsed into clauses of *terms*. A term is a concept of the `Thesaurus`, the root of any
+/// other word, or a pair of adjacent unknown Chinese characters.
 package struct Sentence {
   /// How a clause is joined to the one before it.
   enum Link: String, CaseIterable { case comma, and, but, or, then, so, because, condition, except }
@@ -17,6 +17,7 @@ package struct Sentence {
     var terms: [String] = []
     /// The numbers in digits, however they were written.
     var numbers: [String] = []
+    /// The letters of choices that the clause names.
     var letters: [String] = []
     var negations: Int = 0
 
@@ -27,13 +28,13 @@ package struct Sentence {
 
   private(set) var clauses: [Clause] = []
   private var current = Clause()
-  /// Chinese characters in a row that no list knows.
+  /// The current run of Chinese characters that are in no word list.
   private var unknown: [String] = []
 
   /// True to use the `Lexicon` too, and to make every number and unknown Chinese character a term.
   private let isDetailed: Bool
 
-  /// - Parameter letters: the letters on offer.
+  /// - Parameter letters: the letters of the question's choices.
   package init(_ text: String, letters: [String] = []) {
     self.init(tokens: Self.tokens(in: text), letters: letters, isDetailed: false)
   }
@@ -58,7 +59,8 @@ package struct Sentence {
     }.map(\.element)
   }
 
-  /// Takes what starts at a position, and returns its length.
+  /// Consumes the longest link, negation, concept, number or filler at an index, or else one token.
+  /// Returns the number of tokens that it consumed.
   private mutating func read(
     _ tokens: [String], _ roots: [String], at index: Int, letters: [String]
   ) -> Int {
@@ -109,10 +111,10 @@ package struct Sentence {
     } else if let number, number.length == length, filler < length {
       let isCount: Bool = !Self.isNoCount(token, after: current.tokens)
       if isCount { current.numbers.append(number.number) }
-      if isDetailed
-        ? isCount || token != "one" : token.first?.isASCII == true && token.first?.isNumber == true
-      {
-        current.terms.append(isDetailed ? number.number : token)
+      if isDetailed {
+        if isCount || token != "one" { current.terms.append(number.number) }
+      } else if token.first?.isASCII == true, token.first?.isNumber == true {
+        current.terms.append(token)
       }
     } else if filler < length {
       if token.hasHan, !isDetailed {
@@ -125,13 +127,14 @@ package struct Sentence {
     return length
   }
 
+  /// Ends the current clause, and starts one with this link.
   private mutating func begin(_ link: Link) {
     endUnknown()
-    // `都发现不了` means that none does.
+    // `都发现不了` means "none detects it", so a negated "all" becomes "none".
     if isDetailed, current.isNegated, current.tokens.contains("都"), !current.tokens.contains("是") {
       current.terms = current.terms.map { ["all", "both"].contains($0) ? "none" : $0 }
     }
-    // What is refused or fails does not happen.
+    // An action that is refused or fails does not happen, so it moves to a negated clause.
     let prevented: [String] = isDetailed ? current.terms.flatMap { Lexicon.prevents[$0] ?? [] } : []
     let refused: [String] = current.terms.filter(prevented.contains)
     if !current.isNegated, !refused.isEmpty {
@@ -148,19 +151,22 @@ package struct Sentence {
     }
   }
 
+  /// Converts the run of unknown Chinese characters to terms: overlapping pairs, or a single
+  /// character.
   private mutating func endUnknown() {
     current.terms += unknown.count == 1 ? unknown : zip(unknown, unknown.dropFirst()).map(+)
     unknown = []
   }
 
-  /// True when `a` is not an article.
+  /// True if `a` is the letter of a choice rather than an article.
   private static func isLetter(_ tokens: [String], at index: Int) -> Bool {
     guard let next = tokens.dropFirst(index + 1).first else { return true }
     return next.hasHan || next.isLetterChoice
       || [",", "and", "is", "or", "because", "since", "then", "it", "the"].contains(next)
   }
 
-  /// True for the pronoun in `a new one` and the total in `1 of the 3`.
+  /// True for a number that is not a count: the pronoun in `a new one`, or the total in
+  /// `1 of the 3`.
   private static func isNoCount(_ token: String, after tokens: [String]) -> Bool {
     let words: [String] = tokens.filter { $0 != "the" }
     if words.last == "of" { return words.dropLast().contains { Numeral.leading([$0]) != nil } }

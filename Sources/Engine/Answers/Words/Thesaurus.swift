@@ -1,6 +1,9 @@
 /// English and Chinese words that mean the same in an answer about containers and clusters.
 package enum Thesaurus {
-  /// The longest entry at a position, by the first word of its group. Takes the roots of words.
+  /// The concept of the longest entry that starts at an index, with the number of words that it
+  /// covers. A concept is named after the first word of its group.
+  ///
+  /// - Parameter roots: the `root` of each word.
   static func concept(in roots: [String], at index: Int) -> (name: String, length: Int)? {
     entries[roots[index]]?.filter { roots[index...].starts(with: $0.roots) }
       .max { $0.roots.count < $1.roots.count }.map { ($0.name, $0.roots.count) }
@@ -11,7 +14,7 @@ package enum Thesaurus {
   /// True for a concept that can be the subject of a statement.
   static func isThing(_ term: String) -> Bool { nouns.contains(term) && !weak.contains(term) }
 
-  /// Concepts that can reverse a statement, so a reading has to account for them.
+  /// Concepts that can reverse a statement, so an interpretation must account for them.
   static let verdicts: [String] = Vocabulary.words("verdicts")
 
   /// Concepts that are too common to tell choices apart.

@@ -1,4 +1,4 @@
-/// The words that may surround an answer. Data/vocabulary.txt has them, and says what each list is for.
+/// The words that may surround an answer. `Data/vocabulary.txt` holds and describes the lists.
 package enum Vocabulary {
   static let table = WordTable("vocabulary.txt")
   static let leading: PhraseList = list("hedges", "leading")

@@ -1,7 +1,8 @@
 import Cluster
 import Simulation
 
-/// The disk's response to a program: a text, a deferred file, or the system's reason for having neither.
+/// The result of a program's request for a disk file: its text, a deferred file, or the system's
+/// error message in `problem`.
 package struct DiskFile: Hashable, Sendable {
   package let path: String
   package var text: String?

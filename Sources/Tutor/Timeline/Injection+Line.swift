@@ -1,7 +1,8 @@
 import Cluster
 
 extension Injection {
-  /// The typed line behind the injection; nil for files, an editor's text and elapsed time.
+  /// The command line that caused the injection; nil for one that was not typed, such as a file or
+  /// elapsed time.
   package var line: String? {
     switch self {
     case .line(let line, _), .input(_, let line): line
@@ -18,7 +19,7 @@ extension Injection {
 }
 
 extension Injection {
-  /// True when the injection is a fault or a line for a shell or a program, which `undo` takes back.
+  /// True for a fault or a line for a shell or a program. `undo` reverts these.
   package var isTypedLine: Bool {
     switch self {
     case .line, .input, .fault, .machineFault, .placeholders: true

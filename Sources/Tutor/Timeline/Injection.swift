@@ -1,37 +1,38 @@
 import Cluster
 import Simulation
 
-/// An input to a world from outside. A session is a list of these, each at its point in time.
+/// An input to a world from outside. A session's history is a list of these, each at its position.
 package enum Injection: Sendable {
-  /// A line that somebody typed.
+  /// A typed command line, which starts a process.
   case line(String, ProcessContext)
-  /// A line that somebody typed for a program which reads its input.
+  /// A typed line for a program that is reading its standard input.
   case input(process: Int, String)
-  /// A file of the disk that a program asked for.
+  /// A disk file that a program requested.
   case file(DiskFile)
-  /// The text that the learner's editor returned to a program; nil when there is none.
+  /// The text that the learner's editor returned to a program; nil if the editor failed.
   case edited(process: Int, text: String?, problem: String)
-  /// A file of the session is on the disk now, and is read from there.
+  /// A file that the session wrote has been saved to the disk, and is read from there from now on.
   case saved(path: String)
   /// Ctrl-C.
   case interrupt(process: Int)
   /// Interrupts a watch that has nothing left to wait for; the rest of its line continues.
   case stopWatch(process: Int)
-  /// Time that is let pass without anything being due.
+  /// Lets simulated time pass until an instant.
   case advance(to: Instant)
-  /// A program is broken or mended; `name` is the one that was typed for it.
+  /// Breaks or repairs a program. `name` is the program's name as it was typed.
   case fault(Component, ComponentFault, name: String)
-  /// Something of a machine is broken or mended.
+  /// Unplugs, partitions or reconnects machines.
   case machineFault(MachineFault)
-  /// Images outside the catalogue run as placeholders from here on.
+  /// Makes images that are not in the catalog run as placeholders.
   case placeholders([String], ImageStandIn)
-  /// Frames are kept from here on, or no longer.
+  /// Starts or stops capturing network frames.
   case observe(Bool)
-  /// The shell's state after a read-only line: variables, working folder, `$?`.
+  /// Keeps the shell's state after a read-only line, which ran on a copy of the world: variables,
+  /// working directory and `$?`.
   case remember(ShellSession, ProcessContext.Place)
 }
 
-/// A place in time: after so many events, and after so many injections.
+/// A position in a timeline: the numbers of events handled and of injections applied.
 package struct TimelinePosition: Hashable, Comparable, Sendable {
   package var events: Int
   package var injections: Int
@@ -47,15 +48,18 @@ package struct TimelinePosition: Hashable, Comparable, Sendable {
   }
 }
 
-/// One course of events: its injections in order, each with the number of events before it, and how far it got.
+/// One history of a timeline.
 package struct Branch: Sendable {
   package var name: String
+  /// The injections in order, each with the number of events that preceded it.
   package var injections = PagedArray<(events: Int, injection: Injection)>()
-  /// The furthest place that has been reached.
+  /// The furthest position that has been reached.
   package var tip = TimelinePosition(events: 0, injections: 0)
 }
 
 extension Injection {
+  /// True if two injections have the same effect. It ignores a file's error message and the typed
+  /// name of a fault's program.
   package func isSame(as other: Injection) -> Bool {
     switch (self, other) {
     case (.line(let left, let context), .line(let right, let other)):

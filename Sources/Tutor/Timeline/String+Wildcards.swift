@@ -1,5 +1,5 @@
 extension String {
-  /// True when the text matches a pattern in which `*` stands for any characters.
+  /// True if the text matches a pattern in which `*` matches any characters.
   package func isLike(_ pattern: String) -> Bool {
     let parts = pattern.split(separator: "*", omittingEmptySubsequences: false)
     guard parts.count > 1, let first = parts.first, let last = parts.last else {

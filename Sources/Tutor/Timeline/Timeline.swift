@@ -2,27 +2,29 @@ import Cluster
 import Resources
 import Simulation
 
-/// A world with its past: it goes back to any event, and forward again over what was typed.
+/// A world with its history, which can be rewound to any event and replayed over the recorded
+/// inputs.
 ///
-/// Going back restores the nearest earlier copy of the world and replays from there. A line that is typed in the
-/// past starts a branch; the old future stays and can be visited.
+/// Rewinding restores the nearest earlier checkpoint and replays from there. An injection in the
+/// past starts a new branch, and the old branch can still be visited.
 package struct Timeline: Sendable {
   private struct Checkpoint: Sendable {
-    let place: TimelinePosition
+    let position: TimelinePosition
     let world: Shared<World>
-    /// True for a checkpoint made while the world ran by itself, not at an injection or where the learner stopped.
-    let isPassing: Bool
+    /// True for a checkpoint that was made during a run of events, rather than at an injection or a
+    /// single step.
+    let isPeriodic: Bool
     /// The number of checkpoints made before this one, including dropped ones.
     let ordinal: Int
     let objectCount: Int
   }
 
-  /// How often a copy is made while the world runs by itself, and which of those are kept.
+  /// How often periodic checkpoints are made, and which of them are kept.
   package struct Pace: Sendable {
     /// The number of events between checkpoints.
     let interval: Int
-    /// True when only the newest copy is kept. In a large world each holds its own journal and history, so forty of
-    /// them would be larger than the world.
+    /// True to keep only the newest periodic checkpoint. In a large world each holds its own
+    /// journal and history, so forty of them would be larger than the world.
     let keepsNewest: Bool
 
     package init(interval: Int, keepsNewest: Bool = false) {
@@ -40,22 +42,28 @@ package struct Timeline: Sendable {
     }
   }
 
-  /// Boxed, because every type that contains a `World` inline compiles to tens of kilobytes of copy code.
+  /// Boxed, because every type that contains a `World` inline compiles to tens of kilobytes of copy
+  /// code.
   private var sharedWorld: Shared<World>
-  /// The present world. Each use may copy it, so code that runs at every event belongs in `run`.
+  /// The current world. Each use may copy it, so code that runs at every event belongs in `run`.
   package private(set) var world: World {
     _read { yield sharedWorld.wrappedValue }
     _modify { yield &sharedWorld.wrappedValue }
   }
   package private(set) var branches: [Branch]
+  /// The index of the current branch.
   package private(set) var current = 0
+  /// The positions that the learner has named with `mark`.
   package private(set) var marks: [(name: String, branch: Int, place: TimelinePosition)] = []
-  /// For each injection that has been applied to `world`: the events that it scheduled, and the process of a line.
+  /// For each injection that has been applied to `world`: the IDs of the events that it scheduled,
+  /// and the process that it started, if any.
   private var outcomes: [(events: Range<UInt64>, pid: Int?)] = []
+  /// The number of the branch's injections that have been applied.
   private var applied: Int { outcomes.count }
   private var checkpoints: [Checkpoint] = []
   private var pace: Pace
-  /// The number of checkpoints kept for each doubling of their age. The newest two such groups have no gaps.
+  /// The number of checkpoints kept for each doubling of their age. The newest two such groups have
+  /// no gaps.
   private static let checkpointDensity: Int = 24
   /// Up to this many checkpoints, all are kept, so that `back` in a short session replays nothing.
   private static let thinningStart: Int = 256
@@ -74,10 +82,10 @@ package struct Timeline: Sendable {
   }
   /// True when the present is before the branch's tip.
   package var isInPast: Bool { place < branch.tip }
-  /// How many copies of the world are kept.
+  /// The number of checkpoints that are kept.
   package var copyCount: Int { checkpoints.count }
-  /// The first event that can be gone back to.
-  package var start: Int { checkpoints[0].place.events }
+  /// The event count of the earliest position that can be restored.
+  package var start: Int { checkpoints[0].position.events }
 
   /// Makes fewer checkpoints, for a timeline that is unlikely to be rewound. Results stay the same.
   package mutating func reduceCheckpoints() {
@@ -86,7 +94,8 @@ package struct Timeline: Sendable {
 
   // MARK: Forward
 
-  /// Takes something in from outside, here and now; in the past that starts a branch. Gives back the process that a line became.
+  /// Applies an input at the current position, which starts a new branch if that is in the past.
+  /// Returns the ID of the process that a typed line started.
   @discardableResult
   package mutating func inject(_ injection: Injection) -> Int? {
     if isInPast { fork() }
@@ -94,7 +103,7 @@ package struct Timeline: Sendable {
     return applyNext()
   }
 
-  /// Applies the next injection that belongs here; gives back the process that a line became.
+  /// Applies the branch's next injection. Returns the ID of the process that a typed line started.
   @discardableResult
   private mutating func applyNext() -> Int? {
     checkpoint()
@@ -123,18 +132,20 @@ package struct Timeline: Sendable {
     return pid
   }
 
-  /// True when the next step forward replays a line or another injection made at this point.
+  /// True if a recorded injection is due at the current position.
   private var hasInjectionHere: Bool {
     applied < branch.injections.count && branch.injections[applied].events <= world.journal.count
   }
 
   /// Handles events until `proceeds` returns false. This is the only loop over a timeline's events.
   ///
-  /// `proceeds` borrows the world after each event, without a copy. It cannot reach the world any other way: the
-  /// compiler rejects a closure that reads the timeline, or the console that owns it, during this call.
+  /// `proceeds` borrows the world after each event, without a copy. It cannot reach the world any
+  /// other way: the compiler rejects a closure that reads the timeline, or the console that owns
+  /// it, during this call.
   ///
-  /// Input that was recorded at this position is applied first. The run also ends at the next recorded input and when
-  /// a checkpoint is due, so callers repeat it.
+  /// Input that was recorded at this position is applied first. The run also ends at the next
+  /// recorded input and when a checkpoint is due, so callers repeat it.
+  ///
   /// - Returns: the number of events and the last of them; nil if no event is pending.
   @discardableResult
   package mutating func run(
@@ -142,14 +153,15 @@ package struct Timeline: Sendable {
   ) -> (count: Int, last: JournalEntry)? {
     while hasInjectionHere { applyNext() }
     let now: Int = place.events
-    if now >= nextCheckpoint { checkpoint(isPassing: true) }
+    if now >= nextCheckpoint { checkpoint(isPeriodic: true) }
     var end: Int = nextCheckpoint
     if applied < branch.injections.count { end = min(end, branch.injections[applied].events) }
     defer { noteTip() }
     return world.run(atMost: min(limit, end - now), while: proceeds)
   }
 
-  /// Handles one event, after a checkpoint so that `back` replays nothing. Nil if no event is pending.
+  /// Handles one event. It makes a checkpoint first, so that `back` has nothing to replay. Returns
+  /// nil if no event is pending.
   @discardableResult
   package mutating func step() -> JournalEntry? {
     while hasInjectionHere { applyNext() }
@@ -157,30 +169,32 @@ package struct Timeline: Sendable {
     return run(atMost: 1)?.last
   }
 
-  /// The event count at which the next checkpoint is due. The interval grows with the journal, or a busy network would
-  /// fill the memory with copies, and with the world, because each copy makes later writes duplicate more pages.
+  /// The event count at which the next checkpoint is due. The interval grows with the journal, or a
+  /// busy network would fill the memory with copies. It also grows with the world, because each
+  /// copy makes later writes duplicate more pages.
   private var nextCheckpoint: Int {
     let last: Checkpoint = checkpoints[checkpoints.count - 1]
-    // Most long commands are never rewound, so a replay of the past adds the checkpoints in between.
+    // Most long commands are never rewound, so they get few checkpoints at first. Replaying the
+    // past adds more in between.
     let growth: Int = last.objectCount - 500
     let interval: Int = isInPast ? min(growth, 2_000) : min(10 * growth, 20_000)
-    return last.place.events + max(pace.interval, last.place.events / 300, interval)
+    return last.position.events + max(pace.interval, last.position.events / 300, interval)
   }
 
   private mutating func noteTip() {
     if branch.tip < place { branches[current].tip = place }
   }
 
-  private mutating func checkpoint(isPassing: Bool = false) {
-    let here = place
-    if let last = checkpoints.last, last.place == here { return }
-    if isPassing, pace.keepsNewest, checkpoints.last?.isPassing == true {
+  private mutating func checkpoint(isPeriodic: Bool = false) {
+    let position = place
+    if let last = checkpoints.last, last.position == position { return }
+    if isPeriodic, pace.keepsNewest, checkpoints.last?.isPeriodic == true {
       checkpoints.removeLast()
     }
     let ordinal = checkpoints.last.map { $0.ordinal + 1 } ?? 0
     checkpoints.append(
       Checkpoint(
-        place: here, world: sharedWorld, isPassing: isPassing, ordinal: ordinal,
+        position: position, world: sharedWorld, isPeriodic: isPeriodic, ordinal: ordinal,
         objectCount: world.objectCount))
     guard ordinal >= Self.thinningStart else { return }
     // Gaps double with age, so going back replays a small fraction of the distance.
@@ -189,30 +203,32 @@ package struct Timeline: Sendable {
     }
   }
 
-  // MARK: Back and elsewhere
+  // MARK: Rewinding and branches
 
-  /// Goes to a place of the branch, in the past or in the future that has been seen.
+  /// Moves to a position on the current branch: backward, or forward over recorded history.
   package mutating func go(to target: TimelinePosition) {
     turn(to: target)
     while approach(target) != nil {}
   }
 
-  /// Goes to just after the n-th event; what was typed there is typed again when time goes on.
+  /// Moves to just after the n-th event. Input that was recorded there is applied when the timeline
+  /// continues.
   package mutating func go(toEvent number: Int) { go(to: place(ofEvent: number)) }
 
-  /// The place just after the n-th event.
+  /// The position just after the n-th event.
   package func place(ofEvent number: Int) -> TimelinePosition {
     let injections = branch.injections.prefix { $0.events < number }.count
     return TimelinePosition(events: max(number, start), injections: injections)
   }
 
-  /// Goes back as far as it takes to reach a place going forward, which is what `approach` does.
+  /// If the target is in the past, restores the last checkpoint at or before it. Call `approach` to
+  /// replay the rest.
   package mutating func turn(to target: TimelinePosition) {
     if target < place { restore(before: target) }
   }
 
-  /// Handles some of the events before a position ahead, and returns their number. Nil once the position is reached
-  /// and the input recorded there is applied.
+  /// Handles some of the events before a later position, and returns their number. Returns nil once
+  /// the position is reached and the input recorded there is applied.
   package mutating func approach(
     _ target: TimelinePosition, atMost limit: Int = .max,
     while proceeds: (JournalEntry, World) -> Bool = { _, _ in true }
@@ -231,14 +247,14 @@ package struct Timeline: Sendable {
   }
 
   private mutating func restore(before target: TimelinePosition) {
-    let index = checkpoints.lastIndex { $0.place <= target } ?? 0
+    let index = checkpoints.lastIndex { $0.position <= target } ?? 0
     let checkpoint = checkpoints[index]
     checkpoints.removeSubrange((index + 1)...)
     sharedWorld = checkpoint.world
-    outcomes.removeSubrange(checkpoint.place.injections...)
+    outcomes.removeSubrange(checkpoint.position.injections...)
   }
 
-  /// Keeps the future that has been seen as a branch of its own and goes on with a new one.
+  /// Starts a new branch at the current position. The old branch keeps its future.
   private mutating func fork() {
     var new = Branch(name: "branch-\(branches.count)")
     new.injections = branch.injections
@@ -248,34 +264,38 @@ package struct Timeline: Sendable {
     current = branches.count - 1
   }
 
-  /// Goes to the end of another branch.
+  /// Moves to the tip of another branch.
   package mutating func visit(_ index: Int) {
     let target = branches[index]
     let shared = zip(branch.injections, target.injections).prefix {
       $0.events == $1.events && $0.injection.isSame(as: $1.injection)
     }.count
-    let fork =
+    let targetDivergesAt =
       shared < target.injections.count ? target.injections[shared].events : target.tip.events
-    let other =
+    let currentDivergesAt =
       shared < branch.injections.count ? branch.injections[shared].events : branch.tip.events
     let common = TimelinePosition(
-      events: min(fork, other, world.journal.count), injections: min(shared, applied))
+      events: min(targetDivergesAt, currentDivergesAt, world.journal.count),
+      injections: min(shared, applied))
     restore(before: common)
     current = index
     go(to: target.tip)
   }
 
-  /// True when the present is at or after a point of a branch: on that branch, or on one forked from it later.
-  package func includes(_ place: TimelinePosition, of other: Int) -> Bool {
-    // The point may come from a timeline that this one has replaced.
+  /// True if the current history passes through a position of a branch: the present is at or after
+  /// it, on that branch or on one that forked from it later.
+  package func includes(_ position: TimelinePosition, of other: Int) -> Bool {
+    // The position may come from a timeline that this one has replaced.
     guard branches.indices.contains(other) else { return false }
-    let mine = branch.injections
-    let its = branches[other].injections.prefix(place.injections)
-    guard self.place >= place, mine.count >= its.count else { return false }
-    let isSame = zip(mine, its).allSatisfy {
+    let injections = branch.injections
+    let required = branches[other].injections.prefix(position.injections)
+    guard self.place >= position, injections.count >= required.count else { return false }
+    let isSame = zip(injections, required).allSatisfy {
       $0.events == $1.events && $0.injection.isSame(as: $1.injection)
     }
-    return isSame && (mine.count == its.count || mine[its.count].events >= place.events)
+    return isSame
+      && (injections.count == required.count
+        || injections[required.count].events >= position.events)
   }
 
   package mutating func mark(_ name: String) {
@@ -283,7 +303,7 @@ package struct Timeline: Sendable {
     marks.append((name, current, place))
   }
 
-  /// Goes to a marked place, on whatever branch it is.
+  /// Moves to a marked position, on any branch. Returns false if there is no such mark.
   package mutating func go(toMark name: String) -> Bool {
     guard let mark = marks.first(where: { $0.name == name }) else { return false }
     if mark.branch != current { visit(mark.branch) }
@@ -293,7 +313,8 @@ package struct Timeline: Sendable {
 
   // MARK: Injections
 
-  /// The injection that scheduled an event; nil for the world's initial events and those caused by other events.
+  /// The injection that scheduled an event; nil for the world's initial events and those caused by
+  /// other events.
   package func injection(behind id: EventID) -> Injection? {
     outcomes.firstIndex { $0.events.contains(id.number) }.map { branch.injections[$0].injection }
   }
@@ -304,11 +325,11 @@ package struct Timeline: Sendable {
       .map(\.injection)
   }
 
-  /// Each typed line of the branch with the place just before it.
+  /// Each typed line of the branch, with the position just before it.
   package var lines: [(injection: Injection, before: TimelinePosition)] {
     branch.injections.enumerated().compactMap { index, item in
       guard item.injection.isTypedLine else { return nil }
-      // One `stop` has an injection for each process of that name.
+      // One `stop` command has an injection for each process of that name, but is listed once.
       if case .fault = item.injection, let previous = branch.injections[..<index].last,
         previous.events == item.events, previous.injection.line == item.injection.line
       {

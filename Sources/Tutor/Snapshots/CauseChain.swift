@@ -5,20 +5,21 @@ import Resources
 import Simulation
 import Timeline
 
-// The chain of causes of an event, and what set it off.
+// Follows the chain of causes from an event back to the input that started it.
 extension Snapshot {
-  /// The causes of an event as far as the journal keeps them, the earliest first.
+  /// An event and its causes, as far back as the journal retains them, earliest first.
   package func causes(of id: EventID) -> [JournalEntry] {
     var entries: [JournalEntry] = []
     var next: EventID? = id
-    while let here = next, let entry = world.journal[here] {
+    while let current = next, let entry = world.journal[current] {
       entries.append(entry)
       next = entry.cause
     }
     return entries.reversed()
   }
 
-  /// The causes of an event, as a short story or event by event.
+  /// Describes the causes of an event: as a short list of visible changes, or with `withEvents` as
+  /// one line for each event.
   package func chain(to id: EventID, withEvents: Bool, _ index: inout CauseIndex) -> Reasoning {
     guard withEvents else { return story(of: id, &index) }
     var entries = causes(of: id)
@@ -34,8 +35,8 @@ extension Snapshot {
           "     …… \(forgotten) 个已不再保留的事件：goto \(number) 后再用 why 可查看其中最近的部分\n")[language]
     }
     if let silence = silence(in: entries) {
-      // A kubelet's silence has no event: the timer that noticed it stands for the wait.
-      entries.removeFirst(max(0, silence.place - 1))
+      // No event marks a kubelet's silence, so the chain starts at the timer that detected it.
+      entries.removeFirst(max(0, silence.index - 1))
       text = "  $ \(silence.line)\n"
       text +=
         Text(
@@ -45,7 +46,7 @@ extension Snapshot {
     return Reasoning(.preformatted, text + lines(for: entries))
   }
 
-  /// The root cause of an event, and how many steps away it is.
+  /// The root cause of an event, and the number of causal links to it.
   func root(of event: EventID) -> (id: EventID, distance: Int) {
     var id = event
     var distance = 0
@@ -56,36 +57,38 @@ extension Snapshot {
     return (id, distance)
   }
 
-  /// The origin of a chain: a typed line, a fault, or the world's start.
+  /// Describes the origin of a root event: a typed line, a fault, or the world's initial state.
   package func origin(of id: EventID) -> String {
     command(behind: id).map { "$ " + $0 } ?? Text("the initial state", "初始状态")[language]
   }
 
+  /// The typed line that scheduled an event, or whose process the event resumes.
   func command(behind id: EventID) -> String? {
     if let line = timeline.injection(behind: id)?.line { return line }
     guard case .resume(let pid)? = world.journal[id]?.signal.body else { return nil }
     return world.process(pid)?.line
   }
 
-  /// The latest event of a chain that a silent kubelet caused, and the line that silenced the kubelet.
-  private func silence(in entries: [JournalEntry]) -> (place: Int, node: String, line: String)? {
-    for place in entries.indices.reversed() {
+  /// Finds the latest event in a chain that was caused by a kubelet that stopped reporting. Returns
+  /// its index, the node, and the typed line that cut the kubelet off.
+  private func silence(in entries: [JournalEntry]) -> (index: Int, node: String, line: String)? {
+    for index in entries.indices.reversed() {
       guard
-        let node = entries[place].notes.lazy.compactMap(\.silentNode).first
-          ?? unreachableNode(in: entries[place])
+        let node = entries[index].notes.lazy.compactMap(\.silentNode).first
+          ?? unreachableNode(in: entries[index])
       else { continue }
-      return line(silencing: node, before: entries[place].id).map { (place, node, $0) }
+      return line(silencing: node, before: entries[index].id).map { (index, node, $0) }
     }
     return nil
   }
 
-  /// The last typed line before an event that cut a node's kubelet off.
+  /// The last typed line before an event that stopped a node's kubelet from reporting.
   package func line(silencing node: String, before event: EventID) -> String? {
     let number: Int = world.journal.number(of: event) ?? .max
     return timeline.injections(before: number).first { silences($0, node) }?.line
   }
 
-  /// The node that an event has tainted as unreachable for the pods on it.
+  /// The node that an event tainted as unreachable with `NoExecute`, if any.
   private func unreachableNode(in entry: JournalEntry) -> String? {
     func isTainted(_ record: (any Record)?) -> Bool {
       (record as? Object<Node>)?.spec.taints.contains {
@@ -96,7 +99,7 @@ extension Snapshot {
       .first { isTainted($0.new) && !isTainted($0.old) }?.key.name
   }
 
-  /// True when the injection keeps a node's kubelet from being heard.
+  /// True if the injection stops a node's kubelet from reaching the API server.
   private func silences(_ injection: Injection, _ node: String) -> Bool {
     let server = world.controlPlaneNode
     return switch injection {
@@ -109,37 +112,37 @@ extension Snapshot {
     }
   }
 
-  // MARK: In words
+  // MARK: Formatting
 
-  /// The most lines that a chain is told in, and how many of them are its beginning.
-  private static let mostLines = 60
-  private static let firstLines = 20
+  /// The limit on a chain's lines, and how many of them show its beginning.
+  private static let lineLimit = 60
+  private static let leadingLineCount = 20
 
-  /// A chain's lines. A run of similar events (a repeating timer) shows only its first and last; a very long chain only
-  /// its beginning and end.
+  /// Formats a chain. A run of identical events, such as a repeating timer, shows only its first
+  /// and last. A very long chain shows only its beginning and end.
   private func lines(for entries: [JournalEntry]) -> String {
-    if entries.count > Self.mostLines {
-      let last = entries.suffix(Self.mostLines - Self.firstLines)
-      let count = entries.count - Self.mostLines
-      return lines(for: Array(entries.prefix(Self.firstLines)))
+    if entries.count > Self.lineLimit {
+      let last = entries.suffix(Self.lineLimit - Self.leadingLineCount)
+      let count = entries.count - Self.lineLimit
+      return lines(for: Array(entries.prefix(Self.leadingLineCount)))
         + Text("     … \(count) more events, and then\n", "     …… 再经过 \(count) 个事件，然后\n")[
           language] + lines(for: Array(last))
     }
     var text = ""
-    var place = 0
-    while place < entries.count {
-      let said = Narrator.sentence(entries[place], world, language)
-      let row = entries[place...].prefix { Narrator.sentence($0, world, language) == said }
-      text += "  -> " + line(for: entries[place])
-      if row.count > 3 {
+    var index = 0
+    while index < entries.count {
+      let sentence = Narrator.sentence(entries[index], world, language)
+      let run = entries[index...].prefix { Narrator.sentence($0, world, language) == sentence }
+      text += "  -> " + line(for: entries[index])
+      if run.count > 3 {
         text +=
           Text(
-            "     … \(row.count - 2) more times, until\n", "     …… 又重复 \(row.count - 2) 次，直到\n")[
+            "     … \(run.count - 2) more times, until\n", "     …… 又重复 \(run.count - 2) 次，直到\n")[
             language]
-        text += "  -> " + line(for: entries[place + row.count - 1])
-        place += row.count
+        text += "  -> " + line(for: entries[index + run.count - 1])
+        index += run.count
       } else {
-        place += 1
+        index += 1
       }
     }
     return text

@@ -4,7 +4,7 @@ import Narration
 import Simulation
 
 extension Snapshot {
-  /// The causes of the last start or end of one of Docker's containers.
+  /// Explains why a Docker container last started or exited.
   package func story(
     ofContainer id: String, on host: String, withEvents: Bool, _ index: inout CauseIndex
   )
@@ -34,7 +34,7 @@ extension Snapshot {
     return Reasoning(joining: [Reasoning(.remark, headline[language]), story ?? Reasoning()])
   }
 
-  /// The event that last started or ended a container; nil if a fault did, between events.
+  /// The event that last started or ended a container; nil if a fault did so between events.
   private func lastStartOrExit(of name: String, on host: String) -> EventID? {
     for item in world.journal.occurrences.reversed() {
       switch item.occurrence {

@@ -3,18 +3,19 @@ import Resources
 import Simulation
 import Timeline
 
-/// A command that has ended, kept so that `why` can explain its failure.
+/// A finished command line, kept so that `why` can explain its failure.
 package struct EndedLine: Sendable {
   /// How many lines the console keeps.
   package static let kept: Int = 8
 
   package let process: Process
   package let exit: Int32
-  /// The point in time before it began.
+  /// The timeline's position before the line started.
   package let before: TimelinePosition
   /// The numbers of the events that were handled while it ran, in the journal of `world(in:)`.
   package let events: Range<Int>
-  /// The copy of the world that a read-only line ran on, if it failed or applied a manifest.
+  /// The copy of the world that a read-only line ran on. It is kept only if the line failed,
+  /// applied a manifest or queried a route.
   package let trial: Shared<World>?
 
   package init(
@@ -29,7 +30,7 @@ package struct EndedLine: Sendable {
   }
 
   package var text: String { process.line }
-  /// Ctrl-C is not a failure.
+  /// Exit code 130, for Ctrl-C, is not a failure.
   package var hasFailed: Bool { exit != 0 && exit != 130 }
   /// The end of what it wrote to standard error.
   package var errors: String { output { $0.stream == .error } }

@@ -3,7 +3,7 @@ import Messages
 import Simulation
 
 extension Snapshot {
-  /// `#1234  2.003s  kube-scheduler …`.
+  /// An event as one line of text, such as `#1234  2.0030s  kube-scheduler …`.
   package func line(for entry: JournalEntry) -> String {
     let number = world.journal.number(of: entry.id).map { $0 + 1 } ?? 0
     let time = clock(entry.at)
@@ -14,7 +14,7 @@ extension Snapshot {
     return head + familiarSentence(for: entry) + "\n"
   }
 
-  /// Model time since the start in seconds, to the tenth of a millisecond.
+  /// Formats the simulated time since the start, in seconds with four decimals.
   package func clock(_ instant: Instant) -> String {
     let tenths = instant.microseconds / 100
     let fraction = String(tenths % 10_000 + 10_000).dropFirst()

@@ -2,7 +2,7 @@ import Cluster
 import Narration
 
 extension Snapshot {
-  /// A sentence with Docker's containers by their names, where the event has only their ids.
+  /// An event's sentence, with Docker container IDs replaced by their names.
   package func familiarSentence(for entry: JournalEntry) -> String {
     let sentence: String = Narrator.sentence(entry, world, language)
     switch entry.signal.body {

@@ -3,7 +3,8 @@ import Machines
 import Messages
 
 extension Snapshot {
-  /// The table that a node's flanneld holds in memory, one entry per line; a real flanneld never prints it.
+  /// The table that a node's flanneld holds in memory, one entry per line. A real flanneld never
+  /// prints it.
   package func flanneldText(_ node: String) -> Outcome {
     var world = world
     world.materialiseNetwork()

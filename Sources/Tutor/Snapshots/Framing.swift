@@ -2,9 +2,11 @@ import Cluster
 import Narration
 import Timeline
 
-/// What a picture shows: the words of the `picture` command, or of a lesson's `picture` field.
+/// What a picture shows, parsed from the arguments of the `picture` command or from a lesson's
+/// `picture` field.
 package struct Framing: Hashable, Sendable {
-  /// Lesson files name these, so a raw value never changes.
+  /// An optional detail on a picture's cards. Lesson files use the raw values, so they must not
+  /// change.
   package enum Fact: String, Sendable, CaseIterable {
     case containers, mounts, labels, images, addresses, requests, scores, layers
     case metrics, memory, tolerations, versions, runs, sandbox, quorum, dns
@@ -14,7 +16,7 @@ package struct Framing: Hashable, Sendable {
     case plain
   }
 
-  /// `KIND`, `KIND/NAME` or `NAMESPACE:KIND/NAME`. NAME may contain `*`.
+  /// Something to draw: `KIND`, `KIND/NAME` or `NAMESPACE:KIND/NAME`. NAME may contain `*`.
   package struct Subject: Hashable, Sendable {
     package let word: String
     package let namespace: String?
@@ -32,7 +34,7 @@ package struct Framing: Hashable, Sendable {
 
     package var sendsRequest: Bool { kind == "request" || kind == "lookup" }
 
-    /// False for what happened at one moment, which does not stay on a stage.
+    /// False for a momentary subject, such as a request, which is not kept on the `Stage`.
     package var isLasting: Bool {
       !sendsRequest
         && !["traffic", "commands", "cause", "selector", "credentials", "compose"].contains(kind)
@@ -43,14 +45,14 @@ package struct Framing: Hashable, Sendable {
     package func matches(_ text: String) -> Bool { name.map(text.isLike) ?? true }
   }
 
-  /// Without any, the picture has the subject of the current change, or what changed last.
+  /// If this is empty, the picture shows the subject of the current change, or what changed last.
   package var subjects: [Subject] = []
   package var facts: Set<Fact> = []
   /// Paths, such as `.metadata.finalizers`, whose values are shown on each object that has them.
   package var fields: [String] = []
   /// Absolute paths and `$VARIABLE`s, which are looked up in each running container.
   package var lookups: [String] = []
-  /// The arguments of the `why` whose answer the subject `cause` draws.
+  /// The arguments of the `why` command whose answer is drawn for the subject `cause`.
   package var question: [String] = []
 
   package var namesTraffic: Bool { subjects.contains { $0.kind == "traffic" } }
@@ -71,15 +73,17 @@ package struct Framing: Hashable, Sendable {
   }
 }
 
-/// A framing, and the change that its picture marks.
+/// Everything that determines a picture besides the world: its framing, and the change to
+/// highlight.
 package struct Focus: Sendable {
   package var framing: Framing?
+  /// The subject of the highlighted change.
   package var subject: VisibleChange.Subject?
-  /// The kind of the change, which suggests facts.
+  /// The kind of the highlighted change, which selects default facts.
   package var change: VisibleChange.Kind?
-  /// The requests of the subject `traffic`; nil for those of the last line that had any.
+  /// The requests to draw for the subject `traffic`; nil for those of the last line that sent any.
   package var traffic: [RequestTally]?
-  /// True if a page draws them even if the framing does not name them.
+  /// True if a web page draws the requests even if the framing does not name `traffic`.
   package var addsTraffic: Bool = false
   /// The lines that the subject `commands` chooses from; nil for the last three.
   package var commands: [EndedLine]?
@@ -89,7 +93,7 @@ package struct Focus: Sendable {
 
   package init(_ framing: Framing? = nil) { self.framing = framing }
 
-  /// The same picture with requests on top of it.
+  /// A copy that also draws these requests.
   package func adding(_ traffic: [RequestTally]) -> Focus {
     var focus: Focus = self
     focus.traffic = traffic
@@ -97,7 +101,7 @@ package struct Focus: Sendable {
     return focus
   }
 
-  /// The same framing at a change; unchanged if there is none.
+  /// A copy that highlights a change; unchanged if `change` is nil.
   package func at(_ change: VisibleChange?) -> Focus {
     guard let change else { return self }
     var focus: Focus = self

@@ -4,45 +4,51 @@ import Resources
 import Simulation
 import Timeline
 
-/// A line tried on a still copy of the world, where nothing happens but what the line itself does.
+/// A trial run that finds out whether a command line is read-only.
 ///
-/// A line that comes to its end there without having changed, sent, started or waited for anything has only looked: what it
-/// printed is shown, and the copy is forgotten together with the time that it took. Any other line is run again, for real.
+/// The line runs on a copy of the world whose pending events are dropped, so only the line's own
+/// effects happen. If it finishes without changing, sending, starting or waiting for anything, it
+/// is read-only: the caller shows its output, and discards the copy with the simulated time that it
+/// took. Any other line is run again on the real world.
 package struct Look: Sendable {
   package enum State: Sendable {
     /// The line has finished and was read-only.
     case seen
+    /// The line needs a disk file. Call `supply`, and then `run` again.
     case wantsFile(String)
     /// The line is not read-only.
     case acts
   }
 
-  /// The time limit for a read-only program; a program that is slower on purpose costs model time.
-  private static let longest = Milliseconds.seconds(30)
-  /// The most reads of a line that may wait in vain; their time does not count.
-  private static let mostTimeouts = 20
-  private static let mostEvents = 50_000
+  /// The simulated time limit for a read-only line. A slower program is run for real, so that its
+  /// time passes.
+  private static let timeLimit = Milliseconds.seconds(30)
+  /// The limit on read requests that may time out. The time that they wait does not count.
+  private static let timeoutLimit = 20
+  private static let eventLimit = 50_000
 
   package let line: String
   package let context: ProcessContext
-  @Shared private var beginning: World
+  @Shared private var originalWorld: World
   private var sharedWorld: Shared<World>
-  /// `@Shared`'s getter would copy the world at each event.
+  /// Accessed in place, because `@Shared`'s getter would copy the world at each event.
   package private(set) var world: World {
     _read { yield sharedWorld.wrappedValue }
     _modify { yield &sharedWorld.wrappedValue }
   }
   private var pid: Int
-  /// The instants at which reads of the line have timed out.
+  /// The times at which the line's read requests timed out.
   private var timeouts: [Instant] = []
+  /// The world's side-effect counters before the line. Any change means that the line is not
+  /// read-only.
   private var marks: World.Marks
-  /// The files of the disk that the line has read so far.
+  /// The disk files that the line has read so far.
   package private(set) var files: [DiskFile] = []
 
   package init(_ line: String, _ context: ProcessContext, in world: World) {
     self.line = line
     self.context = context
-    beginning = world
+    originalWorld = world
     var copy = world
     copy.standStill()
     marks = copy.marks
@@ -52,12 +58,12 @@ package struct Look: Sendable {
 
   /// Runs the line until it is clear whether it is read-only.
   package mutating func run() -> State {
-    for _ in 0..<Self.mostEvents {
-      if world.network != nil, beginning.network == nil { return again() }
+    for _ in 0..<Self.eventLimit {
+      if world.network != nil, originalWorld.network == nil { return retryWithNetwork() }
       guard world.marks == marks, let process = world.process(pid) else { return .acts }
       guard process.isRunning else {
         // Any event that is still due was caused by the line.
-        return world.isSettled && (timeouts.isEmpty || staysSilent) ? .seen : .acts
+        return world.isSettled && (timeouts.isEmpty || storeStaysUnchanged) ? .seen : .acts
       }
       if let path = process.wantedFile {
         guard let file = files.first(where: { $0.path == path }) else { return .wantsFile(path) }
@@ -68,8 +74,8 @@ package struct Look: Sendable {
         return .acts
       }
       guard world.queue.nextForegroundInstant != nil, let entry = world.step() else { return .acts }
-      if isTimeoutOfRead(entry), timeouts.count < Self.mostTimeouts { timeouts.append(world.now) }
-      if world.now > (timeouts.last ?? beginning.now) + Self.longest { return .acts }
+      if isTimeoutOfRead(entry), timeouts.count < Self.timeoutLimit { timeouts.append(world.now) }
+      if world.now > (timeouts.last ?? originalWorld.now) + Self.timeLimit { return .acts }
     }
     return .acts
   }
@@ -81,21 +87,23 @@ package struct Look: Sendable {
     return request.verb == .get || request.verb == .list
   }
 
-  /// True when the store would not have come back during the wait, had time run on: not even a lease is renewed.
-  private var staysSilent: Bool {
-    var later = beginning
+  /// True if the real world would not have written to the store during the line's timeouts, not
+  /// even to renew a lease. Otherwise the store would have recovered while the line waited.
+  private var storeStaysUnchanged: Bool {
+    var later = originalWorld
     later.run(until: world.now)
-    return later.api.store.revision == beginning.api.store.revision
+    return later.api.store.revision == originalWorld.api.store.revision
   }
 
   package mutating func supply(_ file: DiskFile) { files.append(file) }
 
-  /// Retries with the machines' network built: it is built on first use, which does not count as an effect of the line.
-  private mutating func again() -> State {
-    var whole = beginning
-    whole.materialiseNetwork()
+  /// Starts over with the machines' network built. The network is built on first use, and that must
+  /// not count as a side effect of the line.
+  private mutating func retryWithNetwork() -> State {
+    var withNetwork = originalWorld
+    withNetwork.materialiseNetwork()
     let files = files
-    self = Look(line, context, in: whole)
+    self = Look(line, context, in: withNetwork)
     self.files = files
     return run()
   }
@@ -106,16 +114,17 @@ package struct Look: Sendable {
   }
   package var exitStatus: Int32 { world.process(pid)?.exitStatus ?? 0 }
 
-  package func ended(at place: TimelinePosition) -> EndedLine? {
-    let hasApplied: Bool = (beginning.journal.count..<world.journal.count).prefix(50).contains {
+  /// The finished line, for `why`. It keeps the trial world only if `why` may need its journal.
+  package func ended(at position: TimelinePosition) -> EndedLine? {
+    let hasApplied: Bool = (originalWorld.journal.count..<world.journal.count).prefix(50).contains {
       world.journal[$0]?.applyRequest != nil
     }
     return world.process(pid).map {
       EndedLine(
-        process: $0, exit: exitStatus, before: place,
-        events: beginning.journal.count..<world.journal.count,
+        process: $0, exit: exitStatus, before: position,
+        events: originalWorld.journal.count..<world.journal.count,
         trial: exitStatus == 0 && !hasApplied
-          && world.lastRouteQuery?.event == beginning.lastRouteQuery?.event
+          && world.lastRouteQuery?.event == originalWorld.lastRouteQuery?.event
           ? nil : sharedWorld)
     }
   }
@@ -125,7 +134,8 @@ package struct Look: Sendable {
 }
 
 extension Snapshot {
-  /// True when a typed line, retried in the world before it, is read-only: `undo` skips such lines.
+  /// True if a typed line is read-only when it is retried in the world that preceded it. `undo`
+  /// skips such lines.
   package func onlyLooked(_ line: String, _ context: ProcessContext, in world: World) -> Bool {
     var look = Look(line, context, in: world)
     while true {

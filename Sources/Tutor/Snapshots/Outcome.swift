@@ -10,7 +10,7 @@ package struct Outcome: Hashable, Sendable {
   package var notes: [String] = []
   /// The commands that `out` suggests. They are not wrapped, so that they can be pasted.
   package var commands: [String] = []
-  /// The picture that `out` is a layout of.
+  /// The colored version of `out`, before line wrapping.
   package var tinted: TintedText?
   package var form: PrintedText.Form?
 
@@ -33,7 +33,7 @@ package struct Outcome: Hashable, Sendable {
 }
 
 extension Snapshot {
-  /// The message for a wrong use of a verb, with the right one.
+  /// The error for a misused tutor command: the problem, and the first line of the usage.
   package func misused(_ usage: Text, _ problem: Text) -> Outcome {
     let hint =
       Text("Usage: ", "用法：")[language]

@@ -2,7 +2,7 @@ import Narration
 
 /// Text that a line has written to one stream.
 package struct PrintedText: Sendable {
-  /// What the text stands for, where a page has a better way to show it.
+  /// The structure behind the text, for a web page that can show it better than as plain text.
   package enum Form: Hashable, Sendable {
     case reasoning(Reasoning)
     case drawing
@@ -10,7 +10,7 @@ package struct PrintedText: Sendable {
 
   package let isError: Bool
   package let text: String
-  /// The picture that `text` is a layout of.
+  /// The colored version of `text`, before line wrapping.
   package let tinted: TintedText?
   package let form: Form?
 

@@ -1,7 +1,7 @@
 import Cluster
 import Messages
 
-/// `PROCESS[@HOST]` as it is typed. The host is a machine, a pod, or one of Docker's containers.
+/// A typed `PROCESS[@HOST]` argument. The host is a machine, a pod, or a Docker container.
 package struct ProgramName {
   package struct Problem: Error {
     package let text: Text
@@ -20,20 +20,20 @@ package struct ProgramName {
     "kubeproxy": "kube-proxy",
   ]
 
-  /// Takes `scheduler` and `api-server` too, as people say them.
+  /// Also accepts informal names, such as `scheduler` and `api-server`.
   package init(_ typed: String) {
     let parts = typed.split(separator: "@", maxSplits: 1, omittingEmptySubsequences: false)
-    let short = { (text: String) in text.lowercased().filter { $0 != "-" } }
+    let normalized = { (text: String) in text.lowercased().filter { $0 != "-" } }
     let name = String(parts.first ?? "")
     program =
-      Self.abbreviations[short(name)]
+      Self.abbreviations[normalized(name)]
       ?? ["kube-apiserver", "kube-scheduler", "kube-controller-manager"].first {
-        ["kube" + short(name), short(name)].contains(short($0))
+        ["kube" + normalized(name), normalized(name)].contains(normalized($0))
       } ?? name
     host = parts.count > 1 ? String(parts[1]) : nil
   }
 
-  /// The programs that the name stands for; never none.
+  /// The components that the name refers to. Throws instead of returning an empty list.
   package func components(in world: World) throws(Problem) -> [Component] {
     let parts: [Component] = [.apiServer, .scheduler, .controllerManager, .etcd(0)]
     if world.isManaged, (parts + [.cloudControllerManager]).contains(where: { $0.name == program })
@@ -64,7 +64,7 @@ package struct ProgramName {
       "\(host) 上没有 \(program)。现有：\(names.joined(separator: "、"))。")
   }
 
-  /// The one machine that has such a program.
+  /// The only machine that runs the program. Throws if there is none, or more than one.
   private func onlyHost(in world: World) throws(Problem) -> String {
     var hosts: [String] = []
     for host in world.machineNames

@@ -5,15 +5,16 @@ import Resources
 import Simulation
 import Timeline
 
-// Tells the causes of a change, for `why` and for each stop.
+// Explains the causes of a change, for `why` and for each stop of `forward` and `rewind`.
 extension Snapshot {
-  /// The most changes that `why` lists.
-  private static let mostCauses: Int = 8
-  private static let mostReasons: Int = 2
+  /// The limits on the changes that a story lists, and on those that also show a reason.
+  private static let changeLimit: Int = 8
+  private static let reasonLimit: Int = 2
 
-  /// The typed line that began it, then one line for each change on the way to an event.
+  /// The story of an event: the typed line that started it, then one line for each visible change
+  /// that led to the event.
   ///
-  /// - Parameter listsLast: false if the caller has already shown the change itself.
+  /// - Parameter listsLast: false if the caller has already shown the last change.
   package func story(
     of id: EventID, change: VisibleChange? = nil, listsLast: Bool = true, _ index: inout CauseIndex
   ) -> Reasoning {
@@ -30,12 +31,13 @@ extension Snapshot {
           $0.kind == .scaled && $0.revision == first.revision
         }, at: 0)
     }
-    let told: Reasoning = story(of: id, causes, listsLast: listsLast)
-    index.stories[number, default: [:]][key] = told
-    return told
+    let reasoning: Reasoning = story(of: id, causes, listsLast: listsLast)
+    index.stories[number, default: [:]][key] = reasoning
+    return reasoning
   }
 
-  /// The changes without those that set up the world, unless nothing has happened since.
+  /// The changes of a story. Those that set up a `kube-` system object are dropped, unless nothing
+  /// has happened since. An initial object is described as existing from the start.
   private func withoutSetup(_ causes: CauseFinder.Causes) -> [VisibleChange] {
     var changes: [VisibleChange] = causes.changes
     let setup: Int = changes.prefix {
@@ -55,14 +57,16 @@ extension Snapshot {
 
   private func story(of id: EventID, _ causes: CauseFinder.Causes, listsLast: Bool) -> Reasoning {
     var changes: [VisibleChange] = withoutSetup(causes)
-    if changes.count > Self.mostCauses {
+    if changes.count > Self.changeLimit {
       changes = changes.dropLast().filter { !$0.isMinor } + changes.suffix(1)
     }
-    // A container that keeps restarting goes through the same changes again and again.
+    // A container that keeps restarting repeats the same changes, so keep only the last of each.
     var seen: Set<Text> = []
     changes = changes.reversed().filter { seen.insert($0.sentence).inserted }.reversed()
     let reasons: [Int: Text] = reasons(for: changes, causes)
-    let excess: Int = changes.count > Self.mostCauses ? changes.count - Self.mostCauses + 1 : 0
+    // Collapse the middle of a long story, but keep the first three changes and those with a
+    // reason.
+    let excess: Int = changes.count > Self.changeLimit ? changes.count - Self.changeLimit + 1 : 0
     let hidden = Set<Int>(changes.indices.dropFirst(3).filter { reasons[$0] == nil }.prefix(excess))
     var rows: [Reasoning.Row] = []
     for (index, change) in changes.enumerated() {
@@ -93,15 +97,16 @@ extension Snapshot {
     let start = Reasoning.Row(
       role: .effect, text: typed.map { "$ " + $0 } ?? origin(of: first),
       commands: typed.map { [$0] } ?? [])
-    var told = Reasoning(start, printed: "  \(start.text)\n")
+    var reasoning = Reasoning(start, printed: "  \(start.text)\n")
     for row in rows {
       let reason: String = row.detail.isEmpty ? "" : "\n     " + row.detail
-      told.append(Reasoning(row, printed: "  -> \(row.text)\(reason)\n"))
+      reasoning.append(Reasoning(row, printed: "  -> \(row.text)\(reason)\n"))
     }
-    return told
+    return reasoning
   }
 
-  /// The reasons that a story has room for, by the index of their change: the latest, and routine ones last.
+  /// Chooses up to `reasonLimit` reasons to show, by the index of their change. Later changes are
+  /// preferred, and routine ones come last.
   private func reasons(for changes: [VisibleChange], _ causes: CauseFinder.Causes) -> [Int: Text] {
     let finder = CauseFinder(world)
     // The story already says that the kubelet stopped reporting.
@@ -110,7 +115,7 @@ extension Snapshot {
     var found: [Int: Text] = [:]
     if changes.first?.kind == .scaled { found[0] = changes[0].reason }
     for index in order.filter({ !routine.contains($0) }) + routine
-    where found.count < Self.mostReasons {
+    where found.count < Self.reasonLimit {
       let reason: Text? =
         (index == changes.count - 1 ? causes.reason : nil) ?? finder.reason(for: changes[index])
       if let reason, !found.values.contains(reason) { found[index] = reason }
@@ -120,7 +125,7 @@ extension Snapshot {
 
   /// The nearest cause of a change: a component's reason, an earlier change, or the typed line.
   ///
-  /// What a timer separates from the change is labeled as merely earlier.
+  /// If a timer fired in between, the label is "After" instead of "Cause".
   package func cause(of change: VisibleChange, in world: World) -> (label: Text, text: String)? {
     guard let id = change.event, change.kind != .packet, change.kind != .dropped else { return nil }
     var index = CauseIndex()
@@ -135,7 +140,8 @@ extension Snapshot {
     }
   }
 
-  /// What bare `why` explains: the change at a stop or a pause, else the last command's most significant one.
+  /// The change that `why` explains without arguments: the one at a stop or a pause, or else the
+  /// last command's most significant one.
   ///
   /// - Parameter known: the changes to choose from, if the caller has read them already.
   package func changeInQuestion(among known: [VisibleChange]?) -> VisibleChange? {
@@ -143,7 +149,7 @@ extension Snapshot {
     guard !isAtEvent else { return nil }
     let found: [VisibleChange] = known ?? changesOfLastCommand
     if isPaused { return found.last }
-    // A wait that ended is not the result of the command.
+    // Ignore an obstacle whose subject became ready later, because it is not the command's result.
     let recovered: [String: Int] = Dictionary(
       found.indices.filter { found[$0].kind == .ready }.map { (found[$0].subject.name, $0) },
       uniquingKeysWith: max)
@@ -165,7 +171,7 @@ extension VisibleChange {
     [.pulling, .started, .event].contains(kind) || isDetail
   }
 
-  /// A step that follows from an earlier decision.
+  /// True for a change that merely follows from an earlier decision.
   fileprivate var isRoutine: Bool {
     [.pulling, .endpointAdded].contains(kind)
       || [ControllerName.replicaSet.name, ControllerName.garbageCollector.name].contains(actor)
@@ -176,7 +182,8 @@ extension VisibleChange {
     [.waiting, .unschedulable, .warning, .probeFailed].contains(kind)
   }
 
-  /// Failures come first, then results, then the steps toward them.
+  /// A rank for choosing among changes. Failures rank highest, then results, then the steps toward
+  /// them.
   fileprivate var significance: Int {
     if kind == .notReady, subject.objectKind == Catalog.nodes { return 100 }
     let ranks: [Kind] = [
@@ -185,11 +192,11 @@ extension VisibleChange {
       .probeFailed, .exited, .restarted, .warning, .dropped, .waiting, .unschedulable, .backOff,
       .killing, .evicted, .leaderLost, .leader, .rejected,
     ]
-    // A controller that cleans up unasked is more of a surprise than the run that came before.
+    // An automatic cleanup by a controller is more surprising than the run that preceded it.
     let cleaners: [ControllerName] = [.cronJob, .timeToLive, .deployment]
     let isCleanup: Bool =
       [.deleted, .terminating].contains(self.kind) && cleaners.contains { $0.name == actor }
-    return kind == .fault
-      ? 0 : ranks.firstIndex(of: isCleanup ? .restarted : kind).map { $0 + 2 } ?? 1
+    if kind == .fault { return 0 }
+    return ranks.firstIndex(of: isCleanup ? .restarted : kind).map { $0 + 2 } ?? 1
   }
 }

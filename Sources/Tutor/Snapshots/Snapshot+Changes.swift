@@ -5,13 +5,14 @@ import Simulation
 import Timeline
 import Typography
 
-/// The stop that `forward` or `rewind` has moved to.
+/// The position in the list of visible changes to which `forward` or `rewind` has moved.
 package struct ChangeCursor: Sendable {
   package var log: ChangeLog
   /// The number of changes that have happened.
   package var count: Int
-  /// Where the move ended. The count is stale at any other point in time.
+  /// The timeline's position after the move. `count` is stale at any other position.
   package var place: TimelinePosition
+  /// The position at which `log` begins.
   let start: TimelinePosition
 }
 
@@ -31,43 +32,52 @@ extension Snapshot {
     return cursor.log.changes[cursor.count - 1]
   }
 
+  /// The cursor for the timeline's current position. It reuses the cached log if that is still
+  /// valid.
   package var currentCursor: ChangeCursor {
     let start: TimelinePosition = max(
       earliestChange, TimelinePosition(events: timeline.start, injections: 0))
-    let here: TimelinePosition = timeline.place
+    let position: TimelinePosition = timeline.place
     if var cursor = changeCursor?.wrappedValue, cursor.start == start,
       cursor.log.isCurrent(for: timeline)
     {
-      if cursor.place != here {
-        cursor.count = cursor.log.count(at: here)
-        cursor.place = here
+      if cursor.place != position {
+        cursor.count = cursor.log.count(at: position)
+        cursor.place = position
       }
       return cursor
     }
     let log = ChangeLog(
       timeline, from: min(start, timeline.branch.tip), longestList: longestChangeList)
-    return ChangeCursor(log: log, count: log.count(at: here), place: here, start: start)
+    return ChangeCursor(log: log, count: log.count(at: position), place: position, start: start)
   }
 
-  /// Output that is not a terminal's keeps each sentence on one line.
+  /// Formats text after a prefix. It wraps only in a terminal, so piped output has each sentence on
+  /// one line.
   package func prose(_ text: TintedText, behind head: TintedText) -> TintedText {
     guard isTerminal else { return "\(head)\(text)\n" }
     let indent = String(repeating: " ", count: head.displayWidth)
     return text.wrapped(width: columns, indent: head, continuation: indent)
   }
 
-  /// `  3.   +50s  node-lifecycle-controller marks node-2 NotReady`.
+  /// One row of the list of changes, such as
+  /// `3.   +50s  node-lifecycle-controller marks node-2 NotReady`.
   package func row(
     _ change: VisibleChange, number: Int, since start: Instant, isMarked: Bool = false
   )
     -> TintedText
   {
     let time: String = Self.elapsed(from: start, to: change.at)
-    let head: String =
-      isAccessible
-      ? (isMarked ? Text("Current: ", "当前：")[language] : "") + "\(number). \(time), "
-      : (isMarked ? "»" : " ") + "\(number).".padded(to: 4, alignment: .right) + " "
+    let head: String
+    if isAccessible {
+      let marker: String = isMarked ? Text("Current: ", "当前：")[language] : ""
+      head = marker + "\(number). \(time), "
+    } else {
+      let marker: String = isMarked ? "»" : " "
+      head =
+        marker + "\(number).".padded(to: 4, alignment: .right) + " "
         + time.padded(to: 6, alignment: .right) + "  "
+    }
     return prose(
       change.tintedText(language), behind: TintedText(head, isMarked ? .changed : .faint))
   }
@@ -81,7 +91,7 @@ extension Snapshot {
     return "+\(seconds / 60)m" + (seconds % 60 == 0 ? "" : "\(seconds % 60)s")
   }
 
-  /// An event that made no visible change, such as a status update, in words.
+  /// Describes an event that made no visible change, such as a status update.
   package func plainSentence(for entry: JournalEntry) -> TintedText {
     guard let write = entry.revisions.lazy.compactMap(world.api.store.change).first else {
       return TintedText(familiarSentence(for: entry), nil)
@@ -90,10 +100,13 @@ extension Snapshot {
     let english: String = objects.name.english
     let chinese: String = objects.name.chinese
     let action: Text =
-      write.old == nil
-      ? Text("creates \(english)", "创建 \(chinese)")
-      : write.new == nil
-        ? Text("deletes \(english)", "删除 \(chinese)") : Text("updates \(english)", "更新 \(chinese)")
+      if write.old == nil {
+        Text("creates \(english)", "创建 \(chinese)")
+      } else if write.new == nil {
+        Text("deletes \(english)", "删除 \(chinese)")
+      } else {
+        Text("updates \(english)", "更新 \(chinese)")
+      }
     return "\(objects.actor, .actor) \(action[language])"
   }
 
@@ -106,7 +119,8 @@ extension Snapshot {
 
   // MARK: The list
 
-  /// The last command that was not read-only, or in the past the one that is under way.
+  /// The last command that was not read-only, or after a rewind the command whose changes are in
+  /// progress.
   package func lastCommand(in log: ChangeLog, count: Int) -> ChangeLog.Command? {
     if timeline.isInPast, count < log.changes.count, shownChange != nil || count == 0 {
       let isBetween: Bool = log.command(ofChange: count)?.changes.lowerBound == count
@@ -123,6 +137,7 @@ extension Snapshot {
     return nil
   }
 
+  /// The output of the `changes` command.
   package func changeList(at cursor: ChangeCursor) -> Outcome {
     let log: ChangeLog = cursor.log
     guard let command = lastCommand(in: log, count: cursor.count),

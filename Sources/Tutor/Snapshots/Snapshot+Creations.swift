@@ -4,7 +4,8 @@ import Resources
 import Timeline
 
 extension Snapshot {
-  /// Everything that was created since an earlier state of the session, as far as the store's history goes back.
+  /// Everything that was created since an earlier state of the session, as far as the store's
+  /// history goes back.
   package func creations(since earlier: Snapshot) -> [VisibleChange.Subject] {
     guard continues(earlier) else { return [] }
     let revision: Int64 = earlier.world.api.store.revision
@@ -19,7 +20,8 @@ extension Snapshot {
     return objects + others.filter { kinds.contains($0.kind) }.map(\.subject)
   }
 
-  /// What the learner created or broke since an earlier state, without what controllers added to it.
+  /// The things that the learner created or broke since an earlier state, without what controllers
+  /// added.
   package func learnerSubjects(since earlier: Snapshot) -> [VisibleChange.Subject] {
     guard continues(earlier) else { return [] }
     let count: Int = timeline.place.injections - earlier.timeline.place.injections
@@ -27,7 +29,7 @@ extension Snapshot {
       .compactMap(ChangeReader.change(of:))
     let created: [VisibleChange.Subject] = creations(since: earlier)
     let hasContainer: Bool = created.contains { if case .container = $0 { true } else { false } }
-    let own: [VisibleChange.Subject] = created.filter { subject in
+    let byLearner: [VisibleChange.Subject] = created.filter { subject in
       switch subject {
       case .object(let kind, let key): world.api.store.get(kind, key)?.isAutomatic == false
       // A container's card names its image, and `docker run` may add an anonymous volume.
@@ -36,10 +38,12 @@ extension Snapshot {
       default: true
       }
     }
-    return faults.map(\.subject) + (own.count > Stage.subjectLimit ? mainSubjects(among: own) : own)
+    return faults.map(\.subject)
+      + (byLearner.count > Stage.subjectLimit ? mainSubjects(among: byLearner) : byLearner)
   }
 
-  /// An installer creates dozens of objects. Its nodes, or else its workloads, say more than its roles.
+  /// Picks the most informative of many subjects. An installer creates dozens of objects, and its
+  /// nodes, or else its workloads, matter more than its roles.
   private func mainSubjects(among all: [VisibleChange.Subject]) -> [VisibleChange.Subject] {
     let nodes: [VisibleChange.Subject] = all.filter { $0.objectKind == Catalog.nodes }
     let components: [VisibleChange.Subject] = nodes.flatMap { node in

@@ -4,12 +4,13 @@ import Narration
 import Resources
 import Timeline
 
-// Finds kinds and objects by the words that kubectl takes.
+// Looks up kinds and objects by the names that kubectl accepts.
 extension Snapshot {
-  /// The kind behind a word as kubectl takes it.
+  /// The index of a kind, given any name that kubectl accepts for it.
   package func kind(_ word: String) -> Int? { world.api.types.index(named: word) }
 
-  /// The object behind `pod/web`, `deploy/web`, or `node/node-1`, `ns:` apart: `dev:pod/web`.
+  /// Parses `[NAMESPACE:]KIND/NAME`, such as `deploy/web` or `dev:pod/web`. The object need not
+  /// exist.
   package func object(_ text: String) -> (kind: Int, key: ObjectKey)? {
     var text = text
     var namespace = "default"
@@ -23,7 +24,8 @@ extension Snapshot {
     return (kind, ObjectKey(isNamespaced ? namespace : "", parts[1]))
   }
 
-  /// An object at the front of words and what comes after it: `pod/web .spec`, or `pod web .spec` as kubectl takes it too.
+  /// Parses an object at the start of the arguments, written as `pod/web` or `pod web`. `rest`
+  /// holds the remaining arguments.
   package func object(
     in words: [String]
   ) -> (name: String, kind: Int, key: ObjectKey, rest: ArraySlice<String>)? {
@@ -46,7 +48,8 @@ extension Snapshot {
     world.dockers.first(where: { $0.host == host })?.containers.first { $0.id == id }
   }
 
-  /// The names that a subject may have in a scene, the best first. See `SceneSubject` in the scripts.
+  /// The names that a subject may have in a web page's scene, best match first. See `SceneSubject`
+  /// in the front end's scripts.
   package func sceneNames(of subject: VisibleChange.Subject) -> [String] {
     let machine = { (name: String) in ["Node " + name, "Host " + name] }
     let daemon = { (host: String) in ["Component dockerd@" + host, "Host " + host] }
@@ -66,7 +69,7 @@ extension Snapshot {
     }
   }
 
-  /// True when an earlier snapshot's state is in this one's past, or is its present.
+  /// True if this snapshot's history includes the state of an earlier snapshot.
   package func continues(_ earlier: Snapshot) -> Bool {
     let old = earlier.timeline
     let new = timeline
@@ -74,8 +77,8 @@ extension Snapshot {
       old.place.injections <= new.place.injections
     else { return false }
     let last = old.place.events - 1
-    if let mine = world.journal[last], let its = old.world.journal[last],
-      mine.id != its.id || mine.at != its.at
+    if let newEntry = world.journal[last], let oldEntry = old.world.journal[last],
+      newEntry.id != oldEntry.id || newEntry.at != oldEntry.at
     {
       return false
     }

@@ -1,6 +1,6 @@
 import Cluster
 
-/// The requests of the last `load`, which ran in a copy of the world.
+/// The requests of the last `load` command, which ran in a copy of the world.
 package struct GeneratedLoad: Sendable {
   /// How many loads the session has run.
   private(set) var number: Int = 0
@@ -8,6 +8,9 @@ package struct GeneratedLoad: Sendable {
 
   package init() {}
 
+  /// Keeps the requests that a load sent. Their events exist only in the copy, so all are
+  /// attributed to `event`.
+  ///
   /// - Parameter event: the number of events in the world that was copied.
   package mutating func record(_ copy: World, since event: Int) {
     number += 1
@@ -18,7 +21,7 @@ package struct GeneratedLoad: Sendable {
   }
 }
 
-/// A point of a session from which requests are counted.
+/// A point in a session from which requests are counted.
 package struct TrafficMark: Sendable {
   fileprivate let events: Int
   fileprivate let loads: Int
@@ -36,11 +39,11 @@ extension Snapshot {
 
   /// The last runs of some command lines.
   package func lastRuns(of lines: [String]) -> [EndedLine] {
-    var wanted: [String] = lines
+    var remaining: [String] = lines
     var found: [EndedLine] = []
     for line in endedLines.reversed() {
-      guard let index = wanted.lastIndex(of: line.text) else { continue }
-      wanted.remove(at: index)
+      guard let index = remaining.lastIndex(of: line.text) else { continue }
+      remaining.remove(at: index)
       found.insert(line, at: 0)
     }
     return found
@@ -59,13 +62,13 @@ extension Snapshot {
 }
 
 extension SentRequest {
-  /// True if all that it did was to ask a DNS server.
+  /// True if the request got no further than a DNS query.
   package var isLookup: Bool {
     stages.failure == .unknownName || stages.failure == .nameServer
       || stages.port == nil && program != "ping" && stages.nameServer != nil
   }
 
-  /// False for programs whose outcome the model does not record.
+  /// False for programs whose outcome the simulator does not record.
   fileprivate var isDrawn: Bool {
     !["traceroute", "tracepath", "ip"].contains(program)
       && (stages.port != nil || program == "ping" || isLookup)

@@ -6,20 +6,21 @@ import Timeline
 
 /// A read-only view of a session, from which every explanation and picture is computed.
 ///
-/// It shares the session's storage, so it is cheap to make. Drop it before the session runs on, or the next event
-/// copies the world.
+/// It shares the session's storage, so it is cheap to create. Release it before the session
+/// continues, or the next event copies the world.
 package struct Snapshot: Sendable {
   package var timeline: Timeline
   package var language: Language
   package let columns: Int
   package let isTerminal: Bool
-  /// Sentences in place of boxes.
+  /// True for screen readers: diagrams and boxes are replaced with sentences.
   package let isAccessible: Bool
-  /// True during a scored task whose point is to find a cause.
+  /// True during a scored task in which the learner has to find a cause.
   package var hidesCauses: Bool
-  /// A command with more changes than this also groups those of different objects.
+  /// If a command causes more visible changes than this, similar changes to different objects are
+  /// merged into one entry.
   package let longestChangeList: Int
-  /// Where and for whom a line would run now.
+  /// The context, such as the machine, in which the next line would run.
   package let context: ProcessContext
   /// Every line that was typed.
   package let typed: [String]

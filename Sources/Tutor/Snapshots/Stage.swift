@@ -1,16 +1,16 @@
 import Cluster
 import Narration
 
-/// What a page keeps around the subject of a picture.
+/// The background that a web page draws around the subject of a picture.
 package struct Stage: Sendable {
-  /// The most things in `latest`, and in `earlier`.
+  /// The limit on the subjects in `latest`, and in `earlier`.
   package static let subjectLimit: Int = 12
 
-  /// Nil stands for the nodes and all of the learner's workloads, Services and containers.
+  /// Nil means the nodes and all of the learner's workloads, Services and containers.
   package var subjects: [Framing.Subject]?
   /// What the learner's last command created or broke.
   package var latest: [VisibleChange.Subject] = []
-  /// The same for the commands before it.
+  /// What the learner's earlier commands created or broke.
   package var earlier: [VisibleChange.Subject] = []
   package var goal: GoalTraffic?
   /// True while a task is unsolved. No request is then marked as a success.

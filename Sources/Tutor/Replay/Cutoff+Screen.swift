@@ -1,7 +1,8 @@
 import TranscriptFormat
 
 extension Cutoff {
-  /// Reads the message that releases up to 0.8.0 printed. They recorded the point nowhere else.
+  /// Parses the cutoff from the message on the screen. Releases up to 0.8.0 recorded it nowhere
+  /// else.
   init?(reportedIn screen: String) {
     let starts: [String] = ["This line was ended: ", "此行已终止："]
     guard let start = starts.lazy.compactMap({ screen.utf8.firstRange(of: $0.utf8) }).first else {

@@ -12,6 +12,8 @@ package struct DeferredFiles: Sendable {
     let version: String
   }
 
+  /// The files that programs have read since the last `takeReads()`. It is a class so that each
+  /// file's callback can add to it.
   private final class Accessed: Sendable {
     /// Indexes into `all`.
     let indexes = Mutex<Set<Int>>([])
@@ -52,8 +54,10 @@ package struct DeferredFiles: Sendable {
     return file
   }
 
-  /// The version of a file that has this content.
-  /// - Parameter isSecret: true to omit the digest, against which a guess could be checked.
+  /// Returns the version of a file that has this content, and creates it if necessary.
+  ///
+  /// - Parameter isSecret: true to omit the digest, which could be used to check a guess of the
+  ///   content.
   package mutating func file(at path: String, holding text: String, isSecret: Bool) -> DeferredFile
   {
     for known in byPath[path] ?? [] where known.metadata.digest.isEmpty == isSecret {
@@ -72,7 +76,8 @@ package struct DeferredFiles: Sendable {
     return file
   }
 
-  /// Gives a resumed session the unread files that still have their recorded digests.
+  /// Reloads the content of a resumed session's unread files, if they still have their recorded
+  /// digests.
   package func reload(from read: (String) -> String?) {
     var seen: Set<String> = []
     for file in all where file.needsContent && !file.metadata.digest.isEmpty {

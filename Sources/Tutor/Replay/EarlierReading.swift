@@ -4,8 +4,8 @@ import Lessons
 import Scoring
 import TranscriptFormat
 
-/// Keeps the meaning that an input had for the engine that recorded it, although the answer reader
-/// and the control words have changed since.
+/// Preserves the meaning that an input had in the release that recorded it, although the answer
+/// reader and the control words have changed since.
 enum EarlierReading {
   /// An input that no session acts on.
   private static let ignored: String = "answer"
@@ -14,14 +14,15 @@ enum EarlierReading {
   private static let quizVerbs: [String] = ["hint", "skip", "done", "lang", "next"]
   private static let examVerbs: [String] = ["next", "task", "flag", "submit", "lang"]
 
-  /// The input to play instead of the recorded one; nil when that one still means the same.
+  /// The input to replay instead of the recorded one; nil if the recorded one still has the same
+  /// meaning.
   static func replacement(
     for record: LineRecord, in session: some ReplayableSession, provenance: Provenance?
   ) -> String? {
     let answer = session.answer(in: record.line)
     let isControlWord = ControlWord.find(record.line) != nil
     if let item = record.items.first {
-      // A line that was marked keeps the reading that it was marked on.
+      // A line that was scored keeps the interpretation that it was scored with.
       guard record.items.count == 1, item.outcome != .skipped, let recorded = item.answer,
         !isControlWord || session.mode == .quiz,
         answer.map({ !AnswerReader.isLiteral(record.line, $0) }) ?? isControlWord,
@@ -31,7 +32,7 @@ enum EarlierReading {
     }
     // A prediction at a pause leaves no item in the record, but it is an answer.
     if answer != nil, session.isPredictingAtPause { return nil }
-    // The line was no attempt when it was typed.
+    // The line now reads as an answer, but it was not an attempt when it was typed.
     if answer != nil { return ignored }
     guard isControlWord, provenance?.build.isEmpty == true else { return nil }
     let verb = String(record.line.narrowed.lowercased().prefix { $0 != " " })
@@ -39,7 +40,7 @@ enum EarlierReading {
       record.line.narrowed.split(separator: " ").count == 1 || ["task", "lang"].contains(verb)
     if session.mode == .exam { return isVerb && examVerbs.contains(verb) ? nil : ignored }
     guard session.mode == .quiz else { return nil }
-    // `next` left an explanation, but did not skip a question.
+    // In those releases, `next` dismissed an explanation but did not skip a question.
     var copy = session
     copy.submit(record.line)
     return isVerb && quizVerbs.contains(verb) && copy.items == session.items ? nil : ignored

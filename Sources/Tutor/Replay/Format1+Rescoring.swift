@@ -3,7 +3,7 @@ import Scoring
 import TranscriptFormat
 
 extension Format1 {
-  /// Replayed items by the rules of 0.2.0, in which correct predictions earned points.
+  /// Rescores replayed items by the rules of 0.2.0, in which correct predictions earned points.
   package static func rescored(_ items: [ScoredItem], in lesson: Lesson) -> [ScoredItem] {
     zip(items, lesson.steps).map { item, step in
       guard step.kind == .predict else { return item }

@@ -12,11 +12,13 @@ struct GeneratedNames: Sendable {
     let name: String
     /// The name with its generated segments masked: `web-*-*`.
     let shape: String
-    /// The shape, and the masked words around it on its row.
+    /// The shape, followed by the masked words of its row.
     let context: String
   }
 
+  /// The replayed name for each recorded name.
   private var replacements: [String: String] = [:]
+  /// The replayed names that are already paired.
   private var targets: Set<String> = []
   /// Container and image IDs by their first three digits, since people type prefixes.
   private var hexadecimal: [Substring: (recorded: String, replayed: String)] = [:]
@@ -43,7 +45,9 @@ struct GeneratedNames: Sendable {
     words(in: line[...]).prefix(20).filter { NameShape.of($0)?.hasSuffix("-*") == true }
   }
 
-  /// Pairs the names in an input that were never on the screen because Tab completed them.
+  /// Pairs the names in an input that never appeared on the screen, because Tab completed them.
+  ///
+  /// - Parameter choices: returns the names that could replace `name` after the text `prefix`.
   mutating func learn(
     typed line: String, choices: (_ name: Substring, _ prefix: String) -> [String]
   ) {
@@ -55,6 +59,7 @@ struct GeneratedNames: Sendable {
     }
   }
 
+  /// Replaces the recorded names in a text with their replayed counterparts.
   func translated(_ text: String) -> String {
     guard !replacements.isEmpty else { return text }
     var result = ""
@@ -77,6 +82,7 @@ struct GeneratedNames: Sendable {
     return String(id.replayed.prefix(max(word.count, 12)))
   }
 
+  /// Pairs recorded and replayed names that have the same key, in order of appearance.
   private mutating func pair(
     _ old: [Occurrence], _ new: [Occurrence], by key: (Occurrence) -> String
   ) {

@@ -1,5 +1,5 @@
-/// Maps the numbers that a learner read off the screen, such as an interface index, to those that
-/// this engine shows in the same place. It applies only to the answer of the open question.
+/// Maps the numbers that a learner read from the screen, such as an interface index, to those that
+/// this engine prints in the same position. It applies only to the answer to the open question.
 struct GeneratedNumbers: Sendable {
   private var replacements: [Substring: Substring] = [:]
 
@@ -12,7 +12,7 @@ struct GeneratedNumbers: Sendable {
     }
   }
 
-  /// Translates `6` or `answer 6`, and leaves any other input alone.
+  /// Translates an answer such as `6` or `answer 6`, and returns any other input unchanged.
   func translated(answer line: String) -> String {
     replacements[line.trimmingPrefix("answer ")].map { "answer " + $0 } ?? line
   }

@@ -8,7 +8,8 @@ import Simulation
 import Why
 
 extension Invitations {
-  /// Hints are evaluated for this many inputs, so that a long transcript is not graded twice over.
+  /// Hint conditions are evaluated for only this many inputs, because that can take as long as the
+  /// replay itself.
   private static let diagnosedInputs: Int = 1_000
 
   /// Adds the commands of a session's lesson, exam tasks or current question.
@@ -31,9 +32,9 @@ extension Invitations {
     }
   }
 
-  /// Notes whether the input at an index, which led from one state to the other, was invited.
+  /// Classifies one replayed input, given the session before and after it.
   ///
-  /// - Parameter isListed: true if `lines` is known to offer it.
+  /// - Parameter isListed: true if the input is already known to be in `lines`.
   package mutating func add(
     _ line: String, at index: Int, from old: any Session, to new: any Session,
     isListed: Bool = false

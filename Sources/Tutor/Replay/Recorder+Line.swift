@@ -1,7 +1,8 @@
 import Lessons
 
 extension Recorder {
-  /// Types a line and records it, where neither files nor an editor are at hand.
+  /// Runs and records a line without access to the disk or an editor. Returns the transcript's new
+  /// lines.
   package mutating func play(
     _ line: String, _ session: inout any Session, at now: Int64
   ) -> [String] {

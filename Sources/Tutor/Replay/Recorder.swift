@@ -6,16 +6,19 @@ import Simulation
 import TranscriptFormat
 import Tree
 
-/// Turns a session into the lines of a transcript, as it goes.
+/// Records a running session. It does no I/O: its methods return the lines to append to the
+/// transcript file. Each `now` is in milliseconds of a monotonic clock.
 package struct Recorder: Sendable {
   private var chain: Chain
   private var tally = Tally()
-  /// When the session began, and when the last event was, in milliseconds of any clock that only goes forward.
-  private let beginning: Int64
-  private var last: Int64
+  /// When the session began.
+  private let startTime: Int64
+  /// When the last event was recorded.
+  private var lastEventTime: Int64
   private var surroundings: SessionSettings
-  /// The prompt that is waiting, and since when.
+  /// The prompt that is waiting for input, and when it appeared.
   private var prompt: (text: String, time: Int64)?
+  /// The record of the line that is running.
   private var record: LineRecord?
   /// An exam's new time limit, until the next line records it.
   private var extendedMinutes: Int?
@@ -25,7 +28,7 @@ package struct Recorder: Sendable {
   /// The choices that were open when the current line was typed.
   private var choices: [String: String] = [:]
 
-  /// The recorder, and the first lines of the file.
+  /// Returns a new recorder, and the first lines of the file.
   package static func begin(
     _ header: CastHeader, _ start: SessionStart, at now: Int64
   ) -> (Recorder, [String]) {
@@ -37,9 +40,11 @@ package struct Recorder: Sendable {
     return (recorder, [header.line, record])
   }
 
-  /// Goes on with a transcript behind its last line; `session` is what its replay has come to.
+  /// Continues a transcript after its last line.
   ///
-  /// - Parameter elapsed: milliseconds since the session began, if its clock ran while it was closed.
+  /// - Parameters:
+  ///   - session: the session after a replay of the transcript.
+  ///   - elapsed: milliseconds since the session began, if its clock ran while it was closed.
   package init(
     continuing transcript: Transcript, _ session: any Session, at now: Int64, elapsed: Int64 = 0
   ) {
@@ -48,16 +53,18 @@ package struct Recorder: Sendable {
     if transcript.parts.last?.range.isEmpty == false { _ = tally.changes(session.items) }
   }
 
-  private init(_ chain: Chain, _ beginning: Int64, _ last: Int64, _ surroundings: SessionSettings) {
+  private init(
+    _ chain: Chain, _ startTime: Int64, _ lastEventTime: Int64, _ surroundings: SessionSettings
+  ) {
     self.chain = chain
-    self.beginning = beginning
-    self.last = last
+    self.startTime = startTime
+    self.lastEventTime = lastEventTime
     self.surroundings = surroundings
   }
 
   private mutating func event(_ code: String, _ data: String, at now: Int64) -> String {
-    let interval = max(0, now - last)
-    last = max(last, now)
+    let interval = max(0, now - lastEventTime)
+    lastEventTime = max(lastEventTime, now)
     return CastEvent(milliseconds: interval, code: code, data: data).line
   }
 
@@ -65,16 +72,16 @@ package struct Recorder: Sendable {
     event("k", chain.seal(record).json(escapingHTML: false), at: now)
   }
 
-  /// Records screen output, with a terminal's line ends.
+  /// Records screen output, with a terminal's CRLF line endings.
   package mutating func output(_ text: String, at now: Int64) -> [String] {
     guard !text.isEmpty else { return [] }
     chain.show(text)
     return [event("o", text.terminalLines, at: now)]
   }
 
-  /// The session asks for a line; gives back its prompt.
+  /// Notes that the session is waiting for a line, and returns its prompt.
   package mutating func asks(_ session: inout any Session, at now: Int64) -> String {
-    let time = max(0, now - beginning)
+    let time = max(0, now - startTime)
     session.pass(to: time)
     let text = session.prompt
     prompt = (text, time)
@@ -88,7 +95,7 @@ package struct Recorder: Sendable {
     prompt?.text = session.prompt
   }
 
-  /// A line is typed, and will be submitted next.
+  /// Starts the record of a line that is about to be submitted, and records its echo.
   package mutating func typed(
     _ line: String, _ session: inout any Session, at now: Int64, date: Int64? = nil,
     request: String? = nil, reading: String? = nil
@@ -96,7 +103,7 @@ package struct Recorder: Sendable {
     if prompt == nil { _ = asks(&session, at: now) }
     guard let (text, asked) = prompt else { return [] }
     prompt = nil
-    var record = LineRecord(line: line, asked: asked, time: max(asked, now - beginning))
+    var record = LineRecord(line: line, asked: asked, time: max(asked, now - startTime))
     if session.surroundings != surroundings { record.surroundings = session.surroundings }
     record.reading = reading
     record.ownWords = ownWords
@@ -122,7 +129,8 @@ package struct Recorder: Sendable {
     return shown
   }
 
-  /// Keeps an answer that was not scored, for the record of the next line.
+  /// Keeps an answer that was not scored, for the record of the next line. At most the last ten are
+  /// kept.
   package mutating func keep(words: String) {
     ownWords = ownWords.suffix(9) + [String(words.unicodeScalars.prefix(500))]
   }
@@ -152,9 +160,10 @@ package struct Recorder: Sendable {
     record?.edits.append(LineRecord.Edit(text: text, problem: problem))
   }
 
+  /// Records Ctrl-C after a number of `advance` rounds.
   package mutating func interrupted(after rounds: Int) { record?.interrupted = rounds }
 
-  /// Records what the console has decided about a long line.
+  /// Records a long wait or a cutoff that the console reported.
   package mutating func reached(_ state: Advance) {
     if case .longWait = state { record?.longWaits += 1 }
     if case .cutOff(let cutoff) = state { record?.cutoff = cutoff }
@@ -173,7 +182,7 @@ package struct Recorder: Sendable {
     return [seal(record.tree, at: now)]
   }
 
-  /// Records that another engine or other content continues the session.
+  /// Records that another engine or other course content continues the session.
   ///
   /// - Parameter isRestart: true if the session starts again with its results carried over.
   package mutating func upgraded(
@@ -189,7 +198,7 @@ package struct Recorder: Sendable {
 }
 
 extension LineRecord {
-  /// A wrong answer and the right one; empty if the line gave no wrong answer.
+  /// The wrong answer and the correct one; empty if the line gave no wrong answer.
   fileprivate var lettersOfWrongAnswer: [String] {
     if let missedGuess { return [missedGuess.answer, missedGuess.truth] }
     guard let item = items.first(where: { $0.answer != nil }), item.answer != item.truth else {
@@ -211,7 +220,7 @@ extension LineRecord {
 }
 
 extension String {
-  /// Line feeds with the carriage returns that a terminal in raw mode needs.
+  /// The text with CRLF line endings, which a terminal in raw mode needs.
   var terminalLines: String {
     var bytes: [UInt8] = []
     bytes.reserveCapacity(utf8.count + 8)

@@ -7,26 +7,29 @@ import Lessons
 import Scoring
 import TranscriptFormat
 
-/// Runs the inputs of one part of a transcript through a session.
+/// Runs the inputs of one part of a transcript through a session, and compares the results with the
+/// recording.
 ///
-/// A lesson's inputs go to the steps that they were typed at. Unless the session is headless,
-/// screens are compared too, and the generated names of another engine are translated.
+/// In a lesson, each input goes to the step at which it was typed, even if the steps have changed.
+/// Unless the session is headless, screens are compared too, and the generated names of another
+/// engine are translated.
 package struct Replay: Sendable {
   package private(set) var session: any Session
   /// The first input whose points or exit code differ from the recording.
   package private(set) var resultDivergence: Divergence?
   /// The first input whose result or screen output differs.
   package private(set) var divergence: Divergence?
-  /// The number of the transcript's inputs that are done, including those of earlier parts.
+  /// The number of the transcript's inputs that have been replayed, including those of earlier
+  /// parts.
   package private(set) var played: Int
   /// The screen output of the last input: its prompt, the input and its output.
   package private(set) var screen: String
-  /// The output of the last input, or before the first one the opening, with its styles.
+  /// The styled output of the last input, or the session's opening before the first input.
   package private(set) var spans: [Span] = []
   /// The steps whose solution was shown, each with the number of the input that showed it.
   package private(set) var viewedSolutions: [(step: String, input: Int)] = []
-  /// The number of the last input that changed the score or finished the work. An exam is scored
-  /// on its clusters, so there it is the last command that reached one.
+  /// The number of the last input that changed the score or finished the work. An exam is scored on
+  /// its clusters' state, so in an exam it is the last command that reached a cluster.
   package private(set) var lastScoringInput: Int?
   /// The scored items that the last input changed.
   package private(set) var changedItems: [ScoredItem] = []
@@ -74,13 +77,13 @@ package struct Replay: Sendable {
 
   package var isAtEnd: Bool { played == lines.endIndex }
 
-  /// Leaves out a lesson's own `load` commands, which are slow and change nothing but the screen.
-  /// The screen of such an input is not compared.
+  /// Skips the `load` commands that a lesson runs by itself, which are slow and change only the
+  /// screen. The screen of an affected input is not compared.
   package mutating func omitLoads() { session.shortcuts?.omittedLoads = 0 }
 
   private var omittedLoads: Int? { isHeadless ? nil : session.shortcuts?.omittedLoads }
 
-  /// Plays the next input and returns its output; nil at the end, or when `isStopped` says so.
+  /// Replays the next input and returns its output; nil at the end, or if `isStopped` returns true.
   package mutating func next(unless isStopped: () -> Bool = { false }) -> String? {
     guard !isAtEnd else { return nil }
     let line = lines[played]
@@ -90,7 +93,7 @@ package struct Replay: Sendable {
       surroundings.isHeadless = isHeadless
       session.surroundings = surroundings
     }
-    let isWanted = stepIDs[played - lines.startIndex].map { session.skipAhead(to: $0) } ?? true
+    let stepIsOpen = stepIDs[played - lines.startIndex].map { session.skipAhead(to: $0) } ?? true
     let viewed = session.viewedSolutions
     let wasFinished = session.isFinished
     let step = session.stepID
@@ -102,7 +105,7 @@ package struct Replay: Sendable {
     session.pass(to: record.time)
     spans = []
     // A submitted exam accepts no more input.
-    if isWanted, !record.isAbandoned, !(session.isOver && session.mode == .exam) {
+    if stepIsOpen, !record.isAbandoned, !(session.isOver && session.mode == .exam) {
       guard run(line, isStopped) else { return nil }
     }
     let text: String = spans.map(\.text).joined()
@@ -126,8 +129,9 @@ package struct Replay: Sendable {
     return text
   }
 
-  /// Plays the next input. A task's offer to wait takes minutes of model time to find, so it is
-  /// looked for only if the screen differs from the recording without it.
+  /// Replays the next input, first without checking whether waiting would solve the task. That
+  /// check simulates minutes and only adds advice, so it runs only if the screen differs from the
+  /// recording without it.
   package mutating func nextTrustingScreen() {
     if divergence == nil, session.shortcuts != nil {
       var trial: Replay = self
@@ -146,11 +150,12 @@ package struct Replay: Sendable {
     return isAtEnd
   }
 
-  /// Runs an input with its recorded files, edits and interrupt. Nothing touches the disk.
+  /// Runs an input with its recorded files, edits and interrupt, without touching the disk. Returns
+  /// false if `isStopped` ended it.
   private mutating func run(_ line: Transcript.Line, _ isStopped: () -> Bool) -> Bool {
     let record: LineRecord = line.record
     defer { _ = session.drainFiles() }
-    // The model no longer asks for these, so it gets the recorded text in advance.
+    // The simulator no longer requests these files from the disk, so supply them in advance.
     for file in record.files where WorkstationFiles.formerDiskFiles.contains(file.path) {
       if let text = file.text { session.supply(file: file.path, text, problem: "") }
     }
@@ -168,7 +173,8 @@ package struct Replay: Sendable {
       let output: [Span] = session.takeSpans()
       spans += output
       bytesUntilInterrupt? -= Self.size(of: output)
-      // From here on, 0.8.0 also counted the rounds of a copy of the world, so only its output shows where Ctrl-C came.
+      // After a long wait began, 0.8.0 also counted the rounds that ran on a copy of the world.
+      // Only the length of its output shows where Ctrl-C arrived.
       if case .longWait(let wait) = state, !wait.isNested, record.interrupted != nil,
         record.longWaits == 0
       {
@@ -184,7 +190,8 @@ package struct Replay: Sendable {
       switch state {
       case .running, .finished, .longWait, .cutOff: continue
       case .wantsFile(let path):
-        // This engine may ask more often than the recording one did.
+        // This engine may request a file more often than the recording did, so reuse the last
+        // response.
         let file: LineRecord.File? =
           files.firstIndex { $0.path == path }.map {
             $0 == files.startIndex ? files.removeFirst() : files.remove(at: $0)
@@ -206,6 +213,7 @@ package struct Replay: Sendable {
     }
   }
 
+  /// The recorded cutoff, or for an older transcript the one that its screen reports.
   private func cutoff(of line: Transcript.Line) -> Cutoff? {
     guard line.record.cutoff == nil, !isFromThisEngine, provenance?.recordsCutoffs != true else {
       return line.record.cutoff
@@ -215,12 +223,13 @@ package struct Replay: Sendable {
     return .loop(source: names.translated(source), seconds: seconds)
   }
 
-  /// The bytes of output as a transcript's screen holds them.
+  /// The size of output in bytes, as a transcript's screen stores it.
   private static func size(of spans: [Span]) -> Int {
     spans.reduce(0) { $0 + $1.text.withoutCarriageReturns.utf8.count }
   }
 
-  /// Up to 0.6.0, `ls` of a folder below the start folder recorded only the names in it.
+  /// Answers a folder query from an older recording. Up to 0.6.0, `ls` of a subfolder recorded only
+  /// the names in it.
   private func earlierListing(_ request: String, in record: LineRecord) -> String? {
     guard let query = DiskQuery(request: request), query.path != ".",
       [DiskQuery.everything, DiskQuery.visible].contains(query.glob),
@@ -233,6 +242,7 @@ package struct Replay: Sendable {
       node: { FileNode(rows.contains($0 + "/") ? .folder : .text("")) }, text: { _ in nil })
   }
 
+  /// The line to submit for a record, adapted to this engine's answer reader and generated names.
   private mutating func input(of record: LineRecord) -> String {
     if let reading = record.reading, session.answer(in: reading) != nil {
       return translatesNames ? names.translated(reading) : reading
@@ -265,6 +275,7 @@ package struct Replay: Sendable {
     numbers.learn(recorded: recorded, replayed: replayed)
   }
 
+  /// The rounds, or in format 1 the events, until the recorded Ctrl-C; `.max` if there was none.
   private func untilInterrupt(_ record: LineRecord) -> Int {
     record.interrupted.map { $0 - session.rounds }
       ?? record.interruptedAtEvent.map { $0 - session.eventCount } ?? .max
@@ -275,7 +286,7 @@ package struct Replay: Sendable {
     replayed.take(session, &tally)
     changedItems = replayed.items
     if replayed.items.contains(where: { $0.outcome != .open }) { numbers = GeneratedNumbers() }
-    // Without a screen, a lesson leaves out the commands that only print a report.
+    // A headless lesson skips the commands that only print a report, so exit codes can differ.
     if !hasScreen { replayed.exit = line.record.exit }
     if resultDivergence == nil, hasRecordedResults {
       resultDivergence = Divergence(number: played, recorded: line.record, replayed: replayed)
@@ -288,8 +299,8 @@ package struct Replay: Sendable {
 }
 
 extension String {
-  /// An edited manifest with the server-assigned fields of the one that the editor is offered now.
-  /// The API server rejects an edit that changes them.
+  /// An edited manifest, with the server-assigned fields copied from the manifest that the editor
+  /// is given now. The API server rejects an edit that changes them.
   fileprivate func withObjectIdentity(of offered: String) -> String {
     let fields = ["  uid: ", "  resourceVersion: ", "  creationTimestamp: ", "    uid: "]
     let field = { (row: Substring) in fields.first(where: row.hasPrefix) }

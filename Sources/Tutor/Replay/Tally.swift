@@ -1,15 +1,17 @@
 import Scoring
 
-/// The items of a session as they were last written down: only what has changed is written again.
+/// Tracks a session's scored items as last recorded, so that each record holds only those that
+/// changed.
 struct Tally: Sendable {
   private var known: [ScoredItem] = []
 
   var score: Int { Points(known).score }
 
+  /// Returns the items that differ from the previous call, and remembers the new ones.
   mutating func changes(_ items: [ScoredItem]) -> [ScoredItem] {
     defer { known = items }
-    return items.enumerated().filter { place, item in
-      known.indices.contains(place) ? known[place] != item : !item.isUntouched
+    return items.enumerated().filter { index, item in
+      known.indices.contains(index) ? known[index] != item : !item.isUntouched
     }.map(\.element)
   }
 }

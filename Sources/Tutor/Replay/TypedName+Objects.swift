@@ -4,6 +4,7 @@ import Store
 import TranscriptFormat
 
 extension TypedName {
+  /// Identifies the object that has a generated name. `kind` stays empty if there is none.
   init(_ name: String, in api: APIServer) {
     self.init(name: name)
     let namespaces: [String] = api.store.tables[Catalog.namespaces].records.map(\.name)
@@ -17,12 +18,13 @@ extension TypedName {
     }
   }
 
-  /// The names that the object may have now, the likeliest first.
+  /// The names that the object may have in this replay, most likely first.
   func candidates(in api: APIServer) -> [String] {
     let names: [String] = siblings(in: api)
     return Array(names.dropFirst(index)) + names.prefix(index)
   }
 
+  /// The names of the same kind, namespace and shape, sorted by creation time, node and name.
   private func siblings(in api: APIServer) -> [String] {
     guard let table = api.types.firstIndex(where: { $0.resource.kind == kind }) else { return [] }
     let shape: String? = NameShape.of(name[...])

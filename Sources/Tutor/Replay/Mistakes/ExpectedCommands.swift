@@ -10,7 +10,7 @@ struct ExpectedCommands {
   private var quoted: [ShellCommand] = []
   private var wrong: [ShellCommand] = []
 
-  /// - Parameter id: nil for every step.
+  /// - Parameter id: nil to collect the commands of every step.
   init(step id: String?, in lessons: [Lesson]) {
     for lesson in lessons {
       for file in lesson.start.files + lesson.steps.flatMap({ $0.world?.files ?? [] }) {
@@ -34,8 +34,8 @@ struct ExpectedCommands {
     solutions.joined().contains { $0.words == command.words }
   }
 
-  /// True if the step asks for the command. Outside a task it may be shortened, and in a walk
-  /// its arguments may differ.
+  /// True if the step asks for the command. Outside a task the command may be shortened, and in a
+  /// walk its arguments may differ.
   func invites(_ command: ShellCommand) -> Bool {
     let isExploring: Bool = kind != nil && kind != .task
     return isInSolution(command)
@@ -45,13 +45,15 @@ struct ExpectedCommands {
       }
   }
 
-  /// True for one of the author's wrong attempts, unless it could be half of a solution.
+  /// True for a command in one of the author's wrong attempts, unless it could be part of a
+  /// solution.
   func isListedAsWrong(_ command: ShellCommand) -> Bool {
     let arguments: Set<String> = Set(command.call.dropFirst(2))
     return wrong.contains { $0.words == command.words }
       && !solutions.contains { arguments.isSubset(of: $0.flatMap(\.words)) }
   }
 
+  /// True if the commands include every change that one of the solutions makes.
   func hasWholeSolution(among commands: [ShellCommand]) -> Bool {
     solutions.contains { solution in
       let changes: [ShellCommand] = solution.filter { !$0.isPassive }

@@ -5,10 +5,11 @@ import Lessons
 import Scoring
 import TranscriptFormat
 
-/// The learner's own mistakes in a transcript, found without a replay.
+/// Finds the learner's own mistakes in a transcript, without a replay.
 ///
-/// A record's exit code may be that of the tutor's command, and its attempts count every unasked
-/// hint, including "now wait". So neither is a mistake without further evidence.
+/// A record's exit code may come from a command that the tutor ran, and an item's attempts count
+/// every automatic hint, including one that only says to wait. Neither is therefore a mistake
+/// without further evidence.
 package struct Mistakes {
   package enum Kind {
     /// A wrong answer, or a wrong attempt at a task.
@@ -22,9 +23,9 @@ package struct Mistakes {
   private static let programs: Set<String> = Set(Console.shell.names + ["k"])
   private static let notFound: Int32 = 127
 
-  /// By the index of the input.
+  /// The kind of each mistake, by the index of its input.
   package private(set) var kinds: [Int: Kind] = [:]
-  /// The inputs that were recorded as attempts but are not mistakes, with their task's ID.
+  /// The task's ID for each input that was recorded as an attempt but is not a mistake, by index.
   package private(set) var excused: [Int: String] = [:]
 
   private let records: [LineRecord]
@@ -51,7 +52,7 @@ package struct Mistakes {
     if mode != "interview" { classify(lessons) }
   }
 
-  /// The items without the attempts that were not mistakes.
+  /// The items, with the excused inputs subtracted from their attempts.
   package func recounting(_ items: [ScoredItem]) -> [ScoredItem] {
     items.map { item in
       var recounted: ScoredItem = item
@@ -103,7 +104,7 @@ package struct Mistakes {
     }
   }
 
-  /// The commands of an input; none if it was meant for the tutor.
+  /// The commands of an input; empty if it was addressed to the tutor.
   private func commands(at index: Int) -> [ShellCommand] {
     let line: String = records[index].line.trimmed
     let isForTutor: Bool =
@@ -112,11 +113,14 @@ package struct Mistakes {
     return isForTutor ? [] : ShellCommand.all(in: line)
   }
 
-  /// The lesson's own command can still be wrong with a manifest that the learner wrote.
+  /// True if a command uses a manifest that the learner wrote. Such a command can be a mistake even
+  /// if the lesson suggested it.
   private func usesOwnFile(_ command: ShellCommand) -> Bool {
     !command.words.intersection(written).isSubset(of: expected.files)
   }
 
+  /// True if the input failed through the learner's fault: it was not interrupted, was not a probe,
+  /// and was not simply what the lesson suggested.
   private func isOwnFailure(at index: Int) -> Bool {
     let record: LineRecord = records[index]
     let commands: [ShellCommand] = commands(at: index)
@@ -127,7 +131,7 @@ package struct Mistakes {
     return commands.contains { !expected.invites($0) || usesOwnFile($0) } || isMisquoted(at: index)
   }
 
-  /// True if the line later succeeded with other quotes, which the comparison of words ignores.
+  /// True if the same line later succeeded with different quoting, which `ShellCommand` ignores.
   private func isMisquoted(at index: Int) -> Bool {
     let failed: LineRecord = records[index]
     let unquoted: (LineRecord) -> String = { $0.line.filter { $0 != "'" && $0 != "\"" } }
@@ -137,7 +141,8 @@ package struct Mistakes {
     }
   }
 
-  /// A guess at a pause and an unclear answer change no item, and keep the last exit code.
+  /// True if the input may be an answer rather than a command. A prediction at a pause and an
+  /// unclear answer change no item, and their records repeat the previous exit code.
   private func mayBeAnswer(at index: Int) -> Bool {
     guard mode == "quiz" || mode == "lesson" && expected.kind != .task else { return false }
     let record: LineRecord = records[index]
@@ -149,34 +154,40 @@ package struct Mistakes {
     return words.count == 1 || !Self.programs.contains(first) && Verbs.find(first, words) == nil
   }
 
-  /// Judges an input that drew an unasked hint, or a `done` that came too early.
+  /// Decides whether an input that triggered an automatic hint, or a `done` at an unsolved task,
+  /// was a mistake.
   private func isWrongAttempt(at index: Int) -> Bool {
     let record: LineRecord = records[index]
-    let own: [ShellCommand] = commands(at: index)
-    if own.isEmpty { return !isSolutionUnderWay(at: index) }
+    let typed: [ShellCommand] = commands(at: index)
+    if typed.isEmpty { return !isSolutionUnderWay(at: index) }
     if record.exit != 0 { return isOwnFailure(at: index) }
     let later: [Int] = records.indices.dropFirst(index + 1).prefix(Self.lookahead).filter {
       records[$0].step == record.step && records[$0].exit == 0
     }
-    let solved: Int = later.first { records[$0].items.contains { $0.outcome != .open } } ?? .max
-    let next: [ShellCommand] = later.filter { $0 <= solved }.flatMap(commands(at:))
+    let closingIndex: Int =
+      later.first { records[$0].items.contains { $0.outcome != .open } } ?? .max
+    let laterChanges: [ShellCommand] = later.filter { $0 <= closingIndex }.flatMap(commands(at:))
       .filter { !$0.isPassive }
-    if next.isEmpty, solved != .max,
-      records[solved].items.contains(where: { $0.outcome == .passed })
+    // The task passed without a further change, so this input was correct and only needed time.
+    if laterChanges.isEmpty, closingIndex != .max,
+      records[closingIndex].items.contains(where: { $0.outcome == .passed })
     {
       return false
     }
-    return own.filter { !$0.isPassive }.contains { command in
+    // A change was wrong if the learner undid, repeated or replaced it, or the author lists it as
+    // wrong.
+    return typed.filter { !$0.isPassive }.contains { command in
       if expected.isInSolution(command), !usesOwnFile(command) {
-        return next.first?.call == ["undo"] && !next.contains { $0.words == command.words }
+        return laterChanges.first?.call == ["undo"]
+          && !laterChanges.contains { $0.words == command.words }
       }
-      return next.first?.call == ["undo"] || next.contains { $0.repeats(command) }
+      return laterChanges.first?.call == ["undo"] || laterChanges.contains { $0.repeats(command) }
         || !expected.isInSolution(command)
-          && (expected.isListedAsWrong(command) || expected.hasWholeSolution(among: next))
+          && (expected.isListedAsWrong(command) || expected.hasWholeSolution(among: laterChanges))
     }
   }
 
-  /// True if the learner has changed something in this step, and the last change was no mistake.
+  /// True if the learner has changed something in this step, and the last change was not a mistake.
   private func isSolutionUnderWay(at index: Int) -> Bool {
     let change: Int? = (0..<index).suffix(Self.lookahead).last {
       records[$0].step == records[index].step && commands(at: $0).contains { !$0.isPassive }

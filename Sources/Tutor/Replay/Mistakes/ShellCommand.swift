@@ -18,7 +18,7 @@ struct ShellCommand {
   /// True for `cat > FILE`.
   let writesFile: Bool
 
-  /// The commands on the first row of a line, which leaves out a here-document.
+  /// The commands on the first row of a line, so that the body of a here-document is excluded.
   static func all(in line: String) -> [ShellCommand] {
     line.prefix(2_000).replacing("\\\n", with: " ").prefix { $0 != "\n" }
       .split(whereSeparator: ";&|".contains).map(ShellCommand.init).filter { !$0.call.isEmpty }
@@ -43,7 +43,7 @@ struct ShellCommand {
     writesFile = rest.first == "cat" && text.contains(">")
   }
 
-  /// True if it ends where a value belongs, as a command in prose may.
+  /// True if the command ends with an option that needs a value, as a command quoted in prose may.
   var isIncomplete: Bool { ["-f", "-l", "-n", "-o", "-p"].contains(call.last) }
 
   var isProbe: Bool { Self.probes.contains { call.starts(with: $0) } }

@@ -4,11 +4,14 @@ import LessonContent
 import Scoring
 import TranscriptFormat
 
-/// The steps, mistakes and help of a transcript, for the player, the report and the replay page.
+/// Extracts the steps, the mistakes and the uses of help from a transcript. The terminal player,
+/// the one-screen report and the replay page all use this list.
 ///
-/// They come from the records, so they need no replay, and no text on the screen can change them.
+/// The list comes from the records, so it needs no replay, and no text that a learner prints or an
+/// author writes can change it. Only for a transcript from release 0.9.0 or earlier are titles and
+/// choices read from the recorded screens.
 package struct Moments {
-  /// In order.
+  /// In the order of the transcript.
   package private(set) var all: [Moment] = []
   private var step: String?
   /// The wording of the last question's choices, by letter.
@@ -16,6 +19,7 @@ package struct Moments {
   private var withholdsSolutions: Bool = false
   private var items: [String: ScoredItem] = [:]
   private var titles: [String: String] = [:]
+  /// The number of the latest heading.
   private var lastTask: Int?
   private let mistakes: Mistakes
 
@@ -48,7 +52,8 @@ package struct Moments {
         if transcript.format == 1, index < replayedItems.count {
           record.items = replayedItems[index]
         }
-        // An older transcript has headings from the line at which a later release resumed it.
+        // An older transcript has recorded headings from the line at which a later release resumed
+        // it.
         if record.headingBefore != nil { readsScreens = false }
         addTask(record.headingBefore, at: index, steps)
         if readsScreens {
@@ -125,8 +130,8 @@ package struct Moments {
       choices[answer].map { ".。".contains($0.suffix(1)) ? String($0.dropLast()) : $0 }
         ?? answer
     }
-    let own: String = record.ownWords.last.map { " (\"\($0)\")" } ?? ""
-    var moment = Moment(.wrong, at: position, words(answer) + own, id: step)
+    let typedSuffix: String = record.ownWords.last.map { " (\"\($0)\")" } ?? ""
+    var moment = Moment(.wrong, at: position, words(answer) + typedSuffix, id: step)
     moment.answer = Moment.shortened(words(answer))
     moment.truth = truth.map(words).map(Moment.shortened)
     all.append(moment)

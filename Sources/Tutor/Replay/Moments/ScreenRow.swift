@@ -1,6 +1,7 @@
 import Scoring
 
-/// A row that matters on the screen of a transcript from before 0.10.0, whose records lack it.
+/// A heading or a choice, parsed from the screen of a transcript from before 0.10.0, whose records
+/// have neither.
 enum ScreenRow {
   case heading(Heading)
   case choice(letter: String, wording: String)
@@ -20,8 +21,9 @@ enum ScreenRow {
     return .choice(letter: String(letter), wording: String(row.dropFirst(5)).squeezed)
   }
 
-  /// Reads the heading that `Page.rule` prints, in its usual or its accessible form.
+  /// Parses the heading that `Page.rule` prints, in its usual or its accessible form.
   private static func heading(_ styledRow: String) -> Heading? {
+    // Remove the ANSI style sequences.
     let pieces = styledRow.split(separator: "\u{1B}", omittingEmptySubsequences: false)
     let row = (pieces.prefix(1) + pieces.dropFirst().map { $0.drop { $0 != "m" }.dropFirst() })
       .joined()

@@ -5,12 +5,12 @@ import Scoring
 import TranscriptFormat
 
 extension Transcript {
-  /// The tutor's views that can show a fault which no real command would point out.
+  /// The tutor commands that can reveal a fault that no real command would point out.
   private static let revealingVerbs: Set<String> = [
     "map", "picture", "inspect", "changes", "diff", "trace", "rewind", "forward",
   ]
 
-  /// The help that cost no points, other than hints and questions, while a task or a question was open.
+  /// The uses of free help, other than hints and questions, while a task or a question was open.
   package func freeHelp(lessons: [Lesson]) -> [Moment] {
     guard ["lesson", "quiz"].contains(start?.kind) else { return [] }
     var closed = Set<String>(

@@ -4,9 +4,11 @@ import Markdown
 import Shell
 
 extension Block {
-  /// The inline code that the prompt would run. A program's name alone only mentions it.
+  /// The block's inline code spans that are commands for the prompt. A program's name without
+  /// arguments is only a mention.
   ///
-  /// - Parameter isLesson: false in questions and tasks, where a word such as `watch` is a name.
+  /// - Parameter isLesson: false in quiz questions and exam tasks, where a single word such as
+  ///   `watch` is a name rather than a tutor command.
   func commands(isLesson: Bool) -> [String] {
     (browserText ?? inlines).codeTexts.filter { code in
       let words: [String] = code.split(separator: " ").map(String.init)
@@ -26,7 +28,8 @@ extension Block {
 }
 
 extension CodeAction {
-  /// What a click enters at the prompt. A blank line between commands would be a press of Enter.
+  /// The text that clicking the code enters at the prompt. Blank lines between commands are
+  /// removed, because each would act as a press of Enter.
   package var line: String {
     guard !isForSecondHost else { return "ssh node01 " + shellQuoted(code) }
     guard kind != .copy else { return code }

@@ -2,16 +2,17 @@ import Console
 import Shell
 import Typography
 
-/// Breaks shell text into rows that mean the same when they are pasted.
+/// Breaks shell text into rows that keep their meaning when they are pasted.
 ///
-/// A row is continued with `\`, and only between words. Whatever cannot be continued stays one line
-/// for the terminal to wrap: a long word, a here-document, a comment, a tutor command or SQL.
+/// A row is continued with `\`, and only between words. Anything that cannot be continued stays on
+/// one line for the terminal to wrap: a long word, a here-document, a comment, a tutor command or
+/// SQL.
 struct CommandLayout {
   private static let programs: Set<String> = Set(
     Console.shell.names + ["for", "while", "until", "if", "k"])
 
   let columns: Int
-  /// What precedes the first row.
+  /// The text before the first row, such as a prompt.
   let prefix: String
 
   /// True if the text starts with the name of a program or a tutor command.
@@ -20,7 +21,7 @@ struct CommandLayout {
     return isShell(text) || name == "kubestep" || Verbs.words.contains(name)
   }
 
-  /// True if the prompt gives this line to the shell.
+  /// True if the console would pass this line to the shell.
   private static func isShell(_ line: String) -> Bool {
     let words: [String] = line.split(separator: " ").drop { $0 == "$" }.map(String.init)
     guard let first = words.first, Verbs.find(first, words) == nil else { return false }
@@ -53,6 +54,12 @@ struct CommandLayout {
     return rows
   }
 
+  /// Breaks one line into rows that end with `\`.
+  ///
+  /// - Parameters:
+  ///   - start: the text before the first row.
+  ///   - indent: the text before each later row.
+  ///   - isContinued: true if the line itself continues the previous one.
   private func fold(_ words: [String], _ start: String, _ indent: String, _ isContinued: Bool)
     -> [String]
   {
@@ -62,7 +69,7 @@ struct CommandLayout {
     var rows: [String] = []
     for (index, group) in groups.enumerated().dropFirst() {
       let width: Int = group.prefix { $0 != "\n" }.displayWidth + (index + 1 < groups.count ? 2 : 0)
-      // `ssh \` would be the tutor's command, which takes no continuation.
+      // Do not break after `ssh`: `ssh \` would be the tutor's command, which cannot be continued.
       if (lead + row).displayWidth + 1 + width <= columns
         || rows.isEmpty && !isContinued && !Self.isShell(row + " \\")
       {
@@ -76,7 +83,7 @@ struct CommandLayout {
     return rows + [lead + row]
   }
 
-  /// Keeps a flag with its value and an operator with what follows, where a row has room for both.
+  /// Groups a flag with its value, and an operator with its operand, if a row has room for both.
   private static func groups(of words: [String], width: Int) -> [String] {
     var groups: [String] = []
     for word in words where !word.isEmpty {
@@ -94,7 +101,7 @@ struct CommandLayout {
     return groups
   }
 
-  /// A line of a script, split at the spaces where it can be continued.
+  /// Removes the first line from a script, and splits it at the spaces where it can be broken.
   private static func takeLine(_ rest: inout Substring) -> [String] {
     var words: [String] = [""]
     var scanner = ShellScanner(rest)

@@ -1,13 +1,15 @@
-/// Picks the lines of a long output that contain given texts, with the lines that give them meaning.
+/// Extracts the lines of a long output that contain given texts, with their context: table headers,
+/// enclosing keys and short sections.
 struct KeyLines {
-  /// The most lines of a YAML or `describe` section that is kept whole.
+  /// A YAML or `describe` section is kept whole if it has at most this many lines.
   private static let sectionLimit: Int = 7
 
   private let lines: [Substring]
 
   init(_ output: String) { lines = output.split(separator: "\n", omittingEmptySubsequences: false) }
 
-  /// At most `limit` lines, in their order. Earlier texts, and earlier matches, come first.
+  /// Returns at most `limit` lines, in their original order. Earlier texts and earlier matches have
+  /// priority.
   func excerpt(containing texts: [String], limit: Int) -> String {
     let matches: [Int] = texts.flatMap { text in
       lines.indices.lazy.filter { lines[$0].contains(text) }.prefix(limit)
@@ -20,7 +22,7 @@ struct KeyLines {
     return chosen.sorted().map { lines[$0] + "\n" }.joined()
   }
 
-  /// The header of the line's table and the keys that it is nested under, nearest first.
+  /// The indexes of the line's table header and of the keys that it is nested under, nearest first.
   private func headings(of index: Int) -> [Int] {
     var found: [Int] = []
     var depth: Int = depth(of: index)
@@ -34,7 +36,8 @@ struct KeyLines {
     return found
   }
 
-  /// The first rows of a header, or the short section that the line begins or belongs to.
+  /// The indexes of a table header and its first rows, or of the short section that the line begins
+  /// or belongs to.
   private func section(at index: Int) -> [Int] {
     if isHeader(index, at: depth(of: index)) { return Array(lines.indices[index...].prefix(4)) }
     let start: Int = lines[index].last == ":" ? index : headings(of: index).first ?? index
@@ -43,7 +46,8 @@ struct KeyLines {
       ? [start] + body : []
   }
 
-  /// A list item is deeper than its key, though YAML indents them alike.
+  /// A line's indentation. A list item counts as deeper than its key, although YAML indents them
+  /// equally.
   private func depth(of index: Int) -> Int {
     let indent: Int = lines[index].prefix { $0 == " " }.count
     return lines[index].dropFirst(indent).hasPrefix("- ") ? indent + 1 : indent

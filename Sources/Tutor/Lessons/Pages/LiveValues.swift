@@ -5,11 +5,12 @@ import Markdown
 import Narration
 import Snapshots
 
-/// The values that a text quotes from the model and from the learner's results.
+/// Evaluates the `{{…}}` expressions in a lesson's text, which quote the simulation and the
+/// learner's results.
 package struct LiveValues: Sendable {
   package let scene: Check.Scene
   package let score: Score
-  /// The step whose text it is.
+  /// The ID of the step that the text belongs to.
   package let step: String
 
   package init(scene: Check.Scene, score: Score, step: String) {
@@ -18,6 +19,7 @@ package struct LiveValues: Sendable {
     self.step = step
   }
 
+  /// Runs a command on a copy of the console, and returns its output.
   package func output(of line: String) -> String { tintedOutput(of: line).text }
 
   func tintedOutput(of line: String) -> PrintedText {
@@ -28,6 +30,7 @@ package struct LiveValues: Sendable {
     return PrintedText(outcome.out + outcome.err, tinted: tinted, form: outcome.form)
   }
 
+  /// Replaces each expression with its value. An expression without a value stays as written.
   package func filled(_ parts: [Inline]) -> [Inline] {
     parts.map { part in
       guard case .live(let expression) = part else { return part }
@@ -35,11 +38,12 @@ package struct LiveValues: Sendable {
     }
   }
 
-  /// Nil where the expression means nothing; a command that fails also means nothing.
+  /// The value of an expression: a variable such as `points`, or else a command's output. Nil if
+  /// the variable has no value or the command fails.
   package func value(of expression: String) -> String? {
     let words = expression.split(separator: " ").map(String.init)
     guard let first = words.first else { return nil }
-    let about = words.count > 1 ? words[1] : step
+    let stepID = words.count > 1 ? words[1] : step
     switch first {
     case "points": return String(score.points)
     case "possible": return String(score.possible)
@@ -50,9 +54,9 @@ package struct LiveValues: Sendable {
       return String(score.steps.count { $0.kind == .predict && $0.state == .right } + atPauses)
     case "tasks": return String(score.steps.count { $0.kind == .task })
     case "solved": return String(score.steps.count { $0.kind == .task && $0.state == .right })
-    case "answer": return score.steps.first { $0.id == about }.map { $0.answer ?? "-" }
-    case "truth": return score.steps.first { $0.id == about }.map { $0.truth ?? "-" }
-    case "tries": return score.steps.first { $0.id == about }.map { String($0.attempts) }
+    case "answer": return score.steps.first { $0.id == stepID }.map { $0.answer ?? "-" }
+    case "truth": return score.steps.first { $0.id == stepID }.map { $0.truth ?? "-" }
+    case "tries": return score.steps.first { $0.id == stepID }.map { String($0.attempts) }
     case "count": return count(of: words.dropFirst().joined(separator: " "))
     default:
       let found = scene.output(of: expression)

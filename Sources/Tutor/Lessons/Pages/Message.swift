@@ -2,17 +2,18 @@ import Markdown
 import Messages
 import Narration
 
-/// A sentence of the tutor's own, which marks its commands with backticks.
+/// A message from the tutor itself, in both languages, with its commands in backticks.
 ///
-/// Only the literal is read for marks, so an interpolated name cannot forge one. A terminal colors
-/// them, and keeps a command on one row if it is written as `\(unbroken: command)`.
+/// Backticks count only in the string literal, so an interpolated name cannot forge a command. A
+/// terminal colors the commands, and keeps one on a single row if it is written as
+/// `\(unbroken: command)`.
 package struct Message: Sendable {
-  /// What a page does with it.
+  /// How a web page treats the message.
   package enum Role: String, Sendable {
     case statement
-    /// Says what to type next, and disappears after that.
+    /// Says what to type next. The page removes it after the next input.
     case instruction
-    /// Left out, because a button or a verdict says the same.
+    /// Omitted, because a button or a verdict says the same.
     case terminalOnly
     /// Announces a solved task.
     case success
@@ -29,7 +30,7 @@ package struct Message: Sendable {
     package init(stringLiteral literal: String) { appendLiteral(literal) }
     package init(stringInterpolation: Words) { self = stringInterpolation }
 
-    /// Text from elsewhere, with the commands that its source lists.
+    /// Creates a message from text without backticks, in which the listed commands are marked.
     package init(plain text: String, commands: [String] = []) {
       for part in [Inline](text, commands: commands) {
         if case .code(let command) = part {

@@ -16,7 +16,7 @@ extension Page {
     }
   }
 
-  /// Shows the blocks of a `<details>` element below its summary, which is the first of them.
+  /// Shows a `<details>` element expanded. The first block is its summary.
   mutating func unfold(_ blocks: [Block], _ values: LiveValues) {
     say(.emphasis, summary(of: blocks, values))
     blank()
@@ -28,6 +28,7 @@ extension Page {
       ? [.text(Text("Details", "详情")[language])] : values.filled(fold[0].inlines)
   }
 
+  /// Shows a `<details>` element collapsed.
   private mutating func show(fold blocks: [Block], _ values: LiveValues) {
     let title: [Inline] = summary(of: blocks, values)
     var inner = Page(columns: columns, isAccessible: false, isStyled: true, language: language)
@@ -40,11 +41,12 @@ extension Page {
     let number: Int? = folds.firstIndex { $0 == blocks[0].fold }.map { $0 + 1 }
     shownFolds += [number].compactMap(\.self)
     add(.details(title, inner.spans)) { page in
-      // Only a lesson has the command that opens it.
+      // Only a lesson has the `details` command, so other sessions show the content at once.
       guard let number else {
         return page.withholdsFolds ? page.say(.note, title) : page.unfold(blocks, values)
       }
-      let (before, after) = page.language == .english ? (" (type ", ")") : ("（输入 ", " 展开）")
+      let before: String = page.language == .english ? " (type " : "（输入 "
+      let after: String = page.language == .english ? ")" : " 展开）"
       page.paragraph(
         title + [.text(before + "details \(number)" + after)], first: page.isAccessible ? "" : "+ ",
         rest: "  ", style: .hint)
@@ -140,7 +142,7 @@ extension [Block] {
 }
 
 extension Page {
-  /// What precedes a line of a checklist.
+  /// The prefix of a checklist line.
   package func checkbox(_ isMet: Bool) -> String {
     guard isAccessible else { return isMet ? "  [x] " : "  [ ] " }
     return (isMet ? Text("Done: ", "已完成：") : Text("Not done yet: ", "尚未完成："))[language]

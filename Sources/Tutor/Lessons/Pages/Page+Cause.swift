@@ -2,7 +2,7 @@ import Cluster
 import Why
 
 extension Page {
-  /// The cause of a failed command and its fix, in the words of `why`.
+  /// Shows the cause of a failed command and its fix, as `why` words them.
   package mutating func show(cause: Answer) {
     verbatim(.text, "\n")
     for line in cause.summary(language).split(separator: "\n") {

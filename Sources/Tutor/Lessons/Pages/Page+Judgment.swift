@@ -3,7 +3,7 @@ import Judging
 import Messages
 
 extension Page {
-  /// Lists what differs below a line of a checklist.
+  /// Lists up to three differences between expected and actual values, below a checklist line.
   package mutating func list(_ differences: [Difference], hidesCommands: Bool = true) {
     var lines: [String] = []
     for difference in differences {

@@ -6,7 +6,7 @@ import Scoring
 import Typography
 
 extension Page {
-  /// About six rows of a terminal.
+  /// The approximate length limit of an answer, in columns: about six rows of a terminal.
   private static let answerWidth: Int = 460
 
   mutating func show(_ entry: SearchEntry, isCertain: Bool) {
@@ -38,16 +38,16 @@ extension Page {
     }
   }
 
-  /// Shows nothing for a lesson that the course does not have.
+  /// Shows how to open a linked lesson step. Shows nothing if the course does not have the lesson.
   mutating func show(_ link: StudyLink, in course: Course?, isInteractive: Bool) {
     guard course?.present.contains(where: { $0.id == link.lesson }) == true else { return }
     let advice: (title: String, command: String) = link.advice(in: course, language)
     say(.note, Text("Lesson: \(advice.title)", "相关课程：\(advice.title)")[language])
-    let place: String = link.lesson + (link.step.isEmpty ? "" : "@" + link.step)
-    commandLine(isInteractive ? "open " + place : advice.command)
+    let target: String = link.lesson + (link.step.isEmpty ? "" : "@" + link.step)
+    commandLine(isInteractive ? "open " + target : advice.command)
   }
 
-  /// Ends a long text with the sentence that reaches `answerWidth`.
+  /// Truncates a long text at the end of the sentence that comes close to `answerWidth`.
   private static func opening(of text: String) -> String {
     var kept: String = ""
     for character in text {

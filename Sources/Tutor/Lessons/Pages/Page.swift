@@ -5,7 +5,9 @@ import Narration
 import Snapshots
 import Typography
 
-/// Lays out a lesson's text at a terminal's width: paragraphs are wrapped, what is run stands indented.
+/// Lays out the tutor's text for a terminal, as styled `spans`. Paragraphs are wrapped, and
+/// commands and their output are indented. Each block also carries its `Passage`, which a web page
+/// typesets instead.
 package struct Page: Sendable {
   /// Lines longer than this are hard to read on any terminal.
   private static let widest = 96
@@ -13,7 +15,7 @@ package struct Page: Sendable {
   /// The columns by which a command's output is indented.
   static let outputIndent = 2
 
-  /// Takes the place of the indent before a key line.
+  /// Replaces the indentation of a highlighted output line.
   private static let keyMark: String = "» "
 
   let columns: Int
@@ -22,14 +24,17 @@ package struct Page: Sendable {
   package let language: Language
   /// True to lay out commands so that they can be copied from a screen.
   package var isTerminal: Bool = false
-  /// Lines of output that contain one of these are marked.
+  /// Output lines that contain one of these texts are highlighted.
   var keyLines: [String] = []
-  /// Pairs a verdict with its options, where earlier questions can be shown again.
+  /// Identifies the question, so that a web page can pair a verdict with its choices even if an
+  /// earlier question is shown again.
   var question: String = ""
   var isLesson: Bool = false
-  /// The IDs of the folded blocks that `details N` opens, and the numbers of those that this page has.
+  /// The IDs of the step's `<details>` elements, in the order in which `details N` numbers them.
   var folds: [Int] = []
+  /// The numbers of the `<details>` elements that this page has shown.
   var shownFolds: [Int] = []
+  /// True to hide the content of `<details>` elements, which may hold a solution.
   package var withholdsFolds: Bool = false
   /// The indentation of a block inside a list item.
   var margin: String = ""
@@ -47,6 +52,7 @@ package struct Page: Sendable {
 
   // MARK: Lines
 
+  /// Requests a blank line before the next output, if there is any.
   package mutating func blank() { needsBlank = true }
 
   private mutating func separate() {
@@ -54,7 +60,7 @@ package struct Page: Sendable {
     needsBlank = false
   }
 
-  /// Marks the spans that `write` adds as the terminal's form of a passage.
+  /// Runs `write`, and marks the spans that it adds as the terminal form of a passage.
   mutating func add(_ passage: Passage, _ write: (inout Page) -> Void) {
     separate()
     let start: Int = spans.count
@@ -62,7 +68,7 @@ package struct Page: Sendable {
     spans.mark(from: start, as: passage)
   }
 
-  /// Text as it is, with its newlines.
+  /// Adds text without wrapping it.
   package mutating func verbatim(_ style: Span.Style, _ text: String) {
     guard !text.isEmpty else { return }
     separate()
@@ -73,7 +79,7 @@ package struct Page: Sendable {
     tint(like: picture) { $0.verbatim(style, picture.plain) }
   }
 
-  /// Gives the spans that `write` adds the tints of the picture that they lay out.
+  /// Runs `write`, which lays out the plain text of `picture`, and gives the new spans its colors.
   mutating func tint(like picture: TintedText?, _ write: (inout Page) -> Void) {
     let start: Int = spans.count
     write(&self)
@@ -81,7 +87,7 @@ package struct Page: Sendable {
     for (index, piece) in zip(start..., pieces) { spans[index].tinted = piece }
   }
 
-  /// `── selectors  4/15  title ──────`, or a sentence.
+  /// Adds a step's heading: `── selectors  4/15  title ──────`, or a sentence in accessible mode.
   package mutating func rule(lesson: String, step: Int, of count: Int, title: String) {
     add(.heading(position: "\(lesson) \(step)/\(count)", title: title)) {
       $0.drawRule(lesson: lesson, step: step, of: count, title: title)
@@ -125,7 +131,7 @@ package struct Page: Sendable {
     needsBlank = false
   }
 
-  /// A line of a list behind a mark of its own, ended.
+  /// Adds a list item with a custom marker, and fills in its live values.
   package mutating func item(
     _ mark: String, _ parts: [Inline], _ values: LiveValues, _ style: Span.Style
   ) {
@@ -144,7 +150,7 @@ package struct Page: Sendable {
     verbatim(.code, rows.map { $0 + "\n" }.joined())
   }
 
-  /// Columns where there is room for them, and otherwise a list item for each row.
+  /// Adds a table: as columns if they fit, and otherwise as a list item for each row.
   mutating func show(_ table: MarkdownTable) {
     let layout = TableLayout(table, columns: columns) { [isStyled, isTerminal] parts, width in
       var style: Span.Style = .text
@@ -163,7 +169,7 @@ package struct Page: Sendable {
     }
   }
 
-  /// A command with what it printed, indented.
+  /// Adds a command and its indented output.
   mutating func command(_ line: String, _ output: PrintedText) {
     commandLine(line)
     tint(like: output.tinted) { $0.show(printed: output) }
@@ -177,15 +183,18 @@ package struct Page: Sendable {
   package mutating func commandLine(_ line: String) {
     let lines: [Substring] = line.split(separator: "\n", omittingEmptySubsequences: false)
     let rows: [String] =
-      isTerminal
-      ? CommandLayout(columns: columns, prefix: "  $ ").rows(of: line)
-      : lines.count == 1
-        ? Self.continued(line, columns)
-        : lines.enumerated().map { ($0 == 0 ? "  $ " : "  > ") + $1 }
+      if isTerminal {
+        CommandLayout(columns: columns, prefix: "  $ ").rows(of: line)
+      } else if lines.count == 1 {
+        Self.continued(line, columns)
+      } else {
+        lines.enumerated().map { ($0 == 0 ? "  $ " : "  > ") + $1 }
+      }
     add(.command(line)) { $0.spans += rows.map { Span(.command, $0 + "\n") } }
   }
 
-  /// The rows of a long command in piped output, which scripts may compare.
+  /// Breaks a long command into rows for piped output. Scripts may compare that output, so it does
+  /// not use `CommandLayout`.
   private static func continued(_ line: String, _ columns: Int) -> [String] {
     let parts = parts(of: line)
     let isFitting = line.displayWidth + 4 <= columns
@@ -194,18 +203,18 @@ package struct Page: Sendable {
       return ["  $ " + line]
     }
     var lines: [String] = []
-    var here = "  $"
+    var row = "  $"
     for part in parts {
-      if here.displayWidth + part.displayWidth + 3 > columns {
-        lines.append(here + " \\")
-        here = "     "
+      if row.displayWidth + part.displayWidth + 3 > columns {
+        lines.append(row + " \\")
+        row = "     "
       }
-      here += " " + part
+      row += " " + part
     }
-    return lines + [here]
+    return lines + [row]
   }
 
-  /// The words of a command, quoted ones whole, and flags with the word behind them.
+  /// Splits a command into words, keeping quoted text whole and each flag with its value.
   private static func parts(of line: String) -> [String] {
     var parts: [String] = []
     var word: String = ""
@@ -227,6 +236,7 @@ package struct Page: Sendable {
     return parts + word.split(separator: " ").map(String.init)
   }
 
+  /// Adds a command's output, indented and with its key lines highlighted.
   package mutating func output(_ text: String, isError: Bool = false) {
     guard !text.isEmpty else { return }
     separate()
@@ -252,10 +262,12 @@ package struct Page: Sendable {
 
   // MARK: Paragraphs
 
+  /// Adds a wrapped paragraph. `first` is the prefix of its first row, and `rest` that of the
+  /// others.
   mutating func paragraph(
     _ parts: [Inline], first: String = "", rest: String = "", style: Span.Style = .text
   ) {
-    // A screen reader would read out the signs that stand in for styles.
+    // A screen reader would read aloud the characters that replace styles in plain text.
     let layout = ParagraphLayout(
       columns: columns, isStyled: isStyled || isAccessible, isTerminal: isTerminal, style: style,
       first: margin + first, rest: margin + rest)

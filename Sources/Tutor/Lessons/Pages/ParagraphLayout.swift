@@ -1,20 +1,20 @@
 import Markdown
 import Typography
 
-/// Wraps a paragraph. On a terminal its code can be copied: short code stays whole in its
+/// Wraps a paragraph. In a terminal, its code stays easy to copy: short code is kept whole in its
 /// sentence, and a long command gets its own rows, without the punctuation after it.
 struct ParagraphLayout {
-  /// The widest command that stays inside a sentence, and at the end of a paragraph.
+  /// The widest command that stays inline within a sentence, and at the end of a paragraph.
   private static let widestInline: Int = 40
   private static let widestFinal: Int = 27
-  /// The end of a command's row takes the place of these.
+  /// The punctuation that is dropped after a command on its own row.
   private static let separators: String = ".,;:。，；：、"
 
   let columns: Int
   let isStyled: Bool
   let isTerminal: Bool
   let style: Span.Style
-  /// What precedes the first row, and the others.
+  /// The prefixes of the first row and of the other rows.
   let first: String
   let rest: String
 
@@ -33,7 +33,8 @@ struct ParagraphLayout {
       let prefix: String = spans.isEmpty && !first.isEmpty ? first : margin
       let rows: [String] = CommandLayout(columns: columns, prefix: prefix).rows(of: code)
       let text = String(rows.joined(separator: "\n").dropFirst(prefix.count))
-      // A single word gives up its margin before the terminal has to wrap it.
+      // Shrink the margin of a command that cannot be broken, if that keeps the terminal from
+      // wrapping it.
       let room: Int = columns - (rows.count == 1 && prefix == margin ? text.displayWidth : 0)
       spans += [
         Span(style, room < 0 ? prefix : String(prefix.prefix(room))), Span(.code, text + "\n"),
@@ -46,6 +47,7 @@ struct ParagraphLayout {
     return spans.isEmpty ? whole : spans + wrap(fragment: parts[start...], rest)
   }
 
+  /// True if a command should get its own rows, although it fits in its sentence.
   private func standsAlone(_ code: String, at index: Int, in parts: [Inline]) -> Bool {
     guard style != .question, code.contains(" "), CommandLayout.isCommand(code) else {
       return false

@@ -20,13 +20,13 @@ package indirect enum Passage: Hashable, Sendable {
   case subheading(level: Int, [Inline])
   case rule
   case image(MarkdownImage)
-  /// A summary and what it folds away.
+  /// A `<details>` element: its summary and its content.
   case details([Inline], [Span])
   /// A passage inside list items, or with code that a click runs or copies.
   case annotated(Passage, depth: Int, [CodeAction])
   case scorecard(Scorecard.Kind, Scorecard)
   case command(String)
-  /// What `map` or `picture` has drawn with characters.
+  /// A diagram that `map` or `picture` has drawn with characters.
   case drawing(String)
   case why([Reasoning.Row])
   /// A failed command's standard error in a recording, which has only one stream.
@@ -37,7 +37,7 @@ package indirect enum Passage: Hashable, Sendable {
   /// Nil for ordinary output.
   init?(_ output: PrintedText) {
     switch output.form {
-    case .reasoning(let told)?: self = .why(told.rows)
+    case .reasoning(let reasoning)?: self = .why(reasoning.rows)
     case .drawing?: self = .drawing(output.text)
     case nil: return nil
     }

@@ -49,7 +49,7 @@ package struct Scorecard: Hashable, Sendable {
 }
 
 extension [Span] {
-  /// Marks the spans from an index on as the terminal's form of a passage.
+  /// Marks the spans from an index on as the terminal form of a passage.
   package mutating func mark(from start: Int, as passage: Passage) {
     for index in start..<count {
       self[index].source = index + 1 < count ? .partOfPassage : .endOfPassage(passage)
@@ -57,11 +57,12 @@ extension [Span] {
   }
 }
 
-/// Thousandths as a number with as few digits as it needs.
+/// Formats thousandths of a point, rounded to two decimals and without trailing zeros.
 package func points(_ thousandths: Int) -> String {
   let hundredths = (thousandths + 5) / 10
   let whole = hundredths / 100
   let rest = hundredths % 100
   if rest == 0 { return String(whole) }
-  return rest % 10 == 0 ? "\(whole).\(rest / 10)" : "\(whole)." + (rest < 10 ? "0" : "") + "\(rest)"
+  if rest % 10 == 0 { return "\(whole).\(rest / 10)" }
+  return "\(whole)." + (rest < 10 ? "0" : "") + "\(rest)"
 }

@@ -2,8 +2,9 @@ import Console
 import Messages
 import Tree
 
-/// A piece of a task's solution as the learner sees it. Solutions edit files with `sed` and `echo`,
-/// so that they can run unattended, but a person would open an editor.
+/// A part of a task's solution as the learner sees it. Solutions edit files with `sed` and `echo`
+/// so that they can run unattended, but a person would use an editor, so such lines are shown as
+/// the resulting file.
 enum SolutionPart {
   case command(String)
   case edit(FileEdit)
@@ -20,7 +21,7 @@ enum SolutionPart {
     /// Nil for the machine at the prompt.
     let host: String?
 
-    /// Nil unless the line only edits one file, without a computed value.
+    /// Returns nil unless the line only edits one file, without a computed value.
     init?(editedBy line: String) {
       var words: [String] = line.split(separator: " ").map(String.init)
       let isRemote: Bool = words.count > 2 && ["ssh", "on"].contains(words[0])
@@ -43,7 +44,7 @@ enum SolutionPart {
     }
   }
 
-  /// The solution's own lines.
+  /// The original command lines of this part.
   var lines: [String] {
     switch self {
     case .command(let line): [line]
@@ -51,7 +52,8 @@ enum SolutionPart {
     }
   }
 
-  /// Runs a solution on a copy of the console, as far as its last edit.
+  /// Splits a solution into parts. To find the result of each edit, it runs the solution up to its
+  /// last edit on a copy of the console.
   static func all(of lines: [String], from start: Console) -> [SolutionPart] {
     let targets: [Target?] = lines.map(Target.init(editedBy:))
     let end: Int = targets.lastIndex { $0 != nil }.map { $0 + 1 } ?? 0
@@ -77,7 +79,7 @@ enum SolutionPart {
 }
 
 extension Page {
-  /// The most lines of a file that is shown whole.
+  /// A file with at most this many lines is shown whole.
   private static let longestFile: Int = 20
   private static let contextLines: Int = 2
 
@@ -111,6 +113,7 @@ extension Page {
     var changed: [Int] = []
     for case .insert(let offset, _, _) in difference.insertions { changed.append(offset) }
     let inserted: [Int] = changed
+    // Convert each removal's offset to the corresponding index in the new text.
     for (count, removal) in difference.removals.enumerated() {
       guard case .remove(let offset, _, _) = removal else { continue }
       changed.append(inserted.reduce(offset - count) { $1 < $0 ? $0 + 1 : $0 })

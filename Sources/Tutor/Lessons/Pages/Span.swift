@@ -1,7 +1,8 @@
 import Narration
 import Snapshots
 
-/// A piece of what a lesson prints; the terminal decides how a style looks, and plain text is the texts joined.
+/// A styled piece of a session's output. The terminal decides how each style looks. Joining the
+/// texts gives the plain output.
 package struct Span: Hashable, Sendable {
   package enum Style: String, Sendable {
     case text, rule, emphasis, code, command, output, question, quote, right, wrong, hint, note
@@ -22,7 +23,7 @@ package struct Span: Hashable, Sendable {
   package let style: Style
   package let text: String
   package var source: Source = .verbatim
-  /// The picture that `text` is a layout of.
+  /// The colored version of `text`.
   package var tinted: TintedText?
 
   package init(_ style: Style, _ text: String) {

@@ -12,7 +12,8 @@ struct TableLayout {
   private let columns: Int
   private let wrap: ([Inline], Int) -> [[Span]]
 
-  /// - Parameter wrap: breaks a cell into lines of at most a width; each ends with a newline.
+  /// - Parameter wrap: breaks a cell into lines of at most the given width, each ending with a
+  ///   newline.
   init(_ table: MarkdownTable, columns: Int, wrap: @escaping ([Inline], Int) -> [[Span]]) {
     self.table = table
     self.columns = columns
@@ -49,6 +50,7 @@ struct TableLayout {
     }
   }
 
+  /// The width of each column under the largest cap that fits; nil if even `narrowest` does not.
   private var widths: [Int]? {
     let natural: [Int] = table.alignments.indices.map { column in
       table.rows.flatMap { lines(of: $0[column], width: columns) }.map(Self.width).max() ?? 0

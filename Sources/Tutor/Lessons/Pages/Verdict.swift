@@ -2,12 +2,12 @@ import Answers
 import Markdown
 import Messages
 
-/// How an answer was marked. Web pages also show it on the question's options.
+/// The result of an answer. Web pages also show it on the question's choices.
 package struct Verdict: Hashable, Sendable {
   package let form: AnswerForm
-  /// Nil if the question was skipped.
+  /// The learner's answer; nil if the question was skipped.
   package let given: [String]?
-  /// Empty while the learner has another try.
+  /// The correct answer; empty while the learner has another try.
   package let right: [String]
   package let isRight: Bool
 
@@ -18,14 +18,19 @@ package struct Verdict: Hashable, Sendable {
     self.isRight = isRight
   }
 
-  package var style: Span.Style { isRight ? .right : given == nil ? .note : .wrong }
+  package var style: Span.Style {
+    if isRight { return .right }
+    return given == nil ? .note : .wrong
+  }
+
   package var withoutTruth: Verdict {
     Verdict(form: form, given: given, right: [], isRight: isRight)
   }
 }
 
 extension Page {
-  /// Prints a remark in the verdict's color, and after a miss the right answer, which is not red.
+  /// Prints a remark in the verdict's color. After a wrong answer, it adds the correct one in a
+  /// neutral style.
   package mutating func show(
     _ verdict: Verdict, _ remark: Text = .none, truth: Text = .none, commands: [String] = []
   ) {

@@ -5,14 +5,16 @@ import Scoring
 import Snapshots
 import Why
 
-/// What `why` says about the learner's cluster, for a question in words.
+/// The result of running `why` on a copy of the session, to answer a question that the learner
+/// asked in plain words.
 struct Consultation {
+  /// The `why` command that was run.
   let command: String
-  /// True if the question names something that exists.
+  /// True if the question names an object that exists.
   let isNamed: Bool
   private var rows: [Reasoning.Row] = []
 
-  /// Nil where `why` is not a command.
+  /// Returns nil if `why` is not available at this prompt.
   init?(_ line: SentenceDetector, in session: some GuidedSession, _ language: Language) {
     guard session.expectsCommands, session.promptConsole.shellPrompt == nil else { return nil }
     let words: [String] = line.latinWords.filter { !$0.hasPrefix("-") && $0 != "a" }
@@ -23,7 +25,8 @@ struct Consultation {
     }
     var arguments: [String] = (pairs + names).first { snapshot.subject(named: $0) != nil } ?? []
     isNamed = !arguments.isEmpty
-    // A kind asks about the cluster instead of an earlier typo.
+    // Bare `why` would explain an earlier mistyped command. Naming a kind makes it examine the
+    // cluster.
     if !isNamed, words.count > 3, let typo = snapshot.answerToLastFailure?.unknownCommand,
       !words.contains(typo)
     {
@@ -33,27 +36,27 @@ struct Consultation {
     var copy = session
     copy.surroundings.language = language
     for span in copy.run(command, readFile: { Console.noDisk($0) }) {
-      if case .endOfPassage(.why(let told)) = span.source { rows += told }
+      if case .endOfPassage(.why(let reasoningRows)) = span.source { rows += reasoningRows }
     }
   }
 
-  /// A cause, a wait, a note or a symptom.
+  /// The first row that states a cause, a wait, a note or a symptom.
   var verdict: Reasoning.Row? {
     rows.first { [.cause, .waiting, .note, .reason].contains($0.role) }
   }
 
-  /// Its most important statement; nil if it only lists what happened.
+  /// The most important statement of the output; nil if it only lists what happened.
   var finding: String? {
     if let verdict {
       return ([verdict] + rows.filter { $0.role == .fix }).map(\.text).joined(separator: " ")
     }
     let effects: [Reasoning.Row] = rows.filter { $0.role == .effect }
-    // The first link is the command, and the second its direct effect.
-    let direct: String? = effects.prefix(2).first { !$0.detail.isEmpty }?.detail
-    return direct ?? rows.first { [.goal, .repaired, .choice].contains($0.role) }.map {
-      $0.label + $0.text
+    // The first row of the chain is the command, and the second is its direct effect.
+    if let direct = effects.prefix(2).first(where: { !$0.detail.isEmpty }) { return direct.detail }
+    if let row = rows.first(where: { [.goal, .repaired, .choice].contains($0.role) }) {
+      return row.label + row.text
     }
-      ?? effects.last { !$0.detail.isEmpty }?.detail
+    return effects.last { !$0.detail.isEmpty }?.detail
   }
 }
 

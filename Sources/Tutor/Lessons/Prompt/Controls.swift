@@ -7,14 +7,14 @@ import Markdown
 import Messages
 import Scoring
 
-/// What a session offers besides its prompt, for a front end with buttons. Each button types a line,
+/// The buttons and other controls that a web page shows with the prompt. Each button types a line,
 /// so the transcript is the same as in a terminal.
 package struct Controls: Sendable {
   package struct Action: Sendable {
     package let label: Text
     package let line: String
     package var isPrimary: Bool = false
-    /// A question to ask first, if the line costs points without a confirmation of its own.
+    /// A confirmation to show first, if the line costs points and does not ask for one itself.
     package var warning: Text?
 
     package init(_ english: String, _ chinese: String, _ line: String, isPrimary: Bool = false) {
@@ -46,13 +46,13 @@ package struct Controls: Sendable {
   }
 
   package var actions: [Action] = []
-  /// The open question, if it is answered with letters.
+  /// The form and letters of the open question, if it is answered with letters.
   package var choices: (form: AnswerForm, letters: [String])?
-  /// What `done` would list.
+  /// The task's goals, as `done` would list them.
   package var checklist: [(parts: [Inline], isMet: Bool)] = []
   package var tasks: [TaskRow] = []
   package var steps: [StepRow] = []
-  /// What `hint` would take from the points, in thousandths.
+  /// The cost of the next `hint`, in thousandths of a point.
   package var hintCost: Int = 0
   package var secondsLeft: Int?
 
@@ -60,11 +60,12 @@ package struct Controls: Sendable {
     Action("Yes", "是", "yes"), Action("No", "否", "no"),
   ])
 
-  /// The replies to the question whether to keep waiting for a loop. Enter stops it.
+  /// The buttons for the question whether to keep waiting for a loop. Enter stops the loop.
   package static let longWait = Controls([
     Action("Stop", "停止", "no", isPrimary: true), Action("Keep waiting", "继续等待", "yes"),
   ])
 
+  /// Adds an unmet checklist line for each shared guard that is violated.
   package mutating func add(_ violations: [GuardViolation], _ language: Language) {
     checklist += SharedGuard.allCases.filter(violations.map(\.kind).contains).map {
       ([.text($0.requirement[language])], false)
@@ -93,6 +94,7 @@ extension Controls.Action {
     Self("Rewind", "后退", "rewind"), Self("Forward", "前进", "forward"),
   ]
 
+  /// `skip`, with a warning that it shows the answer and costs the remaining points.
   package static var forfeit: Self {
     var action: Self = skip
     action.warning = Text(
@@ -100,6 +102,7 @@ extension Controls.Action {
     return action
   }
 
+  /// `skip`, with the warning for a step whose answer is withheld or does not exist.
   package static var forfeitUnseen: Self {
     var action: Self = skip
     action.warning = Text("Skip this? You lose its remaining points.", "要跳过吗？将失去这一题剩余的分数。")
@@ -109,11 +112,10 @@ extension Controls.Action {
 
 extension Console {
   package var controls: Controls {
-    Controls(
-      shellPrompt != nil
-        ? [.exit]
-        : Controls.Action.travel + [Controls.Action("Why", "原因", "why"), .undo]
-          + (debugger.traceWalk == nil ? [] : [.next]))
+    guard shellPrompt == nil else { return Controls([.exit]) }
+    let nextHop: [Controls.Action] = debugger.traceWalk == nil ? [] : [.next]
+    return Controls(
+      Controls.Action.travel + [Controls.Action("Why", "原因", "why"), .undo] + nextHop)
   }
 }
 
@@ -127,6 +129,7 @@ extension Walkthrough {
           .map { [values] in (values.filled($0.parts), $0.unmet.isEmpty) }
       }
       controls.add(guards.violations, language)
+      // Find the cost of a hint by showing it on a copy.
       var trial: Walkthrough = self
       trial.surroundings.isHeadless = true
       if !stoppedClock.hasOffer(in: promptConsole) { trial.showNextHint() }

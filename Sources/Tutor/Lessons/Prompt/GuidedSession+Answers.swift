@@ -2,25 +2,30 @@ import Answers
 import Scoring
 
 extension GuidedSession {
-  /// Reads a line by the rules of this session.
+  /// Interprets a line as a possible answer, by the rules of this session.
   package func reading(_ line: String) -> AnswerReader.Reading {
     reader(for: line).map { reading(line, by: $0) } ?? .none
   }
 
-  /// Scores, offers or asks again. Returns nil for a command, a shrug or a question.
+  /// Decides whether a line is scored as an answer, offered for confirmation, or asked again.
+  /// Returns nil for a command, a question to the tutor, or "I don't know".
+  ///
+  /// This runs before the session receives the line. The transcript records the interpreted answer,
+  /// so a replay does not need to interpret the words again.
   func reply(toAnswer text: String) -> PromptReply? {
     guard !text.isEmpty, isListening, openReader != nil, var reader = reader(for: text) else {
       return nil
     }
-    // A quiz that began with an earlier release keeps its rules, but not its guesses.
+    // A quiz that began in an earlier release keeps its rules, but new answers use the current
+    // reader.
     let wasFrozen: Bool = reader.isFrozen
     reader.rules = .current
     let reading: AnswerReader.Reading = reading(text, by: reader)
     let line = SentenceDetector(text, at: promptConsole)
-    let isMarked: Bool = AnswerReader.afterAnswerVerb(text.narrowed) != nil
+    let hasAnswerVerb: Bool = AnswerReader.afterAnswerVerb(text.narrowed) != nil
     let isFreeText: Bool = [.word, .list].contains(reader.form)
     let isAsking: Bool =
-      !isMarked && line.isSentence
+      !hasAnswerVerb && line.isSentence
       && (line.isPlea || (isFreeText ? line.isQuestion : line.isQuestionAtQuestion))
     // A choice may read like a question, but a free-text answer never does.
     if let answer = reading.words,
@@ -33,14 +38,16 @@ extension GuidedSession {
         AnswerReader.isLiteral(text, answer) && !wasFrozen || text == reader.form.written(answer)
       return .answer(isLiteral ? nil : reader.input(for: answer))
     }
-    guard !isAsking, !AnswerReader.isShrug(text), isMarked || !handles(text) else { return nil }
+    guard !isAsking, !AnswerReader.isShrug(text), hasAnswerVerb || !handles(text) else {
+      return nil
+    }
     // `skip the scheduler` and `ping still works` only start like commands.
     let isCommand: Bool =
       isTableCommand(text)
       || !line.isSentence && (line.startsWithCommand || AnswerReader.isMistypedCommand(text))
     let isRemark: Bool = !line.hasShellSyntax && Lexicon.isAboutProgram(line.phrase.words)
     let isAttempt: Bool =
-      isMarked || isRemark || !isCommand || reading == .notOffered
+      hasAnswerVerb || isRemark || !isCommand || reading == .notOffered
       || wasFrozen && self.reading(text).words != nil
     guard isAttempt || line.mayBeStatement else { return nil }
     if let answer = reader.offer(for: text) { return offer(answer, reader) }

@@ -5,12 +5,14 @@ import LessonContent
 import Messages
 
 extension GuidedSession {
-  /// The mode's own commands, then those of the console that it passes on.
+  /// The session's own commands, followed by those that it passes on to the console.
   var commands: [TutorCommand] {
-    let own: [TutorCommand] = Self.table.commands
-    guard expectsCommands, !mode.isRestricted else { return own }
-    return own
-      + Console.table.rows.filter { $0.driver == nil && own.named($0.command.name) == nil }
+    let sessionCommands: [TutorCommand] = Self.table.commands
+    guard expectsCommands, !mode.isRestricted else { return sessionCommands }
+    return sessionCommands
+      + Console.table.rows.filter {
+        $0.driver == nil && sessionCommands.named($0.command.name) == nil
+      }
       .map(\.command)
   }
 
@@ -23,10 +25,10 @@ extension GuidedSession {
     guard let first = words.first else {
       let programs: [Suggestion] =
         isListening ? promptConsole.completions(of: before, following: following, nil) : []
-      let own: [Suggestion] = commands.flatMap { command in
+      let tutorCommands: [Suggestion] = commands.flatMap { command in
         command.names.filter { $0.hasPrefix(current) }.map { ($0, command.summary[language]) }
       }
-      return (own + programs.filter { commands.named($0.text) == nil })
+      return (tutorCommands + programs.filter { commands.named($0.text) == nil })
         .sorted { $0.text.precedes($1.text) }
     }
     let arguments: TutorCommand.Arguments? = commands.named(first)?.arguments

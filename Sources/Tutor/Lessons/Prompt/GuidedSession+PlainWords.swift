@@ -3,13 +3,15 @@ import Console
 import Scoring
 
 extension GuidedSession {
-  /// The command that everyday words stand for. It is recorded in their place.
+  /// Translates everyday words, such as "go back" or "ok", to a tutor command; nil if they are not
+  /// one. The command is recorded instead of the words.
   func command(meantBy line: String) -> String? {
     let words: [String] = Phrase(line).words
     let core: [String] = Phrase(tokens: words).removing(courtesies).words
     guard !words.isEmpty, promptConsole.world.reader == nil else { return nil }
     if line == "back" {
-      // A script and a packet's trace keep the debugger's verb, which goes back one event or hop.
+      // With piped input, and while tracing a packet, `back` stays the debugger command that goes
+      // back one event or hop.
       let isReading: Bool =
         mode == .lesson && console.debugger.traceWalk == nil && !console.isElsewhere
       return isReading && surroundings.isInteractive ? "previous" : nil
@@ -23,7 +25,9 @@ extension GuidedSession {
       case ("ok", _) where expectsCommands: enter
       // In an interview, Enter would reveal the key points or claim none of them.
       case ("ok", _): controls.actions.contains(where: \.isPrimary) ? nil : "objective"
-      case ("continue", _): canContinue ? "continue" : mode == .exam ? "next" : enter
+      case ("continue", _) where canContinue: "continue"
+      case ("continue", .exam): "next"
+      case ("continue", _): enter
       case ("return", .sandbox): isInPast ? "exit" : nil
       case ("return", _) where isInPast && !isElsewhere: enter
       case ("return", _): isElsewhere || line == "return" ? "return" : "previous"
@@ -31,7 +35,8 @@ extension GuidedSession {
       }
     guard let command, command != line else { return nil }
     guard let reader = openReader, reading(line).words != nil else { return command }
-    // Any word reads as a free-text answer, so there it must be a known or a correct one.
+    // At a free-text question any word reads as an answer, so the line counts as one only if it is
+    // a known answer or would earn points.
     var copy: Self = self
     copy.submit(line)
     let isAnswer: Bool =
@@ -39,7 +44,7 @@ extension GuidedSession {
     return isAnswer || zip(copy.items, items).contains { $0.score > $1.score } ? nil : command
   }
 
-  /// The verb that a question such as "how do I go back?" asks for.
+  /// The tutor command that a question such as "how do I go back?" asks about.
   func tutorVerb(askedFor question: String) -> TutorCommand? {
     let all: Phrase = Phrase(question).removing(courtesies)
     let wish: [String] = all.removing(questionFrames).words
@@ -58,11 +63,13 @@ extension GuidedSession {
   }
 }
 
+/// The openings of a question about how to do something.
 private let questionFrames = PhraseList(
   """
   how do i get|how can i get|how do i|how can i|how to|can i|怎么才能|怎么|怎样|如何|我能|能不能|我
   """)
 
+/// Polite words and acknowledgments. Alone they mean "ok", and otherwise they are ignored.
 private let courtesies = PhraseList(
   """
   ok|okay|alright|all right|got it|i got it|i get it|i see|understood|i understand|makes sense|fine
@@ -70,7 +77,7 @@ private let courtesies = PhraseList(
   懂了|我懂了|知道了|我知道了|了解|没问题|谢谢|请|吧|啊|呀|呢|那
   """)
 
-/// Each row has a command, then the other ways to say it.
+/// Each row has a command, followed by other ways to say it.
 private let phrases: [(name: String, list: PhraseList)] = """
   continue|go on|go ahead|carry on|keep going|move on|proceed|next|next step|next one|继续|接着|下一步|下一页
   previous|back|go back|go back one step|go back a step|previous step|回去|后退|退回|上一步|返回上一步|回到上一步

@@ -7,7 +7,7 @@ import Narration
 /// The tutor's reply to a question. The session itself never sees the question.
 package struct QuestionReply {
   package var spans: [Span]
-  /// A tutor command that answers it, to run after `spans` are shown.
+  /// A tutor command that answers the question, to run after `spans` are shown.
   package var command: String?
   package var exit: Int32 = 0
   /// The titles that `ask NUMBER` chooses from.
@@ -33,6 +33,8 @@ extension GuidedSession {
     return isAnswer ? nil : text
   }
 
+  /// Answers a question from the course's search index, from the step on the screen, or by running
+  /// `why` on a copy of the session. The session's `helpPolicy` keeps solutions out of the reply.
   package func reply(
     toQuestion question: String, isInteractive: Bool,
     search load: (Language) -> CourseSearch
@@ -81,15 +83,15 @@ extension GuidedSession {
     case .nothing: reply.spans = spans(in: language) { $0.say(.note, Message.noAnswer) }
     }
     let isVague: Bool = query.terms.allSatisfy { search.index.vocabulary.weight(of: $0) < 0.4 }
-    // A statement, such as `my pod keeps crashing`, has no kind.
+    // A statement, such as `my pod keeps crashing`, has no question kind but may still ask why.
     let asksWhy: Bool = query.kind == .why || query.kind == nil && query.terms.count > 1
     if asksWhy, policy.question == nil, let why = Consultation(line, in: self, language),
       query.kind == .why || why.verdict != nil && reply.exit == 0
     {
-      let isOwn: Bool =
+      let isAboutCluster: Bool =
         isVague || why.verdict != nil && (!isAnswered || why.isNamed)
       if openReader == nil, query.kind == .why,
-        isOwn || reply.exit != 0 && (why.isNamed || why.finding != nil)
+        isAboutCluster || reply.exit != 0 && (why.isNamed || why.finding != nil)
       {
         return running(why.command)
       }
@@ -104,8 +106,9 @@ extension GuidedSession {
     return reply
   }
 
-  /// While a closed question is on the screen, it is the subject of every why-question, and of
-  /// whatever else the course has no certain answer for. A lookup counts only if it uses the step's words.
+  /// Answers with the explanation of the question that has just closed; nil if the learner is
+  /// asking about something else. Every why-question is taken to be about it, and so is any
+  /// statement that the course has no certain answer for. A lookup must also use the step's words.
   private func replyAboutStep(
     to query: SearchIndex.Query, found result: CourseSearch.Result, in search: CourseSearch,
     _ language: Language

@@ -6,28 +6,31 @@ import Scoring
 import Snapshots
 import Why
 
-/// A session that can tell a confused learner what to do next, without changing its state.
+/// A session that can interpret a learner's own words and tell them what to do next, without
+/// changing its state. It provides the reply and completion requirements of `PromptSession`.
 package protocol GuidedSession: Session {
-  /// False while sentences are the expected input.
+  /// False while the expected input is prose, as in an interview.
   var expectsCommands: Bool { get }
   /// The terms that the session defines.
   func glossary(builtIn: Glossary) -> Glossary
   /// The reader of the open question, if there is one.
   var openReader: AnswerReader? { get }
-  /// How to answer the open question.
+  /// Instructions for answering the open question.
   var reminder: [Span] { get }
   /// The current step or task, and the commands that help with it.
   var guidance: [Span] { get }
-  /// Why the question on the screen came out as it did; nil if none has just closed.
+  /// The explanation of the question whose verdict is on the screen; nil if none has just closed.
   var closedQuestionExplanation: [Span]? { get }
-  /// True when `continue` has something to run to.
+  /// True if the debugger's `continue` command applies now.
   var canContinue: Bool { get }
+  /// The reply to a line that looks like an answer while no question is open; nil for any other
+  /// line.
   func reply(toStrayAnswer line: SentenceDetector) -> PromptReply?
-  /// `openReader`, with whatever else it needs to read this line.
+  /// `openReader`, with any further data that it needs to read this line.
   func reader(for line: String) -> AnswerReader?
   /// Reads a line as a possible answer to the open question.
   func reading(_ line: String, by reader: AnswerReader) -> AnswerReader.Reading
-  /// What follows a line that is not a clear answer.
+  /// The text to show after a line that is not a clear answer.
   func retryAdvice(after line: String) -> [Span]
   /// True for an input that the session expects, besides answers and the commands in its table.
   func handles(_ line: String) -> Bool
@@ -54,8 +57,9 @@ extension GuidedSession {
   }
 
   package func reply(to line: String, builtIn: Glossary) -> PromptReply? {
-    let (line, isControl) = (line.trimmed, mode != .sandbox && ControlWord.find(line) != nil)
+    let isControl: Bool = mode != .sandbox && ControlWord.find(line) != nil
     guard !isControl else { return nil }
+    let line: String = line.trimmed
     let isExpected: Bool = handles(line)
     let command: String? = isExpected ? nil : command(meantBy: line)
     if isWhyWithoutSubject(command ?? line), closedQuestionExplanation != nil { return .question }
@@ -92,6 +96,7 @@ extension GuidedSession {
   var isListening: Bool {
     guard expectsCommands else { return false }
     guard let prompt = promptConsole.shellPrompt else { return true }
+    // These are the prompts of psql, which also end with "# ".
     return ["# ", "$ "].contains(where: prompt.hasSuffix)
       && !["=# ", "-# ", "'# ", "(# ", "*# ", "!# "].contains(where: prompt.hasSuffix)
   }
@@ -100,12 +105,13 @@ extension GuidedSession {
     isListening && (promptConsole.world.reader == nil || promptConsole.shellPrompt != nil)
   }
 
+  /// Lays out text on a new page with the session's settings.
   func spans(in language: Language? = nil, _ write: (inout Page) -> Void) -> [Span] {
-    let around: SessionSettings = surroundings
+    let settings: SessionSettings = surroundings
     var page = Page(
-      columns: around.columns, isAccessible: around.isAccessible, isStyled: around.isStyled,
-      language: language ?? around.language)
-    page.isTerminal = around.hasTerminalLayout
+      columns: settings.columns, isAccessible: settings.isAccessible, isStyled: settings.isStyled,
+      language: language ?? settings.language)
+    page.isTerminal = settings.hasTerminalLayout
     write(&page)
     return page.spans
   }
@@ -120,7 +126,7 @@ extension GuidedSession {
       "(You're in another shell. Type `exit` to leave it.)", "（你正在另一个 Shell 中，输入 `exit` 可退出。）")
   }
 
-  /// What a copy of the session prints.
+  /// The output of an action, which runs on a copy so that the session does not change.
   package func preview(_ action: (inout Self) -> Void) -> [Span] {
     var copy: Self = self
     action(&copy)

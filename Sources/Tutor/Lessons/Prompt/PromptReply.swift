@@ -3,25 +3,28 @@ import Console
 import LessonContent
 import Messages
 
-/// What the tutor makes of a line that is not a command.
+/// The tutor's interpretation of a line that is not a command.
 ///
-/// Except for an answer, the line is not submitted to the session, so it costs nothing.
+/// Except for an answer, the line itself is not submitted to the session, so it costs nothing.
 package enum PromptReply {
+  /// Guidance to show instead of running the line.
   case help([Span])
   /// An attempt to answer that was not understood, with the request to try again.
   case unread([Span])
   /// A line to treat as if it followed `ask`.
   case question
-  /// The command that the line means, which is submitted in its place after the note.
+  /// The command that the line means. It is submitted instead of the line, after the note is shown.
   case command(String, note: Text? = nil)
-  /// A certain answer, with the input that it stands for unless it is literal.
+  /// A certain answer, with the input to submit for it; nil to submit the line as it is.
   case answer(String?)
-  /// The input for a likely answer, the question that offers it, and the reminder to show if it is not meant.
+  /// A likely answer: the input to submit if the learner confirms it, the confirmation question,
+  /// and the reminder to show if they decline.
   case offer(input: String, question: Text, reminder: [Span])
 
   package static let notAnAttempt: Text = AnswerReader.notUnderstood
 
-  /// Returns nil for a line that the session should get.
+  /// Recognizes a question that was typed without `ask`. Returns nil for a line to submit to the
+  /// session.
   init?(to text: String, in session: some GuidedSession, glossary: Glossary) {
     let line = SentenceDetector(text, at: session.promptConsole)
     guard !line.text.isEmpty else { return nil }

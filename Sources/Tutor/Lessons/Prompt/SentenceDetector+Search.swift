@@ -3,8 +3,8 @@ import Cluster
 import Console
 
 extension SentenceDetector {
-  /// True for words that are neither a sentence nor a plausible command, such as `etcd backup command`,
-  /// `split traffic by weight` and `kubeadm init 卡在拉镜像`.
+  /// True for words that are neither a sentence nor a plausible command, such as
+  /// `etcd backup command`, `split traffic by weight` and `kubeadm init 卡在拉镜像`.
   var isSearchPhrase: Bool {
     let unquoted: String = words.filter { !Self.isContraction($0) }.joined(separator: " ")
     let plain: String = ["<none>", "<pending>", "<unknown>"].reduce(unquoted) {
@@ -34,7 +34,8 @@ extension SentenceDetector {
       && (isProse || words.count > 3 && hasChineseWord)
   }
 
-  /// True for `docker ate my disk, how do I clean up`.
+  /// True if the part after the last comma is a question, as in
+  /// `docker ate my disk, how do I clean up`.
   private var endsWithQuestion: Bool {
     text.split(separator: ", ").dropFirst().last
       .map { SentenceDetector(String($0), at: console).isQuestion } ?? false
@@ -51,7 +52,8 @@ extension SentenceDetector {
   private static let verbs = PhraseList(
     "test|split|set|find|sort|kill|export|forward|load|wait|join|expand")
 
-  /// Their arguments can read like prose, as in `ip route get to 10.0.0.1` and `helm install my chart`.
+  /// Commands whose arguments can read like prose, as in `ip route get to 10.0.0.1` and
+  /// `helm install my chart`.
   private static let commandsWithKeywords = PhraseList("ip|bridge|env|exec|command|busybox|helm")
 
   private static let chineseReports = PhraseList("报错|提示|显示|卡在|卡住|一直|失败|不了")

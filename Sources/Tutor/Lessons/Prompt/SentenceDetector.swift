@@ -2,7 +2,7 @@ import Answers
 import Console
 import Shell
 
-/// Tells a sentence in English or Chinese from a command.
+/// Distinguishes a sentence in English or Chinese from a command, by heuristics and word lists.
 package struct SentenceDetector {
   let text: String
   let phrase: Phrase
@@ -31,6 +31,7 @@ package struct SentenceDetector {
       || name == "!"
   }
 
+  /// True if the first word is a command, or a misspelling of one.
   var resemblesCommand: Bool { console.knows(command: name) }
 
   var hasShellSyntax: Bool {
@@ -96,7 +97,7 @@ package struct SentenceDetector {
 
   var hasQuestionMark: Bool { text.narrowed.hasSuffix("?") }
 
-  /// True for a call for help, which is never an answer.
+  /// True for a call for help, such as `I'm stuck`, which is never an answer.
   var isPlea: Bool { Self.pleas.occurs(in: phrase.words) }
 
   /// True for a question that asks for information; `is it b?` proposes an answer instead.
@@ -109,27 +110,30 @@ package struct SentenceDetector {
       || !start.isEmpty && !Self.questions.lengths(in: start, at: 0).isEmpty
   }
 
-  /// `isQuestion` while the tutor waits for an answer, such as `it doesn't work` or `什么都不剩`.
+  /// Like `isQuestion`, but for use while the tutor waits for an answer. It is false for answers
+  /// that only resemble a question, such as `it doesn't work` or `什么都不剩`.
   var isQuestionAtQuestion: Bool {
     let rest: Phrase = phrase.removing(Self.complaints, Self.indefinites)
+    // A Chinese question word followed by 都 or 也 means "any" or "every".
     let isSweeping: Bool = rest.clauses.contains { clause in
       Self.chineseQuestions.firstRange(in: clause.words).map { range in
         clause.words[range.upperBound...].contains { ["都", "也"].contains($0) }
           && !clause.words.contains("为") && !clause.words.contains("怎")
       } ?? false
     }
-    // In `会超时，不知道为什么`, the first clause answers.
+    // In `会超时，不知道为什么`, the first clause is an answer, so only that clause is tested.
     let asking: Phrase = hasQuestionMark || !text.hasHan ? rest : rest.clauses.first ?? rest
     return !isSweeping && SentenceDetector(asking.text, at: console).isQuestion
   }
 
-  /// True for a line that starts with a command but goes on like a sentence.
+  /// True for a line that starts with a command but continues like a sentence.
   var mayBeStatement: Bool {
     !hasShellSyntax && !text.contains("\n") && !Self.textCommands.contains([name])
       && Lexicon.isStatement(text)
   }
 
-  /// The words that could be names, flags or commands, also where Chinese text touches them.
+  /// The words that could be names, flags or commands, even if Chinese text adjoins them without a
+  /// space.
   var latinWords: [String] {
     text.split { !$0.isASCII || !($0.isLetter || $0.isNumber || "-/=".contains($0)) }
       .prefix(20).map(String.init)
@@ -140,12 +144,12 @@ package struct SentenceDetector {
 
   /// True for `apply vs create`, but not for `kubectl get vs web`.
   private var isComparison: Bool {
-    guard let place = words.dropLast().firstIndex(where: ["vs", "vs.", "versus"].contains) else {
+    guard let index = words.dropLast().firstIndex(where: ["vs", "vs.", "versus"].contains) else {
       return words.first == "difference" || text.contains("的区别")
     }
-    return place > 0
-      && (!["get", "describe", "delete", "edit", "--name", "-n", "run"].contains(words[place - 1])
-        || Self.tools.contains([words[place + 1]]) || hasQuestionMark)
+    return index > 0
+      && (!["get", "describe", "delete", "edit", "--name", "-n", "run"].contains(words[index - 1])
+        || Self.tools.contains([words[index + 1]]) || hasQuestionMark)
   }
 
   /// True for a question that begins with its subject, such as `helm 怎么回滚`.
@@ -211,6 +215,7 @@ package struct SentenceDetector {
     hi|hey|thanks|thank|ok|okay|so|but|idk|dunno|nothing|wait|hint|skip|solution
     """)
 
+  /// Function words, which sentences have and commands do not.
   private static let grammar = PhraseList(
     """
     i|im|me|my|we|you|it|its|this|that|these|the|a|an|one|is|are|am|was|were|do|does|did|can|cannot

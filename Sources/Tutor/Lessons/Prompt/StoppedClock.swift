@@ -1,35 +1,44 @@
 import Console
 import Timeline
 
-/// Tells a learner who is waiting for something that model time is stopped.
+/// Advises a learner who is waiting for something that simulated time is stopped between commands.
 package struct StoppedClock: Sendable {
   private var lastLine: String = ""
+  /// The world's event count after the previous line.
   private var eventCount: Int?
-  /// The last result of an `Outlook`, which is costly, with its point in time.
-  private var known: (branch: Int, place: TimelinePosition, seconds: Int?)?
+  /// The cached result of the last `Outlook`, which is expensive, with the position that it applies
+  /// to. `seconds` is nil if waiting does not solve the task.
+  private var cachedWait: (branch: Int, position: TimelinePosition, seconds: Int?)?
 
   package init() {}
 
   /// True if waiting has already been found to solve the task in this state.
-  package func hasOffer(in console: Console) -> Bool { isKnown(console) && known?.seconds != nil }
-
-  private func isKnown(_ console: Console) -> Bool {
-    known?.branch == console.timeline.current && known?.place == console.timeline.place
+  package func hasOffer(in console: Console) -> Bool {
+    isCached(console) && cachedWait?.seconds != nil
   }
 
-  /// The offer to let time pass; nil if waiting does not solve the task.
+  private func isCached(_ console: Console) -> Bool {
+    cachedWait?.branch == console.timeline.current && cachedWait?.position == console.timeline.place
+  }
+
+  /// The suggestion to let time pass; nil if waiting does not solve the task.
   ///
-  /// - Parameter wait: finds the seconds that the task needs.
+  /// - Parameter wait: computes the seconds that the task needs.
   package mutating func offer(in console: Console, wait: () -> Int?) -> Message? {
     guard !console.isRewound else { return nil }
-    if !isKnown(console) { known = (console.timeline.current, console.timeline.place, wait()) }
-    guard let seconds = known?.seconds else { return nil }
+    if !isCached(console) {
+      cachedWait = (console.timeline.current, console.timeline.place, wait())
+    }
+    guard let seconds = cachedWait?.seconds else { return nil }
     return Message(
       "This task only needs time now, but simulated time is stopped between commands. Type \(unbroken: "sleep \(seconds)") to let it pass.",
       "现在只需等待即可完成任务，但模拟时间在命令之间是静止的。输入 \(unbroken: "sleep \(seconds)") 让时间前进。")
   }
 
-  /// What to say after a read-only or repeated command that left the task unsolved.
+  /// The advice after a read-only or repeated command that left the task unsolved; nil if there is
+  /// none.
+  ///
+  /// - Parameter offers: false to skip the expensive check whether waiting solves the task.
   package mutating func advice(
     after line: String, in console: Console, offers: Bool = true, wait: () -> Int?
   ) -> Message? {

@@ -2,11 +2,11 @@ import Console
 
 /// Which of the learner's earlier commands a prompt may suggest without giving away a solution.
 package enum SuggestionScope: Equatable, Sendable {
-  /// None, and what is typed now is never suggested.
+  /// Suggest nothing, and do not keep the current input for later suggestions.
   case closed
-  /// Those typed since the task with this index was opened.
+  /// Suggest the commands that were typed since the task with this index was opened.
   case task(Int)
-  /// All that the front end offers.
+  /// Suggest any command that the front end knows.
   case open
 }
 

@@ -1,9 +1,10 @@
 import Messages
 
-/// The downloads of a dry run that failed. Many install a tool that is already here, or fetch
-/// something that no step uses, so a download stops a scenario only if nothing else explains it.
+/// Tracks the failed downloads of a scenario's dry run. Many only install a tool that is already
+/// built in, or fetch something that no step uses, so a download is blamed for a failure only if
+/// nothing else explains it.
 struct FailedDownloads {
-  /// Where the installation guides of Docker, Helm and kubectl download them from.
+  /// The download locations in the installation guides of Docker, Helm and kubectl.
   private static let builtInSources: [String] = [
     "get.docker.com", "download.docker.com/", "github.com/docker/compose/releases/",
     "raw.githubusercontent.com/helm/helm/", "raw.githubusercontent.com/kubernetes/helm/",
@@ -18,22 +19,24 @@ struct FailedDownloads {
     "unzip", "usermod", "yum",
   ]
 
-  /// Without those that only install a program which is built in.
+  /// The failed downloads, except those that only install a built-in program.
   private var downloads: [ScenarioNeed] = []
   /// True from a failed download until a command that does not install anything.
   private var isInstalling: Bool = false
 
   var first: ScenarioNeed? { downloads.first }
 
-  /// Returns true if the line is a failed download or tries to install one, which says nothing
-  /// about the scenario yet.
+  /// Records a line. Returns true if it is a failed download or tries to install one, so that its
+  /// failure should not count against the scenario yet.
   ///
-  /// - Parameter address: what the line could not download, if anything.
-  mutating func absorbs(_ line: String, address: Text?, at place: Text) -> Bool {
+  /// - Parameters:
+  ///   - address: the URL that the line could not download, if any.
+  ///   - stepName: the name of the line's step.
+  mutating func absorbs(_ line: String, address: Text?, at stepName: Text) -> Bool {
     let program: Substring = line.split(whereSeparator: \.isWhitespace).first { $0 != "sudo" } ?? ""
     if let address, ["curl", "wget"].contains(program) {
       let isRedundant: Bool = Self.builtInSources.contains { line.contains($0) }
-      if !isRedundant { downloads.append(ScenarioNeed(place: place, subject: address)) }
+      if !isRedundant { downloads.append(ScenarioNeed(place: stepName, subject: address)) }
       isInstalling = true
       return true
     }
@@ -41,7 +44,8 @@ struct FailedDownloads {
     return isInstalling
   }
 
-  /// The download that best explains why a later line failed: one whose file it names, or the latest.
+  /// The download that best explains why a later line failed: the one whose file it names, or else
+  /// the latest.
   func cause(ofFailing line: String) -> ScenarioNeed? {
     let named: ScenarioNeed? = downloads.last { download in
       download.subject.english.split(separator: "/").last.map { line.contains($0) } ?? false
@@ -49,6 +53,7 @@ struct FailedDownloads {
     return named ?? downloads.last
   }
 
-  /// Called when a verify script shows that the work so far needed none of them.
+  /// Clears the list, after a verify script has shown that the work so far needed none of the
+  /// downloads.
   mutating func forget() { downloads = [] }
 }

@@ -4,10 +4,11 @@ import Markdown
 /// A command that a scenario's text tells the learner to run.
 struct ScenarioCommand {
   let line: String
-  /// True for an unmarked fence beside runnable code, which is often an alternative or an example.
+  /// True for a code block that is not marked as runnable, in a step that has runnable code. Such a
+  /// block is often an alternative or an example.
   let isOptional: Bool
 
-  /// The commands of a step's runnable code and of its shell fences, in order.
+  /// The commands in a step's runnable code and in its shell code blocks, in order.
   static func all(in blocks: [Block], _ console: Console) -> [ScenarioCommand] {
     let isRunnable = { (block: Block) in block.actions.contains { $0.kind != .copy } }
     let hasRunnableCode: Bool = blocks.contains(where: isRunnable)
@@ -21,7 +22,8 @@ struct ScenarioCommand {
     }
   }
 
-  /// In a fence that shows prompts, the other lines are output, unless they continue a command.
+  /// In a code block that shows `$` prompts, the other lines are output, unless they continue a
+  /// command.
   private static func withoutOutput(_ lines: [String]) -> [String] {
     guard lines.contains(where: { $0.hasPrefix("$ ") }) else { return lines }
     var commands: [String] = []
@@ -37,7 +39,8 @@ struct ScenarioCommand {
 }
 
 extension Console {
-  /// The commands that clicks on a text's runnable code enter, each with its continuation lines.
+  /// The commands that clicking a text's runnable code would enter, each with its continuation
+  /// lines.
   package func commands(in actions: [CodeAction]) -> [String] {
     actions.filter { $0.kind != .copy }.flatMap { action in
       commands(

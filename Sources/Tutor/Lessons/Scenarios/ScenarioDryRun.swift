@@ -9,10 +9,12 @@ import Simulation
 import Snapshots
 import Typography
 
-/// One bounded run of a scenario's setup scripts, shell code and verify scripts, up to the first obstacle.
+/// Finds out whether a Killercoda or Katacoda scenario can be completed in the simulator. It runs
+/// the setup scripts, the commands in the text and the verify scripts once, within a work limit, up
+/// to the first obstacle.
 package struct ScenarioDryRun {
-  /// Without a verify script, fewer commands than this show too little.
-  private static let fewestCommands: Int = 3
+  /// Without a verify script, a scenario needs this many commands for a verdict of `works`.
+  private static let minimumCommandCount: Int = 3
   private static let budget = Work(events: 30_000, effort: 1_000_000)
   private static let earlyTryBudget = Work(events: 1_500, effort: 50_000)
 
@@ -26,18 +28,19 @@ package struct ScenarioDryRun {
   package private(set) var solvedCount: Int = 0
 
   private var console: Console
-  /// The work of `console` at which the run stops.
+  /// The run stops when the work counters of `console` reach this value.
   private var limit: Work
   private var failureCount: Int = 0
   private var hasUnsolvedTask: Bool = false
-  /// What a setup script lacked. It counts only once something else fails, because setup often has extras.
+  /// An unsimulated feature that a setup script needed. It counts only if something else fails,
+  /// because setup scripts often do more than the steps require.
   private var setupNeed: Need?
   private var downloads = FailedDownloads()
 
   package init(_ lesson: Lesson) {
     console = lesson.beginning(seed: 1, .english)
     limit = Work(console) + Self.budget
-    // A text leaves it to the learner to interrupt a load generator.
+    // A scenario's text expects the learner to interrupt a load generator, so limit each line.
     console.settings.longestLine = .seconds(120)
     for step in lesson.steps {
       guard let end = run(step, lesson.texts[0].step(step.id)?.blocks ?? []) else { continue }
@@ -48,26 +51,27 @@ package struct ScenarioDryRun {
       verdict = download.verdict
       return
     }
-    let isShown: Bool =
-      solvedCount > 0 || commandCount >= Self.fewestCommands && failureCount * 3 <= commandCount
-    guard hasUnsolvedTask || !isShown else { return }
+    let hasEnoughEvidence: Bool =
+      solvedCount > 0
+      || commandCount >= Self.minimumCommandCount && failureCount * 3 <= commandCount
+    guard hasUnsolvedTask || !hasEnoughEvidence else { return }
     verdict = setupNeed?.verdict ?? .tooFewCommands
   }
 
   /// Returns the verdict if the run ends at this step.
   private mutating func run(_ step: Step, _ blocks: [Block]) -> ScenarioVerdict? {
-    let place: Text = Self.name(of: step)
-    guard !Work(console).reaches(limit) else { return .tooMuchWork(at: place) }
+    let stepName: Text = Self.name(of: step)
+    guard !Work(console).reaches(limit) else { return .tooMuchWork(at: stepName) }
     let report: StepScripts.Report = step.scripts.run(in: &console)
     findings += (report.notes + report.failures).map { (step.id, $0) }
     let lacked: [Limitation] = report.limitations.filter { $0.mistake == nil }
     if let image = lacked.first(where: \.isAboutImage) {
-      return .stops(at: place, need: image.subject)
+      return .stops(at: stepName, need: image.subject)
     }
     if let need = lacked.first(where: URLLimitations.isAboutDownload)
       ?? (report.failures.isEmpty ? nil : lacked.last)
     {
-      setupNeed = setupNeed ?? Need(place: place, subject: need.subject)
+      setupNeed = setupNeed ?? Need(place: stepName, subject: need.subject)
     }
     let start: Console = console
     var need: Need?
@@ -78,35 +82,35 @@ package struct ScenarioDryRun {
     if case .task(let task) = step.content, let script = task.script,
       !verify(script, of: step, since: start, &need), need == nil
     {
-      return .tooMuchWork(at: place)
+      return .tooMuchWork(at: stepName)
     }
     return need?.verdict
   }
 
   /// Returns the verdict if the run ends at this command.
   ///
-  /// - Parameter need: the first thing that the step has lacked.
+  /// - Parameter need: the first unsimulated feature that the step has needed.
   private mutating func run(_ command: ScenarioCommand, of step: Step, _ need: inout Need?)
     -> ScenarioVerdict?
   {
-    let place: Text = Self.name(of: step)
+    let stepName: Text = Self.name(of: step)
     console.forgetLimitations()
     guard let errors = console.run(command.line, within: limit) else {
-      return need?.verdict ?? .tooMuchWork(at: place)
+      return need?.verdict ?? .tooMuchWork(at: stepName)
     }
-    let met: [Limitation] = console.recentLimitations
+    let limitations: [Limitation] = console.recentLimitations
     let hasFailed: Bool = console.exit != 0
-    findings += met.map { (step.id, $0.note) }
+    findings += limitations.map { (step.id, $0.note) }
     // A download often fails inside a pipeline that succeeds.
-    let address: Text? = met.first(where: URLLimitations.isAboutDownload)?.subject
-    let image: Text? = met.first(where: \.isAboutImage)?.subject
+    let address: Text? = limitations.first(where: URLLimitations.isAboutDownload)?.subject
+    let image: Text? = limitations.first(where: \.isAboutImage)?.subject
     if command.isOptional, hasFailed || address != nil || image != nil { return nil }
-    let isInstallation: Bool = downloads.absorbs(command.line, address: address, at: place)
+    let isInstallation: Bool = downloads.absorbs(command.line, address: address, at: stepName)
     if isInstallation, hasFailed || address != nil { return nil }
     commandCount += 1
-    if let image { return need?.verdict ?? .stops(at: place, need: image) }
-    if let subject = address ?? (hasFailed ? met.last?.subject : nil) {
-      need = need ?? Need(place: place, subject: subject)
+    if let image { return need?.verdict ?? .stops(at: stepName, need: image) }
+    if let subject = address ?? (hasFailed ? limitations.last?.subject : nil) {
+      need = need ?? Need(place: stepName, subject: subject)
       return nil
     }
     guard hasFailed else { return nil }
@@ -118,13 +122,13 @@ package struct ScenarioDryRun {
     return need == nil && console.exit == 127 ? setupNeed?.verdict : nil
   }
 
-  /// A script that passes shows that the step can do without what its commands lacked.
-  /// Returns false if the script uses up the limit.
+  /// Runs a step's verify script. If it passes, the step can do without the features that its
+  /// commands needed. Returns false if the script exhausts the work limit.
   private mutating func verify(
     _ script: String, of step: Step, since start: Console, _ need: inout Need?
   ) -> Bool {
     guard var (result, copy) = run(script, on: console, within: remaining) else { return false }
-    // A script that timed out has waited already.
+    // Retry a failed script after two minutes, unless it timed out and so has waited already.
     if let exit = result.exit, exit != 0, result.limitations.isEmpty {
       spend(Work(copy) - Work(console))
       var later: Console = console
@@ -156,7 +160,8 @@ package struct ScenarioDryRun {
     return true
   }
 
-  /// A script that polls never ends before the step's commands have run, so this try gets only a small budget.
+  /// True if the script already passes before the step's commands. A script that polls would never
+  /// end there, so this run gets only a small budget.
   private mutating func passes(_ script: String, on start: Console) -> Bool {
     let outcome: ScriptRun? = run(script, on: start, within: Self.earlyTryBudget)
     spend(outcome.map { Work($0.console) - Work(start) } ?? Self.earlyTryBudget)
@@ -173,7 +178,7 @@ package struct ScenarioDryRun {
 
   private var remaining: Work { limit - Work(console) }
 
-  /// Counts the work on a copy of the console that is thrown away.
+  /// Deducts work that was done on a discarded copy of the console from the limit.
   private mutating func spend(_ work: Work) { limit = limit - work }
 
   private static func name(of step: Step) -> Text {
@@ -185,7 +190,7 @@ package struct ScenarioDryRun {
 }
 
 extension Limitation {
-  /// For `check`.
+  /// The message that `kubestep check` reports for this limitation.
   package var finding: String {
     "this task could not be checked, because this is not simulated: " + subject.english
   }
@@ -193,7 +198,7 @@ extension Limitation {
   fileprivate var isAboutImage: Bool { ImageLimitations.image(in: self) != nil }
 }
 
-/// An amount of simulation, in the world's own counters.
+/// An amount of simulation work, measured by the world's counters.
 private struct Work {
   let events: Int
   let effort: Int
@@ -210,14 +215,15 @@ private struct Work {
 }
 
 extension Work {
-  /// What a console has done so far.
+  /// The work that a console has done so far.
   init(_ console: Console) {
     self.init(events: console.eventCount, effort: console.world.totalEffort)
   }
 }
 
 extension Console {
-  /// Returns the line's errors; nil once the world's counters reach a limit, which a load generator can do within one line.
+  /// Runs a line and returns its standard error. Returns nil if the world's counters reach the
+  /// limit, which a load generator can do within one line.
   fileprivate mutating func run(_ line: String, within limit: Work) -> String? {
     submit(line)
     guard finish(readFile: Self.noDisk, isOverLimit: { Work($0).reaches(limit) }) else {

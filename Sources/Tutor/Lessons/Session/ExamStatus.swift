@@ -7,8 +7,9 @@ package struct ExamStatus: Sendable {
   package let minutes: Int
   package let passMark: PassMark
   package let seed: UInt64
-  /// The seconds by which all clusters have caught up. It grows with each command that reaches a
-  /// cluster, and with no other input; nil if the clusters do not follow the clock.
+  /// The total simulated seconds that the clusters have advanced to follow the exam's clock. It
+  /// grows with each command that reaches a cluster, and with no other input. Nil if the clusters
+  /// do not follow the clock.
   package let clusterSeconds: Int?
   package let verdict: Text?
 

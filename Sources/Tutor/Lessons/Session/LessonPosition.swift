@@ -1,17 +1,18 @@
 import LessonContent
 
-/// Where the learner is inside a step.
+/// The learner's progress within a step.
 package enum StepPhase: Hashable, Sendable {
-  /// Something is to be read, or a walk is to begin.
+  /// The learner is reading a text step, or the introduction to a walk.
   case reading
-  /// Time stands at the n-th pause of a walk.
+  /// A walk is stopped at the pause with this index.
   case paused(Int)
   /// A question waits for its answer.
   case asking
-  /// A task waits for its state.
+  /// A task is not solved yet.
   case working
-  /// The step is done; the learner may look around.
+  /// The step is done. The learner can run commands before continuing.
   case over
+  /// The whole lesson is done.
   case complete
 }
 
@@ -20,7 +21,7 @@ package struct LessonPosition: Sendable {
   package let lesson: Lesson
   package let stepIndex: Int
   package let phase: StepPhase
-  /// The line that moves on without doing what the lesson asks.
+  /// The input that advances the lesson without doing what it asks: `skip`, or an empty line.
   package let lineToMoveOn: String
 
   package var step: Step { lesson.steps[stepIndex] }

@@ -7,9 +7,11 @@ import Snapshots
 
 /// What the picture beside a session shows, and what it must not give away.
 package protocol PicturedSession: RunningSession {
+  /// The picture for the step or the pause on the screen.
   var focus: Focus { get }
+  /// The scene that a web page should show; nil to choose one by default.
   var namedScene: SceneKind? { get }
-  /// True while the learner has left a lesson's world, for free play or an earlier pause.
+  /// True while the learner is away from the lesson's state, in free play or at an earlier pause.
   var isFree: Bool { get }
   /// True if the step on the screen is done, and its picture may show the outcome.
   var showsResult: Bool { get }
@@ -19,13 +21,17 @@ package protocol PicturedSession: RunningSession {
   var hidesStream: Bool { get }
   /// The requests that the goals of the task on the screen send.
   var goalTraffic: GoalTraffic? { get }
-  /// True at a lesson's question that names nothing to draw.
+  /// True at a lesson's question that has nothing to draw.
   var lacksSubject: Bool { get }
 
+  /// The walk's pause that is on the screen.
   var shownWalkPause: Walk.Pause? { get }
+  /// At a walk's pause: its change, and the later changes of the same event, which the learner has
+  /// not seen yet.
   var pausedChange: (change: VisibleChange, unseen: [VisibleChange])? { get }
+  /// At a walk's pause, the simulated time at which the walk started.
   var walkStart: Instant? { get }
-  /// The session before its current walk ran, if that starts by itself.
+  /// The session as it was before the current walk, if that walk starts automatically.
   var beforeAutostart: (any Session)? { get }
 }
 

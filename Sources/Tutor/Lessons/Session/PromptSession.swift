@@ -2,10 +2,12 @@ import Console
 import LessonContent
 import Messages
 
-/// What a terminal or a page needs around a line: editing aids, replies and navigation.
+/// The support that a terminal or a web page needs at the prompt: completion, replies to questions,
+/// and navigation.
 package protocol PromptSession: RunningSession {
   static var table: CommandTable<Self> { get }
-  /// The prompt of a page, which shows the step and the clock elsewhere: only where and when a line runs.
+  /// The prompt for a web page, which shows the step and the clock separately. It indicates only
+  /// the machine, and whether the session is in the past.
   var shortPrompt: String { get }
   /// The buttons, checklist and clock that go with the prompt.
   var controls: Controls { get }
@@ -20,7 +22,8 @@ package protocol PromptSession: RunningSession {
   var isInPast: Bool { get }
   /// True when a lesson was opened at one step, apart from the learner's progress.
   var isStudying: Bool { get }
-  /// The line that Ctrl-C at an empty prompt stands for: it ends what would have kept the prompt on a real machine.
+  /// The line to submit for Ctrl-C at an empty prompt. It stops a command that would still be in
+  /// the foreground on a real machine.
   var lineForInterrupt: String? { get }
   /// True when the line is complete; false when a quote or here-document continues on the next line.
   func isWhole(_ line: String) -> Bool
@@ -36,15 +39,16 @@ package protocol PromptSession: RunningSession {
   var helpPolicy: HelpPolicy { get }
   /// The text after `ask`; nil if the line is something else here, such as an answer.
   func question(in line: String) -> String?
-  /// The course with the learner's saved progress; nil if the session is waiting for another input.
+  /// The list of lessons with the learner's saved progress; nil if the session is waiting for a
+  /// different input.
   func lessonList(_ saved: [String: CourseList.Progress]) -> String?
   /// Shows a returning learner where they are.
   mutating func welcomeBack()
-  /// What to show when solutions that were withheld are released.
+  /// The text to show when withheld solutions are released.
   var solutions: [Span] { get }
-  /// What the learner asked for in place of this session.
+  /// The learner's request to switch to another session or to quit.
   var handover: Handover? { get }
-  /// False for a sandbox that has only been looked at.
+  /// False for a sandbox in which only read-only commands have run.
   var hasActed: Bool { get }
 }
 

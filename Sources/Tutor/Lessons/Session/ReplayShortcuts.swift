@@ -1,7 +1,8 @@
-/// Slow work that changes only the screen, and that a replay may leave out.
+/// Slow work that affects only the screen, and that a replay may skip.
 package struct ReplayShortcuts: Sendable {
-  /// Unless it is nil, the lesson's own `load` commands are counted here instead of run.
+  /// If this is not nil, the `load` commands that the lesson runs by itself are skipped and counted
+  /// here.
   package var omittedLoads: Int?
-  /// True if a command does not try whether waiting would solve the task, which only adds advice.
+  /// True to skip checking whether waiting would solve the task, which only adds advice.
   package var omitsOutlook: Bool = false
 }

@@ -1,32 +1,36 @@
 import TranscriptFormat
 
-/// What a transcript stores about each line, and how a replay returns a session to that course.
+/// The decisions that a transcript stores for each line, and the operations with which a replay
+/// makes a session follow them.
 package protocol ReplayableSession: ScoredSession {
-  /// How many events have happened.
+  /// The number of events that the world has handled.
   var eventCount: Int { get }
-  /// The number of `advance` rounds spent on the current line; it fixes the position of an interrupt.
+  /// The number of `advance` rounds spent on the current line, which records the position of an
+  /// interrupt.
   var rounds: Int { get }
-  /// Makes the next line end where its recording did.
+  /// Makes the next line stop where its recording did; nil restores the usual work limit.
   mutating func endLine(at cutoff: Cutoff?)
 
   /// The lesson step that the next input belongs to.
   var stepID: String? { get }
-  /// Moves on to the step that a recorded input belongs to; false if it is over or unknown.
+  /// Skips to the step that a recorded input belongs to. Returns false if that step is over or
+  /// unknown.
   mutating func skipAhead(to id: String) -> Bool
-  /// Takes the steps that a transcript took.
+  /// Takes a lesson's steps in the order that a transcript recorded.
   mutating func follow(_ ids: [String])
 
   /// The wording of the open question's choices, by letter.
   var openChoices: [String: String] { get }
   /// True when a question is open and the line cannot be read as an answer to it.
   func wouldRejectAnswer(_ line: String) -> Bool
-  /// The answer that the line would give to the open question; nil when it gives none.
+  /// The answer that the line would give to the open question; nil if it gives none.
   func answer(in line: String) -> [String]?
   var isPredictingAtPause: Bool { get }
-  /// True if the content expects the line that led here from an earlier state of this session.
+  /// True if the course content anticipates the line, which led from `earlier` to this state. Copy
+  /// detection ignores such lines.
   func anticipates(_ line: String, after earlier: any Session) -> Bool
 
-  /// The work that a replay leaves out; nil for a session that has none to leave out.
+  /// The work that a replay skips; nil for a session that has none to skip.
   var shortcuts: ReplayShortcuts? { get set }
   /// Ignores the commands of every other exam task, which makes a replay of one task fast.
   mutating func skipTasks(except index: Int)

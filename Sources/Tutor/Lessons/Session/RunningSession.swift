@@ -6,13 +6,17 @@ import Messages
 import Scoring
 import Simulation
 
-/// Takes a line and runs it to its end, with the files and edits that it asks for.
+/// Runs an input line to completion.
+///
+/// A caller submits a line, and then calls `advance` until it returns `finished`. In between, it
+/// supplies the files and edits that the line asks for.
 package protocol RunningSession: Sendable {
   var mode: SessionMode { get }
   var surroundings: SessionSettings { get set }
-  /// The console that commands run in. Using it builds a pending world.
+  /// The console that commands run in. Accessing it builds the world if that is still pending.
   var console: Console { get }
-  /// The console that knows the command names and the current prompt.
+  /// A console that has the command names and the current prompt. Accessing it need not build the
+  /// world.
   var promptConsole: Console { get }
   /// The world that can be built in the background while the learner reads.
   var pendingWorld: DeferredConsole? { get }
@@ -20,22 +24,25 @@ package protocol RunningSession: Sendable {
   /// The prompt text before the cursor.
   var prompt: String { get }
 
-  /// Says how long the session has lasted, in milliseconds, when it asks for a line and when it gets one: for what has a
-  /// time limit.
+  /// Sets the session's elapsed time in milliseconds, for time limits. Call it when the prompt
+  /// appears and when a line is entered.
   mutating func pass(to time: Int64)
-  /// Raises an exam's time limit. It never falls.
+  /// Raises an exam's time limit. It never lowers the limit.
   mutating func extend(toMinutes limit: Int)
   mutating func submit(_ line: String)
+  /// Continues the submitted line for at most `limit` events.
   mutating func advance(events limit: Int) -> Advance
+  /// Answers `wantsFile` with the file's text, or with nil and an error message.
   mutating func supply(file path: String, _ text: String?, problem: String)
   /// Answers `wantsFile` with a file whose content is recorded only when it is read.
   mutating func supply(deferred file: DeferredFile)
-  /// Answers `wantsEdit`; nil without a problem where there is no editor.
+  /// Answers `wantsEdit`. A nil text with an empty problem means that there is no editor.
   mutating func supply(edited text: String?, problem: String)
   mutating func interrupt()
   /// Returns the output since the last call.
   mutating func takeSpans() -> [Span]
-  /// The files that were finished since the last call, for whoever may write the disk.
+  /// Returns the files that programs have finished writing since the last call, for the caller to
+  /// save.
   mutating func drainFiles() -> [(path: String, bytes: [UInt8])]
   /// The exit status of the last line.
   var exit: Int32 { get }

@@ -3,7 +3,8 @@ import Messages
 import Scoring
 import Tree
 
-/// What the learner is working on and has earned, for transcripts, grades and reports.
+/// The item that the learner is working on and the points earned, for transcripts, grades and
+/// reports.
 package protocol ScoredSession: RunningSession {
   /// The scored items in order, with the points earned so far; a sandbox has none.
   var items: [ScoredItem] { get }
@@ -16,7 +17,7 @@ package protocol ScoredSession: RunningSession {
   /// True when all graded work is done, even if the last page is still open.
   var isFinished: Bool { get }
   var hasPassed: Bool { get }
-  /// The answers so far, in thousandths, for the review schedule.
+  /// The score of each finished item, in thousandths of a point, for scheduling reviews.
   var reviewScores: [(id: String, score: Int)] { get }
   /// The results that `--json` prints.
   var tree: Value { get }
@@ -35,13 +36,14 @@ package protocol ScoredSession: RunningSession {
   var quizQuestion: QuizQuestion? { get }
   var tasks: [ExamTask] { get }
   var examStatus: ExamStatus? { get }
-  /// The indexes of each exam task's missed marks; empty unless the report shows them.
+  /// The indexes of the scoring criteria (marks) that each exam task missed; empty unless the
+  /// report shows them.
   var reportedMisses: [[Int]] { get }
   /// The items as they would be scored if time ran out now.
   var itemsAtTimeLimit: [ScoredItem] { get }
   /// The inputs that solve every task and submit the exam.
   var referenceInputs: [String]? { get }
-  /// How the first try at each question of a quiz, or each task of an exam, went.
+  /// The result of the first try at each question of a quiz, or each task of an exam.
   func firstTries(scoredAs items: [ScoredItem]) -> [FirstTry]
 }
 

@@ -1,10 +1,23 @@
 import Console
 import Timeline
 
-/// A conversation at a prompt, line by line: the sandbox, a lesson, an exam.
+/// One run of a lesson, a quiz, an interview, an exam or the sandbox, driven one line at a time.
 ///
-/// A session is its inputs: the same lines, files, edits, interrupts, surroundings and times give the same output and
-/// the same points in every process. That is what recordings, grades and resuming are made of.
+/// A session is determined by its inputs: the same lines, files, edits, interrupts, settings and
+/// times give the same output and the same points in every process. Recording, grading and resuming
+/// rely on that.
+///
+/// Code that drives, records, grades or draws a session uses the values that these protocols
+/// report, and never names a concrete session type:
+///
+/// - `RunningSession` runs a line to its end. The other four extend it.
+/// - `PromptSession` has completion, replies to questions, and navigation.
+/// - `ScoredSession` has the current step and the points earned.
+/// - `ReplayableSession` has the decisions that a transcript stores for each line.
+/// - `PicturedSession` says what the picture shows, and what it must not give away.
+///
+/// Each session type has a `CommandTable`, which is the source for command dispatch, `help`,
+/// completion and the command reference in `docs/reference/commands.md`.
 package protocol Session: PromptSession, ReplayableSession, PicturedSession {}
 
 extension Console: Session {

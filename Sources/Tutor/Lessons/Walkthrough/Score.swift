@@ -6,10 +6,10 @@ package struct StepResult: Hashable, Sendable {
   package enum State: String, Sendable, CaseIterable {
     /// Not finished.
     case open
-    /// Read, watched, answered rightly or solved.
+    /// Read, watched, answered correctly or solved.
     case right
     case wrong
-    /// Left with the answer shown.
+    /// The learner gave up and was shown the answer.
     case skipped
     /// Its check could not run.
     case unchecked
@@ -17,27 +17,29 @@ package struct StepResult: Hashable, Sendable {
 
   package let id: String
   package let kind: Step.Kind
+  /// The step's maximum, in whole points.
   package let possible: Int
   package var state = State.open
   package var attempts = 0
   /// The hints that were charged for.
   package var hints = 0
-  /// The IDs of the hints whose text has been shown, whether asked for or not.
+  /// The IDs of the hints that have been shown, whether requested or automatic.
   var seenHints: [String] = []
   package var sawSolution = false
   /// True when the hints ran out and the solution was shown, at the cost of a hint.
   var sawSolutionAsHint: Bool = false
   package var answer: String?
+  /// The correct answer.
   package var truth: String?
-  /// The unsimulated feature that left it unchecked.
+  /// For an `unchecked` step, the unsimulated feature that its check needed.
   var reason: String?
   package var points = 0
-  /// True when the step was done before, in another version of the lesson.
+  /// True if the step was completed in another version of the lesson.
   package var isEarlier = false
 
   /// The number of predictions at a walk's pauses.
   let pausePredictions: Int
-  /// Whether the learner's first guess was right, by the pause's index.
+  /// Whether the learner's first prediction was correct, by the index of the pause.
   package internal(set) var guesses: [Int: Bool] = [:]
 
   package init(_ step: Step) {
@@ -55,7 +57,7 @@ package struct StepResult: Hashable, Sendable {
 package struct Score: Hashable, Sendable {
   package var steps: [StepResult]
 
-  /// Where nothing is counted step by step.
+  /// An empty score, for sessions that have no steps.
   package init() { steps = [] }
 
   package init(_ lesson: Lesson) { steps = lesson.steps.map(StepResult.init) }
@@ -65,7 +67,7 @@ package struct Score: Hashable, Sendable {
 }
 
 extension StepResult {
-  /// The result as recordings and reports have it.
+  /// The result in the form that transcripts and reports use.
   var item: ScoredItem {
     var item = ScoredItem(id: id, kind: kind.rawValue, outcome: outcome, maximum: possible * 1000)
     item.attempts = attempts
@@ -73,7 +75,7 @@ extension StepResult {
     item.score = isEarlier ? 0 : points * 1000
     item.answer = answer
     if state == .unchecked { item.reason = reason }
-    // An open question's answer is not written where the learner can read it.
+    // The learner can read the transcript, so it must not contain an open question's answer.
     if state != .open { item.truth = truth }
     return item
   }
@@ -90,7 +92,7 @@ extension StepResult {
     }
   }
 
-  /// Takes over what came of the step in another version of the lesson.
+  /// Copies the step's result from another version of the lesson.
   mutating func take(earlier item: ScoredItem) {
     switch item.outcome {
     case .open: return
@@ -107,8 +109,10 @@ extension StepResult {
     truth = item.truth
   }
 
-  /// A prediction is a guess and no mark. Of a question's points half are left at the second answer, none at the third.
-  /// A task's points go down by one a hint that was asked for, but not below one; a shown solution takes all.
+  /// Finishes the step and computes its points.
+  ///
+  /// A prediction earns none. A question earns its full points at the first try, half at the
+  /// second, and none at the third. For a task, see `worth`.
   package mutating func settle(_ state: State) {
     self.state = state
     guard state == .right else {
@@ -118,11 +122,13 @@ extension StepResult {
     switch kind {
     case .text, .walk, .predict: points = 0
     case .question where sawSolution: points = 0
-    case .question: points = attempts <= 1 ? possible : attempts == 2 ? possible / 2 : 0
+    case .question where attempts <= 1: points = possible
+    case .question: points = attempts == 2 ? possible / 2 : 0
     case .task: points = worth
     }
   }
 
-  /// What a task earns if it is solved now.
+  /// The points that a task earns if it is solved now. Each charged hint costs one point, down to a
+  /// minimum of one. Viewing the solution forfeits all of them.
   var worth: Int { sawSolution ? 0 : max(min(1, possible), possible - hints) }
 }

@@ -10,7 +10,8 @@ import Snapshots
 
 /// Predictions and questions.
 extension Walkthrough {
-  /// Takes a line as the answer to what is being asked; false where it is something else.
+  /// Handles a line as the answer to the open question. Returns false if it is not an attempt to
+  /// answer.
   mutating func takeAnswer(_ line: String) -> Bool {
     guard isAsking, !isFree, let question = currentQuestion else { return false }
     let reading = reading(line)
@@ -57,7 +58,7 @@ extension Walkthrough {
       && answer(in: line) == nil
   }
 
-  /// The reader for the learner's answer: a letter that the text offers, or any number or word.
+  /// The answer reader for a question, with its choices and its known answers.
   func reader(of question: Question) -> AnswerReader {
     var reader: AnswerReader = lesson.reader(question.form, at: step, currentPause, in: language)
     reader.rules = rules
@@ -70,7 +71,8 @@ extension Walkthrough {
   /// The letters of the open question's choices.
   package var choices: [String] { questionBlocks.choices.map(\.letter) }
 
-  /// True when a line that begins with this word is a command; it may be misspelt only if more words follow.
+  /// True if a line that begins with this word is a command. A misspelled command counts only if
+  /// more words follow.
   private func isCommand(_ word: String, isAlone: Bool) -> Bool {
     Self.table.find(word) != nil || word.contains("/")
       || (isAlone ? console.has(command: word) : console.knows(command: word))
@@ -107,7 +109,8 @@ extension Walkthrough {
     page { $0.show(verdict, truth: truth, commands: code) }
   }
 
-  /// The right answer as the end of a sentence. A choice is repeated in words.
+  /// The correct answer, worded as the end of a sentence. For a choice, it includes the choice's
+  /// text.
   private var truthText: String { truthText(in: questionBlocks) }
 
   func truthText(in blocks: [Block]) -> String {
@@ -119,17 +122,21 @@ extension Walkthrough {
     return truth.joined(separator: ", ") + Text(".", "。")[language]
   }
 
-  /// Runs the experiment, and says why it came out as it did.
+  /// Runs the experiment and shows the explanation.
+  ///
+  /// - Parameter part: the section of the step's text for this outcome, such as `right` or
+  ///   `wrong b`.
   private mutating func explain(_ part: String) {
-    experiment()
-    let own = text?.part(part) ?? (part == "right" ? [] : text?.part("wrong") ?? [])
-    let blocks = own + (text?.part("explain") ?? [])
+    runExperiment()
+    let feedback = text?.part(part) ?? (part == "right" ? [] : text?.part("wrong") ?? [])
+    let blocks = feedback + (text?.part("explain") ?? [])
     let values = values
     page { $0.show(blocks, values) }
     console.stand()
   }
 
-  /// Runs the experiment ahead of the answer, keeps its result and returns the right answer.
+  /// Runs the experiment before the learner answers, saves the resulting console, and returns the
+  /// correct answer. A headless replay uses this to avoid running the experiment twice.
   mutating func rehearse(_ question: Question) -> [String] {
     for line in question.experiment { show(line) }
     rehearsal = console
@@ -137,11 +144,11 @@ extension Walkthrough {
     return question.right(after: console, firstEvent: beginning.world.journal.count)
   }
 
-  /// The experiment starts from the step's beginning, whatever was tried before.
-  private mutating func experiment() {
+  /// Runs the experiment from the step's initial state, whatever the learner has done since.
+  private mutating func runExperiment() {
     guard let question = currentQuestion else { return }
-    if let rehearsal, lastLine.isEmpty, rehearsal.surroundings == console.surroundings {
-      console = rehearsal
+    if let saved = rehearsal, lastLine.isEmpty, saved.surroundings == console.surroundings {
+      console = saved
       experimentStarts[index] = nil
       return
     }
@@ -158,7 +165,7 @@ extension Walkthrough {
     if !question.experiment.isEmpty { page { $0.verbatim(.text, "\n") } }
   }
 
-  /// `skip` at a question: the answer, shown.
+  /// Handles `skip` at a question, which shows the answer.
   mutating func skipQuestion() {
     score.steps[index].sawSolution = true
     score.steps[index].settle(.skipped)
@@ -175,10 +182,11 @@ extension Walkthrough {
 }
 
 extension Console {
-  /// True when anything but heartbeats was written, undone or broken since an earlier state.
+  /// True if anything other than Leases and Events was written, undone or broken since an earlier
+  /// state.
   package func differs(from earlier: Console) -> Bool {
     let before = earlier.world
-    // Containers, images, files and machines are no objects of the cluster.
+    // Changes to containers, images, files and machines are not in the cluster's store.
     if world.marks.sideEffectCount != before.marks.sideEffectCount { return true }
     guard world.journal.count >= before.journal.count,
       world.api.store.revision >= before.api.store.revision

@@ -5,14 +5,14 @@ import LessonContent
 import Markdown
 import Messages
 
-/// The commands of a lesson, for readers of a transcript.
+/// Lets the code that reads transcripts recognize a lesson's commands.
 package enum LessonCommand {
   package static func find(_ line: String) -> (name: String, argument: String)? {
     Walkthrough.table.find(line).map { ($0.name, $0.argument) }
   }
 }
 
-/// The lesson's commands.
+/// The table of a lesson's tutor commands, and their dispatch.
 extension Walkthrough {
   private typealias Row = CommandTable<Walkthrough>.Row
 
@@ -94,17 +94,17 @@ extension Walkthrough {
     line.narrowed.lowercased() == "h" || ControlWord.find(line)?.word == .help
   }
 
-  /// Carries out a verb of the lesson; false for every other line.
+  /// Runs a tutor command of the lesson. Returns false for any other line.
   mutating func perform(verb line: String) -> Bool {
     if help(line) { return true }
     if line == "basics", let primer = lesson.primer?[language] {
       page { [values] in $0.show(MarkdownDocument(primer).blocks, values) }
       return true
     }
-    // The program, which the lesson's `free` would otherwise hide on a node.
+    // On a node, `free -m` is the Linux program rather than the lesson's `free` command.
     if console.settings.homeHost != nil, line.hasPrefix("free -") { return false }
     if ["yes", "no"].contains(line) {
-      // The `yes` program would print for ever.
+      // The `yes` program would print forever.
       say(.note, Text("There is no yes-or-no question right now.", "这里没有需要回答 yes 或 no 的问题。"))
       return true
     }
@@ -139,12 +139,12 @@ extension Walkthrough {
       let missed: String = missedSteps.joined(separator: ",")
       return handover = .practise(kind, [lesson.id + "@" + missed, Handover.shortQuiz])
     }
-    // Here the interviewer asks about this lesson, as far as the learner has come.
+    // By default, the interview covers the part of this lesson that the learner has reached.
     handover = .practise(
       kind, kind == "interview" && words.isEmpty ? [lesson.id, "--reached"] : words)
   }
 
-  /// Takes the answer to a question of the program's; false when the line is something else.
+  /// Handles the reply to a pending confirmation. Any other line cancels it, and returns false.
   mutating func confirm(_ line: String) -> Bool {
     guard let asked = confirmation else { return false }
     confirmation = nil
@@ -217,7 +217,7 @@ extension Walkthrough {
       Text("Restart this step? (yes or no)", "重新开始这一步吗？（yes 或 no）"))
   }
 
-  /// Begins the step again; what it cost so far stays counted.
+  /// Restarts the step. Attempts and hints that were already counted stay counted.
   private mutating func reset() {
     let result = score.steps[index]
     putBack(to: beginning)
@@ -228,7 +228,7 @@ extension Walkthrough {
     case .task: phase = result.state == .open ? .working : .over
     }
     if phase == .over, step.kind == .task {
-      // Solved once: it can be practised, and its points stay.
+      // A solved task can be practiced again, and keeps its points.
       phase = .working
     }
     walkState = WalkState()

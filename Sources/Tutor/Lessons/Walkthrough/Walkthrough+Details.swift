@@ -10,7 +10,8 @@ extension LessonText.StepText {
 }
 
 extension Walkthrough {
-  /// `details [N]`: opens a folded block that has been shown, by default the first.
+  /// Handles `details [N]`, which expands a `<details>` element that has been shown, by default the
+  /// first.
   mutating func showDetails(_ argument: String) {
     let folds: [Int] = text?.folds ?? []
     let opening = Set<Int>((text?.opening ?? []).compactMap(\.fold))

@@ -5,7 +5,7 @@ import LessonContent
 import Markdown
 import Messages
 
-/// The reply to a learner who asks why a question came out as it did.
+/// Explains the result of a question that has just closed, for a learner who asks why.
 extension Walkthrough {
   package var isQuestionClosed: Bool { closedQuestion != nil }
 
@@ -37,7 +37,8 @@ extension Walkthrough {
     }
   }
 
-  /// A prediction at a pause is explained by the text that follows it, up to the next request.
+  /// The text that explains the result. For a prediction at a pause, that is the next pause's text,
+  /// up to its own question or inspection.
   private var explanation: [Block] {
     let name: String = currentPause.map { "pause " + $0.id } ?? "explain"
     var blocks: [Block] = []
@@ -55,14 +56,15 @@ extension Walkthrough {
     return text?.part(([general] + answer).joined(separator: " ")) ?? text?.part(general) ?? []
   }
 
-  /// A command that shows the result and changes nothing.
+  /// A read-only command that shows the result, if there is one.
   private func observation(of closed: ClosedQuestion) -> String? {
     if let inspection = waitingPause?.inspection { return inspection.command }
     if case .hop? = closed.pause?.stop { return "picture" }
     guard closed.pause == nil else { return "changes" }
     guard let question = currentQuestion else { return nil }
     let computed: [String] = question.truth.commands.map(\.text)
-    // An experiment can go on to other matters, so the line that is most like the answer's comes first.
+    // An experiment may also show other things, so prefer the line that is most similar to the
+    // command that computes the answer.
     let asked = Set<Substring>(computed.flatMap { $0.split(separator: " ") })
     func likeness(_ line: String) -> Int {
       let words: [Substring] = line.split(separator: " ")

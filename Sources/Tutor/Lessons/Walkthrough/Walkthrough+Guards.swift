@@ -8,7 +8,8 @@ extension Walkthrough {
   /// True while the value that a goal expects would give away a solution or a cause.
   var hidesExpectedValues: Bool { hidesSolution || step.isDiagnosis }
 
-  /// Nil without a solution, because nothing else tells what the task asks for.
+  /// Nil if the task has no solution, because the guards learn from the solutions which side
+  /// effects are intended.
   func sharedGuards(of task: Task) -> SharedGuards? {
     guard task.policy.isGuarded, !task.solution.isEmpty else { return nil }
     let intended = DeferredConsole { [lesson, index, console] in

@@ -6,6 +6,7 @@ import Snapshots
 
 /// Guidance after an unknown command, which may have been an answer or a misspelled lesson verb.
 extension Walkthrough {
+  /// Suggests a tutor command that an unknown command resembles, or says that no question is open.
   mutating func guide(after line: String) {
     let words = line.narrowed.lowercased().split { " ?.,!，、？".contains($0) }.map(String.init)
     guard exit == Self.notFound, !console.isElsewhere, let first = words.first,
@@ -18,7 +19,8 @@ extension Walkthrough {
     say(.note, verb.map { Message("(Did you mean `\($0)`?)", "（你是想输入 `\($0)` 吗？）") } ?? stray)
   }
 
-  /// An answer that is typed where a command is expected: in a task, at an inspection, or after a verdict.
+  /// Replies to an answer that is typed where a command is expected: in a task, at an inspection,
+  /// or after a verdict.
   package func reply(toStrayAnswer line: SentenceDetector) -> PromptReply? {
     if !isFree, !console.isElsewhere, phase == .over, [.predict, .question].contains(step.kind),
       console.settings.isTerminal, !isInPast, console.debugger.traceWalk == nil,
@@ -27,11 +29,11 @@ extension Walkthrough {
       return .help(
         note("(This question is closed. Press Enter to continue.)", "（这道题已经结束。按回车继续。）"))
     }
-    // These are short for `back` and `continue` where there is somewhere to go.
+    // `b` and `c` abbreviate `back` and `continue`, but only if those commands would do something.
     let isIdle: Bool =
       line.text == "b"
       ? !console.snapshot.hasMoved(since: beginning.snapshot) : line.text == "c" && !canContinue
-    // Chinese has no spaces, so a whole sentence would pass for a name.
+    // Chinese has no spaces, so a whole sentence could be mistaken for a single name.
     let isRemark: Bool = line.text.hasHan && line.phrase.words.count > 4 && isQuestionClosed
     guard !isRemark || phase == .working else { return nil }
     let isName: Bool = !line.text.contains(" ") && !console.has(command: line.text)
@@ -40,10 +42,11 @@ extension Walkthrough {
       return .help(note("(This step is a task, so type a command.)", "（这一步是任务，请输入命令。）"))
     }
     guard let inspection = waitingPause?.inspection, !line.isQuestion else { return nil }
+    // The learner may have typed the value that the inspection's command would show.
     let value: [String] = Phrase(inspection.shows?.filter { !"<>".contains($0) } ?? "").words
-    let said: [String] = line.phrase.words.map { $0.filter { !"<>".contains($0) } }
-    let isEnd: Bool = said == value.suffix(1) && !line.text.allSatisfy(\.isLetter)
-    if !value.isEmpty, said.contains(value) || isEnd {
+    let typed: [String] = line.phrase.words.map { $0.filter { !"<>".contains($0) } }
+    let isLastWordOfValue: Bool = typed == value.suffix(1) && !line.text.allSatisfy(\.isLetter)
+    if !value.isEmpty, typed.contains(value) || isLastWordOfValue {
       return .command("skip", note: Text("This command checks that:", "用这条命令来验证："))
     }
     return isName && !line.startsWithCommand && !line.resemblesCommand
@@ -54,7 +57,8 @@ extension Walkthrough {
     [.choice, .number].contains { AnswerReader($0).read(line: line) { _ in false }.words != nil }
   }
 
-  /// `back` where the step begins: what lies before it is no event but another step.
+  /// Refuses `back` at the start of a step, and suggests `previous`. Returns false for any other
+  /// line.
   mutating func refuseToGoBack(_ line: String) -> Bool {
     guard ["back", "b"].contains(line), index > 0, console.debugger.traceWalk == nil,
       !console.snapshot.hasMoved(since: beginning.snapshot)

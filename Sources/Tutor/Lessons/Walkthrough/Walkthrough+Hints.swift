@@ -7,7 +7,7 @@ import Why
 
 /// Hints, and what they cost.
 extension Walkthrough {
-  /// `hint`. It is free while the task only needs time.
+  /// Handles `hint`. It is free if the task only needs time to pass.
   mutating func hint() {
     if phase == .working {
       if let offer = offerToWait() { return say(.hint, offer) }
@@ -16,7 +16,8 @@ extension Walkthrough {
     showNextHint()
   }
 
-  /// Shows why the learner's last command failed, unless finding causes is the task or a hint addresses it.
+  /// Shows why the learner's last command failed, unless the task is to find the cause or a hint
+  /// addresses it.
   mutating func explainFailure() {
     guard !isHeadless, !isDiagnosing, !lastLine.isEmpty, console.exit != 0,
       currentTask.flatMap(diagnosis) == nil,
@@ -25,7 +26,8 @@ extension Walkthrough {
     page { $0.show(cause: cause) }
   }
 
-  /// The free hints, what is wrong with this attempt, the general hints, and then the solution.
+  /// Shows the next hint, in this order: the free hints, the hint for the current mistake, the
+  /// general hints, and finally the solution.
   mutating func showNextHint() {
     guard let task = currentTask, phase == .working else {
       guard phase == .asking else {
@@ -63,7 +65,8 @@ extension Walkthrough {
         "没有更多提示了。要显示解答吗\(cost.chinese)？（yes 或 no）"))
   }
 
-  /// Every request costs a point, and only `hint` and unasked hints count as shown.
+  /// Implements `hint` for the rules before 0.6.0: every request costs a point, and only requested
+  /// and automatic hints count as shown.
   private mutating func showChargedHint(_ task: Task, _ relevant: [Task.Hint]) {
     score.steps[index].hints += 1
     if let hint = relevant.first(where: { !hints.wasGiven($0.id) }) {
@@ -86,13 +89,14 @@ extension Walkthrough {
     showSolution(task)
   }
 
-  /// The hint that addresses what is wrong with this attempt.
+  /// The first hint whose condition holds, which addresses the learner's current mistake.
   func diagnosis(of task: Task) -> Task.Hint? {
     let scene = Check.Scene(console, lastLine: lastLine, lastExit: console.exit)
     return task.hints.first { !$0.when.isEmpty && $0.when.allHold(in: scene) }
   }
 
-  /// - Parameter cost: a remark in parentheses; a hint that was not asked for has none.
+  /// - Parameter cost: a remark in parentheses about the cost; empty for a hint that was not
+  ///   requested.
   mutating func show(hint: Task.Hint, cost: Text = .none) {
     hints.didShow(hint.id)
     if !score.steps[index].seenHints.contains(hint.id) {
@@ -106,7 +110,7 @@ extension Walkthrough {
   static let free = Text(" (free)", "（不扣分）")
   private static let repeated = Text(" (repeated, free)", "（重复显示，不扣分）")
 
-  /// Counts a hint and says what it costs. A task keeps its last point.
+  /// Counts a hint, and returns the remark about its cost. A task keeps its last point.
   private mutating func charge() -> Text {
     guard !isPracticing else { return Self.free }
     let before: Int = score.steps[index].worth

@@ -2,9 +2,10 @@ import Console
 import LessonContent
 import Narration
 
-/// Walks along a trace: the packet is followed on a copy of the world, to the hops that have names.
+/// Walks that follow a packet. The trace runs on a copy of the world, and pauses at the hops that
+/// the lesson names.
 extension Walkthrough {
-  /// Goes on to the next hop with all the words.
+  /// Advances to the next hop that matches all the words, and pauses there.
   mutating func goTo(hop words: [String], _ pause: Int, _ walk: Walk) {
     if pause == 0, let line = walk.run.last { page { $0.commandLine(line) } }
     guard var trace = openTrace(walk), trace.go(to: words, from: pause == 0 ? 0 : walkState.hop + 1)
@@ -19,7 +20,7 @@ extension Walkthrough {
     showStop()
   }
 
-  /// The page of the hop where the walk is.
+  /// Shows the picture of the walk's current hop.
   mutating func showHop(_ walk: Walk) {
     guard !isHeadless, var trace = openTrace(walk), trace.go(to: [], from: walkState.hop) else {
       return
@@ -28,7 +29,8 @@ extension Walkthrough {
     page { $0.add(.picture(text.plain)) { $0.verbatim(.output, tinted: "\(text)\n") } }
   }
 
-  /// Enter after `back`: returns to the lesson's hop; false when the learner is already there or beyond.
+  /// Handles Enter after `back` by returning to the lesson's hop. Returns false if the learner is
+  /// already at or past it.
   mutating func returnToHop(_ walk: Walk, _ pause: Int) -> Bool {
     guard let trace = console.debugger.traceWalk, trace.position < walkState.hop else {
       return false
@@ -39,7 +41,8 @@ extension Walkthrough {
     return true
   }
 
-  /// Follows the lesson's packet again where the learner's lines had left it: what they look at is where the packet is.
+  /// Reopens the lesson's trace at its current hop after the learner's commands have closed it, so
+  /// that further commands see the packet's position.
   mutating func takeUpTrace() {
     guard case .paused(let pause) = phase, console.debugger.traceWalk == nil, !isFree,
       let walk = currentWalk, case .hop = walk.pauses[pause].stop,
@@ -48,7 +51,8 @@ extension Walkthrough {
     console.debugger.traceWalk = trace
   }
 
-  /// The trace as the world now gives it; Enter stays the lesson's.
+  /// Traces the walk's packet in the current world. The trace is marked as the lesson's, so that
+  /// Enter advances the lesson.
   private mutating func openTrace(_ walk: Walk) -> TraceWalk? {
     guard let line = walk.run.last else { return nil }
     // The world has not changed if no command was typed since the last hop.

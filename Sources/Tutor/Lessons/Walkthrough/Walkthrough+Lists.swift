@@ -6,20 +6,20 @@ import Messages
 import Scoring
 import Typography
 
-/// A lesson's help and lists: about itself, the course and its words.
+/// A lesson's `help`, and its lists of steps, lessons and glossary terms.
 extension Walkthrough {
   /// The commands that `help` lists in every lesson.
-  private static let first: [String] = [
+  private static let basicCommands: [String] = [
     "previous", "hint", "done", "skip", "why", "undo", "ask", "basics", "quit",
   ]
 
-  /// The tutor's commands that the lesson has named or run so far, with repeats.
+  /// The first word of every command that the lesson has named or run so far, with duplicates.
   private var taughtCommands: [String] {
     var blocks: [Block] = []
     var lines: [String] = []
-    for (place, step) in lesson.steps.enumerated().prefix(index + 1) {
+    for (stepIndex, step) in lesson.steps.enumerated().prefix(index + 1) {
       let text: LessonText.StepText? = lesson.text(in: language).step(step.id)
-      let isOver: Bool = place < index || [.over, .complete].contains(phase)
+      let isOver: Bool = stepIndex < index || [.over, .complete].contains(phase)
       let reached: [Walk.Pause] = Array(step.walkPauses.prefix(isOver ? .max : reachedPauseCount))
       let names: [String] =
         reached.map { "pause " + $0.id } + (isOver ? ["solved", "explain"] : [])
@@ -35,7 +35,7 @@ extension Walkthrough {
 
   private var reachedPauseCount: Int { if case .paused(let pause) = phase { pause + 1 } else { 0 } }
 
-  /// Answers a request for help; false if the console has the rest to say.
+  /// Answers a request for help. Returns false if the line should also go to the console.
   mutating func help(_ line: String) -> Bool {
     if Self.asksForHelp(line) {
       say(
@@ -44,7 +44,7 @@ extension Walkthrough {
           "Type an answer, or any command as you would on a real system. Read-only commands change nothing. Tutor commands:",
           "直接输入答案，或像在真实环境中一样输入任何命令。查看不会改变什么。此外还有："))
       var listed: Set<String> = []
-      let known: [TutorCommand] = (Self.first + taughtCommands).compactMap(commands.named)
+      let known: [TutorCommand] = (Self.basicCommands + taughtCommands).compactMap(commands.named)
       list(known.filter { listed.insert($0.name).inserted })
       if settings.withholdsSolutions { say(.note, .solutionsWithheld) }
       say(
@@ -108,7 +108,8 @@ extension Walkthrough {
     }
   }
 
-  /// The list with what a transcript knows of the learner's progress, which is no other lesson's score.
+  /// Lists the lessons with only the progress that the transcript records, which omits the scores
+  /// of other lessons.
   mutating func showLessons() {
     let progress: [(String, CourseList.Progress)] = settings.completed.map {
       ($0, CourseList.Progress(.passed))
@@ -125,9 +126,9 @@ extension Walkthrough {
     guard let course else { return lesson.id + "\n" }
     var progress: [String: CourseList.Progress] = saved
     if progress[lesson.id] == nil {
+      let unpassed: CourseList.Progress.State = isComplete ? .notPassed : .started
       progress[lesson.id] = CourseList.Progress(
-        hasPassed ? .passed : isComplete ? .notPassed : .started,
-        score: (keptScore.points, score.possible))
+        hasPassed ? .passed : unpassed, score: (keptScore.points, score.possible))
     }
     let advice = Text(
       "To start a lesson, type open and its name.", "输入 open 加课程名即可开始一课。")
@@ -138,7 +139,7 @@ extension Walkthrough {
 
   private var passed: [String] { settings.completed + (hasPassed ? [lesson.id] : []) }
 
-  /// The lesson that the ending offers.
+  /// The lesson to suggest at the end of this one.
   var nextLesson: CourseItem? {
     course.flatMap { $0.next(on: $0.track(settings.track), passed: passed, excluding: lesson.id) }
   }
@@ -171,7 +172,8 @@ extension Walkthrough {
 }
 
 extension Lesson {
-  /// Offers the primer, or names the prerequisites that the learner has not passed; nil if there are none.
+  /// Offers the primer, or names the prerequisites that the learner has not passed; nil if there
+  /// are none.
   package func prerequisiteAdvice(completed: [String]) -> Message? {
     let missing = needs.filter { !completed.contains($0) }
     guard let first = missing.first else { return nil }

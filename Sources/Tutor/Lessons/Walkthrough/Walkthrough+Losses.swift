@@ -8,15 +8,16 @@ import Typography
 extension Walkthrough {
   /// Lists the steps that earned less than their points, each with the reason.
   mutating func sayLosses() {
-    let (language, text, columns) = (language, lesson.text(in: language), console.settings.columns)
+    let text: LessonText = lesson.text(in: language)
+    let columns: Int = console.settings.columns
     var lines: String = ""
-    for (place, result) in score.steps.enumerated() where result.points < result.possible {
+    for (stepIndex, result) in score.steps.enumerated() where result.points < result.possible {
       let lost = result.possible - result.points
       let reason = result.reasonForLoss
       let title: String = text.step(result.id)?.title ?? result.id
       let row = Text(
-        "Step \(place + 1) (\(title)): \(lost) \(lost == 1 ? "point" : "points") for \(reason.english).",
-        "第 \(place + 1) 步（\(title)）：\(reason.chinese)，扣 \(lost) 分。")
+        "Step \(stepIndex + 1) (\(title)): \(lost) \(lost == 1 ? "point" : "points") for \(reason.english).",
+        "第 \(stepIndex + 1) 步（\(title)）：\(reason.chinese)，扣 \(lost) 分。")
       lines += row[language].hanging(behind: "  ", width: columns)
     }
     guard !lines.isEmpty else { return }
@@ -46,10 +47,10 @@ extension Walkthrough {
 
   /// The result with a row for each scored step and each wrong prediction.
   var scorecard: Scorecard {
-    let rows: [Scorecard] = score.steps.enumerated().compactMap { place, result in
-      guard result.possible > 0 || surprises.contains(place) else { return nil }
+    let rows: [Scorecard] = score.steps.enumerated().compactMap { stepIndex, result in
+      guard result.possible > 0 || surprises.contains(stepIndex) else { return nil }
       return Scorecard(
-        id: String(place + 1),
+        id: String(stepIndex + 1),
         title: [.text(lesson.text(in: language).step(result.id)?.title ?? result.id)],
         score: result.points * 1_000, maximum: result.possible * 1_000,
         note: result.points < result.possible ? result.reasonForLoss[language] : "")

@@ -7,8 +7,11 @@ import Typography
 
 /// The output of a lesson's own commands, which a pause can interrupt.
 extension Walkthrough {
+  /// A command's output as consecutive pieces of standard output and standard error.
   private typealias Output = [(isError: Bool, text: String)]
 
+  /// Prints the console's pending output, indented and without the lines that were shown early.
+  /// Returns the full output.
   @discardableResult
   mutating func collectIndented() -> String {
     let printed: [PrintedText] = console.drainPieces()
@@ -30,8 +33,8 @@ extension Walkthrough {
     return whole.map(\.text).joined()
   }
 
-  /// Time stops at a write, just before the client gets its response. This prints the response
-  /// under its command, instead of after the pause.
+  /// A walk pauses at a write, just before the client gets its response. This prints the response
+  /// early, so that it appears below its command instead of after the pause.
   mutating func showPendingOutput(at pause: Int, _ walk: Walk) {
     guard hasTerminalLayout, !isHeadless, walkState.earlyLines.isEmpty else { return }
     let next: EventPattern? = walk.pauses.dropFirst(pause + 1).first?.event
@@ -55,7 +58,7 @@ extension Walkthrough {
     for piece in output { page { $0.output(piece.text, isError: piece.isError) } }
   }
 
-  /// Names a command that was still at work during the last pause.
+  /// Labels the output of a command that was still running at the last pause.
   private mutating func introduceOutput(of line: String) {
     guard hasTerminalLayout else {
       let name: String = line.prefix { $0 != "\n" }.truncated(to: 66)
@@ -68,7 +71,8 @@ extension Walkthrough {
     say(.note, Text("\(name) continues:", "\(name) 继续执行："))
   }
 
-  /// A program may print a line in several pieces.
+  /// Joins adjacent pieces of the same stream, because a program may print a line in several
+  /// pieces.
   private static func merged(_ pieces: Output) -> Output {
     pieces.reduce(into: []) { whole, piece in
       if whole.last?.isError == piece.isError {

@@ -5,8 +5,9 @@ import LessonContent
 import Messages
 import Scoring
 
-/// The output of a lesson.
+/// Prints the lesson's text.
 extension Walkthrough {
+  /// The context in which checks run: the current world, on the learner's own machine.
   package var scene: Check.Scene {
     var home = console
     home.returnHome()
@@ -18,7 +19,9 @@ extension Walkthrough {
   var text: LessonText.StepText? { lesson.text(in: language).step(step.id) }
   package var values: LiveValues { LiveValues(scene: scene, score: score, step: step.id) }
 
-  /// Adds what a page holds to what is to be printed.
+  /// Lays out text on a new page and appends it to the output. Does nothing in a headless session.
+  ///
+  /// - Parameter pause: the pause whose question the text is about; by default the current one.
   mutating func page(about pause: Walk.Pause? = nil, _ write: (inout Page) -> Void) {
     guard !isHeadless else { return }
     var page = Page(
@@ -40,7 +43,7 @@ extension Walkthrough {
 
   mutating func say(_ style: Span.Style, _ message: Message) { page { $0.say(style, message) } }
 
-  /// Shows a part of the step's text; says whether there is one.
+  /// Shows a named section of the step's text. Returns false if the step has no such section.
   @discardableResult
   mutating func show(part name: String) -> Bool {
     guard let blocks = text?.part(name) else { return false }
@@ -49,7 +52,7 @@ extension Walkthrough {
     return true
   }
 
-  /// Prints an error for a mistake of the learner's; nothing was done.
+  /// Prints an error for a command that was not carried out.
   mutating func refuse(_ text: Text) { say(.error, text) }
   mutating func refuse(_ message: Message) { say(.error, message) }
 }

@@ -7,13 +7,13 @@ import Simulation
 import Timeline
 
 extension Walkthrough {
-  /// True while time stands at the event of a walk's pause.
+  /// True if the timeline is at the event of a walk's pause.
   var isAtPause: Bool {
     guard currentPause?.event != nil, let stop = walkState.stop else { return false }
-    return stop.branch == console.timeline.current && stop.place.events == console.eventCount
+    return stop.branch == console.timeline.current && stop.position.events == console.eventCount
   }
 
-  /// The current walk before it ran, if it starts by itself.
+  /// The session as it was before the current walk, if that walk starts automatically.
   package var beforeAutostart: (any Session)? {
     guard currentWalk?.autostarts == true else { return nil }
     var copy: Walkthrough = self
@@ -25,8 +25,8 @@ extension Walkthrough {
 
   package var walkStart: Instant? { currentPause == nil ? nil : walkState.startedAt }
 
-  /// While time stands at a walk's pause: its change, and the later ones of the same event, which
-  /// the learner has not seen yet.
+  /// At a walk's pause: its change, and the later changes of the same event, which the learner has
+  /// not seen yet.
   package var pausedChange: (change: VisibleChange, unseen: [VisibleChange])? {
     guard isAtPause, let pattern = currentPause?.event else { return nil }
     let changes: [VisibleChange] = console.snapshot.visibleChanges(
@@ -35,7 +35,8 @@ extension Walkthrough {
     return (changes[index], Array(changes[(index + 1)...]))
   }
 
-  /// Which of an event's changes the pause is about; nil if the event made none.
+  /// The index of the change that the pause is about, among an event's changes; nil if there are
+  /// none.
   func pausedIndex(in changes: [VisibleChange], _ pattern: EventPattern) -> Int? {
     if changes.indices.contains(walkState.position.change) { return walkState.position.change }
     return changes.firstIndex { pattern.matches($0, console.world) } ?? changes.indices.first

@@ -8,16 +8,17 @@ import Scoring
 import Snapshots
 import Timeline
 
-/// What the learner does at a walk's pause: predict the next change, or inspect the state.
+/// The learner's actions at a walk's pause: predicting the next change, or inspecting the state.
 extension Walkthrough {
   package var currentPause: Walk.Pause? {
     if case .paused(let pause) = phase { currentWalk?.pauses[pause] } else { nil }
   }
 
-  /// The pause that waits for a prediction or an inspection.
+  /// The current pause, if it is waiting for a prediction or an inspection.
   package var waitingPause: Walk.Pause? { walkState.isWaiting ? currentPause : nil }
 
-  /// The line that moves on without doing what the lesson asks. Enter only repeats a request.
+  /// The input that advances the lesson without doing what it asks. Where something is asked, Enter
+  /// only repeats the request.
   package var lineToMoveOn: String {
     phase == .asking || phase == .working || waitingPause != nil ? "skip" : ""
   }
@@ -35,7 +36,8 @@ extension Walkthrough {
     lesson.questionBlocks(at: step, pause, in: language)
   }
 
-  /// On arrival at a pause.
+  /// On arrival at a pause, judges the pending prediction and starts waiting for the next one or
+  /// for an inspection.
   mutating func beginPause(_ pause: Walk.Pause) {
     judgeGuess()
     walkState.isWaiting = pause.prediction != nil || pause.inspection != nil
@@ -55,21 +57,22 @@ extension Walkthrough {
 
   // MARK: Predictions
 
-  /// Takes the learner's guess, or nil for none, and runs on to what answers it.
+  /// Records the learner's prediction, or nil if they skipped it, and runs to the next pause, which
+  /// reveals the result.
   mutating func guess(_ words: [String]?) {
     guard case .paused(let pause) = phase else { return }
     walkState.isWaiting = false
     walkState.guess = WalkState.Guess(
       pause: pause, words: words, from: walkState.position, outputIndex: pieces.count)
     if let stop = walkState.stop, console.timeline.current == stop.branch,
-      console.timeline.place < stop.place
+      console.timeline.place < stop.position
     {
-      console.timeline.go(to: stop.place)
+      console.timeline.go(to: stop.position)
     }
     walk(to: pause + 1)
   }
 
-  /// Compares the pending guess with what has happened.
+  /// Compares the pending prediction with what happened, and shows the verdict.
   mutating func judgeGuess() {
     closedQuestion = nil
     guard let guess = walkState.guess.take(), let pause = currentWalk?.pauses[guess.pause],
@@ -110,7 +113,8 @@ extension Walkthrough {
 
   // MARK: Inspections
 
-  /// Gives a bare `rewind` the count that reaches the change which the pause wants to show.
+  /// Adds a count to a bare `rewind`, so that it reaches the change that the pause's inspection is
+  /// about.
   mutating func resolvingRewind(_ line: String) -> String {
     guard line == "rewind", !isFree, let target = waitingPause?.inspection?.target else {
       return line
@@ -129,7 +133,7 @@ extension Walkthrough {
     return command
   }
 
-  /// After one of the learner's lines.
+  /// Completes the pending inspection if the learner's line satisfies it.
   mutating func judgeInspection(by line: String) {
     defer { walkState.output = "" }
     guard !isFree, let inspection = waitingPause?.inspection,
@@ -140,15 +144,16 @@ extension Walkthrough {
     finishInspection(after: walkState.output)
   }
 
-  /// If the output and the text about it do not fit on one screen, its key lines come between them.
+  /// Shows the text that follows an inspection. If the output and that text do not fit on one
+  /// screen, the output's key lines are repeated between them.
   private mutating func finishInspection(after output: String) {
     guard let pause = waitingPause else { return }
     walkState.isWaiting = false
     page { $0.verbatim(.text, "\n") }
-    let place: Int = pieces.count
+    let start: Int = pieces.count
     show(part: "seen " + pause.id)
     sayWhatIsWanted()
-    let later: [Span] = Array(pieces.dropFirst(place))
+    let later: [Span] = Array(pieces.dropFirst(start))
     let room: Int = Self.screenRows - 2 - later.map(\.text).joined().count { $0 == "\n" }
     let rows: Int = output.split(separator: "\n", omittingEmptySubsequences: false).dropLast()
       .reduce(0) { $0 + 1 + $1.count / max(1, console.settings.columns) }
@@ -171,7 +176,8 @@ extension Walkthrough {
     page { $0.commandLine(inspection.command) }
   }
 
-  /// `hint`, `skip`, `solution` and `done` at a waiting pause; false for anything else.
+  /// Handles `hint`, `skip`, `solution` and `done` at a waiting pause. Returns false for any other
+  /// command.
   mutating func perform(atPause verb: String) -> Bool {
     guard let pause = waitingPause else { return false }
     switch (verb, pause.inspection) {

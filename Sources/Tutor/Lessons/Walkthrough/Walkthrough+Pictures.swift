@@ -30,7 +30,8 @@ extension Walkthrough {
   /// True while a picture of requests could give away an answer.
   package var hidesTraffic: Bool { isAsking && !isFree }
 
-  /// A stream shows the present, so it gives away only a prediction that requests decide.
+  /// True if a picture of many requests could give away an answer. Such a stream shows the present,
+  /// so it reveals a prediction only if requests decide the result.
   package var hidesStream: Bool {
     if isDiagnosing { return true }
     guard isAsking, !isFree, let question = currentQuestion else { return false }
@@ -39,7 +40,8 @@ extension Walkthrough {
       || lines.contains { $0.runsNetworkClient || $0.hasPrefix("load ") }
   }
 
-  /// Adds the requests between the last screen and this one, if they answer a question or the picture names them.
+  /// Adds the requests that were sent since the previous screen, if they answer a question or the
+  /// picture asks for them.
   private func withTraffic(_ plain: Focus, of step: Step) -> Focus {
     var focus: Focus = plain
     focus.traffic = []
@@ -56,19 +58,17 @@ extension Walkthrough {
     }
     let isNamed: Bool = focus.framing?.namesTraffic == true
     let hasPath: Bool = focus.framing?.subjects.contains(where: \.sendsRequest) == true
-    guard
-      isNamed || isAnswer && !hasPath && (!showsResult || step.result == nil && !step.hasTextResult)
-    else {
-      return focus
-    }
+    let hasOwnResult: Bool = showsResult && (step.result != nil || step.hasTextResult)
+    guard isNamed || isAnswer && !hasPath && !hasOwnResult else { return focus }
     let start: TrafficMark =
       experimentStarts[itemIndex] ?? (last?.console ?? beginning).snapshot.trafficMark
     return focus.adding(
       end.snapshot.traffic(since: start, withBackground: isNamed))
   }
 
-  /// The subjects of an open task's picture that did not exist at its start. Its text must name
-  /// them too, because a missing object can be the fault that the learner has to find.
+  /// The subjects of an open task's picture that did not exist when the task began. They count only
+  /// if the task's text names them, because a missing object can be the fault that the learner has
+  /// to find.
   private var goals: [Framing.Subject] {
     guard step.kind == .task, phase == .working, shownPause == nil, !step.isDiagnosis,
       let subjects = step.framing?.subjects,
@@ -82,7 +82,8 @@ extension Walkthrough {
     }
   }
 
-  /// The requests that the goals of the task on the screen send. An assignment may keep its checks secret.
+  /// The requests that the goals of the task on the screen send; nil while an assignment withholds
+  /// solutions.
   package var goalTraffic: GoalTraffic? {
     guard let task = currentTask, !isFree, shownPause == nil, !hidesSolution else { return nil }
     var scene: Check.Scene = scene
@@ -90,7 +91,7 @@ extension Walkthrough {
     return scene.traffic(of: task.goals.flatMap(\.checks))
   }
 
-  /// True at a question that names nothing to draw.
+  /// True at a question that has nothing to draw.
   package var lacksSubject: Bool {
     let step: Step = lesson.steps[itemIndex]
     return !isFree && step.kind == .question && step.scene == nil && focus.framing == nil
@@ -100,8 +101,8 @@ extension Walkthrough {
     guard !isFree || shownPause != nil else { return Focus() }
     let step: Step = lesson.steps[itemIndex]
     let last: Framing? = phase == .over && shownPause == nil ? step.walkPauses.last?.framing : nil
-    let own: Framing? = showsResult ? step.result : shownWalkPause?.framing
-    var focus: Focus = withTraffic(Focus(own ?? step.framing ?? last), of: step)
+    let specific: Framing? = showsResult ? step.result : shownWalkPause?.framing
+    var focus: Focus = withTraffic(Focus(specific ?? step.framing ?? last), of: step)
     focus.goals = goals
     focus.stage.hidesCauses = isDiagnosing
     focus.stage.hasOpenTask = step.kind == .task && !showsResult
@@ -113,8 +114,8 @@ extension Walkthrough {
     return focus.at(pausedChange?.change)
   }
 
-  /// The scene that the pause or the step names, or `focus` for its picture. Nil leaves the choice
-  /// to `Lesson.scene(ofStep:)`.
+  /// The scene that the pause or the step names, or `.focus` to show its picture. Nil leaves the
+  /// choice to `Lesson.scene(ofStep:)`.
   package var namedScene: SceneKind? {
     let step: Step = lesson.steps[itemIndex]
     let pause: Walk.Pause? = shownWalkPause

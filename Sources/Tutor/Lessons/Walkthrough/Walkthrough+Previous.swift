@@ -4,23 +4,26 @@ import Messages
 import Narration
 import Timeline
 
-/// `previous`: earlier pauses with the cluster as it was. Like free play, this changes neither the score nor the position.
+/// The `previous` command, which shows earlier pauses with the cluster as it was. Like free play,
+/// it changes neither the score nor the current step.
 extension Walkthrough {
   /// A point at which the lesson has waited for the learner.
   package struct PastPause: Sendable {
     let index: Int
     let phase: StepPhase
     let console: Console
-    /// What was printed on arrival; empty after a replay without output.
+    /// The output on arrival; empty after a headless replay.
     let spans: [Span]
   }
 
-  /// Remembers the current pause if it is new. Its output begins at `start` in `pieces`.
+  /// Adds the current point to `pastPauses` if it is new.
+  ///
+  /// - Parameter start: the index of the first pending span of its output.
   mutating func keepPause(printedFrom start: Int) {
     console.settings.hidesCauses = isDiagnosing
     guard !isFree, !isVisiting, running == nil, phase != .complete else { return }
     if let last = pastPauses.last, last.index == index, last.phase == phase { return }
-    // A step that is reset passes its pauses again.
+    // A step that is reset reaches its pauses again, so drop those after this one.
     if let again = pastPauses.firstIndex(where: { $0.index == index && $0.phase == phase }) {
       return pastPauses.removeSubrange((again + 1)...)
     }
@@ -30,7 +33,8 @@ extension Walkthrough {
         spans: Array(pieces.dropFirst(start))))
   }
 
-  /// False after a pause has asked the learner to rewind: its text says that Enter continues.
+  /// True if the learner has rewound to before the lesson's position. It is false if a pause asked
+  /// for the rewind, because that pause's text says that Enter continues.
   package var isInPast: Bool {
     if let trace = console.debugger.traceWalk {
       return trace.isOfLesson && trace.position < walkState.hop
@@ -43,10 +47,11 @@ extension Walkthrough {
       && isLookingBack
   }
 
-  /// Enter in the past. In a walk, the present is its pause.
+  /// Handles Enter after a rewind. In a walk, the present is the walk's pause.
   mutating func returnToPresent() {
     let isAtStop: Bool = currentPause != nil && walkState.stop?.branch == console.timeline.current
-    console.timeline.go(to: (isAtStop ? walkState.stop?.place : nil) ?? console.timeline.branch.tip)
+    let stopPosition: TimelinePosition? = isAtStop ? walkState.stop?.position : nil
+    console.timeline.go(to: stopPosition ?? console.timeline.branch.tip)
     say(.note, Text("(You're back in the present.)", "（已回到现在。）"))
     if !isFree { showPause() }
   }
@@ -60,7 +65,8 @@ extension Walkthrough {
     show(pastPause: target)
   }
 
-  /// Enter at an earlier pause: the one after it, and finally the present.
+  /// Handles Enter at an earlier pause: shows the following one, and finally returns to the
+  /// present.
   mutating func showNextPause(after shown: Int) {
     if shown + (phase == .complete ? 1 : 2) < pastPauses.count {
       return show(pastPause: shown + 1)
@@ -68,7 +74,7 @@ extension Walkthrough {
     resumeAfterPastPauses()
   }
 
-  /// Puts the present world back, if an earlier pause is on the screen.
+  /// Restores the present console, if an earlier pause is on the screen.
   mutating func leavePastPause() {
     guard case .pastPause(_, let present)? = detour else { return }
     putBack(to: present)

@@ -2,22 +2,23 @@ import CourseFormat
 import LessonContent
 import Scoring
 
-/// Coming back to a lesson: its recording is played again, and then the learner is told the place.
+/// Resumes a lesson. The driver first replays the transcript, and the lesson then shows the learner
+/// where they are.
 extension Walkthrough {
-  /// Begins at the first step that is still open after what was done in another version of the lesson.
+  /// Starts at the first step that is still open, given results from another version of the lesson.
   ///
-  /// That earns nothing here: only what is played again does.
+  /// Those results earn no points here. Only replayed inputs do.
   package mutating func goOn(after earlier: [ScoredItem]) {
     for item in earlier {
-      if let place = lesson.index(of: item.id) { score.steps[place].take(earlier: item) }
+      if let stepIndex = lesson.index(of: item.id) { score.steps[stepIndex].take(earlier: item) }
     }
-    let place = score.steps.firstIndex { $0.state == .open } ?? lesson.steps.count - 1
-    if place > 0 { putBack(to: lesson.console(at: place, like: console)) }
+    let stepIndex = score.steps.firstIndex { $0.state == .open } ?? lesson.steps.count - 1
+    if stepIndex > 0 { putBack(to: lesson.console(at: stepIndex, like: console)) }
     pieces = []
-    enter(place, afterLine: false)
+    enter(stepIndex, afterLine: false)
   }
 
-  /// Shows the place once more; what has been answered is not asked again.
+  /// Shows the current step again, without repeating a question that has been answered.
   package mutating func welcomeBack() {
     handover = nil
     switch phase {

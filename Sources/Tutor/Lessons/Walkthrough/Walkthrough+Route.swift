@@ -6,14 +6,16 @@ extension Walkthrough {
   /// The step that input belongs to; a visit to an earlier step does not change it.
   package var stepID: String? { lesson.steps[homeIndex].id }
 
-  /// True once no step with points is left, or nothing but to read the last page.
+  /// True once no scored step is open, or only the last page is left to read.
   package var isFinished: Bool {
     let steps: [StepResult] = keptScore.steps
-    return isComplete
-      || score.possible > 0
-        && route.steps.allSatisfy { steps[$0].possible == 0 || steps[$0].state != .open }
-      || homeIndex == route.steps.last
-        && (lesson.steps[homeIndex].kind == .text || score.steps[homeIndex].state != .open)
+    if isComplete { return true }
+    let isEveryScoredStepDone: Bool =
+      score.possible > 0
+      && route.steps.allSatisfy { steps[$0].possible == 0 || steps[$0].state != .open }
+    if isEveryScoredStepDone { return true }
+    return homeIndex == route.steps.last
+      && (lesson.steps[homeIndex].kind == .text || score.steps[homeIndex].state != .open)
   }
 
   /// The scored steps whose solution has been shown.
@@ -21,6 +23,7 @@ extension Walkthrough {
     score.steps.filter { $0.possible > 0 && ($0.sawSolution || $0.sawSolutionAsHint) }.map(\.id)
   }
 
+  /// The index of the current step, ignoring any visit.
   private var homeIndex: Int { visit?.home.index ?? index }
 
   /// Takes the steps in a recorded order, leaving out those that the lesson no longer has.
@@ -36,7 +39,7 @@ extension Walkthrough {
   /// before the learner's position are taken only if they have points.
   package mutating func carry(over items: [ScoredItem]) {
     for item in items {
-      if let place = lesson.index(of: item.id) { score.steps[place].carry(over: item) }
+      if let stepIndex = lesson.index(of: item.id) { score.steps[stepIndex].carry(over: item) }
     }
     let lastDone = score.steps.lastIndex { $0.state != .open } ?? -1
     let remaining: [Int] = route.steps.filter {
@@ -68,16 +71,17 @@ extension Walkthrough {
     return true
   }
 
-  private mutating func restart(at place: Int) {
-    putBack(to: lesson.console(at: place, like: console))
+  private mutating func restart(at stepIndex: Int) {
+    putBack(to: lesson.console(at: stepIndex, like: console))
     pieces = []
     pastPauses = []
-    enter(place, afterLine: false)
+    enter(stepIndex, afterLine: false)
     keepPause(printedFrom: 0)
   }
 }
 
 extension StepResult {
+  /// Copies a result from another revision, and scales its points to this revision's maximum.
   fileprivate mutating func carry(over item: ScoredItem) {
     take(earlier: item)
     attempts = item.attempts
@@ -87,7 +91,7 @@ extension StepResult {
     if item.maximum > 0 {
       points = min(item.score, item.maximum) * possible / item.maximum
     } else if possible > 0 {
-      // The step had no points when it was taken, so they are still to be earned.
+      // The step was not scored when it was taken, so its points can still be earned.
       state = .open
       attempts = 0
       hints = 0

@@ -5,9 +5,12 @@ import Messages
 
 /// Steps with setup scripts, and tasks with a verify script.
 extension Walkthrough {
-  private static let mostSetupNotes: Int = 3
+  private static let setupNoteLimit: Int = 3
 
-  /// - Parameter isFirst: true to say beforehand what is not simulated.
+  /// Shows the output and the problems of a step's setup scripts.
+  ///
+  /// - Parameter isFirst: true on the first page, which also lists what the lesson needs that is
+  ///   not simulated.
   mutating func show(_ report: StepScripts.Report, isFirst: Bool) {
     guard !isHeadless else { return }
     if !report.output.isEmpty {
@@ -31,15 +34,16 @@ extension Walkthrough {
         .hint,
         Text("The setup is incomplete here, so some steps may not work:", "环境准备不完整，部分步骤可能无法完成："))
     }
-    notes += problems.prefix(Self.mostSetupNotes)
-    let more: Int = problems.count - Self.mostSetupNotes
+    notes += problems.prefix(Self.setupNoteLimit)
+    let more: Int = problems.count - Self.setupNoteLimit
     if more > 0 {
       notes.append(Text("kubestep check lists \(more) more.", "另有 \(more) 项，可用 kubestep check 查看。"))
     }
     for text in notes { say(.note, text) }
   }
 
-  /// `done`. Only a script that passes keeps its effects, which later steps may depend on.
+  /// Handles `done` at a task with a verify script. The script's side effects are kept only if it
+  /// passes, because later steps may depend on them.
   mutating func verify(with script: String) {
     var copy: Console = console
     let result: ScriptResult = copy.run(script: script, .separate)

@@ -6,7 +6,7 @@ import Messages
 import Scoring
 import Timeline
 
-/// A lesson is driven and recorded as the sandbox is.
+/// The remaining requirements of `Session`.
 extension Walkthrough: Session {
   package var mode: SessionMode { .lesson }
 
@@ -15,9 +15,9 @@ extension Walkthrough: Session {
   }
 
   package var shortPrompt: String {
-    let place: String = console.promptElsewhere ?? "$ "
-    if isInPast || hasRewoundAsAsked || shownPause != nil { return console.pastMarker + place }
-    return isFree ? Text("(free) ", "（自由操作）")[language] + place : place
+    let machine: String = console.promptElsewhere ?? "$ "
+    if isInPast || hasRewoundAsAsked || shownPause != nil { return console.pastMarker + machine }
+    return isFree ? Text("(free) ", "（自由操作）")[language] + machine : machine
   }
 
   package var mispredictedSteps: [String] { surprises.map { score.steps[$0].id } }
@@ -32,7 +32,7 @@ extension Walkthrough: Session {
   package var isOver: Bool { handover != nil }
   package var isElsewhere: Bool { console.isElsewhere || isFree || isVisiting }
   package var isLookingBack: Bool {
-    if case .paused = phase, walkState.stop?.place == console.timeline.place { return false }
+    if case .paused = phase, walkState.stop?.position == console.timeline.place { return false }
     return console.isLookingBack
   }
   package mutating func drainFiles() -> [(path: String, bytes: [UInt8])] { console.drainFiles() }

@@ -9,7 +9,7 @@ import Scoring
 import Snapshots
 import Timeline
 
-/// From step to step.
+/// Moves from step to step.
 extension Walkthrough {
   package var currentWalk: Walk? { if case .walk(let walk) = step.content { walk } else { nil } }
   var currentTask: Task? { if case .task(let task) = step.content { task } else { nil } }
@@ -20,7 +20,7 @@ extension Walkthrough {
     }
   }
 
-  /// Enter: on to the next pause, the next step, or what is still wanted.
+  /// Handles Enter: advances to the next pause or step, or repeats what the step is waiting for.
   mutating func goOn() {
     if phase == .asking || phase == .working, console.timeline.isInPast,
       beginning.snapshot.hasMoved(since: console.snapshot)
@@ -29,7 +29,7 @@ extension Walkthrough {
       console.timeline.go(to: console.timeline.branch.tip)
       say(.note, Text("(You're back where you were.)", "（回到原来的位置。）"))
     }
-    // The next step continues from the present, not from a change that was only looked at.
+    // The next step continues from the present, not from a point that the learner rewound to.
     if console.isRewound, currentPause == nil {
       console.timeline.go(to: console.timeline.branch.tip)
     }
@@ -57,7 +57,7 @@ extension Walkthrough {
     }
   }
 
-  /// Leaves a step for the next one.
+  /// Finishes the current step, and enters the next one or ends the lesson.
   mutating func finishStep() {
     if score.steps[index].state == .open { score.steps[index].settle(.right) }
     if isVisiting { return goOnVisiting() }
@@ -73,24 +73,28 @@ extension Walkthrough {
     }
   }
 
-  /// Begins a step, on a world in which it makes sense.
-  /// - Parameter isUntouched: true when nobody has typed anything yet, so that there is nothing to put back.
-  mutating func enter(_ place: Int, afterLine: Bool = true, isUntouched: Bool = false) {
-    index = place
+  /// Begins a step. If the world lacks something that the step needs, it is first rebuilt from the
+  /// solutions of the earlier steps.
+  ///
+  /// - Parameters:
+  ///   - afterLine: false if this is the session's first page, which needs no blank line before it.
+  ///   - isUntouched: true if the learner has typed nothing yet, so that the world needs no check.
+  mutating func enter(_ stepIndex: Int, afterLine: Bool = true, isUntouched: Bool = false) {
+    index = stepIndex
     // A scenario's next step can continue an SSH session.
     if console.settings.homeHost == nil || !step.before.isEmpty { leaveMachines() }
     rest()
     console.debugger.traceWalk = nil
-    var wasPutBack = false
+    var wasRebuilt = false
     var report: StepScripts.Report = setUp()
-    // Leaving out the step that sets up a task must not solve the task.
+    // If a recorded route skips the step that sets up a task, the task must not start out solved.
     let isPresolved =
       route.isRecorded && currentTask?.script == nil
       && currentTask?.checks.allHold(in: scene) == true
     if !isUntouched, isPresolved || !(step.needs + step.claims).allHold(in: scene) {
-      putBack(to: lesson.console(at: place, like: console))
+      putBack(to: lesson.console(at: stepIndex, like: console))
       report = setUp()
-      wasPutBack = true
+      wasRebuilt = true
     }
     beginStep()
     if afterLine { page { $0.verbatim(.text, "\n") } }
@@ -98,7 +102,7 @@ extension Walkthrough {
     showText()
     show(report, isFirst: !afterLine)
     if !autostarts { showPause() }
-    if wasPutBack {
+    if wasRebuilt {
       say(
         .note,
         Text(
@@ -110,7 +114,8 @@ extension Walkthrough {
     beginWalk()
   }
 
-  /// Ends the learner's ssh: a lesson's lines are meant for their own machine.
+  /// Ends the learner's SSH sessions, because a lesson's commands are meant for the learner's own
+  /// machine.
   mutating func leaveMachines() {
     guard console.isAwayFromHome else { return }
     console.returnHome()
@@ -120,7 +125,7 @@ extension Walkthrough {
     say(.note, Text("(The lesson continues on your workstation.)", "（课程回到你自己的机器上继续。）"))
   }
 
-  /// Puts the step's own world in place, and does what comes before it.
+  /// Switches to the step's world if it has one, and runs its `before` commands and setup scripts.
   private mutating func setUp() -> StepScripts.Report {
     let scripts: StepScripts = step.scripts
     guard step.world != nil || !step.before.isEmpty else { return scripts.run(in: &console) }
@@ -157,7 +162,7 @@ extension Walkthrough {
     }
   }
 
-  /// Lets what is under way come to its end, with time running by itself again.
+  /// Ends manual stepping, and runs the world until it is settled.
   mutating func rest() {
     console.settings.isManual = false
     console.debugger.pause = nil
@@ -165,12 +170,12 @@ extension Walkthrough {
     finishConsole()
   }
 
-  /// Runs the console to the end of what it is doing; files of the disk are out of reach here.
+  /// Runs the console's current line to its end, without access to the disk.
   mutating func finishConsole() {
     console.finish { Console.noDisk($0) }
   }
 
-  /// Replaces the world and keeps the learner's display settings.
+  /// Replaces the console, keeping the learner's command history and display settings.
   mutating func putBack(to other: Console) {
     var other = other
     other.typed = console.typed
@@ -187,7 +192,7 @@ extension Walkthrough {
     stoppedClock = StoppedClock()
   }
 
-  /// The step's heading and text, as `objective` shows it again.
+  /// Shows the step's heading, its text and what to do, as `objective` does.
   mutating func showOpening() {
     showText()
     showPause()
@@ -207,11 +212,12 @@ extension Walkthrough {
     }
   }
 
-  /// The current pause of a walk, if there is one, and what to type.
+  /// Shows the walk's current pause, if there is one, and what to type.
   mutating func showPause() {
     if currentPause == nil { sayWhatIsWanted() } else { showStop() }
   }
 
+  /// Tells the learner what to do next.
   mutating func sayWhatIsWanted() {
     switch phase {
     case .reading:
@@ -274,7 +280,7 @@ extension Walkthrough {
     sayWhatIsWanted()
   }
 
-  /// In which form an answer can be given.
+  /// The instruction for typing an answer in the question's form.
   func remindersFor(_ question: Question) -> Message {
     switch question.form {
     case .number: Message("(Type a number.)", "（请输入一个数字。）", role: .instruction)
@@ -293,7 +299,7 @@ extension Walkthrough {
   mutating func remindOfAnswer() {
     guard let question = currentQuestion else { return }
     say(.note, remindersFor(question))
-    // Once is enough: later questions work alike.
+    // Explain this only at the first prediction, because the later ones work the same way.
     guard index == lesson.steps.firstIndex(where: { $0.kind == .predict }) else { return }
     say(
       .note,
@@ -376,7 +382,7 @@ extension Walkthrough {
 }
 
 extension [String] {
-  /// `a, b or c`.
+  /// Joins the elements with a different separator before the last, as in `a, b or c`.
   func joined(separator: String, last: String) -> String {
     guard let end = self.last, count > 1 else { return joined(separator: separator) }
     return dropLast().joined(separator: separator) + last + end

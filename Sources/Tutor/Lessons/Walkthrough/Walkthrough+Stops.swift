@@ -12,7 +12,7 @@ extension Walkthrough {
   static let screenRows: Int = 23
 
   /// Shows the change or the hop, its picture, the lesson's text about it, and what to type. The
-  /// picture gets the rows that the rest leaves.
+  /// picture gets the rows that remain on the screen.
   mutating func showStop() {
     guard !isHeadless, let pause = currentPause, let walk = currentWalk else { return }
     let focus: Focus = focus
@@ -20,19 +20,19 @@ extension Walkthrough {
     if hasCards { showChange(at: pause) } else { showHop(walk) }
     let picture = CardText(
       hasCards ? Illustrator(console.snapshot, focus).cards : [], for: console.snapshot)
-    let place: Int = pieces.count
+    let pictureIndex: Int = pieces.count
     show(part: "pause " + pause.id)
     sayWhatIsWanted()
     guard hasCards else { return }
     let used: Int = pieces.map(\.text).joined().drop { $0 == "\n" }.count { $0 == "\n" }
     let text: TintedText = picture.text(rows: max(4, Self.screenRows - used - 1))
-    let later: [Span] = Array(pieces.dropFirst(place))
+    let later: [Span] = Array(pieces.dropFirst(pictureIndex))
     pieces.removeLast(later.count)
     page { $0.add(.picture(picture.sentences)) { $0.verbatim(.text, tinted: "\(text)\n") } }
     pieces += later
   }
 
-  /// The sentence of the last stop.
+  /// Shows the time and the sentence of the change at which the walk has paused.
   private mutating func showChange(at pause: Walk.Pause) {
     guard let pattern = pause.event, let entry = console.world.journal[walkState.position.event]
     else { return }
@@ -62,7 +62,7 @@ extension Walkthrough {
     for change in entry.revisions.compactMap({ console.world.api.store.change($0) }) {
       let values: [String] = [change.old, change.new].map { $0?.tree.value(at: path)?.brief ?? "-" }
       guard values[0] != values[1] else { continue }
-      // A long value, such as a certificate, is left to a picture that has it.
+      // Omit a long value, such as a certificate, if the picture shows it.
       if hasTerminalLayout, values[1].count > 40 {
         let picture = CardText(Illustrator(console.snapshot, focus).cards, for: console.snapshot)
         if picture.sentences.contains(values[1].prefix(20)) { return "" }

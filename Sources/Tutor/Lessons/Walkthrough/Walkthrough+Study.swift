@@ -4,7 +4,7 @@ import Markdown
 import Messages
 import Scoring
 
-/// Study mode: a lesson that was opened at one step, apart from the learner's progress.
+/// Study mode: a lesson that was opened at one step, without affecting the learner's progress.
 extension Walkthrough {
   /// True if points are hidden, and `retry` and `return` are offered. Piped input and older
   /// transcripts keep the lesson's usual commands.
@@ -18,7 +18,7 @@ extension Walkthrough {
     showOpening()
   }
 
-  /// Where `retry` or `return` leads; nil for any other line.
+  /// The handover for `retry` or `return`; nil for any other line.
   func studyHandover(for line: String) -> Handover? {
     guard guidesStudy, !isFree, console.shellPrompt == nil else { return nil }
     switch line.narrowed.lowercased() {
@@ -54,11 +54,12 @@ extension Walkthrough {
     }
   }
 
-  /// The controls without costs, and after a step with the ways to leave it.
+  /// Adapts the controls to study mode: no costs or warnings, and after a step the buttons to leave
+  /// it.
   func studyControls(_ usual: Controls) -> Controls {
     var controls: Controls = usual
     controls.hintCost = 0
-    for place in controls.actions.indices { controls.actions[place].warning = nil }
+    for action in controls.actions.indices { controls.actions[action].warning = nil }
     let isDone: Bool = [.over, .complete].contains(phase) || step.kind == .text
     guard isDone, !isFree, !isVisiting, console.shellPrompt == nil else { return controls }
     controls.actions = phase == .complete ? [] : [Controls.Action("Keep studying", "继续往下学", "")]
@@ -76,6 +77,6 @@ extension Text {
 }
 
 extension Handover {
-  /// Leaves study mode for the place that it was opened from, or else the progress report.
+  /// Leaves study mode for the screen that opened it, or else for the progress report.
   package static let results: Handover = .practise("progress", [])
 }

@@ -6,9 +6,10 @@ import Scoring
 import Simulation
 import Timeline
 
-/// Tasks: judged by the state that was reached.
+/// Tasks, which are judged by the state of the world rather than by the commands that were typed.
 extension Walkthrough {
-  /// After each line of the console's: is the task solved, or is there something to say about the attempt?
+  /// Runs after each console line. Finishes the task if it is solved, and otherwise looks for an
+  /// automatic hint.
   mutating func judge(after line: String) {
     guard let task = currentTask, phase == .working, !isFree else { return }
     // A read-only line cannot satisfy a guard.
@@ -32,10 +33,11 @@ extension Walkthrough {
       guard guards.violations.isEmpty else { return }
     }
     advise(.reminder) { $0.mentionStoppedClock(after: line) }
-    // A slip of the keyboard is no attempt.
+    // A mistyped command is not an attempt.
     guard console.exit != Self.notFound else { return }
     let scene = Check.Scene(console, lastLine: line, lastExit: console.exit)
-    // The checks ran on the learner's own machine, but hints run at the prompt.
+    // The checks ran on the learner's own machine, but hint conditions run on the current one, so
+    // the cached output does not apply.
     if console.isAwayFromHome { cache = [:] }
     var isExplained: Bool = false
     let found = task.hints.first { hint in
@@ -44,7 +46,8 @@ extension Walkthrough {
         isExplained = rules.ordersUnaskedHints
         return false
       }
-      // While an earlier hint explains the state, only a hint about this command adds to it.
+      // While an earlier hint still explains the state, show only a hint that depends on this
+      // command.
       return !isExplained || !hold(hint.when, in: Check.Scene(console))
     }
     advise(.placeholder) { $0.explainPlaceholders() }
@@ -76,9 +79,10 @@ extension Walkthrough {
     sayDone()
   }
 
-  /// `done`: asks whether the task is solved; a free look at what is wrong with this attempt.
+  /// Handles `done`, which checks the task and lists what is missing, at no cost.
   mutating func done() {
-    // In another state, the check may not reach the unsimulated feature.
+    // Allow another check, which may not need the unsimulated feature now that the state has
+    // changed.
     if phase == .over, score.steps[index].state == .unchecked { phase = .working }
     guard let task = currentTask, phase == .working else {
       return say(.note, Text("There is no task to check here.", "这里没有需要检查的任务。"))
@@ -119,7 +123,7 @@ extension Walkthrough {
         "(Type it yourself, or type `skip` to have it run for you.)", "（请自己输入，或用 `skip` 代为执行。）"))
   }
 
-  /// `solution`: shown after a yes; the step's points go with it.
+  /// Handles `solution`, which asks for confirmation because it forfeits the step's points.
   mutating func solution() {
     if hidesSolution, phase == .working || phase == .asking {
       say(.note, .solutionsWithheld)
@@ -132,7 +136,8 @@ extension Walkthrough {
       return say(.note, Text("There is nothing to solve here.", "这里没有要解答的题目。"))
     }
     if task.lacksSolution { return sayThereIsNoSolution() }
-    // Only a terminal skips the question, because a script has its answer on the next line.
+    // Skip the confirmation only in an interactive session. Piped input has its reply on the next
+    // line.
     if settings.isInteractive, isPracticing || hasSeenSolution { return showSolutionAsHint(task) }
     if guidesStudy {
       score.steps[index].sawSolution = true
@@ -146,7 +151,7 @@ extension Walkthrough {
         "显示解答会失去这一步的分数。要显示吗？（yes 或 no）"))
   }
 
-  /// `skip` at a task: the lesson does it.
+  /// Handles `skip` at a task by running the solution.
   mutating func skipTask(_ task: Task) {
     if !isPracticing {
       score.steps[index].sawSolution = !task.lacksSolution

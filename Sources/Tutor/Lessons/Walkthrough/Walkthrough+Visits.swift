@@ -2,16 +2,17 @@ import LessonContent
 import Messages
 import Scoring
 
-/// Going back to an earlier step, and to those that came out differently from what the learner had said.
+/// The `visit` command, which reopens an earlier step, or each step with a wrong prediction.
 extension Walkthrough {
   var isVisiting: Bool { visit != nil }
 
-  /// The steps that the learner has been at.
+  /// The index of the furthest step that the learner has reached.
   var reached: Int {
     isComplete ? score.steps.count - 1 : visit?.home.index ?? index
   }
 
-  /// `visit STEP`, by its number or id; `visit` alone goes to what surprised the learner, one after the other.
+  /// Handles `visit STEP`, with a step's number or ID. Without an argument, it visits each step
+  /// that had a wrong prediction.
   mutating func beginVisit(_ argument: String) {
     guard !argument.isEmpty else {
       let surprises = (visit?.home ?? self).surprises
@@ -23,29 +24,29 @@ extension Walkthrough {
       }
       return beginVisit(at: first, then: Array(surprises.dropFirst()))
     }
-    let place = Int(argument).map { $0 - 1 } ?? lesson.index(of: argument)
-    guard let place, (0...reached).contains(place) else {
+    let stepIndex = Int(argument).map { $0 - 1 } ?? lesson.index(of: argument)
+    guard let stepIndex, (0...reached).contains(stepIndex) else {
       return refuse(
         Message(
           "`visit` takes a step from 1 to \(reached + 1). Type `progress` for the list.",
           "请在 `visit` 后写上步骤编号（1 到 \(reached + 1)）；`progress` 可列出各步。"))
     }
-    beginVisit(at: place, then: [])
+    beginVisit(at: stepIndex, then: [])
   }
 
-  private mutating func beginVisit(at place: Int, then remaining: [Int]) {
+  private mutating func beginVisit(at stepIndex: Int, then remaining: [Int]) {
     leavePastPause()
     var home: Walkthrough = visit?.home ?? self
     home.pieces = []
     visit = Visit(from: home, then: remaining)
-    go(toStep: place)
+    go(toStep: stepIndex)
   }
 
-  private mutating func go(toStep place: Int) {
+  private mutating func go(toStep stepIndex: Int) {
     detour = nil
-    score.steps[place].guesses = [:]
-    putBack(to: lesson.console(at: place, like: console))
-    enter(place)
+    score.steps[stepIndex].guesses = [:]
+    putBack(to: lesson.console(at: stepIndex, like: console))
+    enter(stepIndex)
     say(
       .note,
       Message(
@@ -53,7 +54,7 @@ extension Walkthrough {
         "（正在回看。`return` 回到原来的位置。）"))
   }
 
-  /// At the end of a visited step: the next one that is to be visited, or back.
+  /// At the end of a visited step, goes to the next step to visit or ends the visit.
   mutating func goOnVisiting() {
     guard let next = visit?.takeNextStep() else { return comeHome() }
     go(toStep: next)
@@ -64,31 +65,31 @@ extension Walkthrough {
 
   private var scoreAfterVisit: Score { visit?.score(after: score, rules) ?? score }
 
-  /// Back to where the learner was, with what was reached meanwhile.
+  /// Ends the visit, and restores the saved lesson with any improved results.
   mutating func comeHome() {
-    guard var here = visit?.home else { return }
-    here.score = scoreAfterVisit
-    here.pieces = pieces
-    here.surroundings = surroundings
-    self = here
+    guard var restored = visit?.home else { return }
+    restored.score = scoreAfterVisit
+    restored.pieces = pieces
+    restored.surroundings = surroundings
+    self = restored
     say(.note, Text("(You're back where you were.)", "（回到原来的位置。）"))
     welcomeBack()
   }
 
-  /// Leaves the innermost thing that the learner is in: free play, or a visit.
+  /// Handles `return`: ends the detour if there is one, and otherwise the visit.
   mutating func comeBack() {
     if isFree { endFreePlay() } else { comeHome() }
   }
 
-  /// Offers what came out differently, once the lesson is complete.
+  /// At the end of the lesson, offers to revisit the steps with wrong predictions.
   mutating func offerSurprises() {
-    let places = surprises
-    guard !places.isEmpty else { return }
-    let numbers = places.map { String($0 + 1) }
+    let indexes = surprises
+    guard !indexes.isEmpty else { return }
+    let numbers = indexes.map { String($0 + 1) }
     say(
       .note,
       Message(
-        "Predictions cost no points. To try \(places.count == 1 ? "the one in step" : "those in steps") \(numbers.joined(separator: ", ", last: " and ")) again, type `visit`.",
+        "Predictions cost no points. To try \(indexes.count == 1 ? "the one in step" : "those in steps") \(numbers.joined(separator: ", ", last: " and ")) again, type `visit`.",
         "预测不扣分。想再试试第 \(numbers.joined(separator: "、")) 步的预测，请输入 `visit`。"
       ))
   }

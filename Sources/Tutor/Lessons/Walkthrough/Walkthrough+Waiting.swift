@@ -4,9 +4,11 @@ import LessonContent
 import Scoring
 import Snapshots
 
-/// Tasks that only need model time. The learner lets it pass, so the tutor never changes the world.
+/// Tasks that only need simulated time to pass. The tutor suggests `sleep`, but never advances the
+/// world itself.
 extension Walkthrough {
-  /// Nil before the learner has done anything.
+  /// The seconds after which the task would be solved; nil if waiting does not help, or if the
+  /// learner has not done anything yet.
   private var neededWait: Int? {
     guard console.snapshot.hasMoved(since: beginning.snapshot), let task = currentTask,
       task.script == nil, guards.violations.isEmpty

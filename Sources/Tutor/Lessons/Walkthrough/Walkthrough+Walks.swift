@@ -7,7 +7,7 @@ import Messages
 import Narration
 import Timeline
 
-/// Walks: something happens, and time stops at the changes that have names.
+/// Walks: steps that run commands, and stop simulated time at the changes that the lesson names.
 extension Walkthrough {
   mutating func beginWalk() {
     guard let walk = currentWalk, let last = walk.run.last else { return }
@@ -23,7 +23,8 @@ extension Walkthrough {
     run(to: 0, walk)
   }
 
-  /// Enter below the walk's first command, which is repeated only if other output came between.
+  /// Starts a walk whose first command is already on the screen. The command is printed again only
+  /// if other output came in between.
   mutating func beginAnnouncedWalk() {
     let start: Int = pieces.count
     let announced: String? = hasTerminalLayout && lastLine.isEmpty ? currentWalk?.run.first : nil
@@ -42,22 +43,24 @@ extension Walkthrough {
     console.submit(line)
   }
 
-  /// Goes on to a pause; past the last one the walk is over.
+  /// Runs to the pause with this index. An index past the last pause ends the walk.
   mutating func walk(to pause: Int) {
     guard let walk = currentWalk else { return }
     guard pause < walk.pauses.count else { return endWalk() }
     if case .hop(let words) = walk.pauses[pause].stop { return goTo(hop: words, pause, walk) }
-    // A command that was typed at the last pause may have let the event happen already.
-    if let place = position(of: walk.pauses[pause].event) { return arrive(at: pause, walk, place) }
+    // A command that was typed at the last pause may already have let the event happen.
+    if let match = position(of: walk.pauses[pause].event) { return arrive(at: pause, walk, match) }
     console.debugger.pause = walk.pauses[pause].event
     console.proceed()
     run(to: pause, walk)
   }
 
+  /// Runs the walk's commands until the pause's event happens. If it does not, skips to a later
+  /// pause whose event has happened, or ends the walk as failed.
   private mutating func run(to pause: Int, _ walk: Walk) {
     while true {
       finishConsole()
-      // A fault returns the prompt at once, before its effects.
+      // A fault command returns at once, before its effects, so let the world settle.
       if console.debugger.pause != nil {
         console.settle()
         finishConsole()
@@ -67,9 +70,9 @@ extension Walkthrough {
       start(walkState.remainingLines.removeFirst())
     }
     console.debugger.pause = nil
-    if let place = position(of: walk.pauses[pause].event) {
+    if let match = position(of: walk.pauses[pause].event) {
       showPendingOutput(at: pause, walk)
-      arrive(at: pause, walk, place)
+      arrive(at: pause, walk, match)
     } else if walk.pauses[(pause + 1)...].contains(where: { position(of: $0.event) != nil }) {
       walkState.guess = nil
       self.walk(to: pause + 1)
@@ -82,7 +85,8 @@ extension Walkthrough {
   mutating func sayItDidNotHappen() {
     walkState.guess = nil
     walkState.hasFailed = true
-    // Only the built-in course is known to pass `check`.
+    // Only the built-in course is known to pass `kubestep check`. In any other course the lesson
+    // may be at fault, unless the learner typed other commands.
     guard
       lesson.definition.file.files?.isBuiltIn == true
         || !console.typed.allSatisfy(step.lines.contains)
@@ -125,7 +129,8 @@ extension Walkthrough {
 
   private mutating func arrive(at pause: Int, _ walk: Walk, _ position: WalkState.Position) {
     phase = .paused(pause)
-    // If the learner let time run on, go back to the event: the stop's text is true of that moment.
+    // If the learner let time run past the event, rewind to it, because the pause's text describes
+    // that moment.
     if position.event + 1 < console.world.journal.count {
       console.timeline.go(toEvent: position.event + 1)
     }
@@ -136,23 +141,25 @@ extension Walkthrough {
     showStop()
   }
 
-  /// Enter after `back` or `rewind`: returns to the stop that the learner left; false when already there or beyond.
+  /// Handles Enter after `back` or `rewind` by returning to the pause. Returns false if the walk
+  /// should continue instead.
   mutating func returnToStop(_ pause: Int) -> Bool {
     guard let walk = currentWalk else { return false }
     if case .hop = walk.pauses[pause].stop { return returnToHop(walk, pause) }
     guard let stop = walkState.stop else { return false }
     let timeline = console.timeline
-    if timeline.current == stop.branch, timeline.place < stop.place {
-      console.timeline.go(to: stop.place)
+    if timeline.current == stop.branch, timeline.place < stop.position {
+      console.timeline.go(to: stop.position)
       // After an inspection that rewinds, the learner has asked to continue.
       guard walkState.isWaiting || walk.pauses[pause].inspection == nil else { return false }
       showStop()
       return true
     }
-    guard !timeline.includes(stop.place, of: stop.branch) else { return false }
+    guard !timeline.includes(stop.position, of: stop.branch) else { return false }
     // The lesson sent the learner to the past, so it does not ask them to rewind again.
     guard walkState.isWaiting || walk.pauses[pause].inspection?.target == nil else { return false }
-    // Something else was done in the past: the event is looked for anew, and may not come.
+    // The learner has started another branch in the past, so search for the event again. It may not
+    // happen.
     walkState.position = min(stop.from, WalkState.Position(event: timeline.place.events - 1))
     self.walk(to: pause)
     return true
@@ -184,7 +191,10 @@ extension Walkthrough {
     }
   }
 
-  /// Runs a line of the lesson's on the learner's world, and shows it. Returns its output.
+  /// Runs one of the lesson's own commands in the learner's world, and shows it. Returns its
+  /// output.
+  ///
+  /// - Parameter staysOnMachine: true to run it in the current SSH session instead of ending that.
   @discardableResult
   mutating func show(_ line: String, staysOnMachine: Bool = false) -> String {
     if !staysOnMachine { leaveMachines() }

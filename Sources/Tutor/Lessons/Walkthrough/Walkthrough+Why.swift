@@ -7,9 +7,10 @@ import Messages
 import Snapshots
 import Why
 
-/// What `why` needs to know about an open task.
+/// Supplies `why` with the state of an open task.
 extension Walkthrough {
-  /// Nil outside a task.
+  /// The first unmet goal or violated guard, with its cause and the commands that show it; nil
+  /// outside a task.
   var unmetGoal: UnmetGoal? {
     guard let task = currentTask, phase == .working, !isFree, !isHeadless else { return nil }
     var goal = UnmetGoal(since: beginning.snapshot)
@@ -66,7 +67,7 @@ extension Walkthrough {
     return words.count == 2 ? Text(words[0], words[1]) : nil
   }
 
-  /// The commands that the step's text runs or names, each also without the filter on its output.
+  /// The commands that the step's text runs or names, each also without the rest of its pipeline.
   private var commandsInText: [String] {
     var lines: [String] = []
     for block in text?.opening ?? [] {
@@ -82,7 +83,8 @@ extension Walkthrough {
     "--method",
   ]
 
-  /// False for a check's command that would change the learner's cluster. A request may add to a log.
+  /// False for a check's command that would change the learner's cluster. A plain network request
+  /// counts as read-only, although it may add to a log.
   func onlyObserves(_ line: String) -> Bool {
     let requests: Set<Substring> = ["ping", "curl", "wget", "trace"]
     let words: [Substring] = line.split(separator: " ")
@@ -96,7 +98,7 @@ extension Walkthrough {
     return !copy.differs(from: console)
   }
 
-  /// The commands in the step's free hints that look at the cluster as they are written, and change nothing.
+  /// The commands in the step's free hints that succeed exactly as written, and change nothing.
   private var suggestedObservations: [String] {
     let hints: [Block] = (currentTask?.hints ?? []).filter(\.isFree).flatMap {
       text?.part("hint " + $0.id) ?? []
@@ -110,7 +112,7 @@ extension Walkthrough {
 }
 
 extension Difference.Subject {
-  /// The commands that show it.
+  /// The commands that show this subject.
   fileprivate var observations: [String] {
     switch self {
     case .object(let reference):

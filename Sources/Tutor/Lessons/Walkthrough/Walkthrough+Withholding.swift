@@ -15,10 +15,14 @@ extension Text {
 }
 
 extension Walkthrough {
-  /// Predictions earn no points and the lesson builds on their results, so those stay visible.
+  /// True if the current step's solution is withheld. Predictions are exempt, because they earn no
+  /// points and the lesson builds on their results.
   var hidesSolution: Bool { settings.withholdsSolutions && [.task, .question].contains(step.kind) }
 
-  /// Runs a step's solution or experiment, which later steps need even if it cannot be shown.
+  /// Runs a step's solution or experiment, which later steps need, and hides its output if
+  /// solutions are withheld.
+  ///
+  /// - Parameter isEarned: true if the learner answered correctly, so that nothing needs hiding.
   mutating func reveal(isEarned: Bool = false, _ work: (inout Walkthrough) -> Void) {
     let start: Int = pieces.count
     work(&self)
@@ -30,18 +34,18 @@ extension Walkthrough {
 
   package var solutions: [Span] {
     spans { page in
-      for (place, step) in lesson.steps.enumerated() where step.kind != .predict {
+      for (stepIndex, step) in lesson.steps.enumerated() where step.kind != .predict {
         let title: String = lesson.text(in: language).step(step.id)?.title ?? step.id
-        let truth: String = score.steps[place].truth ?? ""
+        let truth: String = score.steps[stepIndex].truth ?? ""
         if case .task(let task) = step.content {
-          page.say(.emphasis, "\(place + 1). \(title)")
+          page.say(.emphasis, "\(stepIndex + 1). \(title)")
           for line in task.solution { page.commandLine(line) }
           let opening: [Block] = lesson.text(in: language).step(step.id)?.opening ?? []
           page.folds = []
           page.withholdsFolds = false
           page.show(opening.filter { $0.fold != nil }, values)
         } else if !truth.isEmpty {
-          page.say(.emphasis, "\(place + 1). \(title)")
+          page.say(.emphasis, "\(stepIndex + 1). \(title)")
           page.say(.text, Text("The answer is \(truth).", "答案是 \(truth)。")[language])
         }
       }
@@ -51,7 +55,7 @@ extension Walkthrough {
 
 extension Walkthrough {
   package var helpPolicy: HelpPolicy {
-    // A visit leaves the learner's own step open.
+    // During a visit, the step that the learner left is still open.
     var policy: HelpPolicy = visit?.home.helpPolicy ?? HelpPolicy()
     policy.lesson = lesson.id
     if phase == .asking, step.points > 0, !guidesStudy {

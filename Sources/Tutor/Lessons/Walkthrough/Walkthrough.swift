@@ -9,10 +9,12 @@ import Simulation
 import Snapshots
 import TranscriptFormat
 
-/// A request that only the program driving a lesson can carry out.
+/// A request that only the driver can carry out, because it leaves the session.
 package enum Handover: Hashable, Sendable {
+  /// Opens `LESSON` or `LESSON@STEP`.
   case open(String)
-  /// `quiz`, `review`, `interview` or `exam`, with what follows it; then the lesson goes on.
+  /// Runs `quiz`, `review`, `interview` or `exam` with these arguments, and then resumes the
+  /// lesson.
   case practise(String, [String])
   case quit
 
@@ -20,10 +22,30 @@ package enum Handover: Hashable, Sendable {
   package static let shortQuiz: String = "--count=3"
 }
 
-/// A learner in a lesson: a value that takes lines, as the console does, and says what is to be printed.
+/// The session of a lesson. It wraps a `Console`, and leads the learner through the steps.
 ///
-/// Its output follows from lesson, seed, language, lines and files alone. Lines that are not lesson verbs go to the
-/// console, whose world they change as they would anywhere.
+/// `submit` handles confirmations, answers and tutor commands itself. Every other line goes to the
+/// console, and changes its world as it would in the sandbox. After the line has finished,
+/// `advance` judges the task or the inspection.
+///
+/// Invariants:
+/// - The output is determined by the lesson, the seed, the settings, the lines and the files.
+/// - `phase` is the progress within the step at `index`, and `score.steps` has one entry for each
+///   step of the lesson.
+/// - Checks and previews run on copies of the console, so they do not change the learner's world.
+/// - A headless session renders no pages, but must earn the same score.
+///
+/// Visits, guards, hints and free play are separate values in `State`, each with its own
+/// transitions. Commands are rows of a `CommandTable`. The extensions fall into these groups:
+///
+/// - Moving between steps: `Steps` (start here), `Parts`, `Route`, `Resuming`.
+/// - Walks: `Walks`, `Hops`, `Pauses`, `Stops`, `PausedChange`, `Output`.
+/// - Questions: `Answers`, `Explanation`.
+/// - Tasks: `Tasks`, `Guards`, `Hints`, `Scripts`, `Waiting`, `Placeholders`, `Why`.
+/// - Leaving the current step: `Previous`, `Visits`, `Study`.
+/// - Commands and text: `Commands`, `Guidance`, `Lists`, `Details`, `Losses`, `Pages`,
+///   `Withholding`.
+/// - The session protocols: `Session`, `Pictures`, `Anticipation`, and the `Prompt` folder.
 package struct Walkthrough: Sendable {
   /// The pending question that a bare yes or no answers.
   enum Confirmation: Hashable, Sendable { case solution, solutionAsHint, reset }
@@ -33,29 +55,32 @@ package struct Walkthrough: Sendable {
   package let glossary: Glossary
   package var console: Console
   package var score: Score
-  /// Set when the learner asks for another lesson or for the end.
+  /// Set when the learner asks for another session or quits.
   package var handover: Handover?
-  /// The console has the current language and terminal, so `surroundings` overrides those.
+  /// The language and the terminal settings in this copy may be stale, because the console owns
+  /// them.
   var settings: SessionSettings
-  /// True when `check` measures the pages as a terminal lays them out.
+  /// True if `kubestep check` is measuring the pages, which forces the terminal layout.
   let isMeasured: Bool
   package var shortcuts: ReplayShortcuts? = ReplayShortcuts()
   var route: StepRoute
-  /// True when the lesson was opened at one step, apart from the learner's progress.
+  /// True if the lesson was opened at one step for study, which does not affect saved progress.
   package internal(set) var isStudying: Bool = false
 
+  /// The index of the current step.
   package var index = 0
   package var phase = StepPhase.reading
-  /// The world as it was when the step began.
+  /// The console as it was when the step began.
   @Shared package var beginning: Console
   /// The last line that went to the console.
   var lastLine = ""
+  /// The correct answer to the current question.
   package var truth: [String] = []
-  /// The world after the step's experiment, so that a headless replay runs it only once.
+  /// The console after the step's experiment, saved so that a headless replay runs it only once.
   @Shared var rehearsal: Console?
-  /// By step, where its experiment began, after whatever the learner tried.
+  /// By step index, the point at which the experiment began, after any commands of the learner.
   var experimentStarts: [Int: TrafficMark] = [:]
-  /// The worlds that have been built, by the name that steps give them.
+  /// A console for each world that has been built, by the name that steps use for the world.
   var namedWorlds: [String: Console]
   package internal(set) var guards = TaskGuards()
   package internal(set) var hints = HintState()
@@ -64,16 +89,18 @@ package struct Walkthrough: Sendable {
   @Shared var closedQuestion: ClosedQuestion?
   /// A wrong prediction at a pause that the last line revealed.
   @Shared package internal(set) var missedGuess: MissedGuess?
-  /// The numbers of the step's folded blocks that have been offered.
+  /// The numbers of the step's `<details>` elements whose summaries have been shown.
   var shownFolds: Set<Int> = []
   var confirmation: Confirmation?
   @Shared var detour: Detour?
-  /// The console's line that is under way.
+  /// The line that the console is running.
   var running: String?
   package var walkState = WalkState()
   @Shared var visit: Visit?
-  /// Every pause so far; the last is the current one until the lesson is complete.
+  /// Every point at which the lesson has waited for the learner. The last is the current one until
+  /// the lesson is complete.
   package var pastPauses: [PastPause] = []
+  /// The output that `takeSpans` has not returned yet.
   var pieces: [Span] = []
 
   /// For a scenario: the result of its `ScenarioDryRun`, which the first page shows.
@@ -100,7 +127,8 @@ package struct Walkthrough: Sendable {
     keepPause(printedFrom: 0)
   }
 
-  /// True while a scored step asks for a cause, also in a sandbox or a visit that began there.
+  /// True while a scored step asks the learner to find a cause, including during free play or a
+  /// visit that began at that step.
   var isDiagnosing: Bool {
     step.isDiagnosis && step.points > 0 && [.asking, .working].contains(phase)
       || visit?.home.isDiagnosing == true
@@ -114,21 +142,21 @@ package struct Walkthrough: Sendable {
   var isHeadless: Bool { settings.isHeadless }
   package var step: Step { lesson.steps[index] }
   package var isComplete: Bool { (visit?.home.phase ?? phase) == .complete }
-  /// True when the lesson is over and its points reach the mark.
+  /// True if the graded work is finished and the score reaches the pass mark.
   package var hasPassed: Bool {
     isFinished && settings.mark.isReached(by: keptScore.points, of: score.possible)
   }
   package var isFree: Bool { detour != nil }
   /// The index of the pause that `previous` is showing.
   var shownPause: Int? { detour?.shownPause }
-  /// True when the learner traces a packet of their own choice, not the lesson's.
+  /// True if the learner is tracing a packet of their own choice rather than the lesson's.
   var isFollowingOwnPacket: Bool { console.debugger.traceWalk.map { !$0.isOfLesson } ?? false }
   package var exit: Int32 { console.exit }
 
-  /// `selectors 4/15 > `, or what is wanted.
+  /// The prompt, such as `selectors 4/15 > `. Its end shows what input is expected.
   package var prompt: String {
     let marker: String = guidesStudy ? Text("(study) ", "（温习）")[language] : ""
-    let place: String =
+    let position: String =
       "\(lesson.id) \(itemIndex + 1)/\(lesson.steps.count) \(marker)"
       + (isInPast || hasRewoundAsAsked ? console.pastMarker : "")
     let words =
@@ -140,16 +168,16 @@ package struct Walkthrough: Sendable {
       case nil where isAsking: Text("answer? ", "回答？ ")
       case nil: Text("> ", "> ")
       }
-    if confirmation == nil, let shell = console.shellPrompt { return place + shell }
+    if confirmation == nil, let shell = console.shellPrompt { return position + shell }
     guard let machine = console.promptElsewhere, confirmation == nil else {
-      return place + words[language]
+      return position + words[language]
     }
-    return place + machine + (words.english == "> " ? "" : words[language])
+    return position + machine + (words.english == "> " ? "" : words[language])
   }
 
   // MARK: Lines
 
-  /// Takes a line; `advance` carries it on, `takeSpans` gives what is to be printed.
+  /// Accepts an input line. Call `advance` to run it, and `takeSpans` to get the output.
   package mutating func submit(_ line: String) {
     let line = line.trimmed
     let start = pieces.count
@@ -172,7 +200,7 @@ package struct Walkthrough: Sendable {
       handover = destination
       return
     }
-    // A shell in a container has its lines for itself, until exit.
+    // A shell in a container receives every line until it exits.
     if console.shellPrompt == nil, takeAnswer(line) || perform(verb: line) { return }
     if waitingPause?.inspection != nil, !isFree, console.shellPrompt == nil,
       ["b", "c"].contains(line)
@@ -180,6 +208,7 @@ package struct Walkthrough: Sendable {
       // These are short for back and continue, but here they are more likely meant as an answer.
       return sayWhatIsWanted()
     }
+    // Typing the walk's announced command starts the walk, as Enter does.
     if phase == .reading, !isFree, let command = currentWalk?.run.last,
       [line, console.expandingShortcut(in: line)].contains(command)
         || hasTerminalLayout && line.withoutContinuations.squeezed == command.squeezed
@@ -198,14 +227,14 @@ package struct Walkthrough: Sendable {
     console.findings.unmetGoal = nil
   }
 
-  /// Carries on with the console's line, for so many events at most.
+  /// Continues the console's line for at most `limit` events, and judges it once it has finished.
   package mutating func advance(events limit: Int) -> Advance {
     guard let line = running else { return .finished }
-    let reached = console.advance(events: limit)
+    let state = console.advance(events: limit)
     let mistakes: [String] = console.drainNotes(onlyMistakes: true)
     advice.hold(mistakes: mistakes, limitations: console.drainNotes())
     collect()
-    guard case .finished = reached else { return reached }
+    guard case .finished = state else { return state }
     let end: Int = pieces.count
     running = nil
     takeUpTrace()
@@ -237,7 +266,7 @@ package struct Walkthrough: Sendable {
     console.supply(edited: text, problem: problem)
   }
 
-  /// Ctrl-C.
+  /// Handles Ctrl-C.
   package mutating func interrupt() {
     confirmation = nil
     guard running != nil else { return }
@@ -247,6 +276,7 @@ package struct Walkthrough: Sendable {
     running = nil
   }
 
+  /// Moves the console's pending output to the lesson's output.
   mutating func collect() {
     for piece in console.drainPieces() {
       pieces.append(Span(piece))

@@ -1,21 +1,22 @@
-/// What the parts of the tutor want to say after one command. Only the most specific is printed.
+/// Collects the competing messages that could follow one command. Only the most specific is
+/// printed.
 struct Advice: Sendable {
   /// From the least specific to the most.
   enum Rank: Comparable {
-    /// Which kind of input is expected, or that time is stopped.
+    /// A reminder of the expected input, or that time is stopped.
     case reminder
-    /// The verb that an unknown command resembles.
+    /// The tutor command that an unknown command resembles.
     case spelling
     /// The author's hint for this mistake.
     case hint
-    /// A word of a template that the learner typed as it is.
+    /// A placeholder from a command template that the learner typed literally.
     case placeholder
   }
 
   private var best: (rank: Rank, spans: [Span])?
   /// The simulator's notes about a mistake in the command.
   private var mistakes: [String] = []
-  /// Its notes about what is not simulated, including those that a hint has postponed.
+  /// The simulator's notes about unsimulated features, including those that a hint has postponed.
   private var limitations: [String] = []
 
   mutating func offer(_ spans: [Span], as rank: Rank) {
@@ -28,8 +29,8 @@ struct Advice: Sendable {
     self.limitations += limitations
   }
 
-  /// Returns the notes that go under the command's output, and the message. A hint replaces the
-  /// notes about a mistake, and postpones the others to the next command.
+  /// Returns the notes to print below the command's output, and the message, and clears them. A
+  /// hint replaces the notes about a mistake, and postpones the other notes to the next command.
   mutating func take() -> (notes: [Span], message: [Span]) {
     let isExplained: Bool = best.map { $0.rank >= .hint } ?? false
     let notes: [String] = isExplained ? [] : mistakes + limitations
@@ -42,7 +43,7 @@ struct Advice: Sendable {
 }
 
 extension Walkthrough {
-  /// Offers what `speak` prints, instead of printing it.
+  /// Captures the output of `speak` as a candidate for the advice, instead of printing it.
   mutating func advise(_ rank: Advice.Rank, _ speak: (inout Walkthrough) -> Void) {
     let start: Int = pieces.count
     speak(&self)
@@ -50,7 +51,9 @@ extension Walkthrough {
     pieces.removeSubrange(start...)
   }
 
-  /// - Parameter end: the position in `pieces` at which the command's output ends.
+  /// Prints the collected advice.
+  ///
+  /// - Parameter end: the index of the first pending span after the command's output.
   mutating func giveAdvice(afterOutputAt end: Int) {
     let (notes, message): ([Span], [Span]) = advice.take()
     pieces.insert(contentsOf: notes, at: end)

@@ -2,7 +2,7 @@ import LessonContent
 
 /// A question whose verdict is on the screen.
 struct ClosedQuestion: Sendable {
-  /// The pause that asked it; nil for a step's own question.
+  /// The pause that asked it; nil for a `predict` or `question` step.
   let pause: Walk.Pause?
   /// Nil if the learner skipped it.
   let answer: [String]?

@@ -1,13 +1,14 @@
 import Console
 import Messages
 
-/// A time away from the lesson's world, which changes neither the score nor the position.
+/// A temporary departure from the lesson's state. It changes neither the score nor the current
+/// step, and saves the console to restore afterward.
 enum Detour: Sendable {
   case freePlay(from: Console)
-  /// `previous` shows an element of `pastPauses`.
+  /// The learner typed `previous`, and is viewing this index of `pastPauses`.
   case pastPause(Int, from: Console)
 
-  /// The world that `return` puts back.
+  /// The saved console, which `return` restores.
   var origin: Console {
     switch self {
     case .freePlay(let origin), .pastPause(_, let origin): origin
@@ -19,7 +20,7 @@ enum Detour: Sendable {
     return index
   }
 
-  /// The learner's choice of language outlasts the detour.
+  /// Sets the saved console's language, so that a change of language outlasts the detour.
   mutating func use(_ language: Language) {
     var console: Console = origin
     console.language = language

@@ -2,9 +2,9 @@
 package struct HintState: Sendable {
   /// The ID of the hint that was shown last.
   package private(set) var last: String?
-  /// The hints that `hint` passes over under the rules before 0.6.0.
+  /// The hints that `hint` skips under the rules before 0.6.0.
   private var given: Set<String> = []
-  /// The hints that appeared by themselves. Each does so once.
+  /// The hints that appeared automatically. Each does so only once.
   private var unasked: Set<String> = []
 
   func wasGiven(_ id: String) -> Bool { given.contains(id) }
@@ -20,6 +20,6 @@ package struct HintState: Sendable {
     unasked.insert(id)
   }
 
-  /// After `reset`, the same mistake draws its hint again.
+  /// After `reset`, the same mistake triggers its hint again.
   mutating func restartStep() { unasked = [] }
 }

@@ -1,17 +1,18 @@
-/// The steps of a lesson that a session takes.
+/// The steps of a lesson that a session takes, and their order. A replay or a resumed session may
+/// take only some of them.
 struct StepRoute: Sendable {
   /// Indexes into the lesson's steps, in order.
   private(set) var steps: [Int]
   /// True when the order is a transcript's rather than the lesson's.
   private(set) var isRecorded: Bool = false
-  /// True when it leaves out steps that were done in another revision.
+  /// True if the route omits steps that were completed in another revision.
   private(set) var hasCarriedResults: Bool = false
 
   init(stepCount: Int) { steps = Array(0..<stepCount) }
 
   func step(after index: Int) -> Int? { steps.drop { $0 != index }.dropFirst().first }
 
-  /// True if the route passes one step, and reaches the other then or later.
+  /// True if `target` is `index` or comes after it on the route.
   func leads(from index: Int, to target: Int) -> Bool {
     steps.drop { $0 != index }.contains(target)
   }

@@ -2,12 +2,13 @@ import Judging
 import Resources
 import Timeline
 
-/// The shared guards of the current task, and what they found when all its goals were last met.
+/// The shared guards of the current task, and the violations found when its goals were last met.
 package struct TaskGuards: Sendable {
   /// Nil if the step has none.
   package let shared: SharedGuards?
   private(set) var violations: [GuardViolation] = []
-  /// Where they were tested. Nil once the learner has gone back, because another branch can reach the same position.
+  /// The position at which the guards were tested. It is cleared by a rewind, because another
+  /// branch can reach the same position.
   @Shared private var testedPosition: TimelinePosition?
 
   init(_ shared: SharedGuards? = nil) { self.shared = shared }

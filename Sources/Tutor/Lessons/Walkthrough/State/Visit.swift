@@ -1,10 +1,10 @@
 import Scoring
 
-/// A return to one or more earlier steps.
+/// The state of a `visit` command, which reopens one or more earlier steps.
 struct Visit: Sendable {
-  /// The lesson as the learner left it. It is not on a visit itself.
+  /// The lesson as the learner left it, to restore when the visit ends. It has no visit of its own.
   let home: Walkthrough
-  /// The indexes of the steps that follow the current one.
+  /// The indexes of the steps that are still to be visited.
   private var remaining: [Int]
 
   init(from home: Walkthrough, then remaining: [Int]) {
@@ -12,14 +12,14 @@ struct Visit: Sendable {
     self.remaining = remaining
   }
 
-  /// Nil when it is time to go home.
+  /// Removes and returns the next step to visit; nil when the visit is over.
   mutating func takeNextStep() -> Int? { remaining.isEmpty ? nil : remaining.removeFirst() }
 
-  /// The score at home, improved by what the learner earned on the visit.
+  /// The saved lesson's score, improved by what the learner earned during the visit.
   func score(after visited: Score, _ rules: Rules) -> Score {
     var kept: Score = home.score
     for (index, result) in visited.steps.enumerated() {
-      // What a visit reveals about a step that is still open is charged, too.
+      // Hints and solutions that a visit shows for an unfinished step are charged too.
       let isOpen: Bool = rules.chargesVisitsToOpenSteps && kept.steps[index].state == .open
       let guesses: [Int: Bool] = kept.steps[index].guesses.merging(result.guesses) { $0 || $1 }
       if isOpen || result.isBetter(than: kept.steps[index]) { kept.steps[index] = result }

@@ -1,8 +1,8 @@
 import Files
 
-/// The files of each distribution before anybody adds to them.
+/// The root file system of each base distribution, before an image adds its own files.
 package enum BaseFiles {
-  /// The layer that an image is built on.
+  /// Returns the bottom layer of images on this base.
   static func layer(of base: ImageBase) -> FileTree {
     switch base {
     case .debian, .ubuntu, .redhat: debian
@@ -25,10 +25,10 @@ package enum BaseFiles {
     folders: ["dev", "etc", "proc", "sys"], links: [:],
     texts: ["passwd": busyboxUsers, "group": busyboxGroups])
 
-  /// The file of a compiled program.
+  /// The file that represents any compiled program. It contains only the ELF magic number.
   package static let program = FileNode(.text("\u{7F}ELF"), mode: 0o755)
 
-  /// Device files, which hold nothing that can be read twice.
+  /// The contents of `/dev`. Each device is represented by an empty file.
   package static let devices = FileTree(
     ["null", "zero", "full", "random", "urandom", "tty"].map {
       ("/dev/" + $0, FileNode(.text(""), mode: 0o666))
@@ -73,6 +73,8 @@ package enum BaseFiles {
       "passwd": alpineUsers, "group": alpineGroups,
     ], programs: Applets.files(on: .alpine))
 
+  /// Builds a root file system. Paths in `texts` are relative to `/etc`, and those in `folders` and
+  /// `links` to `/`.
   private static func tree(
     folders: [String], links: KeyValuePairs<String, String>, texts: KeyValuePairs<String, String>,
     programs: [(String, FileNode)] = []

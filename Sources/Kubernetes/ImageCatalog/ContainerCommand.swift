@@ -1,23 +1,27 @@
 import Files
 import Resources
 
-/// The words that a container starts with: those of its spec over those of its image.
+/// Resolves a container's command line from its spec and its image's ENTRYPOINT and CMD.
 package struct ContainerCommand: Hashable, Sendable {
+  /// The program and its arguments.
   package let words: [String]
-  /// True when the image's stock entrypoint script starts the words, rather than the runtime.
+  /// True if the image's stock entrypoint script, rather than the runtime, executes `words`.
   package private(set) var followsScript: Bool = false
 
   package init(_ spec: Container, _ image: Image?) {
     let entrypoint = spec.command.isEmpty ? image?.entrypoint ?? [] : spec.command
-    // An image's own arguments go with its entrypoint only (pkg/cri: `WithProcessArgs`).
+    // Overriding the entrypoint also discards the image's CMD (pkg/cri: `WithProcessArgs`).
     let arguments = spec.args.isEmpty && spec.command.isEmpty ? image?.command ?? [] : spec.args
     self.init(entrypoint + arguments, image)
   }
 
-  /// The official images begin with a script that ends in `exec "$@"`, and puts the image's program before options.
+  /// Resolves a command line that may start with the image's stock entrypoint script.
+  ///
+  /// The script of an official image ends in `exec "$@"`, so it is dropped. If the remaining
+  /// arguments do not start with a program, the script prepends the image's main program.
   package init(_ words: [String], _ image: Image?) {
     if words.first == "zsh", image?.command.first == "zsh" {
-      // The model has one shell, which answers for this one too.
+      // zsh is not simulated, so ash runs in its place.
       self.words = ["ash"] + words.dropFirst()
       return
     }
@@ -28,17 +32,22 @@ package struct ContainerCommand: Hashable, Sendable {
       return
     }
     let rest = Array(words.dropFirst())
-    // nginx's entrypoint script does not prepend the program, so `exec` takes the option for its own.
-    let own = image?.command.first
-    let program = own == "nginx" ? nil : own
-    self.words =
-      rest[0].hasPrefix("-") || rest[0].hasSuffix(own == "node" ? ".js" : ".conf")
-        || rest[0].utf8.contains(UInt8(ascii: ":")) && rest[0].contains("://")
-      ? (program.map { [$0] } ?? []) + rest : rest
+    let mainProgram = image?.command.first
+    let first: String = rest[0]
+    let lacksProgram: Bool =
+      first.hasPrefix("-") || first.hasSuffix(mainProgram == "node" ? ".js" : ".conf")
+      || first.utf8.contains(UInt8(ascii: ":")) && first.contains("://")
+    // nginx's script does not prepend the program, so `exec` treats an option as its own.
+    if lacksProgram, let mainProgram, mainProgram != "nginx" {
+      self.words = [mainProgram] + rest
+    } else {
+      self.words = rest
+    }
     followsScript = true
   }
 
-  /// A command that fails as `exec "$@"` does in nginx's entrypoint script when the program is missing. Nil for other images.
+  /// Returns a command that fails like `exec "$@"` in nginx's entrypoint script when the program is
+  /// missing. Returns nil for other images.
   package static func scriptFailure(of program: String, in image: Image?) -> [String]? {
     guard let image, image.command.first == "nginx" else { return nil }
     let isOption: Bool = image.base.isBusybox && program.hasPrefix("-")

@@ -1,11 +1,11 @@
 import Simulation
 import Tree
 
-/// A check that dockerd makes in a container again and again (`HEALTHCHECK`).
+/// The settings of a `HEALTHCHECK`, which dockerd runs periodically in a container.
 package struct DockerHealthCheck: Hashable, Sendable {
-  /// `CMD` and words, `CMD-SHELL` and a line, or `NONE`.
+  /// `CMD` and its arguments, `CMD-SHELL` and a shell line, or `NONE`.
   package var test: [String] = []
-  /// 0 stands for the usual time, as for dockerd: a check never follows itself at once.
+  /// As in dockerd, zero selects the default, so checks never run back to back.
   package var interval = Milliseconds.seconds(30) {
     didSet { if interval <= .zero { interval = .seconds(30) } }
   }
@@ -13,7 +13,7 @@ package struct DockerHealthCheck: Hashable, Sendable {
     didSet { if timeout <= .zero { timeout = .seconds(30) } }
   }
   package var startPeriod = Milliseconds.zero
-  /// The interval until it was well for the first time, within the start period.
+  /// The interval during the start period, until the first successful check.
   package var startInterval = Milliseconds.seconds(5) {
     didSet { if startInterval <= .zero { startInterval = .seconds(5) } }
   }
@@ -23,15 +23,17 @@ package struct DockerHealthCheck: Hashable, Sendable {
 
   package var isNone: Bool { test.isEmpty || test.first == "NONE" }
 
+  /// The `Healthcheck` object of `docker inspect`. Durations are in nanoseconds, and defaults are
+  /// omitted.
   var tree: Value {
     var tree: Value = ["Test": .array(test.map { .string($0) })]
-    func set(_ name: String, _ time: Milliseconds, usual: Milliseconds) {
-      if time != usual { tree[name] = .int(time.count &* 1_000_000) }
+    func set(_ name: String, _ time: Milliseconds, defaultTime: Milliseconds) {
+      if time != defaultTime { tree[name] = .int(time.count &* 1_000_000) }
     }
-    set("Interval", interval, usual: .seconds(30))
-    set("Timeout", timeout, usual: .seconds(30))
-    set("StartPeriod", startPeriod, usual: .zero)
-    set("StartInterval", startInterval, usual: .seconds(5))
+    set("Interval", interval, defaultTime: .seconds(30))
+    set("Timeout", timeout, defaultTime: .seconds(30))
+    set("StartPeriod", startPeriod, defaultTime: .zero)
+    set("StartInterval", startInterval, defaultTime: .seconds(5))
     if retries != 3 { tree["Retries"] = .int(Int64(retries)) }
     return tree
   }
@@ -51,7 +53,7 @@ package struct DockerHealthCheck: Hashable, Sendable {
 }
 
 extension DockerHealthCheck {
-  /// This check with the settings of another that differ from the defaults.
+  /// Returns this check with every non-default timing and retry setting of `other` applied.
   package func overriding(with other: DockerHealthCheck) -> DockerHealthCheck {
     var result = self
     let defaults = DockerHealthCheck(test: [])

@@ -5,7 +5,8 @@ import Simulation
 import Tree
 
 extension DockerImage {
-  /// An image of the catalogue as an engine has it after a pull: its layers, and how its containers run.
+  /// Creates the image that a Docker host has after it pulls a catalog image. The layers and their
+  /// history are synthesized from the image's size and configuration.
   package init(_ image: Image) {
     var configuration = DockerImageConfiguration()
     configuration.user =
@@ -31,14 +32,14 @@ extension DockerImage {
       }
       layers.append(layer)
     }
-    // Compressed images are less than half as large as what is unpacked.
-    let size = image.size * (image.base.isBusybox ? 2 : 13) / (image.base.isBusybox ? 1 : 5)
-    let ground =
+    // An unpacked image is 2 (BusyBox and Alpine) or 2.6 times as large as the download.
+    let size = image.base.isBusybox ? image.size * 2 : image.size * 13 / 5
+    let baseSize =
       image.ports.isEmpty && image.entrypoint.isEmpty ? size : min(size, 74_800_000) * 9 / 10
-    add("ADD rootfs.tar.xz / # buildkit", ground)
+    add("ADD rootfs.tar.xz / # buildkit", baseSize)
     for variable in configuration.environment.dropFirst() { add("ENV \(variable)", 0) }
-    if size > ground {
-      add("RUN /bin/sh -c set -x     && install \(image.program) # buildkit", size - ground)
+    if size > baseSize {
+      add("RUN /bin/sh -c set -x     && install \(image.program) # buildkit", size - baseSize)
     }
     if let script = image.entrypoint.first, script.hasSuffix(".sh") {
       add("COPY \(script.split(separator: "/").last ?? "") / # buildkit", 1620)
@@ -51,13 +52,13 @@ extension DockerImage {
     self.init(layers: layers, configuration, base: "\(image.repository):\(image.tag)")
   }
 
-  /// Words as a history shows them: `["nginx" "-g" "daemon off;"]`.
+  /// Formats arguments as `docker history` shows them: `["nginx" "-g" "daemon off;"]`.
   package static func words(_ words: [String]) -> String {
     "[" + words.map { quoted($0) }.joined(separator: " ") + "]"
   }
 }
 
-/// A name as people write it: without `docker.io/library/`, with a tag.
+/// Formats image names in Docker's short form, without `docker.io/` or `docker.io/library/`.
 package enum FamiliarName {
   package static func repository(_ name: ImageName) -> String {
     for prefix in ["docker.io/library/", "docker.io/"] where name.repository.hasPrefix(prefix) {
@@ -66,6 +67,7 @@ package enum FamiliarName {
     return name.repository
   }
 
+  /// Returns the short name with its tag, or with its digest if it has no tag.
   package static func text(_ reference: String) -> String {
     let name = ImageName(reference)
     if name.tag.isEmpty { return repository(name) + "@" + name.digest }

@@ -29,7 +29,7 @@ package struct DockerImageConfiguration: Hashable, Sendable {
     DockerSignal.name(text) != nil || Int(text).map { 34...64 ~= $0 } == true
   }
 
-  /// The environment by names.
+  /// `environment` as a map from name to value.
   package var variables: StringMap {
     StringMap(
       environment.map { text in
@@ -55,7 +55,7 @@ package struct DockerImageConfiguration: Hashable, Sendable {
     return tree
   }
 
-  /// The same from what `tree` gave.
+  /// Decodes the output of `tree`.
   package init(tree: Value) {
     func words(_ name: String) -> [String] { tree[name]?.array?.compactMap(\.string) ?? [] }
     user = tree["User"]?.string ?? ""
@@ -73,13 +73,13 @@ package struct DockerImageConfiguration: Hashable, Sendable {
     onBuild = words("OnBuild")
   }
 
-  /// Go's way to write a set: an object whose members are empty.
+  /// Encodes a set as Go does, as an object whose values are empty objects.
   static func set(_ names: [String]) -> Value {
     .object(Fields(names.sortedByBytes().map { ($0, [:]) }))
   }
 }
 
-/// One step of an image: a layer of files, or only a note in its history.
+/// One step in an image's history, which may or may not add a layer of files.
 package struct DockerLayer: Sendable {
   /// `sha256:…` of its contents; empty for a step that changed no file.
   package var digest = ""
@@ -88,14 +88,16 @@ package struct DockerLayer: Sendable {
   package var size: Int64 = 0
   /// The instruction, as `docker history` shows it.
   package var createdBy = ""
-  /// Seconds of Unix time.
+  /// The creation time, in seconds since the Unix epoch.
   package var created: Int64 = 0
   package var comment = "buildkit.dockerfile.v0"
   package var author = ""
-  /// The digest of the inputs of the build step that made it; empty if no build on this machine did.
+  /// The digest of the build step's inputs. Empty if the layer was not built on this machine.
   package var cacheKey: String = ""
-  /// The step's Dockerfile, parent and instruction, and its variables. They explain a later cache miss.
+  /// The build step's Dockerfile path, parent, instruction name and arguments, in that order.
+  /// Empty if no simulated build made the layer. With `variables`, it explains a later cache miss.
   package var origin: [String] = []
+  /// The line of the Dockerfile on which the instruction starts.
   package var line: Int = 0
   /// The build context of a COPY or ADD, if that is not the Dockerfile's directory.
   package var context: String?
@@ -104,12 +106,12 @@ package struct DockerLayer: Sendable {
   package init() {}
 
   package var isEmpty: Bool { digest.isEmpty }
-  /// The instruction as its Dockerfile has it, or else as the history does.
+  /// The instruction as written in the Dockerfile, or else as `docker history` shows it.
   package var instruction: String {
     origin.isEmpty ? createdBy : origin.dropFirst(2).joined(separator: " ")
   }
 
-  /// The bytes in files; folders count for nothing.
+  /// Returns the total size of the files in bytes, excluding directories.
   package static func size(of files: FileTree) -> Int64 {
     files.all(below: "").reduce(0) { size, item in
       if case .node(let node) = item.entry, !node.isFolder { size + Int64(node.size) } else { size }
@@ -120,20 +122,21 @@ package struct DockerLayer: Sendable {
 /// An image on a machine, as layers and a configuration; its ID is the digest of both.
 package struct DockerImage: Sendable {
   package let id: String
-  /// Names with tags as people write them: `nginx:1.25`, `localhost:5000/shop:2`.
+  /// Tagged names in short form, such as `nginx:1.25` or `localhost:5000/shop:2`.
   package var tags: [String] = []
   /// Names with the digest of the registry's manifest: `nginx@sha256:…`.
   package var digests: [String] = []
   package let layers: [DockerLayer]
   package let configuration: DockerImageConfiguration
-  /// The image of the catalogue that the lowest layers came from, which brings the programs.
+  /// The name of the catalog image that the bottom layers came from, which determines the available
+  /// programs.
   package let base: String
   /// The Dockerfile and the context files of its latest build, by absolute path.
   package var inputs = FileTree()
   /// That build's Dockerfile and `--build-arg` values.
   package var dockerfile: String?
   package var buildArguments = StringMap()
-  /// Why that build could not use the cache, or had an empty variable.
+  /// Why that build missed the cache or used an empty variable.
   package var buildReason: Reason?
 
   package init(
@@ -154,11 +157,12 @@ package struct DockerImage: Sendable {
   }
   package var size: Int64 { layers.reduce(0) { $0 + $1.size } }
   package var created: Int64 { layers.last?.created ?? 0 }
-  /// Twelve digits, as lists show it.
+  /// The first 12 hex digits of the ID, as `docker images` shows them.
   package var shortID: String { String(id.dropFirst(7).prefix(12)) }
-  /// The digest by which a registry knows the image.
+  /// The digest that identifies the image in a registry.
   package var manifestDigest: String { "sha256:" + SHA256.hex(of: "manifest " + id) }
 
+  /// The output of `docker image inspect`.
   package var tree: Value {
     [
       "Id": .string(id), "RepoTags": .array(tags.map { .string($0) }),

@@ -1,7 +1,8 @@
 import Files
 import Hashing
 
-// Comparisons that do not read a deferred file.
+// These comparisons never read a deferred file, because that would put its contents in the
+// transcript.
 extension FileNode {
   package func hasSameContent(as other: FileNode?) -> Bool {
     switch (content, other?.content) {

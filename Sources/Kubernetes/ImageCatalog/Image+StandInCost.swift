@@ -1,5 +1,5 @@
 extension Image {
-  /// The nominal idle memory and startup time of a server that only opens the real one's ports.
+  /// The nominal idle memory and startup time of a stand-in server (see `isStandIn`).
   package var standInCost: (mebibytes: Int64, seconds: Int64) {
     switch stock.repository {
     case "docker.io/library/cassandra", "docker.io/library/elasticsearch": (500, 5)

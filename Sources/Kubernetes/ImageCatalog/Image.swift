@@ -2,7 +2,7 @@ import Files
 import Resources
 import Servers
 
-/// An image that can be pulled: what it brings, and what runs when a container names nothing else.
+/// A pullable image: a recipe at one tag, which determines its files, programs and defaults.
 package struct Image: Sendable {
   package let recipe: ImageRecipe
   package let tag: String
@@ -19,17 +19,18 @@ package struct Image: Sendable {
 
   package var repository: String { recipe.repository }
   package var base: ImageBase { match.isAlpine ? .alpine : recipe.base }
-  /// Bytes over the network.
+  /// The compressed size in bytes.
   package var size: Int64 { recipe.size(of: tag, isSmall: match.isAlpine || match.isSlim) }
-  /// The release that its tag means: `1.27.5` for `1.27`; empty where there are none.
+  /// The full version that the tag resolves to, such as `1.27.5` for `1.27`. Empty if the
+  /// repository has no versions.
   package var version: String { match.version?.text ?? "" }
-  /// The folder that its programs start in.
+  /// The default working directory.
   package var folder: String { recipe.folder }
-  /// Whom its programs run as.
+  /// The default user ID.
   package var user: Int64 { recipe.user }
-  /// The name that `USER` gives; empty if it gives a number or nothing.
+  /// The user name in `USER`. Empty if `USER` is numeric or absent.
   package var userName: String { recipe.userName }
-  /// The group of the image's own user.
+  /// The default group ID.
   package var group: Int64 { recipe.group ?? account(user).group }
   package var ports: [Int32] { recipe.ports }
 
@@ -45,48 +46,49 @@ package struct Image: Sendable {
 
   /// The command that precedes a container's arguments: a setup script, or the program itself.
   package var entrypoint: [String] { recipe.entrypoint }
-  /// The arguments of a container that names none.
+  /// The image's CMD: the default arguments.
   package var command: [String] { recipe.command }
-  /// The program that it is made for; empty for one that has none.
+  /// The main program, after any stock entrypoint script. Empty if the image has none.
   package var program: String { ContainerCommand(entrypoint + command, self).words.first ?? "" }
 
   /// True when the image contains a server of this name or path.
   package func serves(_ program: String) -> Bool {
     let name = FilePath.split(program).name
-    let own = FilePath.split(self.program).name
+    let mainName = FilePath.split(self.program).name
     if base == .busybox, Servers.applets.contains(name) { return true }
     if isPlaceholder { return !PlaceholderServer.isSystemTool(name) && layer[program] == nil }
     if isAlias(name) { return true }
     // `python` is `python3`.
-    let isOwn: Bool = name == own || name + "3" == own
+    let isMain: Bool = name == mainName || name + "3" == mainName
     if !name.isEmpty, name == recipe.stockScript { return isServer }
     if let parent = recipe.parent {
       return name != parent.recipe.stockScript && parent.serves(program)
-        || isOwn && Servers.find(name) != nil
+        || isMain && Servers.find(name) != nil
     }
-    if isOwn, isServer || status != nil || Servers.find(name) != nil { return true }
+    if isMain, isServer || status != nil || Servers.find(name) != nil { return true }
     return ImagePrograms.contains(name, in: repository)
       || ImagePrograms.forBuilding.contains(name) && tools == SystemPackage.forBuilding
   }
 
-  /// The catalogue's image that this one is, or was built on.
+  /// The catalog image that this image was built on, or this image if it is in the catalog.
   package var stock: Image { recipe.parent ?? self }
 
-  /// True for the name of the program that the catalogue's image is made for.
+  /// True if `name` is the file name of the catalog image's main program.
   package func isMainProgram(_ name: String) -> Bool {
     FilePath.split(stock.program).name == name
   }
 
-  /// True when it stands in for an image outside the catalogue.
+  /// True for a placeholder, which replaces an image that is not in the catalog.
   package var isPlaceholder: Bool { recipe.isPlaceholder }
 
-  /// True when its server only opens the real one's ports. The cluster simulates its own add-ons elsewhere.
+  /// True if the image's server is a stub that only opens the real server's ports. Cluster add-ons
+  /// are excluded, because the cluster simulates them elsewhere.
   package var isStandIn: Bool {
     stock.isServer && !ImageRegistry.simulatedByCluster.contains(stock.repository)
       && (stock.recipe.pages.isEmpty || stock.repository.hasPrefix("docker.io/library/"))
   }
 
-  /// True for another name of the image's server: `apachectl`.
+  /// True if `name` is another name of the image's server, such as `apachectl`.
   package func isAlias(_ name: String) -> Bool {
     Servers.find(program)?.aliases.contains(FilePath.split(name).name) ?? false
   }
@@ -97,8 +99,8 @@ package struct Image: Sendable {
 
   /// The first number of the version, or the first two before PostgreSQL 10.
   var majorVersion: String {
-    let hasTwo: Bool = repository == "docker.io/library/postgres" && version.hasPrefix("9.")
-    return version.split(separator: ".").prefix(hasTwo ? 2 : 1).joined(separator: ".")
+    let hasTwoParts: Bool = repository == "docker.io/library/postgres" && version.hasPrefix("9.")
+    return version.split(separator: ".").prefix(hasTwoParts ? 2 : 1).joined(separator: ".")
   }
 
   /// From PostgreSQL 18 on, the data is in a directory for each major version, below a single volume.
@@ -106,10 +108,10 @@ package struct Image: Sendable {
     repository == "docker.io/library/postgres" && Int(majorVersion) ?? 0 >= 18
   }
 
-  /// The variables that it sets.
+  /// The image's environment variables, with the version filled in.
   package var environment: StringMap {
     let minor: String = version.split(separator: ".").prefix(2).joined(separator: ".")
-    let own = StringMap(
+    let variables = StringMap(
       recipe.environment.map { name, text in
         if name == "PGDATA", hasVersionedData {
           return (name, "/var/lib/postgresql/\(majorVersion)/docker")
@@ -120,16 +122,16 @@ package struct Image: Sendable {
             .replacing("{minor}", with: minor)
         )
       })
-    return recipe.presets[tag].map { own.merging($0) } ?? own
+    return recipe.presets[tag].map { variables.merging($0) } ?? variables
   }
 
-  /// The packages that were added to its base; `*` stands for all that there are.
+  /// The packages added to the base, separated by spaces. `*` means all packages.
   var tools: String {
     if recipe.isForBuilding, !match.isAlpine, !match.isSlim { return SystemPackage.forBuilding }
     return recipe.tools
   }
 
-  /// Its own files over those of its base.
+  /// The files that the image adds to its base.
   package var layer: FileTree {
     var layer: FileTree = match.isAlpine ? recipe.alpineLayer ?? recipe.layer : recipe.layer
     if hasVersionedData {
@@ -166,17 +168,19 @@ package struct Image: Sendable {
   /// True when the image's program runs until it is stopped.
   package var isServer: Bool { recipe.isServer }
 
-  /// True for a program that only this image has: the one that it runs, and those that its row lists as empty files.
+  /// True for a program specific to this image: the main program, or one that the recipe lists as
+  /// an empty file in `/usr/bin`.
   package func owns(_ name: String) -> Bool {
     if FilePath.split(program).name == name { return true }
     guard case .node(let file)? = layer[SystemPackage.path(of: name)] else { return false }
     return file.content == .text("")
   }
 
-  /// The exit status of a program that only greets and ends.
+  /// The exit code of a program that only prints `greeting` and exits. Nil for other programs.
   package var status: Int32? { recipe.status }
 
-  /// The HTTP pages served on a port, as bodies by path; empty for a bare open port, nil when nothing listens.
+  /// Returns the HTTP response bodies by path for a port. The result is empty for an open port
+  /// without pages, and nil if nothing listens.
   package func pages(on number: Int32) -> [String: String]? {
     recipe.ports.contains(number) && number > 0 ? recipe.pages[number] ?? [:] : nil
   }

@@ -1,9 +1,10 @@
-/// The system that an image is built on: it decides about the shell, the tools and their words.
+/// The distribution that an image is built on, which determines its shell, its tools and their
+/// messages.
 package enum ImageBase: Hashable, Sendable {
   case debian, ubuntu, alpine, busybox
   /// Oracle Linux, Rocky, CentOS and Fedora.
   case redhat
-  /// Only its own program: no shell, no tools.
+  /// Contains only the main program, with no shell or tools.
   case distroless
 
   package var hasShell: Bool { self != .distroless }
@@ -11,7 +12,7 @@ package enum ImageBase: Hashable, Sendable {
   /// True when the base uses busybox's tools, with busybox's messages.
   package var isBusybox: Bool { self == .alpine || self == .busybox }
 
-  /// `/etc/os-release` of the systems that have Debian's folders.
+  /// The `/etc/os-release` of the bases that share Debian's directory layout.
   var release: String {
     switch self {
     case .ubuntu: EmbeddedFiles["ubuntu/os-release"]

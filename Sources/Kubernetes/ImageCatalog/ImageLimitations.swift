@@ -3,7 +3,7 @@ import Getopt
 import Messages
 import Resources
 
-/// What the catalogue and its images lack.
+/// The limitation notes about images, programs and variables that are not simulated.
 package enum ImageLimitations {
   package static let tables: [LimitationTable] = [images, programs, standIns, variables, hidden]
 
@@ -30,8 +30,8 @@ package enum ImageLimitations {
       "如果它的用法与 \(known) 相同，请输入：placeholder \(image) --as \(known)")
   }
 
-  /// The note for an image outside the catalogue.
-  /// - Parameter tag: a tag to suggest instead of a placeholder, which cannot do an add-on's work.
+  /// Returns the note for an image that is not in the catalog.
+  /// - Parameter tag: A tag to suggest instead of a placeholder, which cannot do an add-on's work.
   package static func unknown(_ image: String, suggesting tag: String? = nil) -> Limitation {
     let advice: Text? = tag.map {
       Text("Use a simulated release, such as the tag \($0).", "请改用已模拟的版本，例如标签 \($0)。")
@@ -58,7 +58,8 @@ package enum ImageLimitations {
           "在这里可以改用 echo、sleep 等 shell 命令，或者简单的 Python、Node.js 服务。"))
     ])
 
-  /// The note for a program that the real image has.
+  /// Returns the note for a program that only the real image can run. All such programs share one
+  /// table row, which is looked up by the name `go`.
   package static func program(_ name: String) -> Limitation? { programs["go", shownAs: name] }
 
   /// The note for a program that is run in a placeholder.
@@ -82,7 +83,7 @@ package enum ImageLimitations {
         "Here it has no effect, and the server runs as if it were not set.",
         "这里它不起作用，服务的行为与未设置时相同。")))
 
-  /// The variables that real images read and their simulated servers do not, by the start of their names.
+  /// Name prefixes of the variables that real images read but the simulated servers ignore.
   private static let ignoredVariables: [(repository: String, prefixes: [String])] = [
     ("library/postgres", ["POSTGRES_INITDB_", "POSTGRES_USER_FILE", "POSTGRES_DB_FILE"]),
     ("library/mysql", ["MYSQL_ROOT_HOST", "MYSQL_ONETIME_PASSWORD"]),
@@ -101,11 +102,11 @@ package enum ImageLimitations {
   ]
 
   /// The notes for the variables of a container that its real image would act on.
-  package static func ignored(_ given: StringMap, by image: Image) -> [Limitation] {
+  package static func ignored(_ environment: StringMap, by image: Image) -> [Limitation] {
     let repository: String = image.stock.repository
     guard let row = ignoredVariables.first(where: { repository.hasSuffix($0.repository) })
     else { return [] }
-    return given.compactMap { variable in
+    return environment.compactMap { variable in
       row.prefixes.first { variable.key.hasPrefix($0) }
         .flatMap { variables[$0, shownAs: variable.key] }
     }
@@ -120,7 +121,7 @@ package enum ImageLimitations {
       shownAs: "\(path) (\(FamiliarName.repository(ImageName(image.stock.repository))))"]
   }
 
-  /// The note for a server that only opens its ports.
+  /// Returns the note for a stand-in server. All stand-ins share the table row of `mongo`.
   package static func standIn(_ image: Image) -> Limitation? {
     standIns["mongo", shownAs: FamiliarName.repository(ImageName(image.repository))]
   }

@@ -1,6 +1,7 @@
-/// Tells an image that may exist in a real registry from a name that is evidently a mistake.
+/// Guesses whether an image that is not in the catalog may be real or is clearly a mistake. Only a
+/// plausible image gets a "not simulated" note when its pull fails.
 enum ImagePlausibility {
-  /// True when a repository that is not in the catalogue may be real.
+  /// True if a repository that is not in the catalog may be real.
   static func isPlausible(repository: String) -> Bool {
     let upstream: String = RegistryMirror.upstreams(of: repository).first ?? repository
     let parts: [Substring] = upstream.split(separator: "/")
@@ -11,7 +12,7 @@ enum ImagePlausibility {
     return !ImageRegistry.repositories.contains { isTypo(upstream, of: $0) }
   }
 
-  /// True when a tag that a repository of the catalogue lacks may be real.
+  /// True if an unknown tag of a catalog repository may be real.
   static func isPlausible(tag: String, of recipe: ImageRecipe) -> Bool {
     if tag == "latest" || isTypo(tag, of: "latest") || isMadeUp(tag) { return false }
     let isOfficial: Bool = recipe.repository.hasPrefix("docker.io/library/")
@@ -30,15 +31,16 @@ enum ImagePlausibility {
       }
   }
 
-  /// True when a version is older than the known releases or a few releases ahead of them.
+  /// True if a version is older than the known releases, or at most 2 major or 12 minor or patch
+  /// releases ahead. Components for which no release is known must be below 60.
   private static func isNear(_ version: ImageTags.Version, _ series: [ImageTags.Version]) -> Bool {
     var known: [[Int]] = series.map(\.parts)
-    for (place, number) in version.parts.enumerated() {
-      guard let newest = known.compactMap({ $0.dropFirst(place).first }).max() else {
-        return place > 0 && version.parts.dropFirst(place).allSatisfy { $0 < 60 }
+    for (index, number) in version.parts.enumerated() {
+      guard let newest = known.compactMap({ $0.dropFirst(index).first }).max() else {
+        return index > 0 && version.parts.dropFirst(index).allSatisfy { $0 < 60 }
       }
-      if number > newest + (place == 0 ? 2 : 12) { return false }
-      known = known.filter { $0.dropFirst(place).first == number }
+      if number > newest + (index == 0 ? 2 : 12) { return false }
+      known = known.filter { $0.dropFirst(index).first == number }
     }
     return true
   }
@@ -67,7 +69,7 @@ enum ImagePlausibility {
       left = left.dropLast()
       right = right.dropLast()
     }
-    // Digits tell real images apart.
+    // Names that differ in a digit are often different real images.
     if (left + right).contains(where: { (48...57).contains($0) }) { return false }
     return max(left.count, right.count) == 1
       || left.count == 2 && left.elementsEqual(right.reversed())
@@ -90,7 +92,8 @@ enum ImagePlausibility {
     threaded trixie trusty ubi ubuntu uclibc unstable wheezy windowsservercore xenial zts
     """.split(separator: " "))
 
-  /// The Docker Official Images that the catalogue lacks. No other name works without a namespace.
+  /// The Docker Official Images that are not in the catalog. No other name is valid without a
+  /// namespace.
   private static let officialImages: Set<Substring> = Set(
     """
     aerospike almalinux alt amazoncorretto api-firewall arangodb archlinux backdrop bonita \

@@ -1,58 +1,62 @@
 import Files
 import Resources
 
-/// A repository of the model's registries: a row of the catalogue, from which each of its tags follows.
+/// One repository of the catalog, from which the image for each of its tags is derived. An image
+/// that the learner pushed also has a recipe.
 package final class ImageRecipe: Sendable {
   let repository: String
   let tags: ImageTags
   let base: ImageBase
-  /// Megabytes over the network: of the usual tags, and of those on Alpine and of the slim ones.
+  /// The compressed size in megabytes of the default tags, and of the Alpine and slim tags.
   private let (megabytes, smallMegabytes): (Int64, Int64)
   /// A script that prepares the container and then runs the command, or the program itself.
   let entrypoint: [String]
   let command: [String]
-  /// The ports that it declares; its program listens on the first.
+  /// The exposed ports. The main program listens on the first.
   let ports: [Int32]
-  /// `{version}` stands for the release, `{series}` for its major version and `{minor}` for its first two numbers.
+  /// In a value, `{version}` expands to the full version, `{series}` to the major version and
+  /// `{minor}` to the first two numbers.
   let environment: StringMap
-  /// Variables that a tag sets beside them.
+  /// Additional environment variables, by tag.
   let presets: [String: StringMap]
+  /// The default working directory.
   let folder: String
   let user: Int64
   /// Empty unless `USER` gives a name rather than a number.
   let userName: String
-  /// The group that `USER` gives after a colon.
+  /// The group ID after the colon in `USER`, if there is one.
   let group: Int64?
   /// The accounts that it adds to its base.
   let users: [ImageUser]
   /// The files that it adds to its base.
   let layer: FileTree
-  /// The same for its tags on Alpine, where the users are others.
+  /// Replaces `layer` for Alpine tags, whose accounts differ. Nil if the image adds no users.
   let alpineLayer: FileTree?
-  /// Paths that its HTTP server answers, with their bodies, by port.
+  /// HTTP response bodies, by port and then by path.
   let pages: [Int32: [String: String]]
   /// Whole lines that its program logs when it starts.
   let greeting: String
   /// True when the image's program runs until it is stopped.
   let isServer: Bool
-  /// The exit status of a program of which the model has only the greeting: `irb` where nobody types.
+  /// The exit code of a program that only prints `greeting` and exits, such as `irb` without input.
   let status: Int32?
   /// Packages that it adds to its base (`SystemPackage`), separated by spaces; `*` for all.
   let tools: String
-  /// True when the usual tags are built on `buildpack-deps`, which has more packages.
+  /// True if the default tags are built on `buildpack-deps`, which has more packages.
   let isForBuilding: Bool
-  /// The catalogue's image that this one was built on; nil for the catalogue's own.
+  /// The catalog image that a pushed image was built on. Nil for a catalog image.
   let parent: Image?
   /// The file name of the stock entrypoint script that ends in `exec "$@"`; empty if there is none.
   package let stockScript: String
-  /// Variants that run another program, by the word in their tags: `apache` for `php:8-apache`.
+  /// Variants that run another program, selected by a word in the tag, such as `apache` in
+  /// `php:8-apache`.
   let flavors: [(word: String, recipe: ImageRecipe)]
-  /// True when it stands in for an image outside the catalogue.
+  /// True for a placeholder, which replaces an image that is not in the catalog.
   let isPlaceholder: Bool
   /// The image's ID if it was built and pushed in this world.
   let buildID: String?
 
-  // Not inlined: a copy in each row of the catalogue would only cost the compiler time.
+  // Not inlined, because a copy in each row of the catalog would only add compile time.
   @inline(never) init(
     _ repository: String, _ tags: ImageTags, on base: ImageBase = .debian, megabytes: Int64,
     small: Int64? = nil, entrypoint: [String] = [], runs command: [String] = [],
@@ -103,9 +107,9 @@ package final class ImageRecipe: Sendable {
     buildID = nil
   }
 
-  /// An image that somebody has built on one of the catalogue, and pushed.
+  /// Creates the recipe for an image that was built in the simulation and then pushed or loaded.
   init(_ repository: String, _ image: DockerImage, on baseImage: Image?) {
-    let below: ImageRecipe? = baseImage?.recipe
+    let baseRecipe: ImageRecipe? = baseImage?.recipe
     let configuration = image.configuration
     self.repository = repository
     tags = ImageTags("")
@@ -139,21 +143,22 @@ package final class ImageRecipe: Sendable {
       ImageUser(name: $0.name, number: $0.number, group: ("", $0.group), home: $0.home)
     }
     status = nil
-    pages = below?.pages ?? [:]
-    greeting = below?.greeting ?? ""
-    isServer = below?.isServer ?? false
+    pages = baseRecipe?.pages ?? [:]
+    greeting = baseRecipe?.greeting ?? ""
+    isServer = baseRecipe?.isServer ?? false
     tools = baseImage?.tools ?? ""
     isForBuilding = false
-    parent = below?.parent ?? baseImage
-    let script: String = below?.stockScript ?? ""
+    parent = baseRecipe?.parent ?? baseImage
+    let script: String = baseRecipe?.stockScript ?? ""
     let isReplaced: Bool = files.all(below: "").contains { FilePath.split($0.0).name == script }
     stockScript = isReplaced ? "" : script
     flavors = []
-    isPlaceholder = below?.isPlaceholder ?? false
+    isPlaceholder = baseRecipe?.isPlaceholder ?? false
     buildID = image.id
   }
 
-  /// Bytes over the network; tags differ a little, as in reality.
+  /// Returns the compressed size in bytes. An FNV-1a hash of the name varies it slightly by tag, as
+  /// real sizes do.
   func size(of tag: String, isSmall: Bool) -> Int64 {
     var hash: UInt64 = 0xCBF2_9CE4_8422_2325
     for byte in repository.utf8 { hash = (hash ^ UInt64(byte)) &* 0x100_0000_01B3 }
@@ -166,23 +171,25 @@ package final class ImageRecipe: Sendable {
 struct ImageUser: Sendable {
   let name: String
   let number: Int64
-  /// On Alpine, where it is another number.
+  /// The user ID on Alpine, if it differs.
   var small: Int64?
-  /// Its primary group, unless that has the user's name and number. The name is empty for a group of the base.
+  /// The primary group, if it differs from the user's name and ID. An empty name means that the
+  /// base already has the group.
   var group: (name: String, number: Int64)?
   var home = "/nonexistent"
   var shell = "/bin/false"
-  /// A folder that is its own, beside its home.
+  /// A directory that the user owns in addition to its home.
   var owns: String?
 
   func number(on base: ImageBase) -> Int64 { base == .alpine ? small ?? number : number }
 
-  /// The files that name them, over those of the base.
+  /// Returns the users' directories, and the base's `/etc/passwd` and `/etc/group` with the users
+  /// appended.
   static func files(_ users: [ImageUser], on base: ImageBase) -> [(String, FileNode)] {
     guard !users.isEmpty else { return [] }
-    let below = BaseFiles.layer(of: base)
+    let baseFiles = BaseFiles.layer(of: base)
     func text(_ path: String) -> String {
-      if case .node(let node)? = below[path] { return node.text ?? "" }
+      if case .node(let node)? = baseFiles[path] { return node.text ?? "" }
       return ""
     }
     var passwd = text("/etc/passwd")

@@ -1,17 +1,17 @@
 import Resources
 
 extension ImageRegistry {
-  /// Why an image cannot be pulled, as containerd 1.7 passes on what its registry answers.
+  /// Returns the error message that containerd 1.7 reports when it cannot pull an image.
   package func refusal(of reference: String) -> String {
     let name = ImageName(reference)
-    let whole = quoted(name.normalized)
+    let quotedName = quoted(name.normalized)
     let beginning =
-      "failed to pull and unpack image \(whole): failed to resolve reference \(whole): "
+      "failed to pull and unpack image \(quotedName): failed to resolve reference \(quotedName): "
     let slash = name.repository.firstIndex(of: "/") ?? name.repository.endIndex
     let registry = String(name.repository[..<slash])
     let path = String(name.repository[slash...].dropFirst())
     let tag = name.digest.isEmpty ? name.tag : name.digest
-    if hasRepository(reference) || Self.tellsPlainly.contains(registry)
+    if hasRepository(reference) || Self.reportsNotFound.contains(registry)
       || registry.hasSuffix(".pkg.dev")
     {
       return "rpc error: code = NotFound desc = \(beginning)\(name.normalized): not found"
@@ -38,19 +38,20 @@ extension ImageRegistry {
     }
   }
 
-  /// Registries that report a missing image plainly as not found.
-  private static let tellsPlainly = [
+  /// Registries that report a missing repository as not found, rather than as unauthorized.
+  private static let reportsNotFound = [
     "registry.k8s.io", "k8s.gcr.io", "gcr.io", "mcr.microsoft.com",
   ]
 
-  /// Why a text names no image at all, as the kubelet says it; nil where it may name one.
+  /// Returns the kubelet's error message for a malformed image reference, or nil if the reference
+  /// is well formed.
   package static func invalidity(of reference: String) -> String? {
     let parts = reference.split(separator: "@", maxSplits: 1, omittingEmptySubsequences: false)
     let path = (parts.first ?? "").split(separator: "/", omittingEmptySubsequences: false)
     let last = (path.last ?? "").split(separator: ":", omittingEmptySubsequences: false)
     let name = path.dropLast().dropFirst(path.count > 1 ? 1 : 0) + [last.first ?? ""]
     let isLower = name.allSatisfy { !$0.utf8.contains { (65...90).contains($0) } }
-    let isGood =
+    let isValid =
       last.count <= 2 && last.last?.isEmpty == false
       && name.allSatisfy { part in
         !part.isEmpty
@@ -58,7 +59,7 @@ extension ImageRegistry {
             (97...122).contains($0) || (48...57).contains($0) || "-._".utf8.contains($0)
           }
       }
-    if isGood { return nil }
+    if isValid { return nil }
     let reason =
       "invalid reference format"
       + (isLower ? "" : ": repository name (\(name.joined(separator: "/"))) must be lowercase")

@@ -1,18 +1,20 @@
 import Files
 import Resources
 
-/// The images that can be pulled, from the registries that the model knows.
+/// All simulated image registries as one value: the built-in catalog, plus the images that were
+/// pushed, loaded or replaced by a stand-in in this world.
 package struct ImageRegistry: Sendable {
   private let recipes: [String: ImageRecipe]
-  /// Images that somebody has pushed, by their names in full.
+  /// Pushed images, by full name.
   private var builds: [String: (image: DockerImage, recipe: ImageRecipe)] = [:]
-  /// The images that run as placeholders, by their names in full.
+  /// Placeholder images, by full name.
   private var placeholders: [String: ImageRecipe] = [:]
-  /// The images that run as another one, by their names in full.
+  /// Images that run as another image (`placeholder IMAGE --as OTHER`), by full name.
   private var aliases: [String: Image] = [:]
-  /// The images that were loaded into minikube's node, which no registry need have, by their names in full.
+  /// Images loaded into minikube's node, by full name. They need not be in any registry.
   private var loaded: [String: (id: String, recipe: ImageRecipe)] = [:]
-  /// True for the name of a program that comes with a shell.
+  /// Reports whether the simulated shell provides a program. The shell is in a higher layer, so it
+  /// injects this function.
   package var hasShellProgram: @Sendable (String) -> Bool = { _ in true }
 
   package init() {
@@ -21,24 +23,24 @@ package struct ImageRegistry: Sendable {
     self.recipes = recipes
   }
 
-  /// Every repository, by where one looks for it.
+  /// Every repository in the catalog.
   static let catalog =
     systems + languages + servers + databases + tools + kubernetes + examples + tutorials
 
-  /// The names of all repositories in full, in byte order.
+  /// The full names of all catalog repositories, in byte order.
   package static let repositories = catalog.map(\.repository).sortedByBytes()
 
   /// Repositories whose programs have their real effect through other parts of the simulation.
   static let simulatedByCluster: Set<String> = Set(kubernetes.map(\.repository))
 
-  /// The image behind a reference; nil when there is no such repository or tag.
+  /// Resolves an image reference. Returns nil if the repository or tag does not exist.
   package func find(_ reference: String) -> Image? { find(ImageName(reference)) }
 
   package func find(_ name: ImageName) -> Image? {
     if !builds.isEmpty, let build = builds[name.repository + ":" + name.tag] {
       return Image(build.recipe, tag: name.tag)
     }
-    // A digest names one image, whatever the tag before it.
+    // A digest takes precedence over the tag, and resolves like `latest`.
     let tag = name.digest.isEmpty ? name.tag : "latest"
     if !placeholders.isEmpty, let placeholder = placeholders[name.repository + ":" + tag] {
       return Image(placeholder, tag: tag)
@@ -64,7 +66,7 @@ package struct ImageRegistry: Sendable {
     (spec.imagePullPolicy == "Always" ? nil : loaded(spec.image)) ?? find(spec.image)
   }
 
-  /// Replaces the loaded images with those of the node's images that the catalog does not have under the same name.
+  /// Replaces the loaded images with a node's images, skipping unmodified catalog images.
   package mutating func load(_ images: [DockerImage]) {
     let before: [String: (id: String, recipe: ImageRecipe)] = loaded
     loaded = [:]
@@ -123,12 +125,13 @@ package struct ImageRegistry: Sendable {
     name.repository + ":" + (name.digest.isEmpty ? name.tag : "latest")
   }
 
-  /// True once somebody has pushed or loaded an image, or added a stand-in: from then on a name may come to mean another one.
+  /// True once an image has been pushed or loaded, or a stand-in added. From then on, the image
+  /// that a name resolves to can change.
   package var hasBuilds: Bool {
     !builds.isEmpty || !placeholders.isEmpty || !aliases.isEmpty || !loaded.isEmpty
   }
 
-  /// An image that was pushed under a name, with its layers.
+  /// Returns the image that was pushed under a name, with its layers.
   package func build(_ reference: String) -> DockerImage? {
     let name = ImageName(reference)
     return builds[name.repository + ":" + name.tag]?.image
@@ -139,14 +142,15 @@ package struct ImageRegistry: Sendable {
     builds.keys.sortedByBytes().compactMap { builds[$0] }.map { ($0.recipe.repository, $0.image) }
   }
 
-  /// Takes in what somebody pushes: from now on everybody can pull it.
+  /// Stores a pushed image, which every machine can then pull.
   package mutating func take(_ image: DockerImage, as reference: String) {
     let name = ImageName(reference)
     let recipe = ImageRecipe(name.repository, image, on: find(image.base))
     builds[name.repository + ":" + name.tag] = (image, recipe)
   }
 
-  /// True when a container of an image can start a program: the image's own, or one that comes with its shell.
+  /// True if a container of the image can start a program, either the image's own or one that comes
+  /// with its shell.
   package func canStart(_ program: String, _ image: Image?) -> Bool {
     if let image, image.program == program || image.serves(program) { return true }
     let base = image?.base ?? .debian

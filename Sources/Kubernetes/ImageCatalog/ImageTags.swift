@@ -1,16 +1,18 @@
-/// The tags of a repository, by rule: a version, a variant, or both (`1.27`, `alpine`, `1.27.5-alpine3.21`).
+/// Describes a repository's tags by rule instead of listing them. A tag is a version, a variant, or
+/// both: `1.27`, `alpine` or `1.27.5-alpine3.21`.
 struct ImageTags: Sendable {
-  /// The last release of each series, oldest first: `1.27.5` stands for `1`, `1.27` and `1.27.0` to `1.27.5`.
+  /// The last release of each series, oldest first. `1.27.5` matches `1`, `1.27`, and `1.27.0`
+  /// through `1.27.5`.
   let series: [Version]
-  /// Words for a version: `stable`.
+  /// Aliases for versions, such as `stable`.
   private let names: [(name: String, version: String)]
-  /// Words that may follow a version, or stand alone.
+  /// Variant names, which can follow a version or stand alone.
   private let variants: [String]
   private let hasLatest: Bool
   /// True when every minor release before a listed one exists too, with its first patch releases.
   private let hasEveryMinor: Bool
 
-  /// Tags such as `v1.12.0-beta.0`, which match only as they are.
+  /// Tags such as `v1.12.0-beta.0`, which must match exactly.
   private var prereleases: [String] = []
 
   /// The newest tag, for an add-on.
@@ -23,7 +25,7 @@ struct ImageTags: Sendable {
     prereleases = releases.filter { $0.utf8.contains(UInt8(ascii: "-")) }
   }
 
-  /// - Parameter releases: separated by spaces.
+  /// - Parameter releases: The values of `series`, separated by spaces.
   init(
     _ releases: String, names: [(name: String, version: String)] = [], variants: String = "",
     hasLatest: Bool = true, hasEveryMinor: Bool = false
@@ -35,10 +37,10 @@ struct ImageTags: Sendable {
     self.hasEveryMinor = hasEveryMinor
   }
 
-  /// The first word for a version, such as `bookworm` for `12`.
+  /// Returns the first alias of a version, such as `bookworm` for `12`, or an empty string.
   func name(of version: String) -> String { names.first { $0.version == version }?.name ?? "" }
 
-  /// A tag that there is.
+  /// The version and variant that a valid tag selects.
   struct Match: Sendable {
     let version: Version?
     let isAlpine: Bool
@@ -53,10 +55,11 @@ struct ImageTags: Sendable {
     var words = tag.utf8.split(separator: UInt8(ascii: "-"), omittingEmptySubsequences: false)[...]
     if prereleases.contains(tag) { words = words.prefix(1) }
     var version = series.last
-    if let first = words.first, let wanted = Version(first) {
-      if let found = series.last(where: { $0.covers(wanted) }) {
-        version = found.narrowed(to: wanted)
-      } else if hasEveryMinor, let earlier = series.compactMap({ $0.earlierMinor(wanted) }).first {
+    if let first = words.first, let requested = Version(first) {
+      if let found = series.last(where: { $0.covers(requested) }) {
+        version = found.narrowed(to: requested)
+      } else if hasEveryMinor, let earlier = series.compactMap({ $0.earlierMinor(requested) }).first
+      {
         version = earlier
       } else {
         return nil
@@ -65,8 +68,8 @@ struct ImageTags: Sendable {
     } else if let first = words.first,
       let name = names.first(where: { $0.name.utf8.elementsEqual(first) })
     {
-      let wanted = Version(name.version.utf8[...])
-      version = series.last { $0.covers(wanted ?? $0) }
+      let requested = Version(name.version.utf8[...])
+      version = series.last { $0.covers(requested ?? $0) }
       words.removeFirst()
     }
     var isAlpine = false
@@ -88,7 +91,7 @@ struct ImageTags: Sendable {
   private func isVariant(_ word: Substring.UTF8View) -> Bool {
     for variant in variants {
       if variant.utf8.elementsEqual(word) { return true }
-      // `jdk#` stands for `jdk` and any release of it.
+      // `jdk#` matches `jdk`, optionally followed by a version.
       guard variant.hasSuffix("#"), word.starts(with: variant.utf8.dropLast()) else { continue }
       let release = word.dropFirst(variant.utf8.count - 1)
       if release.isEmpty || Version(release) != nil { return true }
@@ -97,7 +100,8 @@ struct ImageTags: Sendable {
     return Self.systems.contains { $0.utf8.elementsEqual(word) }
   }
 
-  /// Official images exist on Alpine and on several releases of Debian.
+  /// True if the variants include `alpine`. Such an image is assumed to have tags for the Debian
+  /// releases too, as official images do.
   private static func hasSystems(_ variants: [String]) -> Bool { variants.contains("alpine") }
   private static let systems = ["trixie", "bookworm", "bullseye", "buster", "stretch", "jessie"]
 }
@@ -105,6 +109,7 @@ struct ImageTags: Sendable {
 extension ImageTags {
   /// A version number, with or without its `v`.
   struct Version: Hashable, Sendable {
+    /// True if the version starts with `v`.
     let hasLetter: Bool
     let parts: [Int]
 
@@ -137,21 +142,23 @@ extension ImageTags {
     func covers(_ tag: Version) -> Bool {
       guard tag.hasLetter == hasLetter, tag.parts.count <= parts.count, let last = tag.parts.last
       else { return false }
-      let place = tag.parts.count - 1
-      guard tag.parts.dropLast().elementsEqual(parts.prefix(place)) else { return false }
-      return place == parts.count - 1 ? last <= parts[place] : last == parts[place]
+      let index = tag.parts.count - 1
+      guard tag.parts.dropLast().elementsEqual(parts.prefix(index)) else { return false }
+      return index == parts.count - 1 ? last <= parts[index] : last == parts[index]
     }
 
-    /// The release that a tag means if it names an earlier minor release of this major one.
+    /// Returns the version for a tag that names an earlier minor release of this major version.
+    /// Patch releases 0 through 6 are assumed to exist.
     func earlierMinor(_ tag: Version) -> Version? {
-      let wanted: [Int] = tag.parts.count == 2 ? tag.parts + [0] : tag.parts
-      guard tag.hasLetter == hasLetter, parts.count == 3, wanted.count == 3, wanted[0] == parts[0],
-        wanted[1] < parts[1], wanted[2] <= 6
+      let requested: [Int] = tag.parts.count == 2 ? tag.parts + [0] : tag.parts
+      guard tag.hasLetter == hasLetter, parts.count == 3, requested.count == 3,
+        requested[0] == parts[0],
+        requested[1] < parts[1], requested[2] <= 6
       else { return nil }
-      return Version(hasLetter: hasLetter, parts: wanted)
+      return Version(hasLetter: hasLetter, parts: requested)
     }
 
-    /// The release that a tag of this series means.
+    /// Returns the tag's version, with its missing components taken from this version.
     func narrowed(to tag: Version) -> Version {
       Version(hasLetter: hasLetter, parts: tag.parts + parts.dropFirst(tag.parts.count))
     }

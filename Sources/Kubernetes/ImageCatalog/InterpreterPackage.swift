@@ -9,7 +9,7 @@ package struct InterpreterPackage: Sendable {
   /// The name of the Python library that it holds.
   package private(set) var library: String?
 
-  /// The versions of Python, pip, Node.js and npm in each release.
+  /// The versions of Python, pip, Node.js and npm, in that order, by distribution release.
   private static let versions: [String: String] = [
     "trixie": "3.13.5 25.1.1 20.19.2 9.2.0", "bookworm": "3.11.2 23.0.1 18.20.4 9.2.0",
     "bullseye": "3.9.2 20.3.4 12.22.12 7.5.2", "buster": "3.7.3 18.1 10.24.0 5.8.0",

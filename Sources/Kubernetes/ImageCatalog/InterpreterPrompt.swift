@@ -7,7 +7,8 @@ package enum InterpreterPrompt {
     "irb": "irb(main):001> ", "jshell": "jshell> ", "perl": "  DB<1> ", "php -a": "php > ",
   ]
 
-  /// The prompt of a command line; nil if it is not such an interpreter, or names a program.
+  /// Returns the interactive prompt for a command line. Returns nil if the command is not such an
+  /// interpreter, or if it names a script to run.
   package static func text(of words: [String]) -> String? {
     guard let name = words.first, words.count < 4 else { return nil }
     guard Servers.isInterpreter(name) else {

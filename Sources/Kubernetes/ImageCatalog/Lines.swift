@@ -1,4 +1,5 @@
-/// Text as lines; only the newline ends one, whatever Swift takes for a character.
+/// Splits and joins lines at the newline byte. Splitting by `Character` would miss CRLF, which
+/// Swift treats as one character.
 package enum Lines {
   /// Splits text at newlines: one more part than there are newlines.
   package static func parts(_ text: String) -> [String] {
@@ -7,14 +8,14 @@ package enum Lines {
     }
   }
 
-  /// The lines of a text; a last one without its newline counts too.
+  /// Splits text into lines. A final line without a newline is included.
   package static func split(_ text: String) -> [String] {
     var lines = parts(text)
     if lines.last?.isEmpty == true { lines.removeLast() }
     return lines
   }
 
-  /// Lines as text, each with its newline.
+  /// Joins lines, ending each with a newline.
   package static func join(_ lines: some Sequence<String>) -> String {
     var text = ""
     for line in lines { text += line + "\n" }

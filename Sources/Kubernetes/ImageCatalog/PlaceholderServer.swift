@@ -1,16 +1,17 @@
 import Files
 import Servers
 
-/// The program of an image outside the catalog: it answers on any TCP port and says what it is.
+/// The program that runs in place of an image that is not in the catalog. It responds on any TCP
+/// port with a message that identifies it as a placeholder.
 package struct PlaceholderServer: Server {
-  /// What the container needs of the program that the placeholder replaces.
+  /// How the placeholder must behave, given the role of the program that it replaces.
   package struct Task: Sendable {
     package enum Kind: Sendable {
-      /// Binds `ports`. See `reservedPorts` for the others.
+      /// Listens on `ports`. `reserved` becomes `reservedPorts`.
       case serve(ports: [UInt16], reserved: [UInt16]?)
       /// An init container, a Job, a probe or a hook, which must end successfully.
       case complete
-      /// A command that was typed, or a build step, whose result cannot be made up.
+      /// A typed command or a build step. It fails, because its result cannot be faked.
       case refuse
     }
 
@@ -26,7 +27,8 @@ package struct PlaceholderServer: Server {
   static let program: String = "placeholder"
   package func opensFiles(at seconds: Int64) -> Bool { false }
   private let image: String
-  /// The unbound ports that it leaves to its pod's other containers; nil if it answers only on bound ports.
+  /// The placeholder also responds on every port that it has not bound, except these, which belong
+  /// to the pod's other containers. Nil if it responds only on bound ports.
   package private(set) var reservedPorts: [UInt16]?
 
   private static let systemTools: Set<String> = Set(

@@ -4,13 +4,13 @@ import Tree
 
 /// What runs in place of an image outside the catalog.
 package enum ImageStandIn: Hashable, Sendable {
-  /// A labeled server that listens on these ports, besides its container's.
+  /// A `PlaceholderServer` that listens on these ports in addition to the container's ports.
   case placeholder(ports: [UInt16])
-  /// An image that can be pulled.
+  /// Another image, which must be pullable.
   case image(String)
 }
 
-// Placeholders, which stand in for images outside the catalogue.
+// Helpers for the `placeholder` command.
 extension ImageRegistry {
   /// Why an image cannot become a placeholder; nil if it can.
   package func placeholderProblem(_ reference: String) -> Text? {
@@ -24,12 +24,13 @@ extension ImageRegistry {
       "\(reference) 已经可以拉取，不需要占位容器。")
   }
 
-  /// The catalog's image whose repository's last part is the same as that of an unknown one, such as `nginx` for `example/nginx`.
+  /// Returns a catalog image with the same last path component as an unknown image, such as `nginx`
+  /// for `example/nginx`.
   package static func namesake(of reference: String) -> String? {
-    let own: String = ImageName(reference).repository
-    guard !repositories.contains(own) else { return nil }
+    let repository: String = ImageName(reference).repository
+    guard !repositories.contains(repository) else { return nil }
     let matches: [String] = repositories.filter {
-      $0.split(separator: "/").last == own.split(separator: "/").last
+      $0.split(separator: "/").last == repository.split(separator: "/").last
         && !simulatedByCluster.contains($0)
     }
     guard let match = matches.first(where: { $0.hasPrefix("docker.io/library/") }) ?? matches.first,

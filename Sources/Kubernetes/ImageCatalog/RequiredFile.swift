@@ -1,6 +1,6 @@
 import Files
 
-/// A file of an image that its real server reads at startup, so that a volume over it breaks the server.
+/// A file that an image's real server reads at startup. Hiding it with a volume breaks the server.
 package struct RequiredFile: Sendable {
   package let path: String
   /// The error with which the server exits; empty if that depends on its configuration.

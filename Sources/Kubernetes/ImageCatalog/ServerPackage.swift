@@ -1,6 +1,6 @@
 import Resources
 
-/// A server that `apt-get` or `apk` installs in a container, with the files that its package brings.
+/// A server package that `apt-get` or `apk` can install in a container.
 package struct ServerPackage: Sendable {
   package let programs: [String]
   package var files = StringMap()

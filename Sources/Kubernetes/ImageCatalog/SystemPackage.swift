@@ -1,5 +1,6 @@
-/// Programs that come in a package of their own: an image has them only where it was built with them, or where somebody
-/// has installed them since (Debian 12, Alpine 3.22).
+/// A Linux package whose programs not every image has. A container has them only if its image
+/// includes the package or the package was installed later. The names follow Debian 12 and Alpine
+/// 3.22.
 package struct SystemPackage: Sendable {
   /// Debian's name.
   package let name: String
@@ -52,7 +53,7 @@ package struct SystemPackage: Sendable {
   /// True when every system has the program, which holds for any program outside these packages.
   package static func isEverywhere(_ program: String) -> Bool { ofProgram[program] == nil }
 
-  /// Names under which the same programs can be asked for.
+  /// Alternative package names, each mapped to its name in `all`.
   private static let synonyms = [
     "bind9-dnsutils": "dnsutils", "host": "bind9-host", "iputils": "iputils-ping",
     "inetutils-telnet": "telnet", "netcat": "netcat-openbsd",
@@ -70,10 +71,12 @@ package struct SystemPackage: Sendable {
     return all.filter { $0.name == plain }
   }
 
-  /// The packages of images built on `buildpack-deps`, as the usual tags of the language images are.
+  /// The packages of images built on `buildpack-deps`, such as the default tags of the language
+  /// images.
   static let forBuilding = "curl wget git openssh-client openssl procps"
 
-  /// True when a program is missing from a base to which only these packages were added.
+  /// True if a program is missing from an image. `added` lists the image's packages in the format
+  /// of `ImageRecipe.tools`.
   static func isMissing(_ program: String, on base: ImageBase, with added: String) -> Bool {
     // Not even the toolbox images have figlet.
     if program == "figlet" || base == .redhat && ["brctl", "host"].contains(program) {
@@ -90,12 +93,12 @@ package struct SystemPackage: Sendable {
     return !added.split(separator: " ").contains { $0 == package.name }
   }
 
-  /// Where an installed program lies.
+  /// Returns the path of an installed program.
   package static func path(of program: String) -> String { "/usr/bin/" + program }
 }
 
 extension Image {
-  /// True when the image was built with a program that not every image has.
+  /// True if the image includes a program. Also true for a program that is in no `SystemPackage`.
   package func brings(_ program: String) -> Bool {
     !SystemPackage.isMissing(program, on: base, with: tools)
       || layer[SystemPackage.path(of: program)] != nil

@@ -23,7 +23,7 @@ package struct SystemRelease {
   static func text(at path: String, of image: Image) -> String? {
     guard known.contains(path), image.base.hasShell, image.base != .busybox else { return nil }
     let release = SystemRelease(image)
-    let own: String? =
+    let distributionFile: String? =
       switch image.base {
       case .alpine: release.alpineFile(path)
       case .redhat: release.redHatFile(path)
@@ -31,12 +31,12 @@ package struct SystemRelease {
       default: release.debianFile(path) ?? release.aptFile(path)
       }
     return path == "/usr/lib/os-release"
-      ? text(at: "/etc/os-release", of: image) : own ?? release.commonFile(path)
+      ? text(at: "/etc/os-release", of: image) : distributionFile ?? release.commonFile(path)
   }
 
   package init(_ image: Image) {
     self.image = image
-    let (name, usual): (String, String) =
+    let (name, defaultVersion): (String, String) =
       switch image.base {
       case .alpine: ("alpine", "3.22")
       case .ubuntu: ("ubuntu", "24.04")
@@ -56,10 +56,13 @@ package struct SystemRelease {
       return word.first?.isLetter == true && !["latest", "stable", "slim"].contains(word)
         ? String(word) : nil
     }
-    let selected: String? = (named + [usual]).lazy.compactMap { tags.match($0)?.version?.text }
-      .first
+    let selected: String? = (named + [defaultVersion]).lazy.compactMap {
+      tags.match($0)?.version?.text
+    }
+    .first
     version =
-      image.repository == repository && !image.version.isEmpty ? image.version : selected ?? usual
+      image.repository == repository && !image.version.isEmpty
+      ? image.version : selected ?? defaultVersion
     let major = String(version.prefix { $0 != "." })
     codename = tags.name(of: name == "ubuntu" ? major + ".04" : major)
   }
@@ -180,7 +183,7 @@ package struct SystemRelease {
   }
 
   private func redHatFile(_ path: String) -> String? {
-    let own: (name: String, id: String)? =
+    let distribution: (name: String, id: String)? =
       switch image.repository {
       case "docker.io/library/centos": ("CentOS Linux", "centos")
       case "docker.io/library/fedora": ("Fedora Linux", "fedora")
@@ -189,17 +192,17 @@ package struct SystemRelease {
       default: nil
       }
     let title: String =
-      own.map { "\($0.name) release \(version)\n" } ?? "Oracle Linux Server release 9.6\n"
+      distribution.map { "\($0.name) release \(version)\n" } ?? "Oracle Linux Server release 9.6\n"
     switch path {
     case "/etc/os-release":
-      guard let own else { return ImageBase.redhat.release }
-      let number: String = own.id == "centos" ? "\(major)" : version
+      guard let distribution else { return ImageBase.redhat.release }
+      let number: String = distribution.id == "centos" ? "\(major)" : version
       return
-        "NAME=\"\(own.name)\"\nVERSION=\"\(number)\"\nID=\"\(own.id)\"\nVERSION_ID=\"\(number)\"\nPRETTY_NAME=\"\(own.name) \(number)\"\n"
+        "NAME=\"\(distribution.name)\"\nVERSION=\"\(number)\"\nID=\"\(distribution.id)\"\nVERSION_ID=\"\(number)\"\nPRETTY_NAME=\"\(distribution.name) \(number)\"\n"
     case "/etc/system-release": return title
-    case "/etc/redhat-release" where own?.id != "amzn":
-      return own == nil ? "Red Hat Enterprise Linux release 9.6 (Plow)\n" : title
-    case "/etc/centos-release" where own?.id == "centos": return title
+    case "/etc/redhat-release" where distribution?.id != "amzn":
+      return distribution == nil ? "Red Hat Enterprise Linux release 9.6 (Plow)\n" : title
+    case "/etc/centos-release" where distribution?.id == "centos": return title
     case "/etc/issue", "/etc/issue.net": return "\\S\nKernel \\r on an \\m\n"
     default: return nil
     }

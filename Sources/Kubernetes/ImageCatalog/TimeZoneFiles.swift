@@ -17,7 +17,7 @@ package struct TimeZoneFiles: FileLayer {
 
   package init() {}
 
-  // Most lookups are for other paths, and need not build the tree.
+  // Most lookups are for other paths, so they return before the tree is built.
   package subscript(path: String) -> FileEntry? {
     let isNear: Bool = path.hasPrefix(Self.folder) || path == "/usr/share"
     return isNear ? Self.tree[path] : nil

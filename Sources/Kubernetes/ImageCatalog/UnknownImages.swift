@@ -2,7 +2,8 @@ import Messages
 import Resources
 
 extension ImageRegistry {
-  /// The note for a pull that fails; nil if the image can be pulled or its name is evidently a mistake.
+  /// Returns the "not simulated" note for a failed pull. Returns nil if the image can be pulled or
+  /// its name is clearly a mistake.
   package func limitation(pulling reference: String) -> Limitation? {
     let name = ImageName(reference)
     guard find(name) == nil, Self.invalidity(of: reference) == nil, !hasPushed(name.repository)

@@ -1,4 +1,4 @@
-/// Long lists of names, written as text.
+/// Parses whitespace-separated lists of names.
 package enum WordList {
   /// The words between spaces and newlines.
   package static func split(_ text: String) -> [String] {

@@ -1,7 +1,7 @@
 import Resources
 
 extension ImageRegistry {
-  /// Small servers that courses and the documentation show things with.
+  /// Small sample servers that courses and documentation use.
   static let examples: [ImageRecipe] =
     helloApps("gcr.io/google-samples")
     + helloApps("us-docker.pkg.dev/google-samples/containers/gke")
@@ -143,7 +143,7 @@ extension ImageRegistry {
     "/healthz": "{\n  \"status\": \"OK\"\n}", "/readyz": "{\n  \"status\": \"OK\"\n}",
   ]
 
-  /// The application of the tutorial "Kubernetes Basics": each release names itself.
+  /// The sample application of the "Kubernetes Basics" tutorial, which responds with its version.
   private static func bootcamp(_ repository: String) -> ImageRecipe {
     let presets = [("latest", "1"), ("v1", "1"), ("v2", "2"), ("v3", "3")].map { tag, release in
       (tag, StringMap([("NODE_VERSION", "6.3.1"), ("RELEASE", release)]))

@@ -4,7 +4,8 @@ import Sites
 extension ImageRegistry {
   private static let healthy = ["/healthz": "ok", "/livez": "ok", "/readyz": "ok"]
 
-  /// Images of the Kubernetes project: cluster components, and those that its documentation and tests use.
+  /// The cluster components and add-ons, and the images that the Kubernetes documentation and tests
+  /// use.
   static let kubernetes: [ImageRecipe] =
     [
       component("kube-apiserver", megabytes: 28, port: 6443),
@@ -147,7 +148,7 @@ extension ImageRegistry {
   private static let calico = ImageTags(published: AddOnReleases.calico)
   private static let gatewayFabric = ImageTags(published: AddOnReleases.gatewayFabric)
 
-  /// The releases that a cluster of the model may run.
+  /// The Kubernetes releases that a simulated cluster can run.
   private static let releases = ImageTags(
     Release.last.map(\.text).joined(separator: " "), hasLatest: false)
 

@@ -1,5 +1,5 @@
 extension ImageRegistry {
-  /// Languages: each starts its interpreter, which ends at once where nobody types.
+  /// Language runtimes. An interactive interpreter exits at once if it has no input.
   static let languages: [ImageRecipe] = [
     ImageRecipe(
       "library/python",

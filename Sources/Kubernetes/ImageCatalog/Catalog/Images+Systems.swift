@@ -1,5 +1,5 @@
 extension ImageRegistry {
-  /// Systems to build on or to look around in; without a terminal their shell ends at once.
+  /// Base operating system images. Their shell exits at once if it has no input.
   static let systems: [ImageRecipe] = [
     ImageRecipe(
       "library/busybox",

@@ -1,5 +1,5 @@
 extension ImageRegistry {
-  /// The images that tutorials start: most are nginx with a page.
+  /// Images that tutorials use. Most are nginx serving a single page.
   static let tutorials: [ImageRecipe] = [
     page(
       "docker/getting-started", title: "Getting started",
@@ -28,7 +28,7 @@ extension ImageRegistry {
       entrypoint: ["sh", "/event-simulator.sh"], files: ["/event-simulator.sh": eventSimulator]),
   ]
 
-  /// Logs what the visitors of a shop do, to the output and to a file.
+  /// A script that logs simulated shop activity to standard output and to a file.
   private static let eventSimulator: String = EmbeddedFiles["event-simulator"]
 
   private static func page(

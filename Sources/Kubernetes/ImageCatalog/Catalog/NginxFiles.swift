@@ -2,7 +2,7 @@ import Resources
 
 /// The files of nginx's images.
 enum NginxFiles {
-  /// Its logs are the container's.
+  /// Symbolic links that send nginx's logs to the container's output.
   static let links: StringMap = [
     "/var/log/nginx/access.log": "/dev/stdout", "/var/log/nginx/error.log": "/dev/stderr",
   ]
@@ -11,7 +11,7 @@ enum NginxFiles {
   static let all = files(port: 80, pid: "/run/nginx.pid", user: "user  nginx;\n")
   static let unprivileged = files(port: 8080, pid: "/tmp/nginx.pid", user: "")
 
-  /// The files of an nginx that treats all requests by one directive.
+  /// Returns the files of an nginx that handles every request with one directive.
   static func doing(_ directive: String) -> StringMap {
     all.merging([
       "/etc/nginx/conf.d/default.conf":
@@ -19,24 +19,25 @@ enum NginxFiles {
     ])
   }
 
-  /// The files of an nginx that answers all requests with a text, in which its variables count.
+  /// Returns the files of an nginx that responds to every request with `text`, in which nginx
+  /// variables are expanded.
   static func answering(_ text: String) -> StringMap { doing("return 200 '\(text)\\n'") }
 
-  /// The nginx of NGINX Gateway Fabric: what it serves, its controller writes into `conf.d`.
+  /// The files of NGINX Gateway Fabric's nginx. The controller writes the sites into `conf.d`.
   static let gateway: StringMap = [
     "/etc/nginx/mime.types": types,
     "/etc/nginx/nginx.conf": EmbeddedFiles["nginx/gateway-nginx.conf"],
   ]
 
   private static func files(port: Int, pid: String, user: String) -> StringMap {
-    let own: StringMap = [
+    let siteFiles: StringMap = [
       "/usr/share/nginx/html/index.html": welcome,
       "/usr/share/nginx/html/50x.html": EmbeddedFiles["nginx/50x.html"],
       "/etc/nginx/nginx.conf": configuration(pid: pid, user: user),
       "/etc/nginx/conf.d/default.conf": site(port),
       "/etc/nginx/mime.types": types,
     ]
-    return own.merging(parameters)
+    return siteFiles.merging(parameters)
   }
 
   /// The files that pass a request's CGI variables to an application server.

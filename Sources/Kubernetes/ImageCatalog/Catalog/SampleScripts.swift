@@ -1,7 +1,8 @@
 import Resources
 import Servers
 
-/// The programs of sample images: each answers with the value of one expression.
+/// Source code for sample images. Each script is an HTTP server whose response body is the value of
+/// `expression`.
 enum SampleScripts {
   static func node(port: Int, greeting: String? = nil, answers expression: String) -> String {
     """
@@ -16,7 +17,8 @@ enum SampleScripts {
     """
   }
 
-  /// The files of an application of Flask on port 8080; `setup` runs once, at the start.
+  /// Returns the files of a Flask application on port 8080. `setup` is Python code that runs once
+  /// at startup.
   static func flask(at path: String, setup: String, answers expression: String) -> StringMap {
     let script = """
       import os

@@ -1,26 +1,29 @@
-/// The processor time of a container's servers. Where it has a limit, the kernel lets it run for a part of each 100 ms
-/// (`cpu.max` of cgroup v2), and what is not done by then waits for the next.
+/// Tracks and throttles the CPU time of a container's servers. All times are in microseconds.
+///
+/// A container with a CPU limit can run for only part of each 100 ms period (`cpu.max` in cgroup
+/// v2). The remaining work waits for the next period.
 package struct CPUQuota: Hashable, Sendable {
   private static let period: Int64 = 100_000
   /// The period in which cAdvisor samples a container, in microseconds.
   private static let window: Int64 = 10_000_000
 
-  /// All that was used so far, in microseconds.
+  /// The CPU time used so far.
   package private(set) var total: Int64 = 0
-  /// The moment by which it has done what it was asked.
+  /// The time at which all submitted work finishes.
   package private(set) var busyUntil: Int64 = 0
   private var periodStart: Int64 = 0
   private var usedOfPeriod: Int64 = 0
-  /// The total when it was last looked at.
-  private var seen: Int64 = 0
-  /// The number of the latest window with any work, and the work in it and in the one before it.
+  /// The value of `total` at the last call to `news`.
+  private var reportedTotal: Int64 = 0
+  /// The index of the latest sampling window with any work, and the CPU time used in that window
+  /// and the previous one.
   private var latestWindow: Int64 = 0
   private var latestWork: Int64 = 0
   private var previousWork: Int64 = 0
 
-  /// Works for so many microseconds of processor time, from a moment on or when what came before is done.
+  /// Schedules `work` microseconds of CPU time, starting at `now` or after earlier work finishes.
   ///
-  /// - Parameter limit: thousandths of a processor; nil for no limit.
+  /// - Parameter limit: The CPU limit in millicores, or nil for no limit.
   package mutating func compute(_ work: Int64, at now: Int64, limit: Int64?) {
     total += work
     if now / Self.window != latestWindow {
@@ -30,24 +33,27 @@ package struct CPUQuota: Hashable, Sendable {
     }
     latestWork += work
     var time = max(now, busyUntil)
-    guard let limit else { return busyUntil = time + work }
+    guard let limit else {
+      busyUntil = time + work
+      return
+    }
     let quota = min(Self.period, max(1_000, limit * Self.period / 1_000))
     if time >= periodStart + Self.period {
       periodStart = time - time % Self.period
       usedOfPeriod = 0
     }
-    var left = work
-    while left > 0 {
+    var remaining = work
+    while remaining > 0 {
       let end = periodStart + Self.period
-      let run = max(0, min(left, quota - usedOfPeriod, end - time))
+      let run = max(0, min(remaining, quota - usedOfPeriod, end - time))
       time += run
       usedOfPeriod += run
-      left -= run
-      guard left > 0 else { break }
-      // The rest waits for the next period; those that it takes whole are passed in one step.
-      let whole = (left - 1) / quota
-      left -= whole * quota
-      periodStart = end + whole * Self.period
+      remaining -= run
+      guard remaining > 0 else { break }
+      // The rest waits for the next period. Skip all fully used periods in one step.
+      let fullPeriods = (remaining - 1) / quota
+      remaining -= fullPeriods * quota
+      periodStart = end + fullPeriods * Self.period
       time = periodStart
       usedOfPeriod = 0
     }
@@ -67,10 +73,10 @@ package struct CPUQuota: Hashable, Sendable {
     }
   }
 
-  /// The time that was used since the last question.
+  /// Returns the CPU time used since the previous call.
   package mutating func news() -> Int64 {
-    defer { seen = total }
-    return total - seen
+    defer { reportedTotal = total }
+    return total - reportedTotal
   }
 
   package init() {}

@@ -20,7 +20,8 @@ package struct ContainerLog: Sendable {
   package private(set) var current = PagedArray<OutputPiece>()
   package private(set) var previous: PagedArray<OutputPiece>?
 
-  /// How many pieces are kept, as the kubelet keeps ten megabytes.
+  /// The maximum number of pieces. At the limit the older half is dropped, much as the kubelet
+  /// rotates a log at 10 MB.
   private static let limit = 10_000
 
   package init() {}
@@ -28,40 +29,42 @@ package struct ContainerLog: Sendable {
   package mutating func append(_ piece: OutputPiece) {
     if current.count >= Self.limit {
       var rest = PagedArray<OutputPiece>()
-      for place in (current.count / 2)..<current.count { rest.append(current[place]) }
+      for index in (current.count / 2)..<current.count { rest.append(current[index]) }
       current = rest
     }
     current.append(piece)
   }
 
-  /// A new run begins.
+  /// Starts a new run, keeping the current output as `previous`.
   package mutating func rotate() {
     previous = current
     current = PagedArray()
   }
 
-  /// The lines of a run with the moment and the stream of each; a piece without its newline ends a line late.
+  /// Reassembles pieces into lines, separately for each stream. A line has the time of the piece
+  /// that completes it.
   ///
-  /// - Parameter isGrowing: true to leave out an unfinished last line, which a follower would take for complete.
+  /// - Parameter isGrowing: True to omit an unfinished last line, which a client that follows the
+  ///   log would treat as complete.
   package static func lines(_ pieces: PagedArray<OutputPiece>, isGrowing: Bool = false)
     -> [OutputPiece]
   {
     var lines: [OutputPiece] = []
-    var open: [(stream: OutputPiece.Stream, text: String, at: Instant)] = []
+    var unfinished: [(stream: OutputPiece.Stream, text: String, at: Instant)] = []
     for piece in pieces {
       var text = piece.text
-      if let place = open.firstIndex(where: { $0.stream == piece.stream }) {
-        text = open[place].text + text
-        open.remove(at: place)
+      if let index = unfinished.firstIndex(where: { $0.stream == piece.stream }) {
+        text = unfinished[index].text + text
+        unfinished.remove(at: index)
       }
       var parts = Lines.parts(text)
       let rest = parts.removeLast()
       for part in parts {
         lines.append(OutputPiece(stream: piece.stream, text: part, at: piece.at))
       }
-      if !rest.isEmpty { open.append((piece.stream, rest, piece.at)) }
+      if !rest.isEmpty { unfinished.append((piece.stream, rest, piece.at)) }
     }
-    for part in open where !isGrowing {
+    for part in unfinished where !isGrowing {
       lines.append(OutputPiece(stream: part.stream, text: part.text, at: part.at))
     }
     return lines

@@ -8,7 +8,8 @@ package struct ContainerRuntime: Sendable {
   package var mainProcesses = PagedDictionary<ProcessContext.Place, Int>()
   /// The containers that belong to no pod, by ID.
   package private(set) var standalone = PagedDictionary<String, StandaloneContainer>()
-  /// The servers of containers that differ from the others of their image.
+  /// The servers of containers that cannot use their image's entry in `sharedServers`, because
+  /// their state differs from that of the image's other containers.
   package var servers = PagedDictionary<ProcessContext.Place, [RunningServer]>() {
     didSet { serverChangeCount += 1 }
   }
@@ -22,10 +23,11 @@ package struct ContainerRuntime: Sendable {
   package var cpuShares: [ProcessContext.Place: CPUQuota] = [:]
   package var logs = PagedDictionary<ProcessContext.Place, ContainerLog>()
   package var notes = PagedDictionary<ProcessContext.Place, ContainerNotes>()
-  /// What the latest removed containers had written, the oldest first.
+  /// The files that recently removed containers had written, oldest first.
   package internal(set) var lostFiles: [LostFiles] = []
 
-  /// Keeps why a container's run has ended, or why its check of this name has failed. Nil forgets the last record.
+  /// Records the failed call that ended a container's run or failed the named check. Nil clears the
+  /// record.
   package mutating func record(_ failure: FailedCall?, at place: Place, check: String? = nil) {
     guard failure != nil || !notes.isEmpty && notes.contains(place) else { return }
     if let check {
@@ -62,8 +64,10 @@ package struct ContainerRuntime: Sendable {
 
   // MARK: Servers
 
-  package func portsInUse(by containers: [ProcessContext.Place], except own: [UInt16]) -> [UInt16] {
-    containers.flatMap { servers[$0] ?? [] }.flatMap(\.ports).filter { !own.contains($0) }
+  package func portsInUse(by containers: [ProcessContext.Place], except excludedPorts: [UInt16])
+    -> [UInt16]
+  {
+    containers.flatMap { servers[$0] ?? [] }.flatMap(\.ports).filter { !excludedPorts.contains($0) }
   }
 
   package init() {}

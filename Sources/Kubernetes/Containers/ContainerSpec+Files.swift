@@ -1,6 +1,7 @@
 import Files
 
 extension ContainerSpec {
+  /// dockerd's init layer, which adds `/.dockerenv`.
   private static let initLayer = FileTree([("/.dockerenv", FileNode(.text(""), mode: 0o755))])
 
   package var rootMount: Mount {
@@ -20,7 +21,7 @@ extension ContainerSpec {
     let disk = DiskName.layer(place)
     for mount in kernelMounts { view.add(mount) }
     let name = hostName
-    let own = address
+    let containerAddress = address
     let hosts = hosts
     let resolver = resolver
     func file(_ path: String, _ text: @escaping @Sendable () -> String) {
@@ -34,7 +35,7 @@ extension ContainerSpec {
     file("/etc/hosts") {
       "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n"
         + hosts.map { "\($0.address)\t\($0.name)\n" }.joined()
-        + (own.isEmpty ? "" : "\(own)\t\(name)\n")
+        + (containerAddress.isEmpty ? "" : "\(containerAddress)\t\(name)\n")
     }
     file("/etc/resolv.conf") { resolver }
     for mount in mounts { view.add(mount) }

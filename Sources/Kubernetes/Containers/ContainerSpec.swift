@@ -2,28 +2,29 @@ import Files
 import Resources
 import Simulation
 
-/// A container that somebody other than a kubelet has a machine run: dockerd.
+/// The specification of a container that dockerd, rather than a kubelet, runs.
 package struct ContainerSpec: Sendable {
-  /// Its name to the runtime, unlike any other's on all machines.
+  /// The container ID, which is unique across all machines.
   package let id: String
-  /// The machine that it runs on; the learner's own is `workstation`.
+  /// The name of the host. The learner's machine is `workstation`.
   package let machine: String
-  /// The image whose programs it has; for one that was built here the registry's image below it.
+  /// The catalog image that provides the programs. For a built image, this is its base image.
   package var image: Image?
-  /// The image's name, as programs are told it.
+  /// The image name that programs see.
   package var imageName = ""
   /// The image's files, the uppermost layer first.
   package var layers: [FileTree] = []
   /// The container's command line, entrypoint first.
   package var words: [String] = []
-  /// The image's own script, which has begun before these words are run; empty where there is none.
+  /// The image's entrypoint script, whose setup precedes `words`. Empty if there is none.
   package var script = ""
   package var variables = StringMap()
+  /// The working directory.
   package var folder = "/"
   package var user = FileUser.root
   package var hostName = ""
   package var address = ""
-  /// Its namespace on the byte-level network, by name; empty for one on its machine's network.
+  /// The name of the container's namespace in the packet-level network. Empty for host networking.
   package var network = ""
   /// Volumes, in the order in which they are mounted.
   package var mounts: [Mount] = []
@@ -34,7 +35,7 @@ package struct ContainerSpec: Sendable {
   /// True if docker-init is PID 1, so that signals have their default action on the program.
   package var usesInit: Bool = false
   package var isReadOnly = false
-  /// Bytes that it may use; 0 for all that its machine has.
+  /// The memory limit in bytes, or 0 for no limit.
   package var memory: Int64 = 0
   package var isInteractive = false
   package var hasTerminal = false

@@ -18,19 +18,19 @@ package enum ExecProblem: Hashable, Sendable {
     }
   }
 
-  /// A shell line that ends as the container's process does.
+  /// Returns a shell line that prints `message` and exits with code 255, as runc does.
   package func failingLine(_ path: String) -> String? {
     message(path).map { "echo \(shellQuoted($0)) >&2; exit 255" }
   }
 
-  /// runc's reason for a program that it cannot find.
+  /// runc's error message for a program that it cannot find.
   package static func absence(of program: String) -> String {
     "exec: \(quoted(program)): "
       + (program.contains("/")
         ? "stat \(program): no such file or directory" : "executable file not found in $PATH")
   }
 
-  /// runc's reason for a file without the execute bit.
+  /// runc's error message for a file without the execute bit.
   package static func denial(of program: String) -> String {
     program.contains("/")
       ? "exec: \(quoted(program)): permission denied"
@@ -59,7 +59,7 @@ package struct ProgramLookup {
     if case .deferred? = file(program)?.node.content { true } else { false }
   }
 
-  /// Like `script`, but takes a deferred file for a script without reading it.
+  /// True if the program is a script. A deferred file is assumed to be one, so that it is not read.
   func isScript(_ program: String) -> Bool { isDeferred(program) || script(program) != nil }
 
   package func script(_ program: String) -> (path: String, text: String, isExecutable: Bool)? {

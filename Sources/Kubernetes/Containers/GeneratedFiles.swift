@@ -1,17 +1,19 @@
 import Files
 import Tree
 
-/// Files whose text is made on demand: `/proc/uptime`, `/etc/hosts`.
+/// A layer of files whose contents are generated on demand, such as `/proc/uptime` and
+/// `/etc/hosts`.
 package struct GeneratedFiles: FileLayer {
   private let files: [(path: String, text: @Sendable () -> String)]
   private var isDeferred: Bool = false
 
-  /// Short texts, which are generated at each lookup and may therefore depend on the world.
+  /// For short files, which are generated at each lookup and can therefore depend on the world.
   package init(_ files: KeyValuePairs<String, @Sendable () -> String>) {
     self.files = files.map { ($0.key, $0.value) }
   }
 
-  /// Costly texts, which are generated only for a read. See `FileNode.init(user:group:mode:changed:generating:)`.
+  /// For expensive files, which are generated only when read. See
+  /// `FileNode.init(user:group:mode:changed:generating:)`.
   package init(deferring files: KeyValuePairs<String, @Sendable () -> String>) {
     self.init(files)
     isDeferred = true
@@ -28,7 +30,7 @@ package struct GeneratedFiles: FileLayer {
   }
 }
 
-/// Files that are put together when somebody looks at them.
+/// A layer that is built only when it is accessed.
 package struct LazyFiles: FileLayer {
   let tree: @Sendable () -> any FileLayer
 
@@ -38,7 +40,8 @@ package struct LazyFiles: FileLayer {
   package func names(in folder: String) -> [String] { tree().names(in: folder) }
 }
 
-/// Files that a machine of the byte-level network has written, such as flanneld's `subnet.env`.
+/// The files that a machine wrote in the packet-level network simulation, such as flanneld's
+/// `subnet.env`.
 package struct NetworkFiles: FileLayer {
   package let texts: [String: String]
 

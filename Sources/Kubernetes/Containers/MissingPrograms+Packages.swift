@@ -2,9 +2,10 @@ import Files
 import Messages
 import Servers
 
-// Programs that a container has because of its packages, for both the shell and the runtime.
+// Detects programs that a real container would have through its packages. The shell and the runtime
+// both use this.
 extension MissingPrograms {
-  /// The programs that share a package with each simulated one.
+  /// For each simulated program, the other programs in its package.
   private static let packageMates: KeyValuePairs<String, [String]> = [
     "ssh": ["sftp", "ssh-add", "ssh-agent", "ssh-copy-id", "ssh-keyscan"],
     "dig": ["delv", "mdig", "nsupdate"],
@@ -27,7 +28,8 @@ extension MissingPrograms {
     }
   }
 
-  /// Where the program's npm or pip package would be: in these directories, or in npm's global one.
+  /// Returns the possible paths of the program's npm or pip package, in `folders` and in npm's
+  /// global directory.
   package static func packagePaths(of name: String, in folders: [String]) -> [String] {
     guard name.first?.isLetter == true else { return [] }
     return (folders + ["/usr/local/lib/node_modules"]).map {

@@ -1,6 +1,7 @@
 import Messages
 
-/// Real programs that the model does not have. A name that it does have never gets here.
+/// The "not simulated" notes for real programs that kubestep lacks. Callers look for a simulated
+/// program first.
 package enum MissingPrograms {
   package static let tables: [LimitationTable] = [tools, utilities]
 
@@ -17,13 +18,13 @@ package enum MissingPrograms {
     return lists.contains { $0.contains(name) } ? installed(name) : nil
   }
 
-  /// The note for a program that people have, or commonly install, on a workstation or a node.
+  /// The note for a program that is commonly installed on a workstation or a node.
   package static func limitation(onMachine name: String) -> Limitation? {
     tools[name] ?? limitation(name, on: .debian)
       ?? (machines.contains(name) ? installed(name) : nil)
   }
 
-  /// The note for a program that is known to be there.
+  /// The note for a program that is known to be installed.
   package static func installed(_ name: String) -> Limitation? {
     tools[name] ?? utilities[anyUtility, shownAs: name]
   }

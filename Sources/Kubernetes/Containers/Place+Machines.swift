@@ -1,5 +1,5 @@
 extension Place {
-  /// The machine that stands for the LAN, and for all that is beyond it.
+  /// The name of the machine that represents the LAN and the internet beyond it.
   package static let outsideName: String = "lan"
 
   package init(machine name: String) {

@@ -7,19 +7,21 @@ package struct ProcessContext: Hashable, Sendable {
 
   package var place = Place.workstation
   package var user = User.admin
+  /// The language of kubestep's own messages.
   package var language = Language.english
-  /// True when the output is a terminal; programs ask before they draw.
+  /// True if standard output is a terminal.
   package var isTerminal = false
   /// True when a user types the program's standard input.
   package var isInteractive = false
   package var columns = 80
-  /// The user that it runs as, where that is not its place's own (`docker exec -u`, `su`).
+  /// Overrides the default user of `place`, as `docker exec -u` and `su` do.
   package var account: FileUser?
-  /// The place whose network it uses, where that is not its own (`nsenter -n`).
+  /// Overrides the network namespace of `place`, as `nsenter -n` does.
   package var network: Place?
   /// True for checks and installers, whose kubectl does not depend on the learner's credentials.
   package var hasOwnKubeconfig: Bool = false
-  /// A program keeps those that it started with, because every replay of its tape must make the same calls.
+  /// The simulation's rule switches. They are fixed when the program starts, because every replay
+  /// of its tape must make the same calls.
   package var switches = Switches()
   /// The lines that were typed at the prompt. Only a line that runs `history` gets them.
   package var history: [String] = []

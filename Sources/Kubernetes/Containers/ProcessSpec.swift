@@ -39,7 +39,7 @@ package struct ProcessStatus: Sendable {
   }
 }
 
-/// A word as a shell reads it back whole.
+/// Quotes a string, if necessary, so that a shell parses it as one word.
 package func shellQuoted(_ word: String) -> String {
   let plain = word.utf8.allSatisfy { byte in
     (48...57).contains(byte) || (65...90).contains(byte) || (97...122).contains(byte)

@@ -6,16 +6,18 @@ import Wire
 /// A server that runs in a container.
 package struct RunningServer: Sendable {
   package var server: any Server
-  /// The words that it was started with; the first one is its name.
+  /// The command line. The first element is the program.
   package let arguments: [String]
-  /// The folder that it was started in.
+  /// The working directory.
   package let folder: String
   package var ports: [UInt16]
   /// The addresses of those ports that are not bound to 0.0.0.0.
   package var bindings: [SocketAddress] = []
-  /// The world's program that started it and waits for it; nil for the container's own, and for one in the background.
+  /// The ID of the process that started the server and waits for it. Nil for the container's main
+  /// server and for a background server.
   package var process: Int?
-  /// The world's program that started it, also where that has not waited.
+  /// The ID of the process that started the server, whether or not it waits. Nil for the
+  /// container's main server.
   package var starter: Int?
   /// True when the server is frozen: it still exists but does not respond.
   package var isFrozen = false
@@ -23,9 +25,9 @@ package struct RunningServer: Sendable {
   package var initialization: Initialization?
   /// The time of the event that is scheduled for the server's alarm.
   package var wakeTime: Instant?
-  /// The bytes that it has shrunk to under a memory limit.
+  /// The bytes that the server uses after shrinking to fit a memory limit.
   package var reducedMemory: Int64?
-  /// The configuration or code that it runs with, as it was when it was loaded.
+  /// The configuration and code files, with their contents at the time that they were loaded.
   package var loaded: [(path: String, content: FileNode.Content)] = []
 
   /// What a server opens and logs once it has initialized.
@@ -65,7 +67,7 @@ package struct RunningServer: Sendable {
     }
   }
 
-  /// True when it accepts a connection to a port of one of its container's addresses.
+  /// True if the server accepts a connection to `port` at one of its container's addresses.
   package func accepts(_ port: UInt16, at address: String) -> Bool {
     guard bindings.contains(where: { $0.port == port }) else { return serves(port) }
     let target: IPv4Address? =
@@ -84,7 +86,8 @@ package struct RunningServer: Sendable {
 }
 
 extension Array {
-  /// The element with the server for a port: one that has bound it, or else a placeholder.
+  /// Returns the first element that has a server bound to `port`, or else a placeholder that
+  /// responds on it.
   package func first(serving port: UInt16, _ servers: (Element) -> [RunningServer]) -> Element? {
     first { servers($0).contains { $0.ports.contains(port) } }
       ?? first { servers($0).contains { $0.serves(port) } }
@@ -99,13 +102,15 @@ extension [RunningServer] {
 
 /// The result of starting a server.
 package final class ServerStart: Sendable {
-  /// The server with what it said; nil where it ended at once.
+  /// The running server. Nil if it exited during startup.
   package let server: RunningServer?
+  /// The exit code, if the server exited.
   package let status: Int32
   package let log: [ServerHost.LogPiece]
-  /// How many microseconds it has waited in vain before it ended.
+  /// The microseconds that the server spent waiting before it failed.
   package let waited: Int64
-  /// True when this start stands for that of other containers: the server runs, and the cluster does not count on it.
+  /// True if other containers of the image can share this result: the server is running, and the
+  /// cluster does not depend on it.
   package let isShared: Bool
   package let failure: FailedCall?
 
@@ -122,7 +127,8 @@ package final class ServerStart: Sendable {
   }
 }
 
-/// The server of an image that has none of its own in `Servers`: pages at fixed paths, or a bare open port.
+/// The fallback for an image whose server is not implemented in `Servers`. It serves fixed pages,
+/// or only opens the image's ports.
 package struct PagesServer: HTTPHandler {
   package func opensFiles(at seconds: Int64) -> Bool { false }
   private let image: Image
@@ -159,9 +165,10 @@ package struct PagesServer: HTTPHandler {
   }
 }
 
-/// The result of asking a container's servers.
+/// The result of sending a request to a container's servers.
 package enum ServerOutcome {
   case answered(ServerAnswer)
+  /// The server must make this request before it can respond.
   case waits(UpstreamRequest)
   case refused
 }

@@ -15,16 +15,18 @@ package struct ShellSession: Hashable, Sendable {
     }
   }
 
-  /// The learner's own folder, which lies over the one that the program was started in.
+  /// The learner's home directory, which overlays the real directory that kubestep was started in.
   package static let home = "/home/learner"
 
   package var folder = ShellSession.home
   package var variables = StringMap()
-  /// Names of the variables that programs get to see.
+  /// The names of the exported variables.
   package var exported: [String] = []
   package var readOnly: Set<String> = []
+  /// The exit code of the last command, `$?`.
   package var status: Int32 = 0
   package var jobs: [Job] = []
+  /// The process ID of the last background job, `$!`.
   package var lastBackground: Int?
   /// `$0` and `$1` onwards.
   package var name = "sh"
@@ -46,15 +48,18 @@ package struct ShellSession: Hashable, Sendable {
   /// `set -a`.
   package var exportsAll: Bool = false
   package var umask: UInt16 = 0o022
+  /// `set -e`.
   package var exitsOnError = false
+  /// `set -x`.
   package var isTracing = false
+  /// `set -u`.
   package var refusesUnset = false
 
   package init() {}
 
   package init(environment: StringMap, folder: String) {
     variables = environment
-    // As the runtime hands them over: these two first, HOME last.
+    // Use the container runtime's order: PATH and HOSTNAME first, and HOME last.
     let first = ["PATH", "HOSTNAME"].filter { environment[$0] != nil }
     let others = environment.keys.filter { !["PATH", "HOSTNAME", "HOME"].contains($0) }
     exported = first + others + (environment["HOME"] == nil ? [] : ["HOME"])

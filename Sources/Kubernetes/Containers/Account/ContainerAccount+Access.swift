@@ -1,8 +1,9 @@
 import Files
 import Messages
 
-// Why a container may not read or write a path.
+// Explains why a container cannot read or write a path.
 extension ContainerAccount {
+  /// Explains a failed file access. Returns nil if the cause is unknown or no longer applies.
   func refusal(_ problem: FileProblem, of path: String, _ access: FileUser.Access, _ user: FileUser)
     -> Reason?
   {
@@ -51,6 +52,7 @@ extension ContainerAccount {
           "Do that as root, in the Dockerfile\(isPod ? " or an init container, or set fsGroup" : "")",
           "在 Dockerfile \(isPod ? "或 init 容器" : "")中以 root 完成这一步\(isPod ? "，或设置 fsGroup" : "")"))
     }
+    // Find the nearest ancestor that the user can reach. Its permissions block the access.
     var blocking: String = path
     while blocking != "/",
       (try? lookup.search.view.find(blocking, lookup.search.disks, as: user)) == nil
@@ -59,18 +61,20 @@ extension ContainerAccount {
       !user.may(access, node) || node.isFolder && !user.may(.pass, node)
     else { return nil }
     let mode = String(node.mode & 0o777, radix: 8)
-    var shown: [Evidence] = inside(
+    var evidence: [Evidence] = inside(
       ["stat", "-L", "-c", "user %u mode %a", blocking], reading: blocking,
       shows: "user \(node.user) mode")
-    var means = Text("chown", " chown ")
+    var remedy = Text("chown", " chown ")
     if case .host(let source)? = volume?.kind {
-      if shown.isEmpty { shown = [.on(place.machineName, "sudo ls -ldn " + shellQuoted(source))] }
-      means = Text(
+      if evidence.isEmpty {
+        evidence = [.on(place.machineName, "sudo ls -ldn " + shellQuoted(source))]
+      }
+      remedy = Text(
         "chown on \(source) of \(place.machineName)\(isPod ? " (fsGroup does not apply to a hostPath)" : "")",
         " \(place.machineName) 上对 \(source) 的 chown\(isPod ? "（fsGroup 对 hostPath 无效）" : " ")")
     } else if isPod, let volume {
       let tool: String = volume.kind == .generated ? "defaultMode" : "chown"
-      means = Text("\(tool) or fsGroup", " \(tool) 或 fsGroup ")
+      remedy = Text("\(tool) or fsGroup", " \(tool) 或 fsGroup ")
     }
     return Reason(
       subject, rule,
@@ -79,9 +83,9 @@ extension ContainerAccount {
           "runs as user \(id), but \(blocking) belongs to user \(node.user) and has mode \(mode)",
           "以用户 \(id) 运行，但 \(blocking) 属于用户 \(node.user)，权限为 \(mode)")),
       fix: Text(
-        "Give user \(id) access with \(means.english), or change \(isPod ? "runAsUser" : "the user") or the image",
-        "通过\(means.chinese)让用户 \(id) 有权访问，或更换用户或镜像"),
-      evidence: shown)
+        "Give user \(id) access with \(remedy.english), or change \(isPod ? "runAsUser" : "the user") or the image",
+        "通过\(remedy.chinese)让用户 \(id) 有权访问，或更换用户或镜像"),
+      evidence: evidence)
   }
 
   private func readOnly(_ path: String, _ volume: ContainerVolume?) -> Reason? {
@@ -106,14 +110,15 @@ extension ContainerAccount {
           "在 \(folder) 挂载可写的卷，或改写到别处"),
         evidence: specification(isPod ? field + ": true" : "\"ReadonlyRootfs\": true"))
     }
-    let isAlways: Bool = volume.kind == .generated
+    let isAlwaysReadOnly: Bool = volume.kind == .generated
     return Reason(
       subject, .denied(.file(path), by: .mount(volume.point)),
       says(
         Text(
-          "writes \(path), but the volume at \(volume.point) is read-only\(isAlways ? ", as one from \(volume.title) always is" : "")",
-          "要写入 \(path)，但 \(volume.point) 上的卷是只读的\(isAlways ? "，来自 \(volume.title) 的卷总是如此" : "")")),
-      fix: isAlways
+          "writes \(path), but the volume at \(volume.point) is read-only\(isAlwaysReadOnly ? ", as one from \(volume.title) always is" : "")",
+          "要写入 \(path)，但 \(volume.point) 上的卷是只读的\(isAlwaysReadOnly ? "，来自 \(volume.title) 的卷总是如此" : "")"
+        )),
+      fix: isAlwaysReadOnly
         ? Text(
           "Copy its files to an emptyDir first, or write elsewhere; instead of chmod, set defaultMode",
           "先把其中的文件复制到 emptyDir，或改写到别处；chmod 请改用 defaultMode")
@@ -121,6 +126,7 @@ extension ContainerAccount {
       evidence: mounting(volume.point))
   }
 
+  /// Explains a mount that puts a file over a directory, or a directory over a file.
   func misplacedMount(_ path: String) -> Reason {
     let search: ProgramSearch = lookup.search
     let image = FileView(search.view.mounts.filter { $0.point == "/" })
@@ -150,14 +156,20 @@ extension ContainerAccount {
         "\(problem.english): the host has no file \(source), only an empty directory of that name",
         "\(problem.chinese)：宿主机上没有文件 \(source)，只有一个同名的空目录")
     }
+    let remedy: Text =
+      isPod
+      ? Text("set subPath to its exact key", "把 subPath 设为准确的键名")
+      : Text(
+        "give its exact path, remove any directory in its place, and start it again",
+        "写出准确的路径，删除占用该路径的目录，再重新启动")
     return Reason(
       subject, .invalid(.mount(path)),
       says(problem),
       fix: isFile
         ? Text("Add the file's name to the mount's target path", "在挂载的目标路径后加上文件名")
         : Text(
-          "To mount one file, \(isPod ? "set subPath to its exact key" : "give its exact path, remove any directory in its place, and start it again"); a source that does not exist becomes a directory",
-          "要挂载单个文件，请\(isPod ? "把 subPath 设为准确的键名" : "写出准确的路径，删除占用该路径的目录，再重新启动")；不存在的来源会被创建为目录"),
+          "To mount one file, \(remedy.english); a source that does not exist becomes a directory",
+          "要挂载单个文件，请\(remedy.chinese)；不存在的来源会被创建为目录"),
       evidence: mounting(path))
   }
 }

@@ -2,10 +2,11 @@ import Files
 import Messages
 import Servers
 
-// Compares the call that a program gave up on with the container as it is now.
+// Explains the system call that made a program fail, by checking it against the container's current
+// state.
 extension ContainerAccount {
-  /// Why a call fails; nil if it would succeed now, or if nothing more is known.
-  /// - Parameter field: what made the call: the command, a probe or a hook.
+  /// Explains why a call fails. Returns nil if it would succeed now or the cause is unknown.
+  /// - Parameter field: The spec field that made the call: the command, a probe or a hook.
   package func reason(for call: FailedCall, field: String = "command") -> Reason? {
     switch call {
     case .open(let path, .missing, _): return unexpanded(in: path) ?? missingFile(path)
@@ -63,14 +64,15 @@ extension ContainerAccount {
     }
   }
 
-  /// The cause of the last run's end, with the line of the log that shows it.
+  /// Explains the failed call that ended the last run, with the log line that shows it.
   var recordedFailure: Reason? {
     guard let call = notes.failure, var cause = reason(for: call) else { return nil }
     cause.evidence = (logEvidence(of: name(in: call)) + logEvidence).prefix(1) + cause.evidence
     return cause
   }
 
-  /// A program or a write that has failed in a script that went on, or a read that keeps failing.
+  /// Explains a failure that a script ignored: a failed command or write, or a failed read in a
+  /// loop or in a script that has exited.
   var untestedFailure: Reason? {
     guard let call = notes.untestedFailure, servers.isEmpty else { return nil }
     let isLooping: Bool = age != nil && words.contains { $0.mentions("while |until ") }
@@ -81,12 +83,12 @@ extension ContainerAccount {
     }
     guard var cause = reason(for: call) else { return nil }
     cause.evidence = logEvidence(of: name(in: call)) + cause.evidence
-    // A script that ends well may not need what it could not read.
+    // A script that exits successfully may not have needed the file.
     if case .open = call, !isLooping { return cause.with(.remark) }
     return cause
   }
 
-  /// What a program's message about a call is likely to quote.
+  /// Returns the text that a program's error message about the call is likely to contain.
   private func name(in call: FailedCall) -> String {
     switch call {
     case .open(let path, _, _), .write(let path, _, _):
@@ -101,7 +103,8 @@ extension ContainerAccount {
     }
   }
 
-  /// A wait for the next start, if what the last run failed on has changed.
+  /// Reports that the cause of the last failure has been fixed, and that the container only needs
+  /// to restart. Nil if nothing relevant has changed.
   var repair: Reason? {
     guard
       let change = notes.failure.flatMap(change(to:))
@@ -123,10 +126,11 @@ extension ContainerAccount {
     return Reason(subject, .applies(.field("restartPolicy")), sentence, severity: .waiting)
   }
 
+  /// Describes the change that would let a failed call succeed now, if there is one.
   private func change(to call: FailedCall) -> Text? {
     switch call {
     case .request:
-      // Without a restart, starting too early is the fault.
+      // If nothing restarts the container, the fault is that it started too early.
       guard let request, request.isRepaired, restartDelay != nil else { return nil }
       return request.isLookup
         ? Text("\(request.host) resolves now", "\(request.host) 现在可以解析了")
@@ -146,6 +150,7 @@ extension ContainerAccount {
     }
   }
 
+  /// True if the path is on a volume, so that a change to it survives a restart.
   private func outlastsRestart(_ path: String) -> Bool {
     surroundings.volumes.holding(FilePath.absolute(path, in: lookup.search.folder)) != nil
   }
@@ -173,13 +178,13 @@ extension ContainerAccount {
     .because(unexpanded(in: request.host)).blocked(by: .request(from: place))
   }
 
-  /// The failed request of a container that keeps running.
+  /// Explains the failed request of a container that keeps running, with its log line.
   package var loggedFailure: Reason? {
     guard let request, !request.isRepaired else { return nil }
     return requestFailure?.showing(Array((logEvidence(of: request.host) + logEvidence).prefix(1)))
   }
 
-  /// A site's configuration in place of nginx's main file, or the reverse.
+  /// Detects a site configuration used as nginx's main file, or the reverse.
   private func misplacedConfiguration(_ file: String) -> Reason? {
     let main: String = "/etc/nginx/nginx.conf"
     guard file == main || FilePath.isWithin(file, "/etc/nginx/conf.d"),
@@ -188,11 +193,11 @@ extension ContainerAccount {
     let code: String = Lines.split(text).map { $0.prefix { $0 != "#" } }.joined().filter {
       !$0.isWhitespace
     }
-    let isWhole: Bool = ["http{", "events{", "stream{"].contains { code.contains($0) }
-    guard isWhole != (file == main), code.contains("server{") else { return nil }
-    let wanted: String = isWhole ? main : "/etc/nginx/conf.d/default.conf"
+    let isMainConfiguration: Bool = ["http{", "events{", "stream{"].contains { code.contains($0) }
+    guard isMainConfiguration != (file == main), code.contains("server{") else { return nil }
+    let correctPath: String = isMainConfiguration ? main : "/etc/nginx/conf.d/default.conf"
     let problem: Text =
-      isWhole
+      isMainConfiguration
       ? Text(
         "has a whole nginx configuration in \(file), but that file is included inside the http block",
         "的 \(file) 是一份完整的 nginx 配置，但该文件会被包含在 http 块之内")
@@ -200,11 +205,12 @@ extension ContainerAccount {
         "has only a server block in \(file), but the main file needs events and http around it",
         "的 \(file) 中只有 server 块，但主配置文件还需要 events 和外层的 http 块")
     return Reason(
-      subject, .mismatch(.file(file), wanted: file, found: wanted), says(problem),
-      fix: Text("Copy or mount it to \(wanted) instead", "改为把它复制或挂载到 \(wanted)"),
+      subject, .mismatch(.file(file), wanted: file, found: correctPath), says(problem),
+      fix: Text("Copy or mount it to \(correctPath) instead", "改为把它复制或挂载到 \(correctPath)"),
       evidence: listing(of: file))
   }
 
+  /// Explains a bind to a port that is already in use.
   private func conflict(on port: UInt16) -> Reason {
     guard let name = peers.first(where: { $0.port == port })?.name else {
       return Reason(
@@ -260,7 +266,7 @@ extension ContainerAccount {
         "把它的包加入 \(list)，确认 Dockerfile 运行了 \(install)，然后重新构建；自己的模块则要用 COPY 复制"))
   }
 
-  /// What the last line of the learner's own program says, where no call has failed.
+  /// Infers a cause from the last log line, for a program that exited without a failed call.
   var reportedFailure: Reason? {
     guard let last = lines.last else { return nil }
     let words: [String] = last.split { " \"'(),:`".contains($0) }.map(String.init)
@@ -272,7 +278,7 @@ extension ContainerAccount {
     }
   }
 
-  /// The end of the log, which is a symptom and never a cause.
+  /// The last log line, reported as a symptom and never as a cause.
   var lastLogLine: Reason? {
     guard let text = lines.last?.clipped(to: 150) else { return nil }
     return Reason(
@@ -281,11 +287,12 @@ extension ContainerAccount {
 }
 
 extension String {
-  /// True if it contains one of the lowercase phrases, which `|` separates.
+  /// True if the string contains any of the lowercase, `|`-separated phrases, ignoring case.
   func mentions(_ phrases: String) -> Bool {
     phrases.split(separator: "|").contains(where: lowercased().contains)
   }
 
+  /// Collapses whitespace and truncates the string to `count` characters with an ellipsis.
   package func clipped(to count: Int) -> String {
     let line: String = split(whereSeparator: \.isWhitespace).joined(separator: " ")
     return line.count > count ? line.prefix(count - 1) + "…" : line

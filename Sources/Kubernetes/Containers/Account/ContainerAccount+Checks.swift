@@ -3,10 +3,14 @@ import Servers
 
 // Compares a failed probe or health check with the servers that ran at the time.
 extension ContainerAccount {
-  func reason(for check: Check, _ own: [RunningServer], isFatal: Bool) -> Reason {
+  /// Explains a failed check.
+  /// - Parameters:
+  ///   - activeServers: The servers that were running when the check failed.
+  ///   - isFatal: True if the check has used up its allowed failures.
+  func reason(for check: Check, _ activeServers: [RunningServer], isFatal: Bool) -> Reason {
     let name = check.name
     let last = String(check.output.split(separator: "\n").last ?? "")
-    if own.contains(where: { $0.initialization != nil }) {
+    if activeServers.contains(where: { $0.initialization != nil }) {
       guard isFatal else {
         return Reason(
           subject, .applies(.field(name)),
@@ -27,17 +31,17 @@ extension ContainerAccount {
         subject, .symptom, says(Text("fails its \(name)\(text)", "的 \(name) 失败\(text)")),
         evidence: [check.evidence]
       )
-      .because(check.cause ?? listenerMismatch(check, own, isFatal: isFatal))
+      .because(check.cause ?? listenerMismatch(check, activeServers, isFatal: isFatal))
     }
     let call: FailedCall? = notes.checkFailures[name]
     let isAbsent: Bool = call == .exec(program, .missing)
-    let said: String = last.isEmpty || isAbsent ? "" : ": " + last.clipped(to: 100)
+    let output: String = last.isEmpty || isAbsent ? "" : ": " + last.clipped(to: 100)
     let failed: Reason = Reason(
       subject, .invalid(.field(name)),
       says(
         Text(
-          "fails its \(name), \(Self.shown(check.command))\(said)",
-          "的 \(name) \(Self.shown(check.command)) 失败\(said)")),
+          "fails its \(name), \(Self.shown(check.command))\(output)",
+          "的 \(name) \(Self.shown(check.command)) 失败\(output)")),
       fix: Text(
         "Make that command succeed in the container, or correct the \(name)",
         "让该命令在容器中能够成功，或改正 \(name)"), evidence: [check.evidence])
@@ -50,27 +54,33 @@ extension ContainerAccount {
     return call == .request ? failed.blocked(by: .request(from: place)) : failed.because(cause)
   }
 
-  /// True if it runs a script with further commands, which may still start a server.
+  /// True if the container runs a script with remaining commands, which may still start a server.
   private var hasMoreToRun: Bool {
     let script: String = words.joined(separator: " ")
     return command.english == line && words.first != "sleep" && !script.suffix(6).contains("done")
       && (current.isEmpty || !script.hasSuffix(current.joined(separator: " ")))
   }
 
-  /// True if it is in a short `sleep` that no loop repeats.
+  /// True if the container is in a `sleep` of at most 120 seconds that is not part of a loop.
   package var isPausing: Bool {
     current.first == "sleep" && current.last.flatMap { Int($0) } ?? .max <= 120 && servers.isEmpty
       && !words.contains { $0.mentions("while |until ") }
   }
 
+  /// True if the pod's container is less than two minutes old and may still start a server.
   private var isStarting: Bool { isPod && servers.isEmpty && hasMoreToRun && age ?? .max < 120 }
 
-  private func listenerMismatch(_ check: Check, _ own: [RunningServer], isFatal: Bool) -> Reason? {
+  /// Explains a network check whose host or port does not match what the container listens on.
+  private func listenerMismatch(_ check: Check, _ activeServers: [RunningServer], isFatal: Bool)
+    -> Reason?
+  {
     guard let port = check.port else { return nil }
     let name = check.name
-    let ports = own.flatMap(\.ports)
-    if !check.host.isEmpty, let local = own.flatMap(\.bindings).first(where: { $0.port == port }) {
-      if own.contains(where: { $0.accepts(port, at: check.host) }) { return nil }
+    let ports = activeServers.flatMap(\.ports)
+    if !check.host.isEmpty,
+      let local = activeServers.flatMap(\.bindings).first(where: { $0.port == port })
+    {
+      if activeServers.contains(where: { $0.accepts(port, at: check.host) }) { return nil }
       return Reason(
         subject,
         .mismatch(.field(check.handler + ".host"), wanted: check.host, found: "\(local.address)"),
@@ -82,19 +92,20 @@ extension ContainerAccount {
           "Bind the server to 0.0.0.0, or change the host of the \(name)",
           "把服务绑定到 0.0.0.0，或修改 \(name) 的 host"), evidence: listening(on: port))
     }
-    if (ports + peers.map(\.port)).contains(port) { return loopback(on: [port], own) }
-    if let other = ports.first {
+    if (ports + peers.map(\.port)).contains(port) { return loopback(on: [port], activeServers) }
+    if let openPort = ports.first {
       return Reason(
-        subject, .mismatch(.field(check.handler + ".port"), wanted: "\(port)", found: "\(other)"),
+        subject,
+        .mismatch(.field(check.handler + ".port"), wanted: "\(port)", found: "\(openPort)"),
         says(
           Text(
-            "listens on port \(other), but its \(name) asks port \(port)",
-            "监听的是端口 \(other)，但它的 \(name) 访问的是端口 \(port)")),
-        fix: Text("Set the port of the \(name) to \(other)", "把 \(name) 的 port 改为 \(other)"),
-        evidence: listening(on: other))
+            "listens on port \(openPort), but its \(name) asks port \(port)",
+            "监听的是端口 \(openPort)，但它的 \(name) 访问的是端口 \(port)")),
+        fix: Text("Set the port of the \(name) to \(openPort)", "把 \(name) 的 port 改为 \(openPort)"),
+        evidence: listening(on: openPort))
     }
     let blockers: [Reason.Subject] = logsNetworkError ? [.request(from: place)] : []
-    if let seconds = check.allowance, isFatal, own.isEmpty, hasMoreToRun {
+    if let seconds = check.allowance, isFatal, activeServers.isEmpty, hasMoreToRun {
       return Reason(
         subject, .invalid(.field(name)),
         says(
@@ -117,8 +128,11 @@ extension ContainerAccount {
     ).blocked(by: blockers)
   }
 
-  func loopback(on ports: [UInt16], _ own: [RunningServer]) -> Reason? {
-    guard let port = own.flatMap(\.loopbackPorts).first(where: ports.contains) else { return nil }
+  /// Reports a server that listens on one of `ports`, but only on the loopback address.
+  func loopback(on ports: [UInt16], _ activeServers: [RunningServer]) -> Reason? {
+    guard let port = activeServers.flatMap(\.loopbackPorts).first(where: ports.contains) else {
+      return nil
+    }
     return Reason(
       subject, .mismatch(.address("127.0.0.1"), wanted: "127.0.0.1", found: "0.0.0.0"),
       says(

@@ -2,9 +2,10 @@ import Files
 import Messages
 import Resources
 
-// Data that was written where the container cannot see it, or where it will not last.
+// Explains data that was written where the container cannot see it, or where it does not persist.
 extension ContainerAccount {
-  /// A file that an earlier container, another container of the pod or another replica has written.
+  /// Explains a missing file that an earlier container, another container of the pod or another
+  /// replica wrote.
   func fileOfRelative(_ path: String) -> Reason? {
     for other in surroundings.relatives() where (try? other.view.find(path, other.disks)) != nil {
       if let reason = reason(for: path, in: other) { return reason }
@@ -12,7 +13,7 @@ extension ContainerAccount {
     return nil
   }
 
-  /// Why a directory lacks what an earlier container or another replica wrote to it.
+  /// Explains why a directory lacks data that an earlier container or another replica wrote to it.
   package func lostData(in folder: String) -> Reason? {
     for other in surroundings.relatives()
     where other.relation == .earlier || isPod && other.relation == .replica {
@@ -24,65 +25,68 @@ extension ContainerAccount {
     return dataOnOtherNode(in: folder)
   }
 
-  /// A hostPath that holds more on another node, although the server has created the same files again here.
+  /// Detects a hostPath that holds more data on another node. It compares sizes, because the server
+  /// may have recreated the same files on this node.
   private func dataOnOtherNode(in folder: String) -> Reason? {
     guard isPod, let volume = surroundings.volumes.holding(folder),
       case .host(let root) = volume.kind
     else { return nil }
     let source: String = FilePath.absolute("." + folder.dropFirst(volume.point.count), in: root)
-    let own: String = place.machineName
+    let thisNode: String = place.machineName
     let disks: Disks = lookup.search.disks
-    let other: String? = surroundings.machines.first { machine in
-      guard machine != own, machine != Place.workstationName else { return false }
+    let otherNode: String? = surroundings.machines.first { machine in
+      guard machine != thisNode, machine != Place.workstationName else { return false }
       let view: FileView = surroundings.files(machine)
       return view.files(below: source, disks).contains { path in
         let size = node(at: folder + path.dropFirst(source.count))?.size
         return view.node(at: path, disks)?.size ?? 0 > size ?? -1
       }
     }
-    guard let other else { return nil }
+    guard let otherNode else { return nil }
     return Reason(
-      subject, .mismatch(.mount(volume.point), wanted: own, found: other),
+      subject, .mismatch(.mount(volume.point), wanted: thisNode, found: otherNode),
       says(
         Text(
-          "sees the hostPath \(root) of its own node, \(own), but more data was written to \(source) on \(other)",
-          "看到的是所在节点 \(own) 上的 hostPath \(root)，而更多数据写在了 \(other) 的 \(source) 中")),
+          "sees the hostPath \(root) of its own node, \(thisNode), but more data was written to \(source) on \(otherNode)",
+          "看到的是所在节点 \(thisNode) 上的 hostPath \(root)，而更多数据写在了 \(otherNode) 的 \(source) 中")),
       fix: Text(
-        "Run the pod on \(other), or move the data to a volume that every node can mount",
-        "让 Pod 在 \(other) 上运行，或把数据迁移到每个节点都能挂载的卷"),
-      evidence: specification("nodeName: " + own))
+        "Run the pod on \(otherNode), or move the data to a volume that every node can mount",
+        "让 Pod 在 \(otherNode) 上运行，或把数据迁移到每个节点都能挂载的卷"),
+      evidence: specification("nodeName: " + thisNode))
   }
 
-  /// True below a VOLUME of the image, which a pod's runtime may keep outside the writable layer.
+  /// True if the path is under a VOLUME of the image, which a pod's runtime may keep outside the
+  /// writable layer.
   private func isDeclaredVolume(_ path: String) -> Bool {
     lookup.search.image?.volumes.contains { FilePath.isWithin(path, $0) } == true
   }
 
+  /// Explains why a path that a related container wrote is not visible in this container.
   private func reason(for path: String, in other: RelatedContainer) -> Reason? {
-    let theirs: ContainerVolume? = other.volumes.holding(path)
-    let own: ContainerVolume? = surroundings.volumes.holding(path)
+    let otherVolume: ContainerVolume? = other.volumes.holding(path)
+    let localVolume: ContainerVolume? = surroundings.volumes.holding(path)
     let store: Text =
-      theirs.map { Text($0.title, " \($0.title) ") }
+      otherVolume.map { Text($0.title, " \($0.title) ") }
       ?? (isDeclaredVolume(path)
         ? Text("temporary storage", "临时存储") : Text("writable layer", "可写层"))
     let folder: String =
-      theirs?.point
+      otherVolume?.point
       ?? (other.view.node(at: path, other.disks)?.isFolder == true
         ? path : FilePath.absolute("..", in: path))
     let shown: [Evidence] =
-      own.map { mounting($0.point) } ?? mounting(folder).map { $0.lacking($0.excerpt) }
+      localVolume.map { mounting($0.point) } ?? mounting(folder).map { $0.lacking($0.excerpt) }
     let rule: Reason.Rule =
-      own.map { .invalid(.mount($0.point), value: $0.title) } ?? .missing(.mount(folder))
+      localVolume.map { .invalid(.mount($0.point), value: $0.title) } ?? .missing(.mount(folder))
     guard other.relation == .earlier else {
-      if other.relation == .samePod, let theirs,
-        let point = surroundings.volumes.first(where: { $0.title == theirs.title })?.point
+      if other.relation == .samePod, let otherVolume,
+        let point = surroundings.volumes.first(where: { $0.title == otherVolume.title })?.point
       {
         return Reason(
           subject, .mismatch(.mount(point), wanted: point, found: folder),
           says(
             Text(
-              "has no \(path): it mounts \(theirs.title) at \(point), and \(other.name) mounts it at \(folder)",
-              "中没有 \(path)：它把 \(theirs.title) 挂载在 \(point)，而 \(other.name) 挂载在 \(folder)")),
+              "has no \(path): it mounts \(otherVolume.title) at \(point), and \(other.name) mounts it at \(folder)",
+              "中没有 \(path)：它把 \(otherVolume.title) 挂载在 \(point)，而 \(other.name) 挂载在 \(folder)")),
           fix: Text(
             "Use the path under \(point), or the same mountPath in both containers",
             "改用 \(point) 下的路径，或让两个容器使用相同的 mountPath"), evidence: mounting(point))
@@ -97,42 +101,45 @@ extension ContainerAccount {
           "Mount the same \(other.relation == .samePod ? "" : "persistent ")volume at \(folder) in both containers",
           "在两个容器的 \(folder) 挂载同一个\(other.relation == .samePod ? "" : "持久")卷"), evidence: shown)
     }
-    if let theirs, theirs.kind != .temporary {
-      guard theirs.title != own?.title else { return nil }
+    if let otherVolume, otherVolume.kind != .temporary {
+      guard otherVolume.title != localVolume?.title else { return nil }
       return Reason(
         subject, rule,
         says(
           Text(
-            "does not mount \(theirs.title) at \(folder), where the earlier container \(other.name) kept \(path)",
-            "没有把 \(theirs.title) 挂载到 \(folder)，而之前的容器 \(other.name) 把 \(path) 保存在那里")),
-        fix: Text("Mount \(theirs.title) at \(folder)", "把 \(theirs.title) 挂载到 \(folder)"),
+            "does not mount \(otherVolume.title) at \(folder), where the earlier container \(other.name) kept \(path)",
+            "没有把 \(otherVolume.title) 挂载到 \(folder)，而之前的容器 \(other.name) 把 \(path) 保存在那里")),
+        fix: Text(
+          "Mount \(otherVolume.title) at \(folder)", "把 \(otherVolume.title) 挂载到 \(folder)"),
         evidence: shown)
     }
-    guard own == nil || own?.kind == .temporary else { return nil }
+    guard localVolume == nil || localVolume?.kind == .temporary else { return nil }
     let idle: ContainerVolume? = idleVolume
-    let lasting: Text =
+    let durableVolume: Text =
       idle.map { Text($0.title, " \($0.title) ") }
       ?? (isPod ? Text("a PersistentVolumeClaim", " PVC ") : Text("a named volume", "命名卷"))
     return Reason(
       subject, idle.map { .mismatch(.mount($0.point), wanted: $0.point, found: folder) } ?? rule,
       says(
         Text(
-          "has lost \(path): it was in the \(store.english) of an earlier container, which a new \(isPod && theirs != nil ? "pod" : "container") does not get\(idle.map { "; \($0.title) is mounted at \($0.point) instead" } ?? "")",
-          "丢失了 \(path)：它原先在之前容器的\(store.chinese)中，新的\(isPod && theirs != nil ? " Pod " : "容器")不会继承这些数据\(idle.map { "；\($0.title) 却挂载在 \($0.point)" } ?? "")"
+          "has lost \(path): it was in the \(store.english) of an earlier container, which a new \(isPod && otherVolume != nil ? "pod" : "container") does not get\(idle.map { "; \($0.title) is mounted at \($0.point) instead" } ?? "")",
+          "丢失了 \(path)：它原先在之前容器的\(store.chinese)中，新的\(isPod && otherVolume != nil ? " Pod " : "容器")不会继承这些数据\(idle.map { "；\($0.title) 却挂载在 \($0.point)" } ?? "")"
         )),
       fix: folder == "/"
         ? Text("Keep the file on a volume", "把该文件保存在卷中")
-        : Text("Mount \(lasting.english) at \(folder)", "把\(lasting.chinese)挂载到 \(folder)"),
+        : Text(
+          "Mount \(durableVolume.english) at \(folder)", "把\(durableVolume.chinese)挂载到 \(folder)"),
       evidence: (idle.map { mounting($0.point) } ?? shown) + unmountedDisk(folder))
   }
 
+  /// Returns evidence that a directory is in the writable layer and not on a volume.
   private func unmountedDisk(_ folder: String) -> [Evidence] {
     node(at: folder) != nil && surroundings.volumes.holding(folder) == nil
       && !isDeclaredVolume(folder)
       ? inside(["df", folder], shows: "overlay") : []
   }
 
-  /// A lasting volume to which nothing has been written.
+  /// A durable volume that is still empty.
   private var idleVolume: ContainerVolume? {
     surroundings.volumes.first { volume in
       volume.kind != .temporary && volume.kind != .generated
@@ -143,7 +150,7 @@ extension ContainerAccount {
     }
   }
 
-  /// A server whose volume is not at its data directory.
+  /// Warns that a server's volume is not mounted at its data directory.
   var unusedVolume: Reason? {
     guard !servers.isEmpty, let declared = lookup.search.image?.volumes, declared.count == 1 else {
       return nil

@@ -1,47 +1,50 @@
 import Files
 import Messages
 
-// Why a container's last run ended.
+// Explains why a container's last run ended.
 extension ContainerAccount {
   func reason(for end: Ending) -> Reason {
     let code: Int32 = end.exitCode
-    var how = "exited with code \(code)"
-    var zh = "以退出码 \(code) 退出"
+    var english = "exited with code \(code)"
+    var chinese = "以退出码 \(code) 退出"
     if !end.startError.isEmpty {
-      how = "could not start"
-      zh = "无法启动"
+      english = "could not start"
+      chinese = "无法启动"
     }
     if case .memory? = end.killer {
-      how = "was OOMKilled"
-      zh = "被 OOMKilled"
+      english = "was OOMKilled"
+      chinese = "被 OOMKilled"
     }
     if case .check? = end.killer {
-      how = "was killed by the kubelet"
-      zh = "被 kubelet 杀死"
+      english = "was killed by the kubelet"
+      chinese = "被 kubelet 杀死"
     }
     var state: String = code == 0 && end.killer == nil ? "Completed" : "Exit Code:    \(code)"
     if case .memory? = end.killer { state = "OOMKilled" }
     let shown: [Evidence] = inspection(isPod ? state : "\"ExitCode\": \(code)")
-    // A run that has outlasted the previous one, or follows a single failure, may have recovered.
+    // The container may have recovered if this run has outlasted the previous one, or follows a
+    // single failure, a signal or an outside interruption.
     if let age,
-      age + Int64(servers.count) > end.seconds || restarts < 2 || end.killer == nil && code > 128
-        || end.interruption != nil
+      age + Int64(servers.count) > end.seconds || restarts < 2
+        || (end.killer == nil && code > 128) || end.interruption != nil
     {
       return Reason(
-        subject, .symptom, says(Text("runs now, but last time it " + how, "正在运行，但上一次" + zh))
+        subject, .symptom,
+        says(Text("runs now, but last time it " + english, "正在运行，但上一次" + chinese))
       )
       .showing(shown, as: .remark).because(
         end.killer == nil && end.interruption != .reboot ? nil : cause(of: end))
     }
     if restarts > 0 {
-      how = how + " (restarts: \(restarts))"
-      zh = zh + "（已重启 \(restarts) 次）"
+      english = english + " (restarts: \(restarts))"
+      chinese = chinese + "（已重启 \(restarts) 次）"
     }
     let cause: Reason? = cause(of: end)
     if let cause, cause.severity == .remark { return cause.showing(shown) }
-    return Reason(subject, .symptom, says(Text(how, zh)), evidence: shown).because(cause)
+    return Reason(subject, .symptom, says(Text(english, chinese)), evidence: shown).because(cause)
   }
 
+  /// Returns the most specific cause of an exit, trying the candidates in order.
   private func cause(of end: Ending) -> Reason? {
     if end.interruption == .reboot {
       return Reason(
@@ -92,19 +95,21 @@ extension ContainerAccount {
           "Put -c before the script, and the whole script in one string", "在脚本前加上 -c，并把整段脚本写成一个字符串"),
         evidence: logEvidence)
     }
+    // These exit codes mean that a signal killed the process.
     if end.exitCode > 128, end.exitCode < 160 { return nil }
     if let joinedOption { return joinedOption }
-    let isOwn: Bool = words.last == "false" || words.last?.contains("exit \(end.exitCode)") == true
+    let isExplicitExit: Bool =
+      words.last == "false" || words.last?.contains("exit \(end.exitCode)") == true
     if let program = words.first, end.exitCode == 127, !lookup.has(program) {
       return absence(of: program).showing(logEvidence)
     }
     if let cause = recordedFailure ?? reportedFailure { return cause }
     let ran: Reason = Reason(
-      subject, isOwn ? .invalid(.command) : .symptom,
+      subject, isExplicitExit ? .invalid(.command) : .symptom,
       says(Text("runs \(line), which ends with that code", "运行的 \(line) 以该退出码结束")))
     // A script may retry a request before it gives up.
-    if !isOwn || logsNetworkError, let failed = loggedFailure { return failed }
-    return lastLogLine?.because(isOwn ? ran : nil) ?? ran
+    if !isExplicitExit || logsNetworkError, let failed = loggedFailure { return failed }
+    return lastLogLine?.because(isExplicitExit ? ran : nil) ?? ran
   }
 
   /// Both amounts are in bytes.
@@ -132,13 +137,15 @@ extension ContainerAccount {
       fix: Text("Raise \(field), or make the program use less", "提高 \(field)，或减少程序的内存用量"))
   }
 
-  /// An option that shares its argument with a value or another option. `--name=two words` is valid.
+  /// Detects an option that is in the same argument as its value or another option, such as
+  /// `"-p 80"`. `--name=two words` is valid.
   private var joinedOption: Reason? {
     let word: String? = words.dropFirst().first { word in
       word.hasPrefix("-") && word.first(where: " =".contains) == " "
         && word.drop(while: { $0 == "-" }).first?.isLetter == true
     }
-    // Some programs accept it, so only a failure without another cause, or one about this text, counts.
+    // Some programs accept such an argument, so report it only if no other cause is recorded or the
+    // log mentions the value.
     guard let word, request == nil else { return nil }
     let value: String = word.split(separator: " ").dropFirst().first.map(String.init) ?? word
     guard notes.failure == nil || lines.contains(where: { $0.contains(value) }) else { return nil }
@@ -157,7 +164,7 @@ extension ContainerAccount {
     ["sh", "bash", "ash"].contains(FilePath.split(words.first ?? "").name)
   }
 
-  /// Why a command ends with code 0.
+  /// Explains an exit with code 0.
   private var completion: Reason {
     if let daemon = notes.daemon {
       let option: String = ["nginx": "-g 'daemon off;'", "httpd": "-f"][daemon] ?? "--daemonize no"
@@ -173,7 +180,8 @@ extension ContainerAccount {
         })
     }
     if !hasInput, isShell && words.count == 1 || InterpreterPrompt.text(of: words) != nil {
-      let input: String = isPod ? "stdin: true" : isComposeService ? "stdin_open: true" : "-it"
+      let dockerInput: String = isComposeService ? "stdin_open: true" : "-it"
+      let input: String = isPod ? "stdin: true" : dockerInput
       let again = alwaysRestarts.map { Text(", and \($0) starts it again", "，而 \($0) 每次都会重启它") }
       return Reason(
         subject, .invalid(.command),
@@ -205,7 +213,7 @@ extension ContainerAccount {
         "让命令最后运行一个留在前台的进程；一次性任务\(isPod ? "请改用 Job" : "不要使用该策略")"))
   }
 
-  /// The command line, with the image's server if it takes that one's place.
+  /// The command line for a sentence. If it replaces the image's server, the text says so.
   var command: Text {
     guard let image = lookup.search.image, image.isServer, servers.isEmpty,
       !words.contains(where: { $0.contains(image.program) || lookup.isScript($0) })
@@ -246,7 +254,10 @@ extension ContainerAccount {
       .showing(inspection(String(last.prefix { $0 != "\"" })))
   }
 
-  /// Why a program cannot be found.
+  /// Explains why a program cannot be found.
+  /// - Parameters:
+  ///   - field: The spec field that names the program.
+  ///   - title: Replaces `field` in the Chinese sentence.
   func absence(of name: String, field: String = "command", title: Text? = nil) -> Reason {
     let setting: Setting = field == "command" ? .command : .field(field)
     if name.contains(" ") {
@@ -261,10 +272,10 @@ extension ContainerAccount {
           "把每个参数写成单独的列表项，或用 sh -c 运行这一行"))
     }
     if name.hasPrefix("-") {
-      let isOwn: Bool = isPod && field == "command"
+      let isPodCommand: Bool = isPod && field == "command"
       // Without an ENTRYPOINT, args replace the program too.
-      let takesOptions: Bool = isOwn && lookup.search.image?.entrypoint.isEmpty == false
-      let field: String = isOwn && !takesOptions ? "command/args" : field
+      let takesOptions: Bool = isPodCommand && lookup.search.image?.entrypoint.isEmpty == false
+      let field: String = isPodCommand && !takesOptions ? "command/args" : field
       return Reason(
         subject, .invalid(setting, value: name),
         says(

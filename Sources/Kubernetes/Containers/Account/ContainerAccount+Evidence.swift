@@ -1,7 +1,8 @@
 import Files
 
-// The real commands that show a container's log, files and ports.
+// Builds evidence: real commands whose output shows a container's log, files or ports.
 extension ContainerAccount {
+  /// Returns the owner's inspect command, whose output should contain `excerpt`.
   package func inspection(_ excerpt: String) -> [Evidence] { [Evidence(inspect, shows: excerpt)] }
 
   /// The last lines of output, without their timestamps.
@@ -15,7 +16,8 @@ extension ContainerAccount {
 
   package var logEvidence: [Evidence] { lines.last.map { [quoting($0[...])] } ?? [] }
 
-  /// The log, if it names something, with the words around its last mention.
+  /// Returns the logs command with an excerpt around the last mention of `key`. The result is empty
+  /// if the log does not mention it.
   func logEvidence(of key: String) -> [Evidence] {
     guard !key.isEmpty, let line = lines.last(where: { $0.contains(key) }),
       let start = line.ranges(of: key).last?.lowerBound
@@ -34,8 +36,10 @@ extension ContainerAccount {
     return Evidence(logs, shows: String(excerpt))
   }
 
-  /// A command in the container. One that does not run is stood in for by a new one from its image.
-  /// - Parameter path: what the command reads; nil if only the running container can show it.
+  /// Returns a command that runs `words` in the container. If the container is not running, the
+  /// command uses a new container from the same image.
+  /// - Parameter path: The path that the command reads. Nil if only the running container can show
+  ///   the evidence.
   package func inside(_ words: [String], reading path: String? = nil, shows excerpt: String)
     -> [Evidence]
   {
@@ -68,7 +72,7 @@ extension ContainerAccount {
     return [Evidence(run + " " + arguments, shows: excerpt)]
   }
 
-  /// Shows that a file exists.
+  /// Returns evidence that a file exists.
   func listing(of path: String) -> [Evidence] {
     let (folder, name) = FilePath.split(path)
     let listed: [Evidence] = inside(
@@ -78,6 +82,7 @@ extension ContainerAccount {
     return mounting(volume.point) + (volume.contents.map { [Evidence($0)] } ?? [])
   }
 
+  /// Returns evidence that a volume is mounted at `point`.
   func mounting(_ point: String) -> [Evidence] {
     isPod
       ? specification("mountPath: " + point)
@@ -88,7 +93,7 @@ extension ContainerAccount {
       ]
   }
 
-  /// The pod's manifest, or Docker's record.
+  /// Returns the command that prints the pod's manifest or the Docker container's settings.
   package func specification(_ excerpt: String) -> [Evidence] {
     guard isPod else { return inspection(excerpt) }
     return [
@@ -99,12 +104,15 @@ extension ContainerAccount {
   }
 
   func carriageReturns(in path: String) -> [Evidence] {
-    let whole: String = FilePath.absolute(path, in: lookup.search.folder)
-    return surroundings.volumes.holding(whole)?.contents.map { [Evidence($0, shows: "\\r\\n")] }
-      ?? inside(["cat", "-A", whole], reading: whole, shows: "^M$")
+    let absolutePath: String = FilePath.absolute(path, in: lookup.search.folder)
+    return surroundings.volumes.holding(absolutePath)?.contents.map {
+      [Evidence($0, shows: "\\r\\n")]
+    }
+      ?? inside(["cat", "-A", absolutePath], reading: absolutePath, shows: "^M$")
   }
 
-  /// Shows that a server listens on a port: its sockets, its configuration or its log.
+  /// Returns evidence that a server listens on a port, from its sockets, its configuration or its
+  /// log.
   package func listening(on port: UInt16) -> [Evidence] {
     let all: [RunningServer] = servers + notes.servers
     let socket: String =

@@ -2,7 +2,7 @@ import Files
 import Messages
 import Resources
 
-// Looks elsewhere for a file that a container lacks.
+// Explains a missing file by looking for it elsewhere.
 extension ContainerAccount {
   private var view: FileView { lookup.search.view }
   private var disks: Disks { lookup.search.disks }
@@ -14,6 +14,7 @@ extension ContainerAccount {
     path == "/" || node(at: path) != nil ? path : existing(FilePath.absolute("..", in: path))
   }
 
+  /// Explains why a file is missing. Returns nil if it exists or nothing useful can be said.
   package func missingFile(_ name: String) -> Reason? {
     let path: String = FilePath.absolute(name, in: lookup.search.folder)
     guard node(at: path) == nil, !name.contains("•"),
@@ -56,6 +57,7 @@ extension ContainerAccount {
       : Text("Correct the path, or copy or mount the file there", "改正路径，或把文件复制、挂载到该位置")
   }
 
+  /// Detects a path that would exist except for a `ValueFlaw`, such as a trailing newline.
   private func damagedPath(_ name: String) -> Reason? {
     let flaw = ValueFlaw(of: name) {
       node(at: FilePath.absolute($0, in: lookup.search.folder)) != nil
@@ -71,7 +73,8 @@ extension ContainerAccount {
       fix: flaw.fix)
   }
 
-  /// Why a directory lacks files that its image, another machine or another container has in it.
+  /// Explains why a directory lacks files that the image, another machine or another container has
+  /// there.
   package func gap(in folder: String) -> Reason? {
     guard folder != "/", node(at: folder)?.isFolder == true else { return nil }
     func paths(_ names: [String]) -> [String] {
@@ -89,10 +92,11 @@ extension ContainerAccount {
     return paths(written).first.flatMap(fileOfRelative) ?? paths(hidden).last.flatMap(hiddenFile)
   }
 
-  /// Where a missing file is instead; nil if it is nowhere.
+  /// Explains where a missing file is instead. Returns nil if it is not found elsewhere.
   package func misplacedFile(_ path: String) -> Reason? {
     guard node(at: path) == nil else { return nil }
-    // A file of that name further up, such as another index.html, is no sign of a mistake.
+    // A file of the same name in a parent directory, such as another index.html, does not indicate
+    // a mistake.
     let moved: String? = namesakes(of: path).first {
       !FilePath.isWithin(path, FilePath.absolute("..", in: $0))
     }
@@ -101,7 +105,7 @@ extension ContainerAccount {
     } ?? unfilledVolume(path) ?? hiddenFile(path) ?? unmountedFile(path)
   }
 
-  /// A shared volume is mounted where it should be, so the fault is with the container that fills it.
+  /// Detects a correctly mounted shared volume that the other container has not filled.
   private func unfilledVolume(_ path: String) -> Reason? {
     guard hiddenFile(path) != nil, let volume = surroundings.volumes.holding(path),
       let (writer, point) = volume.sharer
@@ -120,7 +124,7 @@ extension ContainerAccount {
   func missingDirectory(for path: String) -> Reason? {
     let folder: String = FilePath.absolute("..", in: path)
     guard node(at: folder) == nil else { return nil }
-    let other: String? = surroundings.volumes.first {
+    let mountPoint: String? = surroundings.volumes.first {
       $0.kind != .generated && !FilePath.isWithin(path, $0.point)
     }?.point
     return hiddenFile(folder)
@@ -128,11 +132,11 @@ extension ContainerAccount {
         subject, .missing(.file(folder), namedBy: reference(to: path)),
         says(
           Text(
-            "writes \(path), but has no directory \(folder)\(other.map { "; its volume is at " + $0 } ?? "")",
-            "要写入 \(path)，但目录 \(folder) 不存在\(other.map { "；它的卷挂载在 " + $0 } ?? "")")),
+            "writes \(path), but has no directory \(folder)\(mountPoint.map { "; its volume is at " + $0 } ?? "")",
+            "要写入 \(path)，但目录 \(folder) 不存在\(mountPoint.map { "；它的卷挂载在 " + $0 } ?? "")")),
         fix: Text(
           "Correct the path, create the directory, or mount a volume there", "改正路径、创建该目录，或在那里挂载卷"),
-        evidence: other.map(mounting) ?? [])
+        evidence: mountPoint.map(mounting) ?? [])
   }
 
   /// The variable, flag or command that names a path.
@@ -144,7 +148,7 @@ extension ContainerAccount {
     return words.contains { $0.contains(FilePath.split(path).name) } ? .command : nil
   }
 
-  /// The learner's files of the same name, by how much of the path they share.
+  /// Returns the learner's files that have the same name as `path`, longest common suffix first.
   private func namesakes(of path: String) -> [String] {
     let name: String = "/" + FilePath.split(path).name
     let found: [String] =
@@ -152,10 +156,12 @@ extension ContainerAccount {
         $0.hasSuffix(name) && !$0.contains("/node_modules/") && !$0.contains("-packages/")
           && node(at: $0)?.isFile == true
       }
-    func shared(_ other: String) -> Int {
+    func commonSuffixLength(_ other: String) -> Int {
       zip(other.reversed(), path.reversed()).prefix { $0 == $1 }.count
     }
-    return found.indices.sorted { (shared(found[$0]), $1) > (shared(found[$1]), $0) }.map {
+    return found.indices.sorted {
+      (commonSuffixLength(found[$0]), $1) > (commonSuffixLength(found[$1]), $0)
+    }.map {
       found[$0]
     }
   }
@@ -180,7 +186,8 @@ extension ContainerAccount {
       evidence: listing(of: near))
   }
 
-  /// The layer of the learner's image that gave a path its content, which a later chmod does not.
+  /// Returns the layer of the learner's image that first wrote a path's current content. A later
+  /// chmod does not count.
   package func layer(of path: String) -> DockerLayer? {
     let content: FileNode.Content? = node(at: path)?.content
     return surroundings.layers.first {
@@ -188,6 +195,7 @@ extension ContainerAccount {
     }
   }
 
+  /// Detects a file of the image that a volume hides.
   package func hiddenFile(_ path: String) -> Reason? {
     guard node(at: path) == nil, let point = surroundings.volumes.holding(path)?.point,
       (try? FileView(view.mounts.filter { $0.point == "/" }).find(path, disks)) != nil
@@ -210,32 +218,34 @@ extension ContainerAccount {
         + shellQuoted(FilePath.absolute("..", in: path)), shows: FilePath.split(path).name)
   }
 
+  /// Detects a hostPath file that exists only on another machine.
   private func fileOnOtherMachine(_ path: String) -> Reason? {
     guard let volume = surroundings.volumes.holding(path), case .host(let folder) = volume.kind
     else { return nil }
     let source: String = FilePath.absolute("." + path.dropFirst(volume.point.count), in: folder)
-    let own: String = place.machineName
+    let thisNode: String = place.machineName
     guard
-      let other = surroundings.machines.first(where: {
-        $0 != own && disks[DiskName.machine($0)]?.node(at: source) != nil
+      let otherMachine = surroundings.machines.first(where: {
+        $0 != thisNode && disks[DiskName.machine($0)]?.node(at: source) != nil
       })
     else { return nil }
-    let isNode: Bool = other != Place.workstationName
+    let isNode: Bool = otherMachine != Place.workstationName
     return Reason(
-      subject, .mismatch(.mount(volume.point), wanted: own, found: other),
+      subject, .mismatch(.mount(volume.point), wanted: thisNode, found: otherMachine),
       says(
         Text(
-          "sees the hostPath \(folder) of its own node, \(own), but \(source) is on \(other)",
-          "看到的是所在节点 \(own) 上的 hostPath \(folder)，而 \(source) 在 \(other) 上")),
+          "sees the hostPath \(folder) of its own node, \(thisNode), but \(source) is on \(otherMachine)",
+          "看到的是所在节点 \(thisNode) 上的 hostPath \(folder)，而 \(source) 在 \(otherMachine) 上")),
       fix: Text(
-        "Put the file on \(own), \(isNode ? "run the pod on \(other), " : "")or use a volume that every node can mount",
-        "把文件放到 \(own) 上，\(isNode ? "或让 Pod 在 \(other) 上运行，" : "")或改用每个节点都能挂载的卷"),
-      evidence: specification("nodeName: " + own) + [
-        listing(of: source, on: own).lacking(FilePath.split(source).name),
-        listing(of: source, on: other),
+        "Put the file on \(thisNode), \(isNode ? "run the pod on \(otherMachine), " : "")or use a volume that every node can mount",
+        "把文件放到 \(thisNode) 上，\(isNode ? "或让 Pod 在 \(otherMachine) 上运行，" : "")或改用每个节点都能挂载的卷"),
+      evidence: specification("nodeName: " + thisNode) + [
+        listing(of: source, on: thisNode).lacking(FilePath.split(source).name),
+        listing(of: source, on: otherMachine),
       ])
   }
 
+  /// Detects a file that is in a volume or on the host but is not mounted in the container.
   private func unmountedFile(_ path: String) -> Reason? {
     let (folder, name) = FilePath.split(path)
     if let volume = surroundings.unmounted.first(where: { $0.files.contains(name) })?.name {
@@ -251,7 +261,7 @@ extension ContainerAccount {
         evidence: mounting(folder).map { $0.lacking($0.excerpt) })
     }
     let machine: String = place.machineName
-    // Of a machine's own files, only those of Kubernetes are meant for containers.
+    // Among a machine's built-in files, only those of Kubernetes are meant for containers.
     let isOnMachine: Bool =
       disks[DiskName.machine(machine)]?.node(at: path) != nil
       || FilePath.isWithin(path, "/etc/kubernetes")
@@ -269,6 +279,7 @@ extension ContainerAccount {
       evidence: [listing(of: path, on: machine)] + mounting(path).map { $0.lacking($0.excerpt) })
   }
 
+  /// Warns about a file that has changed since its server loaded it.
   package var unloadedFile: Reason? {
     guard let path = changedFile,
       let server = servers.first(where: { $0.loaded.contains { $0.path == path } })

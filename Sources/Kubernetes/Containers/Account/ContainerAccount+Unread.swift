@@ -2,7 +2,7 @@ import Files
 import Messages
 import Servers
 
-// Compares the files that the learner mounted or copied with the places that a server opens.
+// Compares the files that the learner mounted or copied with the paths that a server opens.
 extension ContainerAccount {
   /// The files in the layers that the learner built, and in the volumes.
   var suppliedFiles: [String] {
@@ -15,16 +15,17 @@ extension ContainerAccount {
       }
   }
 
-  /// Names the supplied files that a server never opened, if it has only the image's files of that kind.
+  /// Reports files that the learner supplied but the server never opened, if the server uses only
+  /// the image's files of that kind.
   ///
-  /// - Parameter hasFailed: true if a request failed. Otherwise, a server with the learner's configuration is
-  ///   assumed to work as intended, and a script to be meant for later.
+  /// - Parameter hasFailed: True if a request failed. Otherwise, a server that loaded any of the
+  ///   learner's configuration is assumed to work, and scripts are assumed to be for later use.
   package func unreadFiles(hasFailed: Bool) -> Reason? {
     let searches: [FileSearch] = servers.flatMap(\.server.searches).filter {
       hasFailed || $0.kind != .scripts
     }
     guard !searches.isEmpty else { return nil }
-    // nginx's image fills in its templates.
+    // nginx's entrypoint script renders its templates into `conf.d`.
     let supplied: [String] = suppliedFiles.map {
       $0.hasPrefix("/etc/nginx/templates/")
         ? $0.replacing("/templates/", with: "/conf.d/").replacing(".template", with: "") : $0

@@ -1,8 +1,8 @@
 import Messages
 
-// Leads from a value that a program cannot use to the variable that holds it.
+// Traces a value that a program cannot use back to the environment variable that holds it.
 extension ContainerAccount {
-  /// `NAME=value`, without a Secret's value.
+  /// Formats a variable as `NAME=value`, with secrets masked.
   package func assignment(_ name: String) -> String {
     name + "=" + masked(variables[name] ?? "").concealed(asValueOf: name).clipped(to: 50)
   }
@@ -18,9 +18,9 @@ extension ContainerAccount {
     guard variables[name] ?? "" == "", name.first?.isNumber == false else { return nil }
     let parts = Set(name.split(separator: "_"))
     let near: String? = variables.map(\.key).first {
-      let own = Set($0.uppercased().split(separator: "_"))
+      let candidateParts = Set($0.uppercased().split(separator: "_"))
       return Spelling.distance($0.prefix(80).uppercased(), name) <= min(2, name.count / 5)
-        || own.count > 1 && own.isSubset(of: parts)
+        || candidateParts.count > 1 && candidateParts.isSubset(of: parts)
     }
     let isEmpty: Bool = variables[name] != nil
     if let holder = variables.first(where: {
@@ -88,22 +88,24 @@ extension ContainerAccount {
       ])
   }
 
-  /// A reference to a variable that has reached a program as it was written.
+  /// Detects a variable reference, such as `$HOME`, that reached a program unexpanded.
   package func unexpanded(in text: String) -> Reason? {
     guard let reference = VariableReference(in: text) else { return nil }
     let name: String = reference.name
     let word: String = reference.text
     if let holder = variables.first(where: { $0.value.contains(word) })?.key {
       let why: Text =
-        !isPod
-        ? Text("Docker does not expand a variable's value", "Docker 不会展开变量的值")
-        : !reference.isKubernetes
-          ? Text(
-            "Kubernetes expands only the form $(\(name)), and not from the image's variables",
-            "Kubernetes 只展开 $(\(name)) 这种写法，而且不会引用镜像中的变量")
-          : Text(
+        if !isPod {
+          Text("Docker does not expand a variable's value", "Docker 不会展开变量的值")
+        } else if reference.isKubernetes {
+          Text(
             "Kubernetes expands it only in an env value, from a variable that is defined earlier",
             "Kubernetes 只在 env 的 value 中展开它，而且被引用的变量必须先定义")
+        } else {
+          Text(
+            "Kubernetes expands only the form $(\(name)), and not from the image's variables",
+            "Kubernetes 只展开 $(\(name)) 这种写法，而且不会引用镜像中的变量")
+        }
       return Reason(
         subject, .invalid(.variable(holder), value: word),
         says(
@@ -133,7 +135,8 @@ extension ContainerAccount {
         "用 sh -c 运行这一行\(isPod ? "，或写成 $(\(name))" : "")"), evidence: specification(word))
   }
 
-  /// Compares the variable in a message of the learner's program, such as `DB_HOST is required`, with the environment.
+  /// Checks a variable that an error message names, such as `DB_HOST is required`, against the
+  /// environment.
   func variableProblem(reportedBy message: String) -> Reason? {
     let words: [String] = message.split { !$0.isLetter && !$0.isNumber && !"_/".contains($0) }.map(
       String.init
@@ -169,7 +172,7 @@ extension ContainerAccount {
   }
 }
 
-/// The first `$NAME`, `${NAME}` or `$(NAME)` in a text.
+/// The first `$NAME`, `${NAME}` or `$(NAME)` in a string.
 package struct VariableReference {
   package let name: String
   let text: String

@@ -3,14 +3,23 @@ import Messages
 import Resources
 import Servers
 
-/// What is known about one container, in a pod or in Docker. The runtime fills in what ran, and the owner how it went.
+/// The facts about one pod or Docker container, and the rules that turn them into `Reason`s for
+/// `why`. It is an account in the sense of a report, and has nothing to do with user accounts.
+///
+/// The runtime fills in what ran. The container's owner, a kubelet or dockerd, fills in its status.
+/// `reasons` is the entry point. The extensions explain an exit (`Endings`), a failed probe
+/// (`Checks`), a failed system call (`Calls`, `Access`, `Files`, `Variables`) and misplaced data
+/// (`Data`, `Unread`). `Evidence` builds the commands that show each problem.
 package struct ContainerAccount {
+  /// How the container's last run ended.
   package struct Ending {
     package enum Killer { case memory, check(Check) }
-    /// A cause outside the container, which says nothing about its next run.
+    /// An external cause, which does not predict the next run.
     package enum Interruption: Sendable { case reboot, outage }
 
-    package let (exitCode, seconds): (Int32, Int64)
+    package let exitCode: Int32
+    /// The duration of the run.
+    package let seconds: Int64
     package var killer: Killer?
     package var interruption: Interruption?
     /// The runtime's message if the process could not be started.
@@ -31,7 +40,7 @@ package struct ContainerAccount {
     package var handler: String = ""
     /// The probe's `host`, for a pod on its node's network.
     package var host: String = ""
-    /// The seconds from the start until the owner gives up; nil if it keeps trying.
+    /// The seconds from the container's start until the owner gives up. Nil if it keeps trying.
     package var allowance: Int64?
     /// The cause, if the owner knows it.
     package var cause: Reason?
@@ -43,9 +52,10 @@ package struct ContainerAccount {
     }
   }
 
+  /// A failed network request.
   package struct Request {
     let host: String
-    /// True if the name resolves or the port is open by now.
+    /// True if the name now resolves or the port is now open.
     package let isRepaired: Bool
     let isLookup: Bool
 
@@ -57,11 +67,12 @@ package struct ContainerAccount {
   }
 
   package let (place, title): (Place, Text)
-  /// The commands that print the owner's record and the log of the run in question.
+  /// The commands that print the container's status and the log of the run being explained.
   let (inspect, logs): (String, String)
   package let lookup: ProgramLookup
-  /// Its command line, and the command that its main process waits for.
+  /// The container's command line.
   package var words: [String] = []
+  /// The command that the main process is currently running.
   package var current: [String] = []
   package var user = FileUser.root
   package var hasInput: Bool = false
@@ -74,28 +85,28 @@ package struct ContainerAccount {
   /// The ports of the other containers in its network namespace.
   package var peers: [(name: String, port: UInt16)] = []
   package var limitations: [Limitation] = []
-  /// The seconds that the current run has lasted; nil if there is none.
+  /// The seconds since the current run started. Nil if the container is not running.
   package var age: Int64?
   package var ending: Ending?
   package var restarts: Int = 0
   /// Its memory limit, if that is too low to start any process.
   package var tinyMemoryLimit: String?
-  /// The policy as it is written, if it restarts the container after exit code 0.
+  /// The restart policy as the learner wrote it, if it restarts the container after exit code 0.
   package var alwaysRestarts: String?
   package var check: Check?
   package var exposedPorts: [UInt16] = []
   package var surroundings = ContainerSurroundings()
-  /// The latest request of its own programs, if that failed.
+  /// The latest request from the container's programs, if it failed.
   package var request: Request?
-  /// True if it has written to its log since a recent request failed.
+  /// True if the container has logged anything since a recent request failed.
   package var logsNetworkError: Bool = false
-  /// The seconds until its owner starts it again; nil if nothing does.
+  /// The seconds until the owner restarts the container. Nil if it will not restart.
   package var restartDelay: Int64?
   /// The title of a ConfigMap or Secret that has changed since its last run started.
   package var changedSource: String?
   /// A file that has changed since its server loaded it.
   package var changedFile: String?
-  /// The values that no sentence may show.
+  /// Secret values, which `masked` hides in every sentence.
   package var secrets: [String] = []
 
   package init(_ place: Place, title: Text, inspect: String, logs: String, lookup: ProgramLookup) {
@@ -106,9 +117,10 @@ package struct ContainerAccount {
     self.logs = logs
   }
 
+  /// The problems and remarks about the container, most important first.
   package var reasons: [Reason] {
     var found: [Reason] = ending.map { [reason(for: $0)] } ?? []
-    // If nothing else explains a failure, the learner is not to blame for what is not simulated.
+    // If nothing else explains a failure, attribute it to a limitation rather than to the learner.
     if let end = found.first, end.isSymptom, end.severity == .fault, ending?.exitCode != 0,
       end.causes.first?.severity != .waiting
     {
@@ -132,7 +144,7 @@ package struct ContainerAccount {
   package var subject: Reason.Subject { .container(place) }
   package var line: String { Self.shown(words) }
 
-  /// A sentence that starts with the container's title.
+  /// Prefixes a predicate with the container's title to form a sentence.
   package func says(_ rest: Text) -> Text {
     Text(title.english + " " + rest.english, title.chinese + " " + rest.chinese)
   }
@@ -147,6 +159,7 @@ package struct ContainerAccount {
       limitation.explanation)
   }
 
+  /// Formats a command line for a sentence: in backticks, and at most 60 characters long.
   package static func shown(_ words: [String]) -> String {
     let isLine: Bool = words.count == 1
     let quoted: [String] = words.map { $0.contains(" ") && !isLine ? "\"\($0)\"" : $0 }
@@ -154,33 +167,35 @@ package struct ContainerAccount {
   }
 }
 
-/// What the runtime has seen of a container that is gone once it has ended.
+/// Observations about a container that would otherwise be lost when it exits, kept for `why`.
 package struct ContainerNotes: Sendable {
   /// The request, in bytes, of a program that allocates memory without end.
   package static let endlessMemory: Int64 = .max / 2
 
-  /// Why its last run gave up.
+  /// The failed call that ended the last run.
   package var failure: FailedCall?
-  /// The latest failure that its script has printed and gone on from without testing it.
+  /// The latest failure that the container's script printed and then ignored.
   package var untestedFailure: FailedCall?
-  /// The same for its probes, hooks and health check, by their field.
+  /// The failed calls of probes, hooks and the health check, by spec field.
   package var checkFailures: [String: FailedCall] = [:]
-  /// A variable that its database has ignored, because it was initialized already.
+  /// A variable that the database ignored because its data directory was already initialized.
   package var ignoredVariable: String?
-  /// The server that went into the background.
+  /// The name of a server that daemonized.
   package var daemon: String?
-  /// The bytes that it asked for, and its limit, when the kernel killed it.
+  /// The requested memory and the limit, in bytes, when the container was OOM-killed.
   package var memory: (used: Int64, limit: Int64)?
-  /// Its servers when its owner killed it for a failed check.
+  /// The servers that were running when the owner killed the container for a failed check.
   package var servers: [RunningServer] = []
 
   package init() {}
 }
 
 extension Reason {
+  /// Returns the reason with more evidence and, optionally, another severity.
   package func showing(_ evidence: [Evidence], as severity: Severity? = nil) -> Reason {
     var reason: Reason = self
-    (reason.evidence, reason.severity) = (self.evidence + evidence, severity ?? self.severity)
+    reason.evidence = self.evidence + evidence
+    reason.severity = severity ?? self.severity
     return reason
   }
 }

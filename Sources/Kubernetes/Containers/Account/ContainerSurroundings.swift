@@ -1,7 +1,7 @@
 import Files
 import Resources
 
-/// Where a container's files come from, and where else a missing one may be.
+/// The sources of a container's files, and the other places to look for a missing file.
 package struct ContainerSurroundings {
   package var image: String = ""
   /// Its name in Docker, or the arguments that select it for `kubectl exec`.
@@ -10,7 +10,7 @@ package struct ContainerSurroundings {
   package var volumes: [ContainerVolume] = []
   /// The layers of its image, if the learner built that.
   package var layers: [DockerLayer] = []
-  /// The pod's volumes that the container does not mount, with the files that they would bring.
+  /// The pod's volumes that the container does not mount, with the files that they contain.
   package var unmounted: [(name: String, files: [String])] = []
   /// The machines on which the learner may have put a file.
   package var machines: [String] = []
@@ -30,8 +30,9 @@ package struct ContainerVolume {
     case generated
   }
 
+  /// The mount point.
   package let point: String
-  /// `hostPath /mnt/site`, `ConfigMap options`.
+  /// A description for sentences, such as `hostPath /mnt/site` or `ConfigMap options`.
   package let title: String
   package let kind: Kind
   /// The ConfigMap or Secret behind it.
@@ -51,6 +52,7 @@ package struct ContainerVolume {
 }
 
 extension [ContainerVolume] {
+  /// Returns the innermost volume that contains a path.
   package func holding(_ path: String) -> ContainerVolume? {
     filter { FilePath.isWithin(path, $0.point) }.max { $0.point.count < $1.point.count }
   }

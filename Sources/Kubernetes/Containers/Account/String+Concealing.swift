@@ -9,7 +9,7 @@ extension String {
         && name.split(separator: "_").contains { ["pw", "pwd", "auth"].contains($0) }
   }
 
-  /// A variable's value for an explanation, which may be on a projector.
+  /// Masks credentials in a variable's value, because an explanation may be shown on a projector.
   package func concealed(asValueOf name: String) -> String {
     if name.namesSecret, !name.hasSuffix("_FILE"), !isEmpty { return "•••" }
     guard let scheme = firstRange(of: "://"),
@@ -19,16 +19,16 @@ extension String {
     return "\(self[...colon])•••\(self[at...])"
   }
 
-  /// The start of the value that a command's output can be searched for.
+  /// Returns the part of the value before any mask, which can be matched in a command's output.
   package func publicPrefix(asValueOf name: String) -> String {
     String(concealed(asValueOf: name).prefix { $0 != "•" })
   }
 }
 
 extension Value {
-  /// The value of a setting, such as a Helm value, for an explanation.
+  /// Masks credentials in a structured setting, such as a Helm value.
   ///
-  /// - Parameter path: the keys that lead to it.
+  /// - Parameter path: The keys that lead to this value.
   package func concealed(at path: [String]) -> Value {
     switch self {
     case .object(let fields):

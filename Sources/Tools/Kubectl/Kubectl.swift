@@ -3,7 +3,8 @@ import Flags
 import Manifest
 import Tree
 
-/// kubectl: words in, requests to the API server, text out.
+/// The `kubectl` program. It finds the verb, parses the flags, and runs the verb in a new
+/// `KubectlSession`.
 package struct Kubectl: Command {
   package let name = "kubectl"
   package let isInContainers = false
@@ -12,7 +13,7 @@ package struct Kubectl: Command {
 
   package func words(after path: [String]) -> [String] { Self.commands.words(after: path) }
 
-  /// The flags that the command of a line takes, with their descriptions.
+  /// Returns the flags of the command that the arguments name, with their descriptions.
   package func flags(of line: [String]) -> [FlagSpec] {
     HelpPage.describedFlags(of: Self.find(line).command)
   }
@@ -52,7 +53,7 @@ package struct Kubectl: Command {
             "error: unknown command \"\(words)\"\nSee '\(title) -h' for help and examples")
       }
       Help.print(found.path, &system)
-      // A group alone is half a command; kubectl alone asks for help.
+      // A command group without a subcommand is an error, but a bare `kubectl` is not.
       return found.path.isEmpty ? 0 : 1
     }
     if flags.isSet("record") {
@@ -63,7 +64,7 @@ package struct Kubectl: Command {
     NewerFeatures.check(flags, release, &system)
     var session = try KubectlSession.open(&system, flags, input: input, verb: verb)
     session.sources = RequestSources(arguments, flags, verb, system)
-    // A program that suspends for a response must keep its requests.
+    // Copy the system back even when the verb suspends, or its pending request would be lost.
     defer { system = session.system }
     let status = try verb.run(flags, &session)
     let count = session.warned.count

@@ -30,12 +30,12 @@ struct APIResourcesVerb: Verb {
       kubectl.warnOfDiscovery(status)
       throw kubectl.fail(status)
     }
-    let resources = chosen(flags, &kubectl)
+    let resources = matchingResources(flags, &kubectl)
     let group: String? = flags.isSet("api-group") ? flags.string("api-group") : nil
     NewerFeatures.reportDiscovery(of: group, &kubectl.system)
     if output == "name" {
       for resource in resources { kubectl.print(resource.groupResource) }
-      return try finish(&kubectl)
+      return try checkAggregatedAPIs(&kubectl)
     }
     var rows: [[String]] = []
     if !flags.bool("no-headers") {
@@ -54,11 +54,11 @@ struct APIResourcesVerb: Verb {
       rows.append(row)
     }
     kubectl.write(TableWriter.text(rows))
-    return try finish(&kubectl)
+    return try checkAggregatedAPIs(&kubectl)
   }
 
   /// Fails, after the list, if the server of an aggregated API does not respond.
-  private func finish(_ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
+  private func checkAggregatedAPIs(_ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     guard case .tree(let list) = try kubectl.ask("/apis?timeout=32s").body else { return 0 }
     let served =
       kubectl.kinds().map(\.resource.apiVersion) + [Catalog.newEvents.apiVersion]
@@ -76,7 +76,9 @@ struct APIResourcesVerb: Verb {
       + (output == "wide" ? ["VERBS", "CATEGORIES"] : [])
   }
 
-  private func chosen(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) -> [Resource] {
+  private func matchingResources(_ flags: ParsedFlags, _ kubectl: inout KubectlSession)
+    -> [Resource]
+  {
     var resources =
       kubectl.kinds().map(\.resource).filter { !$0.kind.isEmpty } + [Catalog.newEvents]
     if flags.isSet("api-group") {
@@ -114,7 +116,7 @@ extension KubectlSession {
   }
 }
 
-/// `kubectl api-versions`: the groups and versions of those kinds.
+/// `kubectl api-versions`, which lists the served API groups and versions.
 struct APIVersionsVerb: Verb {
   let path = ["api-versions"]
 
@@ -133,7 +135,7 @@ struct APIVersionsVerb: Verb {
     where !versions.contains(resource.apiVersion) {
       versions.append(resource.apiVersion)
     }
-    // The only group that is missing altogether.
+    // This is the only API group that the simulation lacks entirely.
     NewerFeatures.reportDiscovery(of: "resource.k8s.io", &kubectl.system)
     for version in versions.sortedByBytes() { kubectl.print(version) }
     return 0

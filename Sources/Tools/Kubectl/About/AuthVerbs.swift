@@ -35,7 +35,7 @@ struct WhoAmIVerb: Verb {
   }
 }
 
-/// `kubectl auth can-i`: asks the API server's authoriser.
+/// `kubectl auth can-i`, which asks the API server whether an action is authorized.
 struct CanIVerb: Verb {
   let path = ["auth", "can-i"]
   let flags = [
@@ -57,10 +57,10 @@ struct CanIVerb: Verb {
     var apiRequest = Request(.create, kind)
     apiRequest.body = .tree(review)
     let response = try kubectl.demand(apiRequest)
-    let answer =
+    let result =
       response.record?.tree ?? { if case .tree(let tree) = response.body { tree } else { .null } }()
-    let isAllowed = answer.bool("status", "allowed")
-    let reason = answer.text("status", "reason")
+    let isAllowed = result.bool("status", "allowed")
+    let reason = result.text("status", "reason")
     if isAllowed, !reason.isEmpty {
       let sentence = Text(
         "The API server's reason for yes is: " + reason, "API 服务器给出的允许理由是：" + reason)
@@ -74,7 +74,7 @@ struct CanIVerb: Verb {
     return isAllowed ? 0 : 1
   }
 
-  /// Everything that the caller may do in the namespace.
+  /// Prints every action that the user may perform in the namespace, for `--list`.
   private func list(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     if !flags.positional.isEmpty {
       throw kubectl.fail("list option must be specified with no arguments")
@@ -100,6 +100,7 @@ struct CanIVerb: Verb {
     "bind", "impersonate", "*", "approve", "sign", "escalate", "attest",
   ]
 
+  /// Builds the SelfSubjectAccessReview, and warns about an unknown verb or resource.
   private func review(
     _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
@@ -114,11 +115,11 @@ struct CanIVerb: Verb {
       }
       let parts = object.split(separator: "/", maxSplits: 1).map(String.init)
       var attributes: Value = ["verb": .string(verb)]
-      let word = parts.first ?? ""
-      if word == "*" {
+      let resourceName = parts.first ?? ""
+      if resourceName == "*" {
         attributes["resource"] = "*"
         attributes["group"] = "*"
-      } else if let kind = kubectl.lookUpKind(word) {
+      } else if let kind = kubectl.lookUpKind(resourceName) {
         let resource = kubectl.resource(kind)
         attributes["resource"] = .string(resource.plural)
         if !resource.group.isEmpty { attributes["group"] = .string(resource.group) }
@@ -128,10 +129,10 @@ struct CanIVerb: Verb {
               + (resource.group.isEmpty ? "" : " in group '\(resource.group)'") + "\n")
         }
       } else {
-        attributes["resource"] = .string(word)
+        attributes["resource"] = .string(resourceName)
         // Discovery does not list the targets of impersonation.
-        if !["users", "groups"].contains(word.lowercased()) {
-          let names: [Substring] = word.lowercased().split(separator: ".", maxSplits: 1)
+        if !["users", "groups"].contains(resourceName.lowercased()) {
+          let names: [Substring] = resourceName.lowercased().split(separator: ".", maxSplits: 1)
           let group: String = names.count > 1 ? " in group '\(names[1])'" : ""
           kubectl.warn(
             "Warning: the server doesn't have a resource type '\(names.first ?? "")'\(group)\n")

@@ -3,8 +3,8 @@ import Flags
 import Resources
 import Tree
 
-/// `kubectl cluster-info dump`: everything that helps to see what is wrong, as JSON, and the logs of all pods
-/// (`kubectl/pkg/cmd/clusterinfo`).
+/// `kubectl cluster-info dump`, which writes the nodes, events, workloads and Services as JSON, and
+/// the logs of their pods (`kubectl/pkg/cmd/clusterinfo`).
 struct ClusterDumpVerb: Verb {
   let path = ["cluster-info", "dump"]
   let flags = [
@@ -15,6 +15,8 @@ struct ClusterDumpVerb: Verb {
     FlagSpec("pod-running-timeout", nil, .duration, default: "20s"),
   ]
 
+  /// The file name and resource name of each kind to dump. Pods must be last, because `run` dumps
+  /// the logs of the last list.
   private static let kinds = [
     ("events", "events"), ("replication-controllers", "replicationcontrollers"),
     ("services", "services"), ("daemonsets", "daemonsets.apps"),
@@ -32,8 +34,8 @@ struct ClusterDumpVerb: Verb {
     }
     for namespace in namespaces {
       var pods: [any Record] = []
-      for (name, word) in Self.kinds {
-        let found = try list(word, in: namespace, &kubectl)
+      for (name, resourceName) in Self.kinds {
+        let found = try list(resourceName, in: namespace, &kubectl)
         try put(found.text, "\(namespace)/\(name).json", folder, &kubectl)
         pods = found.records
       }
@@ -44,9 +46,9 @@ struct ClusterDumpVerb: Verb {
   }
 
   private func list(
-    _ word: String, in namespace: String, _ kubectl: inout KubectlSession
+    _ resourceName: String, in namespace: String, _ kubectl: inout KubectlSession
   ) throws(Halt) -> (text: String, records: [any Record]) {
-    let kind = try kubectl.kind(named: word)
+    let kind = try kubectl.kind(named: resourceName)
     let response = try kubectl.demand(Request(.list, kind, namespace: namespace))
     let text =
       APIDocument.text(response, kubectl.kinds(), release: kubectl.release, indent: 4) + "\n"
@@ -55,16 +57,16 @@ struct ClusterDumpVerb: Verb {
   }
 
   private func logs(of pod: Value, _ kubectl: inout KubectlSession) -> String {
-    let place = "\(pod.text("metadata", "namespace"))/\(pod.name)"
+    let podName = "\(pod.text("metadata", "namespace"))/\(pod.name)"
     var text = ""
     for container in pod.items("spec", "containers").map({ $0.text("name") }) {
       let lines =
         kubectl.system.containerLog(
           node: pod.text("spec", "nodeName"), pod: pod.runtimeUID, container: container,
           previous: false) ?? []
-      text += "==== START logs for container \(container) of pod \(place) ====\n"
+      text += "==== START logs for container \(container) of pod \(podName) ====\n"
       text += lines.map { $0.text + "\n" }.joined()
-      text += "==== END logs for container \(container) of pod \(place) ====\n"
+      text += "==== END logs for container \(container) of pod \(podName) ====\n"
     }
     return text
   }
@@ -75,7 +77,7 @@ struct ClusterDumpVerb: Verb {
     try put(logs, "\(pod.text("metadata", "namespace"))/\(pod.name)/logs.txt", folder, &kubectl)
   }
 
-  /// To standard output, or into a file below the folder.
+  /// Writes to standard output, or to the file `name` under `--output-directory`.
   private func put(
     _ text: String, _ name: String, _ folder: String, _ kubectl: inout KubectlSession
   ) throws(Halt) {

@@ -3,7 +3,7 @@ import Flags
 import Resources
 import Tree
 
-/// `kubectl events`: what components noted, oldest first.
+/// `kubectl events`, which lists events, oldest first.
 struct EventsVerb: Verb {
   let path = ["events"]
   let flags =
@@ -21,10 +21,10 @@ struct EventsVerb: Verb {
     let format = try kubectl.outputFormat(flags)
     let response = try kubectl.demand(list)
     guard case .list(let found) = response.body else { return 1 }
-    func isWanted(_ tree: Value) -> Bool {
+    func matchesTypes(_ tree: Value) -> Bool {
       types.isEmpty || types.contains { $0.lowercased() == tree.text("type").lowercased() }
     }
-    let trees = EventOrder.sorted(found.records.map(\.tree).filter(isWanted))
+    let trees = EventOrder.sorted(found.records.map(\.tree).filter(matchesTypes))
     var table = RememberedTable()
     if trees.isEmpty {
       if !flags.bool("watch") {
@@ -44,12 +44,12 @@ struct EventsVerb: Verb {
     list.verb = .watch
     list.resourceVersion = found.resourceVersion
     guard case .watching(let watch) = try kubectl.demand(list).body else { return 0 }
-    while let notice = try kubectl.system.nextEvent(watch, for: .changes) {
-      guard notice.type != .deleted, isWanted(notice.record.tree) else { continue }
+    while let change = try kubectl.system.nextEvent(watch, for: .changes) {
+      guard change.type != .deleted, matchesTypes(change.record.tree) else { continue }
       if format.isStandard {
-        kubectl.write(table.text([row(notice.record.tree, flags, &kubectl)]))
+        kubectl.write(table.text([row(change.record.tree, flags, &kubectl)]))
       } else {
-        try kubectl.printObject(notice.record.tree, format, flags)
+        try kubectl.printObject(change.record.tree, format, flags)
       }
     }
     return 0
@@ -60,9 +60,10 @@ struct EventsVerb: Verb {
   ) throws(Halt) -> Request {
     var list = Request(
       .list, Catalog.events, namespace: flags.bool("all-namespaces") ? "" : kubectl.namespace)
-    let about = flags.string("for")
-    if about.isEmpty { return list }
-    let parts = about.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
+    let involvedObject = flags.string("for")
+    if involvedObject.isEmpty { return list }
+    let parts = involvedObject.split(separator: "/", omittingEmptySubsequences: false).map(
+      String.init)
     guard parts.count == 2, !parts[0].isEmpty, !parts[1].isEmpty else {
       throw kubectl.fail("--for must be in resource/name form")
     }

@@ -2,7 +2,7 @@ import Cluster
 import Flags
 import Tree
 
-/// `kubectl proxy`: a port of this machine behind which the API server answers (`kubectl/pkg/cmd/proxy`).
+/// `kubectl proxy`, which forwards a local port to the API server (`kubectl/pkg/cmd/proxy`).
 struct ProxyVerb: Verb {
   let path = ["proxy"]
   let flags = [
@@ -35,11 +35,11 @@ struct ProxyVerb: Verb {
       if let problem = filter.problem { throw kubectl.fail("Error compiling re: \(problem)") }
       listener.filter = filter
     }
-    let (open, problem) = try kubectl.system.open(listener)
+    let (boundPort, problem) = try kubectl.system.open(listener)
     guard problem.isEmpty else {
       throw kubectl.fail("listen tcp \(listener.address):\(port): \(problem)")
     }
-    kubectl.print("Starting to serve on \(listener.address):\(open)")
+    kubectl.print("Starting to serve on \(listener.address):\(boundPort)")
     try kubectl.system.stay()
     return 0
   }

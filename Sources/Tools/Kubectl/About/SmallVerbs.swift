@@ -26,7 +26,7 @@ struct AlphaVerb: Verb {
   }
 }
 
-/// `kubectl completion`, which the prompt's own completion replaces.
+/// `kubectl completion`, which is not simulated because the prompt has built-in completion.
 struct CompletionVerb: Verb {
   let path: [String] = ["completion"]
 

@@ -5,7 +5,7 @@ import Resources
 import Simulation
 import Tree
 
-/// `kubectl top`: the latest figures of metrics-server.
+/// `kubectl top node` and `top pod`, which show resource usage from metrics-server.
 struct TopVerb: Verb {
   let path: [String]
   let aliases: [String]
@@ -26,7 +26,7 @@ struct TopVerb: Verb {
     ])
 
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
-    let isOfNodes = path[1] == "node"
+    let isForNodes = path[1] == "node"
     if flags.positional.count > 1 {
       throw usageError("\(path[1]) [NAME | -l label]")
     }
@@ -37,11 +37,11 @@ struct TopVerb: Verb {
     let name = flags.positional.first ?? ""
     if !name.isEmpty, !flags.string("selector").isEmpty || flags.isSet("field-selector") {
       throw kubectl.fail(
-        "only one of NAME or \(isOfNodes ? "--selector" : "selector") can be provided")
+        "only one of NAME or \(isForNodes ? "--selector" : "selector") can be provided")
     }
     // Discovery comes first and shows whether the server can be reached.
     if let status = try kubectl.ask("/api?timeout=32s").failure { throw kubectl.fail(status) }
-    let group = isOfNodes ? "nodes.metrics.k8s.io" : "pods.metrics.k8s.io"
+    let group = isForNodes ? "nodes.metrics.k8s.io" : "pods.metrics.k8s.io"
     guard let kind = kubectl.lookUpKind(group) else {
       let reason = Reason(
         .command, .unavailable(.program("metrics-server")),
@@ -53,11 +53,11 @@ struct TopVerb: Verb {
       kubectl.system.explain(reason.blocked(by: .object(kind: Catalog.deployments, key)))
       throw kubectl.fail("Metrics API not available")
     }
-    return isOfNodes
+    return isForNodes
       ? try showNodes(name, kind, flags, &kubectl) : try showPods(name, kind, flags, &kubectl)
   }
 
-  /// One object, or all that the selectors choose.
+  /// Gets the named object, or lists those that match the selectors if `name` is empty.
   private func fetch(
     _ name: String, _ kind: Int, _ namespace: String, _ flags: ParsedFlags,
     _ kubectl: inout KubectlSession
@@ -93,13 +93,13 @@ struct TopVerb: Verb {
     if flags.bool("no-headers") { rows = [] }
     for entry in sorted {
       let node = nodes.first { $0.name == entry.name }
-      let room = flags.bool("show-capacity") ? node?.status.capacity : node?.status.allocatable
+      let available = flags.bool("show-capacity") ? node?.status.capacity : node?.status.allocatable
       var row = [entry.name]
       for resource in ["cpu", "memory"] {
-        let use = entry.body.usage[resource] ?? .zero
-        row.append(Self.amount(resource, use))
-        guard let all = room?[resource], all > .zero else { continue }
-        row.append("\(use.clampedMilliValue.percent(of: all.clampedMilliValue))%")
+        let usage = entry.body.usage[resource] ?? .zero
+        row.append(Self.amount(resource, usage))
+        guard let total = available?[resource], total > .zero else { continue }
+        row.append("\(usage.clampedMilliValue.percent(of: total.clampedMilliValue))%")
       }
       rows.append(row + [""])
     }
@@ -120,7 +120,7 @@ struct TopVerb: Verb {
     let metrics = try fetch(name, kind, namespace, flags, &kubectl)
       .compactMap { $0 as? Object<PodMetrics> }
     if metrics.isEmpty {
-      try explainNothing(namespace, flags, &kubectl)
+      try failIfPodsLackMetrics(namespace, flags, &kubectl)
       kubectl.warn(
         showsAll ? "No resources found" : "No resources found in \(namespace) namespace.")
       return 0
@@ -129,9 +129,9 @@ struct TopVerb: Verb {
     let sorted = Self.sorted(metrics, by: sort, { $0.body.total($1) }) { $0.key < $1.key }
     let showsContainers = flags.bool("containers")
     var rows: [[String]] = []
-    let places = (showsAll ? ["NAMESPACE"] : []) + (showsContainers ? ["POD"] : [])
+    let prefixHeaders = (showsAll ? ["NAMESPACE"] : []) + (showsContainers ? ["POD"] : [])
     if !flags.bool("no-headers") {
-      rows.append(places + ["NAME", "CPU(cores)", "MEMORY(bytes)", ""])
+      rows.append(prefixHeaders + ["NAME", "CPU(cores)", "MEMORY(bytes)", ""])
     }
     for pod in sorted {
       let start = (showsAll ? [pod.namespace] : []) + [pod.name]
@@ -147,7 +147,7 @@ struct TopVerb: Verb {
       }
     }
     if flags.bool("sum") {
-      let start = Array(repeating: "", count: places.count + 1)
+      let start = Array(repeating: "", count: prefixHeaders.count + 1)
       rows.append(start + ["________", "________", ""])
       rows.append(
         start
@@ -159,8 +159,9 @@ struct TopVerb: Verb {
     return 0
   }
 
-  /// Explains an empty result: pods without metrics are too young, or something is wrong.
-  private func explainNothing(
+  /// Fails if pods match but have no metrics. The message depends on whether any pod is more than
+  /// two minutes old.
+  private func failIfPodsLackMetrics(
     _ namespace: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let pods = try fetch("", Catalog.pods, namespace, flags, &kubectl)
@@ -183,19 +184,20 @@ struct TopVerb: Verb {
     resource == "cpu" ? "\(quantity.milliValue)m" : "\(quantity.value >> 20)Mi"
   }
 
-  private static func amounts(_ use: (String) -> Quantity) -> [String] {
-    [amount("cpu", use("cpu")), amount("memory", use("memory")), ""]
+  private static func amounts(_ usage: (String) -> Quantity) -> [String] {
+    [amount("cpu", usage("cpu")), amount("memory", usage("memory")), ""]
   }
 
-  /// By name, or the greatest use first.
+  /// Sorts by usage of `resource`, highest first. `precedes` breaks ties, and gives the whole order
+  /// if `resource` is empty.
   private static func sorted<Item>(
-    _ items: [Item], by resource: String, _ use: (Item, String) -> Quantity,
+    _ items: [Item], by resource: String, _ usage: (Item, String) -> Quantity,
     _ precedes: (Item, Item) -> Bool
   ) -> [Item] {
     items.sorted { left, right in
       guard !resource.isEmpty else { return precedes(left, right) }
-      let first = use(left, resource)
-      let second = use(right, resource)
+      let first = usage(left, resource)
+      let second = usage(right, resource)
       return first == second ? precedes(left, right) : second < first
     }
   }

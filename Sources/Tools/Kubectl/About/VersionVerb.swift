@@ -3,7 +3,7 @@ import Flags
 import Resources
 import Tree
 
-/// `kubectl version`: this program's version and the server's.
+/// `kubectl version`, which prints the client and server versions.
 struct VersionVerb: Verb {
   let path = ["version"]
   let flags = [FlagSpec("client", nil, .bool), FlagSpec("output", "o")]
@@ -16,7 +16,7 @@ struct VersionVerb: Verb {
     guard ["", "json", "yaml"].contains(output) else {
       throw kubectl.fail("--output must be 'yaml' or 'json'")
     }
-    let own: Release = kubectl.release
+    let client: Release = kubectl.release
     let asksServer = !flags.bool("client")
     var problem: Status?
     var server = ""
@@ -26,21 +26,21 @@ struct VersionVerb: Verb {
       server = response.tree?["gitVersion"]?.string ?? ""
     }
     var tree: Value = [
-      "clientVersion": own.tree, "kustomizeVersion": .string(own.kustomize),
+      "clientVersion": client.tree, "kustomizeVersion": .string(client.kustomize),
     ]
     if asksServer, problem == nil { tree["serverVersion"] = Self.version(server) }
     switch output {
     case "json": kubectl.print(tree.indentedJSON(by: 2))
     case "yaml": kubectl.write(tree.yaml())
     default:
-      kubectl.print("Client Version: \(own.text)")
-      kubectl.print("Kustomize Version: \(own.kustomize)")
+      kubectl.print("Client Version: \(client.text)")
+      kubectl.print("Kustomize Version: \(client.kustomize)")
       if asksServer, problem == nil { kubectl.print("Server Version: \(server)") }
     }
     if let problem { throw kubectl.fail(problem) }
-    if let server = Release(server), abs(server.minor - own.minor) > 1 {
+    if let server = Release(server), abs(server.minor - client.minor) > 1 {
       kubectl.warn(
-        "\(own.has(.skewWarningCase) ? "Warning" : "WARNING"): version difference between client (1.\(own.minor)) and server (1.\(server.minor)) exceeds the supported minor version skew of +/-1"
+        "\(client.has(.skewWarningCase) ? "Warning" : "WARNING"): version difference between client (1.\(client.minor)) and server (1.\(server.minor)) exceeds the supported minor version skew of +/-1"
       )
     }
     return 0
@@ -51,7 +51,7 @@ struct VersionVerb: Verb {
   }
 }
 
-/// `kubectl cluster-info`: where the control plane answers.
+/// `kubectl cluster-info`, which prints the URLs of the control plane and cluster services.
 struct ClusterInfoVerb: Verb {
   let path = ["cluster-info"]
 

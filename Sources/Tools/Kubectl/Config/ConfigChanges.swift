@@ -62,9 +62,10 @@ struct ConfigRenameVerb: Verb {
   }
 }
 
-/// `kubectl config set-cluster` and `set-credentials`: fields of an entry from flags.
+/// `kubectl config set-cluster` and `set-credentials`, which set an entry's fields from flags.
 struct ConfigEntryVerb: Verb {
   let path: [String]
+  /// `cluster` or `user`.
   let noun: String
   let title: String
   /// Flags and the fields that they set.
@@ -130,21 +131,23 @@ struct ConfigEntryVerb: Verb {
   }
 }
 
-/// `kubectl config set` and `unset`: one field by its path.
+/// `kubectl config set` and `unset`, which change one field by its dotted path.
 struct ConfigPropertyVerb: Verb {
+  /// True for `set`, false for `unset`.
   let sets: Bool
   var path: [String] { ["config", sets ? "set" : "unset"] }
   let flags = [FlagSpec("set-raw-bytes", nil, .bool)]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
-    let words = flags.positional
-    guard words.count == (sets ? 2 : 1) else {
+    let arguments = flags.positional
+    guard arguments.count == (sets ? 2 : 1) else {
       Help.print(path, &kubectl.system)
-      throw kubectl.fail("Unexpected args: [\(words.joined(separator: " "))]")
+      throw kubectl.fail("Unexpected args: [\(arguments.joined(separator: " "))]")
     }
     var configuration = try Configuration.read(&kubectl.system, flags)
-    let value = sets ? FlagText.bool(words[1]).map { .bool($0) } ?? .string(words[1]) : Value?.none
-    let parts = words[0].split(separator: ".").map(String.init)
+    let value =
+      sets ? FlagText.bool(arguments[1]).map { .bool($0) } ?? .string(arguments[1]) : Value?.none
+    let parts = arguments[0].split(separator: ".").map(String.init)
     switch (parts.first, parts.count) {
     case ("current-context", 1): configuration.tree["current-context"] = value ?? ""
     case ("clusters", 2...), ("contexts", 2...), ("users", 2...):
@@ -158,10 +161,10 @@ struct ConfigPropertyVerb: Verb {
         entry = changed
       }
       configuration.set(noun, parts[1], entry)
-    default: throw kubectl.fail("unable to parse \(words[0]) after [] at api.Config")
+    default: throw kubectl.fail("unable to parse \(arguments[0]) after [] at api.Config")
     }
     try configuration.write(&kubectl.system, flags)
-    kubectl.print("Property \(goQuoted(words[0])) \(sets ? "set" : "unset").")
+    kubectl.print("Property \(goQuoted(arguments[0])) \(sets ? "set" : "unset").")
     return 0
   }
 }

@@ -71,10 +71,10 @@ struct ConfigListVerb: Verb {
       return 0
     }
     let known = (configuration.tree["contexts"]?.array ?? []).compactMap { $0["name"]?.string }
-    let wanted = flags.positional.isEmpty ? known.sortedByBytes() : flags.positional
+    let requested = flags.positional.isEmpty ? known.sortedByBytes() : flags.positional
     var rows: [[String]] = []
     var problems: [Problem] = []
-    for name in wanted {
+    for name in requested {
       guard let context = configuration.context(name) else {
         problems.append(.message("context \(name) not found"))
         continue

@@ -3,17 +3,17 @@ import Flags
 import Tree
 
 extension Configuration {
-  /// A context, cluster or user by name.
+  /// Returns a named entry. `noun` is `context`, `cluster` or `user`.
   func entry(_ noun: String, _ name: String) -> Value? {
     tree[noun + "s"]?.array?.first { $0["name"]?.string == name }?[noun]
   }
 
-  /// Writes an entry, or takes it away.
+  /// Adds or replaces a named entry, or removes it if `value` is nil.
   mutating func set(_ noun: String, _ name: String, _ value: Value?) {
     var entries = tree[noun + "s"]?.array ?? []
     let entry = value.map { value -> Value in ["name": .string(name), noun: value] }
-    if let place = entries.firstIndex(where: { $0["name"]?.string == name }) {
-      if let entry { entries[place] = entry } else { entries.remove(at: place) }
+    if let index = entries.firstIndex(where: { $0["name"]?.string == name }) {
+      if let entry { entries[index] = entry } else { entries.remove(at: index) }
     } else if let entry {
       let next = entries.firstIndex { name.precedes($0["name"]?.string ?? "") }
       entries.insert(entry, at: next ?? entries.count)
@@ -40,7 +40,7 @@ extension Configuration {
     }
   }
 
-  /// Hides what only its owner should see.
+  /// Replaces embedded certificates, keys, tokens and passwords with placeholders.
   mutating func redact() {
     for (noun, field) in Self.fileFields {
       tree.change(at: [noun + "s", "[]", noun, field + "-data"]) { $0 = "DATA+OMITTED" }
@@ -52,7 +52,7 @@ extension Configuration {
     }
   }
 
-  /// Why it cannot be reduced to its current context (`MinifyConfig`); nil where it can.
+  /// The error that prevents `minify`, if any (`MinifyConfig`).
   var minifyProblem: String? {
     if currentContext.isEmpty { return "current-context must exist in order to minify" }
     guard let context = context(currentContext) else {
@@ -65,7 +65,7 @@ extension Configuration {
     return nil
   }
 
-  /// Only what the current context needs.
+  /// Removes everything but the current context and its cluster and user.
   mutating func minify() {
     let context = context(currentContext)
     let kept = [

@@ -2,7 +2,7 @@ import Cluster
 import Flags
 import Tree
 
-/// `kubectl attach`: what the program of a running container prints and reads.
+/// `kubectl attach`, which connects to the main process of a running container.
 struct AttachVerb: Verb {
   let path = ["attach"]
   let flags = [
@@ -10,17 +10,17 @@ struct AttachVerb: Verb {
   ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
-    let words = flags.positional
-    if words.isEmpty { throw kubectl.fail("at least 1 argument is required for attach") }
-    if words.count > 2 {
+    let arguments = flags.positional
+    if arguments.isEmpty { throw kubectl.fail("at least 1 argument is required for attach") }
+    if arguments.count > 2 {
       throw kubectl.fail(
-        "expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw \(words.count): [\(words.joined(separator: " "))]"
+        "expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw \(arguments.count): [\(arguments.joined(separator: " "))]"
       )
     }
     if flags.duration("pod-running-timeout").nanoseconds <= 0 {
       throw kubectl.fail("--pod-running-timeout must be higher than zero")
     }
-    let target = words.joined(separator: "/")
+    let target = arguments.joined(separator: "/")
     guard let pod = try kubectl.pods(named: target, all: false, verb: "attach").first else {
       throw kubectl.fail("timed out waiting for the condition")
     }
@@ -29,8 +29,8 @@ struct AttachVerb: Verb {
       throw kubectl.fail(
         "cannot attach a container in a completed pod; current phase is \(phase)")
     }
-    let (name, isThere) = kubectl.container(of: pod, flags)
-    guard isThere else {
+    let (name, exists) = kubectl.container(of: pod, flags)
+    guard exists else {
       throw kubectl.fail("container \(name) not found in pod \(pod.name)")
     }
     try kubectl.connect(to: pod, "attach")

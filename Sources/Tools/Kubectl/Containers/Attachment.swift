@@ -2,14 +2,15 @@ import Cluster
 import Simulation
 import Tree
 
-/// Standard input and output of a container's program, on a terminal or not (`kubectl/pkg/cmd/attach`).
+/// A connection to the standard streams of a container's main process, with or without a TTY
+/// (`kubectl/pkg/cmd/attach`).
 struct Attachment {
   var pod: Value
   let container: String
   let stdin: Bool
   let tty: Bool
   let isQuiet: Bool
-  /// True when the program waits for all of kubectl's input; see `openPipe`.
+  /// True if the process waits for all of kubectl's standard input. See `openPipe`.
   var isPiped: Bool = false
 
   /// Makes a container that has not started yet wait for piped input, if there is any.
@@ -18,18 +19,19 @@ struct Attachment {
     if isPiped { kubectl.system.openPipe(to: place) }
   }
 
-  /// Reports piped input that the container, which has started, does not wait for.
+  /// Reports a limitation if the started container runs a server or interpreter, which ignores the
+  /// piped input.
   func reportUnreadInput(_ kubectl: inout KubectlSession) {
     guard isPiped, kubectl.system.mainProgram(of: place) == nil else { return }
     kubectl.system.report(KubectlLimitations.commands["run -i with a server or an interpreter"])
   }
 
-  /// The container as the pod's spec has it.
+  /// The container's entry in the pod spec.
   private var spec: Value? {
     pod.allContainers.first { $0.text("name") == container }
   }
 
-  /// Passes lines and output on until the program ends; gives back why there is nothing to attach to, where that is so.
+  /// Relays input and output until the process exits. Returns an error message if attaching fails.
   func run(_ kubectl: inout KubectlSession) throws(Halt) -> String? {
     if tty, spec?["tty"]?.bool != true, !isQuiet {
       kubectl.warn("error: Unable to use a TTY - container \(container) did not allocate one")
@@ -45,7 +47,7 @@ struct Attachment {
       try follow(&kubectl)
       return nil
     }
-    try converse(program.pid, program.printed, &kubectl)
+    try relay(program.pid, program.printed, &kubectl)
     let isRaw = stdin && tty && spec?["tty"]?.bool == true
     if !isQuiet, isRaw, kubectl.system.context.isTerminal,
       pod.text("spec", "restartPolicy") == "Always"
@@ -65,7 +67,8 @@ struct Attachment {
     .container(node: pod.text("spec", "nodeName"), pod: pod.runtimeUID, name: container)
   }
 
-  /// Why there is nothing to attach to, as the container's kubelet knows before the API server does; nil where there is.
+  /// Returns why attaching fails, or nil. This asks the node, which sees a container exit before
+  /// the API server does.
   private func problem(_ kubectl: inout KubectlSession) throws(Halt) -> String? {
     if let problem = kubectl.system.kubeletProblem(of: pod.text("spec", "nodeName")) {
       return "error dialing backend: " + problem
@@ -79,42 +82,46 @@ struct Attachment {
       "unable to upgrade connection: container \(container) not found in pod \(name)"
   }
 
-  private func converse(
+  /// Relays input and output for a process. `printed` counts the pieces of output to skip, which
+  /// the process wrote before kubectl attached.
+  private func relay(
     _ pid: Int, _ printed: Int, _ kubectl: inout KubectlSession
   ) throws(Halt) {
-    var types =
+    var readsTerminal =
       stdin && spec?["stdin"]?.bool == true && kubectl.system.context.isInteractive
       && kubectl.input.isEmpty
     let closesInput: Bool = stdin && spec?["stdinOnce"]?.bool == true
-    var given = ClientInput(stdin ? kubectl.input : "")
+    var pipedInput = ClientInput(stdin ? kubectl.input : "")
     var seen = printed
     var loop: NestedLoop? = kubectl.system.enterNestedLoop()
-    if let saved = loop?.state as? (Int, ClientInput, Bool) { (seen, given, types) = saved }
+    if let saved = loop?.state as? (Int, ClientInput, Bool) {
+      (seen, pipedInput, readsTerminal) = saved
+    }
     while true {
-      kubectl.system.save((seen, given, types), in: &loop)
-      let news = try kubectl.system.attached(
-        to: pid, seen: seen, forInput: types || !given.isEmpty || closesInput)
-      for piece in news.pieces {
+      kubectl.system.save((seen, pipedInput, readsTerminal), in: &loop)
+      let update = try kubectl.system.attached(
+        to: pid, seen: seen, forInput: readsTerminal || !pipedInput.isEmpty || closesInput)
+      for piece in update.pieces {
         kubectl.system.write(
           piece.text,
           to: piece.stream == .output ? kubectl.system.outputSink : kubectl.system.errorSink)
       }
-      seen += news.pieces.count
-      if news.isOver { return }
-      guard let prompt = news.prompt else { continue }
-      if let line = given.next(for: prompt) {
+      seen += update.pieces.count
+      if update.isOver { return }
+      guard let prompt = update.prompt else { continue }
+      if let line = pipedInput.next(for: prompt) {
         try kubectl.system.feed(line, to: pid)
-      } else if types, prompt != System.pipePrompt {
+      } else if readsTerminal, prompt != System.pipePrompt {
         try kubectl.system.feed(try kubectl.system.readLine(prompt: prompt), to: pid)
       } else if closesInput {
         try kubectl.system.feed(nil, to: pid)
       } else {
-        types = false
+        readsTerminal = false
       }
     }
   }
 
-  /// A server takes no lines: what it logs from now on is shown.
+  /// Follows the log from now on, for a server, which reads no input.
   private func follow(_ kubectl: inout KubectlSession) throws(Halt) {
     try LogReader(
       sources: [LogSource(pod: pod, container: container)], choice: LogChoice(follows: true)

@@ -3,7 +3,8 @@ import Files
 import Flags
 import Tree
 
-/// `kubectl cp`: files between here and a container, by a `tar` that runs there (`kubectl/pkg/cmd/cp/cp.go`).
+/// `kubectl cp`, which copies files to or from a container by running `tar` in it
+/// (`kubectl/pkg/cmd/cp/cp.go`).
 struct CopyVerb: Verb {
   let path = ["cp"]
   let flags = [
@@ -11,7 +12,7 @@ struct CopyVerb: Verb {
     FlagSpec("retries", nil, .int, default: "0"),
   ]
 
-  /// `[[namespace/]pod:]path`; without a pod it is a path here.
+  /// A file argument, `[[namespace/]pod:]path`. The path is local if `pod` is empty.
   private struct Spec {
     var namespace = ""
     var pod = ""
@@ -66,10 +67,10 @@ struct CopyVerb: Verb {
     if source.path.isEmpty || target.path.isEmpty {
       throw kubectl.fail("filepath can not be empty")
     }
-    let place = try place(target, flags, &kubectl)
+    let container = try containerContext(target, flags, &kubectl)
     // The base name of `DIR/.` is `.`, so the contents go straight into the destination.
     let name = String(source.path.split(separator: "/").last ?? ".")
-    let status = try kubectl.system.within(place) { system throws(Halt) in
+    let status = try kubectl.system.within(container) { system throws(Halt) in
       let isFolder = system.known(target.path) == .folder
       let path = isFolder ? FilePath.absolute(name, in: system.absolute(target.path)) : target.path
       return Tar(system).extract(tree, to: system.absolute(path), &system)
@@ -85,8 +86,8 @@ struct CopyVerb: Verb {
     if source.path.isEmpty || target.path.isEmpty {
       throw kubectl.fail("filepath can not be empty")
     }
-    let place = try place(source, flags, &kubectl)
-    let found = try kubectl.system.within(place) { system throws(Halt) in
+    let container = try containerContext(source, flags, &kubectl)
+    let found = try kubectl.system.within(container) { system throws(Halt) in
       try Tar(system).create(source.path, &system)
     }
     guard let top = found.tree.first else {
@@ -110,8 +111,8 @@ struct CopyVerb: Verb {
     }
   }
 
-  /// The container, by the way that `exec` takes to it.
-  private func place(
+  /// Returns the process context of the spec's container, with the same checks as `exec`.
+  private func containerContext(
     _ spec: Spec, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> ProcessContext {
     let namespace = kubectl.namespace
@@ -123,11 +124,13 @@ struct CopyVerb: Verb {
   }
 }
 
-/// The `tar` of a container's image: what it says, as GNU's or busybox's.
+/// Simulates the `tar` in a container's image, with the messages of GNU tar or BusyBox.
 private struct Tar {
   private let isBusybox: Bool
 
   init(_ system: System) { isBusybox = system.imageBase.isBusybox }
+
+  private var failureExitCode: Int32 { isBusybox ? 1 : 2 }
 
   /// The files at a path; empty if it cannot be read. A final link is followed only before `/` or `/.`.
   static func read(_ path: String, _ system: inout System) throws(Halt) -> [TarArchive.Entry] {
@@ -145,7 +148,7 @@ private struct Tar {
           ? "tar: can't change directory to '\(folder)': No such file or directory"
           : "tar: \(folder): Cannot open: No such file or directory\ntar: Error is not recoverable: exiting now"
       )
-      return isBusybox ? 1 : 2
+      return failureExitCode
     }
     if let (path, problem) = system.merge(tree, into: path) {
       let name = FilePath.split(path).name
@@ -154,7 +157,7 @@ private struct Tar {
           ? "tar: can't open '\(name)': \(problem.text)"
           : "tar: \(name): Cannot open: \(problem.text)\ntar: Exiting with failure status due to previous errors"
       )
-      return isBusybox ? 1 : 2
+      return failureExitCode
     }
     return 0
   }
@@ -177,6 +180,6 @@ private struct Tar {
           : "tar: \(path): Cannot stat: No such file or directory\ntar: Exiting with failure status due to previous errors"
       )
     }
-    return (tree, tree.isEmpty ? isBusybox ? 1 : 2 : 0)
+    return (tree, tree.isEmpty ? failureExitCode : 0)
   }
 }

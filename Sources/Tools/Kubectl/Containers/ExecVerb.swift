@@ -13,12 +13,12 @@ struct ExecVerb: Verb {
   ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
-    let words = flags.positional
-    let target = flags.dash == 0 ? nil : words.first
+    let arguments = flags.positional
+    let target = flags.dash == 0 ? nil : arguments.first
     var command: [String] = []
     if let after = flags.afterDash {
       command = after
-    } else if words.count > 1 {
+    } else if arguments.count > 1 {
       kubectl.system.explain(
         Reason(
           .command, .missing(.flag("--")),
@@ -80,7 +80,7 @@ struct ExecVerb: Verb {
   /// The message for a command in a container that exits with an error.
   static func ending(_ status: Int32) -> String { "command terminated with exit code \(status)" }
 
-  /// Where a program runs that is started in a container, which must run.
+  /// Returns the context for a new process in the selected container. Fails unless it is running.
   func context(
     in pod: Value, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> ProcessContext {
@@ -91,7 +91,7 @@ struct ExecVerb: Verb {
     return context
   }
 
-  /// The container, which must run.
+  /// Returns the selected container's name, after checking that it is running and reachable.
   private func container(
     of pod: Value, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> String {
@@ -106,9 +106,9 @@ struct ExecVerb: Verb {
       throw kubectl.fail(
         "cannot exec into a container in a completed pod; current phase is \(phase)")
     }
-    let (name, isThere) = kubectl.container(of: pod, flags)
+    let (name, exists) = kubectl.container(of: pod, flags)
     try kubectl.connect(to: pod, "exec")
-    guard isThere else {
+    guard exists else {
       kubectl.explainUnknown(container: name, of: pod)
       throw kubectl.fail(
         .badRequest("container \(name) is not valid for pod \(pod.name)"))

@@ -5,9 +5,12 @@ import Simulation
 import Tree
 
 extension KubectlSession {
-  /// The pods behind a word of `logs` or `exec`: one by name, or those of a workload.
-  mutating func pods(named word: String, all: Bool, verb: String) throws(Halt) -> [Value] {
-    let parts = word.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
+  /// Resolves `POD` or `TYPE/NAME` to pods. For a workload or Service, returns its best pod (see
+  /// `PodOrder`), or every pod if `all` is true.
+  /// - Parameter verb: `logs`, `exec` or `attach`, which selects the error messages and the
+  ///   timeout.
+  mutating func pods(named argument: String, all: Bool, verb: String) throws(Halt) -> [Value] {
+    let parts = argument.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
     var kind = Catalog.pods
     if parts.count == 2 { kind = try self.kind(named: parts[0]) }
     if parts.count > 2 {
@@ -58,7 +61,7 @@ extension KubectlSession {
     return pairs.isEmpty ? "" : pairs.labelText
   }
 
-  /// Pods by labels, the most telling first: assigned, running, ready for long, restarted often, old.
+  /// Lists the pods that match a label selector, sorted by `PodOrder`.
   mutating func podsOf(selector: String, namespace: String) throws(Halt) -> [Value] {
     var apiRequest = Request(.list, Catalog.pods, namespace: namespace)
     apiRequest.labelSelector = selector
@@ -77,7 +80,8 @@ extension KubectlSession {
     return order.map { pods[$0] }
   }
 
-  /// Asks the API server for a way into a pod (`exec`, `attach`, `log`), which it may refuse.
+  /// Requests a pod subresource such as `exec`, `attach` or `log`, and throws if the API server
+  /// rejects the request.
   mutating func connect(to pod: Value, _ subresource: String) throws(Halt) {
     var apiRequest = Request(
       subresource == "log" ? .get : .create, Catalog.pods,
@@ -86,7 +90,7 @@ extension KubectlSession {
     _ = try demand(apiRequest)
   }
 
-  /// The container that flags mean; nil, with the name that was given, where the pod has none of it.
+  /// Returns the name from `--container` or the default container, and whether the pod has it.
   mutating func container(
     of pod: Value, _ flags: ParsedFlags
   ) -> (name: String, isThere: Bool) {
@@ -95,23 +99,26 @@ extension KubectlSession {
     return (name, pod.allContainers.contains { $0.text("name") == name })
   }
 
-  /// The container that is meant where none is named.
+  /// Returns the container to use without `--container`. If `announced` is true, prints a notice
+  /// when the choice is ambiguous.
   mutating func defaultContainer(of pod: Value, announced: Bool) -> String {
     let containers = pod.items("spec", "containers").map { $0.text("name") }
-    let initial = pod.items("spec", "initContainers").map { $0.text("name") }
-    let wanted = pod.text("metadata", "annotations", "kubectl.kubernetes.io/default-container")
-    if (containers + initial).contains(wanted) { return wanted }
+    let initContainers = pod.items("spec", "initContainers").map { $0.text("name") }
+    let annotated = pod.text("metadata", "annotations", "kubectl.kubernetes.io/default-container")
+    if (containers + initContainers).contains(annotated) { return annotated }
     let first = containers.first ?? ""
-    if announced, containers.count + initial.count > 1 {
-      let all = containers + initial.map { $0 + " (init)" }
+    if announced, containers.count + initContainers.count > 1 {
+      let all = containers + initContainers.map { $0 + " (init)" }
       warn("Defaulted container \(goQuoted(first)) out of: \(all.joined(separator: ", "))")
     }
     return first
   }
 }
 
-/// Which pod of several `logs` and `exec` take.
+/// The order in which `logs` and `exec` prefer pods: scheduled, running, ready, ready longest, most
+/// restarted, oldest.
 private enum PodOrder {
+  /// Returns a lexicographic sort key. The smallest key is preferred.
   static func key(_ pod: Value) -> [Int64] {
     let phases: [String] = ["Running", "Unknown", "Pending"]
     let ready = pod.items("status", "conditions").first { $0.text("type") == "Ready" }
@@ -128,7 +135,7 @@ private enum PodOrder {
 }
 
 extension Value {
-  /// The containers of a pod's spec, with its init containers and the ephemeral ones.
+  /// A pod's regular, init and ephemeral containers.
   var allContainers: [Value] {
     ["containers", "initContainers", "ephemeralContainers"].flatMap { items("spec", $0) }
   }

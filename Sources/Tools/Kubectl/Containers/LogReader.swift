@@ -4,43 +4,46 @@ import Resources
 import Simulation
 import Tree
 
-/// Prints logs, and goes on with them when they are followed.
+/// Prints container logs, and follows them for `-f`.
 struct LogReader {
   var sources: [LogSource]
   let choice: LogChoice
 
   func run(_ kubectl: inout KubectlSession) throws(Halt) {
     var sources = self.sources
-    var left = choice.limit > 0 ? choice.limit : Int.max
-    for place in sources.indices {
-      let lines = try lines(sources[place], &kubectl)
-      sources[place].shown = lines.count
-      for line in chosen(lines, &kubectl) { print(line, sources[place], &left, &kubectl) }
+    var remainingBytes = choice.limit > 0 ? choice.limit : Int.max
+    for index in sources.indices {
+      let lines = try lines(sources[index], &kubectl)
+      sources[index].shown = lines.count
+      for line in filtered(lines, &kubectl) {
+        print(line, sources[index], &remainingBytes, &kubectl)
+      }
     }
-    if choice.follows { try follow(sources, &left, &kubectl) }
+    if choice.follows { try follow(sources, &remainingBytes, &kubectl) }
   }
 
-  /// Polls every second while lines may come; afterwards only when the pod changes.
+  /// Polls the logs every second for the first minute, and afterward only when the first pod
+  /// changes.
   private func follow(
-    _ sources: [LogSource], _ left: inout Int, _ kubectl: inout KubectlSession
+    _ sources: [LogSource], _ remainingBytes: inout Int, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     var sources = sources
-    var round = 0
+    var polls = 0
     while !sources.isEmpty {
-      if round < 60 {
+      if polls < 60 {
         try kubectl.system.sleep(Milliseconds(1000))
       } else {
         try waitForChange(of: sources[0].pod, &kubectl)
       }
-      round += 1
-      var open: [LogSource] = []
+      polls += 1
+      var stillRunning: [LogSource] = []
       for var source in sources {
         let lines = try lines(source, &kubectl)
-        for line in lines.dropFirst(source.shown) { print(line, source, &left, &kubectl) }
+        for line in lines.dropFirst(source.shown) { print(line, source, &remainingBytes, &kubectl) }
         source.shown = max(source.shown, lines.count)
-        if try isRunning(source, &kubectl) { open.append(source) }
+        if try isRunning(source, &kubectl) { stillRunning.append(source) }
       }
-      sources = open
+      sources = stillRunning
     }
   }
 
@@ -60,8 +63,8 @@ struct LogReader {
     guard let pod = found.tree,
       pod.text("metadata", "uid") == source.pod.text("metadata", "uid")
     else { return false }
-    let now = LogSource(pod: pod, container: source.container)
-    return now.status?.has("state", "running") ?? false
+    let current = LogSource(pod: pod, container: source.container)
+    return current.status?.has("state", "running") ?? false
   }
 
   private func lines(
@@ -100,14 +103,17 @@ struct LogReader {
       kubectl.explain(needs: source.pod)
       let reason = status?.text("state", "waiting", "reason") ?? ""
       let text =
-        ["ErrImagePull", "ImagePullBackOff"].contains(reason)
-        ? "trying and failing to pull image" : reason.isEmpty ? "ContainerCreating" : reason
+        switch reason {
+        case "ErrImagePull", "ImagePullBackOff": "trying and failing to pull image"
+        case "": "ContainerCreating"
+        default: reason
+        }
       throw kubectl.fail(
         .badRequest(
           "container \(goQuoted(name)) in pod \(goQuoted(source.pod.name)) is waiting to start: \(text)"
         ))
     }
-    // The log of a component that has failed ends with the real error.
+    // A failed component's log ends with the real error, so only a running one needs the note.
     let isRunning: Bool = status?["state"]?["running"] != nil && !choice.isPrevious
     let isComponent: Bool =
       source.pod.text("metadata", "namespace") == "kube-system"
@@ -116,13 +122,15 @@ struct LogReader {
     if isRunning, isComponent {
       kubectl.system.report(PathLimitations.componentLog)
     }
-    // While a container waits to be started again, its last run is still the newest log.
+    // While a container waits to restart, its previous run is still the newest log.
     return kubectl.system.containerLog(
       node: node, pod: source.pod.runtimeUID, container: name,
       previous: choice.isPrevious && !isWaiting) ?? []
   }
 
-  private func chosen(_ lines: [Process.Piece], _ kubectl: inout KubectlSession) -> [Process.Piece]
+  /// Applies `--since`, `--since-time` and `--tail`.
+  private func filtered(_ lines: [Process.Piece], _ kubectl: inout KubectlSession) -> [Process
+    .Piece]
   {
     var lines = lines
     if choice.since.nanoseconds > 0 {
@@ -137,9 +145,10 @@ struct LogReader {
   }
 
   private func print(
-    _ line: Process.Piece, _ source: LogSource, _ left: inout Int, _ kubectl: inout KubectlSession
+    _ line: Process.Piece, _ source: LogSource, _ remainingBytes: inout Int,
+    _ kubectl: inout KubectlSession
   ) {
-    guard left > 0 else { return }
+    guard remainingBytes > 0 else { return }
     var text = ""
     if choice.showsSource { text = "[pod/\(source.pod.name)/\(source.container)] " }
     if choice.showsTime {
@@ -148,8 +157,8 @@ struct LogReader {
       text += String(moment.microText.dropLast()) + "000Z "
     }
     text += line.text
-    let bytes = Array((text + "\n").utf8.prefix(left))
-    left -= bytes.count
+    let bytes = Array((text + "\n").utf8.prefix(remainingBytes))
+    remainingBytes -= bytes.count
     kubectl.write(String(decoding: bytes, as: UTF8.self))
   }
 }

@@ -3,7 +3,7 @@ import Flags
 import Simulation
 import Tree
 
-/// `kubectl logs`: what containers have printed.
+/// `kubectl logs`, which prints container logs.
 struct LogsVerb: Verb {
   let path = ["logs"]
   let flags = [
@@ -19,8 +19,8 @@ struct LogsVerb: Verb {
 
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     try check(flags)
-    var choice = LogChoice(flags)
-    let pods = try pods(&choice, flags, &kubectl)
+    var options = LogChoice(flags)
+    let pods = try pods(&options, flags, &kubectl)
     try checkOptions(flags)
     let selector = flags.string("selector")
     if pods.isEmpty, !selector.isEmpty {
@@ -28,28 +28,28 @@ struct LogsVerb: Verb {
       return 0
     }
     var sources: [LogSource] = []
-    for pod in pods { sources += try choice.sources(in: pod, &kubectl) }
-    if choice.follows, sources.count > flags.int("max-log-requests") {
+    for pod in pods { sources += try options.sources(in: pod, &kubectl) }
+    if options.follows, sources.count > flags.int("max-log-requests") {
       throw kubectl.fail(
         "you are attempting to follow \(sources.count) log streams, but maximum allowed concurrency is \(flags.int("max-log-requests")), use --max-log-requests to increase the limit"
       )
     }
-    try LogReader(sources: sources, choice: choice).run(&kubectl)
+    try LogReader(sources: sources, choice: options).run(&kubectl)
     return 0
   }
 
   private func check(_ flags: ParsedFlags) throws(Halt) {
-    let words = flags.positional
+    let arguments = flags.positional
     let selector = flags.string("selector")
-    if !selector.isEmpty, !words.isEmpty {
+    if !selector.isEmpty, !arguments.isEmpty {
       throw usageError("only a selector (-l) or a POD name is allowed")
     }
-    if selector.isEmpty, words.isEmpty || words.count > 2 {
+    if selector.isEmpty, arguments.isEmpty || arguments.count > 2 {
       throw usageError(
         "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command"
       )
     }
-    if words.count == 2, flags.isSet("container") {
+    if arguments.count == 2, flags.isSet("container") {
       throw usageError("only one of -c or an inline [CONTAINER] arg is allowed")
     }
     let since = flags.string("since-time")
@@ -82,21 +82,21 @@ struct LogsVerb: Verb {
   }
 
   private func pods(
-    _ choice: inout LogChoice, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
+    _ options: inout LogChoice, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [Value] {
     let selector = flags.string("selector")
     if !selector.isEmpty {
       return try kubectl.podsOf(selector: selector, namespace: kubectl.namespace)
     }
     let word = flags.positional[0]
-    if flags.positional.count == 2 { choice.container = flags.positional[1] }
+    if flags.positional.count == 2 { options.container = flags.positional[1] }
     let pods = try kubectl.pods(named: word, all: flags.bool("all-pods"), verb: "logs")
     for pod in pods { try kubectl.connect(to: pod, "log") }
     return pods
   }
 }
 
-/// Which lines of which containers are wanted.
+/// The options that select and format log lines.
 struct LogChoice: Sendable {
   var container = ""
   private(set) var allContainers = false
@@ -104,14 +104,16 @@ struct LogChoice: Sendable {
   private(set) var follows: Bool
   private(set) var showsTime = false
   private(set) var showsSource = false
+  /// From `--limit-bytes`. Zero means no limit.
   private(set) var limit = 0
+  /// The number of most recent lines to print, or -1 for all.
   private(set) var tail = -1
   private(set) var since = GoDuration(nanoseconds: 0)
   private(set) var sinceTime = ""
   /// True when logs come from many pods; then no default container is announced.
   private(set) var allPods = false
 
-  /// All that there is, or only what comes from now on.
+  /// Selects the whole log, or only new lines if `follows` is true.
   init(follows: Bool) {
     self.follows = follows
     if follows { tail = 0 }
@@ -132,12 +134,12 @@ struct LogChoice: Sendable {
     sinceTime = flags.string("since-time")
   }
 
-  /// The containers of a pod that are wanted.
+  /// Returns the logs of the pod's selected containers.
   func sources(in pod: Value, _ kubectl: inout KubectlSession) throws(Halt) -> [LogSource] {
     let containers = pod.items("spec", "containers").map { $0.text("name") }
-    let initial = pod.items("spec", "initContainers").map { $0.text("name") }
+    let initContainers = pod.items("spec", "initContainers").map { $0.text("name") }
     if allContainers {
-      return (initial + containers).map { LogSource(pod: pod, container: $0) }
+      return (initContainers + containers).map { LogSource(pod: pod, container: $0) }
     }
     var name = container
     if name.isEmpty {
@@ -155,7 +157,7 @@ struct LogChoice: Sendable {
 struct LogSource: Sendable {
   let pod: Value
   let container: String
-  /// Lines that were shown already, when following.
+  /// The number of lines already read, when following.
   var shown = 0
 
   var status: Value? {
@@ -163,7 +165,7 @@ struct LogSource: Sendable {
       .flatMap { pod.items("status", $0) }.first { $0.text("name") == container }
   }
 
-  /// True for a container that runs, or has run and ended.
+  /// True if the container is running or has terminated.
   var hasBegun: Bool {
     status.map { $0.has("state", "running") || $0.has("state", "terminated") } ?? false
   }

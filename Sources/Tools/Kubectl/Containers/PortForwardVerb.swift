@@ -7,34 +7,34 @@ import Tree
 
 import struct Wire.IPv4Address
 
-/// `kubectl port-forward`: ports of this machine that lead into a pod (`kubectl/pkg/cmd/portforward`).
+/// `kubectl port-forward`, which forwards local ports to a pod (`kubectl/pkg/cmd/portforward`).
 struct PortForwardVerb: Verb {
   let path = ["port-forward"]
   let flags = [
     FlagSpec("address", nil, .stringList, default: "localhost"), FlagSpec.podRunningTimeout,
   ]
 
-  /// A port here, zero for any free one, and the pod's own.
-  private struct Pair {
+  /// A local port, or zero for any free port, and the pod's port.
+  private struct PortMapping {
     let local: UInt16
     let remote: UInt16
   }
 
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
-    let words = flags.positional
-    guard words.count >= 2 else {
+    let arguments = flags.positional
+    guard arguments.count >= 2 else {
       throw usageError("TYPE/NAME and list of ports are required for port-forward")
     }
     if flags.duration("pod-running-timeout").nanoseconds <= 0 {
       throw kubectl.fail("--pod-running-timeout must be higher than zero")
     }
-    guard let pod = try kubectl.pods(named: words[0], all: false, verb: "attach").first else {
+    guard let pod = try kubectl.pods(named: arguments[0], all: false, verb: "attach").first else {
       throw kubectl.fail("timed out waiting for the condition")
     }
-    let service = try service(words[0], &kubectl)
-    var pairs: [Pair] = []
-    for word in words.dropFirst() {
-      let numbered = try numbered(word, pod, service, kubectl)
+    let service = try service(arguments[0], &kubectl)
+    var pairs: [PortMapping] = []
+    for argument in arguments.dropFirst() {
+      let numbered = try numbered(argument, pod, service, kubectl)
       pairs.append(try pair(numbered, kubectl))
     }
     let phase = pod.text("status", "phase")
@@ -50,9 +50,9 @@ struct PortForwardVerb: Verb {
     return try forward(pairs, to: pod, flags.list("address"), &kubectl)
   }
 
-  /// The Service that the word names, whose ports stand for its target ports.
-  private func service(_ word: String, _ kubectl: inout KubectlSession) throws(Halt) -> Value? {
-    let parts = word.split(separator: "/").map(String.init)
+  /// Fetches the Service that the argument names, if any. Its ports map to its target ports.
+  private func service(_ argument: String, _ kubectl: inout KubectlSession) throws(Halt) -> Value? {
+    let parts = argument.split(separator: "/").map(String.init)
     guard parts.count == 2, try kubectl.kind(named: parts[0]) == Catalog.services else {
       return nil
     }
@@ -63,11 +63,11 @@ struct PortForwardVerb: Verb {
 
   // MARK: Ports
 
-  /// The word with the container's port as a number.
+  /// Rewrites `[LOCAL:]REMOTE` so that the remote part is a numeric container port.
   private func numbered(
-    _ word: String, _ pod: Value, _ service: Value?, _ kubectl: KubectlSession
+    _ argument: String, _ pod: Value, _ service: Value?, _ kubectl: KubectlSession
   ) throws(Halt) -> String {
-    let parts = word.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
+    let parts = argument.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
     let remote = parts.count == 2 ? parts[1] : parts[0]
     var local = parts[0]
     var port: Int64
@@ -92,11 +92,11 @@ struct PortForwardVerb: Verb {
       }
       if local == remote { return String(port) }
     }
-    try refuseDatagrams(port, named: remote, pod, kubectl)
+    try rejectUDP(port, named: remote, pod, kubectl)
     return local == String(port) ? local : "\(local):\(port)"
   }
 
-  /// The container's port behind a Service's.
+  /// Resolves a Service port to its container port.
   private func target(
     of port: Int64, _ service: Value, _ pod: Value, _ kubectl: KubectlSession
   ) throws(Halt) -> Int64 {
@@ -120,7 +120,7 @@ struct PortForwardVerb: Verb {
     return port.int("containerPort")
   }
 
-  private func refuseDatagrams(
+  private func rejectUDP(
     _ port: Int64, named name: String, _ pod: Value, _ kubectl: KubectlSession
   ) throws(Halt) {
     let same = pod.items("spec", "containers").flatMap { $0.items("ports") }
@@ -130,9 +130,9 @@ struct PortForwardVerb: Verb {
     }
   }
 
-  private func pair(_ word: String, _ kubectl: KubectlSession) throws(Halt) -> Pair {
-    let parts = word.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
-    guard parts.count <= 2 else { throw kubectl.fail("invalid port format '\(word)'") }
+  private func pair(_ argument: String, _ kubectl: KubectlSession) throws(Halt) -> PortMapping {
+    let parts = argument.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
+    guard parts.count <= 2 else { throw kubectl.fail("invalid port format '\(argument)'") }
     func number(_ text: String, _ side: String) throws(Halt) -> UInt16 {
       if let port = UInt16(text) { return port }
       let isNumber = !text.isEmpty && text.utf8.allSatisfy { (48...57).contains($0) }
@@ -143,16 +143,16 @@ struct PortForwardVerb: Verb {
     let local = try number(parts[0].isEmpty ? "0" : parts[0], "local")
     let remote = try number(parts.count == 2 ? parts[1] : parts[0], "remote")
     if remote == 0 { throw kubectl.fail("remote port must be > 0") }
-    return Pair(local: local, remote: remote)
+    return PortMapping(local: local, remote: remote)
   }
 
   // MARK: Connections
 
   private func forward(
-    _ pairs: [Pair], to pod: Value, _ addresses: [String], _ kubectl: inout KubectlSession
+    _ pairs: [PortMapping], to pod: Value, _ addresses: [String], _ kubectl: inout KubectlSession
   ) throws(Halt) -> Int32 {
     var listeners: [String] = []
-    var forwarded: [Pair] = []
+    var forwarded: [PortMapping] = []
     for pair in pairs {
       for address in addresses {
         guard address == "localhost" || IPv4Address(parsing: address) != nil else {
@@ -166,17 +166,18 @@ struct PortForwardVerb: Verb {
     let node = pod.text("spec", "nodeName")
     let sandbox =
       kubectl.system.runtimeListing(of: node).sandboxes.first { $0.uid == pod.runtimeUID }?.id ?? ""
+    // The tool takes the user ID, the pod, and `ADDRESS:LOCAL:REMOTE` for each listener.
     let status = try kubectl.system.runTool(
       [PortForwarding.tool.name, kubectl.system.context.place == .workstation ? "1000" : "0", name]
         + listeners, input: "")
-    guard let status, let (place, isPodGone) = PortForwarding.failure(of: status),
-      forwarded.indices.contains(place)
+    guard let status, let (index, isPodGone) = PortForwarding.failure(of: status),
+      forwarded.indices.contains(index)
     else { return status ?? 1 }
-    let pair = forwarded[place]
+    let pair = forwarded[index]
     let reason =
       isPodGone
       ? "failed to find sandbox \(goQuoted(sandbox)) in store: not found"
-      : "failed to execute portforward in network namespace \(goQuoted(networkPlace(of: pod))): failed to connect to localhost:\(pair.remote) inside namespace \(goQuoted(sandbox)), IPv4: dial tcp4 127.0.0.1:\(pair.remote): connect: connection refused IPv6 dial tcp6: address localhost: no suitable address found "
+      : "failed to execute portforward in network namespace \(goQuoted(networkNamespacePath(of: pod))): failed to connect to localhost:\(pair.remote) inside namespace \(goQuoted(sandbox)), IPv4: dial tcp4 127.0.0.1:\(pair.remote): connect: connection refused IPv6 dial tcp6: address localhost: no suitable address found "
     let message =
       "an error occurred forwarding \(pair.local) -> \(pair.remote): error forwarding port \(pair.remote) to pod \(sandbox), uid : \(reason)"
     kubectl.warn(
@@ -185,8 +186,8 @@ struct PortForwardVerb: Verb {
     throw kubectl.fail("lost connection to pod")
   }
 
-  /// The place of the pod's network on its node.
-  private func networkPlace(of pod: Value) -> String {
+  /// Returns the path of the pod's network namespace on its node, or `host`.
+  private func networkNamespacePath(of pod: Value) -> String {
     pod.bool("spec", "hostNetwork")
       ? "host" : "/var/run/netns/cni-" + pod.text("metadata", "uid")
   }

@@ -3,17 +3,19 @@ import Flags
 import TLS
 import Tree
 
-// The user that kubectl speaks as: the context's, or the one that the line gives instead (client-go's `tools/clientcmd`).
+// Resolves the user that kubectl authenticates as: the current context's user, unless a flag
+// overrides it (client-go's `tools/clientcmd`).
 extension Configuration {
-  /// The credentials for the API server; nil for the certificate of `User.admin`.
+  /// Returns the credentials for the API server, or nil for the certificate of `User.admin`.
   func credentials(
     _ system: inout System, _ flags: ParsedFlags, _ verb: any Verb
   ) throws(Halt) -> Credentials? {
-    let ownFlags = verb.flags.map(\.name)
-    func given(_ flag: String) -> String { ownFlags.contains(flag) ? "" : flags.string(flag) }
-    if !given("token").isEmpty { return .token(given("token")) }
+    let verbFlags = verb.flags.map(\.name)
+    // Some verbs have a `--user` or `--token` flag with a different meaning.
+    func globalFlag(_ flag: String) -> String { verbFlags.contains(flag) ? "" : flags.string(flag) }
+    if !globalFlag("token").isEmpty { return .token(globalFlag("token")) }
     var name = context(currentContext)?["user"]?.string ?? ""
-    if !given("user").isEmpty { name = given("user") }
+    if !globalFlag("user").isEmpty { name = globalFlag("user") }
     var user = entry("user", name)
     for field in ["client-certificate", "client-key"] where flags.isSet(field) {
       if user == nil { user = .emptyObject }
@@ -24,18 +26,18 @@ extension Configuration {
       system.report(KubectlLimitations.kubeconfig[plugin])
       throw .failure("Unable to connect to the server: getting credentials: \(plugin) failed")
     }
-    guard let user, !user.isNull else { return try asked(&system) }
+    guard let user, !user.isNull else { return try promptForCredentials(&system) }
     if let token = user["token"]?.string, !token.isEmpty { return .token(token) }
     if let path = user["tokenFile"]?.string, case .text(let text) = try system.find(path) {
       return .token(text.split(whereSeparator: \.isWhitespace).first.map(String.init) ?? "")
     }
     guard user["client-certificate-data"] != nil || user["client-certificate"] != nil else {
-      return try asked(&system)
+      return try promptForCredentials(&system)
     }
     return try certificate(of: name, user, &system)
   }
 
-  /// The certificate of a user, whose key must be there too.
+  /// Loads a user's client certificate and key. Returns nil for the certificate of `User.admin`.
   private func certificate(
     of name: String, _ user: Value, _ system: inout System
   ) throws(Halt) -> Credentials? {
@@ -72,7 +74,8 @@ extension Configuration {
           : "Error in configuration: \n" + problems.map { "* \($0)" }.joined(separator: "\n"))
     }
     do throws(KeyPair.Problem) { _ = try KeyPair(certificate: texts[0], key: texts[1]) } catch {
-      // Files are read anew for each connection, what stands in the configuration once.
+      // client-go reads certificate files for each connection but embedded data only once, so the
+      // error has a different prefix.
       throw .failure(
         (user["client-certificate-data"] != nil ? "error: " : "Unable to connect to the server: ")
           + error.text)
@@ -80,8 +83,9 @@ extension Configuration {
     return .certificate(texts[0], key: texts[1])
   }
 
-  /// Asks a user without any proof for a name and a password, which no API server takes any more.
-  private func asked(_ system: inout System) throws(Halt) -> Credentials {
+  /// Prompts a user who has no credentials for a username and password. The API server no longer
+  /// supports basic authentication, so it rejects the result.
+  private func promptForCredentials(_ system: inout System) throws(Halt) -> Credentials {
     if server.hasPrefix("http://") { return .none }
     guard let name = try system.readLine(prompt: "Please enter Username: ") else {
       system.print("Please enter Username: ", terminator: "")

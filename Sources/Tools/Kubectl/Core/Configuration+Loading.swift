@@ -3,23 +3,25 @@ import Flags
 import Resources
 import Tree
 
-// Where a command that talks to the API server gets its settings (client-go's `DeferredLoadingClientConfig`).
+// Loads the settings of a command that contacts the API server (client-go's
+// `DeferredLoadingClientConfig`).
 extension Configuration {
-  private static let accountFolder: String = "/var/run/secrets/kubernetes.io/serviceaccount/"
+  private static let serviceAccountFolder: String = "/var/run/secrets/kubernetes.io/serviceaccount/"
   private static let connectionFlags: [String] = [
     "kubeconfig", "context", "cluster", "user", "server", "token", "client-certificate",
   ]
 
-  /// The flags and kubeconfig files, else the pod's ServiceAccount.
+  /// Loads the configuration from the flags and kubeconfig files, falling back to the pod's
+  /// ServiceAccount.
   static func load(_ system: inout System, _ flags: ParsedFlags, _ verb: any Verb) throws(Halt)
     -> Configuration
   {
     if usesOwnKubeconfig(&system, flags, verb) {
-      var own = Configuration(tree: system.initialKubeconfig().tree)
-      do throws(Halt) { own.defaultNamespace = try read(&system, flags).namespace } catch {
+      var initial = Configuration(tree: system.initialKubeconfig().tree)
+      do throws(Halt) { initial.defaultNamespace = try read(&system, flags).namespace } catch {
         guard case .exit = error else { throw error }
       }
-      return own
+      return initial
     }
     var configuration: Configuration = try read(&system, flags, mustExist: true)
     configuration.explainMissingServer(in: files(flags, system), &system)
@@ -28,7 +30,9 @@ extension Configuration {
     return configuration
   }
 
-  /// A check or an installer has its own identity, unless the command selects one or asks about the user's.
+  /// Returns true if a lesson check or an installer should use the machine's initial kubeconfig
+  /// instead of the learner's. It does not if the command runs in a container, selects an identity,
+  /// or asks about the learner's identity.
   private static func usesOwnKubeconfig(
     _ system: inout System, _ flags: ParsedFlags, _ verb: any Verb
   ) -> Bool {
@@ -43,15 +47,16 @@ extension Configuration {
     return !selectsIdentity && system.inheritsKubeconfigVariable()
   }
 
+  /// Applies the in-cluster configuration when kubectl runs in a pod.
   private mutating func addServiceAccount(_ system: inout System, _ flags: ParsedFlags) throws(Halt)
   {
     let variables: StringMap = system.session.environment
     guard let host = variables["KUBERNETES_SERVICE_HOST"], !host.isEmpty,
       let port = variables["KUBERNETES_SERVICE_PORT"], !port.isEmpty,
-      let token = system.worldFile(Self.accountFolder + "token")
+      let token = system.worldFile(Self.serviceAccountFolder + "token")
     else { return }
     let names: [String?] = [
-      variables["POD_NAMESPACE"], system.worldFile(Self.accountFolder + "namespace"),
+      variables["POD_NAMESPACE"], system.worldFile(Self.serviceAccountFolder + "namespace"),
     ]
     if let name = names.compactMap({ $0?.split(whereSeparator: \.isWhitespace).first }).first {
       defaultNamespace = String(name)
@@ -61,8 +66,8 @@ extension Configuration {
       ["", "0", "0s"].contains(flags.string("request-timeout"))
     else { return }
     var cluster: Value = ["server": .string("https://\(host):\(port)")]
-    if system.worldFile(Self.accountFolder + "ca.crt") != nil {
-      cluster["certificate-authority"] = .string(Self.accountFolder + "ca.crt")
+    if system.worldFile(Self.serviceAccountFolder + "ca.crt") != nil {
+      cluster["certificate-authority"] = .string(Self.serviceAccountFolder + "ca.crt")
     }
     let name: String = "in-cluster"
     defaultNamespace = namespace

@@ -3,7 +3,7 @@ import Flags
 import Manifest
 import Tree
 
-/// The contents of kubectl's configuration file: clusters, users, contexts.
+/// A kubeconfig, merged from one or more files, with the overrides from the command line.
 struct Configuration {
   var tree: Value
   /// From `--cluster` and `--server`.
@@ -16,12 +16,14 @@ struct Configuration {
     "clusters": .null, "contexts": .null, "users": .null,
   ]
 
-  /// The files of `--kubeconfig`, else of `KUBECONFIG`, else the default. Changes are written to the first.
+  /// Returns the kubeconfig paths from `--kubeconfig`, else from `KUBECONFIG`, else the default
+  /// path. Changes are written to the first file.
   static func files(_ flags: ParsedFlags, _ system: System) -> [String] {
-    let given = flags.string("kubeconfig")
-    let listed = (system.session.environment["KUBECONFIG"] ?? "").split(separator: ":").map(
-      String.init)
-    return !given.isEmpty ? [given] : listed.isEmpty ? [defaultFile(system)] : listed
+    let explicit = flags.string("kubeconfig")
+    if !explicit.isEmpty { return [explicit] }
+    let variable = system.session.environment["KUBECONFIG"] ?? ""
+    let listed = variable.split(separator: ":").map(String.init)
+    return listed.isEmpty ? [defaultFile(system)] : listed
   }
 
   static func defaultFile(_ system: System) -> String {
@@ -39,10 +41,12 @@ struct Configuration {
     }
   }
 
-  /// Without a context or a server, kubectl tries localhost:8080.
+  /// True if no server is configured, in which case kubectl tries localhost:8080.
   var namesNoServer: Bool { overrides.server.isEmpty && (cluster?.text("server") ?? "").isEmpty }
 
-  /// `kubectl config` creates a file that is missing, so it passes false for `mustExist`.
+  /// Reads and merges the kubeconfig files.
+  /// - Parameter mustExist: Whether a missing `--kubeconfig` file is an error. `kubectl config`
+  ///   passes false, because it creates the file.
   static func read(_ system: inout System, _ flags: ParsedFlags, mustExist: Bool = false)
     throws(Halt) -> Configuration
   {
@@ -50,6 +54,7 @@ struct Configuration {
     for file in files(flags, system) {
       switch try find(file, &system) {
       case .text(let text):
+        // Most worlds use a standard kubeconfig, which is already parsed.
         if let usual = Kubeconfig.usual.first(where: { $0.text == text }) {
           trees.append(usual.kubeconfig.tree)
           continue
@@ -86,7 +91,7 @@ struct Configuration {
     file == defaultFile(system) && system.known(file) == nil ? .missing("") : try system.find(file)
   }
 
-  /// Ends the program where the line names what the file does not have.
+  /// Fails if the selected context, cluster or user is not in the kubeconfig.
   func check(_ flags: ParsedFlags, _ verb: any Verb) throws(Halt) {
     if flags.isSet("context") { try checkContext(verb) }
     for (flag, list, problem) in [

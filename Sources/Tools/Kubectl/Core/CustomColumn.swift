@@ -20,7 +20,8 @@ package struct CustomColumn: Sendable {
     return columns
   }
 
-  /// Two lines: headers, and paths below them.
+  /// Parses a `-o custom-columns-file` file: a line of headers, then a line of JSONPath
+  /// expressions.
   static func parseFile(_ text: String) throws(Halt) -> [CustomColumn] {
     let lines = text.scannedLines.filter { !$0.isEmpty }.map {
       $0.split { $0 == " " || $0 == "\t" }

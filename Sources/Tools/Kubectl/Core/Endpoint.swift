@@ -8,6 +8,8 @@ import Wire
 
 /// The server that kubectl connects to, and the certificate authorities that it trusts.
 struct Endpoint: Sendable {
+  /// `cluster` if the API server's certificate is accepted, because its CA is trusted or
+  /// verification is skipped.
   private enum Trust { case cluster, other }
 
   /// The host and port as they are written in the URL.
@@ -31,16 +33,16 @@ struct Endpoint: Sendable {
     let cluster: Value = configuration.cluster ?? .emptyObject
     var path = cluster.text("certificate-authority")
     var data = cluster.text("certificate-authority-data")
-    let skipsByFlag: Bool = flags.bool("insecure-skip-tls-verify")
-    if skipsByFlag || flags.isSet("certificate-authority") {
+    let isInsecureByFlag: Bool = flags.bool("insecure-skip-tls-verify")
+    if isInsecureByFlag || flags.isSet("certificate-authority") {
       path = flags.string("certificate-authority")
       data = ""
     }
-    let skips: Bool =
-      skipsByFlag
+    let skipsVerification: Bool =
+      isInsecureByFlag
       || cluster["insecure-skip-tls-verify"] == .bool(true) && !flags.isSet("certificate-authority")
-    if path.isEmpty, data.isEmpty { return skips ? .cluster : .other }
-    if skips {
+    if path.isEmpty, data.isEmpty { return skipsVerification ? .cluster : .other }
+    if skipsVerification {
       throw .failure(
         "error: specifying a root certificates file with the insecure flag is not allowed")
     }
@@ -71,8 +73,8 @@ struct Endpoint: Sendable {
   /// Connects and verifies the server's certificate; returns the failure, if any.
   func connect(timeout: Milliseconds, _ system: inout System) throws(Halt) -> Status? {
     let parts: [Substring] = authority.split(separator: ":", maxSplits: 1)
-    guard let host = parts.first,
-      let port = parts.count == 2 ? UInt16(parts[1]) : isSecure ? 443 : 80
+    let defaultPort: UInt16 = isSecure ? 443 : 80
+    guard let host = parts.first, let port = parts.count == 2 ? UInt16(parts[1]) : defaultPort
     else { return Self.failure("dial tcp: address \(parts.last ?? ""): invalid port") }
     let isLimited: Bool = timeout > .zero && timeout < Self.dialTimeout
     switch try system.connect(

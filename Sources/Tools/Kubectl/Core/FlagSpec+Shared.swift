@@ -34,7 +34,7 @@ extension FlagSpec {
   package static let allNamespaces = FlagSpec("all-namespaces", "A", .bool)
   package static let dryRun = FlagSpec("dry-run", default: "none", noOptionDefault: "unchanged")
   package static let fieldManager = FlagSpec("field-manager")
-  /// Keeps the command line in an annotation of what it changes.
+  /// `--record`, which stores the command line in an annotation of each changed object.
   package static let record = FlagSpec("record", nil, .bool)
   package static let validate = FlagSpec("validate", default: "strict", noOptionDefault: "strict")
   static let chunkSize = FlagSpec("chunk-size", nil, .int, default: "500")

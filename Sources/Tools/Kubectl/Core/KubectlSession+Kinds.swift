@@ -2,42 +2,50 @@ import Cluster
 import Resources
 import Tree
 
+// Resolves resource names to kinds. A kind is identified by its index in `kinds()`.
 extension KubectlSession {
-  /// Every kind of the server, in its order.
+  /// Returns every kind that the API server serves, in the server's order.
   package mutating func kinds() -> [any KindType] { system.kinds() }
 
   package mutating func resource(_ kind: Int) -> Resource { system.kinds()[kind].resource }
 
-  /// The kind that a word names: `pods`, `po`, `deployments.apps`, `deployments.v1.apps`; nil where there is none.
-  package mutating func lookUpKind(_ word: String) -> Int? {
+  /// Returns the kind for a resource name such as `pods`, `po`, `deployments.apps` or
+  /// `deployments.v1.apps`, or nil if there is none. If the name selects the older autoscaler
+  /// version, later requests use that version.
+  package mutating func lookUpKind(_ resourceName: String) -> Int? {
     // Expanding a short name drops the version.
     let older: Resource = OlderVersion.resource
     if [older.plural, older.singular].contains(where: {
-      word.lowercased() == "\($0).\(older.version).\(older.group)"
+      resourceName.lowercased() == "\($0).\(older.version).\(older.group)"
     }) {
       olderVersions[ObjectKey("", "")] = older.apiVersion
     }
-    return system.kinds().index(named: word)
+    return system.kinds().index(named: resourceName)
   }
 
-  package mutating func kind(named word: String) throws(Halt) -> Int {
-    if let kind = lookUpKind(word) { return kind }
-    explainUnknown(resource: word)
-    NewerFeatures.report(kind: word, &system)
-    throw unknownKind(word)
+  /// Like `lookUpKind`, but fails if the server has no such kind.
+  package mutating func kind(named resourceName: String) throws(Halt) -> Int {
+    if let kind = lookUpKind(resourceName) { return kind }
+    explainUnknown(resource: resourceName)
+    NewerFeatures.report(kind: resourceName, &system)
+    throw unknownKind(resourceName)
   }
 
-  package func unknownKind(_ word: String) -> Halt {
-    let name = word.split(separator: ".", omittingEmptySubsequences: false).first.map(String.init)
-    return .failure("error: the server doesn't have a resource type \(goQuoted(name ?? word))")
+  package func unknownKind(_ resourceName: String) -> Halt {
+    let name = resourceName.split(separator: ".", omittingEmptySubsequences: false).first.map(
+      String.init)
+    return .failure(
+      "error: the server doesn't have a resource type \(goQuoted(name ?? resourceName))")
   }
 
-  /// The kinds that a word of a line names, several with commas, categories among them.
-  package mutating func kinds(named words: String) throws(Halt) -> [Int] {
+  /// Resolves a comma-separated list of resource names and categories, without duplicates.
+  package mutating func kinds(named list: String) throws(Halt) -> [Int] {
     var found: [Int] = []
-    for word in words.split(separator: ",", omittingEmptySubsequences: false).map(String.init) {
-      let members = category(word)
-      for kind in members.isEmpty ? [try kind(named: word)] : members
+    for resourceName in list.split(separator: ",", omittingEmptySubsequences: false).map(
+      String.init)
+    {
+      let members = category(resourceName)
+      for kind in members.isEmpty ? [try kind(named: resourceName)] : members
       where !found.contains(kind) {
         found.append(kind)
       }
@@ -46,12 +54,12 @@ extension KubectlSession {
   }
 
   /// The kinds of a category such as `all`.
-  package mutating func category(_ word: String) -> [Int] {
+  package mutating func category(_ resourceName: String) -> [Int] {
     let resources = system.kinds().map(\.resource)
-    return resources.indices.filter { resources[$0].categories.contains(word) }
+    return resources.indices.filter { resources[$0].categories.contains(resourceName) }
   }
 
-  /// The kind of a manifest's object; nil where the server has none.
+  /// Returns the kind for a manifest's `apiVersion` and `kind`, or nil if it is not served.
   package mutating func kind(apiVersion: String, kind: String) -> Int? {
     if OlderVersion.structure(apiVersion, of: kind) != nil { return Catalog.autoscalers }
     let kinds = system.kinds()
@@ -64,11 +72,13 @@ extension KubectlSession {
 }
 
 extension [any KindType] {
-  /// The kind that kubectl finds for a word.
-  package func index(named word: String) -> Int? {
+  /// Returns the index of the kind that matches `NAME`, `NAME.GROUP` or `NAME.VERSION.GROUP`.
+  package func index(named resourceName: String) -> Int? {
     let resources: [Resource] = map(\.resource)
-    let parts: [String] = word.lowercased().split(separator: ".", omittingEmptySubsequences: false)
-      .map(String.init)
+    let parts: [String] = resourceName.lowercased().split(
+      separator: ".", omittingEmptySubsequences: false
+    )
+    .map(String.init)
     let name: String = parts[0]
     if parts.count == 1 {
       return resources.firstIndex { $0.plural == name || $0.singular == name }
@@ -84,7 +94,7 @@ extension [any KindType] {
         && ($0.version == parts[1] || OlderVersion.served.contains($0.group + "/" + parts[1]))
     }
       ?? resources.firstIndex {
-        // A group may be shortened to its beginning: `ingresses.networking`.
+        // A prefix of the group also matches, as in `ingresses.networking`.
         isNamed($0) && ($0.group == group || !group.isEmpty && $0.group.hasPrefix(group + "."))
       }
   }

@@ -7,14 +7,15 @@ import Resources
 import Tree
 
 extension KubectlSession {
-  /// The objects in the files of `-f`, in order, Lists opened; whatever cannot be read ends the program.
+  /// Returns the objects from `-f` or `-k` in order, with Lists expanded. Fails on any read error.
   package mutating func manifests(_ flags: ParsedFlags) throws(Halt) -> [ManifestObject] {
     let read = try readManifests(flags)
     if let halt = Problem.halt(read.problems) { throw halt }
     return read.objects
   }
 
-  /// The objects that can be read, and why the others cannot: `apply` and `create` act on the former first.
+  /// Returns the readable objects and the errors for the rest, so that `apply` and `create` can
+  /// process the objects before they report the errors.
   package mutating func readManifests(
     _ flags: ParsedFlags
   ) throws(Halt) -> (objects: [ManifestObject], problems: [Problem]) {
@@ -24,12 +25,12 @@ extension KubectlSession {
       var objects: [ManifestObject] = []
       var problems: [Problem] = []
       for object in try Kustomization.build(folder, &self) {
-        try open(object.tree, nil, object.layers, folder, flags, &objects, &problems)
+        try appendObjects(object.tree, nil, object.layers, folder, flags, &objects, &problems)
       }
       return (objects, problems)
     }
     let found = try manifestTexts(flags)
-    if let problem = try missingSchema(for: found.texts.map(\.source), flags) {
+    if let problem = try schemaDownloadProblem(for: found.texts.map(\.source), flags) {
       return ([], [problem])
     }
     let read = try objects(in: found.texts, flags)
@@ -40,8 +41,9 @@ extension KubectlSession {
     flags.isKnown("validate") && ["strict", "true", "warn"].contains(flags.string("validate"))
   }
 
-  /// Files are checked against the server's schema: without it none is taken.
-  private mutating func missingSchema(
+  /// Returns an error if validation is on and the server's OpenAPI schema cannot be downloaded.
+  /// kubectl then rejects every file.
+  private mutating func schemaDownloadProblem(
     for sources: [String], _ flags: ParsedFlags
   ) throws(Halt) -> Problem? {
     guard let source = sources.first, Self.validates(flags),
@@ -52,7 +54,7 @@ extension KubectlSession {
     )
   }
 
-  /// The objects of texts that have been read, with where each comes from.
+  /// Parses the objects in manifest texts. Each `source` is a path, a URL or `STDIN`.
   mutating func objects(
     in texts: [(source: String, text: String)], _ flags: ParsedFlags
   ) throws(Halt) -> (objects: [ManifestObject], problems: [Problem]) {
@@ -64,7 +66,7 @@ extension KubectlSession {
       for document in read.documents {
         let layer = ManifestLayer(
           .definition, file: source == "STDIN" ? nil : source, text: text, tree: document.value)
-        try open(document.value, document, [layer], source, flags, &objects, &problems)
+        try appendObjects(document.value, document, [layer], source, flags, &objects, &problems)
       }
       if let error = read.error {
         system.explain(YAMLMistake.reason(in: text, named: source))
@@ -79,8 +81,9 @@ extension KubectlSession {
     ["rollout", "expose", "set", "autoscale"].contains(verb.path.first)
   }
 
-  /// Adds a document's object, or those of a List.
-  private mutating func open(
+  /// Appends a document's object, or the items of a List, to `objects`. An object that cannot be
+  /// decoded or mapped to a kind adds to `problems` instead.
+  private mutating func appendObjects(
     _ tree: Value, _ document: ManifestDocument?, _ layers: [ManifestLayer], _ source: String,
     _ flags: ParsedFlags,
     _ objects: inout [ManifestObject], _ problems: inout [Problem]
@@ -106,7 +109,7 @@ extension KubectlSession {
     }
     let kind = tree["kind"]?.string ?? ""
     let version = tree["apiVersion"]?.string ?? ""
-    if let problem = missingType(kind, version, tree, source, flags) {
+    if let problem = missingTypeProblem(kind, version, tree, source, flags) {
       let keys: String = tree.object?.names.joined(separator: ", ") ?? ""
       system.explain(
         Reason(
@@ -128,10 +131,10 @@ extension KubectlSession {
         system.report(DesktopLimitations.limitation(ofList: items))
       }
       for item in items {
-        let own: [ManifestLayer] = layers.prefix(1).map {
+        let itemLayers: [ManifestLayer] = layers.prefix(1).map {
           ManifestLayer(.definition, file: $0.file, text: $0.text, tree: item)
         }
-        try open(item, nil, own, source, flags, &objects, &problems)
+        try appendObjects(item, nil, itemLayers, source, flags, &objects, &problems)
       }
       return
     }
@@ -145,7 +148,7 @@ extension KubectlSession {
       return problems.append(.message("unable to decode \(goQuoted(source)): \(failure.message)"))
     }
     let name = tree["metadata"]?["name"]?.string ?? ""
-    let given = tree["metadata"]?["namespace"]?.string ?? ""
+    let objectNamespace = tree["metadata"]?["namespace"]?.string ?? ""
     guard let index = self.kind(apiVersion: version, kind: kind) else {
       if decodesTyped {
         problems.append(
@@ -159,44 +162,48 @@ extension KubectlSession {
       system.report(DesktopLimitations.limitation(ofAPIVersion: version))
       problems.append(
         .message(
-          "resource mapping not found for name: \(goQuoted(name)) namespace: \(goQuoted(given)) from \(goQuoted(source)): no matches for kind \(goQuoted(kind)) in version \(goQuoted(version))\nensure CRDs are installed first"
+          "resource mapping not found for name: \(goQuoted(name)) namespace: \(goQuoted(objectNamespace)) from \(goQuoted(source)): no matches for kind \(goQuoted(kind)) in version \(goQuoted(version))\nensure CRDs are installed first"
         ))
       return
     }
     let resource = resource(index)
     if resource.isNamespaced {
-      if isNamespaceSet, !given.isEmpty, given != namespace {
+      if isNamespaceSet, !objectNamespace.isEmpty, objectNamespace != namespace {
         system.explain(
           Reason(
-            .command, .mismatch(.field("metadata.namespace"), wanted: given, found: namespace),
+            .command,
+            .mismatch(.field("metadata.namespace"), wanted: objectNamespace, found: namespace),
             Text(
-              "\(source) has metadata.namespace \(given), but the command has -n \(namespace)",
-              "\(source) 的 metadata.namespace 是 \(given)，但命令指定了 -n \(namespace)"),
+              "\(source) has metadata.namespace \(objectNamespace), but the command has -n \(namespace)",
+              "\(source) 的 metadata.namespace 是 \(objectNamespace)，但命令指定了 -n \(namespace)"),
             fix: Text("Remove one of the two", "去掉其中一个")
           ).from(origin("metadata.namespace")))
         problems.append(
           .message(
-            "the namespace from the provided object \(goQuoted(given)) does not match the namespace \(goQuoted(namespace)). You must pass '--namespace=\(given)' to perform this operation."
+            "the namespace from the provided object \(goQuoted(objectNamespace)) does not match the namespace \(goQuoted(namespace)). You must pass '--namespace=\(objectNamespace)' to perform this operation."
           ))
         return
       }
       // With `--local` the object is only printed, never sent, so no namespace is added.
       let isLocal = flags.isKnown("local") && flags.bool("local")
-      if given.isEmpty, !isLocal { tree.set("metadata", "namespace", to: .string(namespace)) }
+      if objectNamespace.isEmpty, !isLocal {
+        tree.set("metadata", "namespace", to: .string(namespace))
+      }
     }
+    let effectiveNamespace = objectNamespace.isEmpty ? namespace : objectNamespace
     if version != resource.apiVersion {
-      olderVersions[ObjectKey(given.isEmpty ? namespace : given, name)] = version
+      olderVersions[ObjectKey(effectiveNamespace, name)] = version
     }
     objects.append(
       ManifestObject(
         tree: tree, source: source, kind: index, resource: resource,
-        namespace: resource.isNamespaced ? (given.isEmpty ? namespace : given) : "",
-        document: document))
+        namespace: resource.isNamespaced ? effectiveNamespace : "", document: document))
     if let object = objects.last { sources?.add(layers, of: object) }
   }
 
-  /// The error for an object without a kind or a version: from validation, else from decoding.
-  private func missingType(
+  /// Returns the error for a missing `kind` or `apiVersion`, or nil if both are set. The wording
+  /// depends on whether validation is on.
+  private func missingTypeProblem(
     _ kind: String, _ version: String, _ tree: Value, _ source: String, _ flags: ParsedFlags
   ) -> Problem? {
     var missing: [String] = []

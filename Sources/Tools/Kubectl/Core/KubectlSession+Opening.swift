@@ -2,7 +2,8 @@ import Cluster
 import Flags
 
 extension KubectlSession {
-  /// Reads the kubeconfig and the credentials. `kubectl config` needs no server and gets none.
+  /// Creates a session from the kubeconfig and its credentials. `kubectl config` needs no server,
+  /// so its session has no endpoint.
   ///
   /// The session works on a copy of `system`, which the caller must copy back even after an error.
   package static func open(

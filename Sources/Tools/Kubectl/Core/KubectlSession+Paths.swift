@@ -5,39 +5,40 @@ import Tree
 import Wire
 
 extension KubectlSession {
-  /// The texts behind the paths of `-f`, in the order of the line (client-go's `Builder.FilenameParam`).
+  /// Reads the files, URLs and standard input that `-f` names, in command-line order (client-go's
+  /// `Builder.FilenameParam`).
   ///
-  /// A folder stands for its files in byte order, with those of its folders under `-R`. A path that does not
-  /// exist ends the program before anything is done; a file that cannot be read is one problem among others.
+  /// A folder expands to its files in byte order, including subfolders with `-R`. A nonexistent
+  /// path fails the whole command, whereas an unreadable file only adds to `problems`.
   mutating func manifestTexts(
     _ flags: ParsedFlags
   ) throws(Halt) -> (texts: [(source: String, text: String)], problems: [Problem]) {
     var texts: [(source: String, text: String)] = []
-    var errors: [Problem] = []
+    var fatalErrors: [Problem] = []
     var problems: [Problem] = []
     for path in flags.list("filename") {
       if path == "-" {
         texts.append(("STDIN", input))
       } else if path.hasPrefix("http://") || path.hasPrefix("https://") {
         if let error = try system.goDialError(for: path) {
-          errors.append(.message("Get \(goQuoted(path)): \(error)"))
+          fatalErrors.append(.message("Get \(goQuoted(path)): \(error)"))
           continue
         }
         if let text = system.ownPages[path] {
           texts.append((path, text))
           continue
         }
-        let answer = Sites.get(path)
-        if case .page(let text) = answer {
+        let response = Sites.get(path)
+        if case .page(let text) = response {
           system.report(PathLimitations.example(at: path))
           texts.append((path, text))
           continue
         }
         if !Sites.isComplete(URLParts(path).host) {
           system.report(URLLimitations.note(for: path))
-          errors.append(.message("unable to read URL \(goQuoted(path))"))
+          fatalErrors.append(.message("unable to read URL \(goQuoted(path))"))
         } else {
-          errors.append(
+          fatalErrors.append(
             .message(
               "unable to read URL \(goQuoted(path)), server reported 404 Not Found, status code=404"
             ))
@@ -48,21 +49,21 @@ extension KubectlSession {
         case .missing(let reason) where reason.isMissing:
           system.explain(
             .missingFile(path, in: system.session.folder, namedBy: .flag("--filename")))
-          errors.append(.message("the path \(goQuoted(path)) does not exist"))
+          fatalErrors.append(.message("the path \(goQuoted(path)) does not exist"))
         case .missing(let reason): problems.append(.message("open \(path): \(reason)"))
         case .folder:
           try system.walking(path, for: .reading) { system throws(Halt) in
             try Self.readFolder(path, flags.bool("recursive"), &texts, &problems, &system)
           }
-          if texts.isEmpty, errors.isEmpty, problems.isEmpty {
-            errors.append(
+          if texts.isEmpty, fatalErrors.isEmpty, problems.isEmpty {
+            fatalErrors.append(
               .message(
                 "error reading [\(path)]: recognized file extensions are [.json .yaml .yml]"))
           }
         }
       }
     }
-    if let halt = Problem.halt(errors) { throw halt }
+    if let halt = Problem.halt(fatalErrors) { throw halt }
     return (texts, problems)
   }
 
@@ -88,7 +89,7 @@ extension KubectlSession {
     }
   }
 
-  /// As Go's `filepath.Join`, for a folder as the line names it.
+  /// Joins and cleans a path like Go's `filepath.Join`. A relative folder stays relative.
   private static func joined(_ folder: String, _ name: String) -> String {
     var parts: [Substring] = []
     for part in folder.split(separator: "/") where part != "." {

@@ -8,14 +8,16 @@ extension KubectlSession {
     ["autoscale", "cordon", "uncordon", "drain", "edit", "label", "patch", "taint"].map { [$0] }
       + ["pause", "restart", "resume", "undo"].map { ["rollout", $0] })
 
-  /// Prints one object; `operation` is what the verb's own words say: `created`, `configured (dry run)`.
+  /// Prints one object in the given format.
+  /// - Parameter operation: The text after the name in the default format, such as `created` or
+  ///   `configured (dry run)`.
   package mutating func printObject(
     _ tree: Value, _ format: OutputFormat, _ flags: ParsedFlags, operation: String = ""
   ) throws(Halt) {
     let name = Self.qualifiedName(of: tree)
     var shown = release.serialized(tree)
     switch format {
-    // Templates see what the server sent.
+    // Only these formats hide managed fields. Templates see the whole response.
     case .yaml, .kyaml, .json:
       if !flags.bool("show-managed-fields") { shown = shown.withoutManagedFields }
     default: break
@@ -74,7 +76,7 @@ extension KubectlSession {
     }
   }
 
-  /// Prints several objects: one alone as itself, more as a List.
+  /// Prints a single object by itself, and any other number as a List.
   package mutating func printObjects(
     _ trees: [Value], _ format: OutputFormat, _ flags: ParsedFlags
   ) throws(Halt) {
@@ -85,7 +87,7 @@ extension KubectlSession {
     try printObject(Self.list(of: trees), format, flags)
   }
 
-  /// A `v1.List`, as kubectl puts objects together.
+  /// Wraps objects in a `v1.List`.
   package static func list(of trees: [Value]) -> Value {
     [
       "apiVersion": "v1", "kind": "List", "metadata": ["resourceVersion": ""],
@@ -93,7 +95,7 @@ extension KubectlSession {
     ]
   }
 
-  /// `deployment.apps/web` from an object's own fields.
+  /// Returns a name such as `deployment.apps/web`, based on the object's own fields.
   package static func qualifiedName(of tree: Value) -> String {
     let version = tree["apiVersion"]?.string ?? ""
     let kind = (tree["kind"]?.string ?? "").lowercased()
@@ -104,7 +106,7 @@ extension KubectlSession {
 }
 
 extension ParsedFlags {
-  /// The template of `-o jsonpath=…` and its like, for messages.
+  /// The template text from `-o FORMAT=TEMPLATE` or `--template`.
   var templateText: String {
     let word = string("output")
     guard let equals = word.firstIndex(of: "=") else { return string("template") }

@@ -4,9 +4,9 @@ import Messages
 import Resources
 import Tree
 
-// What kubectl knows about its own failures, for `why`.
+// Records the reasons for kubectl's failures, which the `why` command shows.
 extension KubectlSession {
-  /// States why the server has no kind of this name and version.
+  /// Records why the server does not serve a kind in a version, and suggests a similar kind.
   package mutating func explainUnknown(
     kind: String, version: String, origin: (String) -> Origin? = { _ in nil }
   ) {
@@ -14,21 +14,21 @@ extension KubectlSession {
       return explainKustomization()
     }
     let all: [Resource] = kinds().map(\.resource)
-    // A group of another vendor may well have a kind with a built-in name.
+    // A third-party API group may reuse the name of a built-in kind.
     let isForeign: Bool = version.contains(".") && !version.contains("k8s.io/")
-    let near: String? = Spelling.nearest(to: kind, among: all.map { $0.kind.lowercased() })
+    let nearest: String? = Spelling.nearest(to: kind, among: all.map { $0.kind.lowercased() })
     let served: Resource? = all.first {
-      $0.kind.lowercased() == near && (!isForeign || version.hasPrefix($0.group + "/"))
+      $0.kind.lowercased() == nearest && (!isForeign || version.hasPrefix($0.group + "/"))
     }
     let field: String = served?.kind == kind ? "apiVersion" : "kind"
-    let right: String? = served.map { "apiVersion: \($0.apiVersion), kind: \($0.kind)" }
+    let correction: String? = served.map { "apiVersion: \($0.apiVersion), kind: \($0.kind)" }
     system.explain(
       Reason(
         .command, .invalid(.field(field), value: served?.kind == kind ? version : kind),
         Text(
           "This cluster does not serve kind \(kind) in apiVersion \(version)",
           "本集群的 \(version) 中没有 \(kind) 类型"),
-        fix: right.map { Text("Write " + $0, "改为 " + $0) }
+        fix: correction.map { Text("Write " + $0, "改为 " + $0) }
           ?? Text("Install its CustomResourceDefinition first", "先安装它的 CustomResourceDefinition"),
         evidence: [
           served.map { Evidence("kubectl api-resources", shows: $0.apiVersion) }
@@ -49,18 +49,18 @@ extension KubectlSession {
 
   mutating func explainUnknown(resource word: String) {
     let names: [String] = kinds().flatMap { [$0.resource.plural, $0.resource.singular] }
-    let near: String? = Spelling.nearest(to: word, among: names)
+    let nearest: String? = Spelling.nearest(to: word, among: names)
     system.explain(
       Reason(
         .command, .missing(.object(kind: "resource type", name: word), namedBy: .command),
         Text(
           "kubectl reads \(word) as a resource type, and this cluster has none of that name",
           "kubectl 把 \(word) 当作资源类型，但本集群没有这种类型"),
-        fix: near.map { Text("Write " + $0, "改为 " + $0) }
+        fix: nearest.map { Text("Write " + $0, "改为 " + $0) }
           ?? Text(
             "Put the type before an object's name, or install the type's CustomResourceDefinition",
             "在对象名称前写上类型，或安装该类型的 CustomResourceDefinition"),
-        evidence: [Evidence("kubectl api-resources", shows: near ?? "")]))
+        evidence: [Evidence("kubectl api-resources", shows: nearest ?? "")]))
   }
 
   mutating func explainUnknown(container name: String, of pod: Value) {
@@ -75,7 +75,8 @@ extension KubectlSession {
         evidence: [description(of: pod, shows: "Containers:")]))
   }
 
-  /// States which fields of a patch the server dropped, and reports those that only the model lacks.
+  /// Records the first unknown field that the server dropped from a request without a manifest,
+  /// such as a patch. Also reports fields that the real release has but that are not simulated.
   mutating func explainUnknownFields(of request: Request, _ response: Response) {
     guard case .tree(let body) = request.body, ["", "status"].contains(request.subresource),
       response.failure.map({ [400, 422, 500].contains($0.code) }) ?? !response.warnings.isEmpty
@@ -91,7 +92,7 @@ extension KubectlSession {
     }
   }
 
-  /// Remarks that a list is empty, which `why` mentions if the objects went to another namespace.
+  /// Records that a list was empty. `why` mentions this if the objects are in another namespace.
   mutating func explainEmptyList(of kind: Int) {
     let sentence = Text(
       "The command looks only in namespace \(namespace)", "这条命令只查看命名空间 \(namespace)")
@@ -101,27 +102,28 @@ extension KubectlSession {
         sentence, severity: .remark))
   }
 
-  /// States why the kubeconfig's server did not answer.
+  /// Records why the configured server did not respond.
   mutating func explainSilence() {
-    let usual: String = system.initialKubeconfig().server
-    if server == usual || server.hasSuffix("443") {
+    let actualServer: String = system.initialKubeconfig().server
+    if server == actualServer || server.hasSuffix("443") {
       return system.explain(blockedBy: .component(.apiServer))
     }
     system.explain(
       Reason(
-        .command, .mismatch(.flag("--server"), wanted: server, found: usual),
+        .command, .mismatch(.flag("--server"), wanted: server, found: actualServer),
         Text(
-          "kubectl is configured for \(server), but the API server is at \(usual)",
-          "kubectl 配置的是 \(server)，但 API 服务器位于 \(usual)"),
+          "kubectl is configured for \(server), but the API server is at \(actualServer)",
+          "kubectl 配置的是 \(server)，但 API 服务器位于 \(actualServer)"),
         fix: Text("Correct server in the kubeconfig", "改正 kubeconfig 中的 server"),
         evidence: [Evidence("kubectl config view")]))
   }
 
+  /// Returns a `kubectl describe pod` command whose output contains `excerpt`, as evidence.
   func description(of pod: Value, shows excerpt: String) -> Evidence {
     .kubectl("describe pod " + pod.name, in: pod.text("metadata", "namespace"), shows: excerpt)
   }
 
-  /// States that a command needs a pod that runs, on a node whose kubelet answers.
+  /// Records that the command fails because of the pod or its node's kubelet.
   mutating func explain(needs pod: Value) {
     let key = ObjectKey(pod.text("metadata", "namespace"), pod.name)
     system.explain(
@@ -131,14 +133,15 @@ extension KubectlSession {
 }
 
 extension Reason {
+  /// The reason for a failure to read a file. `folder` is the working directory.
   static func missingFile(_ path: String, in folder: String, namedBy setting: Setting) -> Reason {
-    let whole: String = FilePath.absolute(path, in: folder)
-    let (parent, name) = FilePath.split(whole)
+    let absolutePath: String = FilePath.absolute(path, in: folder)
+    let (parent, name) = FilePath.split(absolutePath)
     return Reason(
-      .command, .missing(.file(whole), namedBy: setting),
+      .command, .missing(.file(absolutePath), namedBy: setting),
       Text(
-        "kubectl is told to read \(path), but \(whole) does not exist",
-        "kubectl 要读取 \(path)，但 \(whole) 不存在"),
+        "kubectl is told to read \(path), but \(absolutePath) does not exist",
+        "kubectl 要读取 \(path)，但 \(absolutePath) 不存在"),
       fix: Text("Correct the path; a relative one starts at \(folder)", "改正路径；相对路径从 \(folder) 算起"),
       evidence: [Evidence("ls " + shellQuoted(parent + "/")).lacking(name)])
   }
@@ -149,7 +152,8 @@ extension Target {
 }
 
 extension Configuration {
-  /// States why the kubeconfig leads to no server. A pod does without one.
+  /// Records why the kubeconfig selects no server. Does nothing in a pod, which needs no
+  /// kubeconfig.
   func explainMissingServer(in files: [String], _ system: inout System) {
     guard namesNoServer, system.session.environment["KUBERNETES_SERVICE_HOST"] == nil else {
       return

@@ -4,9 +4,10 @@ import Resources
 import Tree
 
 extension KubectlSession {
-  /// The objects that a line names: `TYPE NAME…`, `TYPE/NAME…`, `A,B NAME`, with `-l`, `--all`, `--field-selector`, or `-f`.
+  /// Resolves the objects that a command line selects: `TYPE NAME…`, `TYPE/NAME…`, `A,B NAME`,
+  /// `-l`, `--all`, `--field-selector` or `-f`.
   ///
-  /// Those that are chosen by selectors are fetched; those that are named are not.
+  /// Objects that match a selector are fetched. Named objects are not.
   package mutating func targets(
     _ arguments: [String], _ flags: ParsedFlags, listsAll: Bool = false
   ) throws(Halt) -> [Target] {
@@ -25,7 +26,8 @@ extension KubectlSession {
     return try named(query)
   }
 
-  /// Reads the words and checks that they fit together; `listsAll` where a kind alone means all its objects.
+  /// Parses and validates the resource arguments and selector flags.
+  /// - Parameter listsAll: Whether a type without names selects all its objects, as in `get`.
   package mutating func query(
     _ arguments: [String], _ flags: ParsedFlags, listsAll: Bool = false
   ) throws(Halt) -> TargetQuery {
@@ -42,7 +44,7 @@ extension KubectlSession {
       }
       query.labelSelector = ""
     }
-    try readWords(arguments, &query)
+    try parseArguments(arguments, &query)
     if listsAll, query.names.isEmpty, query.pairs.isEmpty, query.labelSelector == nil {
       query.labelSelector = ""
     }
@@ -50,11 +52,11 @@ extension KubectlSession {
     return query
   }
 
-  private mutating func readWords(
+  private mutating func parseArguments(
     _ arguments: [String], _ query: inout TargetQuery
   ) throws(Halt) {
     if arguments.contains(where: { $0.contains("/") }) {
-      for word in arguments { try readPair(word, &query) }
+      for argument in arguments { try parseTypeAndName(argument, &query) }
       return
     }
     guard let types = arguments.first else { return }
@@ -62,14 +64,16 @@ extension KubectlSession {
     query.names = Array(arguments.dropFirst())
   }
 
-  private mutating func readPair(_ word: String, _ query: inout TargetQuery) throws(Halt) {
-    guard word.contains("/") else {
+  private mutating func parseTypeAndName(_ argument: String, _ query: inout TargetQuery)
+    throws(Halt)
+  {
+    guard argument.contains("/") else {
       let example = "get"
       throw fail(
         "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl \(example) resource/<resource_name>' instead of 'kubectl \(example) resource resource/<resource_name>'"
       )
     }
-    let parts = word.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
+    let parts = argument.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
     guard parts.count == 2 else {
       throw fail("arguments in resource/name form may not have more than one slash")
     }
@@ -90,8 +94,8 @@ extension KubectlSession {
       return
     }
     if flags.isSet("kustomize") { return }
-    let selects = query.labelSelector != nil || query.fieldSelector != nil
-    if selects {
+    let hasSelector = query.labelSelector != nil || query.fieldSelector != nil
+    if hasSelector {
       if !query.names.isEmpty { throw fail("name cannot be provided when a selector is specified") }
       if !query.pairs.isEmpty {
         throw fail(
@@ -107,13 +111,13 @@ extension KubectlSession {
     }
   }
 
-  /// The objects that are named, in the order of the line.
+  /// Returns the query's named objects in command-line order, without fetching them.
   package mutating func named(_ query: TargetQuery) throws(Halt) -> [Target] {
-    var wanted = query.pairs
-    for kind in query.kinds { wanted += query.names.map { (kind, $0) } }
+    var pairs = query.pairs
+    for kind in query.kinds { pairs += query.names.map { (kind, $0) } }
     var found: [Target] = []
     var resources: [Int: Resource] = [:]
-    for (kind, name) in wanted {
+    for (kind, name) in pairs {
       let resource = resources[kind] ?? resource(kind)
       resources[kind] = resource
       if query.allNamespaces, resource.isNamespaced {
@@ -124,17 +128,17 @@ extension KubectlSession {
     return found
   }
 
-  /// The objects that selectors choose.
+  /// Lists the objects that match the query's selectors.
   private mutating func list(_ query: TargetQuery) throws(Halt) -> [Target] {
     var found: [Target] = []
     for kind in query.kinds {
-      let list = try demandList(kind, query)
+      let list = try fetchList(kind, query)
       found += list.records.map { Target(kind, $0) }
     }
     return found
   }
 
-  private mutating func demandList(
+  private mutating func fetchList(
     _ kind: Int, _ query: TargetQuery
   ) throws(Halt) -> ObjectList {
     let response = try request(listRequest(kind, query))
@@ -145,7 +149,7 @@ extension KubectlSession {
     return list
   }
 
-  /// A list of everything that a query chooses of one kind.
+  /// Builds the list request for one kind, with the query's selectors.
   package mutating func listRequest(_ kind: Int, _ query: TargetQuery) -> Request {
     let resource = resource(kind)
     var apiRequest = Request(
@@ -171,7 +175,7 @@ extension KubectlSession {
     return status
   }
 
-  /// Fetches what has not been fetched yet; those that cannot be found become problems.
+  /// Fetches each target that has no record yet. Failed requests are returned as problems.
   package mutating func fetch(
     _ targets: [Target]
   ) throws(Halt) -> (found: [Target], problems: [Problem]) {

@@ -2,9 +2,11 @@ import Cluster
 import Simulation
 import Tree
 
-// The errors of Go's HTTP client for a request without a response: some verbs show them instead of kubectl's own.
+// Builds the errors of Go's HTTP client for a request that got no response. Some verbs print these
+// instead of kubectl's usual message.
 extension KubectlSession {
-  /// `Get "https://…/pods": dial tcp 127.0.0.1:6443: connect: connection refused`.
+  /// Returns an error such as `Get "https://…/pods": dial tcp 127.0.0.1:6443: connect: connection
+  /// refused`.
   mutating func unanswered(_ request: Request, _ status: Status) -> String {
     let method =
       switch request.verb {
@@ -44,7 +46,7 @@ extension KubectlSession {
   private func options(of request: Request) -> [String] {
     var options: [String] = []
     if request.isDryRun { options.append("dryRun=All") }
-    // A token is asked for by a typed client, which names no manager.
+    // Token requests come from a typed client, which sets no field manager.
     if [.create, .update, .patch].contains(request.verb), request.subresource != "token" {
       options.append("fieldManager=" + request.manager)
       if request.fieldValidation != .warn {
@@ -57,13 +59,13 @@ extension KubectlSession {
 }
 
 extension KubectlSession {
-  /// The time as Go's log writes it: month, day and time of day to the microsecond.
+  /// Returns the current time in klog's format, `MMDD hh:mm:ss.uuuuuu`.
   mutating func logStamp() -> String {
     let now = system.now()
     let time = CivilTime(unixSeconds: now.unixSeconds)
-    func two(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }
+    func twoDigits(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }
     let fraction = String(now.microseconds % 1_000_000 + 1_000_000).dropFirst()
-    let clock = [time.hour, time.minute, time.second].map(two).joined(separator: ":")
-    return "\(two(time.month))\(two(time.day)) \(clock).\(fraction)"
+    let clock = [time.hour, time.minute, time.second].map(twoDigits).joined(separator: ":")
+    return "\(twoDigits(time.month))\(twoDigits(time.day)) \(clock).\(fraction)"
   }
 }

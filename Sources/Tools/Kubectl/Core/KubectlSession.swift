@@ -5,7 +5,15 @@ import Resources
 import Simulation
 import Tree
 
-/// One run of kubectl: whom it speaks as, in which namespace, and everything that verbs share.
+/// The state of one kubectl invocation: its identity, namespace and connection to the API server.
+///
+/// Every verb receives a session and sends its requests through `request`, which adds credentials
+/// and prints warnings. Helm uses a session too. The session owns a copy of `System`, so its
+/// creator must copy `system` back on every exit, including a suspension.
+///
+/// The extensions in `Core` resolve kinds, targets and manifests, print objects and record failure
+/// reasons. Those in `Writing` build write requests, and those in `Containers` select pods and
+/// containers.
 package struct KubectlSession: Sendable {
   /// Boxed, to keep the code that copies this type small.
   private var sharedSystem: Shared<System>
@@ -17,17 +25,17 @@ package struct KubectlSession: Sendable {
   package var namespace: String
   /// True when `-n` was given.
   package let isNamespaceSet: Bool
-  /// Where the API server is, by the configuration.
+  /// The API server's URL, from the configuration.
   package let server: String
   /// kubectl's own release.
   package let release: Release
   /// Standard input.
   package let input: String
-  /// The verb that runs, as usage errors name it.
+  /// The running verb.
   package let verb: any Verb
-  /// The field manager of its writes; `kubectl-create`, unless `--field-manager` says otherwise.
+  /// The field manager for writes: `--field-manager`, or a default such as `kubectl-create`.
   package var manager: String
-  /// Whom `--as` names.
+  /// The user from `--as`, if any.
   private let impersonated: User?
   /// The user's credentials; nil for the certificate of `User.admin`.
   let credentials: Credentials?
@@ -37,10 +45,12 @@ package struct KubectlSession: Sendable {
   private let endpoint: Endpoint?
   private var isConnected: Bool = false
   var hasPrintedYAML: Bool = false
-  /// The autoscalers that the line names in an older API version. The empty key stands for all of them.
+  /// The older API version in which the command line or a manifest names each autoscaler. The empty
+  /// key applies to all autoscalers.
   var olderVersions: [ObjectKey: String] = [:]
   /// Nil in the sessions of other clients, such as Helm.
   var sources: RequestSources?
+  /// The server warnings printed so far. Each is printed only once.
   private(set) var warned: [String] = []
 
   init(
@@ -58,21 +68,22 @@ package struct KubectlSession: Sendable {
     if namespace.isEmpty { namespace = configuration.namespace }
     self.input = input
     self.verb = verb
-    let given = flags.string("field-manager")
-    manager = given.isEmpty ? "kubectl-" + (verb.path.first ?? "") : given
+    let managerFlag = flags.string("field-manager")
+    manager = managerFlag.isEmpty ? "kubectl-" + (verb.path.first ?? "") : managerFlag
     timeout = try Self.timeout(flags.string("request-timeout"))
     let name = flags.string("as")
     var user = User(name, groups: Self.groups(name, flags.list("as-group")))
     if flags.isSet("as-uid") { user.details = UserDetails(uid: flags.string("as-uid")) }
     impersonated = name.isEmpty ? nil : user
     if name.isEmpty, flags.isSet("as-group") || flags.isSet("as-uid") {
-      let who = configuration.context(configuration.currentContext)?.text("user") ?? ""
+      let contextUser = configuration.context(configuration.currentContext)?.text("user") ?? ""
       throw .failure(
-        "error: requesting uid, groups or user-extra for \(who) without impersonating a user")
+        "error: requesting uid, groups or user-extra for \(contextUser) without impersonating a user"
+      )
     }
   }
 
-  /// `5s`, or a number of seconds.
+  /// Parses `--request-timeout`: a Go duration such as `5s`, or a number of seconds.
   private static func timeout(_ text: String) throws(Halt) -> Milliseconds {
     if let seconds = Int64(text) { return .seconds(max(0, min(seconds, 1 << 40))) }
     guard let duration = try? GoDuration(parsing: text.isEmpty ? "0s" : text) else {
@@ -84,17 +95,18 @@ package struct KubectlSession: Sendable {
   }
 
   /// The groups of an impersonated user, as the API server adds them.
-  private static func groups(_ name: String, _ given: [String]) -> [String] {
-    if name == "system:anonymous" { return given + ["system:unauthenticated"] }
+  private static func groups(_ name: String, _ requested: [String]) -> [String] {
+    if name == "system:anonymous" { return requested + ["system:unauthenticated"] }
     let parts = name.split(separator: ":")
-    let isAccount = name.hasPrefix("system:serviceaccount:") && parts.count == 4
-    let own =
-      isAccount && given.isEmpty
-      ? ["system:serviceaccounts", "system:serviceaccounts:\(parts[2])"] : given
-    return own + ["system:authenticated"]
+    let isServiceAccount = name.hasPrefix("system:serviceaccount:") && parts.count == 4
+    let effective =
+      isServiceAccount && requested.isEmpty
+      ? ["system:serviceaccounts", "system:serviceaccounts:\(parts[2])"] : requested
+    return effective + ["system:authenticated"]
   }
 
-  /// Sends a request as the user that the line names, and shows the warnings of the answer.
+  /// Sends a request with the session's identity, connecting first if necessary, and prints the
+  /// response's warnings. An API or transport error is returned in the response, not thrown.
   package mutating func request(_ request: Request) throws(Halt) -> Response {
     guard let endpoint else {
       throw .failure(
@@ -137,7 +149,7 @@ package struct KubectlSession: Sendable {
   }
 
   package mutating func print(_ text: String) { system.print(text) }
-  /// Prints text that brings its own line breaks.
+  /// Prints text without adding a newline.
   package mutating func write(_ text: String) {
     if !text.isEmpty { system.print(text, terminator: "") }
   }
@@ -145,10 +157,10 @@ package struct KubectlSession: Sendable {
 
   package var language: Language { system.context.language }
 
-  /// Whom requests are made as.
+  /// The effective user of requests.
   package var user: User { impersonated ?? system.context.user }
 
-  /// The namespace of requests for a kind: none for kinds of the whole cluster.
+  /// Returns the namespace for requests about a resource, which is empty if it is cluster-scoped.
   package func namespace(for resource: Resource) -> String {
     resource.isNamespaced ? namespace : ""
   }

@@ -2,16 +2,16 @@ import Manifest
 import Resources
 import Tree
 
-/// One object of a manifest, with its kind found on the server.
+/// An object from a manifest, with its kind resolved against the API server.
 package struct ManifestObject: Sendable {
   package var tree: Value
-  /// The file, as the line names it; `STDIN` for standard input.
+  /// The path or URL as given on the command line, or `STDIN`.
   package var source: String
   package var kind: Int
   package var resource: Resource
-  /// Of the object, else of the line; empty for kinds of the whole cluster.
+  /// The object's namespace, defaulting to the session's. Empty for cluster-scoped kinds.
   package var namespace: String
-  /// Where its parts stand in the file; nil for a member of a List.
+  /// The source positions of its fields. Nil for a List item or kustomize output.
   package var document: ManifestDocument?
 
   package var name: String { tree["metadata"]?["name"]?.string ?? "" }

@@ -4,7 +4,8 @@ import Messages
 
 /// The flags that kubectl has gained or changed since 1.32.
 enum NewerFlags {
-  /// A row without commands is a global flag. One without help keeps its description, or is not simulated.
+  /// A row with no commands is a global flag. A row with no help text either keeps the flag's
+  /// existing description or is not simulated.
   private static let rows: [(change: ReleaseChange, commands: [String], flag: FlagSpec)] = [
     (
       .autoscaleTargets, ["autoscale"],
@@ -30,7 +31,7 @@ enum NewerFlags {
     (.kubercFlag, [], FlagSpec("kuberc")),
   ]
 
-  /// A command's flags as a release has them.
+  /// Returns a command's flags with the additions and changes of a release applied.
   static func applied(to flags: [FlagSpec], of path: [String], in release: Release) -> [FlagSpec] {
     let command: String = path.joined(separator: " ")
     let newer: [FlagSpec] = rows.filter {
@@ -41,7 +42,8 @@ enum NewerFlags {
 }
 
 extension System {
-  /// The release of the kubectl here: a node's package, or else the one that came with the world.
+  /// Returns the release of this machine's kubectl: a node's installed package, or else the world's
+  /// default.
   mutating func kubectlRelease() -> Release {
     if let installed = release(of: "kubectl") { return installed }
     return worldRelease == .usual ? Release("v1.32.4") ?? .usual : worldRelease

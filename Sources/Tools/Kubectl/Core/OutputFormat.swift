@@ -2,9 +2,9 @@ import Cluster
 import Flags
 import Tree
 
-/// How objects are printed: the meaning of `-o`, `--template` and their like.
+/// The output format that `-o` and `--template` select.
 package enum OutputFormat: Sendable {
-  /// The table that people read, or the verb's own words; `-o wide` has more columns.
+  /// The default output: a table, or a line such as `pod/web created`. `-o wide` adds columns.
   case standard(wide: Bool)
   case yaml, kyaml, json, name
   case jsonPath(JSONPath, asJSON: Bool)
@@ -22,20 +22,21 @@ package enum OutputFormat: Sendable {
 }
 
 extension KubectlSession {
-  /// Reads `-o`; `takesTables` where wide and custom columns are known too (`get`, `events`).
+  /// Parses `-o` and `--template`.
+  /// - Parameter takesTables: Whether `wide` and custom columns are also accepted, as in `get`.
   package mutating func outputFormat(
     _ flags: ParsedFlags, takesTables: Bool = false
   ) throws(Halt) -> OutputFormat {
-    var word = flags.string("output")
+    var formatName = flags.string("output")
     var argument = flags.string("template")
-    if word.isEmpty, !argument.isEmpty { word = "go-template" }
-    if let equals = word.firstIndex(of: "="), equals != word.startIndex {
-      argument = String(word[word.index(after: equals)...])
-      word = String(word[..<equals])
+    if formatName.isEmpty, !argument.isEmpty { formatName = "go-template" }
+    if let equals = formatName.firstIndex(of: "="), equals != formatName.startIndex {
+      argument = String(formatName[formatName.index(after: equals)...])
+      formatName = String(formatName[..<equals])
     }
     let allowsMissing =
       !flags.isKnown("allow-missing-template-keys") || flags.bool("allow-missing-template-keys")
-    switch word {
+    switch formatName {
     case "": return .standard(wide: false)
     case "wide" where takesTables: return .standard(wide: true)
     case "yaml": return .yaml
@@ -43,21 +44,21 @@ extension KubectlSession {
     case "json": return .json
     case "name": return .name
     case "jsonpath", "jsonpath-as-json", "jsonpath-file":
-      let text = try template(argument, word, isFile: word == "jsonpath-file")
+      let text = try template(argument, formatName, isFile: formatName == "jsonpath-file")
       do throws(JSONPathError) {
-        return .jsonPath(try JSONPath(parsing: text), asJSON: word == "jsonpath-as-json")
+        return .jsonPath(try JSONPath(parsing: text), asJSON: formatName == "jsonpath-as-json")
       } catch { throw fail("error parsing jsonpath \(text), \(error.description)") }
     case "go-template", "template", "go-template-file", "templatefile":
-      let text = try template(argument, word, isFile: word.hasSuffix("file"))
+      let text = try template(argument, formatName, isFile: formatName.hasSuffix("file"))
       do throws(TemplateProblem) {
         return .goTemplate(try OutputTemplate(text, allowsMissingKeys: allowsMissing))
       } catch { throw fail("error parsing template \(text), \(error.message)") }
     case "custom-columns" where takesTables:
-      if argument.isEmpty { throw emptyTemplate(word) }
+      if argument.isEmpty { throw emptyTemplate(formatName) }
       return .customColumns(try CustomColumn.parse(argument))
     case "custom-columns-file" where takesTables:
       return .customColumns(
-        try CustomColumn.parseFile(try template(argument, word, isFile: true)))
+        try CustomColumn.parseFile(try template(argument, formatName, isFile: true)))
     default:
       let allowed: [String] =
         OutputFormat.objectFormats + (takesTables ? OutputFormat.tableFormats : [])
@@ -69,20 +70,20 @@ extension KubectlSession {
   }
 
   private mutating func template(
-    _ argument: String, _ word: String, isFile: Bool
+    _ argument: String, _ formatName: String, isFile: Bool
   ) throws(Halt) -> String {
-    guard !argument.isEmpty else { throw emptyTemplate(word) }
+    guard !argument.isEmpty else { throw emptyTemplate(formatName) }
     guard isFile else { return argument }
     do throws(Halt) { return try system.readFile(argument).replacingInvalidBytes } catch {
       guard case .exit = error else { throw error }
-      let flag = word.hasPrefix("custom-columns") ? "template" : "--template"
+      let flag = formatName.hasPrefix("custom-columns") ? "template" : "--template"
       throw fail("error reading \(flag) \(argument), open \(argument): no such file or directory")
     }
   }
 
-  private func emptyTemplate(_ word: String) -> Halt {
+  private func emptyTemplate(_ formatName: String) -> Halt {
     fail(
-      word.hasPrefix("custom-columns")
+      formatName.hasPrefix("custom-columns")
         ? "custom-columns format specified but no custom columns given"
         : "template format specified but no template given")
   }

@@ -1,10 +1,10 @@
 import GoTemplates
 import Tree
 
-/// Why a Go template cannot be read or carried out.
+/// An error in parsing or executing a Go template.
 struct TemplateProblem: Error, Hashable { let message: String }
 
-/// A Go template, as `-o go-template` takes it.
+/// A parsed template for `-o go-template`.
 package struct OutputTemplate: Sendable {
   private let template: GoTemplate
   private let allowsMissingKeys: Bool

@@ -8,15 +8,15 @@ import Tree
 enum Plugins {
   typealias File = (path: String, name: String, isExecutable: Bool)
 
-  /// Runs the plugin with the longest name that the line begins with; nil if there is none.
-  /// Plugins cannot replace a built-in command, and can extend only `create`.
+  /// Runs the plugin whose name matches the most leading arguments. Returns its exit code, or nil
+  /// if no plugin matches. Plugins cannot replace a built-in command, and can extend only `create`.
   static func run(
     _ line: [String], _ found: CommandTree<any Verb>.Match, input: String, _ system: inout System
   ) throws(Halt) -> Int32? {
     guard let word = found.firstArgument, word != "help",
       found.path.isEmpty || found.path == ["create"] && found.arguments.first == word
     else { return nil }
-    // A file name is too short for more words.
+    // A file name is too short to hold more than 128 words.
     let words: [String] = line.prefix(128).prefix { !$0.hasPrefix("-") }.map {
       $0.replacing("-", with: "_")
     }
@@ -38,7 +38,7 @@ enum Plugins {
     return nil
   }
 
-  /// The files with a plugin's name, in the order of `PATH`, and the folders that do not exist.
+  /// Returns the `kubectl-*` files in `PATH` order, and the `PATH` folders that do not exist.
   static func search(_ system: inout System) throws(Halt) -> (files: [File], missing: [String]) {
     var files: [File] = []
     var missing: [String] = []
@@ -47,7 +47,7 @@ enum Plugins {
     where seen.insert(entry).inserted {
       let folder = String(entry)
       var names: [String]? = system.names(in: folder)
-      // Only the start folder is on the real disk; the system's folders are the world's own.
+      // Only the home folder is backed by the real disk. System folders are simulated.
       if (system.absolute(folder) + "/").hasPrefix(ShellSession.home + "/") {
         let entries: [String] = try system.entries(in: folder).filter { !$0.isFolder }.map(\.name)
         if !entries.isEmpty { names = entries }
@@ -82,21 +82,21 @@ struct PluginListVerb: Verb {
     }
     if files.isEmpty { throw kubectl.fail("unable to find any kubectl plugins in your PATH") }
     kubectl.print("The following compatible plugins are available:\n")
-    var first: [String: String] = [:]
-    var count: Int = 0
+    var firstPathByName: [String: String] = [:]
+    var warningCount: Int = 0
     func warn(_ text: String) {
       kubectl.warn("  - warning: " + text)
-      count += 1
+      warningCount += 1
     }
     for (path, name, isExecutable) in files {
       kubectl.print(flags.bool("name-only") ? name : path)
       if !isExecutable {
         warn("\(path) identified as a kubectl plugin, but it is not executable")
       }
-      if let earlier = first[name] {
+      if let earlier = firstPathByName[name] {
         warn("\(path) is overshadowed by a similarly named plugin: \(earlier)")
       } else {
-        first[name] = path
+        firstPathByName[name] = path
       }
       let builtIn: [String] = Kubectl.find(name.split(separator: "-").dropFirst().map(String.init))
         .path
@@ -104,8 +104,9 @@ struct PluginListVerb: Verb {
         warn("\(name) overwrites existing command: \"kubectl \(builtIn.joined(separator: " "))\"")
       }
     }
-    if count == 0 { return 0 }
+    if warningCount == 0 { return 0 }
     throw kubectl.fail(
-      count == 1 ? "one plugin warning was found" : "\(count) plugin warnings were found")
+      warningCount == 1
+        ? "one plugin warning was found" : "\(warningCount) plugin warnings were found")
   }
 }

@@ -2,12 +2,12 @@ import Cluster
 import Resources
 import Tree
 
-/// An error with one of several objects: kubectl goes on and reports it at the end.
+/// An error for one of several objects. kubectl continues with the rest and reports it at the end.
 package enum Problem: Hashable, Sendable {
   case status(Status)
   case message(String)
 
-  /// As `cmdutil.StandardErrorMessage`, in a list of several.
+  /// The text to print when there are several errors (`cmdutil.StandardErrorMessage`).
   var text: String {
     switch self {
     case .status(let status): status.clientMessage
@@ -15,7 +15,7 @@ package enum Problem: Hashable, Sendable {
     }
   }
 
-  /// Adds the file to what the server said, as `cmdutil.AddSourceToErr`.
+  /// Prefixes the error with `error when VERB "SOURCE"` (`cmdutil.AddSourceToErr`).
   package func when(_ verb: String, _ source: String) -> Problem {
     switch self {
     case .status(var status):
@@ -29,7 +29,7 @@ package enum Problem: Hashable, Sendable {
     }
   }
 
-  /// Ends the program with one or more complaints, as `cmdutil.CheckErr`; nil where there is none.
+  /// Combines errors into one exit, like `cmdutil.CheckErr`. Returns nil if there are none.
   package static func halt(_ problems: [Problem]) -> Halt? {
     if problems.isEmpty { return nil }
     if problems.count == 1 { return problems[0].halt }
@@ -56,7 +56,7 @@ extension Status {
     }
   }
 
-  /// The message as kubectl ends with it: that of an invalid object lists what is wrong with it.
+  /// The message that kubectl exits with. For an invalid object, it lists each cause.
   package var clientReport: String {
     guard reason == "Invalid" else { return clientMessage }
     var text = "The request is invalid"
@@ -65,32 +65,32 @@ extension Status {
     } else if !message.isEmpty, causes.isEmpty {
       text += ": " + message
     }
-    var complaints: [String] = []
+    var details: [String] = []
     for cause in causes {
-      let complaint = cause.field.isEmpty ? cause.message : "\(cause.field): \(cause.message)"
-      if !complaints.contains(complaint) { complaints.append(complaint) }
+      let detail = cause.field.isEmpty ? cause.message : "\(cause.field): \(cause.message)"
+      if !details.contains(detail) { details.append(detail) }
     }
-    if complaints.isEmpty { return text }
-    if complaints.count == 1 { return "\(text): \(complaints[0])" }
-    return "\(text): \n" + complaints.map { "* \($0)" }.joined(separator: "\n")
+    if details.isEmpty { return text }
+    if details.count == 1 { return "\(text): \(details[0])" }
+    return "\(text): \n" + details.map { "* \($0)" }.joined(separator: "\n")
   }
 }
 
 extension KubectlSession {
-  /// Ends the program with what the server said.
+  /// Returns the error to throw for a failed request.
   package func fail(_ status: Status) -> Halt { Problem.status(status).halt }
 
-  /// Ends the program with `error: …`.
+  /// Returns the error to throw in order to exit with `error: MESSAGE`.
   package func fail(_ message: String) -> Halt { Problem.message(message).halt }
 
-  /// Asks for a path that is no object's.
+  /// Sends a GET request for a non-resource path, such as `/version`.
   package mutating func ask(_ path: String) throws(Halt) -> Response {
     var apiRequest = Request(.get, Catalog.namespaces)
     apiRequest.path = path
     return try request(apiRequest)
   }
 
-  /// Sends a request whose refusal ends the program.
+  /// Sends a request, and throws if the response is a failure.
   package mutating func demand(_ apiRequest: Request) throws(Halt) -> Response {
     let response = try request(apiRequest)
     if let status = response.failure { throw fail(status) }

@@ -3,7 +3,8 @@ import Flags
 import Resources
 import Tree
 
-/// Labels each request of a command with the command and the manifest behind it.
+/// Labels each request with the command and the manifest that produced it, so that `why` can trace
+/// a value to its origin.
 struct RequestSources: Sendable {
   private var command: RequestSource
   /// The command without its flags, which may hold a Secret's values or credentials.

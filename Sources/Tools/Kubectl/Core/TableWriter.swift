@@ -1,4 +1,4 @@
-/// Columns as wide as their widest cell and three spaces, as kubectl's tables; the last has no padding.
+/// Formats kubectl's tables. Each column but the last is padded to its widest cell plus `padding`.
 package enum TableWriter {
   package static func text(_ rows: [[String]], padding: Int = 3, minimum: Int = 6) -> String {
     var table = RememberedTable(padding: padding, minimum: minimum)
@@ -6,7 +6,8 @@ package enum TableWriter {
   }
 }
 
-/// A table that is written bit by bit and never gets narrower (liggitt/tabwriter's `RememberWidths`).
+/// A table that is written incrementally and whose columns never shrink (liggitt/tabwriter's
+/// `RememberWidths`).
 package struct RememberedTable: Sendable {
   private let padding: Int
   private let minimum: Int
@@ -19,10 +20,10 @@ package struct RememberedTable: Sendable {
 
   package mutating func text(_ rows: [[String]]) -> String {
     for row in rows {
-      for (place, cell) in row.enumerated() {
+      for (column, cell) in row.enumerated() {
         let width = max(minimum, cell.unicodeScalars.count + padding)
-        if place < widths.count {
-          widths[place] = max(widths[place], width)
+        if column < widths.count {
+          widths[column] = max(widths[column], width)
         } else {
           widths.append(width)
         }
@@ -30,10 +31,10 @@ package struct RememberedTable: Sendable {
     }
     var text = ""
     for row in rows {
-      for (place, cell) in row.enumerated() {
+      for (column, cell) in row.enumerated() {
         text += cell
-        if place + 1 < row.count {
-          text += String(repeating: " ", count: widths[place] - cell.unicodeScalars.count)
+        if column + 1 < row.count {
+          text += String(repeating: " ", count: widths[column] - cell.unicodeScalars.count)
         }
       }
       text += "\n"

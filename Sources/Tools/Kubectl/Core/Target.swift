@@ -2,22 +2,23 @@ import Cluster
 import Resources
 import Tree
 
-/// One object that a line names, with what is known of it.
+/// An object that the command line selects.
 package struct Target: Sendable {
+  /// The index of the kind in `KubectlSession.kinds()`.
   package var kind: Int
   package var resource: Resource
   package var namespace: String
   package var name: String
-  /// The object as the server has it, once it has been fetched.
+  /// The live object, once it has been fetched.
   package var record: (any Record)?
-  /// The object as a manifest has it.
+  /// The object as defined in a manifest.
   package var tree: Value?
-  /// The manifest that it comes from; empty where the line names it.
+  /// The manifest's path. Empty if the object was named by an argument.
   package var source = ""
 
   /// `pod/web`, `deployment.apps/web`.
   package var qualifiedName: String { resource.qualifiedKind + "/" + name }
-  /// `pod "web"`, `deployment.apps "web"`, as `delete` says.
+  /// `pod "web"` or `deployment.apps "web"`, as `delete` prints it.
   package var quotedName: String { resource.qualifiedKind + " " + goQuoted(name) }
 
   package init(_ kind: Int, _ resource: Resource, _ namespace: String, _ name: String) {
@@ -37,7 +38,7 @@ package struct Target: Sendable {
   }
 }
 
-/// How a line names objects, before any of them is looked for (client-go's `resource.Builder`).
+/// The parsed resource arguments and selectors, before any lookup (client-go's `resource.Builder`).
 package struct TargetQuery: Sendable {
   package var kinds: [Int] = []
   package var names: [String] = []

@@ -1,12 +1,13 @@
 import Tree
 
-/// Short ways to read objects as the API shows them.
+/// Accessors for the fields of an API object by path. A missing or null field gives nil, zero,
+/// false or an empty value, like Go's zero values.
 extension Value {
   func at(_ path: String...) -> Value? { self[path].flatMap { $0.isNull ? nil : $0 } }
 
   func has(_ path: String...) -> Bool { self[path].map { !$0.isNull } ?? false }
 
-  /// A scalar as Go's `%v` prints it; empty where there is none.
+  /// Formats a scalar like Go's `%v`. Returns an empty string if the field is missing or null.
   func text(_ path: String...) -> String {
     guard let value = self[path], !value.isNull else { return "" }
     return value.goPrinted
@@ -30,8 +31,9 @@ extension Fields {
   }
 }
 
-/// How long ago a time of the API was.
+/// Formats API timestamps for display.
 enum Age {
+  /// Returns the time since an RFC 3339 timestamp, such as `5m`. `now` is in Unix seconds.
   static func text(_ time: String, _ now: Int64) -> String {
     guard !time.isEmpty, let moment = try? Timestamp(parsing: time) else { return "<unknown>" }
     return HumanDuration.text(seconds: Int(now - moment.seconds))
@@ -47,7 +49,7 @@ enum Age {
 }
 
 extension Value {
-  /// The name by which the kubelet knows a pod: its file's hash for a static one.
+  /// The UID by which the kubelet knows a pod. For a static pod, this is the hash of its manifest.
   var runtimeUID: String {
     let hash = text("metadata", "annotations", "kubernetes.io/config.mirror")
     return hash.isEmpty ? text("metadata", "uid") : hash

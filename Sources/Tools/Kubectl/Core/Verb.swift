@@ -3,12 +3,13 @@ import Flags
 
 /// One command of kubectl: `get`, `rollout status`. Its help text is a `HelpPage`.
 package protocol Verb: Sendable {
-  /// The words that name it.
+  /// The command's name, such as `["rollout", "status"]`.
   var path: [String] { get }
-  /// Other last words for it (`kubectl create deploy`).
+  /// Alternatives for the last element of `path`, such as `deploy` in `kubectl create deploy`.
   var aliases: [String] { get }
-  /// Its own flags; the global ones come on top.
+  /// The command's flags, not including the global ones.
   var flags: [FlagSpec] { get }
+  /// Runs the command and returns its exit code.
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32
 }
 
@@ -16,10 +17,10 @@ extension Verb {
   package var aliases: [String] { [] }
   package var flags: [FlagSpec] { [] }
   package var allFlags: [FlagSpec] { flags + FlagSpec.global }
-  /// `kubectl rollout status`, as usage errors name the command.
+  /// The full command name for usage errors, such as `kubectl rollout status`.
   package var title: String { "kubectl " + path.joined(separator: " ") }
 
-  /// `error: …` and the line that sends the reader to the help, as `cmdutil.UsageErrorf`.
+  /// Returns an error that ends with a pointer to the help page (`cmdutil.UsageErrorf`).
   package func usageError(_ message: String) -> Halt {
     .failure("error: \(message)\nSee '\(title) -h' for help and examples")
   }

@@ -4,18 +4,20 @@ import Messages
 import Resources
 import Tree
 
-/// Finds the mistake behind a syntax error: the change to a nearby line that makes the YAML valid.
+/// Locates the cause of a YAML syntax error by trying small repairs on nearby lines and parsing the
+/// result.
 package enum YAMLMistake {
-  /// The line, counted from 1, and its change.
+  /// Returns the 1-based line to change and advice on how, or nil if the text is valid or too long.
   package static func find(in text: String) -> (line: Int, fix: Text)? {
-    guard text.utf8.count < 50_000, let failed = Manifest.reading(text).error?.line else {
+    guard text.utf8.count < 50_000, let errorLine = Manifest.reading(text).error?.line else {
       return nil
     }
     let lines: [String] = text.scannedLines
     // Only the document with the error is read again.
-    let start: Int = lines.prefix(failed - 1).lastIndex { $0.hasPrefix("---") } ?? 0
-    let end: Int = lines.dropFirst(failed).firstIndex { $0.hasPrefix("---") } ?? lines.count
-    let above: [Int] = (start..<min(failed, end)).reversed().filter {
+    let start: Int = lines.prefix(errorLine - 1).lastIndex { $0.hasPrefix("---") } ?? 0
+    let end: Int = lines.dropFirst(errorLine).firstIndex { $0.hasPrefix("---") } ?? lines.count
+    // The lines up to the error, nearest first, without blank lines and comments.
+    let above: [Int] = (start..<min(errorLine, end)).reversed().filter {
       !"#".contains(lines[$0].trimmed.first ?? "#")
     }
     // The parser notices an open quote or a shifted block many lines later.
@@ -24,16 +26,17 @@ package enum YAMLMistake {
       isSuspect(lines[$0]) || max(depths[$0 + 1] - depths[$0], depths[$0 + 2] - depths[$0 + 1]) > 2
     }
     var best = (
-      cost: Int.max, line: min(failed, lines.count),
+      cost: Int.max, line: min(errorLine, lines.count),
       fix: Text("Check it and the lines above", "检查该行及其上方")
     )
-    for index in Array(above.prefix(3)) + distant.prefix(4) + [failed] where index < end {
+    for index in Array(above.prefix(3)) + distant.prefix(4) + [errorLine] where index < end {
       for (line, english, chinese) in repairs(of: lines[index]) {
         let changed: ArraySlice<String> = lines[start..<index] + [line] + lines[(index + 1)..<end]
         let (documents, error) = Manifest.reading(changed.joined(separator: "\n"))
         // Mistakes tend to recur, so a later error is progress.
-        guard error == nil || error?.line ?? 0 > failed - start else { continue }
+        guard error == nil || error?.line ?? 0 > errorLine - start else { continue }
         let misfits: Int = documents.reduce(0) { $0 + Self.misfits(in: $1.value) }
+        // Prefer a repair that parses, then one that fits the schema. A suspect line breaks ties.
         let cost: Int =
           2 * (error?.line.map { 100_000 - $0 } ?? misfits) + (isSuspect(line) ? 1 : 0)
         if cost < best.cost { best = (cost, index + 1, Text(english, chinese)) }
@@ -59,8 +62,9 @@ package enum YAMLMistake {
     return reason
   }
 
-  /// Other versions of a line, each with the words for its change.
-  private static func repairs(of line: String) -> [(String, String, String)] {
+  /// Returns candidate replacements for a line, each with its advice in English and Chinese.
+  private static func repairs(of line: String) -> [(line: String, english: String, chinese: String)]
+  {
     let indent = line.prefix(while: \.isWhitespace)
     let body = line.drop(while: \.isWhitespace)
     func indented(_ depth: Int) -> String { String(repeating: " ", count: max(0, depth)) + body }
@@ -85,7 +89,8 @@ package enum YAMLMistake {
       }
   }
 
-  /// Tells apart the repairs that all give valid YAML.
+  /// Counts a document's schema violations, to rank repairs that all give valid YAML. An
+  /// unrecognizable document counts as 100.
   private static func misfits(in tree: Value) -> Int {
     let found = Catalog.builtIn.first { $0.resource.kind == tree.text("kind") }
     guard let type = found, tree["metadata"] != nil else { return 100 }

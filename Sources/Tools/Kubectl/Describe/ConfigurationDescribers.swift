@@ -15,10 +15,14 @@ struct ConfigMapDescriber: KindDescriber {
     for (key, value) in tree.members("data") {
       page.line(key + ":")
       page.line("----")
-      page.line(
-        value.goPrinted.unicodeScalars.map {
-          $0 == "\r" ? "\\r" : $0 == "\u{1B}" ? "^[" : String($0)
-        }.joined())
+      let escaped: [String] = value.goPrinted.unicodeScalars.map { scalar in
+        switch scalar {
+        case "\r": "\\r"
+        case "\u{1B}": "^["
+        default: String(scalar)
+        }
+      }
+      page.line(escaped.joined())
       page.line("")
     }
     page.line("")
@@ -55,7 +59,7 @@ struct SecretDescriber: KindDescriber {
   }
 }
 
-/// How many bytes a text in base 64 stands for.
+/// Computes the decoded size of Base64 text.
 enum Base64Size {
   static func bytes(_ text: String) -> Int {
     let digits = text.utf8.filter { $0 != UInt8(ascii: "=") && $0 > 0x20 }.count
@@ -94,8 +98,8 @@ struct ServiceAccountDescriber: KindDescriber {
     _ title: String, _ names: [String], _ known: [String], _ page: inout Description
   ) {
     if names.isEmpty { return page.line("\(title)\t<none>") }
-    for (place, name) in names.enumerated() {
-      let start = place == 0 ? title : String(repeating: " ", count: title.count)
+    for (index, name) in names.enumerated() {
+      let start = index == 0 ? title : String(repeating: " ", count: title.count)
       page.line("\(start)\t\(name)" + (known.contains(name) ? "" : " (not found)"))
     }
   }

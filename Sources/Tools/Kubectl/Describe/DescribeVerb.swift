@@ -2,7 +2,7 @@ import Cluster
 import Flags
 import Tree
 
-/// `kubectl describe`: what an object is, what became of it, and its events.
+/// `kubectl describe`, which prints the details of objects and their events.
 struct DescribeVerb: Verb {
   let path = ["describe"]
   let flags =
@@ -20,9 +20,11 @@ struct DescribeVerb: Verb {
     var listing = try Listing(flags, &kubectl)
     try listing.fetch(asTable: false, &kubectl)
     var trees: [Value] = listing.parts.flatMap { $0.records.map(\.tree) }
-    let showsEvents: Bool =
+    let usesEventsFlag: Bool =
       flags.isSet("show-events") || !kubectl.release.has(.describeEventsOfOneObject)
-      ? flags.bool("show-events") : trees.count == 1 && listing.halt == nil
+    // By default, newer releases show events only for a single object.
+    let showsEvents: Bool =
+      usesEventsFlag ? flags.bool("show-events") : trees.count == 1 && listing.halt == nil
     if trees.isEmpty, listing.isSingle, let part = listing.parts.first,
       flags.positional.count == 2
     {
@@ -35,8 +37,8 @@ struct DescribeVerb: Verb {
         return 0
       }
     }
-    for (place, tree) in trees.enumerated() {
-      if place > 0 { kubectl.write("\n\n") }
+    for (index, tree) in trees.enumerated() {
+      if index > 0 { kubectl.write("\n\n") }
       kubectl.write(try text(tree, showsEvents: showsEvents, &kubectl))
     }
     if trees.isEmpty, listing.isWhole {
@@ -49,7 +51,8 @@ struct DescribeVerb: Verb {
     return 0
   }
 
-  /// A name that is not found may be the beginning of others.
+  /// Returns the objects whose names start with the requested name, for when no name matches
+  /// exactly.
   private func matching(
     _ part: Listing.Part, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [Value] {

@@ -1,7 +1,8 @@
 import Tree
 
 extension Description {
-  /// Containers of a pod, or of a template (then `pod` is nil and everything stands a bit to the right).
+  /// Describes the containers of a pod. For a pod template, `pod` is nil and the output is indented
+  /// further.
   mutating func containers(
     _ title: String, _ containers: [Value], _ statuses: [Value], of pod: Value?
   ) {
@@ -112,7 +113,7 @@ extension Description {
   }
 }
 
-/// A probe in one line.
+/// Formats a probe on one line.
 enum ProbeText {
   static func text(_ probe: Value) -> String {
     let timing =

@@ -1,7 +1,8 @@
 import Tree
 
 extension Description {
-  /// Where a container's environment comes from; values of the pod's own fields are filled in.
+  /// Describes a container's environment variables. Downward API values are resolved if `pod` is
+  /// given.
   mutating func environment(_ container: Value, _ pod: Value?) {
     let sources = container.items("envFrom")
     if !sources.isEmpty {
@@ -26,8 +27,8 @@ extension Description {
     let name = variable.text("name")
     guard let source = variable.at("valueFrom") else {
       let parts = variable.text("value").split(separator: "\n", omittingEmptySubsequences: false)
-      for (place, part) in parts.enumerated() {
-        line(place == 0 ? "\(name):\t\(part)" : "\t\(part)", level: 3)
+      for (index, part) in parts.enumerated() {
+        line(index == 0 ? "\(name):\t\(part)" : "\t\(part)", level: 3)
       }
       return
     }
@@ -52,14 +53,14 @@ extension Description {
     }
   }
 
-  private mutating func keyReference(_ name: String, _ key: Value, _ whose: String) {
+  private mutating func keyReference(_ name: String, _ key: Value, _ sourceKind: String) {
     line(
-      "\(name):\t<set to the key '\(key.text("key"))' \(whose) '\(key.text("name"))'>\tOptional: \(key.bool("optional"))",
+      "\(name):\t<set to the key '\(key.text("key"))' \(sourceKind) '\(key.text("name"))'>\tOptional: \(key.bool("optional"))",
       level: 3)
   }
 }
 
-/// Fields of a pod that its containers may be told (the downward API).
+/// Resolves a downward API field path, such as `metadata.name`, in a pod.
 enum PodField {
   static func text(_ path: String, in pod: Value) -> String {
     for (prefix, key) in [

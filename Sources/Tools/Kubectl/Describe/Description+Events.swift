@@ -3,7 +3,7 @@ import Resources
 import Tree
 
 extension Description {
-  /// The table of events at the end, oldest first.
+  /// Appends the table of events, oldest first.
   mutating func events(_ events: [Value]) {
     if events.isEmpty { return line("Events:\t<none>") }
     flush()
@@ -23,6 +23,7 @@ extension Description {
     }
   }
 
+  /// Formats an event's age, with its count if it repeated, as in `5s (x3 over 2m)`.
   func interval(_ event: Value) -> String {
     let eventTime = event.text("eventTime")
     let first = age(eventTime.isEmpty ? event.text("firstTimestamp") : eventTime)
@@ -37,11 +38,11 @@ extension Description {
   }
 }
 
-/// Events by the time when they were last seen.
+/// Sorts events stably by the time when they were last seen.
 enum EventOrder {
   static func sorted(_ events: [Value]) -> [Value] {
-    let keyed = events.enumerated().map { (place: $0, time: time($1), event: $1) }
-    return keyed.sorted { $0.time == $1.time ? $0.place < $1.place : $0.time < $1.time }
+    let keyed = events.enumerated().map { (index: $0, time: time($1), event: $1) }
+    return keyed.sorted { $0.time == $1.time ? $0.index < $1.index : $0.time < $1.time }
       .map(\.event)
   }
 
@@ -56,7 +57,7 @@ enum EventOrder {
 }
 
 extension KubectlSession {
-  /// The events about an object; those about a kind of the whole cluster may lie anywhere.
+  /// Lists an object's events. For a cluster-scoped object, this searches all namespaces.
   mutating func events(about tree: Value, uid: String? = nil) throws(Halt) -> [Value] {
     let namespace = tree.text("metadata", "namespace")
     var apiRequest = Request(.list, Catalog.events, namespace: namespace)
@@ -71,11 +72,11 @@ extension KubectlSession {
     return list.records.map(\.tree)
   }
 
-  /// The objects of a kind, whole; none where the server refuses or does not know it.
+  /// Lists the objects of a resource. Returns none if the resource is unknown or the request fails.
   mutating func objects(
-    _ word: String, namespace: String, labels: String = "", fields: String = ""
+    _ resourceName: String, namespace: String, labels: String = "", fields: String = ""
   ) throws(Halt) -> [Value] {
-    guard let kind = lookUpKind(word) else { return [] }
+    guard let kind = lookUpKind(resourceName) else { return [] }
     var apiRequest = Request(.list, kind, namespace: namespace)
     apiRequest.labelSelector = labels
     apiRequest.fieldSelector = fields
@@ -83,11 +84,11 @@ extension KubectlSession {
     return list.records.map(\.tree)
   }
 
-  /// One object, whole, or what the server says against it.
+  /// Gets one object, or the server's error. Both are nil if the resource is unknown.
   mutating func object(
-    _ word: String, namespace: String, name: String
+    _ resourceName: String, namespace: String, name: String
   ) throws(Halt) -> (tree: Value?, problem: Status?) {
-    guard let kind = lookUpKind(word) else { return (nil, nil) }
+    guard let kind = lookUpKind(resourceName) else { return (nil, nil) }
     let response = try request(Request(.get, kind, namespace: namespace, name: name))
     return (response.record?.tree, response.failure)
   }

@@ -41,11 +41,11 @@ extension Description {
     line("Pod Template:")
     guard let template else { return line("<unset>", level: 1) }
     labels(template.members("metadata", "labels"), level: 1)
-    let notes = template.members("metadata", "annotations")
-    if !notes.isEmpty { annotations(notes, level: 1) }
+    let templateAnnotations = template.members("metadata", "annotations")
+    if !templateAnnotations.isEmpty { annotations(templateAnnotations, level: 1) }
     optional("Service Account", template.text("spec", "serviceAccountName"), level: 1)
-    let initial = template.items("spec", "initContainers")
-    if !initial.isEmpty { containers("Init Containers", initial, [], of: nil) }
+    let initContainers = template.items("spec", "initContainers")
+    if !initContainers.isEmpty { containers("Init Containers", initContainers, [], of: nil) }
     containers("Containers", template.items("spec", "containers"), [], of: nil)
     volumes(template.items("spec", "volumes"), inTemplate: true)
     topologySpread(template.items("spec", "topologySpreadConstraints"), level: 1)

@@ -1,7 +1,7 @@
 import Tree
 
 extension Description {
-  /// The volumes of a pod, or of a template a bit to the right.
+  /// Describes the volumes of a pod, or of a pod template with extra indentation.
   mutating func volumes(_ volumes: [Value], inTemplate: Bool = false) {
     let space = inTemplate ? "  " : ""
     if volumes.isEmpty { return line("\(space)Volumes:\t<none>") }
@@ -17,7 +17,7 @@ extension Description {
     for (name, value) in pairs { field(name, value, level: 2) }
   }
 
-  /// Where a volume's files come from; false where the kind of source is not known.
+  /// Describes a volume's source. Returns false if the source type is unknown.
   @discardableResult
   mutating func source(_ volume: Value) -> Bool {
     if let path = volume.at("hostPath") {
@@ -54,12 +54,12 @@ extension Description {
         line("\(source) -> \(item.text("path"))", level: 3)
       }
     } else {
-      return networkSource(volume)
+      return otherSource(volume)
     }
     return true
   }
 
-  private mutating func networkSource(_ volume: Value) -> Bool {
+  private mutating func otherSource(_ volume: Value) -> Bool {
     if let share = volume.at("nfs") {
       fields(
         "NFS (an NFS mount that lasts the lifetime of a pod)",
@@ -101,18 +101,19 @@ extension Description {
   }
 
   private mutating func projectedSource(_ source: Value) {
-    let isPlain: Bool = release.has(.describeOptional)
+    let usesOptionalLabel: Bool = release.has(.describeOptional)
     func optional(_ value: Value) -> String {
-      value.has("optional") ? value.text("optional") : isPlain ? "false" : "<nil>"
+      if value.has("optional") { return value.text("optional") }
+      return usesOptionalLabel ? "false" : "<nil>"
     }
     if let secret = source.at("secret") {
       field("SecretName", secret.text("name"), level: 2)
-      field(isPlain ? "Optional" : "SecretOptionalName", optional(secret), level: 2)
+      field(usesOptionalLabel ? "Optional" : "SecretOptionalName", optional(secret), level: 2)
     } else if source.has("downwardAPI") {
       field("DownwardAPI", "true", level: 2)
     } else if let map = source.at("configMap") {
       field("ConfigMapName", map.text("name"), level: 2)
-      field(isPlain ? "Optional" : "ConfigMapOptional", optional(map), level: 2)
+      field(usesOptionalLabel ? "Optional" : "ConfigMapOptional", optional(map), level: 2)
     } else if let token = source.at("serviceAccountToken") {
       field("TokenExpirationSeconds", token.text("expirationSeconds"), level: 2)
     }

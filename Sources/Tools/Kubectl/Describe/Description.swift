@@ -1,10 +1,13 @@
 import Cluster
 import Tree
 
-/// The text of `kubectl describe` while it is written: lines of cells between tabs, two spaces a level.
+/// Builds the output of `kubectl describe`. Tabs separate the cells of a line, and `text` aligns
+/// them. Each level indents by two spaces.
+///
+/// The extensions describe the parts that several kinds share, such as containers and volumes.
 struct Description {
   private var raw = ""
-  /// Unix seconds, for ages.
+  /// The current time in Unix seconds, for computing ages.
   let now: Int64
   /// kubectl's release.
   let release: Release
@@ -28,15 +31,15 @@ struct Description {
     line("\(name):\t\(value)", level: level)
   }
 
-  /// A field that is left out where it is empty.
+  /// Adds a field unless its value is empty.
   mutating func optional(_ name: String, _ value: String, level: Int = 0) {
     if !value.isEmpty { field(name, value, level: level) }
   }
 
-  /// From here on columns are measured anew.
+  /// Starts a new block, whose column widths are independent of the lines above.
   mutating func flush() { raw += "\u{0C}" }
 
-  /// A field with a value a line.
+  /// Adds a field with one value on each line.
   mutating func lines(_ name: String, _ values: [String], level: Int = 0) {
     field(name, values.first ?? "<none>", level: level)
     for value in values.dropFirst() { line("\t\(value)", level: level) }
@@ -60,7 +63,7 @@ struct Description {
     annotations(tree.members("metadata", "annotations"))
   }
 
-  /// Long annotations are cut; the one that `apply` keeps is not shown.
+  /// Adds annotations, truncating long lines and omitting the last-applied configuration.
   mutating func annotations(_ annotations: Fields, level: Int = 0) {
     let longest = 140
     var values: [String] = []
@@ -81,14 +84,14 @@ struct Description {
     lines("Annotations", values, level: level)
   }
 
-  /// `Kind/name` of the owner that manages the object.
+  /// Adds the `Controlled By` field, from the controller owner reference.
   mutating func controller(_ tree: Value) {
     for owner in tree.items("metadata", "ownerReferences") where owner.bool("controller") {
       field("Controlled By", "\(owner.text("kind"))/\(owner.text("name"))")
     }
   }
 
-  /// Conditions with a reason, as Deployments have.
+  /// Adds a table of conditions with their reasons, as for a Deployment.
   mutating func conditions(_ conditions: [Value]) {
     if conditions.isEmpty { return }
     line("Conditions:")

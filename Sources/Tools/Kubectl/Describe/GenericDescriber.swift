@@ -1,7 +1,8 @@
 import Cluster
 import Tree
 
-/// Kinds without a layout of their own, custom ones among them: every field by its name.
+/// Describes any kind without a dedicated describer, including custom resources, by listing every
+/// field.
 struct GenericDescriber: KindDescriber {
   let kinds: [String] = []
 
@@ -42,7 +43,8 @@ struct GenericDescriber: KindDescriber {
     }
   }
 
-  /// `creationTimestamp` as `Creation Timestamp`; names with other signs stay as they are.
+  /// Converts `creationTimestamp` to `Creation Timestamp`. A name with characters other than
+  /// letters and hyphens is unchanged.
   static func title(_ name: String) -> String {
     guard name.allSatisfy({ $0.isLetter || $0 == "-" }) else { return name }
     let acronyms = ["API", "URL", "UID", "OSB", "GUID"]
@@ -52,22 +54,37 @@ struct GenericDescriber: KindDescriber {
     }.joined(separator: " ")
   }
 
-  /// Splits where the case changes: `podIPs` gives pod, I, Ps, as the Go library does with runs of capitals.
+  private enum CharacterClass {
+    case lowercase, uppercase, other
+
+    init(_ character: Character) {
+      if character.isLowercase {
+        self = .lowercase
+      } else if character.isUppercase {
+        self = .uppercase
+      } else {
+        self = .other
+      }
+    }
+  }
+
+  /// Splits a camel-case name as the Go library does. The last capital of a run starts the next
+  /// word, so `podIPs` gives `pod`, `I`, `Ps`.
   private static func words(_ name: String) -> [String] {
     var runs: [[Character]] = []
-    var last: Int?
+    var previousClass: CharacterClass?
     for letter in name {
-      let type = letter.isLowercase ? 1 : letter.isUppercase ? 2 : 3
-      if type == last {
+      let letterClass = CharacterClass(letter)
+      if letterClass == previousClass {
         runs[runs.count - 1].append(letter)
       } else {
         runs.append([letter])
       }
-      last = type
+      previousClass = letterClass
     }
-    for place in runs.indices.dropLast()
-    where runs[place][0].isUppercase && runs[place + 1][0].isLowercase {
-      if let capital = runs[place].popLast() { runs[place + 1].insert(capital, at: 0) }
+    for index in runs.indices.dropLast()
+    where runs[index][0].isUppercase && runs[index + 1][0].isLowercase {
+      if let capital = runs[index].popLast() { runs[index + 1].insert(capital, at: 0) }
     }
     return runs.filter { !$0.isEmpty }.map { String($0) }
   }

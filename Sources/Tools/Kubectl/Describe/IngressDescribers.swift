@@ -11,10 +11,10 @@ struct IngressDescriber: KindDescriber {
     page.field("Name", tree.name)
     page.labels(tree.members("metadata", "labels"))
     page.field("Namespace", namespace)
-    let points = tree.items("status", "loadBalancer", "ingress").map {
+    let addresses = tree.items("status", "loadBalancer", "ingress").map {
       $0.has("ip") ? $0.text("ip") : $0.text("hostname")
     }
-    page.field("Address", points.sortedByBytes().joined(separator: ","))
+    page.field("Address", addresses.sortedByBytes().joined(separator: ","))
     let className = tree.text("spec", "ingressClassName")
     page.field("Ingress Class", className.isEmpty ? "<none>" : className)
     var fallback = "<default>"
@@ -22,9 +22,9 @@ struct IngressDescriber: KindDescriber {
       fallback = try text(of: backend, namespace, &kubectl)
     }
     page.field("Default backend", fallback)
-    let secured = tree.items("spec", "tls")
-    if !secured.isEmpty { page.line("TLS:") }
-    for entry in secured {
+    let tlsEntries = tree.items("spec", "tls")
+    if !tlsEntries.isEmpty { page.line("TLS:") }
+    for entry in tlsEntries {
       let hosts = entry.texts("hosts").joined(separator: ",")
       let secret = entry.text("secretName")
       page.line(secret.isEmpty ? "SNI routes \(hosts)" : "\(secret) terminates \(hosts)", level: 1)
@@ -46,7 +46,7 @@ struct IngressDescriber: KindDescriber {
     page.annotations(tree.members("metadata", "annotations"))
   }
 
-  /// `service:port (endpoints)`.
+  /// Formats a backend as `service:port (endpoints)`.
   private func text(
     of backend: Value, _ namespace: String, _ kubectl: inout KubectlSession
   ) throws(Halt) -> String {
@@ -112,28 +112,30 @@ struct NetworkPolicyDescriber: KindDescriber {
           ? "<none> (Allowing the specific traffic to all pods in this namespace)" : selector),
       level: 1)
     let types = tree.texts("spec", "policyTypes")
-    for (type, word, key, peers, side) in [
+    for (type, direction, key, peers, side) in [
       ("Ingress", "ingress", "ingress", "from", "source"),
       ("Egress", "egress", "egress", "to", "destination"),
     ] {
       if types.contains(type) {
-        page.line("Allowing \(word) traffic:", level: 1)
-        rules(tree.items("spec", key), word, peers, side, &page)
+        page.line("Allowing \(direction) traffic:", level: 1)
+        rules(tree.items("spec", key), direction, peers, side, &page)
       } else {
-        page.line("Not affecting \(word) traffic", level: 1)
+        page.line("Not affecting \(direction) traffic", level: 1)
       }
     }
     page.line("Policy Types: \(types.isEmpty ? "<none>" : types.joined(separator: ", "))", level: 1)
   }
 
+  /// Describes the rules of one direction. `key` is `from` or `to`, and `side` is `source` or
+  /// `destination`.
   private func rules(
-    _ rules: [Value], _ word: String, _ key: String, _ side: String, _ page: inout Description
+    _ rules: [Value], _ direction: String, _ key: String, _ side: String, _ page: inout Description
   ) {
     if rules.isEmpty {
-      page.line("<none> (Selected pods are isolated for \(word) connectivity)", level: 2)
+      page.line("<none> (Selected pods are isolated for \(direction) connectivity)", level: 2)
     }
     let title = key == "from" ? "From" : "To"
-    for (place, rule) in rules.enumerated() {
+    for (index, rule) in rules.enumerated() {
       let ports = rule.items("ports")
       if ports.isEmpty { page.line("To Port: <any> (traffic allowed to all ports)", level: 2) }
       for port in ports {
@@ -152,7 +154,7 @@ struct NetworkPolicyDescriber: KindDescriber {
         page.line("\(title):", level: 2)
         self.peer(peer, &page)
       }
-      if place < rules.count - 1 { page.line("----------", level: 2) }
+      if index < rules.count - 1 { page.line("----------", level: 2) }
     }
   }
 

@@ -44,7 +44,7 @@ struct JobDescriber: KindDescriber {
     }
   }
 
-  /// A long list of indexes is cut at a comma.
+  /// Truncates a list of indexes at the first comma after 50 characters.
   private static func capped(_ indexes: String) -> String {
     if indexes.isEmpty { return "<none>" }
     let tail = indexes.dropFirst(50)
@@ -102,8 +102,8 @@ struct AutoscalerDescriber: KindDescriber {
     page.field("Reference", "\(target.text("kind"))/\(target.text("name"))")
     page.field("Metrics", "( current / target )")
     let current = tree.items("status", "currentMetrics")
-    for (place, metric) in tree.items("spec", "metrics").enumerated() {
-      self.metric(metric, current.indices.contains(place) ? current[place] : nil, &page)
+    for (index, metric) in tree.items("spec", "metrics").enumerated() {
+      self.metric(metric, current.indices.contains(index) ? current[index] : nil, &page)
     }
     let minimum = tree.text("spec", "minReplicas")
     page.field("Min replicas", minimum.isEmpty ? "<unset>" : minimum)
@@ -134,18 +134,18 @@ struct AutoscalerDescriber: KindDescriber {
     }
     let key = metric.text("type") == "Resource" ? "resource" : "containerResource"
     let source = metric.at(key) ?? .emptyObject
-    let now = current?.at(key, "current")
+    let observed = current?.at(key, "current")
     var title = "resource \(source.text("name"))"
     if key == "containerResource" { title += " of container \"\(source.text("container"))\"" }
     title += " on pods"
     if source.has("target", "averageValue") {
-      let value = now?.text("averageValue") ?? "<unknown>"
+      let value = observed?.text("averageValue") ?? "<unknown>"
       page.line("\(title):\t\(value) / \(source.text("target", "averageValue"))", level: 1)
       return
     }
     var value = "<unknown>"
-    if let now, now.has("averageUtilization") {
-      value = "\(now.int("averageUtilization"))% (\(now.text("averageValue")))"
+    if let observed, observed.has("averageUtilization") {
+      value = "\(observed.int("averageUtilization"))% (\(observed.text("averageValue")))"
     }
     let utilization = source.text("target", "averageUtilization")
     let target = utilization.isEmpty ? "<auto>" : utilization + "%"

@@ -1,9 +1,9 @@
 import Cluster
 import Tree
 
-/// How objects of one kind are described.
+/// Produces the `kubectl describe` output for particular kinds.
 protocol KindDescriber: Sendable {
-  /// `Deployment.apps`, `Pod`.
+  /// The kinds that it describes, with their groups, such as `Deployment.apps` or `Pod`.
   var kinds: [String] { get }
   /// True when the description ends with the object's events.
   var showsEvents: Bool { get }

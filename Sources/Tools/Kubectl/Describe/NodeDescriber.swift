@@ -40,21 +40,25 @@ struct NodeDescriber: KindDescriber {
     for (key, value) in node.members("metadata", "labels") {
       let prefix = "node-role.kubernetes.io/"
       let role =
-        key.hasPrefix(prefix)
-        ? String(key.dropFirst(prefix.count))
-        : key == "kubernetes.io/role" ? value.string ?? "" : ""
+        if key.hasPrefix(prefix) {
+          String(key.dropFirst(prefix.count))
+        } else if key == "kubernetes.io/role" {
+          value.string ?? ""
+        } else {
+          ""
+        }
       if !role.isEmpty, !roles.contains(role) { roles.append(role) }
     }
     return roles.isEmpty ? "<none>" : roles.sortedByBytes().joined(separator: ",")
   }
 
   private static func taints(_ node: Value) -> [String] {
-    node.items("spec", "taints").map { taint -> (String, String) in
+    node.items("spec", "taints").map { taint -> (sortKey: String, text: String) in
       let effect = taint.text("effect")
       let key = taint.text("key")
       let value = taint.text("value")
       return (effect + "," + key, key + (value.isEmpty ? "" : "=" + value) + ":" + effect)
-    }.sorted { $0.0.precedes($1.0) }.map(\.1)
+    }.sorted { $0.sortKey.precedes($1.sortKey) }.map(\.text)
   }
 
   private func lease(

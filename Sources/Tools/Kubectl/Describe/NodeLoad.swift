@@ -1,7 +1,7 @@
 import Simulation
 import Tree
 
-/// The resources that a node's pods ask for, compared with the node's allocatable resources.
+/// Describes the requests and limits of a node's pods as shares of its allocatable resources.
 struct NodeLoad {
   private let allocatable: Fields
 
@@ -51,7 +51,7 @@ struct NodeLoad {
     }
   }
 
-  /// `250m (6%)`.
+  /// Formats an amount with its share of the allocatable total, as in `250m (6%)`.
   private func share(_ amount: Quantity?, of name: String) -> String {
     guard let amount else { return "0 (0%)" }
     let total = (allocatable[name]?.string).flatMap { try? Quantity(parsing: $0) }
@@ -60,7 +60,9 @@ struct NodeLoad {
   }
 }
 
-/// A pod's requests and limits: the sum over its containers, or the needs of its largest start-up step.
+/// A pod's effective requests and limits: the sum over its containers and sidecars, or the peak
+/// during any init container if that is higher. Pod-level resources override this, and the pod
+/// overhead is added.
 struct PodNeeds {
   var requests: [String: Quantity] = [:]
   var limits: [String: Quantity] = [:]
@@ -70,28 +72,28 @@ struct PodNeeds {
   init(_ pod: Value) {
     requests = Self.total(pod, "requests")
     limits = Self.total(pod, "limits")
-    // The order of keys is made definite by sorting.
+    // Sorted, because a Set's order is not deterministic.
     names = Array(Set(requests.keys).union(limits.keys)).sortedByBytes()
   }
 
   private static func total(_ pod: Value, _ key: String) -> [String: Quantity] {
     var sum = amounts(pod.items("spec", "containers"), key)
-    var restartable: [String: Quantity] = [:]
-    var largest: [(String, Quantity)] = []
+    var sidecarTotals: [String: Quantity] = [:]
+    var initPeaks: [(String, Quantity)] = []
     for container in pod.items("spec", "initContainers") {
-      let own = container.members("resources", key)
+      let resources = container.members("resources", key)
       let isSidecar = container.text("restartPolicy") == "Always"
-      for (name, text) in own {
+      for (name, text) in resources {
         guard let amount = try? Quantity(parsing: text.goPrinted) else { continue }
         if isSidecar {
-          restartable[name] = restartable[name].map { $0 + amount } ?? amount
+          sidecarTotals[name] = sidecarTotals[name].map { $0 + amount } ?? amount
           sum[name] = sum[name].map { $0 + amount } ?? amount
         } else {
-          largest.append((name, restartable[name].map { $0 + amount } ?? amount))
+          initPeaks.append((name, sidecarTotals[name].map { $0 + amount } ?? amount))
         }
       }
     }
-    for (name, amount) in largest where sum[name].map({ $0 < amount }) ?? true {
+    for (name, amount) in initPeaks where sum[name].map({ $0 < amount }) ?? true {
       sum[name] = amount
     }
     for (name, text) in pod.podLevelResources?.members(key) ?? Fields() {

@@ -59,10 +59,10 @@ struct PodDescriber: KindDescriber {
   }
 
   private func containers(_ pod: Value, _ page: inout Description) {
-    let initial = pod.items("spec", "initContainers")
-    if !initial.isEmpty {
+    let initContainers = pod.items("spec", "initContainers")
+    if !initContainers.isEmpty {
       page.containers(
-        "Init Containers", initial, pod.items("status", "initContainerStatuses"), of: pod)
+        "Init Containers", initContainers, pod.items("status", "initContainerStatuses"), of: pod)
     }
     page.containers(
       "Containers", pod.items("spec", "containers"), pod.items("status", "containerStatuses"),

@@ -1,6 +1,6 @@
 import Tree
 
-/// One line of what rules allow: a resource or a path, with every verb for it.
+/// One row of an RBAC rules table: a resource or non-resource URL, with its verbs.
 struct PolicyLine {
   private var group = ""
   private var resource = ""
@@ -8,27 +8,29 @@ struct PolicyLine {
   private var name = ""
   private var verbs: [String]
 
-  /// The lines of rules, verbs for the same resource put together, in the order of Go's text of a rule.
+  /// Converts rules to rows, merging the verbs for the same resource. Rows are sorted like the Go
+  /// string form of a rule.
   static func lines(of rules: [Value]) -> [PolicyLine] {
     var found: [PolicyLine] = []
-    for line in rules.flatMap(broken) {
-      if line.url.isEmpty, let place = found.firstIndex(where: { $0.isSameThing(line) }) {
-        for verb in line.verbs where !found[place].verbs.contains(verb) {
-          found[place].verbs.append(verb)
+    for line in rules.flatMap(expanded) {
+      if line.url.isEmpty, let index = found.firstIndex(where: { $0.hasSameResource(line) }) {
+        for verb in line.verbs where !found[index].verbs.contains(verb) {
+          found[index].verbs.append(verb)
         }
       } else {
         found.append(line)
       }
     }
-    let keys = found.map(\.key)
+    let keys = found.map(\.sortKey)
     let order = found.indices.sorted {
       keys[$0] == keys[$1] ? $0 < $1 : keys[$0].precedes(keys[$1])
     }
     return order.map { found[$0] }
   }
 
-  /// A rule in its smallest parts.
-  private static func broken(_ rule: Value) -> [PolicyLine] {
+  /// Expands a rule into one row for each combination of group, resource and name, and for each
+  /// URL.
+  private static func expanded(_ rule: Value) -> [PolicyLine] {
     let verbs = rule.texts("verbs")
     var lines: [PolicyLine] = []
     for group in rule.texts("apiGroups") {
@@ -53,15 +55,15 @@ struct PolicyLine {
 
   private init(verbs: [String]) { self.verbs = verbs }
 
-  private func isSameThing(_ other: PolicyLine) -> Bool {
+  private func hasSameResource(_ other: PolicyLine) -> Bool {
     group == other.group && resource == other.resource && url == other.url && name == other.name
   }
 
-  private var key: String {
+  private var sortKey: String {
     "\(verbs.joined(separator: " "))],APIGroups:[\(group)],Resources:[\(resource)],ResourceNames:[\(name)],NonResourceURLs:[\(url)],"
   }
 
-  /// `pods.GROUP/log`, and the rest in brackets.
+  /// The resource, as in `pods.GROUP/log`, then the URL, name and verbs in brackets.
   var cells: [String] {
     let parts = resource.split(separator: "/", maxSplits: 1)
     var title = String(parts.first ?? "")

@@ -65,7 +65,7 @@ struct LimitRangeDescriber: KindDescriber {
   }
 }
 
-/// The limits of a LimitRange, a line a resource.
+/// Formats the limits of a LimitRange, with one row for each resource.
 enum LimitTable {
   static func header(_ indent: String, _ page: inout Description) {
     page.line(

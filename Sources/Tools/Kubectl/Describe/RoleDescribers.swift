@@ -1,7 +1,7 @@
 import Cluster
 import Tree
 
-/// Roles and ClusterRoles: a line for every resource, verbs put together.
+/// Describes Roles and ClusterRoles, with one row of verbs for each resource.
 struct RoleDescriber: KindDescriber {
   let kinds = ["Role.rbac.authorization.k8s.io", "ClusterRole.rbac.authorization.k8s.io"]
   let showsEvents = false

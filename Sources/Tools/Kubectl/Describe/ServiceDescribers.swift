@@ -55,7 +55,7 @@ struct ServiceDescriber: KindDescriber {
   }
 }
 
-/// The endpoints of a port in one line, at most three.
+/// Formats up to three ready endpoints of a port on one line.
 enum EndpointText {
   static func text(_ slices: [Value], port: String) -> String {
     if slices.isEmpty { return "<none>" }

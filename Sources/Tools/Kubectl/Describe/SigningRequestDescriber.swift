@@ -2,7 +2,6 @@ import Cluster
 import TLS
 import Tree
 
-/// CertificateSigningRequests: who asks, and for which name.
 struct SigningRequestDescriber: KindDescriber {
   let kinds = ["CertificateSigningRequest.certificates.k8s.io"]
 

@@ -2,7 +2,6 @@ import Cluster
 import Resources
 import Tree
 
-/// PersistentVolumes.
 struct VolumeDescriber: KindDescriber {
   let kinds = ["PersistentVolume"]
 
@@ -31,18 +30,17 @@ struct VolumeDescriber: KindDescriber {
     page.field("Node Affinity", "")
     let terms = required.items("nodeSelectorTerms")
     page.field("Required Terms", terms.isEmpty ? "<none>" : "", level: 1)
-    for (place, term) in terms.enumerated() {
+    for (index, term) in terms.enumerated() {
       let requirements = term.items("matchExpressions").map { requirement in
         let values = requirement.texts("values")
         return "\(requirement.text("key")) \(requirement.text("operator").lowercased())"
           + (values.isEmpty ? "" : " [\(values.joined(separator: ", "))]")
       }
-      page.lines("Term \(place)", requirements, level: 2)
+      page.lines("Term \(index)", requirements, level: 2)
     }
   }
 }
 
-/// PersistentVolumeClaims.
 struct ClaimDescriber: KindDescriber {
   let kinds = ["PersistentVolumeClaim"]
 

@@ -35,8 +35,8 @@ struct DeploymentDescriber: KindDescriber {
       $0.text("metadata", "creationTimestamp").precedes($1.text("metadata", "creationTimestamp"))
     }
     if sets.isEmpty { return }
-    let wanted = Self.withoutHash(tree.at("spec", "template"))
-    let newest = sets.firstIndex { Self.withoutHash($0.at("spec", "template")) == wanted }
+    let currentTemplate = Self.withoutHash(tree.at("spec", "template"))
+    let newest = sets.firstIndex { Self.withoutHash($0.at("spec", "template")) == currentTemplate }
     let old = sets.indices.filter { $0 != newest }.map { Self.text(sets[$0]) }
     page.field("OldReplicaSets", old.isEmpty ? "<none>" : old.joined(separator: ", "))
     page.field("NewReplicaSet", newest.map { Self.text(sets[$0]) } ?? "<none>")
@@ -144,7 +144,7 @@ struct StatefulSetDescriber: KindDescriber {
   }
 }
 
-/// How many pods of a controller are in which phase.
+/// Counts a controller's pods by phase.
 enum PodCounts {
   static func text(_ counts: (String) -> Int) -> String {
     "\(counts("Running")) Running / \(counts("Pending")) Waiting / \(counts("Succeeded")) Succeeded / \(counts("Failed")) Failed"

@@ -1,11 +1,12 @@
 import Cluster
 import Tree
 
-/// The result of the last round of editing: the errors that head the file when it is reopened.
+/// The errors from the last round of editing, which appear as comments when the editor reopens.
 struct EditReport {
-  /// The copy of what was edited; empty before the first round.
+  /// The path of the saved copy of the edits. Empty before the first round.
   var file = ""
-  private var reasons: [(head: String, others: [String])] = []
+  private var reasons: [(head: String, details: [String])] = []
+  /// This and the next two properties count the objects that failed, by cause.
   private(set) var retryable = 0
   private(set) var missing = 0
   private(set) var invalid = 0
@@ -14,7 +15,8 @@ struct EditReport {
 
   mutating func add(_ head: String) { reasons.append((head, [])) }
 
-  /// Notes what the server said of an object; gives back what is said at once (`editResults.addError`).
+  /// Records the server's error for an object, and returns the message to print
+  /// (`editResults.addError`).
   mutating func add(_ status: Status, of target: Target) -> String {
     let name = Self.name(of: target)
     switch status.reason {
@@ -32,7 +34,7 @@ struct EditReport {
     }
   }
 
-  /// The same for a text that is no object at all.
+  /// Records a client-side validation error, and returns the message to print.
   mutating func add(validation problem: String, of target: Target) -> String {
     let name = Self.name(of: target)
     invalid += 1
@@ -51,7 +53,7 @@ struct EditReport {
     return "\(plural) \(goQuoted(target.name))"
   }
 
-  /// The comment at the file's beginning (`editHeader.writeTo`).
+  /// Returns the comment at the top of the edited file (`editHeader.writeTo`).
   func header(_ mode: Editing.Mode) -> String {
     var text =
       mode == .lastApplied
@@ -68,9 +70,9 @@ struct EditReport {
       #
 
       """
-    for (head, others) in reasons {
-      text += "# \(commented(head))\(others.isEmpty ? "" : ":")\n"
-      for other in others { text += "# * \(commented(other))\n" }
+    for (head, details) in reasons {
+      text += "# \(commented(head))\(details.isEmpty ? "" : ":")\n"
+      for detail in details { text += "# * \(commented(detail))\n" }
       text += "#\n"
     }
     return text

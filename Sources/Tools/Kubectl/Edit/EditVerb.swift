@@ -14,7 +14,7 @@ struct EditVerb: Verb {
 
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     var editing = try Editing(.object, flags, kubectl)
-    let targets = try kubectl.edited(flags)
+    let targets = try kubectl.fetchForEditing(flags)
     if targets.isEmpty { throw kubectl.fail("edit cancelled, no objects found") }
     return try editing.run(targets, &kubectl)
   }
@@ -30,7 +30,7 @@ struct EditLastApplied: Verb {
 
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     var editing = try Editing(.lastApplied, flags, kubectl)
-    let targets = try kubectl.edited(flags).filter {
+    let targets = try kubectl.fetchForEditing(flags).filter {
       $0.tree.flatMap { LastApplied.text(of: $0) } != nil
     }
     if targets.isEmpty {
@@ -43,22 +43,22 @@ struct EditLastApplied: Verb {
 }
 
 extension KubectlSession {
-  /// The objects to edit as the server has them; whatever cannot be had ends the program.
-  fileprivate mutating func edited(_ flags: ParsedFlags) throws(Halt) -> [Target] {
+  /// Fetches the objects to edit. Fails if any cannot be fetched.
+  fileprivate mutating func fetchForEditing(_ flags: ParsedFlags) throws(Halt) -> [Target] {
     var targets = try targets(flags.positional, flags, listsAll: true)
     var problems: [Problem] = []
-    for place in targets.indices {
-      var apiRequest = targets[place].request(.get)
+    for index in targets.indices {
+      var apiRequest = targets[index].request(.get)
       if flags.isKnown("subresource") { apiRequest.subresource = flags.string("subresource") }
       let response = try request(apiRequest)
       if let status = response.failure { problems.append(.status(status)) }
-      targets[place].tree = response.tree
+      targets[index].tree = response.tree
     }
     if let halt = Problem.halt(problems) { throw halt }
     return targets
   }
 
-  /// Why nothing can be edited in place.
+  /// Reports that editing needs a terminal, and returns the error to throw.
   mutating func noEditor() -> Halt {
     system.report(KubectlLimitations.commands["edit without a terminal"])
     return .exit(2, "error: no editor can be opened here")

@@ -3,25 +3,26 @@ import Tree
 
 /// Checks on the content of an edited text, ignoring comments.
 extension String {
-  /// Without the lines that begin with `#` (`cmdutil.ManualStrip`).
+  /// The text without its comment lines (`cmdutil.ManualStrip`).
   var uncommented: String {
     split(separator: "\n", omittingEmptySubsequences: false).filter { line in
-      let word = String(line).trimmed
-      return !word.hasPrefix("#") || word.hasPrefix("#!")
+      let content = String(line).trimmed
+      return !content.hasPrefix("#") || content.hasPrefix("#!")
     }.joined(separator: "\n")
   }
 
   /// True when any line is neither empty nor a comment.
   var hasContent: Bool { uncommented.contains { !$0.isWhitespace } }
 
-  /// The form in which two texts are compared: the parsed value, else the text (`cmdutil.StripComments`).
+  /// A normalized form for comparing edits: the parsed value, or the uncommented text if it does
+  /// not parse (`cmdutil.StripComments`).
   var content: String {
     do throws(ManifestError) {
       return try Manifest(parsing: self).documents.map { $0.value.json() }.joined(separator: "\n")
     } catch { return uncommented }
   }
 
-  /// Why it is no object, as the validation before anything else says it; nil where it may be one.
+  /// The client-side validation error, if any: invalid YAML, or a missing `apiVersion` or `kind`.
   var validationProblem: String? {
     let read = Manifest.reading(uncommented)
     if let error = read.error {

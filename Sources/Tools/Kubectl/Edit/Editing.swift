@@ -3,8 +3,10 @@ import Flags
 import Manifest
 import Tree
 
-/// One go at editing objects, reopened until they are taken or given up (kubectl's `editor.EditOptions`).
+/// The edit loop, which reopens the editor until the server accepts the changes or the user cancels
+/// (kubectl's `editor.EditOptions`).
 struct Editing {
+  /// The modes of `edit`, `apply edit-last-applied` and `create --edit`.
   enum Mode { case object, lastApplied, beforeCreation }
 
   let mode: Mode
@@ -24,7 +26,7 @@ struct Editing {
     isJSON = format == "json"
   }
 
-  /// Opens the editor on `targets`, whose trees are what is there now, and sends what changes.
+  /// Opens the editor on the targets' trees, sends the changes, and returns the exit code.
   mutating func run(_ targets: [Target], _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     var targets: [Target] = targets
     for index in targets.indices {
@@ -32,27 +34,27 @@ struct Editing {
     }
     let original = text(of: targets)
     var edited = ""
-    var isAgain = false
+    var isRetry = false
     while true {
       let before = edited
-      let shown = (isJSON ? "" : report.header(mode)) + (isAgain ? before.uncommented : original)
+      let shown = (isJSON ? "" : report.header(mode)) + (isRetry ? before.uncommented : original)
       let name = fileName(for: shown, &kubectl)
-      switch try kubectl.system.edit(windows(shown), named: name) {
+      switch try kubectl.system.edit(withLineEndings(shown), named: name) {
       case .text(let text): edited = text
-      case .failed(let problem): throw preserved(kubectl.fail(problem), &kubectl)
+      case .failed(let problem): throw reportingCopy(kubectl.fail(problem), &kubectl)
       case .noEditor: throw kubectl.noEditor()
       }
       let file = "/tmp/" + name
-      if isAgain, before.content == edited.content {
-        report.file = keep(edited, file, &kubectl)
-        throw preserved(
+      if isRetry, before.content == edited.content {
+        report.file = saveCopy(edited, file, &kubectl)
+        throw reportingCopy(
           kubectl.fail("Edit cancelled, no valid changes were saved."), &kubectl)
       }
       if edited.hasContent, let problem = edited.validationProblem {
         report = EditReport()
-        report.file = keep(edited, file, &kubectl)
+        report.file = saveCopy(edited, file, &kubectl)
         kubectl.warn(report.add(validation: problem, of: targets[0]))
-        isAgain = true
+        isRetry = true
         continue
       }
       if original.content == edited.content {
@@ -63,16 +65,16 @@ struct Editing {
         kubectl.warn("Edit cancelled, saved file was empty.")
         return 0
       }
-      forget(&kubectl)
+      removeCopy(&kubectl)
       report = EditReport()
-      report.file = keep(edited, file, &kubectl)
+      report.file = saveCopy(edited, file, &kubectl)
       let read = try kubectl.objects(in: [("edited-file", edited)], flags)
       if let problem = read.problems.first {
         report.add("The edited file had a syntax error: \(problem.text)")
-        isAgain = true
+        isRetry = true
         continue
       }
-      isAgain = false
+      isRetry = false
       try requireNamespace(read.objects, &kubectl)
       for object in read.objects { try send(object, targets, &kubectl) }
       if report.retryable > 0 {
@@ -85,10 +87,10 @@ struct Editing {
         throw .exit(1, "")
       }
       if report.invalid == 0 {
-        forget(&kubectl)
+        removeCopy(&kubectl)
         return 0
       }
-      isAgain = report.hasReasons
+      isRetry = report.hasReasons
     }
   }
 
@@ -109,14 +111,15 @@ struct Editing {
     return isJSON ? tree.indentedJSON(escapingHTML: true) + "\n" : tree.yaml()
   }
 
-  private func windows(_ text: String) -> String {
+  private func withLineEndings(_ text: String) -> String {
     guard flags.isKnown("windows-line-endings"), flags.bool("windows-line-endings") else {
       return text
     }
     return text.split(separator: "\n", omittingEmptySubsequences: false).joined(separator: "\r\n")
   }
 
-  /// A name as Go's `os.CreateTemp` makes it; its number follows from the text and the moment (FNV-1a).
+  /// Returns a name in the style of Go's `os.CreateTemp`. The number is an FNV-1a hash of the time
+  /// and the text, so that it is deterministic.
   private func fileName(for text: String, _ kubectl: inout KubectlSession) -> String {
     var number: UInt32 = 2_166_136_261
     for byte in "\(kubectl.system.now().microseconds) \(text)".utf8 {
@@ -127,19 +130,19 @@ struct Editing {
 
   // MARK: The copy
 
-  /// Keeps a copy in the world, in place of the one before.
-  private func keep(_ text: String, _ file: String, _ kubectl: inout KubectlSession) -> String {
-    forget(&kubectl)
+  /// Saves the edits to a simulated file, replacing the previous copy, and returns the path.
+  private func saveCopy(_ text: String, _ file: String, _ kubectl: inout KubectlSession) -> String {
+    removeCopy(&kubectl)
     kubectl.system.writeFile(file, text)
     return file
   }
 
-  private func forget(_ kubectl: inout KubectlSession) {
+  private func removeCopy(_ kubectl: inout KubectlSession) {
     if !report.file.isEmpty { kubectl.system.removeFile(report.file) }
   }
 
-  /// Names the copy of what was edited before the program ends.
-  private func preserved(_ halt: Halt, _ kubectl: inout KubectlSession) -> Halt {
+  /// Prints the path of the saved copy, if any, and returns `halt` for the caller to throw.
+  private func reportingCopy(_ halt: Halt, _ kubectl: inout KubectlSession) -> Halt {
     if !report.file.isEmpty {
       kubectl.warn("A copy of your changes has been stored to \(goQuoted(report.file))")
     }
@@ -156,7 +159,7 @@ struct Editing {
       let problem = kubectl.fail(
         "the namespace from the provided object \(goQuoted(object.namespace)) does not match the namespace \(goQuoted(kubectl.namespace)). You must pass '--namespace=\(object.namespace)' to perform this operation."
       )
-      throw preserved(problem, &kubectl)
+      throw reportingCopy(problem, &kubectl)
     }
   }
 
@@ -174,7 +177,7 @@ struct Editing {
       let apiRequest = try kubectl.write(
         .create, object.kind, object.namespace, "", object.tree, flags)
       let response = try kubectl.request(apiRequest)
-      if let status = response.failure { throw preserved(kubectl.fail(status), &kubectl) }
+      if let status = response.failure { throw reportingCopy(kubectl.fail(status), &kubectl) }
       try kubectl.report(response.tree ?? object.tree, "created", flags)
     }
   }
@@ -186,17 +189,17 @@ struct Editing {
     guard let target = targets.first(where: { $0.tree?["metadata"]?["uid"] == uid }),
       let live = target.tree?.withoutManagedFields
     else {
-      throw preserved(
+      throw reportingCopy(
         kubectl.fail(
           "no original object found for &unstructured.Unstructured{Object:\(object.tree.goSyntax)}"),
         &kubectl)
     }
-    if live == object.tree { return try say(object.tree, "skipped", &kubectl) }
+    if live == object.tree { return try printResult(object.tree, "skipped", &kubectl) }
     let (change, type) = try difference(live, object.tree, target, &kubectl)
-    let isOther =
+    let changesIdentity =
       change["apiVersion"] != nil || change["kind"] != nil || change["metadata"]?["name"] != nil
-    if isOther {
-      throw preserved(
+    if changesIdentity {
+      throw reportingCopy(
         kubectl.fail("At least one of apiVersion, kind and name was changed"), &kubectl)
     }
     if flags.bool("output-patch") { kubectl.print("Patch: \(change.json())") }
@@ -207,20 +210,20 @@ struct Editing {
     apiRequest.subresource = flags.string("subresource")
     let response = try kubectl.request(apiRequest)
     if let status = response.failure { return kubectl.warn(report.add(status, of: target)) }
-    try say(response.tree ?? object.tree, "edited", &kubectl)
+    try printResult(response.tree ?? object.tree, "edited", &kubectl)
   }
 
   private func difference(
-    _ live: Value, _ wanted: Value, _ target: Target, _ kubectl: inout KubectlSession
+    _ live: Value, _ desired: Value, _ target: Target, _ kubectl: inout KubectlSession
   ) throws(Halt) -> (Value, PatchType) {
     let kind = kubectl.kinds()[target.kind]
     guard kind.isBuiltIn, flags.string("subresource") != "scale" else {
-      return (MergePatch.difference(from: live, to: wanted), .merge)
+      return (MergePatch.difference(from: live, to: desired), .merge)
     }
     do throws(PatchError) {
-      let change = try StrategicMerge.difference(from: live, to: wanted, shape: kind.mergeShape)
+      let change = try StrategicMerge.difference(from: live, to: desired, shape: kind.mergeShape)
       return (change, .strategic)
-    } catch { throw preserved(kubectl.fail(error.description), &kubectl) }
+    } catch { throw reportingCopy(kubectl.fail(error.description), &kubectl) }
   }
 
   /// Writes the edited object into the last-applied annotation.
@@ -228,19 +231,19 @@ struct Editing {
     _ object: ManifestObject, _ targets: [Target], _ kubectl: inout KubectlSession
   ) throws(Halt) {
     guard let target = targets.first(where: { $0.matches(object) }), let live = target.tree else {
-      throw preserved(kubectl.fail("no original object found for \(object.name)"), &kubectl)
+      throw reportingCopy(kubectl.fail("no original object found for \(object.name)"), &kubectl)
     }
     let text = LastApplied.text(of: LastApplied.annotated(object.tree)) ?? ""
-    if text == LastApplied.text(of: live) { return try say(live, "skipped", &kubectl) }
+    if text == LastApplied.text(of: live) { return try printResult(live, "skipped", &kubectl) }
     var apiRequest = target.request(.patch)
     apiRequest.body = .tree(["metadata": ["annotations": [LastApplied.annotation: .string(text)]]])
     apiRequest.patchType = .merge
     let response = try kubectl.request(apiRequest)
     if let status = response.failure { return kubectl.warn(report.add(status, of: target)) }
-    try say(response.tree ?? live, "edited", &kubectl)
+    try printResult(response.tree ?? live, "edited", &kubectl)
   }
 
-  private func say(
+  private func printResult(
     _ tree: Value, _ operation: String, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let format = try kubectl.outputFormat(flags)

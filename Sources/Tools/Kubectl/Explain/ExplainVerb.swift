@@ -3,7 +3,7 @@ import Flags
 import Resources
 import Tree
 
-/// `kubectl explain`: the fields of a kind, from its schema table.
+/// `kubectl explain`, which documents the fields of a kind from its schema.
 struct ExplainVerb: Verb {
   let path = ["explain"]
   let flags = [
@@ -12,7 +12,7 @@ struct ExplainVerb: Verb {
   ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
-    guard let word = flags.positional.first else {
+    guard let argument = flags.positional.first else {
       throw kubectl.fail(
         "You must specify the type of resource to explain. Use \"kubectl api-resources\" for a complete list of supported resources."
       )
@@ -24,11 +24,11 @@ struct ExplainVerb: Verb {
       throw kubectl.fail(
         "unrecognized format: \(flags.string("output"))")
     }
-    if word.hasPrefix(".") {
+    if argument.hasPrefix(".") {
       throw kubectl.fail("invalid jsonpath syntax, first node must be field node")
     }
     if let status = try kubectl.ask("/openapi/v3").failure { throw kubectl.fail(status) }
-    var found = find(word, &kubectl)
+    var found = find(argument, &kubectl)
     let version = flags.string("api-version")
     let variant = (found?.kind).flatMap {
       OlderVersion.structure(version, of: kubectl.resource($0).kind)
@@ -36,18 +36,18 @@ struct ExplainVerb: Verb {
     }
     if !version.isEmpty, variant == nil, let kind = found?.kind {
       let named = kubectl.resource(kind)
-      let other = kubectl.kinds().firstIndex {
+      let indexInVersion = kubectl.kinds().firstIndex {
         $0.resource.plural == named.plural && $0.resource.apiVersion == version
       }
-      guard let other else {
+      guard let indexInVersion else {
         throw kubectl.fail(
           "couldn't find resource for \"\(version.contains("/") ? version : "/" + version), Resource=\(named.plural)\""
         )
       }
-      found?.kind = other
+      found?.kind = indexInVersion
     }
     guard let found else {
-      let name = word.split(separator: ".").first.map(String.init) ?? word
+      let name = argument.split(separator: ".").first.map(String.init) ?? argument
       throw .exit(1, "the server doesn't have a resource type \(goQuoted(name))")
     }
     let type = kubectl.kinds()[found.kind]
@@ -61,11 +61,11 @@ struct ExplainVerb: Verb {
     return 0
   }
 
-  /// A kind and a path below it; a kind's group may come before the path.
+  /// Splits `RESOURCE[.GROUP].FIELD…` into a kind and a field path. The longest resource name wins.
   private func find(
-    _ word: String, _ kubectl: inout KubectlSession
+    _ argument: String, _ kubectl: inout KubectlSession
   ) -> (kind: Int, path: [String])? {
-    let parts = word.split(separator: ".", omittingEmptySubsequences: true).map(String.init)
+    let parts = argument.split(separator: ".", omittingEmptySubsequences: true).map(String.init)
     guard let first = parts.first, let kind = kubectl.lookUpKind(first) else { return nil }
     for count in stride(from: parts.count, to: 1, by: -1) {
       let head = parts.prefix(count).joined(separator: ".")

@@ -18,23 +18,23 @@ struct Explanation {
     isBuiltIn = Catalog.index(type.resource.groupResource) != nil
     self.language = language
     self.isRecursive = isRecursive
-    root = Self.whole(
+    root = Self.withCommonFields(
       type.resource.group == GatewayFields.group
         ? GatewayFields.described(type.structure) : type.structure)
   }
 
-  /// The same kind in another version or group that is served too.
+  /// Copies `other` for the same kind in another served version or group.
   init(_ structure: Structure, in apiVersion: String, _ other: Explanation) {
     kind = other.kind
     self.apiVersion = apiVersion
     isBuiltIn = other.isBuiltIn
     language = other.language
     isRecursive = other.isRecursive
-    root = Self.whole(structure)
+    root = Self.withCommonFields(structure)
   }
 
-  /// The kind's own fields and the three that every object has.
-  private static func whole(_ own: Structure) -> Structure {
+  /// Adds `apiVersion`, `kind` and `metadata` to a kind's fields.
+  private static func withCommonFields(_ structure: Structure) -> Structure {
     var common = [
       FieldShape(
         "apiVersion", .string,
@@ -48,8 +48,8 @@ struct Explanation {
         "metadata", .structure { Metadata.schema.structure },
         Text("The standard object metadata.", "对象的标准元数据。")),
     ]
-    common.removeAll { own[$0.name] != nil }
-    return Structure(own.name, own.text, common + own.fields)
+    common.removeAll { structure[$0.name] != nil }
+    return Structure(structure.name, structure.text, common + structure.fields)
   }
 
   /// The header of a page.
@@ -59,7 +59,7 @@ struct Explanation {
       + "KIND:       \(kind)\nVERSION:    \(parts.last ?? "")\n\n"
   }
 
-  /// nil where the path leads nowhere.
+  /// Returns the page for a field path, or nil if there is no such field.
   func text(_ path: [String]) -> String? {
     var text = title
     guard !path.isEmpty else { return text + body(root, [root.text]) + "\n" }
@@ -97,6 +97,8 @@ struct Explanation {
     return result + "FIELDS:\n" + fields(structure, 1, [structure.name])
   }
 
+  /// Lists a structure's fields. `seen` holds the enclosing types, to stop recursion in cyclic
+  /// types.
   private func fields(_ structure: Structure, _ level: Int, _ seen: [String]) -> String {
     let sorted = structure.fields.sorted { $0.name.precedes($1.name) }
     let indent = String(repeating: " ", count: level * 2)

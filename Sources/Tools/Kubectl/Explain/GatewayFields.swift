@@ -11,7 +11,7 @@ enum GatewayFields {
     FieldTables.rows(inFile: file).map { ($0.key, $0.value) }
   ) { _, last in last }
 
-  /// A kind with a description for each field that its CRD does not describe.
+  /// Adds a description to each field that the kind's CRD does not describe.
   static func described(_ kind: Structure) -> Structure {
     let path: [String] = ["API", kind.name]
     return Structure(kind.name, text(at: path) ?? kind.text, fields(of: kind, at: path))
@@ -19,11 +19,11 @@ enum GatewayFields {
 
   private static func fields(of owner: Structure, at path: [String]) -> [FieldShape] {
     owner.fields.map { field in
-      let place: [String] = path + [field.name]
-      var copy = FieldShape(field.name, described(field.shape, at: place), field.text)
+      let fieldPath: [String] = path + [field.name]
+      var copy = FieldShape(field.name, described(field.shape, at: fieldPath), field.text)
       copy.required = field.required
       copy.values = field.values
-      if field.text.english.isEmpty { copy.text = text(at: place) ?? field.text }
+      if field.text.english.isEmpty { copy.text = text(at: fieldPath) ?? field.text }
       return copy
     }
   }
@@ -34,7 +34,7 @@ enum GatewayFields {
     return .inline(inner.name, fields(of: inner, at: path))
   }
 
-  /// The row that matches the longest end of a path.
+  /// Returns the description whose key matches the longest suffix of the path.
   private static func text(at path: [String]) -> Text? {
     let row: Value? = path.indices.compactMap { rows[path[$0...].joined(separator: ".")] }.first
     return row.map { Text(row: $0) }

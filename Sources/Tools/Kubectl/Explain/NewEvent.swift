@@ -1,13 +1,13 @@
 import Resources
 
-/// Events as `events.k8s.io` describes them: the core group's fields, some under other names.
+/// The Event schema in `events.k8s.io`, which has the core Event's fields with some renamed.
 enum NewEvent {
-  /// nil for any other version or kind.
+  /// Returns the schema, or nil for any other version or kind.
   static func structure(_ version: String, of kind: String) -> Structure? {
     guard version == Catalog.newEvents.apiVersion, kind == Catalog.newEvents.kind,
-      let place = Catalog.index("events")
+      let index = Catalog.index("events")
     else { return nil }
-    let core = Catalog.builtIn[place].structure
+    let core = Catalog.builtIn[index].structure
     let fields = core.fields.map {
       FieldShape(names[$0.name] ?? $0.name, $0.shape, FieldTables.text(of: "Event." + $0.name))
     }

@@ -2,7 +2,7 @@ import Cluster
 import Flags
 import Tree
 
-/// `kubectl get`: objects as a table, or whole.
+/// `kubectl get`, which prints objects as a table or in the format that `-o` selects.
 struct GetVerb: Verb {
   let path = ["get"]
   let flags =
@@ -77,7 +77,7 @@ struct GetVerb: Verb {
       """)
   }
 
-  /// Without the objects' trees, which would be made for their names alone.
+  /// Prints `-o name` output. This avoids the cost of converting each record to a tree.
   private func printNames(_ listing: Listing, _ kubectl: inout KubectlSession) {
     for part in listing.parts {
       if let tree = part.tree { kubectl.print(part.resource.qualifiedKind + "/" + tree.name) }
@@ -87,7 +87,7 @@ struct GetVerb: Verb {
     }
   }
 
-  /// Everything in one document: an object alone as itself, else a List.
+  /// Prints a single named object by itself, and anything else as one List.
   private func printObjects(
     _ listing: Listing, _ format: OutputFormat, _ flags: ParsedFlags,
     _ kubectl: inout KubectlSession

@@ -4,7 +4,7 @@ import Resources
 import Simulation
 import Tree
 
-/// `get --watch`: what there is, then a line or a document for every change.
+/// `get --watch`, which prints the current objects and then a row or document for each change.
 struct GetWatch {
   var listing: Listing
   let format: OutputFormat
@@ -18,18 +18,18 @@ struct GetWatch {
     }
     let name = part.request.name
     if part.isNamed {
-      let found = try kubectl.demand(part.request)
-      _ = found
+      // Fail if the object does not exist. Then list and watch it by field selector.
+      _ = try kubectl.demand(part.request)
       part.request.verb = .list
       part.request.name = ""
       part.request.fieldSelector = "metadata.name=" + name
     }
     var request = part.request
-    let answer = try kubectl.request(request)
-    if let status = answer.failure {
+    let response = try kubectl.request(request)
+    if let status = response.failure {
       throw kubectl.fail(kubectl.enhanced(status, part.resource, listing.query))
     }
-    guard case .list(let list) = answer.body else { throw kubectl.fail("nothing to watch") }
+    guard case .list(let list) = response.body else { throw kubectl.fail("nothing to watch") }
     var printer = try WatchPrinter(self, part, &kubectl)
     if !flags.bool("watch-only") {
       for record in list.records { try printer.print(record, "ADDED", &kubectl) }
@@ -38,14 +38,14 @@ struct GetWatch {
     request.verb = .watch
     request.resourceVersion = list.resourceVersion
     guard case .watching(let watch) = try kubectl.demand(request).body else { return }
-    while let notice = try kubectl.system.nextEvent(watch, for: .changes) {
-      try printer.print(notice.record, notice.type.rawValue, &kubectl)
+    while let event = try kubectl.system.nextEvent(watch, for: .changes) {
+      try printer.print(event.record, event.type.rawValue, &kubectl)
       printer.flush(&kubectl)
     }
   }
 }
 
-/// Prints what a watch tells, one object at a time.
+/// Prints watch events one at a time, keeping the column widths between them.
 private struct WatchPrinter {
   private let layout: TablePrinting
   private let columns: [(name: String, priority: Int)]

@@ -10,38 +10,39 @@ struct Listing {
     var kind: Int
     var resource: Resource
     var request: Request
-    /// One object by name.
+    /// True for a get by name, false for a list.
     var isNamed: Bool
     var table: ObjectTable?
     var records: [any Record] = []
+    /// A response that is not a stored object, such as a Scale.
     var tree: Value?
   }
 
   var query: TargetQuery
   var parts: [Part] = []
   var problems: [Problem] = []
-  /// Why objects of files could not be read.
-  private var unread: [Problem] = []
+  /// The errors from reading the manifests of `-f` or `-k`.
+  private var readProblems: [Problem] = []
   private let ignoresNotFound: Bool
   private let showsManagers: Bool
 
-  /// Ends the program where the one file that is to be shown whole cannot be read.
+  /// Fails if the only `-f` file yielded errors and no objects. Used for non-table output.
   func demandSingleFile() throws(Halt) {
-    if query.files.count == 1, parts.isEmpty, let halt = Problem.halt(unread) { throw halt }
+    if query.files.count == 1, parts.isEmpty, let halt = Problem.halt(readProblems) { throw halt }
   }
 
-  /// Ends the program with all that went wrong; of files kubectl complains without `error: `.
+  /// The exit for all errors so far, if any. kubectl prints manifest errors without `error: `.
   var halt: Halt? {
-    if unread.isEmpty { return Problem.halt(problems) }
-    return .failure((problems + unread).map(\.text).joined(separator: "\n"))
+    if readProblems.isEmpty { return Problem.halt(problems) }
+    return .failure((problems + readProblems).map(\.text).joined(separator: "\n"))
   }
 
   /// True when everything requested was read and fetched without error.
-  var isWhole: Bool { problems.isEmpty && unread.isEmpty }
+  var isWhole: Bool { problems.isEmpty && readProblems.isEmpty }
 
-  /// True when the line names just one object, which is then shown by itself and not in a List.
+  /// True if exactly one object was requested by name, so it is printed by itself, not in a List.
   var isSingle: Bool { parts.count == 1 && parts[0].isNamed }
-  /// True where objects of several kinds were found, so that their names need their kinds.
+  /// True if the tables cover several kinds, so each name needs a kind prefix.
   var hasSeveralKindsFound: Bool {
     let found = parts.filter { $0.table != nil }
     return found.contains { $0.kind != found[0].kind }
@@ -58,7 +59,7 @@ struct Listing {
     query = try kubectl.query(flags.positional, flags, listsAll: true)
     if !query.files.isEmpty || flags.isSet("kustomize") {
       let read = try kubectl.readManifests(flags)
-      unread = read.problems
+      readProblems = read.problems
       for object in read.objects {
         add(object.kind, object.resource, object.namespace, object.name)
       }
@@ -73,8 +74,8 @@ struct Listing {
         parts.append(Part(kind: kind, resource: resource, request: request, isNamed: false))
       }
     }
-    for place in parts.indices {
-      parts[place].request.subresource = flags.string("subresource")
+    for index in parts.indices {
+      parts[index].request.subresource = flags.string("subresource")
     }
   }
 
@@ -90,22 +91,22 @@ struct Listing {
       request.wantsTable = asTable
       return try kubectl.request(request)
     }
-    for (place, response) in zip(parts.indices, responses) {
+    for (index, response) in zip(parts.indices, responses) {
       switch response.body {
-      case .table(let table): parts[place].table = table
-      case .list(let list): parts[place].records = list.records
-      case .record(let record): parts[place].records = [record]
-      case .tree(let tree): parts[place].tree = tree
+      case .table(let table): parts[index].table = table
+      case .list(let list): parts[index].records = list.records
+      case .record(let record): parts[index].records = [record]
+      case .tree(let tree): parts[index].tree = tree
       case .failure(let status):
         if ignoresNotFound, status.reason == "NotFound" { continue }
-        let isList = !parts[place].isNamed
+        let isList = !parts[index].isNamed
         problems.append(
-          .status(isList ? kubectl.enhanced(status, parts[place].resource, query) : status))
+          .status(isList ? kubectl.enhanced(status, parts[index].resource, query) : status))
       case .watching: break
       }
       if showsManagers {
-        let type = kubectl.kinds()[parts[place].kind]
-        parts[place].records = parts[place].records.map { APIServer.withAllManagers($0, type) }
+        let type = kubectl.kinds()[parts[index].kind]
+        parts[index].records = parts[index].records.map { APIServer.withAllManagers($0, type) }
       }
     }
   }

@@ -2,7 +2,7 @@ import Cluster
 import Flags
 import Tree
 
-/// The `--raw` flag: a path of the API server, and what it answers as it is.
+/// The `--raw` flag, which requests an API server path and prints the response body unchanged.
 struct RawPath {
   private let path: ResourcePath
   private static let missing = Status(
@@ -10,7 +10,7 @@ struct RawPath {
 
   init(_ text: String) { path = ResourcePath(text) }
 
-  /// `create`, `replace` and `delete` send the file of `-f` as the body.
+  /// Handles `--raw` for `create`, `replace` and `delete`, with the `-f` file as the request body.
   static func send(_ method: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession)
     throws(Halt)
     -> Int32

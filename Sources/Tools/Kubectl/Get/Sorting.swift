@@ -1,7 +1,7 @@
 import Cluster
 import Tree
 
-/// `--sort-by`: a path whose value orders objects; those without it come first.
+/// `--sort-by`, which sorts objects stably by a JSONPath. Objects without the field come first.
 struct Sorting {
   private let path: JSONPath
   private let text: String
@@ -13,7 +13,8 @@ struct Sorting {
     } catch { throw .failure("error: \(error.description)") }
   }
 
-  /// Several tables cannot be put in order: kubectl looks for the path in the tables themselves.
+  /// Throws the error for sorting several tables. Real kubectl fails because it looks for the path
+  /// in the Table objects instead of their rows.
   func refuse() throws(Halt) { throw missing }
 
   private var missing: Halt {

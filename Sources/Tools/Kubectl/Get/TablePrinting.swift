@@ -4,7 +4,7 @@ import Resources
 import Simulation
 import Tree
 
-/// How `get` lays out the tables that the server sends.
+/// Formats the tables that the server returns for `get`.
 struct TablePrinting {
   var isWide: Bool
   var showsNamespace: Bool
@@ -28,7 +28,8 @@ struct TablePrinting {
     sortedBy = flags.string("sort-by").isEmpty ? nil : flags.string("sort-by")
   }
 
-  /// Prints the parts, those of one kind in a row as one table, with an empty line between kinds.
+  /// Prints the listing. Consecutive parts of the same kind share a table, and a blank line
+  /// separates tables.
   func print(_ listing: Listing, _ kubectl: inout KubectlSession) throws(Halt) {
     var groups:
       [(resource: Resource, columns: [(name: String, priority: Int)], rows: [ObjectTable.Row])] = []
@@ -62,9 +63,10 @@ struct TablePrinting {
     }
   }
 
-  /// Rows in the order asked for.
+  /// Returns the rows in `--sort-by` order.
   ///
-  /// If sorting a single table fails, kubectl drops both the error and the table. It never sorts a single row.
+  /// If sorting a single table fails, kubectl drops both the error and the table. It never sorts a
+  /// single row.
   private func rows(of table: ObjectTable) -> [ObjectTable.Row] {
     guard let sortedBy, table.rows.count > 1 else { return table.rows }
     do throws(Halt) { return try Sorting(sortedBy).sorted(table.rows) } catch { return [] }
@@ -85,8 +87,8 @@ struct TablePrinting {
     event: String = ""
   ) -> [String] {
     var cells: [String] = []
-    for (place, column) in columns.enumerated() where isWide || column.priority == 0 {
-      cells.append(row.cells.indices.contains(place) ? Self.oneLine(row.cells[place]) : "")
+    for (index, column) in columns.enumerated() where isWide || column.priority == 0 {
+      cells.append(row.cells.indices.contains(index) ? Self.oneLine(row.cells[index]) : "")
     }
     if showsKind, !cells.isEmpty { cells[0] = "\(resource.qualifiedKind)/\(cells[0])" }
     if showsNamespace, resource.isNamespaced { cells.insert(row.record.namespace, at: 0) }
@@ -96,14 +98,14 @@ struct TablePrinting {
     return showsLabels ? cells + [LabelText.text(labels)] : cells
   }
 
-  /// A cell ends where its text breaks.
+  /// Truncates a cell at its first newline.
   private static func oneLine(_ text: String) -> String {
     guard let end = text.firstIndex(where: { $0.isNewline }) else { return text }
     return text[..<end] + "..."
   }
 }
 
-/// Labels as kubectl writes them in one cell.
+/// Formats labels for a table cell, as `a=b,c=d`.
 enum LabelText {
   static func text(_ labels: StringMap) -> String {
     let pairs = labels.map { "\($0.key)=\($0.value)" }

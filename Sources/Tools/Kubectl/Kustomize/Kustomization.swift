@@ -12,10 +12,11 @@ struct Kustomization {
   private let loader: KustomizeLoader
   private let file: Value
   private let source: (path: String, text: String)
-  /// The whole paths of this folder and of those that led to it.
+  /// The absolute paths of this kustomization and those that include it, for detecting cycles.
   private let roots: [String]
 
-  /// The objects of a folder, in the order in which they are to be made.
+  /// Builds a folder and returns its objects in output order.
+  /// - Parameter isRestricted: Whether files must be inside their kustomization's folder.
   static func build(
     _ folder: String, isRestricted: Bool = true, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [KustomizedObject] {
@@ -30,8 +31,8 @@ struct Kustomization {
       let kustomization = try Kustomization(folder, from: [], isRestricted, &kubectl)
       var objects: [KustomizedObject] = []
       try kustomization.accumulate(&objects, &kubectl)
-      for place in objects.indices where objects[place].wantsHash {
-        objects[place].tree = ContentHash.named(objects[place].tree, countsName: false)
+      for index in objects.indices where objects[index].wantsHash {
+        objects[index].tree = ContentHash.named(objects[index].tree, countsName: false)
       }
       KustomizeReferences.follow(&objects)
       let keepsOrder = kustomization.file["sortOptions"]?["order"]?.string == "fifo"
@@ -138,16 +139,18 @@ struct Kustomization {
 
   private var isComponent: Bool { file["kind"]?.string == "Component" }
 
-  /// Adds what this folder builds on, and changes everything that there is then: a component changes objects of others.
+  /// Adds this folder's resources, generated objects and components, and then transforms all of
+  /// `objects`. A component receives its parent's objects, so it transforms those too.
   private func accumulate(
     _ objects: inout [KustomizedObject], _ kubectl: inout KubectlSession
   ) throws(Halt) {
     for entry in (file["resources"]?.array ?? []) + (file["bases"]?.array ?? []) {
       try add(entry.string ?? "", to: &objects, &kubectl)
     }
+    // Records this file's sections as the origin of any changes since the last call, for `why`.
     func attribute(to sections: String...) {
-      for place in objects.indices {
-        objects[place].attribute(to: source.path, source.text, as: .sections(sections))
+      for index in objects.indices {
+        objects[index].attribute(to: source.path, source.text, as: .sections(sections))
       }
     }
     let generator = KustomizeGenerator(loader: loader, options: file["generatorOptions"])
@@ -169,17 +172,17 @@ struct Kustomization {
     attribute(to: "replicas", "images")
   }
 
-  /// The objects of a manifest that lies elsewhere.
+  /// Parses the objects in a resource file or remote manifest.
   private static func objects(
-    of text: String, at place: String, path: String? = nil, _ system: inout System
+    of text: String, at location: String, path: String? = nil, _ system: inout System
   ) throws(Halt) -> [KustomizedObject] {
     do throws(ManifestError) {
       return try system.manifest(yamlFile: text).documents.map { document in
         var object = KustomizedObject(document.valueOfKustomize)
-        object.attribute(to: path ?? place, text, as: .definition)
+        object.attribute(to: path ?? location, text, as: .definition)
         return object
       }
-    } catch { throw .failure("MalformedYAMLError: \(error.message) in File: \(place)") }
+    } catch { throw .failure("MalformedYAMLError: \(error.message) in File: \(location)") }
   }
 
   private func add(
@@ -192,13 +195,14 @@ struct Kustomization {
       return
     }
     let path = folder + "/" + entry
-    let whole = kubectl.system.absolute(path)
+    let absolutePath = kubectl.system.absolute(path)
     try Self.refuse(remote: entry, at: path, &kubectl)
-    let start = "accumulating resources: accumulation err='accumulating resources from '\(entry)': "
+    let errorPrefix =
+      "accumulating resources: accumulation err='accumulating resources from '\(entry)': "
     switch try kubectl.system.find(path) {
     case .text(let text):
-      let noFolder = "': must build at directory: '\(whole)': file is not directory"
-      if let problem = loader.restriction(on: whole, kubectl.system) {
+      let noFolder = "': must build at directory: '\(absolutePath)': file is not directory"
+      if let problem = loader.restriction(on: absolutePath, kubectl.system) {
         kubectl.system.explain(
           Reason(
             .command, .denied(.directive("resources", file: source.path)),
@@ -208,7 +212,7 @@ struct Kustomization {
             fix: Text(
               "List the file's folder instead, and give that a kustomization.yaml",
               "改为列出该文件所在的目录，并在其中添加 kustomization.yaml")))
-        throw .failure(start + problem + noFolder)
+        throw .failure(errorPrefix + problem + noFolder)
       }
       let found: [KustomizedObject]
       do throws(Halt) {
@@ -226,33 +230,34 @@ struct Kustomization {
       }
       objects += found
     case .folder:
-      let noFile = start + "'\(whole)' must resolve to a file': "
-      let base = try Self.explained(by: noFile) { () throws(Halt) in
+      let noFile = errorPrefix + "'\(absolutePath)' must resolve to a file': "
+      let base = try Self.wrappingErrors(prefix: noFile) { () throws(Halt) in
         try Kustomization(path, from: roots, loader.isRestricted, &kubectl)
       }
       if base.isComponent {
-        throw .failure(noFile + "expected kind != 'Component' for path '\(whole)'")
+        throw .failure(noFile + "expected kind != 'Component' for path '\(absolutePath)'")
       }
-      var own: [KustomizedObject] = []
-      try Self.explained(by: noFile + "recursed accumulation of path '\(whole)': ") {
-        () throws(Halt) in try base.accumulate(&own, &kubectl)
+      var baseObjects: [KustomizedObject] = []
+      try Self.wrappingErrors(prefix: noFile + "recursed accumulation of path '\(absolutePath)': ")
+      {
+        () throws(Halt) in try base.accumulate(&baseObjects, &kubectl)
       }
-      if let id = Self.duplicate(in: own, of: objects) {
+      if let id = Self.duplicate(in: baseObjects, of: objects) {
         throw .failure(
           noFile
-            + "recursed merging from path '\(whole)': may not add resource with an already registered id: \(id)"
+            + "recursed merging from path '\(absolutePath)': may not add resource with an already registered id: \(id)"
         )
       }
-      objects += own
+      objects += baseObjects
     case .missing:
       let root: String = kubectl.system.absolute(folder)
       kubectl.system.explain(
         .missingFile(entry, in: root, namedBy: .directive("resources", file: source.path)).from(
           Origin(entry, from: .file(source.path, line: nil))))
       let problem =
-        "evalsymlink failure on '\(whole)' : lstat \(whole): no such file or directory"
+        "evalsymlink failure on '\(absolutePath)' : lstat \(absolutePath): no such file or directory"
       throw .failure(
-        start + "\(problem)': must build at directory: not a valid directory: \(problem)")
+        errorPrefix + "\(problem)': must build at directory: not a valid directory: \(problem)")
     }
   }
 
@@ -278,24 +283,25 @@ struct Kustomization {
         "expected kind 'Component' for path '\(kubectl.system.absolute(path))' but got '\(kind)'"
       throw .failure("accumulating components: accumulateDirectory: \(goQuoted(problem))")
     }
-    try Self.explained(by: "accumulating components: accumulateDirectory: ") { () throws(Halt) in
+    try Self.wrappingErrors(prefix: "accumulating components: accumulateDirectory: ") {
+      () throws(Halt) in
       try part.accumulate(&objects, &kubectl)
     }
   }
 
-  /// Says of a failure where it came up.
-  private static func explained<Result>(
-    by start: String, _ body: () throws(Halt) -> Result
+  /// Runs `body`, and adds a prefix to its error message if it fails.
+  private static func wrappingErrors<Result>(
+    prefix: String, _ body: () throws(Halt) -> Result
   ) throws(Halt) -> Result {
     do throws(Halt) { return try body() } catch {
       guard case .exit(let status, let message) = error else { throw error }
-      throw .exit(status, start + message)
+      throw .exit(status, prefix + message)
     }
   }
 }
 
 extension KubectlSession {
-  /// `error: `, which `get` and `describe` leave out where a folder cannot be built.
+  /// The prefix for a build error. `get` and `describe` print none.
   fileprivate var kustomizePrefix: String {
     ["get", "describe"].contains(verb.path[0]) ? "" : "error: "
   }

@@ -22,7 +22,8 @@ enum KustomizationSchema {
     "SortOptions": "order:string legacySortOptions:any",
   ]
 
-  /// Checks a file as Go decodes it, where the case of a key does not matter, and returns it with standard keys.
+  /// Validates a file as Go's case-insensitive JSON decoder does, and returns it with canonical
+  /// keys.
   static func decoded(_ file: Value, _ system: inout System) throws(Halt) -> Value {
     try decoded(file, as: "Kustomization", in: "", at: [], &system)
   }
@@ -67,15 +68,17 @@ enum KustomizationSchema {
       }
       return .object(checked)
     default:
-      let place = path.isEmpty ? "value" : "struct field " + ([owner] + path).joined(separator: ".")
+      let destination =
+        path.isEmpty ? "value" : "struct field " + ([owner] + path).joined(separator: ".")
       throw .failure(
-        "invalid Kustomization: json: cannot unmarshal \(value.typeName) into Go \(place) of type \(goName(type))"
+        "invalid Kustomization: json: cannot unmarshal \(value.typeName) into Go \(destination) of type \(goName(type))"
       )
     }
   }
 
   private static func goName(_ type: String) -> String {
     if type.hasPrefix("[]") { return "[]" + goName(String(type.dropFirst(2))) }
-    return type == "map" ? "map[string]string" : structs[type] == nil ? type : "types." + type
+    if type == "map" { return "map[string]string" }
+    return structs[type] == nil ? type : "types." + type
   }
 }

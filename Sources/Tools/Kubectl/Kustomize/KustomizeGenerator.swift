@@ -1,10 +1,10 @@
 import Cluster
 import Tree
 
-/// Makes ConfigMaps and Secrets from literals and files, named after their content.
+/// Implements `configMapGenerator` and `secretGenerator`.
 struct KustomizeGenerator {
   let loader: KustomizeLoader
-  /// `generatorOptions`, for all; each generator may have its own.
+  /// The file's `generatorOptions`, which each generator's `options` can override.
   let options: Value?
 
   /// Adds the object, or with `behavior` merges it into or replaces the one that a base generated.
@@ -13,25 +13,27 @@ struct KustomizeGenerator {
     _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let new = try object(kind, entry, &kubectl)
-    let place = objects.firstIndex {
+    let index = objects.firstIndex {
       $0.kind == kind && $0.isNamed(new.name)
         && (new.namespace.isEmpty || $0.namespace == new.namespace)
     }
-    let start =
+    let errorPrefix =
       "merging from generator &{0xc000000000 <nil>}: id resid.ResId{Gvk:resid.Gvk{Group:\"\", Version:\"v1\", Kind:\"\(kind)\", isClusterScoped:false}, Name:\(goQuoted(new.name)), Namespace:\(goQuoted(new.namespace))}"
     let behavior = entry.text("behavior")
     guard ["merge", "replace"].contains(behavior) else {
-      if place != nil { throw .failure(start + " exists; behavior must be merge or replace") }
+      if index != nil { throw .failure(errorPrefix + " exists; behavior must be merge or replace") }
       return objects.append(new)
     }
-    guard let place else { throw .failure(start + " does not exist; cannot merge or replace") }
+    guard let index else {
+      throw .failure(errorPrefix + " does not exist; cannot merge or replace")
+    }
     var change = new.tree
     change.set("metadata", "name", to: nil)
     if behavior == "replace" {
-      for field in ["data", "binaryData"] { objects[place].tree[field] = nil }
+      for field in ["data", "binaryData"] { objects[index].tree[field] = nil }
     }
-    objects[place].tree = MergePatch.applied(change, to: objects[place].tree)
-    if !new.wantsHash { objects[place].wantsHash = false }
+    objects[index].tree = MergePatch.applied(change, to: objects[index].tree)
+    if !new.wantsHash { objects[index].wantsHash = false }
   }
 
   /// The keys and contents of an entry's sources.

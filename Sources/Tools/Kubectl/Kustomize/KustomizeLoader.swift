@@ -8,20 +8,22 @@ struct KustomizeLoader {
   /// False with `--load-restrictor=LoadRestrictionsNone`; otherwise files must be in or below the folder.
   let isRestricted: Bool
 
-  /// `context` starts the message of a failure.
+  /// Reads a file relative to the folder. `context` is the prefix for an error message.
   func text(of file: String, context: String, _ system: inout System) throws(Halt) -> String {
-    let whole = system.absolute(folder + "/" + file)
+    let absolutePath = system.absolute(folder + "/" + file)
     guard case .text(let text) = try system.find(folder + "/" + file) else {
       throw .failure(
-        "\(context)evalsymlink failure on '\(whole)' : lstat \(whole): no such file or directory")
+        "\(context)evalsymlink failure on '\(absolutePath)' : lstat \(absolutePath): no such file or directory"
+      )
     }
-    if let problem = restriction(on: whole, system) { throw .failure(context + problem) }
+    if let problem = restriction(on: absolutePath, system) { throw .failure(context + problem) }
     return text
   }
 
-  func restriction(on whole: String, _ system: System) -> String? {
+  /// Returns the security error if the load restrictor forbids the path.
+  func restriction(on absolutePath: String, _ system: System) -> String? {
     let root = system.absolute(folder)
-    guard isRestricted, root != "/", !whole.hasPrefix(root + "/") else { return nil }
-    return "security; file '\(whole)' is not in or below '\(root)'"
+    guard isRestricted, root != "/", !absolutePath.hasPrefix(root + "/") else { return nil }
+    return "security; file '\(absolutePath)' is not in or below '\(root)'"
   }
 }

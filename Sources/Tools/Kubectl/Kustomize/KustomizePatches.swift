@@ -5,7 +5,7 @@ import Patterns
 import Resources
 import Tree
 
-/// The patches of a kustomization: parts of objects, or JSON patches with a target.
+/// Applies a kustomization's patches: strategic merge patches, or JSON patches with a target.
 struct KustomizePatches {
   let loader: KustomizeLoader
   let file: Value
@@ -16,7 +16,7 @@ struct KustomizePatches {
     to objects: inout [KustomizedObject], _ kubectl: inout KubectlSession
   ) throws(Halt) {
     for entry in file["patchesStrategicMerge"]?.array ?? [] {
-      let isInline = entry.string?.utf8.contains(10) == true
+      let isInline = entry.string?.utf8.contains(UInt8(ascii: "\n")) == true
       try apply([isInline ? "patch" : "path": entry], to: &objects, &kubectl)
     }
     for entry in file.items("patches") { try apply(entry, to: &objects, &kubectl) }
@@ -47,37 +47,38 @@ struct KustomizePatches {
           "must specify a target for JSON patch \(source)"
         )
       }
-      let own = KustomizedObject(patch)
-      let chosen = objects.indices.filter { place in
-        let object = objects[place]
+      let patchObject = KustomizedObject(patch)
+      let matching = objects.indices.filter { index in
+        let object = objects[index]
         return entry["target"].map { matches(object, $0) }
-          ?? (object.kind == own.kind && object.isNamed(own.name))
+          ?? (object.kind == patchObject.kind && object.isNamed(patchObject.name))
       }
-      if chosen.isEmpty, entry["target"] == nil {
+      if matching.isEmpty, entry["target"] == nil {
         let found: String = objects.prefix(4).map { $0.kind + " " + $0.name }.joined(
           separator: ", ")
-        let wanted: String = own.kind + " " + own.name
+        let patchTarget: String = patchObject.kind + " " + patchObject.name
         kubectl.system.explain(
           Reason(
             .command,
-            .mismatch(.directive("patches", file: self.source.path), wanted: wanted, found: found),
+            .mismatch(
+              .directive("patches", file: self.source.path), wanted: patchTarget, found: found),
             Text(
-              "A patch in \(self.source.path) is for \(wanted), which is not among its resources [\(found)]",
-              "\(self.source.path) 中的补丁针对 \(wanted)，但它不在 resources [\(found)] 之中"),
+              "A patch in \(self.source.path) is for \(patchTarget), which is not among its resources [\(found)]",
+              "\(self.source.path) 中的补丁针对 \(patchTarget)，但它不在 resources [\(found)] 之中"),
             fix: Text("Give the patch the kind and name of a resource", "让补丁的 kind 和名称与某个资源一致")))
         throw .failure(
-          "no resource matches strategic merge patch \(goQuoted(own.id)): no matches for Id \(own.id); failed to find unique target for patch \(own.id)"
+          "no resource matches strategic merge patch \(goQuoted(patchObject.id)): no matches for Id \(patchObject.id); failed to find unique target for patch \(patchObject.id)"
         )
       }
-      for place in chosen.reversed() {
+      for index in matching.reversed() {
         if patch["$patch"] == "delete" {
-          objects.remove(at: place)
+          objects.remove(at: index)
         } else {
-          objects[place].tree = try patched(objects[place].tree, patch, &kubectl)
+          objects[index].tree = try patched(objects[index].tree, patch, &kubectl)
           if let path = entry["path"]?.string {
-            objects[place].attribute(to: loader.folder + "/" + path, text, as: .patch)
+            objects[index].attribute(to: loader.folder + "/" + path, text, as: .patch)
           } else {
-            objects[place].attribute(
+            objects[index].attribute(
               to: self.source.path, self.source.text,
               as: .sections(["patches", "patchesStrategicMerge", "patchesJson6902"]))
           }
@@ -110,7 +111,7 @@ struct KustomizePatches {
     do throws(PatchError) {
       if case .array = patch { return try JSONPatch(patch).applied(to: tree) }
       var patch = patch
-      // A patch does not change which object this is.
+      // A patch cannot change the object's identity.
       for path in [["apiVersion"], ["kind"], ["metadata", "name"], ["metadata", "namespace"]] {
         patch.set(path[...], to: tree[path])
       }

@@ -1,8 +1,9 @@
 import Tree
 
-/// Where objects name one another, so that a new name is followed (kustomize's `nameReference`).
+/// Updates references between objects after kustomize has renamed them (kustomize's
+/// `nameReference`).
 enum KustomizeReferences {
-  /// Renames what refers to objects of the list by the names that they were written with.
+  /// Replaces each reference to an object's original name with its current name.
   static func follow(_ objects: inout [KustomizedObject]) {
     let all = objects
     func renamed(_ kinds: [String], _ value: inout Value) {
@@ -11,12 +12,12 @@ enum KustomizeReferences {
       else { return }
       value = .string(target.name)
     }
-    for place in objects.indices {
-      for (kinds, path) in paths(of: objects[place]) {
-        objects[place].tree.change(at: path[...]) { renamed(kinds, &$0) }
+    for index in objects.indices {
+      for (kinds, path) in paths(of: objects[index]) {
+        objects[index].tree.change(at: path[...]) { renamed(kinds, &$0) }
       }
-      for path in typed(objects[place]) {
-        objects[place].tree.change(at: path[...]) { reference in
+      for path in typed(objects[index]) {
+        objects[index].tree.change(at: path[...]) { reference in
           guard let kind = reference["kind"]?.string, var name = reference["name"] else { return }
           renamed([kind], &name)
           reference["name"] = name
@@ -25,7 +26,7 @@ enum KustomizeReferences {
     }
   }
 
-  /// References that say what kind they mean.
+  /// Returns the paths of references that have their own `kind` field.
   private static func typed(_ object: KustomizedObject) -> [[String]] {
     switch object.kind {
     case "RoleBinding", "ClusterRoleBinding": [["roleRef"], ["subjects", "[]"]]
@@ -34,12 +35,15 @@ enum KustomizeReferences {
     }
   }
 
-  private static func paths(_ kinds: [String], _ paths: String...) -> [([String], [String])] {
+  /// The path of a field that holds the name of an object of one of `kinds`.
+  private typealias Reference = (kinds: [String], path: [String])
+
+  private static func paths(_ kinds: [String], _ paths: String...) -> [Reference] {
     paths.map { (kinds, $0.split(separator: "/").map(String.init)) }
   }
 
-  private static func paths(of object: KustomizedObject) -> [([String], [String])] {
-    var found: [([String], [String])] = []
+  private static func paths(of object: KustomizedObject) -> [Reference] {
+    var found: [Reference] = []
     if let spec = object.podSpec {
       var inside = paths(
         ["ConfigMap"], "volumes/[]/configMap/name",
@@ -58,7 +62,7 @@ enum KustomizeReferences {
       inside += paths(["ServiceAccount"], "serviceAccountName")
       inside += paths(["PersistentVolumeClaim"], "volumes/[]/persistentVolumeClaim/claimName")
       inside += paths(["PriorityClass"], "priorityClassName")
-      found += inside.map { ($0.0, spec + $0.1) }
+      found += inside.map { ($0.kinds, spec + $0.path) }
     }
     switch object.kind {
     case "StatefulSet": found += paths(["Service"], "spec/serviceName")

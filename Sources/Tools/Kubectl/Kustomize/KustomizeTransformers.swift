@@ -10,11 +10,11 @@ struct KustomizeTransformers {
   ]
 
   func setMetadata(of objects: inout [KustomizedObject]) {
-    for place in objects.indices {
-      setNamespace(&objects[place])
-      rename(&objects[place])
-      label(&objects[place])
-      annotate(&objects[place], file["commonAnnotations"])
+    for index in objects.indices {
+      setNamespace(&objects[index])
+      rename(&objects[index])
+      label(&objects[index])
+      annotate(&objects[index], file["commonAnnotations"])
     }
   }
 
@@ -25,9 +25,9 @@ struct KustomizeTransformers {
       throw .failure(
         "resource with name \(name) does not match a config with the following GVK [\(kinds)]")
     }
-    for place in objects.indices {
-      setReplicas(&objects[place])
-      setImages(&objects[place])
+    for index in objects.indices {
+      setReplicas(&objects[index])
+      setImages(&objects[index])
     }
   }
 
@@ -85,7 +85,7 @@ struct KustomizeTransformers {
     case "Deployment", "ReplicaSet", "DaemonSet", "StatefulSet":
       merge(["spec", "selector", "matchLabels"])
       if ["Deployment", "StatefulSet"].contains(object.kind) {
-        for path in Self.neighbours {
+        for path in Self.schedulingTerms {
           merge(path + ["labelSelector", "matchLabels"], creates: false)
         }
       }
@@ -101,8 +101,9 @@ struct KustomizeTransformers {
     }
   }
 
-  /// Where a template says which pods its own are to be near, or away from.
-  private static let neighbours: [[String]] = {
+  /// The paths of a pod template's affinity terms and topology spread constraints, which select
+  /// other pods by label.
+  private static let schedulingTerms: [[String]] = {
     let spec = ["spec", "template", "spec"]
     let terms = ["podAffinity", "podAntiAffinity"].flatMap { side in
       [
@@ -113,7 +114,7 @@ struct KustomizeTransformers {
     return terms + [spec + ["topologySpreadConstraints", "[]"]]
   }()
 
-  /// Paths of the templates that an object makes others from.
+  /// Returns the paths of an object's pod and job templates.
   private static func templates(of object: KustomizedObject) -> [[String]] {
     let spec = object.podSpec ?? []
     return spec.indices.filter { spec[$0].lowercased().hasSuffix("template") }
@@ -142,9 +143,9 @@ struct KustomizeTransformers {
     }
   }
 
-  /// An image with the name, tag or digest of an entry that means it.
+  /// Applies an `images` entry's new name, tag or digest if the entry matches the image.
   private static func replaced(_ image: Value, _ entry: Value) -> Value {
-    guard let text = image.string, let wanted = entry["name"]?.string else { return image }
+    guard let text = image.string, let entryName = entry["name"]?.string else { return image }
     var name = text[...]
     var ending = ""
     if let at = text.firstIndex(of: "@") {
@@ -156,7 +157,7 @@ struct KustomizeTransformers {
       ending = String(name[colon...]) + ending
       name = name[..<colon]
     }
-    guard name == wanted || text == wanted else { return image }
+    guard name == entryName || text == entryName else { return image }
     if let tag = entry["newTag"]?.scalarText, !tag.isEmpty { ending = ":" + tag }
     if let digest = entry["digest"]?.string, !digest.isEmpty { ending = "@" + digest }
     let newName = entry["newName"]?.string ?? ""

@@ -2,7 +2,7 @@ import Cluster
 import Flags
 import Tree
 
-/// `kubectl kustomize`: the objects of a kustomization folder as text.
+/// `kubectl kustomize`, which prints the objects that a kustomization builds.
 struct KustomizeVerb: Verb {
   let path: [String] = ["kustomize"]
   let flags: [FlagSpec] = [

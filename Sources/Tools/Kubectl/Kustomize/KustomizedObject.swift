@@ -2,10 +2,10 @@ import Cluster
 import Resources
 import Tree
 
-/// One object of a kustomization on its way through the transformers.
+/// An object during a kustomize build, with its earlier names and the files that changed it.
 struct KustomizedObject {
   var tree: Value
-  /// The name that references to it were written with.
+  /// The name in the source manifest, which references to the object use.
   let originalName: String
   /// The names that it had before each layer's prefix and suffix.
   var earlierNames: [String] = []
@@ -41,9 +41,11 @@ struct KustomizedObject {
     "\(kind).\(version).\(group.isEmpty ? "[noGrp]" : group)/\(name).\(namespace.isEmpty ? "[noNs]" : namespace)"
   }
 
-  func isNamed(_ wanted: String) -> Bool { ([name, originalName] + earlierNames).contains(wanted) }
+  func isNamed(_ candidate: String) -> Bool {
+    ([name, originalName] + earlierNames).contains(candidate)
+  }
 
-  /// Its kind, of those that a cluster has from the start: kustomize asks no server.
+  /// The built-in resource for its kind, if any. kustomize does not query the API server.
   private var resource: Resource? {
     Catalog.resources.first { $0.kind == kind && $0.group == group }
   }
@@ -51,13 +53,14 @@ struct KustomizedObject {
   /// True when the object's kind is namespaced; unknown kinds count as namespaced.
   var isNamespaced: Bool { resource?.isNamespaced ?? true }
 
-  /// Where its pods are described; nil where it makes none.
+  /// The field path of its pod spec, or nil if the kind has none.
   var podSpec: [String]? { resource.flatMap(PodTemplatePlace.spec) }
 
-  /// The order in which kustomize writes objects: what others need comes first.
+  /// kustomize's default output order, which puts dependencies first.
   static func precedes(_ left: KustomizedObject, _ right: KustomizedObject) -> Bool {
-    let ranks = (rank(left.kind), rank(right.kind))
-    if ranks.0 != ranks.1 { return ranks.0 < ranks.1 }
+    let leftRank = rank(left.kind)
+    let rightRank = rank(right.kind)
+    if leftRank != rightRank { return leftRank < rightRank }
     let keys = [left, right].map { object in
       [
         object.group, object.tree["apiVersion"]?.string ?? "", object.kind,
@@ -71,11 +74,11 @@ struct KustomizedObject {
   }
 
   private static func rank(_ kind: String) -> Int {
-    if let place = first.firstIndex(of: kind) { return place - first.count }
+    if let index = earlyKinds.firstIndex(of: kind) { return index - earlyKinds.count }
     return ["MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"].contains(kind) ? 1 : 0
   }
 
-  private static let first = [
+  private static let earlyKinds = [
     "Namespace", "ResourceQuota", "StorageClass", "CustomResourceDefinition", "ServiceAccount",
     "PodSecurityPolicy", "Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding", "ConfigMap",
     "Secret", "Endpoints", "Service", "LimitRange", "PriorityClass", "PersistentVolume",
@@ -84,7 +87,7 @@ struct KustomizedObject {
 }
 
 extension Value {
-  /// Changes the value at a path, in which `[]` stands for every element of a list.
+  /// Changes the value at a path, in which `[]` matches every element of a list.
   ///
   /// Missing fields are created if `creates` is set, and skipped otherwise.
   mutating func change(
@@ -93,8 +96,8 @@ extension Value {
     guard let step = path.first else { return change(&self) }
     if step == "[]" {
       guard var items = array else { return }
-      for place in items.indices {
-        items[place].change(at: path.dropFirst(), creates: creates, change)
+      for index in items.indices {
+        items[index].change(at: path.dropFirst(), creates: creates, change)
       }
       self = .array(items)
       return

@@ -9,7 +9,7 @@ package enum KubectlLimitations {
     NewerFeatures.api,
   ]
 
-  /// Reports the line's flags that have no effect, and fails if the command cannot do its job without one.
+  /// Reports each flag that is set but not simulated. Fails if the command cannot run without it.
   static func check(_ flags: ParsedFlags, _ verb: any Verb, _ system: inout System) throws(Halt) {
     let command = verb.path.joined(separator: " ")
     for name in flags.order {

@@ -20,7 +20,7 @@ enum NewerFeatures {
     (.stopSignalField, "stopSignal"), (.autoscalerToleranceField, "tolerance"),
   ]
 
-  /// Reports the line's newer flags that have no effect.
+  /// Reports the newer flags on the command line that have no effect.
   static func check(_ flags: ParsedFlags, _ release: Release, _ system: inout System) {
     for name in flags.order { system.report(commands["--" + name]) }
     if release.has(.severalWaitConditions), flags.given["for", default: []].count > 1 {
@@ -28,7 +28,7 @@ enum NewerFeatures {
     }
   }
 
-  /// Reports a kind that was not found, by its name or its resource's, if the server's release has it.
+  /// Reports an unknown kind or resource name as not simulated if the server's release has it.
   static func report(kind word: String, _ system: inout System) {
     let release: Release = system.serverRelease()
     let name: String = word.prefix { $0 != "." }.lowercased()
@@ -54,7 +54,7 @@ enum NewerFeatures {
     for (change, field) in fieldChanges
     where names.contains(field[...]) && system.serverRelease().has(change) {
       system.report(api[field])
-      // The command goes on with its other objects, but this is why it fails.
+      // The command continues with its other objects, but this is the cause of its failure.
       system.explain(api[field].map { Reason(.command, .limitation, $0.explanation) })
     }
   }

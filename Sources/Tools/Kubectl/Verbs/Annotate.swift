@@ -16,7 +16,7 @@ struct Annotate: MetadataVerb {
   var noun: String { "annotation" }
 
   func change(
-    _ target: Target, _ words: PairArguments, isAlone: Bool, _ flags: ParsedFlags,
+    _ target: Target, _ arguments: PairArguments, isAlone: Bool, _ flags: ParsedFlags,
     _ kubectl: inout KubectlSession
   ) throws(Halt) -> Problem? {
     guard let live = target.record?.tree ?? target.tree else { return nil }
@@ -26,7 +26,7 @@ struct Annotate: MetadataVerb {
     }
     let annotations = live["metadata"]?["annotations"]
     if !flags.bool("overwrite") {
-      let clashes = words.assigned.compactMap { key, value -> String? in
+      let clashes = arguments.assigned.compactMap { key, value -> String? in
         guard let old = annotations?[key]?.string, old != value else { return nil }
         return "'\(key)' already has a value (\(old))"
       }
@@ -36,17 +36,17 @@ struct Annotate: MetadataVerb {
         )
       }
     }
-    var wanted = ChangeCause.recorded(words.applied(to: live, "annotations"), flags, self)
+    var desired = ChangeCause.recorded(arguments.applied(to: live, "annotations"), flags, self)
     if flags.isSet("resource-version") {
-      wanted.set("metadata", "resourceVersion", to: .string(flags.string("resource-version")))
+      desired.set("metadata", "resourceVersion", to: .string(flags.string("resource-version")))
     }
     if flags.dryRun != .client, !flags.bool("local") {
-      let change = MergePatch.difference(from: live, to: wanted)
+      let change = MergePatch.difference(from: live, to: desired)
       let response = try kubectl.request(try kubectl.patch(target, change, .merge, flags))
       if let status = response.failure { return .status(status) }
-      wanted = response.tree ?? wanted
+      desired = response.tree ?? desired
     }
-    try kubectl.report(wanted, "annotated", flags)
+    try kubectl.report(desired, "annotated", flags)
     return nil
   }
 }

@@ -37,21 +37,29 @@ struct AuthReconcile: Verb {
     if let status = found.failure, status.code != 404 { throw kubectl.fail(status) }
     let isBinding = object.resource.kind.hasSuffix("Binding")
     let field = isBinding ? "subjects" : "rules"
+    // `roleRef` is immutable, so a binding to another role must be deleted and created again.
     let isReplaced =
       found.tree.map {
         $0["roleRef"]?["kind"] != object.tree["roleRef"]?["kind"]
           || $0["roleRef"]?["name"] != object.tree["roleRef"]?["name"]
       } ?? false
     let live = isReplaced ? nil : found.tree
-    let wanted = object.tree.items(field)
+    let desired = object.tree.items(field)
     let present = live?.items(field) ?? []
     let uncovered = isBinding ? Self.subjects : Self.rules
-    let missing = isReplaced ? [] : live == nil ? wanted : uncovered(wanted, present)
+    let missing: [Value] =
+      if isReplaced {
+        []
+      } else if live == nil {
+        desired
+      } else {
+        uncovered(desired, present)
+      }
     let removes = flags.bool(isBinding ? "remove-extra-subjects" : "remove-extra-permissions")
-    let extra = removes ? uncovered(present, wanted) : []
+    let extra = removes ? uncovered(present, desired) : []
     var tree = live ?? object.tree
     if !missing.isEmpty || !extra.isEmpty {
-      tree[field] = .array(removes ? wanted : present + missing)
+      tree[field] = .array(removes ? desired : present + missing)
     }
     for part in ["labels", "annotations"] {
       for (key, value) in object.tree.members("metadata", part)
@@ -72,8 +80,15 @@ struct AuthReconcile: Verb {
     try kubectl.report(tree, "reconciled", flags)
     if tree == live { return }
     if isProtected { return kubectl.warn("\treconciliation opted out of via annotation") }
-    kubectl.warn(
-      "\treconciliation required " + (isReplaced ? "recreate" : live == nil ? "create" : "update"))
+    let operation =
+      if isReplaced {
+        "recreate"
+      } else if live == nil {
+        "create"
+      } else {
+        "update"
+      }
+    kubectl.warn("\treconciliation required " + operation)
     for (title, items) in [("missing \(field) added", missing), ("extra \(field) removed", extra)]
     where !items.isEmpty {
       kubectl.warn("\t\(title):")
@@ -83,18 +98,19 @@ struct AuthReconcile: Verb {
     }
   }
 
-  private static func subjects(_ wanted: [Value], notIn present: [Value]) -> [Value] {
-    wanted.filter { subject in
+  private static func subjects(_ desired: [Value], notIn present: [Value]) -> [Value] {
+    desired.filter { subject in
       !present.contains { other in
         ["kind", "name", "namespace"].allSatisfy { other[$0] == subject[$0] }
       }
     }
   }
 
-  /// The single permissions of `wanted` that no rule of `present` grants.
-  private static func rules(_ wanted: [Value], notIn present: [Value]) -> [Value] {
+  /// Splits the desired rules into single permissions, and returns those that no present rule
+  /// grants.
+  private static func rules(_ desired: [Value], notIn present: [Value]) -> [Value] {
     let fields = ["apiGroups", "resources", "verbs", "resourceNames", "nonResourceURLs"]
-    let singles = wanted.flatMap { rule in
+    let singles = desired.flatMap { rule in
       fields.filter { !rule.items($0).isEmpty }.reduce([rule]) { parts, field in
         parts.flatMap { part in
           rule.items(field).map { item -> Value in

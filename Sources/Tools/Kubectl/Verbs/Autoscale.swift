@@ -21,14 +21,14 @@ struct Autoscale: Verb {
     }
     if !flags.isSet("max") { throw .failure("error: required flag(s) \"max\" not set") }
     let dryRun = try kubectl.dryRun(flags)
-    let most = flags.int("max")
-    let least = flags.int("min")
-    if most < 1 {
-      throw kubectl.fail("--max=MAXPODS is required and must be at least 1, max: \(most)")
+    let maximum = flags.int("max")
+    let minimum = flags.int("min")
+    if maximum < 1 {
+      throw kubectl.fail("--max=MAXPODS is required and must be at least 1, max: \(maximum)")
     }
-    if most < least {
+    if maximum < minimum {
       throw kubectl.fail(
-        "--max=MAXPODS must be larger or equal to --min=MINPODS, max: \(most), min: \(least)")
+        "--max=MAXPODS must be larger or equal to --min=MINPODS, max: \(maximum), min: \(minimum)")
     }
     let metrics: [Value] = try self.metrics(flags, kubectl)
     // Objects from files are not fetched: the manifest is enough.
@@ -79,7 +79,7 @@ struct Autoscale: Verb {
         + (cpu.isEmpty ? "empty input" : "%!w(<nil>)"))
   }
 
-  /// The metrics that the flags ask for, as `autoscaling/v2` has them.
+  /// Builds the `autoscaling/v2` metrics from the flags.
   private func metrics(_ flags: ParsedFlags, _ kubectl: KubectlSession) throws(Halt) -> [Value] {
     let percent: Int = flags.int("cpu-percent")
     var cpu: String = flags.string("cpu")
@@ -110,10 +110,10 @@ struct Autoscale: Verb {
   private func autoscaler(_ target: Target, _ flags: ParsedFlags, _ metrics: [Value], isV1: Bool)
     -> Value
   {
-    let given = flags.string("name")
+    let name = flags.string("name")
     var tree = Value.object(
       isV1 ? "autoscaling/v1" : "autoscaling/v2", "HorizontalPodAutoscaler",
-      given.isEmpty ? target.name : given)
+      name.isEmpty ? target.name : name)
     var spec: Value = [
       "maxReplicas": .int(Int64(flags.int("max"))),
       "scaleTargetRef": [

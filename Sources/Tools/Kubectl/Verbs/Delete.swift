@@ -4,7 +4,7 @@ import Simulation
 import Tree
 
 extension KubectlSession {
-  /// What follows `deleted` in the report of a deletion.
+  /// Returns the ` from NAME namespace` suffix that newer releases print after `deleted`.
   func deletionPlace(of target: Target) -> String {
     release.has(.deletedFromNamespace) && target.resource.isNamespaced
       ? " from \(target.namespace) namespace" : ""
@@ -37,10 +37,10 @@ struct Delete: Verb {
     if flags.bool("all"), !flags.string("field-selector").isEmpty {
       throw kubectl.fail("cannot set --all and --field-selector at the same time")
     }
-    var isIgnoring = flags.bool("ignore-not-found")
-    if flags.bool("all"), !flags.isSet("ignore-not-found") { isIgnoring = true }
+    var ignoresNotFound = flags.bool("ignore-not-found")
+    if flags.bool("all"), !flags.isSet("ignore-not-found") { ignoresNotFound = true }
     if !flags.string("selector").isEmpty || !flags.string("field-selector").isEmpty {
-      isIgnoring = isIgnoring || !flags.isSet("ignore-not-found")
+      ignoresNotFound = ignoresNotFound || !flags.isSet("ignore-not-found")
     }
     options.warn(flags, &kubectl)
     let targets = try kubectl.targets(flags.positional, flags)
@@ -66,15 +66,15 @@ struct Delete: Verb {
       return .begun(uid: uid)
     }
     var problems: [Problem] = []
-    var going: [(target: Target, uid: String)] = []
+    var terminating: [(target: Target, uid: String)] = []
     for (target, deletion) in zip(targets, deletions) {
       switch deletion {
-      case .begun(let uid): going.append((target, uid))
+      case .begun(let uid): terminating.append((target, uid))
       case .refused(let status):
-        if status.code != 404 || !isIgnoring { problems.append(problem(status, target)) }
+        if status.code != 404 || !ignoresNotFound { problems.append(problem(status, target)) }
       }
     }
-    if options.waits, dryRun == .none { try wait(going, options, &kubectl) }
+    if options.waits, dryRun == .none { try wait(terminating, options, &kubectl) }
     if let halt = Problem.halt(problems) { throw halt }
     return 0
   }
@@ -85,7 +85,7 @@ struct Delete: Verb {
     case refused(Status)
   }
 
-  /// Asks on standard input, whose first letter answers.
+  /// Prompts for confirmation. Only the first letter of the answer counts.
   private func isConfirmed(
     _ targets: [Target], _ kubectl: inout KubectlSession
   ) throws(Halt) -> Bool {
@@ -93,12 +93,12 @@ struct Delete: Verb {
     for target in targets { kubectl.print(target.qualifiedName) }
     let question =
       "Do you want to continue? (y/\(kubectl.release.has(.deletePromptDefault) ? "N" : "n")): "
-    // On a terminal the question is what stands before the cursor.
-    let isAsked = kubectl.input.isEmpty && kubectl.system.context.isTerminal
-    if !isAsked { kubectl.write(question) }
+    // On a terminal, the question is shown as the line editor's prompt.
+    let usesPrompt = kubectl.input.isEmpty && kubectl.system.context.isTerminal
+    if !usesPrompt { kubectl.write(question) }
     var answer = kubectl.input
     if answer.isEmpty {
-      answer = try kubectl.system.readLine(prompt: isAsked ? question : "") ?? ""
+      answer = try kubectl.system.readLine(prompt: usesPrompt ? question : "") ?? ""
     }
     if ["y", "Y"].contains(answer.first) { return true }
     kubectl.print("deletion is cancelled")
@@ -115,20 +115,20 @@ struct Delete: Verb {
     _ kubectl: inout KubectlSession
   ) {
     if isName { return kubectl.print(target.qualifiedName) }
-    let word = options.gracePeriod == 0 ? "force deleted" : "deleted"
+    let operation = options.gracePeriod == 0 ? "force deleted" : "deleted"
     kubectl.print(
-      "\(target.quotedName) \(word)\(kubectl.deletionPlace(of: target))\(dryRun.suffix)")
+      "\(target.quotedName) \(operation)\(kubectl.deletionPlace(of: target))\(dryRun.suffix)")
   }
 
   private func wait(
-    _ going: [(target: Target, uid: String)], _ options: DeletionOptions,
+    _ terminating: [(target: Target, uid: String)], _ options: DeletionOptions,
     _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let deadline = kubectl.deadline(options.timeout)
-    for next in going {
-      guard try kubectl.waitUntilGone(next.target, uid: next.uid, until: deadline) else {
-        kubectl.system.explain(blockedBy: next.target.subject)
-        throw kubectl.fail("timed out waiting for the condition on \(next.target.objectName)")
+    for deletion in terminating {
+      guard try kubectl.waitUntilGone(deletion.target, uid: deletion.uid, until: deadline) else {
+        kubectl.system.explain(blockedBy: deletion.target.subject)
+        throw kubectl.fail("timed out waiting for the condition on \(deletion.target.objectName)")
       }
     }
   }

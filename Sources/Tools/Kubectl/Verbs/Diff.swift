@@ -14,7 +14,7 @@ struct Diff: Verb {
       FlagSpec("concurrency", nil, .int, default: "1"), FlagSpec("show-managed-fields", nil, .bool),
     ]
 
-  /// As diff does: 1 where something differs, more where something went wrong.
+  /// Exits like `diff`: 0 if nothing differs, 1 if something does, and 2 or more on an error.
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     do throws(Halt) { return try compare(flags, &kubectl) ? 1 : 0 } catch {
       guard case .exit(let status, let message) = error else { throw error }
@@ -51,7 +51,7 @@ struct Diff: Verb {
     return differs
   }
 
-  /// The object that the server would make of the manifest.
+  /// Returns the object that applying the manifest would produce, from a server-side dry run.
   private func merge(
     _ live: Value?, _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
@@ -99,12 +99,13 @@ struct Diff: Verb {
     let version = (resource.group.isEmpty ? "" : resource.group + ".") + resource.version
     let file = [version, resource.kind, object.namespace, object.name].joined(separator: ".")
     let number = kubectl.system.now().microseconds
-    let folders = ("/tmp/LIVE-\(number)", "/tmp/MERGED-\(number)")
+    let liveFolder = "/tmp/LIVE-\(number)"
+    let mergedFolder = "/tmp/MERGED-\(number)"
     let seconds = kubectl.system.now().unixSeconds
     let time = Timestamp(seconds: seconds).text.replacing("T", with: " ").dropLast()
-    kubectl.print("diff -u -N \(folders.0)/\(file) \(folders.1)/\(file)")
-    kubectl.print("--- \(folders.0)/\(file)\t\(time).000000000 +0000")
-    kubectl.print("+++ \(folders.1)/\(file)\t\(time).000000000 +0000")
+    kubectl.print("diff -u -N \(liveFolder)/\(file) \(mergedFolder)/\(file)")
+    kubectl.print("--- \(liveFolder)/\(file)\t\(time).000000000 +0000")
+    kubectl.print("+++ \(mergedFolder)/\(file)\t\(time).000000000 +0000")
     func lines(_ text: String) -> [String] { text.split(separator: "\n").map(String.init) }
     kubectl.write(LineDifference(lines(before), lines(after)).unified())
   }

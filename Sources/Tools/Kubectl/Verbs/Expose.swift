@@ -19,13 +19,13 @@ struct Expose: Verb {
 
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let dryRun = try kubectl.dryRun(flags)
-    // Its own --selector is the Service's, not one that chooses what to expose.
+    // Here `--selector` sets the Service's selector, so it must not filter the targets.
     var query = flags
     query.given["selector"] = nil
-    let wanted = try kubectl.targets(flags.positional, query)
+    let requested = try kubectl.targets(flags.positional, query)
     // Objects from files are not fetched: the manifest is enough.
     let (targets, problems) =
-      !flags.hasFiles ? try kubectl.fetch(wanted) : (wanted, [])
+      !flags.hasFiles ? try kubectl.fetch(requested) : (requested, [])
     if let halt = Problem.halt(problems) { throw halt }
     for target in targets {
       guard let tree = target.record?.tree ?? target.tree else { continue }
@@ -70,10 +70,10 @@ struct Expose: Verb {
       throw kubectl.fail("couldn't find port via --port flag or introspection")
     }
     if ports.count > 1 {
-      for place in ports.indices { ports[place]["name"] = .string("port-\(place + 1)") }
+      for index in ports.indices { ports[index]["name"] = .string("port-\(index + 1)") }
     }
-    let given = flags.string("name")
-    var tree = Value.object("v1", "Service", given.isEmpty ? String(target.name.prefix(63)) : given)
+    let name = flags.string("name")
+    var tree = Value.object("v1", "Service", name.isEmpty ? String(target.name.prefix(63)) : name)
     var labels = exposed.labels
     if !flags.string("labels").isEmpty {
       labels = try kubectl.labelSelector(flags.string("labels"))["matchLabels"]?.object ?? Fields()
@@ -107,11 +107,12 @@ struct Expose: Verb {
       guard let port = Int64(number) else {
         throw kubectl.fail("strconv.Atoi: parsing \(goQuoted(number)): invalid syntax")
       }
-      let given = flags.string("protocol")
-      let known = exposed.ports.first { $0.number == port }?.protocolName ?? "TCP"
+      let protocolFlag = flags.string("protocol")
+      let declaredProtocol = exposed.ports.first { $0.number == port }?.protocolName ?? "TCP"
       let target = flags.string("target-port")
       found.append([
-        "port": .int(port), "protocol": .string(given.isEmpty ? known : given),
+        "port": .int(port),
+        "protocol": .string(protocolFlag.isEmpty ? declaredProtocol : protocolFlag),
         "targetPort": target.isEmpty
           ? .int(port) : Int32(target).map { .int(Int64($0)) } ?? .string(target),
       ])
@@ -126,7 +127,7 @@ struct ExposedWorkload {
   var selector = Fields()
   var ports: [(number: Int64, protocolName: String)] = []
   var labels = Fields()
-  /// Why the object gives no selector.
+  /// The error to report if the object has no usable selector.
   var problem: String?
 
   init(_ tree: Value, _ resource: Resource, _ kubectl: KubectlSession) throws(Halt) {

@@ -16,46 +16,47 @@ struct Label: MetadataVerb {
   var noun: String { "label" }
 
   func change(
-    _ target: Target, _ words: PairArguments, isAlone: Bool, _ flags: ParsedFlags,
+    _ target: Target, _ arguments: PairArguments, isAlone: Bool, _ flags: ParsedFlags,
     _ kubectl: inout KubectlSession
   ) throws(Halt) -> Problem? {
     guard let live = target.record?.tree ?? target.tree else { return nil }
     let labels = live["metadata"]?["labels"]
-    let isRehearsal = flags.dryRun == .client || flags.bool("local") || flags.bool("list")
-    if !isRehearsal {
-      for key in words.removed where labels?[key] == nil {
+    let skipsWrite = flags.dryRun == .client || flags.bool("local") || flags.bool("list")
+    if !skipsWrite {
+      for key in arguments.removed where labels?[key] == nil {
         kubectl.print("label \(goQuoted(key)) not found.")
       }
     }
     let overwrites = flags.bool("overwrite")
     if !overwrites {
-      for (key, value) in words.assigned {
+      for (key, value) in arguments.assigned {
         if let old = labels?[key]?.string, old != value {
           return .message("'\(key)' already has a value (\(old)), and --overwrite is false")
         }
       }
     }
-    var wanted = ChangeCause.recorded(words.applied(to: live, "labels"), flags, self)
+    var desired = ChangeCause.recorded(arguments.applied(to: live, "labels"), flags, self)
     if flags.isSet("resource-version") {
-      wanted.set("metadata", "resourceVersion", to: .string(flags.string("resource-version")))
+      desired.set("metadata", "resourceVersion", to: .string(flags.string("resource-version")))
     }
-    let word = outcome(live, wanted, overwrites)
+    let operation = outcome(live, desired, overwrites)
     if flags.bool("list") {
-      list(wanted, target, isAlone, &kubectl)
+      list(desired, target, isAlone, &kubectl)
       return nil
     }
-    var shown = wanted
-    if !isRehearsal {
-      let change = MergePatch.difference(from: live, to: wanted)
+    var shown = desired
+    if !skipsWrite {
+      let change = MergePatch.difference(from: live, to: desired)
       let response = try kubectl.request(try kubectl.patch(target, change, .merge, flags))
       if let status = response.failure { return .status(status) }
-      shown = response.tree ?? wanted
+      shown = response.tree ?? desired
     }
-    try kubectl.report(shown, word, flags)
+    try kubectl.report(shown, operation, flags)
     return nil
   }
 
-  /// kubectl compares the lengths of the objects' JSON.
+  /// Returns the operation to print. Real kubectl detects a removal by comparing the lengths of the
+  /// objects' JSON.
   private func outcome(_ old: Value, _ new: Value, _ overwrites: Bool) -> String {
     if old == new { return "not labeled" }
     let isShorter = new.json().utf8.count < old.json().utf8.count

@@ -17,11 +17,11 @@ struct Patch: Verb {
     let type = try type(flags, kubectl)
     _ = try kubectl.dryRun(flags)
     let text = try text(flags, &kubectl)
-    var wanted = try kubectl.targets(flags.positional, flags)
-    if wanted.isEmpty { throw kubectl.fail("no resources to patch") }
+    var targets = try kubectl.targets(flags.positional, flags)
+    if targets.isEmpty { throw kubectl.fail("no resources to patch") }
     var problems: [Problem] = []
-    if !flags.bool("local") { (wanted, problems) = try kubectl.fetch(wanted) }
-    problems += try wanted.map { target throws(Halt) in
+    if !flags.bool("local") { (targets, problems) = try kubectl.fetch(targets) }
+    problems += try targets.map { target throws(Halt) in
       try patch(target, text, type, flags, &kubectl)
     }.compactMap { $0 }
     if let halt = Problem.halt(problems) { throw halt }
@@ -67,7 +67,7 @@ struct Patch: Verb {
     }
     guard let before = target.record?.tree ?? target.tree else { return nil }
     if flags.dryRun == .client || flags.bool("local") {
-      let after = try rehearse(before, change, type, target, &kubectl)
+      let after = try applyLocally(before, change, type, target, &kubectl)
       try report(before, after, flags, &kubectl)
       return nil
     }
@@ -91,17 +91,18 @@ struct Patch: Verb {
   private func report(
     _ before: Value, _ after: Value, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) {
-    let word = after == before ? "patched (no change)" : "patched"
-    try kubectl.printObject(after, try kubectl.outputFormat(flags), flags, operation: word)
+    let operation = after == before ? "patched (no change)" : "patched"
+    try kubectl.printObject(after, try kubectl.outputFormat(flags), flags, operation: operation)
   }
 
-  private enum Reading {
+  private enum ParsedPatch {
     case value(Value)
     case problem(Problem)
   }
 
-  /// Text that starts with `{` goes to the server as it is, and the server complains of it. Anything else is YAML.
-  private func read(_ text: String, shownAs shown: String) -> Reading {
+  /// Parses a patch. Text that starts with `{` is JSON, which real kubectl sends unparsed, so a
+  /// syntax error is reported as the server's. Anything else is YAML.
+  private func read(_ text: String, shownAs shown: String) -> ParsedPatch {
     let first = text.first { !$0.isWhitespace }
     // Most lists are JSON, which is faster to parse.
     if first == "[", let list = try? Value(json: text.replacingInvalidBytes) { return .value(list) }
@@ -118,7 +119,7 @@ struct Patch: Verb {
     }
   }
 
-  private func rehearse(
+  private func applyLocally(
     _ before: Value, _ change: Value, _ type: PatchType, _ target: Target,
     _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {

@@ -59,14 +59,15 @@ struct Replace: Verb {
     return nil
   }
 
-  /// `--force`: deletes all, waits until they are gone, and creates them.
+  /// Implements `--force`: deletes all the objects, waits until they are gone, and creates them
+  /// again.
   private func recreate(
     _ objects: [ManifestObject], _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [Problem] {
     var options = try DeletionOptions(flags, kubectl)
     if flags.int("grace-period") < 0 { options.gracePeriod = nil }
     if flags.int("grace-period") == 0 { options.gracePeriod = 1 }
-    var going: [(target: Target, uid: String)] = []
+    var terminating: [(target: Target, uid: String)] = []
     for object in objects {
       let response = try kubectl.request(options.request(object.target))
       if let status = response.failure {
@@ -77,10 +78,10 @@ struct Replace: Verb {
         flags.string("output") == "name"
           ? object.target.qualifiedName
           : "\(object.target.quotedName) deleted\(kubectl.deletionPlace(of: object.target))")
-      going.append((object.target, response.record?.uid ?? ""))
+      terminating.append((object.target, response.record?.uid ?? ""))
     }
     let deadline = kubectl.deadline(options.timeout)
-    for (target, uid) in going {
+    for (target, uid) in terminating {
       if !(try kubectl.waitUntilGone(target, uid: uid, until: deadline)) {
         throw kubectl.fail("timed out waiting for the condition")
       }

@@ -11,7 +11,8 @@ extension Run {
     flags.isSet("attach") ? flags.bool("attach") : flags.bool("stdin") || flags.bool("tty")
   }
 
-  /// Stays with the pod until it has ended, and gives back the status of its container where it is not restarted.
+  /// Attaches to the pod and returns kubectl's exit code. If the container is not restarted, waits
+  /// for it to finish and exits with its exit code.
   func attach(
     to pod: Value, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Int32 {
@@ -33,19 +34,19 @@ extension Run {
       $0 == "Succeeded" || $0 == "Failed" && restart == "Never"
     }
     guard let ended, ended.text("status", "phase") == "Failed" else { return 0 }
-    let place = ended.text("metadata", "namespace") + "/" + ended.name
-    let end = LogSource(pod: ended, container: container).status?.at("state", "terminated")
-    guard let end, end.int("exitCode") != 0 else {
-      throw kubectl.fail("pod \(place) failed with unknown exit code")
+    let podName = ended.text("metadata", "namespace") + "/" + ended.name
+    let terminated = LogSource(pod: ended, container: container).status?.at("state", "terminated")
+    guard let terminated, terminated.int("exitCode") != 0 else {
+      throw kubectl.fail("pod \(podName) failed with unknown exit code")
     }
-    // A status of the container's own goes out without `error:` (`uexec.CodeExitError`).
+    // The container's exit code is reported without the `error:` prefix (`uexec.CodeExitError`).
     throw .exit(
-      Int32(truncatingIfNeeded: end.int("exitCode")),
-      "pod \(place) terminated (\(end.text("reason")))"
-        + (end.text("message").isEmpty ? "" : "\n" + end.text("message")))
+      Int32(truncatingIfNeeded: terminated.int("exitCode")),
+      "pod \(podName) terminated (\(terminated.text("reason")))"
+        + (terminated.text("message").isEmpty ? "" : "\n" + terminated.text("message")))
   }
 
-  /// Deletes what `--rm` created, whatever became of it.
+  /// Deletes the pod for `--rm`, whatever its state.
   func remove(_ pod: Value, _ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) {
     let target = try target(of: pod, &kubectl)
     var apiRequest = target.request(.delete)
@@ -62,7 +63,7 @@ extension Run {
     ["Running", "Succeeded", "Failed"].contains(phase)
   }
 
-  /// The container's program, or its log where there is no program any more.
+  /// Attaches to the container, or prints its log if it has exited or attaching fails.
   private func show(_ attachment: Attachment, _ kubectl: inout KubectlSession) throws(Halt) {
     let pod: Value = attachment.pod
     let container: String = attachment.container
@@ -83,15 +84,16 @@ extension Run {
     return Target(Catalog.pods, kubectl.resource(Catalog.pods), namespace, pod.name)
   }
 
-  /// The pod once its phase is one that is waited for; nil when the deadline came first or it is gone.
+  /// Waits until the pod's phase satisfies `isReached`. Returns nil on timeout or if the pod is
+  /// deleted.
   private func wait(
     for target: Target, until deadline: Instant?, _ kubectl: inout KubectlSession,
     _ isReached: (String) -> Bool
   ) throws(Halt) -> Value? {
     let watch = try kubectl.watch(target)
-    while let notice = try kubectl.system.nextEvent(watch, until: deadline) {
-      if notice.type == .deleted { return nil }
-      let pod = notice.record.tree
+    while let event = try kubectl.system.nextEvent(watch, until: deadline) {
+      if event.type == .deleted { return nil }
+      let pod = event.record.tree
       if isReached(pod.text("status", "phase")) { return pod }
     }
     return nil

@@ -57,13 +57,13 @@ struct Run: Verb {
       try kubectl.reportTyped(service, "created", flags)
       if case .yaml = try kubectl.outputFormat(flags) { kubectl.print("---") }
     }
-    if isAttached { return try stay(with: pod, flags, &kubectl) }
+    if isAttached { return try attachAndCleanUp(pod, flags, &kubectl) }
     try kubectl.reportTyped(pod, "created", flags)
     return 0
   }
 
-  private func stay(
-    with pod: Value, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
+  private func attachAndCleanUp(
+    _ pod: Value, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Int32 {
     let status: Int32
     do throws(Halt) { status = try attach(to: pod, flags, &kubectl) } catch {
@@ -75,12 +75,12 @@ struct Run: Verb {
   }
 
   private func restartPolicy(_ flags: ParsedFlags) throws(Halt) -> String {
-    let word = flags.string("restart")
-    if word.isEmpty { return "Always" }
-    guard ["Always", "OnFailure", "Never"].contains(word) else {
-      throw usageError("invalid restart policy: \(word)")
+    let policy = flags.string("restart")
+    if policy.isEmpty { return "Always" }
+    guard ["Always", "OnFailure", "Never"].contains(policy) else {
+      throw usageError("invalid restart policy: \(policy)")
     }
-    return word
+    return policy
   }
 
   private func check(_ flags: ParsedFlags, _ kubectl: KubectlSession) throws(Halt) {

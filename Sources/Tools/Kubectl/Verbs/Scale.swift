@@ -31,11 +31,14 @@ struct ScaleVerb: Verb {
       {
         throw halt
       }
-      let list = problems.map(words)
-      throw kubectl.fail(
-        "no objects passed to scale"
-          + (list.count > 1
-            ? " [\(list.joined(separator: ", "))]" : list.first.map { " " + $0 } ?? ""))
+      let messages = problems.map(message)
+      let detail =
+        switch messages.count {
+        case 0: ""
+        case 1: " " + messages[0]
+        default: " [\(messages.joined(separator: ", "))]"
+        }
+      throw kubectl.fail("no objects passed to scale" + detail)
     }
     if targets.count > 1, !flags.string("resource-version").isEmpty {
       throw kubectl.fail("cannot use --resource-version with multiple resources")
@@ -54,7 +57,7 @@ struct ScaleVerb: Verb {
     return 0
   }
 
-  /// The objects that the line names, and the errors for those that could not be read or found.
+  /// Returns the selected objects, and the errors for those that could not be read or fetched.
   private func scalable(
     _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> (targets: [Target], problems: [Problem]) {
@@ -68,7 +71,7 @@ struct ScaleVerb: Verb {
     return (found.found, found.problems + read.problems)
   }
 
-  private func words(_ problem: Problem) -> String {
+  private func message(_ problem: Problem) -> String {
     switch problem {
     case .status(let status): status.words
     case .message(let text): text
@@ -111,11 +114,11 @@ struct ScaleVerb: Verb {
   ) throws(Halt) {
     let deadline = kubectl.deadline(flags.duration("timeout"))
     let watch = try kubectl.watch(target)
-    while let notice = try kubectl.system.nextEvent(watch, until: deadline) {
-      let tree = notice.record.tree
-      let seen = tree["status"]?["observedGeneration"]?.int ?? 0
+    while let event = try kubectl.system.nextEvent(watch, until: deadline) {
+      let tree = event.record.tree
+      let observed = tree["status"]?["observedGeneration"]?.int ?? 0
       let generation = tree["metadata"]?["generation"]?.int ?? 0
-      if seen >= generation, tree["status"]?["replicas"]?.int ?? 0 == Int64(replicas) { return }
+      if observed >= generation, tree["status"]?["replicas"]?.int ?? 0 == Int64(replicas) { return }
     }
     throw kubectl.fail("timed out waiting for \(goQuoted(target.name)) to be synced")
   }

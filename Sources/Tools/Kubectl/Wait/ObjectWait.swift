@@ -2,7 +2,7 @@ import Cluster
 import Simulation
 import Tree
 
-/// Waiting for one object.
+/// Waits until one object meets a condition, with a list followed by a watch.
 package struct ObjectWait: Sendable {
   package enum End: Sendable {
     case met(Value)
@@ -22,7 +22,7 @@ package struct ObjectWait: Sendable {
   }
 
   package func run(_ kubectl: inout KubectlSession) throws(Halt) -> End {
-    let end = kubectl.system.now() + time.waitingTime
+    let deadline = kubectl.system.now() + time.waitingTime
     var list = Request(.list, target.kind, namespace: target.namespace)
     list.fieldSelector = "metadata.name=" + target.name
     let response = try kubectl.request(list)
@@ -42,18 +42,18 @@ package struct ObjectWait: Sendable {
     if time.nanoseconds == 0 { return timedOut() }
     list.verb = .watch
     list.resourceVersion = found.resourceVersion
-    let answer = try kubectl.request(list)
-    guard case .watching(let watch) = answer.body else {
+    let watchResponse = try kubectl.request(list)
+    guard case .watching(let watch) = watchResponse.body else {
       return .problem(.message("cannot watch \(target.resource.groupResource)"))
     }
     var last = record?.tree
-    while let notice = try kubectl.system.nextEvent(watch, until: end) {
-      if notice.type == .deleted {
+    while let event = try kubectl.system.nextEvent(watch, until: deadline) {
+      if event.type == .deleted {
         guard case .delete = condition else { continue }
-        if uid == nil || notice.record.uid == uid { return .met(last ?? notice.record.tree) }
+        if uid == nil || event.record.uid == uid { return .met(last ?? event.record.tree) }
       } else {
-        last = notice.record.tree
-        if try isMet(notice.record.tree) { return .met(notice.record.tree) }
+        last = event.record.tree
+        if try isMet(event.record.tree) { return .met(event.record.tree) }
       }
     }
     kubectl.system.explain(blockedBy: target.subject)

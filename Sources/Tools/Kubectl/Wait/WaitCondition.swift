@@ -41,15 +41,15 @@ enum WaitCondition: Sendable {
     } catch { throw .failure("error: \(error.description)") }
   }
 
-  /// The path, and the value after the first `=` that compares nothing within the path.
+  /// Splits `PATH=VALUE` at the first `=` outside brackets, so that filter expressions stay intact.
   private static func split(_ text: String) -> (path: String, value: String?) {
     var depth = 0
-    for place in text.indices {
-      switch text[place] {
+    for index in text.indices {
+      switch text[index] {
       case "[", "(", "{": depth += 1
       case "]", ")", "}": depth -= 1
       case "=" where depth <= 0:
-        return (String(text[..<place]), String(text[text.index(after: place)...]))
+        return (String(text[..<index]), String(text[text.index(after: index)...]))
       default: break
       }
     }

@@ -3,7 +3,7 @@ import Flags
 import Simulation
 import Tree
 
-/// `kubectl wait`: returns when objects are as they should be, or when the time is over.
+/// `kubectl wait`, which blocks until objects meet a condition or the timeout expires.
 struct WaitVerb: Verb {
   let path = ["wait"]
   let flags =
@@ -19,9 +19,9 @@ struct WaitVerb: Verb {
     if flags.positional.isEmpty, flags.list("filename").isEmpty {
       throw kubectl.fail(TargetQuery.missing)
     }
-    // A selector chooses, with --all or without.
-    let chosen = flags.string("selector").isEmpty ? flags : flags.without("all")
-    let targets = try self.targets(condition, chosen, &kubectl)
+    // `--all` is ignored when there is a label selector.
+    let targetFlags = flags.string("selector").isEmpty ? flags : flags.without("all")
+    let targets = try self.targets(condition, targetFlags, &kubectl)
     let problems = try targets.map { target throws(Halt) -> Problem? in
       let wait = ObjectWait(target: target, condition: condition, time: flags.duration("timeout"))
       switch try wait.run(&kubectl) {
@@ -41,14 +41,15 @@ struct WaitVerb: Verb {
     if case .delete = condition { true } else { false }
   }
 
-  /// The objects to wait for; with `create`, those that a selector will choose later.
+  /// Returns the objects to wait for. With `--for=create`, polls until the selector matches
+  /// something or the timeout expires.
   private func targets(
     _ condition: WaitCondition, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [Target] {
     var targets = try kubectl.targets(flags.positional, flags)
     guard case .create = condition, targets.isEmpty else { return targets }
-    let end = kubectl.system.now() + flags.duration("timeout").waitingTime
-    while targets.isEmpty, kubectl.system.now() < end {
+    let deadline = kubectl.system.now() + flags.duration("timeout").waitingTime
+    while targets.isEmpty, kubectl.system.now() < deadline {
       try kubectl.system.sleep(Milliseconds(500))
       targets = try kubectl.targets(flags.positional, flags)
     }

@@ -2,11 +2,11 @@ import Cluster
 import Flags
 import Tree
 
-/// The command line that `--record` keeps with what it changed (`genericclioptions.Recorder`).
+/// The annotation in which `--record` stores the command line (`genericclioptions.Recorder`).
 enum ChangeCause {
   static let annotation = "kubernetes.io/change-cause"
 
-  /// The object with the line that changed it, where that is asked for.
+  /// Returns the object with the annotation added if `--record` is set.
   static func recorded(_ tree: Value, _ flags: ParsedFlags, _ verb: any Verb) -> Value {
     guard flags.isKnown("record"), flags.bool("record") else { return tree }
     var tree = tree
@@ -14,15 +14,15 @@ enum ChangeCause {
     return tree
   }
 
-  /// The command, its words, and every flag that was given.
+  /// Rebuilds the command line from the command, its arguments and the flags that were set.
   private static func line(_ flags: ParsedFlags, _ verb: any Verb) -> String {
-    let given = flags.order.map { "--\($0)=\(flags.string($0))" }
-    return ([verb.title] + flags.positional + given).joined(separator: " ")
+    let flagArguments = flags.order.map { "--\($0)=\(flags.string($0))" }
+    return ([verb.title] + flags.positional + flagArguments).joined(separator: " ")
   }
 }
 
 extension KubectlSession {
-  /// Adds the change-cause annotation by a separate patch, after a change to another part of the object left it out.
+  /// Adds the change-cause annotation in a separate patch, for a write that could not include it.
   mutating func record(_ tree: Value, _ target: Target, _ flags: ParsedFlags) throws(Halt) {
     let recorded = ChangeCause.recorded(tree, flags, verb)
     if recorded == tree { return }

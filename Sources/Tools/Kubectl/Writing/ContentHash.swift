@@ -2,9 +2,10 @@ import Flags
 import Hashing
 import Tree
 
-/// The suffix that names a ConfigMap or Secret after its content (`k8s.io/kubectl/pkg/util/hash`).
+/// The content hash that is appended to a ConfigMap's or Secret's name
+/// (`k8s.io/kubectl/pkg/util/hash`).
 enum ContentHash {
-  /// kubectl counts the name as content; kustomize does not.
+  /// kubectl includes the object's name in the hash, but kustomize does not.
   static func suffix(_ tree: Value, countsName: Bool = true) -> String {
     let kind = tree["kind"]?.string ?? ""
     var members = Fields()
@@ -16,13 +17,14 @@ enum ContentHash {
     return encoded(SHA256.hex(of: Value.object(members).json()))
   }
 
-  /// Ten digits, those that could make words or be misread replaced.
+  /// Takes ten hex digits and replaces vowels and look-alike digits, so the hash cannot spell a
+  /// word.
   static func encoded(_ hex: String) -> String {
     let digits: [Character: Character] = ["0": "g", "1": "h", "3": "k", "a": "m", "e": "t"]
     return String(hex.prefix(10).map { digits[$0] ?? $0 })
   }
 
-  /// The object with its name after its content.
+  /// Returns the object with the hash appended to its name.
   static func named(_ tree: Value, countsName: Bool = true) -> Value {
     var tree = tree
     let name = tree["metadata"]?["name"]?.string ?? ""

@@ -2,9 +2,9 @@ import Cluster
 import Flags
 import Tree
 
-/// How objects are deleted: the flags that `delete` and `replace --force` share.
+/// The deletion flags that `delete` and `replace --force` share.
 struct DeletionOptions {
-  /// Seconds; nil for the object's own.
+  /// The grace period in seconds, or nil to use the object's default.
   var gracePeriod: Int64?
   var propagation = Propagation.background
   var isForced = false
@@ -52,9 +52,9 @@ struct DeletionOptions {
   }
 
   func warn(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) {
-    if let word = FlagText.bool(flags.string("cascade")) {
+    if let cascades = FlagText.bool(flags.string("cascade")) {
       kubectl.warn(
-        "warning: --cascade=\(word) is deprecated (boolean value) and can be replaced with --cascade=\(word ? "background" : "orphan")."
+        "warning: --cascade=\(cascades) is deprecated (boolean value) and can be replaced with --cascade=\(cascades ? "background" : "orphan")."
       )
     }
     if isForced, gracePeriod == 0 {

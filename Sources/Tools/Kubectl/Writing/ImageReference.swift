@@ -1,14 +1,14 @@
 import Tree
 
-/// The names of images, as github.com/distribution/reference reads them.
+/// Parses image references like github.com/distribution/reference.
 enum ImageReference {
-  /// The container's name that `create deployment` takes from an image.
+  /// Derives the container name that `create deployment` uses for an image.
   static func containerName(_ image: String) -> String {
     var name =
       image.split(separator: "/", omittingEmptySubsequences: false).last.map(String.init)
       ?? image
-    for mark in [":", "@"] as [Character] {
-      if let place = name.firstIndex(of: mark) { name = String(name[..<place]) }
+    for separator in [":", "@"] as [Character] {
+      if let index = name.firstIndex(of: separator) { name = String(name[..<index]) }
     }
     guard name.contains(where: { "_.".contains($0) }) || name != name.lowercased() else {
       return name
@@ -17,7 +17,7 @@ enum ImageReference {
     return plain + "-" + suffix(of: image)
   }
 
-  /// Five characters that follow from the image; kubectl draws them by lot.
+  /// Returns five characters from an FNV-1a hash of the image. Real kubectl picks them at random.
   private static func suffix(of image: String) -> String {
     let letters = Array("bcdfghjklmnpqrstvwxz2456789")
     var hash: UInt64 = 0xcbf2_9ce4_8422_2325
@@ -30,7 +30,7 @@ enum ImageReference {
     return text
   }
 
-  /// Why a text names no image; nil when it names one.
+  /// Returns the parse error for an image reference, or nil if it is valid.
   static func problem(_ text: String) -> String? {
     isReference(text) ? nil : "invalid reference format"
   }
@@ -47,8 +47,8 @@ enum ImageReference {
     let slash = rest.lastIndex(of: "/") ?? rest.startIndex
     if let colon = rest[slash...].firstIndex(of: ":") {
       let tag = rest[rest.index(after: colon)...]
-      guard let first = tag.first, isWord(first) || first == "_", tag.count <= 128,
-        tag.allSatisfy({ isWord($0) || "_.-".contains($0) })
+      guard let first = tag.first, isAlphanumeric(first) || first == "_", tag.count <= 128,
+        tag.allSatisfy({ isAlphanumeric($0) || "_.-".contains($0) })
       else { return false }
       rest = rest[..<colon]
     }
@@ -57,7 +57,7 @@ enum ImageReference {
       host == "localhost" || host.contains(".") || host.contains(":")
         || host != host.lowercased()
     {
-      guard host.allSatisfy({ isWord($0) || ".-:[]".contains($0) }) else { return false }
+      guard host.allSatisfy({ isAlphanumeric($0) || ".-:[]".contains($0) }) else { return false }
       parts.removeFirst()
     }
     return !parts.isEmpty && parts.allSatisfy(isPathComponent)
@@ -65,12 +65,12 @@ enum ImageReference {
 
   private static func isPathComponent(_ part: Substring) -> Bool {
     guard let first = part.first, let last = part.last else { return false }
-    func isLower(_ letter: Character) -> Bool { isWord(letter) && !letter.isUppercase }
+    func isLower(_ letter: Character) -> Bool { isAlphanumeric(letter) && !letter.isUppercase }
     return isLower(first) && isLower(last)
       && part.allSatisfy { isLower($0) || "._-".contains($0) }
   }
 
-  private static func isWord(_ letter: Character) -> Bool {
+  private static func isAlphanumeric(_ letter: Character) -> Bool {
     letter.isASCII && (letter.isLetter || letter.isNumber)
   }
 }

@@ -3,7 +3,8 @@ import Flags
 import Resources
 import Tree
 
-/// The entries of a ConfigMap or Secret, from literals and files.
+/// Collects the data of a ConfigMap or Secret from `--from-literal`, `--from-file` and
+/// `--from-env-file`.
 struct KeyedSources {
   /// `ConfigMap` or `Secret`, for messages.
   let kind: String
@@ -70,7 +71,7 @@ struct KeyedSources {
     if case .folder = try kubectl.system.find(path) { true } else { false }
   }
 
-  /// Every file of a folder whose name can be a key.
+  /// Adds each file in a folder whose name is a valid key.
   private mutating func addFolder(_ folder: String, _ kubectl: inout KubectlSession) throws(Halt) {
     for (name, isFolder) in try kubectl.system.entries(in: folder)
     where !isFolder && NameRules.configMapKey(name).isEmpty {

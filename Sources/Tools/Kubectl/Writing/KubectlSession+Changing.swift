@@ -10,9 +10,11 @@ enum Alteration {
 }
 
 extension KubectlSession {
-  /// Changes objects and sends what differs, as `set` and `rollout` do (`CalculatePatches`).
-  ///
-  /// Of an object that stays as it was, `unchanged` is said, or nothing.
+  /// Applies `change` to each target and sends the difference as a merge patch, as `set` and
+  /// `rollout` do (`CalculatePatches`). Returns the errors for all targets.
+  /// - Parameter operation: The text to print after each changed object's name.
+  /// - Parameter refusal: The prefix for the server's error message if a patch fails.
+  /// - Parameter unchanged: Returns the error, if any, for a target that `change` leaves as it is.
   mutating func alter(
     _ targets: [Target], _ flags: ParsedFlags, operation: String, refusal: String,
     unchanged: ((Target) -> Problem?)? = nil, _ change: (Value, Target) -> Alteration
@@ -30,15 +32,15 @@ extension KubectlSession {
     guard var live = target.record?.tree ?? target.tree else { return [] }
     let isLocal = flags.isKnown("local") && flags.bool("local")
     if isLocal { live = typed(live, target.kind) }
-    let wanted: Value
+    let desired: Value
     var problems: [Problem]
     switch change(live, target) {
     case .failed(let found): return found
     case .changed(let tree, let found):
-      wanted = tree
+      desired = tree
       problems = found
     }
-    let recorded = ChangeCause.recorded(wanted, flags, verb)
+    let recorded = ChangeCause.recorded(desired, flags, verb)
     if recorded == live {
       if let problem = unchanged?(target) { problems.append(problem) }
       return problems
@@ -57,39 +59,40 @@ extension KubectlSession {
     return problems
   }
 
-  /// An object as Go's struct writes it: with its empty parts, and without what the struct does not know.
+  /// Round-trips an object through its typed struct, which adds empty fields and drops unknown
+  /// ones.
   mutating func typed(_ tree: Value, _ kind: Int) -> Value {
     guard let record = try? kinds()[kind].decode(tree) else { return tree }
     return record.tree
   }
 
-  /// The objects of a `label` or `annotate` line: from the server, or from files where it is not to be asked.
+  /// Returns the targets of `label` or `annotate`: live objects, or the manifests with `--local`.
   mutating func labellable(
-    _ words: [String], _ flags: ParsedFlags
+    _ arguments: [String], _ flags: ParsedFlags
   ) throws(Halt) -> (targets: [Target], problems: [Problem]) {
-    if flags.bool("local") { return (try targets(words, flags), []) }
-    // Where objects are named, --all chooses nothing.
-    let isNamed = words.count > 1 || words.contains { $0.contains("/") }
-    return try fetched(words, isNamed ? flags.without("all") : flags)
+    if flags.bool("local") { return (try targets(arguments, flags), []) }
+    // `--all` is ignored when objects are named.
+    let isNamed = arguments.count > 1 || arguments.contains { $0.contains("/") }
+    return try fetched(arguments, isNamed ? flags.without("all") : flags)
   }
 
-  /// A line that chose nothing is no error.
+  /// Prints the notice for a selector that matches nothing, which is not an error.
   mutating func warnOfNothing() { warn("No resources found in \(namespace) namespace.") }
 
   /// True when the line names one object, instead of selecting one or more (`IntoSingleItemImplied`).
-  func isSingle(_ targets: [Target], _ words: [String], _ flags: ParsedFlags) -> Bool {
-    let chooses = flags.bool("all") || flags.isSet("selector") || flags.isSet("field-selector")
-    return targets.count == 1 && !chooses
+  func isSingle(_ targets: [Target], _ arguments: [String], _ flags: ParsedFlags) -> Bool {
+    let hasSelector = flags.bool("all") || flags.isSet("selector") || flags.isSet("field-selector")
+    return targets.count == 1 && !hasSelector
   }
 
-  /// The objects of a `set` line: from the server, or from files where it is not to be asked.
+  /// Returns the targets of a `set` command: live objects, or the manifests with `--local`.
   mutating func settable(
-    _ words: [String], _ flags: ParsedFlags
+    _ arguments: [String], _ flags: ParsedFlags
   ) throws(Halt) -> (targets: [Target], problems: [Problem]) {
-    if words.isEmpty, !flags.hasFiles { throw fail(TargetQuery.missing) }
+    if arguments.isEmpty, !flags.hasFiles { throw fail(TargetQuery.missing) }
     _ = try dryRun(flags)
-    if flags.bool("local") { return (try targets(words, flags), []) }
-    return try fetched(words, flags)
+    if flags.bool("local") { return (try targets(arguments, flags), []) }
+    return try fetched(arguments, flags)
   }
 }
 

@@ -3,13 +3,13 @@ import Simulation
 import Tree
 
 extension KubectlSession {
-  /// When a `--timeout` ends; nil when there is none.
+  /// Converts a `--timeout` to a deadline. Returns nil for no timeout.
   package mutating func deadline(_ timeout: GoDuration) -> Instant? {
     guard timeout.nanoseconds > 0 else { return nil }
     return system.now().after(microseconds: timeout.nanoseconds / 1000)
   }
 
-  /// Begins to watch one object from a resource version, or from what the server has now.
+  /// Starts a watch on one object, from a resource version or else from the current state.
   package mutating func watch(_ target: Target, since version: String = "") throws(Halt) -> WatchID
   {
     var apiRequest = Request(.watch, target.kind, namespace: target.namespace)
@@ -20,16 +20,17 @@ extension KubectlSession {
     return id
   }
 
-  /// Waits until the object is gone or another has its name; false when the deadline came first.
+  /// Waits until the object is deleted or replaced by one with another UID. Returns false on
+  /// timeout.
   package mutating func waitUntilGone(
     _ target: Target, uid: String, until deadline: Instant?
   ) throws(Halt) -> Bool {
     let found = try request(target.request(.get))
     guard let record = found.record, record.uid == uid else { return true }
-    // The object may go between the answer and the watch.
+    // Watch from the version just read, so that a deletion in between is not missed.
     let watch = try watch(target, since: record.metadata.resourceVersion)
-    while let notice = try system.nextEvent(watch, until: deadline) {
-      if notice.record.uid != uid || notice.type == .deleted { return true }
+    while let event = try system.nextEvent(watch, until: deadline) {
+      if event.record.uid != uid || event.type == .deleted { return true }
     }
     return false
   }

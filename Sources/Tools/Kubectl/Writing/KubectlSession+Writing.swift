@@ -5,53 +5,53 @@ import Simulation
 import Tree
 
 extension KubectlSession {
-  /// How much of the write is only shown; `--dry-run` without a word and with a truth value go on with a warning, other
-  /// words than the three end the program (GetDryRunStrategy).
+  /// Validates `--dry-run` and returns its strategy (`GetDryRunStrategy`). A bare `--dry-run` or a
+  /// Boolean value is accepted with a deprecation warning.
   package mutating func dryRun(_ flags: ParsedFlags) throws(Halt) -> DryRun {
     guard flags.isSet("dry-run") else { return .none }
-    let word = flags.string("dry-run")
-    switch word {
+    let value = flags.string("dry-run")
+    switch value {
     case "none", "client", "server": break
     case "unchanged":
       warnInLog(
         "helpers.go:702", "--dry-run is deprecated and can be replaced with --dry-run=client.")
     default:
-      guard let isOn = FlagText.bool(word) else {
-        throw fail("Invalid dry-run value (\(word)). Must be \"none\", \"server\", or \"client\".")
+      guard let isOn = FlagText.bool(value) else {
+        throw fail("Invalid dry-run value (\(value)). Must be \"none\", \"server\", or \"client\".")
       }
-      let instead = isOn ? "client" : "none"
+      let replacement = isOn ? "client" : "none"
       warnInLog(
         isOn ? "helpers.go:716" : "helpers.go:719",
-        "--dry-run=\(word) is deprecated (boolean value) and can be replaced with --dry-run=\(instead)."
+        "--dry-run=\(value) is deprecated (boolean value) and can be replaced with --dry-run=\(replacement)."
       )
     }
     return flags.dryRun
   }
 
-  /// A warning as klog writes it on standard error: its letter and date, the time, the program's number, the place in
-  /// the source (klog/v2, `formatHeader`).
-  private mutating func warnInLog(_ place: String, _ text: String) {
+  /// Prints a warning to standard error with klog's header: severity, date, time, process ID and
+  /// source location (klog/v2, `formatHeader`).
+  private mutating func warnInLog(_ sourceLocation: String, _ text: String) {
     let time = Timestamp(microseconds: MicroTime(system.now()).unixMicroseconds).klogText
-    let number = String(system.processNumber)
-    let margin = String(repeating: " ", count: max(0, 7 - number.count))
-    warn("W\(time) \(margin)\(number) \(place)] \(text)")
+    let pid = String(system.processNumber)
+    let padding = String(repeating: " ", count: max(0, 7 - pid.count))
+    warn("W\(time) \(padding)\(pid) \(sourceLocation)] \(text)")
   }
 
-  /// How strictly the server takes unknown fields, from `--validate`.
+  /// Parses `--validate`, which sets how the server treats unknown fields.
   package func fieldValidation(_ flags: ParsedFlags) throws(Halt) -> FieldValidation {
-    let word = flags.string("validate")
-    switch word {
+    let value = flags.string("validate")
+    switch value {
     case "true", "strict", "": return .strict
     case "warn": return .warn
     case "false", "ignore": return .ignore
     default:
       throw fail(
-        "invalid - validate option \(goQuoted(word)); must be one of: strict (or true), warn, ignore (or false)"
+        "invalid - validate option \(goQuoted(value)); must be one of: strict (or true), warn, ignore (or false)"
       )
     }
   }
 
-  /// Says what was done to an object, or prints it as `-o` asks.
+  /// Prints the result of a write, such as `pod/web created`, or the object in the `-o` format.
   package mutating func report(
     _ tree: Value, _ operation: String, _ flags: ParsedFlags
   ) throws(Halt) {
@@ -59,7 +59,7 @@ extension KubectlSession {
     try printObject(tree, format, flags, operation: operation + flags.dryRun.suffix)
   }
 
-  /// The same for an object that kubectl knows as a struct: its JSON has the struct's order.
+  /// Like `report`, but JSON fields appear in Go struct order, as they do for a typed object.
   package mutating func reportTyped(
     _ tree: Value, _ operation: String, _ flags: ParsedFlags
   ) throws(Halt) {
@@ -68,7 +68,7 @@ extension KubectlSession {
     try printTyped(tree, format, flags)
   }
 
-  /// Prints an object as typed clients do.
+  /// Like `printObject`, but JSON fields appear in Go struct order.
   mutating func printTyped(
     _ tree: Value, _ format: OutputFormat, _ flags: ParsedFlags
   ) throws(Halt) {
@@ -77,14 +77,15 @@ extension KubectlSession {
     print(DeclaredOrder.json(release.serialized(shown), kindType(of: tree), indent: 4))
   }
 
-  /// The kind of an object; nil where the server does not know it.
+  /// Returns an object's type, or nil if the kind is unknown or the object is in an older API
+  /// version.
   mutating func kindType(of tree: Value) -> (any KindType)? {
     let version = tree["apiVersion"]?.string ?? ""
     if OlderVersion.isOlder(tree) { return nil }
     return kind(apiVersion: version, kind: tree["kind"]?.string ?? "").map { kinds()[$0] }
   }
 
-  /// A request that writes an object, with the options from the line's flags.
+  /// Builds, but does not send, a write request with the `--dry-run` and `--validate` options.
   ///
   /// The output format is validated before anything is written.
   package mutating func write(
@@ -104,7 +105,7 @@ extension KubectlSession {
     return apiRequest
   }
 
-  /// A request that patches a target.
+  /// Builds, but does not send, a patch request.
   package mutating func patch(
     _ target: Target, _ tree: Value, _ type: PatchType, _ flags: ParsedFlags
   ) throws(Halt) -> Request {
@@ -113,7 +114,7 @@ extension KubectlSession {
     return apiRequest
   }
 
-  /// The objects that a line names, as the server has them; one that is not there ends the program.
+  /// Resolves and fetches the objects that the command line selects. Throws if every fetch fails.
   package mutating func fetched(
     _ arguments: [String], _ flags: ParsedFlags, listsAll: Bool = false
   ) throws(Halt) -> (targets: [Target], problems: [Problem]) {
@@ -126,7 +127,7 @@ extension KubectlSession {
 }
 
 extension Response {
-  /// The object of an answer.
+  /// The object in the response body, if any.
   package var tree: Value? {
     switch body {
     case .record(let record): record.tree

@@ -1,11 +1,11 @@
 import Resources
 import Tree
 
-/// The annotation in which `apply` keeps what was applied last.
+/// The annotation in which `apply` stores the last applied configuration.
 package enum LastApplied {
   package static let annotation = "kubectl.kubernetes.io/last-applied-configuration"
 
-  /// The configuration without what was applied before it.
+  /// Returns the object without the annotation.
   package static func bare(_ tree: Value) -> Value {
     var bare = tree
     var annotations = tree["metadata"]?["annotations"]?.object ?? Fields()
@@ -14,14 +14,14 @@ package enum LastApplied {
     return bare
   }
 
-  /// The configuration with itself in its annotation (`util.GetModifiedConfiguration`).
+  /// Returns the object with its own JSON in the annotation (`util.GetModifiedConfiguration`).
   package static func annotated(_ tree: Value) -> Value {
     var bare = bare(tree)
     bare.set("metadata", "annotations", annotation, to: .string(bare.json() + "\n"))
     return bare
   }
 
-  /// The same for an object that flags have made, in the order of Go's own structs.
+  /// Like `annotated`, but with fields in Go struct order, for an object generated from flags.
   package static func saved(_ tree: Value, _ kind: (any KindType)?) -> Value {
     var result = tree
     let text = DeclaredOrder.json(tree, kind)

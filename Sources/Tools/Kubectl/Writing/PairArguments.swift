@@ -2,7 +2,7 @@ import Cluster
 import Resources
 import Tree
 
-/// A line's words split into objects and changes: `pod web a=b c-`.
+/// Arguments such as `pod web a=b c-`, split into resources, assignments and removals.
 struct PairArguments {
   private(set) var objects: [String] = []
   private(set) var assigned: [(key: String, value: String)] = []
@@ -10,7 +10,7 @@ struct PairArguments {
 
   var isEmpty: Bool { assigned.isEmpty && removed.isEmpty }
 
-  /// `noun` is `label` or `annotation`.
+  /// `noun` is `label`, `annotation`, `environment` or `image`, and selects the validation.
   init(_ words: [String], _ noun: String, _ kubectl: KubectlSession) throws(Halt) {
     var pairs: [String] = []
     for word in words {
@@ -66,7 +66,8 @@ struct PairArguments {
     assigned.append((key, value))
   }
 
-  /// The map with the changes made; one that is not there is made, even for a removal.
+  /// Applies the changes to the map `metadata.MEMBER`. A missing map is created, even for a
+  /// removal.
   func applied(to tree: Value, _ member: String) -> Value {
     var map = tree["metadata"]?[member]?.object ?? Fields()
     for (key, value) in assigned { map[key] = .string(value) }

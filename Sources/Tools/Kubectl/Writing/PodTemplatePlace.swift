@@ -3,9 +3,9 @@ import Flags
 import Resources
 import Tree
 
-/// Where the objects of a kind keep a pod's description.
+/// Locates the pod spec in the objects of a kind.
 enum PodTemplatePlace {
-  /// The path of the pod's spec; nil for kinds that make no pods.
+  /// Returns the field path of the pod spec, or nil if the kind has none.
   static func spec(_ resource: Resource) -> [String]? {
     switch resource.groupResource {
     case "pods": ["spec"]
@@ -34,7 +34,8 @@ enum PodTemplatePlace {
 }
 
 extension Value {
-  /// Changes each of a pod spec's containers that `isChosen`; tells how many there were.
+  /// Changes each container and init container whose name matches, in the pod spec at the path
+  /// `spec`. Returns the number of matches.
   mutating func changeContainers(
     _ spec: [String], where isChosen: (String) -> Bool,
     _ change: (inout Value) -> Void
@@ -42,8 +43,8 @@ extension Value {
     var count = 0
     for list in ["initContainers", "containers"] {
       guard var containers = self[spec + [list]]?.array else { continue }
-      for place in containers.indices where isChosen(containers[place]["name"]?.string ?? "") {
-        change(&containers[place])
+      for index in containers.indices where isChosen(containers[index]["name"]?.string ?? "") {
+        change(&containers[index])
         count += 1
       }
       set((spec + [list])[...], to: .array(containers))

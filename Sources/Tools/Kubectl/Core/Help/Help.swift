@@ -4,7 +4,7 @@ import Messages
 import Tree
 import Typography
 
-/// Lays out `--help` like kubectl does, in 80 columns and in the reader's language.
+/// Formats `--help` pages as kubectl does, in 80 columns and in the learner's language.
 struct Help {
   let language: Language
   var release: Release = .usual
@@ -19,7 +19,7 @@ struct Help {
   func text(of path: [String]) -> String {
     let verb: (any Verb)? = Kubectl.commands[path]
     let page = HelpPage(path: verb?.path ?? path)
-    let below: [String] = Kubectl.commands.words(after: page.path)
+    let subcommands: [String] = Kubectl.commands.words(after: page.path)
     var sections: [[String]] = [page.summary, page.details].filter { $0 != .none }.map {
       $0[language].wrapped(width: Self.width)
     }
@@ -31,11 +31,11 @@ struct Help {
     }
     if path.isEmpty {
       sections += Self.overview.map { [$0.title[language]] + rows($0.words, in: [], column: 18) }
-    } else if !below.isEmpty {
-      let column: Int = (below.map(\.count).max() ?? 0) + 5
+    } else if !subcommands.isEmpty {
+      let column: Int = (subcommands.map(\.count).max() ?? 0) + 5
       sections.append(
         [Text("Available Commands:", "可用命令：")[language]]
-          + rows(below, in: page.path, column: column))
+          + rows(subcommands, in: page.path, column: column))
     }
     if let verb, !page.flags(of: verb).isEmpty {
       sections.append([Text("Options:", "选项：")[language]] + options(of: verb))
@@ -50,7 +50,7 @@ struct Help {
     let global = Text(
       "Use \"kubectl options\" for the global options that every command accepts.",
       "使用 \"kubectl options\" 查看所有命令都支持的全局选项。")
-    sections.append((below.isEmpty ? [] : [more[language]]) + [global[language]])
+    sections.append((subcommands.isEmpty ? [] : [more[language]]) + [global[language]])
     return sections.joined(separator: [""]).joined(separator: "\n")
   }
 
@@ -77,7 +77,7 @@ struct Help {
     return Array(entries.joined(separator: [""]))
   }
 
-  /// Commands with their summaries, which start at `column` and have no final period.
+  /// Formats subcommands with their summaries, which start at `column` and have no final period.
   private func rows(_ words: [String], in path: [String], column: Int) -> [String] {
     words.flatMap { word in
       HelpPage(path: path + [word]).summary[language].dropLast().wrapped(
@@ -86,7 +86,7 @@ struct Help {
     }
   }
 
-  /// The groups of commands that `kubectl` alone lists.
+  /// The command groups on the top-level help page.
   private static let overview: [(title: Text, words: [String])] = [
     (Text("Basic Commands (Beginner):", "基本命令（初级）："), ["create", "expose", "run", "set"]),
     (Text("Basic Commands (Intermediate):", "基本命令（中级）："), ["explain", "get", "edit", "delete"]),

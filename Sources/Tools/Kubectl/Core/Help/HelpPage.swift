@@ -21,7 +21,7 @@ struct HelpPage {
     (entry?["examples"]?.array ?? []).map { (Text(row: $0), $0.array?.last?.string ?? "") }
   }
 
-  /// Every flag of the command, and the global flags that have a meaning of their own on this page.
+  /// Returns the command's flags, plus any global flags that this page describes differently.
   func flags(of verb: any Verb) -> [FlagSpec] {
     let names: Set<String> = Set(verb.flags.map(\.name))
     let global: [FlagSpec] = FlagSpec.global.filter {

@@ -21,8 +21,8 @@ extension Apply {
     let found = try kubectl.request(object.target.request(.get))
     if let status = found.failure {
       guard status.code == 404 else {
-        let place = "retrieving current configuration of:\n\(object.information)\nfrom server for:"
-        return .failed(Problem.status(status).when(place, object.source))
+        let action = "retrieving current configuration of:\n\(object.information)\nfrom server for:"
+        return .failed(Problem.status(status).when(action, object.source))
       }
       return try create(modified, object, flags, &kubectl)
     }
@@ -73,9 +73,9 @@ extension Apply {
     if flags.bool("force"), ["Conflict", "Invalid"].contains(status.reason) {
       return try replace(live, modified, object, flags, &kubectl)
     }
-    let place = "applying patch:\n\(change.tree.json())\nto:\n\(object.information)\nfor:"
+    let action = "applying patch:\n\(change.tree.json())\nto:\n\(object.information)\nfor:"
     return .failed(
-      Problem.status(status).when("patching", object.source).when(place, object.source))
+      Problem.status(status).when("patching", object.source).when(action, object.source))
   }
 
   /// `--force`: deletes the object and creates it anew.
@@ -96,9 +96,11 @@ extension Apply {
   }
 }
 
+/// An error in computing the three-way patch.
 struct ApplyPatchError: Error { let text: String }
 
-/// The difference that `apply` sends: strategic for built-in kinds, a JSON merge for others.
+/// The three-way patch that `apply` sends: a strategic merge patch for built-in kinds, and a JSON
+/// merge patch for others.
 struct ApplyPatch {
   let tree: Value
   let type: PatchType

@@ -3,7 +3,7 @@ import Flags
 import Tree
 
 extension Apply {
-  /// Sends the whole configuration; the server merges it and knows who manages what.
+  /// Sends the whole configuration for the server to merge and to track field ownership.
   func applyByServer(
     _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Outcome {
@@ -49,7 +49,7 @@ extension Apply {
       """)
   }
 
-  /// Gives the annotation of client-side apply a manager of its own, so that it outlives the migration.
+  /// Gives the last-applied annotation its own field manager, so that it survives the migration.
   private func keepAnnotation(
     _ tree: Value, _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
@@ -75,7 +75,8 @@ extension Apply {
     return try kubectl.request(apiRequest).tree ?? tree
   }
 
-  /// Hands the fields of client-side apply over to the manager that applies now (csaupgrade).
+  /// Transfers the fields owned by client-side apply to the current field manager (csaupgrade).
+  /// Returns true if it changed the object, in which case the caller must apply again.
   private func migrate(
     _ tree: Value, _ object: ManifestObject, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Bool {
@@ -90,12 +91,12 @@ extension Apply {
     let manager = kubectl.manager
     var kept = entries.filter { !isClientSide($0) }
     guard
-      let place = kept.firstIndex(where: {
+      let index = kept.firstIndex(where: {
         $0["manager"]?.string == manager && $0["operation"] == "Apply"
       })
     else { return false }
-    kept[place]["fieldsV1"] = MergePatch.applied(
-      old["fieldsV1"] ?? .emptyObject, to: kept[place]["fieldsV1"] ?? .emptyObject)
+    kept[index]["fieldsV1"] = MergePatch.applied(
+      old["fieldsV1"] ?? .emptyObject, to: kept[index]["fieldsV1"] ?? .emptyObject)
     let patch: Value = [
       ["op": "replace", "path": "/metadata/managedFields", "value": .array(kept)]
     ]

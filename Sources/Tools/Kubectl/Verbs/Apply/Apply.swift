@@ -43,10 +43,10 @@ struct Apply: Verb {
       let outcome =
         flags.bool("server-side")
         ? try applyByServer(object, flags, &kubectl) : try applyByClient(object, flags, &kubectl)
-      if case .done(let tree, let word) = outcome,
+      if case .done(let tree, let operation) = outcome,
         try kubectl.outputFormat(flags).isStandard || isAlone
       {
-        try kubectl.report(tree, word, flags)
+        try kubectl.report(tree, operation, flags)
       }
       return outcome
     }
@@ -98,13 +98,14 @@ struct Apply: Verb {
 
   /// The result of applying one object.
   enum Outcome: Sendable {
+    /// The resulting object, and the operation to print, such as `configured`.
     case done(Value, String)
     case failed(Problem)
   }
 }
 
 extension ManifestObject {
-  /// The object in messages (`resource.Info.String`).
+  /// Identifies the object in error messages (`resource.Info.String`).
   var information: String {
     let group = "\(resource.group)/\(resource.version)"
     return """

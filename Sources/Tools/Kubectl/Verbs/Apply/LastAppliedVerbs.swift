@@ -14,7 +14,7 @@ struct ViewLastApplied: Verb {
     let (targets, problems) = try kubectl.fetched(flags.positional, flags)
     if let halt = Problem.halt(problems) { throw halt }
     for target in targets {
-      // kubectl means to report an object without the annotation, but loses the error.
+      // Real kubectl builds an error for an object without the annotation, but never returns it.
       guard let tree = target.record?.tree, let value = LastApplied.value(of: tree) else {
         return 0
       }

@@ -2,13 +2,13 @@ import Cluster
 import Flags
 import Tree
 
-/// `apply --prune`: deletes what was applied before and is not among what is applied now.
+/// `apply --prune`, which deletes previously applied objects that are not in the current manifests.
 struct Pruning {
   private let keptUIDs: [String]
   private let namespaces: [String]
   private let allowed: [String]
 
-  /// The kinds that kubectl looks at, those of namespaces first.
+  /// The kinds that kubectl prunes, namespaced ones first.
   private static let kinds = [
     "configmaps", "endpoints", "persistentvolumeclaims", "pods", "replicationcontrollers",
     "secrets", "services", "cronjobs.batch", "jobs.batch", "daemonsets.apps", "deployments.apps",

@@ -2,7 +2,8 @@ import Cluster
 import Flags
 import Tree
 
-/// `kubectl certificate approve` and `deny`: decides on requests for certificates (`kubectl/pkg/cmd/certificates`).
+/// `kubectl certificate approve` and `deny`, which decide CertificateSigningRequests
+/// (`kubectl/pkg/cmd/certificates`).
 struct CertificateVerb: Verb {
   let approves: Bool
   var path: [String] { ["certificate", approves ? "approve" : "deny"] }
@@ -38,12 +39,12 @@ struct CertificateVerb: Verb {
     }
     let isDecided = conditions.contains { $0.text("type") == type }
     if !isDecided || flags.bool("force") {
-      let word = approves ? "approve" : "deny"
+      let action = approves ? "approve" : "deny"
       let condition: Value = [
         "type": .string(type), "status": "True",
         "reason": .string(approves ? "KubectlApprove" : "KubectlDeny"),
         "message": .string(
-          "This CSR was \(approves ? "approved" : "denied") by kubectl certificate \(word)."),
+          "This CSR was \(approves ? "approved" : "denied") by kubectl certificate \(action)."),
       ]
       let others = conditions.filter { $0.text("type") != type }
       tree.set("status", "conditions", to: .array(others + [condition]))

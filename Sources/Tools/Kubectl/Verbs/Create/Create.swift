@@ -55,7 +55,7 @@ struct Create: Verb {
 }
 
 extension KubectlSession {
-  /// The objects of manifests that `-l` chooses.
+  /// Returns the manifest objects that match `-l`.
   func selected(
     _ objects: [ManifestObject], _ flags: ParsedFlags
   ) throws(Halt) -> [ManifestObject] {

@@ -65,15 +65,15 @@ struct IngressRuleText {
   var path: String
   var service: String
   var port: String
-  /// The Secret of `tls=`; empty for `tls` alone, nil for neither.
+  /// The Secret name from `tls=NAME`. Empty for a bare `tls`, and nil without TLS.
   var secret: String?
 
   init?(_ text: String) {
     var rest = text[...]
     if let comma = rest.lastIndex(of: ",") {
-      let word = rest[rest.index(after: comma)...]
-      // Whatever stands there asks for TLS; only `tls=` names a Secret.
-      secret = word.hasPrefix("tls=") ? String(word.dropFirst(4)) : ""
+      let option = rest[rest.index(after: comma)...]
+      // Any option after the comma enables TLS, but only `tls=` names a Secret.
+      secret = option.hasPrefix("tls=") ? String(option.dropFirst(4)) : ""
       rest = rest[..<comma]
     }
     guard let equals = rest.lastIndex(of: "="), let slash = rest.firstIndex(of: "/"),
@@ -111,7 +111,7 @@ struct IngressRuleText {
     ]
   }
 
-  /// The rules, those of one host together, in the order in which hosts were first named.
+  /// Groups the rules by host, in order of each host's first appearance.
   static func byHost(_ rules: [IngressRuleText]) -> [Value] {
     var hosts: [String] = []
     for rule in rules where !hosts.contains(rule.host) { hosts.append(rule.host) }
@@ -123,15 +123,16 @@ struct IngressRuleText {
     }
   }
 
-  /// One entry a Secret, with all its hosts; a host counts once.
+  /// Returns one TLS entry for each Secret. A host is listed only under the first Secret that names
+  /// it.
   static func tls(_ rules: [IngressRuleText]) -> [Value] {
     var hosts: [String] = []
     var groups: [(secret: String, hosts: [String])] = []
     for rule in rules {
       guard let secret = rule.secret, !hosts.contains(rule.host) else { continue }
       hosts.append(rule.host)
-      if let place = groups.firstIndex(where: { $0.secret == secret }) {
-        groups[place].hosts.append(rule.host)
+      if let index = groups.firstIndex(where: { $0.secret == secret }) {
+        groups[index].hosts.append(rule.host)
       } else {
         groups.append((secret, [rule.host]))
       }

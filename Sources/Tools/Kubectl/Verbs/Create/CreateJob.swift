@@ -41,13 +41,13 @@ struct CreateJob: Generator {
     ]
   }
 
-  /// A Job as a CronJob would make it.
+  /// Builds a Job from a CronJob's template, for `--from`.
   private func copy(
     of source: String, _ empty: Value, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
-    let words = source.split(separator: " ").map(String.init)
-    let wanted = try kubectl.query(words, flags)
-    let pairs = wanted.pairs + wanted.kinds.flatMap { kind in wanted.names.map { (kind, $0) } }
+    let arguments = source.split(separator: " ").map(String.init)
+    let query = try kubectl.query(arguments, flags)
+    let pairs = query.pairs + query.kinds.flatMap { kind in query.names.map { (kind, $0) } }
     guard pairs.count == 1, let (kind, name) = pairs.first else {
       throw kubectl.fail("from must be an existing cronjob")
     }

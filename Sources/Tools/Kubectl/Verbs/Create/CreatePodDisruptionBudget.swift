@@ -13,19 +13,19 @@ struct CreatePodDisruptionBudget: Generator {
   func object(
     _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
-    let least = flags.string("min-available")
-    let most = flags.string("max-unavailable")
+    let minAvailable = flags.string("min-available")
+    let maxUnavailable = flags.string("max-unavailable")
     if flags.string("selector").isEmpty { throw kubectl.fail("a selector must be specified") }
-    if least.isEmpty, most.isEmpty {
+    if minAvailable.isEmpty, maxUnavailable.isEmpty {
       throw kubectl.fail("one of min-available or max-unavailable must be specified")
     }
-    if !least.isEmpty, !most.isEmpty {
+    if !minAvailable.isEmpty, !maxUnavailable.isEmpty {
       throw kubectl.fail("min-available and max-unavailable cannot be both specified")
     }
     var spec: Value = ["selector": try kubectl.labelSelector(flags.string("selector"))]
     func number(_ text: String) -> Value { Int32(text).map { .int(Int64($0)) } ?? .string(text) }
-    if !least.isEmpty { spec["minAvailable"] = number(least) }
-    if !most.isEmpty { spec["maxUnavailable"] = number(most) }
+    if !minAvailable.isEmpty { spec["minAvailable"] = number(minAvailable) }
+    if !maxUnavailable.isEmpty { spec["maxUnavailable"] = number(maxUnavailable) }
     var tree = Value.object("policy/v1", "PodDisruptionBudget", name)
     tree["spec"] = spec
     tree["status"] = [
@@ -36,7 +36,7 @@ struct CreatePodDisruptionBudget: Generator {
 }
 
 extension KubectlSession {
-  /// A selector's text as the object that workloads hold (`metav1.ParseToLabelSelector`).
+  /// Parses a selector string into a `LabelSelector` object (`metav1.ParseToLabelSelector`).
   func labelSelector(_ text: String) throws(Halt) -> Value {
     do throws(SelectorError) { return try LabelSelector(parsing: text).tree } catch {
       throw fail(error.description)

@@ -81,9 +81,9 @@ struct CreateRole: Generator {
   ]
 
   private func verbs(_ flags: ParsedFlags) -> [String] {
-    let given = flags.list("verb")
-    if given.contains("*") { return ["*"] }
-    return given.reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
+    let requested = flags.list("verb")
+    if requested.contains("*") { return ["*"] }
+    return requested.reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
   }
 
   private func labels(_ pairs: [String]) -> Value {
@@ -95,7 +95,7 @@ struct CreateRole: Generator {
     return .object(found)
   }
 
-  /// A rule for each API group, in the order of their names.
+  /// Returns one rule for each API group, sorted by group name.
   private func rules(
     _ verbs: [String], _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [Value] {
@@ -118,7 +118,8 @@ struct CreateRole: Generator {
     }
   }
 
-  /// The group and the plural name, with the subresource, that a word such as `deploy.apps/scale` means.
+  /// Resolves a `--resource` value such as `deploy.apps/scale` to its group and
+  /// `plural/subresource`.
   private func resource(
     _ text: String, _ kubectl: inout KubectlSession
   ) throws(Halt) -> (group: String, resource: String) {

@@ -54,7 +54,7 @@ struct CreateRoleBinding: Generator {
     return tree
   }
 
-  /// The subject that `NAMESPACE:NAME` means.
+  /// Parses `NAMESPACE:NAME` into a ServiceAccount subject.
   static func account(_ text: String, _ kubectl: KubectlSession) throws(Halt) -> Value {
     let parts = text.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
     guard parts.count == 2, !parts[0].isEmpty, !parts[1].isEmpty else {

@@ -32,12 +32,13 @@ struct CreateTLSSecret: Generator {
   func object(
     _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value {
-    let files = (flags.string("cert"), flags.string("key"))
-    if files.0.isEmpty || files.1.isEmpty {
+    let certificatePath = flags.string("cert")
+    let keyPath = flags.string("key")
+    if certificatePath.isEmpty || keyPath.isEmpty {
       throw kubectl.fail("key and cert must be specified")
     }
-    let certificate = try read(files.0, &kubectl)
-    let key = try read(files.1, &kubectl)
+    let certificate = try read(certificatePath, &kubectl)
+    let key = try read(keyPath, &kubectl)
     do throws(KeyPair.Problem) { _ = try KeyPair(certificate: certificate, key: key) } catch {
       throw kubectl.fail(error.text)
     }
@@ -86,7 +87,7 @@ struct CreateRegistrySecret: Generator {
     }
     let login = Base64.encoded((user + ":" + password).utf8)
     let email = flags.string("docker-email")
-    // The order of docker's own file, which is not that of the names.
+    // Built as text to keep Docker's field order, which is not alphabetical.
     let members =
       [("username", user), ("password", password)]
       + (email.isEmpty ? [] : [("email", email)]) + [("auth", login)]
@@ -99,7 +100,7 @@ struct CreateRegistrySecret: Generator {
 }
 
 extension Value {
-  /// The `data` of a Secret.
+  /// Builds a Secret's `data` map, with Base64-encoded values.
   static func secret(_ entries: [(key: String, text: String)]) -> Value {
     .object(Fields(entries.map { ($0.key, .string(Base64.encoded($0.text.fileBytes))) }))
   }

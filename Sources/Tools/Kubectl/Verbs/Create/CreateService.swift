@@ -93,7 +93,7 @@ struct CreateService: Generator {
   }
 }
 
-/// Numbers in flags, with the messages of Go's strconv.
+/// Parses numbers in flags, with the error messages of Go's strconv.
 enum GoNumber {
   static func port(_ text: String, _ kubectl: KubectlSession) throws(Halt) -> Int64 {
     if let number = UInt16(text), text.first != "+" { return Int64(number) }

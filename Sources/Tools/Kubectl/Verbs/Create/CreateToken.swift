@@ -3,7 +3,7 @@ import Flags
 import Resources
 import Tree
 
-/// `kubectl create token`: asks for a token that speaks for a ServiceAccount.
+/// `kubectl create token`, which requests a ServiceAccount token.
 struct CreateToken: Verb {
   let path = ["create", "token"]
   let flags =

@@ -2,15 +2,16 @@ import Cluster
 import Flags
 import Tree
 
-/// A verb that makes one object from flags: `kubectl create TYPE NAME`.
+/// A `kubectl create TYPE NAME` verb, which generates one object from flags.
 protocol Generator: Verb {
-  /// Flags without which nothing is made.
+  /// The names of the required flags.
   var required: [String] { get }
   /// The prefix of the server's error message; nil when the message is printed alone.
   var failure: String? { get }
   var isNamespaced: Bool { get }
+  /// The flags that are specific to this generator.
   var ownFlags: [FlagSpec] { get }
-  /// The object as kubectl sends it: with the empty parts that Go writes out.
+  /// Builds the object as kubectl sends it, including the empty fields that Go serializes.
   func object(
     _ name: String, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> Value
@@ -45,7 +46,7 @@ extension Generator {
     return 0
   }
 
-  /// Complains of flags that are missing, as cobra does.
+  /// Fails with cobra's message if a required flag is missing.
   func demand(_ required: [String], _ flags: ParsedFlags) throws(Halt) {
     let missing = required.filter { !flags.isSet($0) }
     if missing.isEmpty { return }
@@ -55,7 +56,8 @@ extension Generator {
 }
 
 extension KubectlSession {
-  /// Sends a new object and gives back what the server made of it.
+  /// Creates an object and returns the server's version of it.
+  /// - Parameter failure: The prefix for the server's error message, if any.
   mutating func create(
     _ tree: Value, _ flags: ParsedFlags, failure: String?
   ) throws(Halt) -> Value {
@@ -73,7 +75,7 @@ extension KubectlSession {
 }
 
 extension Value {
-  /// A new object's first fields.
+  /// Returns a new object with only its type and name.
   static func object(_ apiVersion: String, _ kind: String, _ name: String) -> Value {
     [
       "apiVersion": .string(apiVersion), "kind": .string(kind),

@@ -4,7 +4,7 @@ import Resources
 import Simulation
 import Tree
 
-/// The flags of `kubectl debug`, and the objects that follow from them.
+/// The flags of `kubectl debug`, and the code that creates its containers and pods.
 struct DebugOptions {
   private let flags: ParsedFlags
   /// The pods or nodes that are to be debugged.
@@ -31,7 +31,7 @@ struct DebugOptions {
     }
   }
 
-  /// The first mistake in the flags; nil where they fit together.
+  /// The first error in the flags, or nil if they are valid.
   var problem: String? {
     let container = flags.string("container")
     if attaches, flags.isSet("attach"), image.isEmpty, container.isEmpty {
@@ -68,6 +68,8 @@ struct DebugOptions {
 
   // MARK: Pods
 
+  /// Adds an ephemeral container to the pod, or creates a copy for `--copy-to`. Returns the pod and
+  /// the name of the container to attach to, which is empty if there is none.
   func debug(
     pod: Value, _ kubectl: inout KubectlSession
   ) throws(Halt) -> (pod: Value, container: String) {
@@ -108,8 +110,8 @@ struct DebugOptions {
     }
     var containers = spec.items("containers")
     var name = flags.string("container")
-    var place = containers.firstIndex { $0.text("name") == name }
-    if place == nil {
+    var index = containers.firstIndex { $0.text("name") == name }
+    if index == nil {
       if image.isEmpty {
         guard !images.isEmpty else {
           throw kubectl.fail("you must specify image when creating new container")
@@ -117,17 +119,17 @@ struct DebugOptions {
       } else {
         if name.isEmpty { name = self.name(in: pod, &kubectl) }
         containers.append(["name": .string(name), "terminationMessagePolicy": "File"])
-        place = containers.count - 1
+        index = containers.count - 1
       }
     }
-    if let place {
+    if let index {
       if !command.isEmpty {
-        containers[place][flags.bool("arguments-only") ? "args" : "command"] = .strings(command)
-        if !flags.bool("arguments-only") { containers[place]["args"] = nil }
+        containers[index][flags.bool("arguments-only") ? "args" : "command"] = .strings(command)
+        if !flags.bool("arguments-only") { containers[index]["args"] = nil }
       }
-      if !image.isEmpty { containers[place]["image"] = .string(image) }
-      containers[place]["stdin"] = hasInput ? true : nil
-      containers[place]["tty"] = hasTerminal ? true : nil
+      if !image.isEmpty { containers[index]["image"] = .string(image) }
+      containers[index]["stdin"] = hasInput ? true : nil
+      containers[index]["tty"] = hasTerminal ? true : nil
     }
     spec["containers"] = .array(containers)
     var metadata: Value = [
@@ -140,17 +142,19 @@ struct DebugOptions {
     if flags.bool("replace") {
       _ = try kubectl.demand(Request(.delete, Catalog.pods, namespace: namespace, name: pod.name))
     }
-    return (created, place == nil ? "" : name)
+    return (created, index == nil ? "" : name)
   }
 
   /// A copy that only changes images has no debug container, and kubectl then skips the profile.
   private var appliesProfile: Bool { !image.isEmpty || flags.isSet("container") }
 
-  /// A container of the copy: with another image, and without probes, which would end what is being looked at.
+  /// Adapts a container for the copy. It applies `--set-image`, and removes the probes, which could
+  /// kill the container during debugging.
   private func changed(_ container: Value) -> Value {
     var container = container
-    let own = images.first { $0.name == container.text("name") } ?? images.first { $0.name == "*" }
-    if let own { container["image"] = .string(own.image) }
+    let imageOverride =
+      images.first { $0.name == container.text("name") } ?? images.first { $0.name == "*" }
+    if let imageOverride { container["image"] = .string(imageOverride.image) }
     for probe in ["liveness", "readiness", "startup"]
     where appliesProfile && !flags.bool("keep-" + probe) {
       container[probe + "Probe"] = nil
@@ -163,8 +167,8 @@ struct DebugOptions {
   func debug(
     node: String, _ kubectl: inout KubectlSession
   ) throws(Halt) -> (pod: Value, container: String) {
-    let given = flags.string("container")
-    let name = given.isEmpty ? "debugger" : given
+    let requestedName = flags.string("container")
+    let name = requestedName.isEmpty ? "debugger" : requestedName
     let pod = "node-debugger-\(node)-\(suffix(&kubectl))"
     if !isQuiet {
       kubectl.print("Creating debugging pod \(pod) with container \(name) on node \(node).")
@@ -215,7 +219,7 @@ struct DebugOptions {
     return container
   }
 
-  /// Gives the container the rights of the profile (`pkg/cmd/debug/profiles.go`).
+  /// Sets the container's security context for `--profile` (`pkg/cmd/debug/profiles.go`).
   private func apply(profileTo container: inout Value, onNode: Bool) {
     switch flags.string("profile") {
     case "general" where !onNode:
@@ -233,8 +237,8 @@ struct DebugOptions {
   }
 
   private func name(in pod: Value, _ kubectl: inout KubectlSession) -> String {
-    let given = flags.string("container")
-    if !given.isEmpty { return given }
+    let requestedName = flags.string("container")
+    if !requestedName.isEmpty { return requestedName }
     let name = "debugger-" + suffix(&kubectl)
     if !isQuiet { kubectl.print("Defaulting debug container name to \(name).") }
     return name

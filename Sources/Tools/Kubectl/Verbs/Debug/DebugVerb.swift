@@ -4,12 +4,13 @@ import Resources
 import Simulation
 import Tree
 
-/// `kubectl debug`: a container to look around with, in a running pod, in a copy of one, or on a node (`kubectl/pkg/cmd/debug`).
+/// `kubectl debug`, which starts a debugging container in a running pod, in a copy of a pod, or on
+/// a node (`kubectl/pkg/cmd/debug`).
 struct DebugVerb: Verb {
   let path = ["debug"]
-  var flags: [FlagSpec] { Self.own + Self.kept }
+  var flags: [FlagSpec] { Self.generalFlags + Self.keepFlags }
 
-  private static let own: [FlagSpec] = [
+  private static let generalFlags: [FlagSpec] = [
     FlagSpec("arguments-only", nil, .bool), FlagSpec("attach", nil, .bool), FlagSpec.container,
     FlagSpec("copy-to"), FlagSpec("custom"), FlagSpec("env", nil, .stringArray),
     FlagSpec("filename", "f", .stringList), FlagSpec("image"), FlagSpec("image-pull-policy"),
@@ -19,8 +20,8 @@ struct DebugVerb: Verb {
     FlagSpec.tty,
   ]
 
-  /// The parts of the original that a copy keeps.
-  private static let kept: [FlagSpec] =
+  /// The `--keep-*` flags, which select the parts of the original pod that a copy keeps.
+  private static let keepFlags: [FlagSpec] =
     (["annotations", "labels", "liveness", "readiness", "startup"] as [String]).map {
       FlagSpec("keep-" + $0, nil, .bool)
     } + [FlagSpec("keep-init-containers", nil, .bool, default: "true")]
@@ -48,23 +49,23 @@ struct DebugVerb: Verb {
     if !flags.list("filename").isEmpty { targets += try kubectl.targets([], flags) }
     for target in targets {
       let record = try kubectl.demand(target.request(.get)).record
-      let made: (pod: Value, container: String)
+      let created: (pod: Value, container: String)
       switch record {
-      case is Object<Pod>: made = try debugOptions.debug(pod: record?.tree ?? .null, &kubectl)
-      case is Object<Node>: made = try debugOptions.debug(node: target.name, &kubectl)
+      case is Object<Pod>: created = try debugOptions.debug(pod: record?.tree ?? .null, &kubectl)
+      case is Object<Node>: created = try debugOptions.debug(node: target.name, &kubectl)
       default:
         let resource = target.resource
         throw kubectl.fail(
           "\(goQuoted("\(resource.apiVersion), Kind=\(resource.kind)")) not supported by debug")
       }
-      if debugOptions.attaches, !made.container.isEmpty {
-        try attach(to: made.pod, made.container, debugOptions, &kubectl)
+      if debugOptions.attaches, !created.container.isEmpty {
+        try attach(to: created.pod, created.container, debugOptions, &kubectl)
       }
     }
     return 0
   }
 
-  /// Waits until the container runs, and shows it; one that has ended by then is shown by its log.
+  /// Waits for the container to start and attaches to it. Prints its log if it has already exited.
   private func attach(
     to pod: Value, _ container: String, _ debugOptions: DebugOptions,
     _ kubectl: inout KubectlSession
@@ -78,10 +79,10 @@ struct DebugVerb: Verb {
     let watch = try kubectl.watch(target)
     var current = pod
     while !LogSource(pod: current, container: container).hasBegun {
-      guard let notice = try kubectl.system.nextEvent(watch), notice.type != .deleted else {
+      guard let event = try kubectl.system.nextEvent(watch), event.type != .deleted else {
         throw kubectl.fail("watch closed before UntilWithoutRetry timeout")
       }
-      current = notice.record.tree
+      current = event.record.tree
     }
     attachment.pod = current
     attachment.reportUnreadInput(&kubectl)

@@ -20,42 +20,42 @@ struct Cordon: Verb {
 }
 
 extension KubectlSession {
-  /// The nodes of a line of `cordon`, `uncordon` or `drain`.
+  /// Fetches the nodes that `cordon`, `uncordon` or `drain` selects.
   mutating func nodes(
     _ flags: ParsedFlags
   ) throws(Halt) -> (targets: [Target], problems: [Problem]) {
     let names = flags.positional
-    let selects = flags.isSet("selector")
-    if names.isEmpty, !selects { throw verb.usageError("USAGE: \(verb.path[0]) NODE [flags]") }
-    if !names.isEmpty, selects {
+    let hasSelector = flags.isSet("selector")
+    if names.isEmpty, !hasSelector { throw verb.usageError("USAGE: \(verb.path[0]) NODE [flags]") }
+    if !names.isEmpty, hasSelector {
       throw verb.usageError("cannot specify both a node name and a --selector option")
     }
     _ = try dryRun(flags)
-    let words = names.contains { $0.contains("/") } ? names : ["nodes"] + names
-    let found = try fetched(words, flags)
-    // A missing node keeps kubectl from touching the others.
+    let arguments = names.contains { $0.contains("/") } ? names : ["nodes"] + names
+    let found = try fetched(arguments, flags)
+    // If any node is missing, kubectl changes none of them.
     if let halt = Problem.halt(found.problems) { throw halt }
     return found
   }
 
-  /// Sets whether a node takes new pods, and says so.
+  /// Sets or clears a node's `spec.unschedulable` and prints the result.
   mutating func cordon(
-    _ target: Target, _ closes: Bool, _ flags: ParsedFlags
+    _ target: Target, _ unschedulable: Bool, _ flags: ParsedFlags
   ) throws(Halt) {
-    let isClosed = target.record?.tree["spec"]?["unschedulable"] == true
-    let word = closes ? "cordoned" : "uncordoned"
-    if isClosed == closes {
-      return print("\(target.qualifiedName) already \(word)\(flags.dryRun.suffix)")
+    let isUnschedulable = target.record?.tree["spec"]?["unschedulable"] == true
+    let operation = unschedulable ? "cordoned" : "uncordoned"
+    if isUnschedulable == unschedulable {
+      return print("\(target.qualifiedName) already \(operation)\(flags.dryRun.suffix)")
     }
     if flags.dryRun != .client {
-      let change: Value = ["spec": ["unschedulable": closes ? true : .null]]
+      let change: Value = ["spec": ["unschedulable": unschedulable ? true : .null]]
       let response = try request(patch(target, change, .strategic, flags))
       if let status = response.failure {
         throw fail(
-          "unable to \(closes ? "cordon" : "uncordon") node \(goQuoted(target.name)): \(status.message)"
+          "unable to \(unschedulable ? "cordon" : "uncordon") node \(goQuoted(target.name)): \(status.message)"
         )
       }
     }
-    print("\(target.qualifiedName) \(word)\(flags.dryRun.suffix)")
+    print("\(target.qualifiedName) \(operation)\(flags.dryRun.suffix)")
   }
 }

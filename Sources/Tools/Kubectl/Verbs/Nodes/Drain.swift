@@ -39,7 +39,7 @@ struct Drain: Verb {
     throw .failure(failures.map(\.text).joined(separator: "\n"))
   }
 
-  /// Empties one node; gives back why it cannot.
+  /// Evicts the pods of one node. Returns the error messages, if any.
   private func drain(
     _ node: Target, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [String] {
@@ -47,10 +47,10 @@ struct Drain: Verb {
     list.fieldSelector = "spec.nodeName=" + node.name
     list.labelSelector = flags.string("pod-selector")
     guard case .list(let found) = try kubectl.demand(list).body else { return [] }
-    let sorted = DrainChoice(found.records, flags)
-    if !sorted.errors.isEmpty {
+    let selection = DrainChoice(found.records, flags)
+    if !selection.errors.isEmpty {
       let needed: String = ["--ignore-daemonsets", "--delete-emptydir-data", "--force"].filter(
-        sorted.neededFlags.contains
+        selection.neededFlags.contains
       ).joined(separator: " ")
       kubectl.system.explain(
         Reason(
@@ -61,17 +61,17 @@ struct Drain: Verb {
           fix: Text("Add " + needed, "加上 " + needed),
           evidence: [Evidence("kubectl get pods -A -o wide")]))
     }
-    if !sorted.errors.isEmpty { return sorted.errors }
-    if !sorted.warning.isEmpty { kubectl.warn("Warning: " + sorted.warning) }
+    if !selection.errors.isEmpty { return selection.errors }
+    if !selection.warning.isEmpty { kubectl.warn("Warning: " + selection.warning) }
     let eviction = Eviction(flags, deadline: kubectl.deadline(flags.duration("timeout")))
-    let problems = try eviction.run(sorted.pods, &kubectl)
-    guard !problems.isEmpty, case .list(let left) = try kubectl.demand(list).body else {
+    let problems = try eviction.run(selection.pods, &kubectl)
+    guard !problems.isEmpty, case .list(let remaining) = try kubectl.demand(list).body else {
       return problems
     }
     kubectl.warn(
       "There are pending pods in node \(goQuoted(node.name)) when an error occurred: \(Self.aggregate(problems))"
     )
-    for pod in DrainChoice(left.records, flags).pods { kubectl.warn("pod/" + pod.name) }
+    for pod in DrainChoice(remaining.records, flags).pods { kubectl.warn("pod/" + pod.name) }
     return problems
   }
 
@@ -80,18 +80,19 @@ struct Drain: Verb {
   }
 }
 
-/// Which pods of a node are to go, after kubectl's `drain/filters.go`.
+/// Selects the pods to evict from a node, following kubectl's `drain/filters.go`.
 struct DrainChoice {
   private(set) var pods: [any Record] = []
   private(set) var errors: [String] = []
   private(set) var warning = ""
-  /// The flags that would let the refused pods go.
+  /// The flags that would allow the refused pods to be evicted.
   private(set) var neededFlags: Set<String> = []
 
+  /// The decision for one pod. The string is the warning or error to print.
   private enum Verdict {
     case skip(String?)
     case refuse(String, flag: String)
-    case take(String?)
+    case evict(String?)
   }
 
   init(_ records: [any Record], _ flags: ParsedFlags) {
@@ -101,8 +102,8 @@ struct DrainChoice {
     func note(_ reason: String, _ pod: any Record, _ list: inout [(reason: String, pods: [String])])
     {
       let name = pod.namespace + "/" + pod.name
-      if let place = list.firstIndex(where: { $0.reason == reason }) {
-        list[place].pods.append(name)
+      if let index = list.firstIndex(where: { $0.reason == reason }) {
+        list[index].pods.append(name)
       } else {
         list.append((reason, [name]))
       }
@@ -113,13 +114,13 @@ struct DrainChoice {
       case .refuse(let reason, let flag):
         neededFlags.insert(flag)
         note(reason, record, &refused)
-      case .take(let reason):
+      case .evict(let reason):
         pods.append(record)
         if let reason { note(reason, record, &warned) }
       }
     }
     errors = refused.map { "cannot delete \($0.reason): \($0.pods.joined(separator: ", "))" }
-    // DaemonSets' pods come first, as the filter for them does.
+    // Skipped DaemonSet pods are listed first, because kubectl runs that filter first.
     warning = (skipped + warned).map { "\($0.reason): \($0.pods.joined(separator: ", "))" }.joined(
       separator: "; ")
   }
@@ -128,14 +129,14 @@ struct DrainChoice {
     guard let pod = record as? Object<Pod> else { return .skip(nil) }
     let owner = pod.metadata.controller
     if pod.metadata.annotations["kubernetes.io/config.mirror"] != nil { return .skip(nil) }
-    let isOver = pod.body.isTerminal
-    if owner?.kind == "DaemonSet", !isOver {
+    let isTerminal = pod.body.isTerminal
+    if owner?.kind == "DaemonSet", !isTerminal {
       return flags.bool("ignore-daemonsets")
         ? .skip("ignoring DaemonSet-managed Pods")
         : .refuse(
           "DaemonSet-managed Pods (use --ignore-daemonsets to ignore)", flag: "--ignore-daemonsets")
     }
-    if isOver { return .take(nil) }
+    if isTerminal { return .evict(nil) }
     var warning: String?
     let keepsData = pod.tree["spec"]?["volumes"]?.array?.contains { $0["emptyDir"] != nil } ?? false
     if keepsData {
@@ -155,11 +156,11 @@ struct DrainChoice {
       }
       warning = "deleting Pods that declare no controller"
     }
-    return .take(warning)
+    return .evict(warning)
   }
 }
 
-/// Sends pods away one after the other and waits until they are gone.
+/// Evicts or deletes pods one at a time, and waits until they are gone.
 struct Eviction {
   private let deletes: Bool
   private let gracePeriod: Int64?
@@ -175,41 +176,43 @@ struct Eviction {
     self.deadline = deadline
   }
 
+  /// Returns the error messages. An eviction that a PodDisruptionBudget blocks (429) is retried
+  /// every 5 seconds until the deadline.
   func run(_ pods: [any Record], _ kubectl: inout KubectlSession) throws(Halt) -> [String] {
     let verb = deletes ? "deleting" : "evicting"
-    var rest = pods.map { Target(Catalog.pods, $0) }
+    var pending = pods.map { Target(Catalog.pods, $0) }
     var problems: [String] = []
-    var going: [Target] = []
-    while !rest.isEmpty {
-      var again: [Target] = []
-      for target in rest {
+    var terminating: [Target] = []
+    while !pending.isEmpty {
+      var blocked: [Target] = []
+      for target in pending {
         kubectl.print("\(verb) pod \(target.namespace)/\(target.name)\(dryRun.suffix)")
         if dryRun == .client { continue }
         guard let status = try kubectl.request(request(target)).failure else {
-          going.append(target)
+          terminating.append(target)
           continue
         }
         if status.code == 404 { continue }
-        let place =
+        let errorPrefix =
           "error when \(verb) pods/\(goQuoted(target.name)) -n \(goQuoted(target.namespace))"
         if status.code == 429 {
-          kubectl.warn("\(place) (will retry after 5s): \(status.message)")
-          again.append(target)
+          kubectl.warn("\(errorPrefix) (will retry after 5s): \(status.message)")
+          blocked.append(target)
         } else {
-          problems.append("\(place): \(status.message)")
+          problems.append("\(errorPrefix): \(status.message)")
         }
       }
-      rest = again
-      if rest.isEmpty { break }
+      pending = blocked
+      if pending.isEmpty { break }
       if let deadline, kubectl.system.now() + .seconds(5) >= deadline {
-        problems += rest.map {
+        problems += pending.map {
           "error when \(verb) pods/\(goQuoted($0.name)) -n \(goQuoted($0.namespace)): global timeout reached: \(timeout.text)"
         }
         break
       }
       try kubectl.system.sleep(.seconds(5))
     }
-    if dryRun == .none { problems += try wait(going, &kubectl) }
+    if dryRun == .none { problems += try wait(terminating, &kubectl) }
     return problems
   }
 
@@ -231,9 +234,11 @@ struct Eviction {
     return apiRequest
   }
 
-  private func wait(_ going: [Target], _ kubectl: inout KubectlSession) throws(Halt) -> [String] {
+  private func wait(_ terminating: [Target], _ kubectl: inout KubectlSession) throws(Halt)
+    -> [String]
+  {
     var problems: [String] = []
-    for target in going {
+    for target in terminating {
       let uid = target.record?.uid ?? ""
       guard try kubectl.waitUntilGone(target, uid: uid, until: deadline) else {
         kubectl.system.explain(blockedBy: target.subject)

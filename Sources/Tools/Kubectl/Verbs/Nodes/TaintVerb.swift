@@ -12,11 +12,11 @@ struct TaintVerb: Verb {
 
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let dryRun = try kubectl.dryRun(flags)
-    let words = flags.positional
+    let arguments = flags.positional
     let isPair = { (word: String) in word.contains("=") || word.contains(":") || word.hasSuffix("-")
     }
-    let names = Array(words.prefix { !isPair($0) })
-    let changes = Array(words.dropFirst(names.count))
+    let names = Array(arguments.prefix { !isPair($0) })
+    let changes = Array(arguments.dropFirst(names.count))
     if let stray = changes.first(where: { !isPair($0) }) {
       throw kubectl.fail("all resources must be specified before taint changes: \(stray)")
     }
@@ -24,8 +24,8 @@ struct TaintVerb: Verb {
       throw kubectl.fail("one or more resources must be specified as <resource> <name>")
     }
     if changes.isEmpty { throw kubectl.fail("at least one taint update is required") }
-    let wanted: TaintChanges
-    do throws(TaintProblem) { wanted = try TaintChanges(changes) } catch {
+    let taintChanges: TaintChanges
+    do throws(TaintProblem) { taintChanges = try TaintChanges(changes) } catch {
       throw error.isUsage ? usageError(error.text) : kubectl.fail(error.text)
     }
     if let kind = try kubectl.kinds(named: names[0]).first, kind != Catalog.nodes {
@@ -39,7 +39,7 @@ struct TaintVerb: Verb {
     let (targets, problems) = try kubectl.fetched(names, flags)
     for target in targets {
       guard let live = target.record?.tree else { continue }
-      let (taints, operation) = try wanted.applied(to: live, flags.bool("overwrite"), kubectl)
+      let (taints, operation) = try taintChanges.applied(to: live, flags.bool("overwrite"), kubectl)
       var tree = live
       tree.set("spec", "taints", to: taints.isEmpty ? nil : .array(taints))
       if dryRun != .client {
@@ -54,14 +54,14 @@ struct TaintVerb: Verb {
   }
 }
 
-/// Why a word is no taint.
+/// An error in a taint argument.
 struct TaintProblem: Error {
   let text: String
   /// True when the error message refers the user to the help.
   var isUsage = true
 }
 
-/// The taints that a line adds and removes.
+/// The taints that the command adds and removes.
 struct TaintChanges {
   private var added: [Value] = []
   private var removed: [(key: String, effect: String)] = []
@@ -76,14 +76,14 @@ struct TaintChanges {
         try add(word)
       }
     }
-    let twice = removed.filter { gone in
+    let conflicts = removed.filter { removal in
       added.contains {
-        $0["key"]?.string == gone.key
-          && (gone.effect.isEmpty || $0["effect"]?.string == gone.effect)
+        $0["key"]?.string == removal.key
+          && (removal.effect.isEmpty || $0["effect"]?.string == removal.effect)
       }
     }
-    if !twice.isEmpty {
-      let list = twice.map { "\($0.key)=\($0.effect)" }.joined(separator: ",")
+    if !conflicts.isEmpty {
+      let list = conflicts.map { "\($0.key)=\($0.effect)" }.joined(separator: ",")
       throw TaintProblem(
         text: "can not both modify and remove the following taint(s) in the same command: \(list)",
         isUsage: false)
@@ -135,7 +135,7 @@ struct TaintChanges {
     left["key"] == right["key"] && left["effect"] == right["effect"]
   }
 
-  /// The node's taints afterwards, and the word for what was done.
+  /// Returns the node's new taints and the operation to print, such as `tainted`.
   func applied(
     to node: Value, _ overwrites: Bool, _ kubectl: KubectlSession
   ) throws(Halt) -> (taints: [Value], operation: String) {
@@ -158,8 +158,13 @@ struct TaintChanges {
       }
     }
     let operation =
-      !clashes.isEmpty
-      ? "modified" : removed.isEmpty ? "tainted" : added.isEmpty ? "untainted" : "modified"
+      if clashes.isEmpty, removed.isEmpty {
+        "tainted"
+      } else if clashes.isEmpty, added.isEmpty {
+        "untainted"
+      } else {
+        "modified"
+      }
     return (taints, operation)
   }
 }

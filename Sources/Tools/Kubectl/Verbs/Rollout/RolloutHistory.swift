@@ -13,29 +13,29 @@ struct RolloutHistory: Verb {
     if flags.positional.isEmpty, !flags.hasFiles {
       throw kubectl.fail("required resource not specified")
     }
-    let wanted = Int64(flags.int("revision"))
-    if wanted < 0 { throw kubectl.fail("revision must be a positive integer: \(wanted)") }
+    let requested = Int64(flags.int("revision"))
+    if requested < 0 { throw kubectl.fail("revision must be a positive integer: \(requested)") }
     let (targets, problems) = try kubectl.fetched(flags.positional, flags, listsAll: true)
-    for target in targets { try show(target, wanted, flags, &kubectl) }
+    for target in targets { try show(target, requested, flags, &kubectl) }
     if let halt = Problem.halt(problems) { throw halt }
     return 0
   }
 
   private func show(
-    _ target: Target, _ wanted: Int64, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
+    _ target: Target, _ requested: Int64, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     guard let revisions = try RolloutRevisions(target, &kubectl) else {
       throw kubectl.fail(
         "no history viewer has been implemented for \(goQuoted(target.resource.kindInGroup))")
     }
     let format = try kubectl.outputFormat(flags)
-    if !format.isStandard, let shown = revisions[wanted] ?? revisions.all.last {
+    if !format.isStandard, let shown = revisions[requested] ?? revisions.all.last {
       return try kubectl.printTyped(shown.tree, format, flags)
     }
-    if wanted == 0 {
+    if requested == 0 {
       return kubectl.print("\(target.qualifiedName) \n\(table(revisions))")
     }
-    guard let revision = revisions[wanted] else {
+    guard let revision = revisions[requested] else {
       throw kubectl.fail("unable to find the specified revision")
     }
     var template = revision.template
@@ -45,7 +45,7 @@ struct RolloutHistory: Verb {
         to: .string(revision.changeCause))
     }
     kubectl.print(
-      "\(target.qualifiedName) with revision #\(wanted)\n\(PodTemplateText.text(template, kubectl.release))"
+      "\(target.qualifiedName) with revision #\(requested)\n\(PodTemplateText.text(template, kubectl.release))"
     )
   }
 

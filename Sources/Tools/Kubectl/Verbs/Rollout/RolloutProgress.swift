@@ -1,13 +1,14 @@
 import Resources
 import Tree
 
-/// How far a rollout has come, after kubectl's `rollout_status.go`.
+/// The state of a rollout with its message, following kubectl's `rollout_status.go`.
 enum RolloutProgress {
   case waiting(String)
   case done(String)
   case failed(String)
 
-  /// The function that reads a kind's rollout progress; nil for kinds without one.
+  /// Returns the function that computes progress from an object and the `--revision` value (zero
+  /// for any). Nil if the kind has no rollouts.
   static func viewer(_ resource: Resource) -> ((Value, Int) -> RolloutProgress)? {
     switch resource.groupResource {
     case "deployments.apps": deployment
@@ -48,16 +49,16 @@ enum RolloutProgress {
     }
     let updated = number(tree, "status", "updatedReplicas")
     let available = number(tree, "status", "availableReplicas")
-    let start = "Waiting for deployment \(name) rollout to finish:"
-    if let wanted = tree["spec"]?["replicas"]?.int, updated < wanted {
-      return .waiting("\(start) \(updated) out of \(wanted) new replicas have been updated...")
+    let prefix = "Waiting for deployment \(name) rollout to finish:"
+    if let desired = tree["spec"]?["replicas"]?.int, updated < desired {
+      return .waiting("\(prefix) \(updated) out of \(desired) new replicas have been updated...")
     }
-    let all = number(tree, "status", "replicas")
-    if all > updated {
-      return .waiting("\(start) \(all - updated) old replicas are pending termination...")
+    let total = number(tree, "status", "replicas")
+    if total > updated {
+      return .waiting("\(prefix) \(total - updated) old replicas are pending termination...")
     }
     if available < updated {
-      return .waiting("\(start) \(available) of \(updated) updated replicas are available...")
+      return .waiting("\(prefix) \(available) of \(updated) updated replicas are available...")
     }
     return .done("deployment \(name) successfully rolled out")
   }
@@ -70,15 +71,15 @@ enum RolloutProgress {
     guard isObserved(tree) else {
       return .waiting("Waiting for daemon set spec update to be observed...")
     }
-    let wanted = number(tree, "status", "desiredNumberScheduled")
+    let desired = number(tree, "status", "desiredNumberScheduled")
     let updated = number(tree, "status", "updatedNumberScheduled")
     let available = number(tree, "status", "numberAvailable")
-    let start = "Waiting for daemon set \(name) rollout to finish:"
-    if updated < wanted {
-      return .waiting("\(start) \(updated) out of \(wanted) new pods have been updated...")
+    let prefix = "Waiting for daemon set \(name) rollout to finish:"
+    if updated < desired {
+      return .waiting("\(prefix) \(updated) out of \(desired) new pods have been updated...")
     }
-    if available < wanted {
-      return .waiting("\(start) \(available) of \(wanted) updated pods are available...")
+    if available < desired {
+      return .waiting("\(prefix) \(available) of \(desired) updated pods are available...")
     }
     return .done("daemon set \(name) successfully rolled out")
   }
@@ -92,16 +93,16 @@ enum RolloutProgress {
     if observed == 0 || number(tree, "metadata", "generation") > observed {
       return .waiting("Waiting for statefulset spec update to be observed...")
     }
-    let wanted = tree["spec"]?["replicas"]?.int
+    let desired = tree["spec"]?["replicas"]?.int
     let ready = number(tree, "status", "readyReplicas")
-    if let wanted, ready < wanted {
-      return .waiting("Waiting for \(wanted - ready) pods to be ready...")
+    if let desired, ready < desired {
+      return .waiting("Waiting for \(desired - ready) pods to be ready...")
     }
     let updated = number(tree, "status", "updatedReplicas")
-    if let wanted, let partition = strategy?["rollingUpdate"]?["partition"]?.int, partition > 0 {
-      if updated < wanted - partition {
+    if let desired, let partition = strategy?["rollingUpdate"]?["partition"]?.int, partition > 0 {
+      if updated < desired - partition {
         return .waiting(
-          "Waiting for partitioned roll out to finish: \(updated) out of \(wanted - partition) new pods have been updated..."
+          "Waiting for partitioned roll out to finish: \(updated) out of \(desired - partition) new pods have been updated..."
         )
       }
       return .done("partitioned roll out complete: \(updated) new pods have been updated...")

@@ -1,34 +1,34 @@
 import Cluster
 import Tree
 
-/// The versions of a workload's pod template that are still known.
+/// The revision history of a workload's pod template.
 struct RolloutRevisions {
   struct Revision {
     let number: Int64
-    /// The ReplicaSet or ControllerRevision that keeps it.
+    /// The ReplicaSet or ControllerRevision that stores this revision.
     let tree: Value
     let template: Value
     let changeCause: String
   }
 
-  /// By number.
+  /// The revisions in ascending order.
   let all: [Revision]
   let workload: Value
 
   static let annotation = "deployment.kubernetes.io/revision"
   static let causeAnnotation = "kubernetes.io/change-cause"
 
-  /// Reads them; nil for kinds that keep none.
+  /// Lists a workload's revisions. Returns nil for a kind that has no history.
   init?(_ target: Target, _ kubectl: inout KubectlSession) throws(Halt) {
     guard let tree = target.record?.tree else { return nil }
     workload = tree
-    let keeper: String
+    let historyResource: String
     switch target.resource.groupResource {
-    case "deployments.apps": keeper = "replicasets.apps"
-    case "daemonsets.apps", "statefulsets.apps": keeper = "controllerrevisions.apps"
+    case "deployments.apps": historyResource = "replicasets.apps"
+    case "daemonsets.apps", "statefulsets.apps": historyResource = "controllerrevisions.apps"
     default: return nil
     }
-    guard let kind = kubectl.lookUpKind(keeper) else {
+    guard let kind = kubectl.lookUpKind(historyResource) else {
       all = []
       return
     }
@@ -42,18 +42,18 @@ struct RolloutRevisions {
       .filter { $0.number > 0 }.sorted { $0.number < $1.number }
   }
 
-  private static func revision(_ keeper: Value, of workload: Value) -> Revision {
-    let annotations = keeper["metadata"]?["annotations"]
+  private static func revision(_ stored: Value, of workload: Value) -> Revision {
+    let annotations = stored["metadata"]?["annotations"]
     let cause = annotations?[causeAnnotation]?.string ?? ""
-    if let number = keeper["revision"]?.int {
-      let template = keeper["data"]?["spec"]?["template"] ?? .emptyObject
+    if let number = stored["revision"]?.int {
+      let template = stored["data"]?["spec"]?["template"] ?? .emptyObject
       var plain = template
       plain["$patch"] = nil
-      return Revision(number: number, tree: keeper, template: plain, changeCause: cause)
+      return Revision(number: number, tree: stored, template: plain, changeCause: cause)
     }
     let number = Int64(annotations?[annotation]?.string ?? "") ?? 0
     return Revision(
-      number: number, tree: keeper, template: keeper["spec"]?["template"] ?? .emptyObject,
+      number: number, tree: stored, template: stored["spec"]?["template"] ?? .emptyObject,
       changeCause: cause)
   }
 

@@ -35,25 +35,25 @@ struct RolloutStatus: Verb {
     return 0
   }
 
-  /// Prints a line for every version of the object until the rollout is done.
+  /// Prints a status line for each update of the object until the rollout is done.
   private func follow(
     _ target: Target, _ viewer: (Value, Int) -> RolloutProgress, _ deadline: Instant?,
     _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     let watch = try kubectl.watch(target)
-    var patience: Instant?
+    var progressDeadline: Instant?
     while true {
-      let limit = [deadline, patience].compactMap { $0 }.min()
-      guard let notice = try kubectl.system.nextEvent(watch, until: limit) else {
+      let limit = [deadline, progressDeadline].compactMap { $0 }.min()
+      guard let event = try kubectl.system.nextEvent(watch, until: limit) else {
         if let deadline, limit == deadline {
           kubectl.system.explain(blockedBy: target.subject)
           throw kubectl.fail("timed out waiting for the condition")
         }
-        patience = nil
+        progressDeadline = nil
         continue
       }
-      if notice.type == .deleted { throw kubectl.fail("object has been deleted") }
-      let tree = notice.record.tree
+      if event.type == .deleted { throw kubectl.fail("object has been deleted") }
+      let tree = event.record.tree
       switch viewer(tree, flags.int("revision")) {
       case .failed(let message):
         kubectl.system.explain(blockedBy: target.subject)
@@ -65,12 +65,13 @@ struct RolloutStatus: Verb {
         kubectl.print(text)
         if !flags.bool("watch") { return }
       }
-      patience = promised(tree, &kubectl)
+      progressDeadline = expectedStallTime(tree, &kubectl)
     }
   }
 
-  /// The progress deadline, by which the controller will have reported a stalled rollout.
-  private func promised(_ tree: Value, _ kubectl: inout KubectlSession) -> Instant? {
+  /// Returns the time by which the controller will have reported a stalled rollout: the progress
+  /// deadline plus a margin. Nil if there is no deadline, or if it is a day or more.
+  private func expectedStallTime(_ tree: Value, _ kubectl: inout KubectlSession) -> Instant? {
     guard let seconds = tree["spec"]?["progressDeadlineSeconds"]?.int, seconds < 86_400 else {
       return nil
     }
@@ -79,6 +80,6 @@ struct RolloutStatus: Verb {
 }
 
 extension Resource {
-  /// `ReplicaSet.apps`.
+  /// The kind with its API group, such as `ReplicaSet.apps`.
   var kindInGroup: String { group.isEmpty ? kind : kind + "." + group }
 }

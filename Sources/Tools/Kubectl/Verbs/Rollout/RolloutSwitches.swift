@@ -37,18 +37,18 @@ struct RolloutSwitch: Verb {
           ) : nil
       }
     ) { tree, target in
-      var wanted = tree
-      if let problem = change(&wanted, target, now) {
+      var desired = tree
+      if let problem = change(&desired, target, now) {
         let resource = target.resource.groupResource
         return .failed([.message("error: \(resource) \(goQuoted(target.name)) \(problem)")])
       }
-      return .changed(wanted)
+      return .changed(desired)
     }
     if let halt = Problem.halt(problems) { throw halt }
     return 0
   }
 
-  /// Makes the change, or tells why it cannot be made.
+  /// Applies the action to the object. Returns an error message if the action is not possible.
   private func change(_ tree: inout Value, _ target: Target, _ now: String) -> String? {
     let kind = target.resource.groupResource
     let isPaused = tree["spec"]?["paused"] == true

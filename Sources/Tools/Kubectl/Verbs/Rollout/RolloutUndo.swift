@@ -30,9 +30,9 @@ struct RolloutUndo: Verb {
         "Warning: resource \(target.objectName) was previously managed with 'kubectl apply'. Rolling back will not update the \(LastApplied.annotation) annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead."
       )
     }
-    let wanted = Int64(flags.int("to-revision"))
-    if wanted < 0 {
-      throw kubectl.fail("unable to find specified revision \(wanted) in history")
+    let requested = Int64(flags.int("to-revision"))
+    if requested < 0 {
+      throw kubectl.fail("unable to find specified revision \(requested) in history")
     }
     guard let revisions = try RolloutRevisions(target, &kubectl) else {
       throw kubectl.fail(
@@ -40,12 +40,12 @@ struct RolloutUndo: Verb {
     }
     let isDeployment = target.resource.groupResource == "deployments.apps"
     let live = revisions.workload
-    guard let revision = wanted == 0 ? previous(revisions) : revisions[wanted] else {
-      if revisions.all.isEmpty || wanted == 0 {
+    guard let revision = requested == 0 ? previous(revisions) : revisions[requested] else {
+      if revisions.all.isEmpty || requested == 0 {
         throw kubectl.fail(
           "no rollout history found for \(target.resource.singular) \(goQuoted(target.name))")
       }
-      throw kubectl.fail("unable to find specified revision \(wanted) in history")
+      throw kubectl.fail("unable to find specified revision \(requested) in history")
     }
     if isDeployment, live["spec"]?["paused"] == true {
       throw kubectl.fail(
@@ -75,7 +75,7 @@ struct RolloutUndo: Verb {
     let apiRequest = try kubectl.patch(target, .array(changes), .json, flags)
     let response = try kubectl.request(apiRequest)
     if let status = response.failure {
-      throw kubectl.fail("failed restoring revision \(wanted): \(status.message)")
+      throw kubectl.fail("failed restoring revision \(requested): \(status.message)")
     }
     try kubectl.report(response.tree ?? live, "rolled back", flags)
   }
@@ -85,21 +85,22 @@ struct RolloutUndo: Verb {
     revisions.all.count < 2 ? nil : revisions.all[revisions.all.count - 2]
   }
 
-  private static let ownAnnotations = [
+  private static let preservedAnnotations = [
     LastApplied.annotation, RolloutRevisions.annotation,
     "deployment.kubernetes.io/revision-history", "deployment.kubernetes.io/desired-replicas",
     "deployment.kubernetes.io/max-replicas", "deprecated.deployment.rollback.to",
   ]
 
-  /// The deployment keeps what is its own and takes the rest from the ReplicaSet.
+  /// Returns the Deployment's annotations after a rollback. It keeps `preservedAnnotations` and
+  /// takes the rest from the ReplicaSet.
   private func annotations(_ live: Value, _ replicaSet: Value) -> Fields {
     var found = Fields()
     for (key, value) in live["metadata"]?["annotations"]?.object ?? Fields()
-    where Self.ownAnnotations.contains(key) {
+    where Self.preservedAnnotations.contains(key) {
       found[key] = value
     }
     for (key, value) in replicaSet["metadata"]?["annotations"]?.object ?? Fields()
-    where !Self.ownAnnotations.contains(key) {
+    where !Self.preservedAnnotations.contains(key) {
       found[key] = value
     }
     return found

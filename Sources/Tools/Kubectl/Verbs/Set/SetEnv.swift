@@ -15,9 +15,9 @@ struct SetEnv: Verb {
     ]
 
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
-    let words = try PairArguments(
+    let arguments = try PairArguments(
       flags.positional + flags.list("env").filter { $0 != "-" }, "environment", kubectl)
-    if words.objects.isEmpty, !flags.hasFiles {
+    if arguments.objects.isEmpty, !flags.hasFiles {
       throw kubectl.fail(
         "one or more resources must be specified as <resource> <name> or <resource>/<name>")
     }
@@ -29,11 +29,11 @@ struct SetEnv: Verb {
       throw kubectl.fail("--list and --output may not be specified together")
     }
     let copied = try variables(flags, &kubectl) + piped(flags, kubectl)
-    var (targets, problems) = try kubectl.settable(words.objects, flags)
+    var (targets, problems) = try kubectl.settable(arguments.objects, flags)
     if flags.bool("list") {
       for target in targets {
         guard let tree = target.record?.tree ?? target.tree else { continue }
-        switch change(tree, target, words, copied, flags) {
+        switch change(tree, target, arguments, copied, flags) {
         case .changed(let changed, _): try list(changed, target, flags, &kubectl)
         case .failed(let found): problems += found
         }
@@ -43,7 +43,7 @@ struct SetEnv: Verb {
       problems += try kubectl.alter(
         targets, flags, operation: "env updated",
         refusal: "failed to patch env update to pod template: "
-      ) { tree, target in change(tree, target, words, copied, flags) }
+      ) { tree, target in change(tree, target, arguments, copied, flags) }
     }
     if let halt = Problem.halt(problems) { throw halt }
     return 0
@@ -60,44 +60,44 @@ struct SetEnv: Verb {
     }
   }
 
-  private func isChosen(_ name: String, _ flags: ParsedFlags) -> Bool {
+  private func matchesContainer(_ name: String, _ flags: ParsedFlags) -> Bool {
     Glob(starsOnly: flags.string("containers")).matches(Array(name.unicodeScalars))
   }
 
   private func change(
-    _ tree: Value, _ target: Target, _ words: PairArguments, _ copied: [Value],
+    _ tree: Value, _ target: Target, _ arguments: PairArguments, _ copied: [Value],
     _ flags: ParsedFlags
   ) -> Alteration {
     guard let spec = PodTemplatePlace.spec(target.resource) else {
       return PodTemplatePlace.refusal(target, flags)
     }
     var clashes: [Problem] = []
-    var wanted = tree
-    _ = wanted.changeContainers(spec, where: { isChosen($0, flags) }) { container in
+    var desired = tree
+    _ = desired.changeContainers(spec, where: { matchesContainer($0, flags) }) { container in
       var variables = container["env"]?.array ?? []
       let new =
-        copied + words.assigned.map { ["name": .string($0.key), "value": .string($0.value)] }
+        copied + arguments.assigned.map { ["name": .string($0.key), "value": .string($0.value)] }
       for variable in new {
-        if let place = variables.firstIndex(where: { $0["name"] == variable["name"] }) {
-          if !flags.bool("overwrite"), variables[place] != variable {
+        if let index = variables.firstIndex(where: { $0["name"] == variable["name"] }) {
+          if !flags.bool("overwrite"), variables[index] != variable {
             let name = variable["name"]?.string ?? ""
             clashes.append(
               .message(
-                "\(target.objectName) '\(name)' already has a value (\(variables[place]["value"]?.string ?? "")), and --overwrite is false"
+                "\(target.objectName) '\(name)' already has a value (\(variables[index]["value"]?.string ?? "")), and --overwrite is false"
               ))
           }
-          variables[place] = variable
+          variables[index] = variable
         } else {
           variables.append(variable)
         }
       }
-      variables.removeAll { words.removed.contains($0["name"]?.string ?? "") }
+      variables.removeAll { arguments.removed.contains($0["name"]?.string ?? "") }
       container["env"] = variables.isEmpty ? nil : .array(variables)
     }
-    return clashes.isEmpty ? .changed(wanted) : .failed(clashes)
+    return clashes.isEmpty ? .changed(desired) : .failed(clashes)
   }
 
-  /// The variables that `--from` takes over from a ConfigMap or Secret.
+  /// Returns the variables that `--from` imports from a ConfigMap or Secret.
   private func variables(
     _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [Value] {
@@ -118,10 +118,10 @@ struct SetEnv: Verb {
     }
     let get = Request(.get, kind, namespace: kubectl.namespace, name: parts[1])
     let data = try kubectl.demand(get).tree?["data"]?.object ?? Fields()
-    let wanted = flags.list("keys")
-    let chosen = data.names.filter { wanted.isEmpty || wanted.contains($0) }
+    let requestedKeys = flags.list("keys")
+    let keys = data.names.filter { requestedKeys.isEmpty || requestedKeys.contains($0) }
     var found: [Value] = []
-    for key in chosen {
+    for key in keys {
       let name = String(
         key.uppercased().map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "_" })
       if name != key { kubectl.warn("Warning: key \(key) transferred to \(name)") }
@@ -139,13 +139,13 @@ struct SetEnv: Verb {
     else { return }
     let names = ["initContainers", "containers"].flatMap { tree[spec + [$0]]?.array ?? [] }
       .map { $0["name"]?.string ?? "" }
-    if names.contains(where: { isChosen($0, flags) }) { return }
+    if names.contains(where: { matchesContainer($0, flags) }) { return }
     kubectl.warn(
       "Warning: \(target.resource.kind)/\(target.name) does not have any containers matching \(goQuoted(flags.string("containers")))"
     )
   }
 
-  /// The value of a downward API variable, as far as the object itself tells.
+  /// Returns `NAME=VALUE` for a downward API variable that can be resolved from the object alone.
   private func downward(
     _ variable: Value, _ container: Value, _ tree: Value, _ kubectl: inout KubectlSession
   ) -> String? {
@@ -166,18 +166,18 @@ struct SetEnv: Verb {
     return "\(name)=\(tree[["metadata", String(parts[1])] + key]?.string ?? "")"
   }
 
-  /// The value that a reference stands for; nil where it cannot be had.
+  /// Returns `NAME=VALUE` for a ConfigMap or Secret key reference, or nil if it cannot be resolved.
   private func resolved(
     _ variable: Value, _ target: Target, _ kubectl: inout KubectlSession
   ) throws(Halt) -> String? {
     let name = variable["name"]?.string ?? ""
     for (reference, plural) in [("configMapKeyRef", "configmaps"), ("secretKeyRef", "secrets")] {
-      guard let wanted = variable["valueFrom"]?[reference],
+      guard let keySelector = variable["valueFrom"]?[reference],
         let kind = kubectl.lookUpKind(plural)
       else { continue }
       let get = Request(
-        .get, kind, namespace: target.namespace, name: wanted["name"]?.string ?? "")
-      let data = try kubectl.demand(get).tree?["data"]?[wanted["key"]?.string ?? ""]?.string
+        .get, kind, namespace: target.namespace, name: keySelector["name"]?.string ?? "")
+      let data = try kubectl.demand(get).tree?["data"]?[keySelector["key"]?.string ?? ""]?.string
       let plain =
         plural == "secrets"
         ? data.flatMap { Base64.decoded($0) }.map { String(decoding: $0, as: UTF8.self) } : data
@@ -195,12 +195,12 @@ struct SetEnv: Verb {
     for part in ["containers", "initContainers"] {
       for container in tree[spec + [part]]?.array ?? [] {
         let name = container["name"]?.string ?? ""
-        if !isChosen(name, flags) { continue }
+        if !matchesContainer(name, flags) { continue }
         kubectl.print("# \(target.resource.kind) \(target.name), container \(name)")
         for variable in container["env"]?.array ?? [] {
-          let isAsked = flags.bool("resolve") && variable["valueFrom"] != nil
+          let resolves = flags.bool("resolve") && variable["valueFrom"] != nil
           let found =
-            isAsked
+            resolves
             ? try resolved(variable, target, &kubectl)
               ?? downward(variable, container, tree, &kubectl) : nil
           kubectl.print(found ?? EnvironmentText.line(variable))

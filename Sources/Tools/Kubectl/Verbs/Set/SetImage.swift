@@ -8,14 +8,14 @@ struct SetImage: Verb {
   let flags = FlagSpec.setting
 
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
-    let words = try PairArguments(flags.positional, "image", kubectl)
-    if words.objects.isEmpty, !flags.hasFiles {
+    let arguments = try PairArguments(flags.positional, "image", kubectl)
+    if arguments.objects.isEmpty, !flags.hasFiles {
       throw kubectl.fail(TargetQuery.missing)
     }
-    var (targets, problems) = try kubectl.settable(words.objects, flags)
-    if words.assigned.isEmpty, let halt = Problem.halt(problems) { throw halt }
-    if words.assigned.isEmpty { throw kubectl.fail("at least one image update is required") }
-    if words.assigned.count > 1, words.assigned.contains(where: { $0.key == "*" }) {
+    var (targets, problems) = try kubectl.settable(arguments.objects, flags)
+    if arguments.assigned.isEmpty, let halt = Problem.halt(problems) { throw halt }
+    if arguments.assigned.isEmpty { throw kubectl.fail("at least one image update is required") }
+    if arguments.assigned.count > 1, arguments.assigned.contains(where: { $0.key == "*" }) {
       throw kubectl.fail(
         "all containers are already specified by *, but saw more than one container_name=container_image pairs"
       )
@@ -27,17 +27,17 @@ struct SetImage: Verb {
       guard let spec = PodTemplatePlace.spec(target.resource) else {
         return PodTemplatePlace.refusal(target, flags)
       }
-      var wanted = tree
+      var desired = tree
       var missing: [Problem] = []
-      for (name, image) in words.assigned {
-        let count = wanted.changeContainers(spec, where: { name == "*" || $0 == name }) {
+      for (name, image) in arguments.assigned {
+        let count = desired.changeContainers(spec, where: { name == "*" || $0 == name }) {
           $0["image"] = .string(image)
         }
         if count == 0 {
           missing.append(.message("error: unable to find container named \(goQuoted(name))"))
         }
       }
-      return .changed(wanted, missing)
+      return .changed(desired, missing)
     }
     if let halt = Problem.halt(problems) { throw halt }
     return 0

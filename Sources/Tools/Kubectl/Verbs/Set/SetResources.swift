@@ -29,8 +29,8 @@ struct SetResources: Verb {
       guard let spec = PodTemplatePlace.spec(target.resource) else {
         return PodTemplatePlace.refusal(target, flags)
       }
-      var wanted = tree
-      let count = wanted.changeContainers(
+      var desired = tree
+      let count = desired.changeContainers(
         spec, where: { Glob(starsOnly: pattern).matches(Array($0.unicodeScalars)) }
       ) { container in
         for (list, values) in [("limits", limits), ("requests", requests)] {
@@ -38,7 +38,8 @@ struct SetResources: Verb {
         }
       }
       return count > 0
-        ? .changed(wanted) : .failed([.message("error: unable to find container named \(pattern)")])
+        ? .changed(desired)
+        : .failed([.message("error: unable to find container named \(pattern)")])
     }
     if let halt = Problem.halt(problems) { throw halt }
     return 0

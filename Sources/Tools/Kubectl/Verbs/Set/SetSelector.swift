@@ -10,14 +10,14 @@ struct SetSelector: Verb {
       FlagSpec.resourceVersion
     ]
 
-  /// A requirement as Go prints a struct.
+  /// Formats a selector requirement like Go's `%v`.
   private static func goText(_ requirement: Value) -> String {
     let values = (requirement["values"]?.array ?? []).compactMap(\.string)
     return
       "{\(requirement["key"]?.string ?? "") \(requirement["operator"]?.string ?? "") [\(values.joined(separator: " "))]}"
   }
 
-  /// The same with the names of the struct's fields.
+  /// Formats a selector requirement like Go's `%+v`, with field names.
   static func goFields(_ requirement: Value) -> String {
     let values = (requirement["values"]?.array ?? []).compactMap(\.string)
     return
@@ -25,11 +25,11 @@ struct SetSelector: Verb {
   }
 
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
-    var words = flags.positional
-    if words.isEmpty { throw kubectl.fail("one selector is required") }
-    let text = words.removeLast()
+    var arguments = flags.positional
+    if arguments.isEmpty { throw kubectl.fail("one selector is required") }
+    let text = arguments.removeLast()
     let selector = try kubectl.labelSelector(text)
-    var (targets, problems) = try kubectl.settable(words, flags)
+    var (targets, problems) = try kubectl.settable(arguments, flags)
     problems += try kubectl.alter(
       targets, flags, operation: "selector updated", refusal: ""
     ) { tree, target in
@@ -42,9 +42,9 @@ struct SetSelector: Verb {
           .message("match expression [\(list)] not supported on this object")
         ])
       }
-      var wanted = tree
-      wanted.set("spec", "selector", to: selector["matchLabels"])
-      return .changed(wanted)
+      var desired = tree
+      desired.set("spec", "selector", to: selector["matchLabels"])
+      return .changed(desired)
     }
     if let halt = Problem.halt(problems) { throw halt }
     return 0

@@ -9,9 +9,11 @@ struct SetServiceAccount: Verb {
   let flags = FlagSpec.setting.filter { $0.name != "selector" }
 
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
-    var words = flags.positional
-    guard let account = words.popLast() else { throw kubectl.fail("serviceaccount is required") }
-    var (targets, problems) = try kubectl.settable(words, flags)
+    var arguments = flags.positional
+    guard let account = arguments.popLast() else {
+      throw kubectl.fail("serviceaccount is required")
+    }
+    var (targets, problems) = try kubectl.settable(arguments, flags)
     problems += try kubectl.alter(
       targets, flags, operation: "serviceaccount updated",
       refusal: "failed to patch ServiceAccountName "
@@ -19,12 +21,12 @@ struct SetServiceAccount: Verb {
       guard let spec = PodTemplatePlace.spec(target.resource) else {
         return PodTemplatePlace.refusal(target, flags)
       }
-      var wanted = tree
-      // The older name of the field is the server's to keep.
+      var desired = tree
+      // The server mirrors the name in the deprecated `serviceAccount` field, so set both.
       let members =
         flags.bool("local") ? ["serviceAccountName"] : ["serviceAccountName", "serviceAccount"]
-      for member in members { wanted.set((spec + [member])[...], to: .string(account)) }
-      return .changed(wanted)
+      for member in members { desired.set((spec + [member])[...], to: .string(account)) }
+      return .changed(desired)
     }
     if let halt = Problem.halt(problems) { throw halt }
     return 0

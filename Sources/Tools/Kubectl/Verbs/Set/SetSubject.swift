@@ -41,11 +41,11 @@ struct SetSubject: Verb {
           .message("setting subjects is only supported for RoleBinding/ClusterRoleBinding")
         ])
       }
-      var wanted = tree
+      var desired = tree
       var all = tree["subjects"]?.array ?? []
       for subject in added where !all.contains(subject) { all.append(subject) }
-      wanted["subjects"] = .array(all)
-      return .changed(wanted)
+      desired["subjects"] = .array(all)
+      return .changed(desired)
     }
     if let halt = Problem.halt(problems) { throw halt }
     return 0

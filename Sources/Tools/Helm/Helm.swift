@@ -3,7 +3,7 @@ import Cluster
 import Flags
 import Tree
 
-/// Helm 4: renders charts and keeps track of their releases.
+/// The `helm` program (Helm 4), which renders charts and manages their releases.
 package struct Helm: Command {
   package let name: String = "helm"
   package let isInContainers: Bool = false
@@ -17,7 +17,7 @@ package struct Helm: Command {
 
   package func words(after path: [String]) -> [String] { Self.commands.words(after: path) }
 
-  /// The flags that the command of a line takes.
+  /// Returns the flags of the command that the arguments name.
   package func flags(of line: [String]) -> [FlagSpec] {
     let found = Self.find(line)
     return HelpPage([name] + found.path, flags: found.command?.allFlags ?? HelmFlags.global).flags
@@ -29,10 +29,10 @@ package struct Helm: Command {
     return found.arguments.isEmpty && found.command?.usage.contains("RELEASE") == true
   }
 
-  /// The release record that a Secret holds.
+  /// Decodes the release record in a Helm Secret.
   package static func record(in secret: Value) -> Value? { ClusterClient.decode(secret)?.tree }
 
-  /// The releases that Secrets with these sorted names belong to.
+  /// Returns the distinct release names in a sorted list of Secret names.
   package static func releases(amongSecrets names: [String]) -> [String] {
     names.filter { $0.hasPrefix(HelmRelease.secretPrefix) }.reduce(into: []) { found, secret in
       let name: String = secret.dropFirst(HelmRelease.secretPrefix.count).split(separator: ".")
@@ -58,7 +58,7 @@ package struct Helm: Command {
     return try verb.run(flags, input: input, &system)
   }
 
-  /// A line that names no complete command.
+  /// Handles arguments that name no complete command, by printing help, an error or a limitation.
   private func runGroup(_ path: [String], _ words: [String], _ system: inout System) throws(Halt)
     -> Int32
   {

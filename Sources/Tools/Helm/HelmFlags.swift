@@ -13,7 +13,7 @@ enum HelmFlags {
     FlagSpec("registry-config"), FlagSpec("repository-cache"), FlagSpec("repository-config"),
   ]
 
-  /// Where a chart comes from.
+  /// The flags that locate a chart.
   static let chartSource: [FlagSpec] = [
     FlagSpec("version"), FlagSpec("repo"), FlagSpec("devel", nil, .bool), FlagSpec("ca-file"),
     FlagSpec("cert-file"), FlagSpec("key-file"), FlagSpec("insecure-skip-tls-verify", nil, .bool),
@@ -21,15 +21,16 @@ enum HelmFlags {
     FlagSpec("plain-http", nil, .bool), FlagSpec("username"), FlagSpec("verify", nil, .bool),
   ]
 
-  /// What `UserValues` reads.
+  /// The flags that `UserValues` reads.
   static let values: [FlagSpec] =
     [FlagSpec("values", "f", .stringList)]
     + ["set", "set-string", "set-file", "set-json", "set-literal"].map {
       FlagSpec($0, nil, .stringArray)
     }
 
-  /// What `HelmOutput` reads.
+  /// The flag that `HelmOutput` reads.
   static let output = FlagSpec("output", "o", default: "table")
 
+  /// Declares Boolean flags with no short form.
   static func switches(_ names: String...) -> [FlagSpec] { names.map { FlagSpec($0, nil, .bool) } }
 }

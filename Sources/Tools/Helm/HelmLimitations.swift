@@ -10,12 +10,12 @@ package enum HelmLimitations {
     commands, flags, IngressNginxChart.values, IngressNginxChart.versions, BitnamiChart.limitations,
   ]
 
-  /// The limitation of the real command that the words begin with.
+  /// Returns the limitation for a real Helm command that is not simulated.
   static func command(_ words: [String]) -> Limitation? {
     commands.command(["helm"] + words, depth: 3)
   }
 
-  /// Reports the flags of a line that are not simulated, and returns true if there are any.
+  /// Reports each flag that is set but not simulated, and returns true if there are any.
   static func report(_ line: ParsedFlags, _ system: inout System) -> Bool {
     let found: [Limitation] = line.order.filter { line.string($0) != "false" }
       .compactMap { flags["--" + $0] }
@@ -30,7 +30,8 @@ package enum HelmLimitations {
 }
 
 extension ChartFailure {
-  /// Helm's error for a chart, or a note if the fault is the simulator's.
+  /// Converts the failure to Helm's error, and reports a limitation if the cause is a feature that
+  /// is not simulated.
   func halt(_ system: inout System) -> Halt {
     switch self {
     case .helm(let text): return .helm(text)

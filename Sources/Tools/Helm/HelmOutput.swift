@@ -7,16 +7,17 @@ enum HelmOutput: String {
   case table, json, yaml
 
   init(_ flags: ParsedFlags) throws(Halt) {
-    let word: String = flags.isSet("output") ? flags.string("output") : "table"
-    guard let format = HelmOutput(rawValue: word) else {
+    let name: String = flags.isSet("output") ? flags.string("output") : "table"
+    guard let format = HelmOutput(rawValue: name) else {
       throw .helm(
-        "invalid argument \(goQuoted(word)) for \"-o, --output\" flag: invalid format type")
+        "invalid argument \(goQuoted(name)) for \"-o, --output\" flag: invalid format type")
     }
     self = format
   }
 
-  /// The value without a final newline; nil for a table.
-  /// - Parameter order: The JSON key order of Go's structs, by the key that holds them ("" at the top).
+  /// Encodes a value without a final newline. Returns nil for the table format.
+  /// - Parameter order: The JSON key order of Go's structs, indexed by the parent key. The top
+  ///   level has the empty key.
   func encoded(_ value: Value, order: [String: [String]] = [:]) -> String? {
     switch self {
     case .table: nil
@@ -26,19 +27,21 @@ enum HelmOutput: String {
   }
 
   static func json(_ value: Value, order: [String: [String]], under key: String = "") -> String {
-    guard let first = order[key] else { return value.json() }
+    guard let leadingKeys = order[key] else { return value.json() }
     if let items = value.array {
       return "[" + items.map { json($0, order: order, under: key) }.joined(separator: ",") + "]"
     }
     guard let fields = value.object else { return value.json() }
-    let members: [String] = (first + fields.names.filter { !first.contains($0) }).compactMap {
-      name in
-      fields[name].map { Value.string(name).json() + ":" + json($0, order: order, under: name) }
-    }
+    let members: [String] = (leadingKeys + fields.names.filter { !leadingKeys.contains($0) })
+      .compactMap {
+        name in
+        fields[name].map { Value.string(name).json() + ":" + json($0, order: order, under: name) }
+      }
     return "{" + members.joined(separator: ",") + "}"
   }
 
-  /// Padded cells separated by tabs, without a final newline. Cells that are too wide end in `...`.
+  /// Formats padded cells separated by tabs, without a final newline. Cells wider than `maxWidth`
+  /// end in `...`.
   static func table(_ rows: [[String]], maxWidth: Int = .max) -> String {
     let widths: [Int] = (rows.first ?? []).indices.map { column in
       min(maxWidth, rows.flatMap { $0[column].split(separator: "\n") }.map(\.count).max() ?? 0)

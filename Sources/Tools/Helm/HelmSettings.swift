@@ -36,10 +36,10 @@ struct HelmSettings {
       ("REPOSITORY_CONFIG", "repository-config", config + "/repositories.yaml"),
     ]
     for (suffix, flag, value) in table {
-      let given: String? =
+      let flagValue: String? =
         flag == "kube-as-group"
         ? flags.given[flag]?.joined(separator: ",") : flags.given[flag]?.last
-      variables.append(("HELM_" + suffix, given ?? variable("HELM_" + suffix) ?? value))
+      variables.append(("HELM_" + suffix, flagValue ?? variable("HELM_" + suffix) ?? value))
     }
   }
 
@@ -47,7 +47,7 @@ struct HelmSettings {
 
   var isDebugging: Bool { FlagText.bool(self["HELM_DEBUG"]) == true }
 
-  /// The same connection settings as kubectl's flags.
+  /// The connection settings, translated to kubectl's flags.
   private var connectionFlags: ParsedFlags {
     var result = ParsedFlags(FlagSpec.global)
     let names: [(String, String)] = [
@@ -62,13 +62,14 @@ struct HelmSettings {
     return result
   }
 
-  /// Stands for helm where kubectl's session asks which command runs.
+  /// A placeholder for the verb that `KubectlSession` requires. The path `config` opens a session
+  /// without a server connection.
   private struct Client: Verb {
     let path: [String]
     func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 { 0 }
   }
 
-  /// The namespace of the command, without contacting the cluster.
+  /// Returns the command's namespace without contacting the cluster.
   func namespace(_ system: inout System) throws(Halt) -> String {
     do throws(Halt) {
       return try KubectlSession.open(
@@ -81,7 +82,8 @@ struct HelmSettings {
     }
   }
 
-  /// Checks that the cluster is reachable, and then runs `work` against it.
+  /// Checks that the cluster is reachable, and then runs `work` against it. `context` is the prefix
+  /// for a connection error.
   func withCluster<Result>(
     _ system: inout System, context: String = "",
     _ work: (inout ClusterClient) throws(Halt) -> Result

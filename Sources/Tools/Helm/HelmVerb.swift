@@ -3,11 +3,11 @@ import Flags
 
 /// One command of helm: `install`, `repo add`.
 protocol HelmVerb: Sendable {
-  /// The words that name it.
+  /// The command's name, such as `["repo", "add"]`.
   var path: [String] { get }
-  /// Other last words for it (`helm ls`).
+  /// Alternatives for the last element of `path`, such as `ls` in `helm ls`.
   var aliases: [String] { get }
-  /// Its own flags; the global ones come on top.
+  /// The command's flags, not including the global ones.
   var flags: [FlagSpec] { get }
   /// Its arguments as the usage line shows them: `[NAME] [CHART]`.
   var usage: String { get }
@@ -49,13 +49,14 @@ extension Halt {
   /// An error with more context in front: `Error: PREFIX: MESSAGE`.
   func wrapped(_ prefix: String) -> Halt { helmMessage.map { .helm(prefix + ": " + $0) } ?? self }
 
-  /// The text of an error that the program handles. Any other halt is thrown again.
+  /// Returns the message of a Helm error so that the caller can handle it. Rethrows any other halt,
+  /// such as a suspension.
   func recovered() throws(Halt) -> String {
     guard let message = helmMessage else { throw self }
     return message
   }
 
-  /// The text of an error, without `Error: `; nil when the program only waits or is interrupted.
+  /// The error message without `Error: `. Nil if this halt is a suspension or an interruption.
   var helmMessage: String? {
     guard case .exit(1, let text) = self else { return nil }
     return text.lowercased().hasPrefix("error: ") ? String(text.dropFirst(7)) : text

@@ -35,13 +35,13 @@ enum UserValues {
     var fileArguments: [Int: String] = [:]
     for pair in flags.list("set-file").flatMap({ $0.split(separator: ",") }) {
       do throws(Halt) {
-        guard let sign = pair.firstIndex(of: "=") else {
+        guard let equals = pair.firstIndex(of: "=") else {
           throw .helm("key \(goQuoted(String(pair))) has no value")
         }
-        let text: String = try file(String(pair[sign...].dropFirst()), input: input, &system)
+        let text: String = try file(String(pair[equals...].dropFirst()), input: input, &system)
         fileArguments[settings.count] = "--set-file " + shellQuoted(String(pair))
         // A backslash makes each character literal.
-        settings.append((.string, pair[...sign] + text.unicodeScalars.map { "\\\($0)" }.joined()))
+        settings.append((.string, pair[...equals] + text.unicodeScalars.map { "\\\($0)" }.joined()))
       } catch { throw error.wrapped("failed parsing --set-file data") }
     }
     settings += flags.list("set-literal").map { (.literal, $0) }

@@ -6,7 +6,7 @@ import Tree
 struct BitnamiChart: Sendable {
   let name: String
   let title: String
-  /// The folder of `Data/bitnami` that adds to `common`.
+  /// The folder in `Data/bitnami` whose files are added to those in `common`.
   let folder: String
   /// The text for each `<variable>` in the files, besides `name` and `tag`.
   let variables: KeyValuePairs<String, String>
@@ -34,7 +34,7 @@ struct BitnamiChart: Sendable {
     standIns: limitations
   ) { "charts.bitnami.com/bitnami/" + $0.archiveName }
 
-  /// The annotation that names the stand-in, even in a pulled copy.
+  /// The annotation that identifies the stand-in, even in a pulled copy.
   private static let marker: String = "kubestep.example/stand-in"
 
   static func described(by metadata: Value) -> BitnamiChart? {

@@ -5,7 +5,9 @@ import Tree
 
 /// Reads and writes the files of a chart in a folder.
 enum ChartFolder {
-  private static let (depthLimit, trialLimit): (Int, Int) = (40, 10)
+  private static let depthLimit: Int = 40
+  /// The maximum number of trial renderings in `readUsedFiles`.
+  private static let trialLimit: Int = 10
   private static let loadedFiles: [String] = [
     "Chart.yaml", "Chart.lock", "values.yaml", "values.schema.json", "requirements.yaml",
     "requirements.lock",
@@ -23,14 +25,14 @@ enum ChartFolder {
     return true
   }
 
-  /// The files of a chart that its `.helmignore` does not list. Those on the real disk stay unread
-  /// unless loading needs them, because a transcript includes what is read.
+  /// Returns the files of a chart that `.helmignore` does not exclude. Files on the real disk stay
+  /// unread unless loading needs them, because the transcript records every file that is read.
   static func read(_ folder: String, _ system: inout System) throws(Halt) -> [ChartFile] {
     let root: String = system.absolute(folder)
     var files: [ChartFile] = []
-    var open: [String] = [""]
+    var pendingFolders: [String] = [""]
     var rules: HelmIgnore? = try? HelmIgnore("")
-    while let prefix = open.popLast() {
+    while let prefix = pendingFolders.popLast() {
       guard prefix.count(where: { $0 == "/" }) < depthLimit else {
         throw .helm("error reading \(prefix): too many levels")
       }
@@ -48,20 +50,21 @@ enum ChartFolder {
             || rules?.ignores(path, isFolder: isFolder) == false
         else { continue }
         if isFolder {
-          open.append(path + "/")
+          pendingFolders.append(path + "/")
         } else {
           files.append(ChartFile(path: path, content: "", unread: root + "/" + path))
         }
       }
     }
     files.sort { $0.path.precedes($1.path) }
-    let written = Set(files.filter { system.known(root + "/" + $0.path) != nil }.map(\.path))
-    try fill(&files, for: .chart, &system) { written.contains($0) || isLoaded($0) }
+    let simulatedFiles = Set(files.filter { system.known(root + "/" + $0.path) != nil }.map(\.path))
+    try fill(&files, for: .chart, &system) { simulatedFiles.contains($0) || isLoaded($0) }
     if files.contains(where: iteratesOverFiles) { try fillAll(&files, in: root, &system) }
     return files
   }
 
-  /// Reads the remaining files, as packaging does. Secrets stay out unless a template mentions them.
+  /// Reads the remaining files, as packaging does. A file that the read policy withholds, such as a
+  /// credential, is left out unless a template mentions it.
   static func fillAll(_ files: inout [ChartFile], in folder: String, _ system: inout System)
     throws(Halt)
   {
@@ -85,7 +88,8 @@ enum ChartFolder {
     }
   }
 
-  /// Renders on trial until the templates ask for no more unread files, and adds those to `options`.
+  /// Renders repeatedly, reading the unread files that the templates request, until they request no
+  /// more. Then sets `options.readFile` to serve those files.
   static func readUsedFiles(
     of chart: Chart, _ values: Fields, _ options: inout RenderOptions, _ system: inout System
   ) throws(Halt) {
@@ -96,13 +100,13 @@ enum ChartFolder {
     var read: [String: String] = [:]
     var trial: RenderOptions = options
     for _ in 0..<trialLimit {
-      var wanted: Set<String> = []
+      var requested: Set<String> = []
       trial.readFile = { source in
-        if read[source] == nil { wanted.insert(source) }
+        if read[source] == nil { requested.insert(source) }
         return read[source] ?? ""
       }
       _ = try? chart.renderFiles(values: values, options: trial)
-      let sources: [String] = Array(wanted).sortedByBytes()
+      let sources: [String] = Array(requested).sortedByBytes()
       if sources.isEmpty { break }
       for (source, text) in zip(sources, try contents(of: sources, for: .chartData, &system)) {
         read[source] = text.withoutByteOrderMark

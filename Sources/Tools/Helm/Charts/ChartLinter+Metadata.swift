@@ -16,7 +16,14 @@ extension ChartLinter {
     }
     func checkType(of key: String) {
       guard let value = untyped[key], value.string == nil else { return }
-      let type: String = value.isNull ? "<nil>" : value.bool != nil ? "bool" : "float64"
+      let type: String =
+        if value.isNull {
+          "<nil>"
+        } else if value.bool != nil {
+          "bool"
+        } else {
+          "float64"
+        }
       report("\(key) should be of type string but it's of type \(type)")
     }
     let name = text("name")

@@ -15,7 +15,7 @@ struct ChartLinter {
   /// What Helm logs to standard error, such as the message of `required`.
   var warnings: [String] = []
 
-  /// Throws only for what is not simulated.
+  /// Runs all the rules and collects `findings`. Throws only for a feature that is not simulated.
   mutating func run(_ values: Fields, _ options: RenderOptions) throws(ChartFailure) {
     try checkMetadata(content(of: "Chart.yaml") ?? "")
     do throws(ChartFailure) { try check(values: values, options) } catch {
@@ -45,14 +45,19 @@ struct ChartLinter {
     try checkDefinitions(of: chart)
   }
 
-  mutating func add(_ severity: Severity, _ place: String, _ message: String) {
-    let label: String = severity == .info ? "INFO" : severity == .warning ? "WARNING" : "ERROR"
-    findings.append((severity, "[\(label)] \(place): \(message)"))
+  mutating func add(_ severity: Severity, _ location: String, _ message: String) {
+    let label: String =
+      switch severity {
+      case .info: "INFO"
+      case .warning: "WARNING"
+      case .error: "ERROR"
+      }
+    findings.append((severity, "[\(label)] \(location): \(message)"))
   }
 
-  mutating func add(_ failure: ChartFailure, _ place: String) throws(ChartFailure) {
+  mutating func add(_ failure: ChartFailure, _ location: String) throws(ChartFailure) {
     guard case .helm(let message) = failure else { throw failure }
-    add(.error, place, message)
+    add(.error, location, message)
   }
 
   private func content(of path: String) -> String? { files.first { $0.path == path }?.content }
@@ -94,12 +99,12 @@ struct ChartLinter {
     }
   }
 
-  /// Nil after reporting a file that is not valid.
+  /// Returns the header of each document. If the file is invalid, adds a finding and returns nil.
   private mutating func headers(in text: String, path: String) throws(ChartFailure) -> [Header]? {
     var headers: [Header] = []
     do throws(ChartFailure) {
       let manifest: Manifest
-      // Helm also takes YAML that starts like JSON.
+      // Helm also accepts YAML that starts like JSON.
       let source: String = text.trimmed.hasPrefix("{") ? "---\n" + text : text
       do throws(ManifestError) { manifest = try Manifest(parsing: source) } catch {
         throw .helm(error.message)
@@ -181,7 +186,9 @@ struct ChartLinter {
     }
   }
 
-  /// The rows of deprecated-apis.txt, by API version and kind.
+  /// The rows of deprecated-apis.txt, keyed by API version and kind. The cells are the API version,
+  /// the kind, the minor release of the deprecation, that of the removal or `-`, and an optional
+  /// replacement.
   private static let deprecations: [String: [String]] = RowFile(
     "deprecated-apis.txt", text: EmbeddedFiles.text
   )
@@ -213,10 +220,10 @@ struct ChartLinter {
     let checks: [(Severity, String, [String])] = [
       (.error, "metadata", undeclared), (.warning, "directory", chart.missingDependencies),
     ]
-    for (severity, place, names) in checks where !names.isEmpty {
+    for (severity, location, names) in checks where !names.isEmpty {
       add(
         severity, folder,
-        "chart \(place) is missing these dependencies: \(names.joined(separator: ","))")
+        "chart \(location) is missing these dependencies: \(names.joined(separator: ","))")
     }
   }
 }

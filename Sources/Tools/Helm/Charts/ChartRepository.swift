@@ -33,11 +33,11 @@ struct ChartRepository: Sendable {
   }
 
   let url: String
-  /// By name, and the newest version first.
+  /// Sorted by name, and then newest version first.
   let entries: [Entry]
   /// The notes for versions that only the real repository may have.
   var versions: LimitationTable?
-  /// The notes of a repository that has only stand-ins for a few of the real one's charts.
+  /// The notes for a repository that has only stand-ins for a few of the real one's charts.
   var standIns: LimitationTable?
   /// The URL of a chart's archive, without the scheme.
   let archive: @Sendable (Entry) -> String
@@ -95,24 +95,25 @@ struct ChartRepository: Sendable {
     return VersionConstraint(constraint)?.allows(parsed) ?? false
   }
 
-  /// A URL without its scheme and redundant slashes; empty unless it is an HTTP one.
+  /// Returns a URL without its scheme and redundant slashes, or an empty string if it is not
+  /// HTTP(S).
   private static func location(of address: String) -> String {
     guard address.hasPrefix("https://") || address.hasPrefix("http://") else { return "" }
     return address.split(separator: "/").dropFirst().joined(separator: "/")
   }
 
-  /// The chart whose archive has a URL.
+  /// Returns the chart whose archive is at a URL.
   static func download(_ address: String, _ system: inout System) throws(Halt) -> Entry {
-    let wanted: String = location(of: address)
+    let requested: String = location(of: address)
     for repository in all {
-      if let entry = repository.entries.first(where: { repository.archive($0) == wanted }) {
+      if let entry = repository.entries.first(where: { repository.archive($0) == requested }) {
         system.report(repository.standInNote)
         return entry
       }
       let folder: String = location(of: repository.url) + "/"
-      if wanted.hasPrefix(folder) {
+      if requested.hasPrefix(folder) {
         system.report(
-          repository.standIns?["charts", shownAs: String(wanted.dropFirst(folder.count))])
+          repository.standIns?["charts", shownAs: String(requested.dropFirst(folder.count))])
       }
     }
     try requireSimulated(address, &system)
@@ -127,15 +128,15 @@ struct ChartRepository: Sendable {
     guard ["http", "https", "oci"].contains(scheme) else {
       throw .helm("could not find protocol handler for: \(scheme)")
     }
-    let wanted: String = location(of: address)
-    guard all.contains(where: { (wanted + "/").hasPrefix(location(of: $0.url) + "/") }) else {
+    let requested: String = location(of: address)
+    guard all.contains(where: { (requested + "/").hasPrefix(location(of: $0.url) + "/") }) else {
       // A host can have both simulated and other repositories.
-      let place: String =
-        all.contains { $0.url.hasPrefix("https://\(host)/") } ? wanted : host
+      let shownLocation: String =
+        all.contains { $0.url.hasPrefix("https://\(host)/") } ? requested : host
       let subject: Text =
         scheme == "oci"
         ? Text("charts in OCI registries", "OCI 镜像仓库中的 Chart")
-        : Text("the chart repository at \(place)", "\(place) 上的 Chart 仓库")
+        : Text("the chart repository at \(shownLocation)", "\(shownLocation) 上的 Chart 仓库")
       system.report(Limitation(subject, real: realBehavior, instead: alternative))
       throw .helm("cannot reach \(goQuoted(address))")
     }

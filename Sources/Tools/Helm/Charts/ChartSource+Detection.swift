@@ -3,7 +3,8 @@ import Cluster
 import Messages
 
 extension ChartSource {
-  /// Checks a folder's API version, by which Helm chooses a loader. `show`, `lint` and `dependency` skip this.
+  /// Checks the `apiVersion` in a folder's Chart.yaml, by which Helm chooses a loader. `show`,
+  /// `lint` and `dependency` skip this.
   static func detect(in folder: String, _ system: inout System) throws(Halt) {
     let path: String = system.absolute(folder + "/Chart.yaml")
     guard case .text(let text) = try system.find(folder + "/Chart.yaml") else {

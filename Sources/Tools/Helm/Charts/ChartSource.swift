@@ -27,8 +27,8 @@ enum ChartSource {
     return try remote(reference, flags, &system)
   }
 
-  /// A chart in a folder or an archive.
-  /// - Parameter isWhole: true to read even the files that only a package needs.
+  /// Loads a chart from a folder or an archive.
+  /// - Parameter isWhole: Whether to also read the files that only packaging needs.
   static func local(_ path: String, isWhole: Bool = false, _ system: inout System) throws(Halt)
     -> Chart
   {
@@ -94,8 +94,8 @@ enum ChartSource {
         system.report(index.standInNote)
         return entry
       }
-      let wanted: String = version.isEmpty ? "" : " version \(goQuoted(version))"
-      throw .helm("chart \(goQuoted(reference))\(wanted) not found in \(url) repository")
+      let versionText: String = version.isEmpty ? "" : " version \(goQuoted(version))"
+      throw .helm("chart \(goQuoted(reference))\(versionText) not found in \(url) repository")
     }
     guard let slash = reference.firstIndex(of: "/") else {
       system.explain(
@@ -152,9 +152,9 @@ enum ChartSource {
     guard tag.isEmpty || version.isEmpty || tag == version else {
       throw .helm("chart reference and version mismatch: \(version) is not \(tag)")
     }
-    let wanted: String = tag.isEmpty ? version : tag
-    guard let entry = index.entry(name, wanted) else {
-      system.report(index.limitation(ofMissing: name, version: wanted))
+    let constraint: String = tag.isEmpty ? version : tag
+    guard let entry = index.entry(name, constraint) else {
+      system.report(index.limitation(ofMissing: name, version: constraint))
       throw .helm("\(reference.dropFirst("oci://".count)): not found")
     }
     system.report(index.standInNote)

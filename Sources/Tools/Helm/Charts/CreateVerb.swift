@@ -3,7 +3,7 @@ import Cluster
 import Files
 import Flags
 
-/// Writes the chart in `Data/scaffold`, where CHARTNAME stands for its name.
+/// `helm create`, which writes the chart in `Data/scaffold` with CHARTNAME replaced by its name.
 struct CreateVerb: HelmVerb {
   let path: [String] = ["create"]
   let usage: String = "NAME"
@@ -11,9 +11,9 @@ struct CreateVerb: HelmVerb {
   let flags: [FlagSpec] = [FlagSpec("starter", "p")]
 
   func run(_ flags: ParsedFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
-    let given: String = flags.positional[0]
-    system.print("Creating \(given)")
-    let folder: String = system.absolute(given)
+    let argument: String = flags.positional[0]
+    system.print("Creating \(argument)")
+    let folder: String = system.absolute(argument)
     let name: String = FilePath.split(folder).name
     guard (1...250).contains(name.utf8.count) else {
       throw .helm("chart name must be between 1 and 250 characters")

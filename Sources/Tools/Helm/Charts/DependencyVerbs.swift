@@ -95,7 +95,8 @@ struct DependencyFetchVerb: HelmVerb {
       [ChartFile(path: "Chart.lock", content: newLock.yaml())], below: folder, &system)
   }
 
-  /// The exact version, and its chart unless that is kept in `charts` by hand.
+  /// Resolves a dependency to an exact version and its chart. The chart is nil for a dependency
+  /// with no repository, which the user maintains in `charts`.
   private func resolve(
     _ dependency: Dependency, of parent: Chart, in folder: String, _ repositories: RepositoryFile,
     _ system: inout System
@@ -110,11 +111,11 @@ struct DependencyFetchVerb: HelmVerb {
       return (Dependency(name: name, version: dependency.version, repository: ""), nil)
     } else if url.hasPrefix("file://") {
       let path = String(url.dropFirst("file://".count))
-      let whole: String = system.absolute(path.hasPrefix("/") ? path : folder + "/" + path)
-      guard try ChartFolder.exists(whole, &system) else {
-        throw .helm("directory \(whole) not found")
+      let absolutePath: String = system.absolute(path.hasPrefix("/") ? path : folder + "/" + path)
+      guard try ChartFolder.exists(absolutePath, &system) else {
+        throw .helm("directory \(absolutePath) not found")
       }
-      chart = try ChartSource.local(whole, isWhole: true, &system)
+      chart = try ChartSource.local(absolutePath, isWhole: true, &system)
     } else {
       if let prefix = ["@", "alias:"].first(where: url.hasPrefix) {
         guard let address = repositories.url(of: String(url.dropFirst(prefix.count))) else {

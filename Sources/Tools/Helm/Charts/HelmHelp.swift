@@ -7,7 +7,7 @@ enum HelmHelp {
   /// - Parameter path: the words after `helm`, which may name a group or be empty.
   static func print(_ path: [String], _ system: inout System) {
     let verb: (any HelmVerb)? = Helm.commands[path]
-    // A flag without a description is accepted only for compatibility, or gets a note.
+    // Hide flags without a description, which exist only for compatibility or are not simulated.
     let described: [String] = HelpPage(["helm"] + path, flags: verb?.flags ?? []).flags
       .filter { $0.help != .none }.map(\.name)
     let flags: [FlagSpec] = (verb?.flags ?? []).filter { described.contains($0.name) }

@@ -3,14 +3,16 @@ import Messages
 import Sprig
 import Tree
 
-/// Finds the values that a reduced chart ignores: those that its own values.yaml does not list.
+/// Finds the values that a reduced chart ignores, which are those that its values.yaml does not
+/// list. A reduced chart is a built-in stand-in for a larger public chart.
 enum IgnoredValues {
-  /// The values with default keys that also take any other key.
+  /// Maps that have default keys but also accept any other key.
   private static let freeForm: [String] = [
     "livenessProbe", "nodeSelector", "readinessProbe", "resources",
   ]
 
-  /// A note for each reduced chart that ignores some of the computed values, among `chart` and its subcharts.
+  /// Returns a note for each reduced chart, among `chart` and its subcharts, that ignores some of
+  /// the computed values.
   static func limitations(of values: Fields, for chart: Chart, at prefix: String = "")
     -> [Limitation]
   {
@@ -23,12 +25,12 @@ enum IgnoredValues {
         }
       }
     }
-    var own: Fields = values
+    var chartValues: Fields = values
     // A parent chart passes all its globals, and usually has a condition named `enabled`.
-    for key in ["global", "enabled"] where !prefix.isEmpty { own[key] = nil }
+    for key in ["global", "enabled"] where !prefix.isEmpty { chartValues[key] = nil }
     let known: Fields =
       (try? ChartValues.parse(EmbeddedFiles.text(folder + "/values.yaml") ?? "")) ?? Fields()
-    let found: [String] = paths(in: own, missingFrom: known, at: prefix).sortedByBytes()
+    let found: [String] = paths(in: chartValues, missingFrom: known, at: prefix).sortedByBytes()
     let shown: [String] = found.count > 12 ? found.prefix(12) + ["… (+\(found.count - 12))"] : found
     guard !found.isEmpty, let note = notes["other values", shownAs: shown.joined(separator: ", ")]
     else { return [] }

@@ -17,7 +17,7 @@ enum IngressNginxChart {
     "github.com/kubernetes/ingress-nginx/releases/download/helm-chart-\($0.version)/\($0.archiveName)"
   }
 
-  /// The annotation that tells this chart, and a pulled copy of it, from the real one.
+  /// The annotation that distinguishes this chart, even a pulled copy, from the real one.
   static let marker: String = "kubestep.example/reduced"
 
   private static let entries: [ChartRepository.Entry] = AddOnReleases.ingressNginx.reversed()

@@ -31,8 +31,9 @@ struct PackageVerb: HelmVerb {
         let names: String = chart.missingDependencies.joined(separator: ", ")
         throw .helm("found in Chart.yaml, but missing in charts/ directory: \(names)")
       }
-      let given: String = flags.string("destination")
-      let destination: String = given == "." ? system.absolute(given) : given
+      let destinationFlag: String = flags.string("destination")
+      let destination: String =
+        destinationFlag == "." ? system.absolute(destinationFlag) : destinationFlag
       let archive: ChartFile = ChartArchive.pack(chart, time: system.now().unixSeconds)
       try ChartFolder.write([archive], below: destination, &system)
       system.print(

@@ -13,7 +13,7 @@ struct PullVerb: HelmVerb {
 
   func run(_ flags: ParsedFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
     let destination = flags.string("destination")
-    let inner = flags.string("untardir")
+    let untarFolder = flags.string("untardir")
     for reference in flags.positional {
       let chart: Chart = try ChartSource.remote(reference, flags, &system)
       if flags.bool("prov") {
@@ -24,7 +24,8 @@ struct PullVerb: HelmVerb {
         try ChartFolder.write([archive], below: destination, &system)
         continue
       }
-      let folder: String = inner.hasPrefix("/") ? inner : destination + "/" + inner
+      let folder: String =
+        untarFolder.hasPrefix("/") ? untarFolder : destination + "/" + untarFolder
       let target: String = ChartFolder.joined(folder, chart.name)
       if try ChartFolder.exists(target, &system) {
         throw .helm("failed to untar: a file or directory with the name \(target) already exists")

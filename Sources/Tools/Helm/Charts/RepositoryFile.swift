@@ -4,7 +4,8 @@ import Files
 import Flags
 import Tree
 
-/// repositories.yaml. Only the world's copy is read, because the real one may hold passwords.
+/// Helm's repositories.yaml. Only the simulated file is read, because the real one may hold
+/// passwords.
 struct RepositoryFile {
   var entries: [(name: String, url: String)] = []
   private let path: String
@@ -37,7 +38,8 @@ struct RepositoryFile {
     try ChartFolder.write([ChartFile(path: path, content: file.yaml())], below: "", &system)
   }
 
-  /// Prints what `helm repo update` does. The built-in index never changes, so nothing is cached.
+  /// Prints the output of `helm repo update`. The built-in index never changes, so nothing is
+  /// cached.
   static func refresh(_ entries: [(name: String, url: String)], _ system: inout System)
     throws(Halt)
   {

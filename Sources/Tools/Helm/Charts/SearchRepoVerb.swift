@@ -62,6 +62,7 @@ struct SearchRepoVerb: HelmVerb {
         previous = entry.name
         let name: String = repository + "/" + entry.name
         let summary: String = entry.metadata["description"]?.string ?? ""
+        // Vertical tabs separate the fields, so the number of them before the match is its rank.
         let line: [Unicode.Scalar] = Array(
           "\(entry.name)\u{B}\(name)\u{B}\(summary)".unicodeScalars)
         guard let start = pattern.match(line, &system.effort)?.first else { continue }

@@ -5,7 +5,7 @@ import Manifest
 import Messages
 import Tree
 
-// Why a change to a chart or its values has not reached the release.
+// Explains why a change to a chart or its values has not reached the release.
 extension ChartRun {
   /// The values that were overridden, dropped or not used.
   package var remarks: [Reason] {
@@ -23,6 +23,7 @@ extension ChartRun {
     return old[path] != layer[path]
   }
 
+  /// The reason for a new chart default that `--reuse-values` ignored.
   func ignoredDefault(_ path: ValuePath, in layer: ValueLayer) -> Reason {
     let source: Text = layer.name(of: path)
     return Reason(
@@ -69,7 +70,8 @@ extension ChartRun {
     return found
   }
 
-  /// Overriding a default is what values are for, unless it was just edited or is a list that loses items.
+  /// Returns true if an override is worth a remark. Overriding a default is normal, unless the
+  /// default was just edited or is a list that loses items.
   private func isSurprising(_ path: ValuePath, lostBy layer: ValueLayer, to winner: ValueLayer)
     -> Bool
   {
@@ -115,6 +117,7 @@ extension ChartRun {
         + stored(value, at: path, winner.isSupplied ? "" : " --all"))
   }
 
+  /// A remark for the first value that an earlier revision supplied and this upgrade dropped.
   private var droppedValues: [Reason] {
     guard let (number, earlier) = input.previous, !input.flags.bool("reset-values") else {
       return []
@@ -123,10 +126,10 @@ extension ChartRun {
     for layer in earlier.reversed()
     where layer.isSupplied && !input.supplied.contains(where: { $0.source == layer.source }) {
       for path in layer.values.leaves where input.supplied.winner(of: path) == nil {
-        let now: Value? = layers.value(at: path)
-        // Without a default, it may have been a misspelling that this upgrade corrects.
-        guard now.canonical != earlier.value(at: path).canonical,
-          now != nil || layers.value(at: [path[0]]) == .emptyObject
+        let current: Value? = layers.value(at: path)
+        // A value with no default may have been a misspelling that this upgrade corrects.
+        guard current.canonical != earlier.value(at: path).canonical,
+          current != nil || layers.value(at: [path[0]]) == .emptyObject
             || TracedChart.nearest(to: path, among: input.values.leaves) == nil
         else { continue }
         let source: Text = layer.source(of: path).name
@@ -134,23 +137,23 @@ extension ChartRun {
           Reason(
             subject, .overridden(.value(path.dotted), by: .command),
             Text(
-              "\(path.dotted) went from \(layer[path].shown(at: path)) back to \(now.shown(at: path)): an upgrade with -f or --set drops all earlier values, including \(source.english)",
-              "\(path.dotted) 从 \(layer[path].shown(at: path)) 变回了 \(now.shown(at: path))：升级时只要带有 -f 或 --set，\(source.chinese) 等之前提供的值就会全部丢弃"
+              "\(path.dotted) went from \(layer[path].shown(at: path)) back to \(current.shown(at: path)): an upgrade with -f or --set drops all earlier values, including \(source.english)",
+              "\(path.dotted) 从 \(layer[path].shown(at: path)) 变回了 \(current.shown(at: path))：升级时只要带有 -f 或 --set，\(source.chinese) 等之前提供的值就会全部丢弃"
             ),
             severity: .remark,
             fix: Text(
               "Supply it again, and from then on repeat all values or add --reuse-values",
               "重新提供该值，以后升级时带上全部值，或加上 --reuse-values"),
             evidence: stored(layer[path], at: path, " --revision \(number)")
-              + stored(now, at: path, " --all"))
+              + stored(current, at: path, " --all"))
         ]
       }
     }
     return []
   }
 
-  /// The first file that has changed since Helm read it.
-  /// - Parameter read: the present text of a file; nil if it is unknown.
+  /// Returns a remark about the first file that has changed since Helm read it.
+  /// - Parameter read: Returns the current text of a file, or nil if it is unknown.
   package func staleFile(_ read: (String, Place) -> String?) -> Reason? {
     guard !isRollback, let revision else { return nil }
     let upgrade: String = repeated("upgrade")
@@ -166,12 +169,15 @@ extension ChartRun {
     for old in input.defaults + input.supplied {
       guard case .file(let name, _) = old.source, let file = old.file,
         let text: String = read(file.path, input.place), text != file.content,
-        let was = try? ChartValues.parse(file.content), let values = try? ChartValues.parse(text)
+        let oldValues = try? ChartValues.parse(file.content),
+        let values = try? ChartValues.parse(text)
       else { continue }
       let new = ValueLayer(
         source: old.source, values: values, file: ChartFile(path: file.path, content: text))
       guard
-        let path = (values.leaves + was.leaves).first(where: { new[$0] != Value.object(was)[$0] })
+        let path = (values.leaves + oldValues.leaves).first(where: {
+          new[$0] != Value.object(oldValues)[$0]
+        })
       else { continue }
       let shown: [Evidence] =
         new.evidence(of: path) + stored(input.layers.value(at: path), at: path, " --all")

@@ -6,10 +6,11 @@ import Messages
 import Resources
 import Tree
 
-/// Everything that one rendering of a chart depended on, so that an explanation can render it again.
+/// All the inputs of one rendering of a chart, saved so that `why` can render it again.
 package struct ChartRun: ClientNote {
+  /// The release's namespace and name.
   package let key: ObjectKey
-  /// Nil unless it was stored as a revision.
+  /// Nil unless the rendering was stored as a revision.
   package internal(set) var revision: Int?
   /// The requests for its objects that the API server refused.
   package internal(set) var refusals: [(object: Value, request: Request, response: Response)] = []
@@ -22,7 +23,7 @@ package struct ChartRun: ClientNote {
   package var outlivesProcess: Bool { revision != nil }
   var subject: Reason.Subject { revision == nil ? .command : .release(key) }
 
-  /// - Parameter lookups: what `lookup` found, by its arguments.
+  /// - Parameter lookups: The results of the `lookup` function, keyed by its arguments.
   init(_ input: ReleaseInput, _ options: RenderOptions, lookups: [[String]: Value] = [:]) {
     key = ObjectKey(options.namespace, options.releaseName)
     self.input = input
@@ -34,7 +35,7 @@ package struct ChartRun: ClientNote {
     notes.compactMap { $0 as? ChartRun }.last { $0.key == key && $0.revision == revision }
   }
 
-  /// The winning source of a value, such as `service.port`.
+  /// Returns the source that determines a value, such as `service.port`.
   package func origin(ofValue name: String) -> Origin? {
     var path: ValuePath = name.split(separator: ".").map(String.init)
     if path.first == "Values" { path.removeFirst() }
@@ -45,6 +46,7 @@ package struct ChartRun: ClientNote {
       Array(sources[1...]))
   }
 
+  /// Returns the revision that a value was reused from, if any, and then the source that sets it.
   /// Empty if nothing sets the value.
   func sources(of path: ValuePath) -> [Origin.Source] {
     guard let (layer, path) = input.layers.winner(of: path) else { return [] }
@@ -57,7 +59,7 @@ package struct ChartRun: ClientNote {
     "helm \(verb) \(key.name)" + (key.namespace == "default" ? "" : " -n " + key.namespace)
   }
 
-  /// The same with this run's chart and values.
+  /// Like `command`, but with this run's chart and value flags.
   func repeated(_ verb: String) -> String {
     let source: [String] = ["repo", "version"].filter(input.flags.isSet).map {
       "--\($0) " + shellQuoted(input.flags.string($0))
@@ -66,13 +68,13 @@ package struct ChartRun: ClientNote {
     return ([command(verb), shellQuoted(input.reference)] + source + values).joined(separator: " ")
   }
 
-  /// Shows a value that the stored release has.
+  /// Returns a `helm get values` command that shows a value of the stored release, as evidence.
   func stored(_ value: Value?, at path: ValuePath, _ flags: String = "") -> [Evidence] {
     guard revision != nil, value != nil else { return [] }
     return [Evidence(command("get values") + flags, shows: value.excerpt(at: path))]
   }
 
-  /// A template by the name that the engine knows, if it is a file of the learner's.
+  /// Returns the file for a template's internal name, if the chart is in a local folder.
   func ownFile(_ template: String) -> ChartFile? {
     let inner = String(template.drop { $0 != "/" }.dropFirst())
     guard input.folder != nil, let file = input.chart.raw.first(where: { $0.path == inner }) else {
@@ -104,9 +106,9 @@ extension ReleaseInput {
 
   /// The values files of the subcharts, and last the chart's own.
   var defaults: [ValueLayer] {
-    var own: Chart = chart
-    own.values = ignoredDefaults ?? chart.values
-    return defaults(of: own, under: [], in: "")
+    var original: Chart = chart
+    original.values = ignoredDefaults ?? chart.values
+    return defaults(of: original, under: [], in: "")
   }
 
   private func defaults(of part: Chart, under keys: ValuePath, in prefix: String) -> [ValueLayer] {
@@ -131,7 +133,8 @@ extension ReleaseInput {
 }
 
 extension [ValueLayer] {
-  /// The layer that decides a value, and the value's path in it. A parent's global beats a subchart's.
+  /// Returns the layer that determines a value, and the value's path in that layer. A parent's
+  /// global value overrides a subchart's.
   func winner(of path: ValuePath) -> (layer: ValueLayer, path: ValuePath)? {
     let global: ValuePath = ValuePath(path.drop { $0 != "global" })
     for candidate in global.isEmpty ? [path] : [global, path] {

@@ -7,7 +7,9 @@ import Resources
 import Tree
 
 extension Helm {
-  /// What is wrong with the release in a Secret. `troubled` finds a manifest's object if it has a problem.
+  /// Returns the reasons why the release in a Secret is not healthy.
+  /// - Parameter troubled: Returns the subject for a manifest's object if that object has a
+  ///   problem.
   package static func reasons(ofRelease secret: any Record, troubled: (Value) -> Reason.Subject?)
     -> [Reason]
   {
@@ -25,7 +27,7 @@ extension Helm {
         "release \(name) 处于 \(status) 状态：之前的 Helm 命令被中断或仍在运行"),
       fix: Text("Run \(undo), and try again", "运行 \(undo)，然后重试"), evidence: [history]
     ).fixed(by: undo)
-    if status.hasPrefix("pending") { return [pending] }
+    if release.isPending { return [pending] }
     let blockers: [Reason.Subject] = (release.hooks.map(\.manifest) + [release.manifest])
       .flatMap { Manifest.reading($0).documents }.compactMap { troubled($0.value) }
     guard status == "failed" || !blockers.isEmpty else { return [] }
@@ -34,7 +36,8 @@ extension Helm {
     return [Reason(subject, .symptom, sentence, evidence: [history]).blocked(by: blockers)]
   }
 
-  /// - Parameter elsewhere: the namespace that has a release of this name.
+  /// The reason for a release that does not exist.
+  /// - Parameter elsewhere: Another namespace that has a release of this name.
   package static func absence(of key: ObjectKey, elsewhere: String? = nil) -> Reason {
     let ending: Text =
       elsewhere.map { Text("; it is in namespace \($0)", "；它位于命名空间 \($0)") } ?? .none
@@ -50,7 +53,7 @@ extension Helm {
       evidence: [Evidence("helm list -A", shows: elsewhere ?? "")])
   }
 
-  /// Why a values file cannot be read; nil if it can.
+  /// Returns why a values file cannot be parsed, or nil if it can.
   static func reason(forValues text: String, named name: String) -> Reason? {
     guard (try? ChartValues.parse(text)) == nil else { return nil }
     guard

@@ -6,18 +6,21 @@ import Messages
 import Resources
 import Tree
 
-// Why an object that the chart defines does not exist when another of its objects needs it.
+// Explains why an object of the chart does not exist when another of its objects needs it.
 extension TracedChart {
-  /// The most conditions that are enabled on trial.
-  private static let mostEnabled: Int = 3
+  /// The maximum number of false conditions to enable, each in a trial rendering.
+  private static let trialLimit: Int = 3
 
-  package func absence(ofKind kind: String, name: String, neededBy user: any Record) -> Reason? {
-    guard field("kind", kind: user.resource.kind, name: user.name) != nil else { return nil }
-    let defined: [Value] = objects(kind, in: user.namespace, files)
-    if let object = defined.first(where: { $0.string(at: "metadata", "name") == name }) {
-      return hookOrder(of: object, neededBy: user)
+  package func absence(ofKind kind: String, name: String, neededBy dependent: any Record) -> Reason?
+  {
+    guard field("kind", kind: dependent.resource.kind, name: dependent.name) != nil else {
+      return nil
     }
-    if let reason = falseCondition(kind, name, in: user.namespace) { return reason }
+    let defined: [Value] = objects(kind, in: dependent.namespace, files)
+    if let object = defined.first(where: { $0.string(at: "metadata", "name") == name }) {
+      return hookOrder(of: object, neededBy: dependent)
+    }
+    if let reason = falseCondition(kind, name, in: dependent.namespace) { return reason }
     let prefixed: [String] = defined.map { $0.string(at: "metadata", "name") }.filter {
       $0.hasPrefix(run.key.name + "-") && $0.hasSuffix("-" + name)
     }
@@ -25,8 +28,8 @@ extension TracedChart {
     return Reason(
       run.subject, .mismatch(.object(kind: kind, name: name), wanted: name, found: actual),
       Text(
-        "The chart names its \(kind) \(actual), with the release's name in front, but \(user.title) refers to \(name)",
-        "chart 给 \(kind) 的名称加上了 release 名称作为前缀，即 \(actual)，但 \(user.title) 引用的是 \(name)"),
+        "The chart names its \(kind) \(actual), with the release's name in front, but \(dependent.title) refers to \(name)",
+        "chart 给 \(kind) 的名称加上了 release 名称作为前缀，即 \(actual)，但 \(dependent.title) 引用的是 \(name)"),
       fix: Text("Build both names with the same template expression", "两处名称使用相同的模板表达式"),
       evidence: [Evidence(run.command("get manifest"), shows: actual)])
   }
@@ -39,7 +42,8 @@ extension TracedChart {
       }
   }
 
-  private func hookOrder(of object: Value, neededBy user: any Record) -> Reason? {
+  /// Explains a missing object by the order or the delete policy of hooks.
+  private func hookOrder(of object: Value, neededBy dependent: any Record) -> Reason? {
     func annotation(_ suffix: String, of tree: Value) -> String {
       tree.string(at: "metadata", "annotations", "helm.sh/hook" + suffix)
     }
@@ -48,7 +52,7 @@ extension TracedChart {
     let needed: Setting = .object(kind: kind, name: name)
     let event: String = run.revision == 1 ? "pre-install" : "pre-upgrade"
     let hooks: String = run.command("get hooks")
-    guard annotation("", of: user.tree).contains(event) else {
+    guard annotation("", of: dependent.tree).contains(event) else {
       guard annotation("", of: object).contains(event),
         annotation("-delete-policy", of: object).contains("hook-succeeded")
       else { return nil }
@@ -64,47 +68,49 @@ extension TracedChart {
       return Reason(
         run.subject, .denied(needed, by: .field("helm.sh/hook")),
         Text(
-          "\(user.title) is a \(event) hook, so Helm waits for it before it creates the chart's \(kind) \(name)",
-          "\(user.title) 是 \(event) 钩子，Helm 要等它完成才会创建 chart 中的 \(kind) \(name)"),
+          "\(dependent.title) is a \(event) hook, so Helm waits for it before it creates the chart's \(kind) \(name)",
+          "\(dependent.title) 是 \(event) 钩子，Helm 要等它完成才会创建 chart 中的 \(kind) \(name)"),
         fix: Text(
-          "Make \(kind) \(name) a \(event) hook with a lower helm.sh/hook-weight, or run \(user.title) in a later hook",
-          "把 \(kind) \(name) 也设为 \(event) 钩子并使用更小的 helm.sh/hook-weight，或把 \(user.title) 改为更晚的钩子"),
+          "Make \(kind) \(name) a \(event) hook with a lower helm.sh/hook-weight, or run \(dependent.title) in a later hook",
+          "把 \(kind) \(name) 也设为 \(event) 钩子并使用更小的 helm.sh/hook-weight，或把 \(dependent.title) 改为更晚的钩子"
+        ),
         evidence: [Evidence(hooks, shows: event)])
     }
-    let weight: Int = Int(annotation("-weight", of: user.tree)) ?? 0
-    guard (weight, user.name) < (Int(annotation("-weight", of: object)) ?? 0, name) else {
+    let weight: Int = Int(annotation("-weight", of: dependent.tree)) ?? 0
+    guard (weight, dependent.name) < (Int(annotation("-weight", of: object)) ?? 0, name) else {
       return nil
     }
     return Reason(
       run.subject, .denied(needed, by: .field("helm.sh/hook-weight")),
       Text(
-        "Helm runs hooks by weight and then by name, so it waits for \(user.title) before it creates \(kind) \(name)",
-        "Helm 先按权重、再按名称依次运行钩子，因此要等 \(user.title) 完成才会创建 \(kind) \(name)"),
+        "Helm runs hooks by weight and then by name, so it waits for \(dependent.title) before it creates \(kind) \(name)",
+        "Helm 先按权重、再按名称依次运行钩子，因此要等 \(dependent.title) 完成才会创建 \(kind) \(name)"),
       fix: Text(
         "Give \(kind) \(name) a helm.sh/hook-weight below \(weight)",
         "把 \(kind) \(name) 的 helm.sh/hook-weight 设为小于 \(weight) 的值"),
       evidence: [Evidence(hooks, shows: name)])
   }
 
+  /// Finds a false or unset value that makes the chart render the object when it is set to true.
   private func falseCondition(_ kind: String, _ name: String, in namespace: String) -> Reason? {
     var tried: Set<ValuePath> = []
     for branch in trace.branches
     where run.ownFile(branch.code.location.file)?.content.contains("kind: " + kind) == true {
       for path in branch.condition.inputs where values[path] == nil || values[path]?.bool == false {
-        guard tried.count < Self.mostEnabled, tried.insert(path).inserted,
+        guard tried.count < Self.trialLimit, tried.insert(path).inserted,
           let enabled: [ChartFile] = try? run.input.chart.renderFiles(
             values: run.input.values.setting(path[...], to: .bool(true)), options: run.options()),
           objects(kind, in: namespace, enabled).contains(where: {
             $0.string(at: "metadata", "name") == name
           })
         else { continue }
-        let place: Text = run.name(branch.code.location)
+        let position: Text = run.name(branch.code.location)
         let state: Text = values[path] == nil ? Text("not set", "未设置") : Text("false", "为 false")
         return Reason(
           run.subject, .denied(.object(kind: kind, name: name), by: .value(path.dotted)),
           Text(
-            "\(path.dotted) is \(state.english), so the condition on \(place.english) leaves out \(kind) \(name)",
-            "\(path.dotted) \(state.chinese)，因此\(place.spaced)的条件跳过了 \(kind) \(name)"),
+            "\(path.dotted) is \(state.english), so the condition on \(position.english) leaves out \(kind) \(name)",
+            "\(path.dotted) \(state.chinese)，因此\(position.spaced)的条件跳过了 \(kind) \(name)"),
           fix: Text(
             "Put the reference under the same condition, or set \(path.dotted) to true",
             "给引用它的地方加上相同的条件，或把 \(path.dotted) 设为 true"),

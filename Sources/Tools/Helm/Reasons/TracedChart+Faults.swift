@@ -4,12 +4,12 @@ import GoTemplates
 import Messages
 import Tree
 
-// Why a template stopped.
+// Explains why a template failed to parse or execute.
 extension TracedChart {
   typealias Code = TemplateTrace.Code
   typealias Operand = TemplateTrace.Operand
 
-  /// Why the chart cannot be rendered; nil if that is unknown.
+  /// The reason why the chart cannot be rendered, or nil if it is unknown.
   package var failure: Reason? {
     if let lost = trace.lostRoot, case .call(_, _, let arguments, _)? = trace.fault,
       arguments.contains(where: \.value.isNil)
@@ -24,39 +24,39 @@ extension TracedChart {
     switch fault {
     case .syntax(let error, let file): return reason(for: error, in: file)
     case .changedDot(let code, let scope):
-      let place: Text = run.name(code.location)
+      let position: Text = run.name(code.location)
       return Reason(
         run.subject, .invalid(run.setting(code.location.file), value: code.text),
         Text(
-          "\(code.text) on \(place.english) is inside `\(scope.text)`, where the dot is no longer the chart's root",
-          "\(place.chinese)的 \(code.text) 位于 `\(scope.text)` 之内，那里的点号已不再指向 chart 的根对象"),
+          "\(code.text) on \(position.english) is inside `\(scope.text)`, where the dot is no longer the chart's root",
+          "\(position.chinese)的 \(code.text) 位于 `\(scope.text)` 之内，那里的点号已不再指向 chart 的根对象"),
         fix: Text("Write $\(code.text)", "改为 $\(code.text)"),
         evidence: run.evidence(
           code.location.file, line: code.location.line, from: scope.location.line))
     case .rootNotPassed(let code, let call):
-      let place: Text = run.name(call.location)
+      let position: Text = run.name(call.location)
       return Reason(
         run.subject, .invalid(run.setting(call.location.file), value: call.text),
         Text(
-          "`\(call.text)` on \(place.english) does not pass the chart's root, but the template that it calls reads \(code.text)",
-          "\(place.chinese)的 `\(call.text)` 没有传入 chart 的根对象，但被调用的模板要读取 \(code.text)"),
+          "`\(call.text)` on \(position.english) does not pass the chart's root, but the template that it calls reads \(code.text)",
+          "\(position.chinese)的 `\(call.text)` 没有传入 chart 的根对象，但被调用的模板要读取 \(code.text)"),
         fix: Text("Pass $ as its last argument", "把 $ 作为最后一个参数传入"),
         evidence: run.evidence(code.location) + run.evidence(call.location))
     case .field(let code, let name, let chain, let receiver):
       return reason(forField: name, after: chain, of: receiver, code)
     case .undefinedTemplate(let code, let name, let known):
-      let place: Text = run.name(code.location)
+      let position: Text = run.name(code.location)
       let ending: Substring? = name.split(separator: ".").last
-      let meant: String? =
+      let suggestion: String? =
         known.first { $0.split(separator: ".").last == ending }
         ?? Spelling.nearest(to: name, among: known)
       return Reason(
         run.subject,
         .missing(.object(kind: "template", name: name), namedBy: run.setting(code.location.file)),
         Text(
-          "The chart defines no template \(name), which \(place.english) calls",
-          "chart 没有定义模板 \(name)，但\(place.spaced)调用了该模板"),
-        fix: meant.map { Text("Call \($0), or define \(name)", "改为调用 \($0)，或定义 \(name)") }
+          "The chart defines no template \(name), which \(position.english) calls",
+          "chart 没有定义模板 \(name)，但\(position.spaced)调用了该模板"),
+        fix: suggestion.map { Text("Call \($0), or define \(name)", "改为调用 \($0)，或定义 \(name)") }
           ?? Text("Define it in templates/_helpers.tpl", "在 templates/_helpers.tpl 中定义该模板"),
         evidence: run.evidence(code.location))
     case .notIterable(let code, let operand):
@@ -75,7 +75,7 @@ extension TracedChart {
   )
     -> Reason
   {
-    let place: Text = run.name(code.location)
+    let position: Text = run.name(code.location)
     let rule: Reason.Rule = .invalid(run.setting(code.location.file), value: code.text)
     if receiver.value.isNil, let path = receiver.inputs.first, values[path] ?? .null == .null {
       return unset(path, readBy: code)
@@ -84,8 +84,8 @@ extension TracedChart {
       return Reason(
         run.subject, rule,
         Text(
-          "\(code.text) on \(place.english) is followed by arguments, but it is not a function",
-          "\(place.chinese)的 \(code.text) 后面跟着参数，但它不是函数"),
+          "\(code.text) on \(position.english) is followed by arguments, but it is not a function",
+          "\(position.chinese)的 \(code.text) 后面跟着参数，但它不是函数"),
         fix: Text(
           "Put the function first, as in `eq A B`, or add the missing |",
           "把函数写在最前面（如 `eq A B`），或补上缺少的 |"),
@@ -105,16 +105,16 @@ extension TracedChart {
     let absent: String = receiver.value.isNil ? chain.last ?? name : name
     let known: [String] =
       receiver.value.map?.keys ?? (receiver.inputs.isEmpty ? Chart.rootNames : [])
-    let meant: String? =
+    let suggestion: String? =
       known.first { Spelling.nearest(to: absent, among: [$0.lowercased()]) != nil }
       ?? (receiver.inputs.isEmpty && chain.count == 1 && values[absent] != nil
         ? "Values." + absent : nil)
     return Reason(
       run.subject, rule,
       Text(
-        "The template reads \(code.text) on \(place.english), but there is no .\(absent) there",
-        "\(place.chinese)读取了 \(code.text)，但那里没有 .\(absent)"),
-      fix: meant.map { Text("Write .\($0) instead of .\(absent)", "把 .\(absent) 改为 .\($0)") }
+        "The template reads \(code.text) on \(position.english), but there is no .\(absent) there",
+        "\(position.chinese)读取了 \(code.text)，但那里没有 .\(absent)"),
+      fix: suggestion.map { Text("Write .\($0) instead of .\(absent)", "把 .\(absent) 改为 .\($0)") }
         ?? Text("Set it, correct its name, or test for it with `with`", "设置该字段、改正名称，或先用 `with` 判断"),
       evidence: run.evidence(code.location))
   }
@@ -160,18 +160,19 @@ extension TracedChart {
           "Give both sides one type with int or toString (now \(types))",
           "用 int 或 toString 统一两边的类型（现在是 \(types)）"))
     }
-    let place: Text = run.name(code.location)
+    let position: Text = run.name(code.location)
     let problem: String = if case .stopped(let text, _) = failure { text } else { failure.text }
     return Reason(
       run.subject, .invalid(run.setting(code.location.file), value: code.text),
       Text(
-        "The call of \(function) on \(place.english) fails: \(problem)",
-        "\(place.chinese)调用 \(function) 失败：\(problem)"), fix: fix,
+        "The call of \(function) on \(position.english) fails: \(problem)",
+        "\(position.chinese)调用 \(function) 失败：\(problem)"), fix: fix,
       evidence: run.evidence(code.location))
   }
 
+  /// The reason for a template that reads an unset value, with the most likely fix.
   func unset(_ path: ValuePath, readBy code: Code) -> Reason {
-    let place: Text = run.name(code.location)
+    let position: Text = run.name(code.location)
     if run.input.ignoredDefaults != nil, layers.winner(of: path) == nil,
       let layer = run.input.defaults.winner(of: path)?.layer
     {
@@ -183,14 +184,14 @@ extension TracedChart {
     var evidence: [Evidence] = run.evidence(code.location)
     let known: Set<ValuePath> = Set(
       (values.object?.leaves ?? []).flatMap { leaf in leaf.indices.map { Array(leaf[...$0]) } })
-    if let meant = Self.nearest(to: path, among: Array(known)),
-      let layer = layers.winner(of: meant)?.layer
+    if let suggestion = Self.nearest(to: path, among: Array(known)),
+      let layer = layers.winner(of: suggestion)?.layer
     {
-      let source: Text = layer.name(of: meant)
+      let source: Text = layer.name(of: suggestion)
       fix = Text(
-        "Set \(path.dotted) or correct the template; \(source.english) has \(meant.dotted) instead",
-        "设置 \(path.dotted) 或改正模板；\(source.chinese)写的是 \(meant.dotted)")
-      evidence += layer.evidence(of: meant)
+        "Set \(path.dotted) or correct the template; \(source.english) has \(suggestion.dotted) instead",
+        "设置 \(path.dotted) 或改正模板；\(source.chinese)写的是 \(suggestion.dotted)")
+      evidence += layer.evidence(of: suggestion)
     } else if let stray = run.input.chart.files.first(where: {
       ["values.yaml", "values.yml", "value.yaml"].contains($0.path.lowercased())
     }), run.input.chart.values.isEmpty {
@@ -206,13 +207,13 @@ extension TracedChart {
     return Reason(
       run.subject, .missing(.value(path.dotted)),
       Text(
-        "The template has `\(code.text)` on \(place.english), but .Values.\(path.dotted) is not set",
-        "\(place.chinese)用到了 `\(code.text)`，但 .Values.\(path.dotted) 没有设置"), fix: fix,
+        "The template has `\(code.text)` on \(position.english), but .Values.\(path.dotted) is not set",
+        "\(position.chinese)用到了 `\(code.text)`，但 .Values.\(path.dotted) 没有设置"), fix: fix,
       evidence: evidence)
   }
 
   private func wrongType(_ operand: Operand, _ code: Code, fix: Text) -> Reason {
-    let place: Text = run.name(code.location)
+    let position: Text = run.name(code.location)
     let type: Text =
       switch operand.value {
       case .list: Text("a list", "列表")
@@ -233,8 +234,8 @@ extension TracedChart {
         path.map { .value($0.dotted) } ?? run.setting(code.location.file), value: operand.value.kind
       ),
       Text(
-        "`\(code.text)` on \(place.english) gets \(type.english)\(from.english), which is the wrong type there",
-        "\(place.chinese)的 `\(code.text)` 得到的是\(from.chinese)\(type.chinese)，类型不符"), fix: fix,
+        "`\(code.text)` on \(position.english) gets \(type.english)\(from.english), which is the wrong type there",
+        "\(position.chinese)的 `\(code.text)` 得到的是\(from.chinese)\(type.chinese)，类型不符"), fix: fix,
       evidence: run.evidence(code.location)
         + (path.flatMap { layers.winner(of: $0)?.layer.evidence(of: $0) } ?? [])
     ).from(path.flatMap { run.origin(ofValue: $0.dotted) })
@@ -271,12 +272,12 @@ extension TracedChart {
         "Declare it with := in an enclosing block. If the braces are meant for another program, write {{`{{ … }}`}}",
         "在外层的块中用 := 声明该变量。如果这对花括号是给其他程序用的，请写成 {{`{{ … }}`}}")
     }
-    let place: Text = run.name(file, line: line)
+    let position: Text = run.name(file, line: line)
     return Reason(
       run.subject, .invalid(run.setting(file)),
       Text(
-        "Helm cannot parse \(place.english): \(problem.english)",
-        "Helm 无法解析\(place.spaced)：\(problem.chinese)"),
+        "Helm cannot parse \(position.english): \(problem.english)",
+        "Helm 无法解析\(position.spaced)：\(problem.chinese)"),
       fix: fix, evidence: run.evidence(file, line: line))
   }
 

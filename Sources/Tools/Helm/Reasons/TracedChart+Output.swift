@@ -7,11 +7,13 @@ import Messages
 import Resources
 import Tree
 
-// Why a template's output is not YAML, or not a valid object. A repair is named only if it works.
+// Explains why a template's output is not YAML or not a valid object. A repair is suggested only
+// after a trial shows that it works.
 extension TracedChart {
-  /// The most actions whose output is changed on trial.
-  private static let mostTried: Int = 12
+  /// The maximum number of repairs to try.
+  private static let trialLimit: Int = 12
 
+  /// Alternative output for one template action, with the explanation to show if it helps.
   private struct Repair {
     let output: String
     let problem: Text
@@ -25,27 +27,27 @@ extension TracedChart {
         !$0.path.hasSuffix("NOTES.txt") && !Rendering.accepts($0.content)
       })
     else { return nil }
-    let failed: Int? = Manifest.reading(file.content).error?.line
+    let errorLine: Int? = Manifest.reading(file.content).error?.line
     let command: String = run.repeated("template") + " --debug"
-    let repaired: Reason? = repair(of: file.path, upTo: failed ?? .max, command) { text, added in
+    let repaired: Reason? = repair(of: file.path, upTo: errorLine ?? .max, command) { text, added in
       // Mistakes tend to recur, so a later error is progress.
       Rendering.accepts(text)
-        || failed.map { Manifest.reading(text).error?.line ?? 0 > $0 + added + 1 } == true
+        || errorLine.map { Manifest.reading(text).error?.line ?? 0 > $0 + added + 1 } == true
     }
     if let repaired { return repaired }
-    guard let failed else { return nil }
-    let isJoined: Bool = Set(pieces(ofLine: failed, in: file.path).map(\.templateLine)).count > 1
-    let number: Int = isJoined ? failed : YAMLMistake.find(in: file.content)?.line ?? failed
+    guard let errorLine else { return nil }
+    let isJoined: Bool = Set(pieces(ofLine: errorLine, in: file.path).map(\.templateLine)).count > 1
+    let number: Int = isJoined ? errorLine : YAMLMistake.find(in: file.content)?.line ?? errorLine
     guard let line: Int = pieces(ofLine: number, in: file.path).last?.templateLine else {
       return nil
     }
-    let place: Text = run.name(file.path, line: line)
+    let position: Text = run.name(file.path, line: line)
     let text: String = file.content.scannedLines.dropFirst(number - 1).first?.trimmed ?? ""
     return Reason(
       run.subject, .invalid(run.setting(file.path)),
       Text(
-        "The output of \(place.english) is not valid YAML: \(text)",
-        "\(place.chinese)的输出不是有效的 YAML：\(text)"),
+        "The output of \(position.english) is not valid YAML: \(text)",
+        "\(position.chinese)的输出不是有效的 YAML：\(text)"),
       fix: isJoined
         ? Text(
           "Remove the dash from the {{- or -}} that joins it to the line above",
@@ -84,7 +86,7 @@ extension TracedChart {
     return nil
   }
 
-  /// Leads the API server's reason for refusing an object back to the chart.
+  /// Traces the API server's reason for rejecting an object back to a template or value.
   package func locate(_ refusal: Reason, in object: Value) -> Reason {
     let kind: String = object.string(at: "kind")
     let name: String = object.string(at: "metadata", "name")
@@ -131,7 +133,7 @@ extension TracedChart {
     return located
   }
 
-  /// How many fields of the documents are unknown or have the wrong type.
+  /// Counts the fields that are unknown or have the wrong type. Invalid YAML counts as `Int.max`.
   private static func misfits(in text: String) -> Int {
     let (documents, error) = Manifest.reading(text)
     guard error == nil else { return .max }
@@ -143,15 +145,16 @@ extension TracedChart {
     }
   }
 
-  /// The action whose output, if written another way, improves the file.
-  /// - Parameter isBetter: gets the changed file and the number of lines that it has gained.
+  /// Finds the template action whose repair improves the rendered file.
+  /// - Parameter lastLine: The output line of the YAML error, or `Int.max` if there is none.
+  /// - Parameter isBetter: Receives the repaired file and the number of lines that it has gained.
   private func repair(
     of template: String, upTo lastLine: Int, _ command: String, _ isBetter: (String, Int) -> Bool
   ) -> Reason? {
     let spans: [TemplateTrace.Span] = trace.spans[template] ?? []
     let texts: [String] = spans.map { $0.operand?.value.isNil == true ? "" : $0.text }
     guard spans.count < 2_000, texts.joined().utf8.count < 50_000 else { return nil }
-    func breaks(_ text: String) -> Int { text.utf8.count { $0 == 0x0A } }
+    func newlineCount(_ text: String) -> Int { text.utf8.count { $0 == 0x0A } }
     var candidates: [(index: Int, repair: Repair)] = []
     var before: String = ""
     var line: Int = 1
@@ -160,22 +163,23 @@ extension TracedChart {
         candidates += Self.repairs(of: texts[index], operand, after: before).map { (index, $0) }
       }
       before = String((before + texts[index]).suffix(400))
-      line += breaks(texts[index])
+      line += newlineCount(texts[index])
     }
     for (index, repair) in (lastLine == .max ? candidates : candidates.reversed()).prefix(
-      Self.mostTried)
+      Self.trialLimit)
     {
       var changed: [String] = texts
-      // Two misplaced blocks can repeat a key, so that moving only one of them shows no progress.
+      // Two misindented blocks can repeat a key, and then repairing only one shows no progress.
       for other in candidates
       where lastLine == .max && repair.isIndentation && other.repair.isIndentation {
         changed[other.index] = other.repair.output
       }
       changed[index] = repair.output
-      guard isBetter(changed.joined(), breaks(repair.output) - breaks(texts[index])) else {
+      guard isBetter(changed.joined(), newlineCount(repair.output) - newlineCount(texts[index]))
+      else {
         continue
       }
-      let place: Text = run.name(spans[index].location)
+      let position: Text = run.name(spans[index].location)
       let first: String = texts[index].scannedLines.first { !$0.trimmed.isEmpty } ?? ""
       let start: Substring =
         texts[index].first == "\n"
@@ -185,8 +189,8 @@ extension TracedChart {
       return Reason(
         run.subject, .invalid(run.setting(template)),
         Text(
-          "The action on \(place.english) \(repair.problem.english)",
-          place.chinese + repair.problem.chinese),
+          "The action on \(position.english) \(repair.problem.english)",
+          position.chinese + repair.problem.chinese),
         fix: repair.fix,
         evidence: run.evidence(spans[index].location) + [
           Evidence(command, shows: (start + first).trimmed)
@@ -195,11 +199,12 @@ extension TracedChart {
     return nil
   }
 
+  /// Returns candidate repairs for an action's output. `before` is the output that precedes it.
   private static func repairs(of text: String, _ operand: Operand, after before: String) -> [Repair]
   {
     let above: String = before.scannedLines.last { !$0.trimmed.isEmpty } ?? ""
-    let opens: Bool = [":", "|", "|-", ">", ">-"].contains(where: above.trimmed.hasSuffix)
-    let depth: Int = above.prefix { $0 == " " || $0 == "-" }.count + (opens ? 2 : 0)
+    let opensBlock: Bool = [":", "|", "|-", ">", ">-"].contains(where: above.trimmed.hasSuffix)
+    let depth: Int = above.prefix { $0 == " " || $0 == "-" }.count + (opensBlock ? 2 : 0)
     if operand.value.map != nil || operand.value.items != nil {
       return [
         Repair(
@@ -223,10 +228,11 @@ extension TracedChart {
           "Write it as {{- … | nindent \(depth) }}; a named template needs include for that",
           "改写为 {{- … | nindent \(depth) }}；命名模板要用 include 才能接管道"), isIndentation: true)
       // A list may be level with its key, and the block under a key may be indented further.
-      let isSound: Bool =
+      let isCorrect: Bool =
         (text.first == "\n" || before.last == "\n")
-        && (margin == depth || opens && margin >= depth - (lines[0].trimmed.first == "-" ? 2 : 1))
-      return isSound ? [] : [repair]
+        && (margin == depth
+          || opensBlock && margin >= depth - (lines[0].trimmed.first == "-" ? 2 : 1))
+      return isCorrect ? [] : [repair]
     }
     if before.last == ":", !above.contains(": ") {
       return [

@@ -4,7 +4,7 @@ import GoTemplates
 import Messages
 import Tree
 
-// Values that reach the templates, but do not have the effect that they seem to ask for.
+// Finds values that reach the templates but do not have their intended effect.
 extension TracedChart {
   var ineffectiveValues: [Reason] {
     guard !files.isEmpty else { return [] }
@@ -12,7 +12,8 @@ extension TracedChart {
     return lost + unreadValues + misreadValues + blanks.prefix(1)
   }
 
-  /// The actions in the learner's templates that print nothing, because a value or a file does not exist.
+  /// A remark for the first action in the learner's templates that prints nothing because a value
+  /// or a file does not exist.
   private var blanks: [Reason] {
     var found: [Reason] = []
     for file in files where !file.path.hasSuffix("NOTES.txt") {
@@ -34,13 +35,13 @@ extension TracedChart {
         guard !run.input.chart.files.contains(where: { $0.path == name }),
           !file.path.contains("/charts/")
         else { continue }
-        let place: Text = run.name(span.location)
+        let position: Text = run.name(span.location)
         found.append(
           Reason(
             run.subject, .missing(.file(name), namedBy: run.setting(file.path)),
             Text(
-              ".Files.Get on \(place.english) returns nothing, because .Files has no \(name)",
-              "\(place.chinese)的 .Files.Get 返回了空内容，因为 .Files 中没有 \(name)"),
+              ".Files.Get on \(position.english) returns nothing, because .Files has no \(name)",
+              "\(position.chinese)的 .Files.Get 返回了空内容，因为 .Files 中没有 \(name)"),
             fix: Text(
               "Keep the file in the chart, outside templates and .helmignore, and give its path from the chart's folder without ./",
               "把文件放在 chart 之内、templates 之外，不要列入 .helmignore；路径从 chart 目录写起，不带 ./"),
@@ -56,6 +57,7 @@ extension TracedChart {
       || layer.depth == 0 && run.input.chart.subcharts.contains { $0.name == path[0] }
   }
 
+  /// Up to two values that no template reads, with the likely cause for each.
   private var unreadValues: [Reason] {
     let read = Array(trace.reads.keys)
     let absent: [ValuePath] = read.filter { values[$0] == nil }
@@ -69,36 +71,39 @@ extension TracedChart {
         (subchart + $0.dropFirst(), branch)
       }
     }
-    let switches: [ValuePath] = run.input.chart.dependencies.flatMap(Self.conditions)
+    let conditionPaths: [ValuePath] = run.input.chart.dependencies.flatMap(Self.conditions)
     let subcharts: [ValuePath] = read.filter { $0.last == "global" }.map { $0.dropLast() }
     var found: [(path: ValuePath, reason: Reason)] = []
     for layer in layers.reversed() where layer.isSupplied || layer.file != nil && layer.depth == 0 {
       for path in layer.values.leaves.prefix(500) where found.count < 2 && !trace.hasRead(path) {
         guard ![.null, .emptyObject].contains(layer[path]), path[0] != "tags",
-          !switches.contains(path),
+          !conditionPaths.contains(path),
           !found.contains(where: { $0.path[0] == path[0] }),
           path[0] != "global" || !subcharts.contains(where: { trace.hasRead($0 + path) })
         else { continue }
-        let isMeant: Bool = isDeliberate(path, in: layer)
+        let isIntentional: Bool = isDeliberate(path, in: layer)
         if let branch = skipped.first(where: { path.starts(with: $0.path) })?.branch {
-          if isMeant { found.append((path, guarded(path, in: layer, by: branch))) }
+          if isIntentional { found.append((path, guarded(path, in: layer, by: branch))) }
         } else if let reason = disabled(path, in: layer) {
           if layer.isSupplied { found.append((path, reason)) }
         } else {
           let inner: [ValuePath] = read.filter { layers.winner(of: $0)?.layer.depth ?? 0 > 0 }
-          let meant: ValuePath? = intended(
-            path, among: isMeant ? read + skipped.map(\.path) + switches : absent + inner)
+          let suggestion: ValuePath? = intended(
+            path,
+            among: isIntentional ? read + skipped.map(\.path) + conditionPaths : absent + inner)
           // The real ingress-nginx chart has many more values than its stand-in.
           let isStandIn: Bool = run.input.chart.name == "ingress-nginx"
-          guard isStandIn ? meant == ["controller"] + path : isMeant || meant != nil else {
+          guard isStandIn ? suggestion == ["controller"] + path : isIntentional || suggestion != nil
+          else {
             continue
           }
-          found.append((path, unread(path, in: layer, meant: meant)))
+          found.append((path, unread(path, in: layer, suggestion: suggestion)))
         }
       }
     }
     guard !found.isEmpty else { return [] }
-    // The trace loses sight of a value in a copy of the root, so another rendering has the last word.
+    // The trace misses reads through a copy of the root object. Confirm by changing the values and
+    // checking that the output stays the same.
     let changed: Fields = found.reduce(run.input.values) {
       $0.setting($1.path[...], to: values[$1.path]?.bool.map { .bool(!$0) } ?? "changed")
     }
@@ -108,7 +113,8 @@ extension TracedChart {
       ? found.map(\.reason) : []
   }
 
-  /// The known value that an unread one resembles, or that one of its enclosing maps does.
+  /// Returns the known path that an unread value was probably meant to have, by comparing the path
+  /// and then each of its prefixes.
   private func intended(_ path: ValuePath, among known: [ValuePath]) -> ValuePath? {
     let alias: String? = run.input.chart.dependencies.first { $0["name"]?.string == path[0] }?[
       "alias"]?.string
@@ -117,7 +123,7 @@ extension TracedChart {
     for end in path.indices.reversed() {
       let start = Array(path[...end])
       if trace.reads[start] != nil { break }
-      if let near = Self.nearest(to: start, among: distinct) { return near + path[(end + 1)...] }
+      if let match = Self.nearest(to: start, among: distinct) { return match + path[(end + 1)...] }
     }
     return nil
   }
@@ -128,53 +134,54 @@ extension TracedChart {
     }
   }
 
-  private func sides(_ path: ValuePath, _ layer: ValueLayer) -> [Evidence] {
+  private func valueEvidence(_ path: ValuePath, _ layer: ValueLayer) -> [Evidence] {
     layer.file == nil || layer.reusedFrom != nil
       ? run.stored(layer[path], at: path) : layer.evidence(of: path)
   }
 
-  private func unread(_ path: ValuePath, in layer: ValueLayer, meant: ValuePath?) -> Reason {
+  private func unread(_ path: ValuePath, in layer: ValueLayer, suggestion: ValuePath?) -> Reason {
     let source: Text = layer.name(of: path)
     let start = Text(
       "No template reads \(path.dotted), which \(source.english) sets",
       "没有模板读取\(source.spaced)设置的 \(path.dotted)")
     let listing = Evidence("helm show values " + shellQuoted(run.input.reference))
-    guard let meant else {
+    guard let suggestion else {
       return Reason(
         run.subject, .unused(.value(path.dotted)), start, severity: .remark,
         fix: Text(
           "Use one of the chart's own values, or make a template read this one",
           "改用 chart 已有的值，或让模板读取该值"),
-        evidence: sides(path, layer) + [listing])
+        evidence: valueEvidence(path, layer) + [listing])
     }
-    let reader: TemplateTrace.Location? = meant.indices.reversed().lazy.compactMap {
-      trace.reads[Array(meant[...$0])]
+    let reader: TemplateTrace.Location? = suggestion.indices.reversed().lazy.compactMap {
+      trace.reads[Array(suggestion[...$0])]
     }.first
     let shown: [Evidence] = reader.map(run.evidence) ?? []
     let fix: Text =
-      if meant.dotted == path.dotted {
+      if suggestion.dotted == path.dotted {
         Text("Nest the keys; a dot separates keys only in --set", "把各级键写成嵌套形式；点号只在 --set 中才表示层级")
-      } else if let reader, values[meant] == nil, !shown.isEmpty {
+      } else if let reader, values[suggestion] == nil, !shown.isEmpty {
         Text(
           "Use the same name there and on \(run.name(reader).english)",
           "让该处与\(run.name(reader).spaced)使用相同的名称")
       } else {
-        Text("Set \(meant.dotted) instead", "改为设置 \(meant.dotted)")
+        Text("Set \(suggestion.dotted) instead", "改为设置 \(suggestion.dotted)")
       }
     return Reason(
       run.subject, .unused(.value(path.dotted)),
       Text(
-        "\(start.english); the chart reads \(meant.joined(separator: meant.dotted == path.dotted ? ": " : "."))",
-        "\(start.chinese)；chart 读取的是 \(meant.joined(separator: meant.dotted == path.dotted ? ": " : "."))"
+        "\(start.english); the chart reads \(suggestion.joined(separator: suggestion.dotted == path.dotted ? ": " : "."))",
+        "\(start.chinese)；chart 读取的是 \(suggestion.joined(separator: suggestion.dotted == path.dotted ? ": " : "."))"
       ),
       severity: layer.isSupplied ? .fault : .remark, fix: fix,
-      evidence: sides(path, layer) + (shown.isEmpty ? [listing] : shown))
+      evidence: valueEvidence(path, layer) + (shown.isEmpty ? [listing] : shown))
   }
 
+  /// The reason for a value that is read only in a skipped branch.
   private func guarded(_ path: ValuePath, in layer: ValueLayer, by branch: TemplateTrace.Branch)
     -> Reason
   {
-    let place: Text = run.name(branch.code.location)
+    let position: Text = run.name(branch.code.location)
     let input: ValuePath? = branch.condition.inputs.first
     return Reason(
       run.subject,
@@ -182,18 +189,19 @@ extension TracedChart {
         .value(path.dotted),
         by: input.map { .value($0.dotted) } ?? run.setting(branch.code.location.file)),
       Text(
-        "\(path.dotted) has no effect: `\(branch.code.text)` on \(place.english) skips the part that reads it",
-        "\(path.dotted) 没有生效：\(place.chinese)的 `\(branch.code.text)` 跳过了读取该值的部分"),
+        "\(path.dotted) has no effect: `\(branch.code.text)` on \(position.english) skips the part that reads it",
+        "\(path.dotted) 没有生效：\(position.chinese)的 `\(branch.code.text)` 跳过了读取该值的部分"),
       severity: .remark,
       fix: input.map {
         Text(
           "Change \($0.dotted), which is \(values[$0].shown(at: $0))",
           "修改 \($0.dotted)，它现在是 \(values[$0].shown(at: $0))")
       },
-      evidence: sides(path, layer) + run.evidence(branch.code.location)
+      evidence: valueEvidence(path, layer) + run.evidence(branch.code.location)
     ).from(input.flatMap { run.origin(ofValue: $0.dotted) })
   }
 
+  /// The reason for a value of a disabled subchart, or nil if the subchart is enabled.
   private func disabled(_ path: ValuePath, in layer: ValueLayer) -> Reason? {
     guard
       let entry = run.input.chart.dependencies.first(where: {
@@ -210,11 +218,12 @@ extension TracedChart {
         "\(path.dotted) 没有生效，因为子 chart \(path[0]) 未启用"),
       severity: .remark,
       fix: Text("Set \(condition.dotted) to true", "把 \(condition.dotted) 设为 true"),
-      evidence: sides(path, layer)
+      evidence: valueEvidence(path, layer)
     ).from(run.origin(ofValue: condition.dotted))
   }
 
-  /// A version such as 1.10 as its file spells it, if YAML drops its last zero. An amount loses nothing by that.
+  /// Returns the source spelling of an unquoted tag or version such as 1.10, whose final zero YAML
+  /// drops. Other keys are ignored, because a quantity loses nothing that way.
   private func unquotedVersion(at path: ValuePath) -> String? {
     guard let key: String = path.last, values[path]?.string == nil,
       ["tag", "version"].contains(where: key.lowercased().hasSuffix),
@@ -227,7 +236,7 @@ extension TracedChart {
     return word.contains(".") && word.hasSuffix("0") ? word : nil
   }
 
-  /// Values that Go's templates take differently than they were written.
+  /// Values that the templates interpret differently from how they were written.
   package var misreadValues: [Reason] {
     var found: [Reason] = []
     func add(
@@ -238,15 +247,16 @@ extension TracedChart {
         let (layer, path) = layers.winner(of: operand.inputs[0]),
         layer.isSupplied || layer.file != nil
       else { return }
-      let place: Text = run.name(location)
+      let position: Text = run.name(location)
       found.append(
         Reason(
           run.subject, .overridden(.value(path.dotted), by: run.setting(location.file)),
           Text(
-            "\(path.dotted) is \(written ?? layer[path].shown(at: path)), but \(place.english) \(effect.english)",
-            "\(path.dotted) 的值是 \(written ?? layer[path].shown(at: path))，但\(place.spaced)\(effect.chinese)"
+            "\(path.dotted) is \(written ?? layer[path].shown(at: path)), but \(position.english) \(effect.english)",
+            "\(path.dotted) 的值是 \(written ?? layer[path].shown(at: path))，但\(position.spaced)\(effect.chinese)"
           ),
-          severity: .remark, fix: fix, evidence: sides(path, layer) + run.evidence(location)))
+          severity: .remark, fix: fix, evidence: valueEvidence(path, layer) + run.evidence(location)
+        ))
     }
     for (code, operand) in trace.defaulted
     where ["bool", "int64", "float64"].contains(operand.value.kind) {

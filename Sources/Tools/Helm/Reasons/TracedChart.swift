@@ -6,13 +6,17 @@ import Messages
 import Tree
 
 /// A chart that was rendered again with a trace, which links its output to templates and values.
+///
+/// The trace divides each template's output into spans, each from literal text or from one action.
+/// The extensions explain template errors (`+Faults`), invalid output (`+Output`), missing objects
+/// (`+Absences`) and values with no effect (`+Unused`).
 package struct TracedChart {
   let run: ChartRun
   let layers: [ValueLayer]
   let trace = TemplateTrace(rootNames: Chart.rootNames)
   /// Empty if a template failed.
   let files: [ChartFile]
-  /// What the templates see as `.Values`.
+  /// The merged values, which templates see as `.Values`.
   let values: Value
 
   package init(_ run: ChartRun) {
@@ -32,7 +36,7 @@ package struct TracedChart {
   struct Piece {
     let span: TemplateTrace.Span
     let text: Substring
-    /// How many lines of the span precede it.
+    /// The number of lines of the span that precede this piece.
     let offset: Int
 
     var templateLine: Int { span.location.line + (span.operand == nil ? offset : 0) }
@@ -47,7 +51,8 @@ package struct TracedChart {
     let pieces: [Piece]
   }
 
-  /// What wrote a line of a template's output, other than white space.
+  /// Returns the pieces of one line of a template's output, omitting those that are only white
+  /// space.
   func pieces(ofLine number: Int, in template: String) -> [Piece] {
     var line: Int = 1
     var found: [Piece] = []
@@ -65,7 +70,7 @@ package struct TracedChart {
   }
 
   func field(_ path: String, kind: String, name: String) -> Field? {
-    let wanted: [Substring] = FieldPath.parts(of: path)
+    let pathParts: [Substring] = FieldPath.parts(of: path)
     for file in files where file.content.contains(kind) {
       for document in Manifest.reading(file.content).documents
       where document.value.string(at: "kind") == kind
@@ -75,7 +80,7 @@ package struct TracedChart {
         return Field(
           template: file.path, path: path,
           value: FieldPath.fields(of: document.value).first {
-            FieldPath.parts(of: $0.path.text) == wanted
+            FieldPath.parts(of: $0.path.text) == pathParts
           }?.value,
           text: file.content.scannedLines.dropFirst(line - 1).first?.trimmed ?? "",
           pieces: pieces(ofLine: line, in: file.path))
@@ -84,7 +89,7 @@ package struct TracedChart {
     return nil
   }
 
-  /// The values that a field was made of.
+  /// Returns the paths of the values that a field's text was computed from.
   func inputs(of field: Field) -> [ValuePath] {
     let keys: ValuePath = field.path.split(separator: ".").map { String($0.prefix { $0 != "[" }) }
     var found: [ValuePath] = []
@@ -113,7 +118,7 @@ package struct TracedChart {
     return found
   }
 
-  /// The value or the template line behind a field of an object; nil if no template wrote it.
+  /// Returns the value or template line that produced an object's field, or nil if no template did.
   package func origin(ofField path: String, kind: String, name: String) -> Origin? {
     guard let found: Field = field(path, kind: kind, name: name), found.value != nil else {
       return nil
@@ -144,10 +149,10 @@ package struct TracedChart {
     let paths: [ValuePath] = supplied.isEmpty ? all : supplied
     if let origin = origin(label, withChartFieldsIn: field, besides: all) { return origin }
     guard let first = paths.first, all.allSatisfy({ layers.winner(of: $0) != nil }) else {
-      let own: ChartFile? = run.ownFile(field.template)
+      let localTemplate: ChartFile? = run.ownFile(field.template)
       return Origin(
         label,
-        from: own.map { .file($0.path, line: piece.templateLine) }
+        from: localTemplate.map { .file($0.path, line: piece.templateLine) }
           ?? .default(of: "chart " + run.input.chart.name))
     }
     let layer: Origin.Source? = layers.winner(of: first)?.layer.source
@@ -167,7 +172,7 @@ package struct TracedChart {
         !$0.text.isEmpty && String($0.text) == run.input.chart.metadata[key]?.string
       }
     }
-    // An empty value that a chart field stands in for is an input too.
+    // An empty value that defaults to a Chart.yaml field is an input too.
     let paths: [ValuePath] =
       inputs
       + trace.defaulted.filter { use in
@@ -188,7 +193,8 @@ package struct TracedChart {
       [.object((files + ["Chart.yaml (\(key))"]).joined(separator: " + "))])
   }
 
-  /// The path that `path` was probably meant to be: a misspelling of it, or the same keys at another depth.
+  /// Returns the known path that `path` was probably meant to be: another spelling, or the same
+  /// keys at another depth.
   static func nearest(to path: ValuePath, among known: [ValuePath]) -> ValuePath? {
     let others: [ValuePath] = known.filter { !$0.starts(with: path) && !path.starts(with: $0) }
       .sorted { ($0.count, $0.dotted) < ($1.count, $1.dotted) }

@@ -9,16 +9,17 @@ typealias ValuePath = [String]
 
 /// One source of a release's values: a chart's defaults, a values file or a flag.
 struct ValueLayer: Sendable {
-  /// Without a line.
+  /// The file or flag, without a line number.
   var source: Origin.Source
   var values: Fields
-  /// The flag that supplies it, for pasting; nil for a chart's defaults.
+  /// The flag that supplies this layer, as it can be typed again. Nil for a chart's defaults, and
+  /// empty if it cannot be repeated.
   var argument: String?
-  /// The file by its absolute path, as it was read.
+  /// The file's absolute path, and its content when it was read.
   var file: ChartFile?
-  /// How many keys of a path name the subchart whose file this is.
+  /// For a subchart's defaults, the number of leading keys in each path that name the subchart.
   var depth: Int = 0
-  /// The earlier revision that it was given to, if an upgrade reused it.
+  /// The earlier revision for which it was supplied, if an upgrade reused it.
   var reusedFrom: Int?
 
   var isSupplied: Bool { argument != nil }
@@ -42,7 +43,7 @@ struct ValueLayer: Sendable {
       "\(name.chinese)（沿用自修订版本 \(reusedFrom)）")
   }
 
-  /// Shows a value in the learner's file.
+  /// Returns a command that shows the value's line in the learner's file, without any credential.
   func evidence(of path: ValuePath) -> [Evidence] {
     guard reusedFrom == nil, case .file(let name, let line?) = source(of: path), let file else {
       return []
@@ -72,7 +73,7 @@ extension [String] {
 }
 
 extension Fields {
-  /// The paths of all values other than maps with members.
+  /// The paths of all values except nonempty maps.
   var leaves: [ValuePath] {
     flatMap { key, value -> [ValuePath] in
       guard let inner: Fields = value.object, !inner.isEmpty else { return [[key]] }
@@ -91,10 +92,10 @@ extension Fields {
 }
 
 extension Value? {
-  /// Equal for the same number from a file and from a flag.
+  /// A normalized form, in which a number from a file equals the same number from a flag.
   var canonical: String { ChartValues.normalized(self ?? .null).json(escapingHTML: false) }
 
-  /// A value for a sentence.
+  /// Formats the value for a sentence, with credentials hidden and long text truncated.
   func shown(at path: ValuePath) -> String {
     let text: String = map { $0.concealed(at: path) }.canonical
     return text.count > 48 ? text.prefix(47) + "…" : text
@@ -112,7 +113,8 @@ extension Value? {
 }
 
 extension Text {
-  /// The Chinese with a space on each side that is Latin, for the middle of a sentence.
+  /// The Chinese text, with a space added next to an ASCII first or last character, for use in the
+  /// middle of a sentence.
   var spaced: String {
     (chinese.first?.isASCII == true ? " " : "") + chinese
       + (chinese.last?.isASCII == true ? " " : "")
@@ -120,7 +122,7 @@ extension Text {
 }
 
 extension String {
-  /// A flag such as `--set a=1,password=2` for an explanation.
+  /// A flag such as `--set a=1,password=2`, with its credentials hidden.
   var withoutCredentials: String {
     split(separator: ",", omittingEmptySubsequences: false).map { setting in
       guard let equals = setting.firstIndex(of: "=") else { return String(setting) }

@@ -5,7 +5,7 @@ import Tree
 
 extension HelmRelease {
   /// The label and annotations that mark an object as part of this release.
-  fileprivate var marks: [(section: String, key: String, value: String)] {
+  fileprivate var ownershipMarks: [(section: String, key: String, value: String)] {
     [
       ("label", "app.kubernetes.io/managed-by", "Helm"),
       ("annotation", "meta.helm.sh/release-name", name),
@@ -13,10 +13,11 @@ extension HelmRelease {
     ]
   }
 
+  /// Returns the objects with this release's ownership label and annotations added.
   func owning(_ objects: [Target]) -> [Target] {
     objects.map { object in
       var object: Target = object
-      for (section, key, value) in marks {
+      for (section, key, value) in ownershipMarks {
         object.tree?.set("metadata", section + "s", key, to: .string(value))
       }
       return object
@@ -32,7 +33,8 @@ extension Value {
 
 // Creates, updates and deletes the objects of a release.
 extension ClusterClient {
-  /// Those of `objects` that exist already. Each must belong to the release, unless `--take-ownership` is set.
+  /// Returns the objects that already exist. Fails if one does not belong to the release, unless
+  /// `--take-ownership` is set.
   mutating func adoptable(_ objects: [Target], by release: HelmRelease, _ options: ReleaseOptions)
     throws(Halt) -> [Target]
   {
@@ -45,7 +47,7 @@ extension ClusterClient {
         throw error.wrapped("could not get information about the resource " + title)
       }
       guard let live = found else { continue }
-      let problems: [String] = release.marks.compactMap { section, key, value in
+      let problems: [String] = release.ownershipMarks.compactMap { section, key, value in
         let actual: String? = live[["metadata", section + "s", key]]?.string
         if actual == value { return nil }
         let problem: String =
@@ -55,13 +57,13 @@ extension ClusterClient {
       }
       guard problems.isEmpty || options.flags.bool("take-ownership") else {
         let owner: String? = live[["metadata", "annotations", "meta.helm.sh/release-name"]]?.string
-        let home: String = live.string(
+        let ownerNamespace: String = live.string(
           at: "metadata", "annotations", "meta.helm.sh/release-namespace")
         let ending: Text =
           owner.map {
             Text(
-              "; it belongs to release \($0) in namespace \(home)",
-              "；它属于命名空间 \(home) 中的 release \($0)")
+              "; it belongs to release \($0) in namespace \(ownerNamespace)",
+              "；它属于命名空间 \(ownerNamespace) 中的 release \($0)")
           } ?? .none
         let mark: String = "meta.helm.sh/release-name: " + (owner ?? release.name)
         let shown: Evidence = .kubectl(
@@ -88,7 +90,7 @@ extension ClusterClient {
     return existing
   }
 
-  /// Tries every object, and then fails with all errors.
+  /// Creates every object that it can, and then throws all the errors together.
   mutating func create(_ objects: [Target], serverSide: Bool) throws(Halt) {
     var problems: [String] = []
     for object in objects {
@@ -104,10 +106,11 @@ extension ClusterClient {
     return try write(object, request)?.words
   }
 
-  /// Returns the failure, if any.
+  /// Sends a write and returns its failure, if any. Records the failure in `refusals` for `why`.
   private mutating func write(_ object: Target, _ request: Request) throws(Halt) -> Status? {
     let response: Response = try session.request(request)
-    // A denial depends on the credentials, which the session adds to its own copy of the request.
+    // A 403 depends on the credentials, which the session adds only to its own copy of the request.
+    // A 415 is retried with another patch type.
     if let status = response.failure, ![403, 415].contains(status.code) {
       refusals.append((object.tree ?? .null, request, response))
     }
@@ -162,7 +165,9 @@ extension ClusterClient {
   }
 
   /// Changes the cluster from the objects of one revision to those of the next.
-  /// - Parameter migrates: true if the earlier revision used client-side apply, whose fields are then taken over.
+  /// - Parameter migrates: Whether the earlier revision used client-side apply, whose fields are
+  ///   then taken over.
+  /// - Parameter created: Receives the new objects, for `--cleanup-on-fail`.
   mutating func update(
     from current: [Target], to target: [Target], serverSide: Bool, migrates: Bool = false,
     _ options: ReleaseOptions, created: inout [Target]
@@ -200,7 +205,7 @@ extension ClusterClient {
     }
   }
 
-  /// Objects that are already gone are no error.
+  /// Deletes objects, ignoring those that are already gone.
   mutating func delete(_ objects: [Target], propagation: Propagation = .background) throws(Halt) {
     var problems: [String] = []
     for object in objects where !object.name.isEmpty {

@@ -8,14 +8,16 @@ import Tree
 
 // The life cycle of a release: install, upgrade, roll back and uninstall.
 extension ClusterClient {
+  /// Installs a release and returns it.
+  /// - Parameter reusesName: Whether to replace an uninstalled or failed release of the same name.
   mutating func install(
     _ input: ReleaseInput, as name: String, reusesName: Bool, _ options: ReleaseOptions
   ) throws(Halt) -> HelmRelease {
     try ReleaseName.check(name, &session.system)
-    let isReal: Bool = options.dryRun == .none
+    let isLive: Bool = options.dryRun == .none
     var history: [HelmRelease] = []
     // Helm treats a history that it cannot read as empty.
-    do throws(Halt) { if isReal { history = try self.history(of: name) } } catch {
+    do throws(Halt) { if isLive { history = try self.history(of: name) } } catch {
       _ = try error.recovered()
     }
     if let last = history.last, !(reusesName && ["uninstalled", "failed"].contains(last.status)) {
@@ -32,20 +34,20 @@ extension ClusterClient {
     }
     let serverSide: Bool = FlagText.bool(options.flags.string("server-side")) ?? true
     var (release, rendering) = try render(input, as: name, isUpgrade: false, dryRun: options.dryRun)
-    if isReal, !options.flags.bool("skip-crds"), !rendering.crds.isEmpty {
+    if isLive, !options.flags.bool("skip-crds"), !rendering.crds.isEmpty {
       try install(rendering.crds, serverSide: serverSide)
-      // Templates may ask whether the new APIs exist.
+      // Render again, because templates can test whether the new APIs exist.
       release = try render(input, as: name, isUpgrade: false, dryRun: .none).release
     }
     release.usesServerSideApply = serverSide
-    release.set("pending-install", isReal ? "Initial install underway" : "Dry run complete")
+    release.set("pending-install", isLive ? "Initial install underway" : "Dry run complete")
     let objects: [Target] = release.owning(
       try objects(in: release.manifest, describedAs: "from release manifest"))
     let adopted: [Target]
     do throws(Halt) { adopted = try adoptable(objects, by: release, options) } catch {
       throw error.wrapped("unable to continue with install")
     }
-    guard isReal else { return release }
+    guard isLive else { return release }
     if options.flags.bool("create-namespace") { try createNamespace(serverSide: serverSide) }
     if var last = history.last {
       release.revision = last.revision + 1
@@ -112,7 +114,7 @@ extension ClusterClient {
   {
     guard ReleaseName.isValid(name) else { throw .helm("release name is invalid: " + name) }
     let history: [HelmRelease] = try history(of: name)
-    if history.last?.status.hasPrefix("pending") == true {
+    if history.last?.isPending == true {
       session.system.explain(blockedBy: .release(ObjectKey(session.namespace, name)))
       throw .helm("another operation (install/upgrade/rollback) is in progress")
     }
@@ -166,12 +168,13 @@ extension ClusterClient {
       in: session.system.clientNotes)
   }
 
-  /// `--history-max` may have deleted the revision.
+  /// Updates a revision's record and ignores an error, because `--history-max` may have deleted it.
   private mutating func updateIfStored(_ release: HelmRelease) throws(Halt) {
     do throws(Halt) { try update(release) } catch { _ = try error.recovered() }
   }
 
-  /// Records the failure, cleans up or rolls back if asked to, and returns the error to end with.
+  /// Records the failure, cleans up or rolls back if the flags request it, and returns the error to
+  /// throw.
   private mutating func failUpgrade(
     _ release: HelmRelease, _ problem: String, created: [Target], _ options: ReleaseOptions
   ) throws(Halt) -> Halt {
@@ -207,9 +210,9 @@ extension ClusterClient {
     guard revision >= 0 else { throw .helm("invalid release revision") }
     let history: [HelmRelease] = try history(of: name)
     guard var current = history.last else { throw absence(of: name, "release: not found") }
-    let wanted: Int = revision == 0 ? current.revision - 1 : revision
-    guard var release = history.first(where: { $0.revision == wanted }) else {
-      throw .helm("release has no \(wanted) version")
+    let targetRevision: Int = revision == 0 ? current.revision - 1 : revision
+    guard var release = history.first(where: { $0.revision == targetRevision }) else {
+      throw .helm("release has no \(targetRevision) version")
     }
     release.usesServerSideApply = try options.usesServerSideApply(after: release)
     guard options.dryRun == .none else { return }
@@ -217,9 +220,9 @@ extension ClusterClient {
     release.deleted = nil
     release.firstDeployed = current.firstDeployed
     release.lastDeployed = session.system.timestamp()
-    release.run = history.first { $0.revision == wanted }.flatMap(run(of:))
+    release.run = history.first { $0.revision == targetRevision }.flatMap(run(of:))
     release.run?.isRollback = true
-    release.set("pending-rollback", "Rollback to \(wanted)")
+    release.set("pending-rollback", "Rollback to \(targetRevision)")
     try create(release, after: history, limit: options.historyLimit)
     let old: [Target] = try objects(
       in: current.manifest, describedAs: "from current release manifest")
@@ -253,7 +256,7 @@ extension ClusterClient {
     try update(release)
   }
 
-  /// Returns the objects that the resource policy has kept.
+  /// Uninstalls a release. Returns the objects that were kept because of `helm.sh/resource-policy`.
   mutating func uninstall(_ name: String, _ options: ReleaseOptions) throws(Halt) -> [Target] {
     guard ReleaseName.isValid(name) else {
       throw .helm("uninstall: Release name is invalid: " + name)
@@ -280,7 +283,8 @@ extension ClusterClient {
       InstallOrder.uninstallKinds.firstIndex(of: object.resource.kind) ?? .max
     }
     let cascade: [String: Propagation] = ["orphan": .orphan, "foreground": .foreground]
-    let (kept, deleted): ([Target], [Target])
+    let kept: [Target]
+    let deleted: [Target]
     do throws(Halt) {
       let all: [Target] = try objects(in: release.manifest).sorted { rank($0) < rank($1) }
       kept = all.filter { $0.tree?.hasKeepPolicy == true }
@@ -307,7 +311,9 @@ extension ClusterClient {
 }
 
 extension ReleaseInput {
-  /// Without new values and without a flag, an upgrade keeps the values of the current revision.
+  /// Combines this input with the current revision's values, according to `--reset-values`,
+  /// `--reuse-values` and `--reset-then-reuse-values`. With none of these flags, the current values
+  /// are kept only if the upgrade supplies no values.
   fileprivate func reusingValues(of current: HelmRelease, _ run: ChartRun?) -> ReleaseInput {
     var input: ReleaseInput = self
     let record: Origin.Source = .revision(current.revision, release: current.name)

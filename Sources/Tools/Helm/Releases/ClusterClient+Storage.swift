@@ -6,7 +6,8 @@ import Tree
 
 // Releases are stored in Secrets, one for each revision.
 extension ClusterClient {
-  /// Above this size a record leaves out the chart's files, because it is not compressed and must fit in a Secret.
+  /// A record larger than this many bytes omits the chart's files, because it is stored
+  /// uncompressed and must fit in a Secret.
   private static let largestRecord: Int = 700_000
 
   /// The revisions of a release, oldest first.
@@ -40,6 +41,7 @@ extension ClusterClient {
     }
   }
 
+  /// Decodes a release Secret. Helm stores gzipped JSON in Base64, which the API encodes again.
   static func decode(_ secret: Value) -> HelmRelease? {
     guard let outer = Base64.decoded(secret.string(at: "data", "release")),
       let bytes = Base64.decoded(String(decoding: outer, as: UTF8.self))
@@ -73,6 +75,7 @@ extension ClusterClient {
     if release.status == "failed", !refusals.isEmpty { leaveNote(about: release) }
   }
 
+  /// Saves how the revision was rendered, so that `why` can render it again.
   private mutating func leaveNote(about release: HelmRelease) {
     guard var run: ChartRun = release.run else { return }
     run.revision = release.revision
@@ -80,7 +83,7 @@ extension ClusterClient {
     session.system.leave(note: run)
   }
 
-  /// Explains an error about a release that has no revisions.
+  /// Records that the release does not exist, for `why`, and returns the error to throw.
   mutating func absence(of name: String, _ message: String) -> Halt {
     session.system.explain(Helm.absence(of: ObjectKey(session.namespace, name)))
     return .helm(message)

@@ -5,40 +5,40 @@ import Tree
 
 // Waits for objects, and runs hooks.
 extension ClusterClient {
-  /// Waits until each object is ready or has failed.
-  mutating func wait(for objects: [Target], timeout: GoDuration, _ judge: (Value) -> Readiness)
+  /// Waits until each object is ready or has failed. Throws on any failure or on timeout.
+  mutating func wait(for objects: [Target], timeout: GoDuration, _ readiness: (Value) -> Readiness)
     throws(Halt)
   {
     let deadline: Instant? = deadline(timeout)
     var problems: [String] = []
-    var isLate: Bool = false
+    var hasTimedOut: Bool = false
     for object in objects where !object.name.isEmpty {
       let state: Readiness? = try once { cluster throws(Halt) in
         let live: Value? = try cluster.get(object)
-        var state: Readiness? = live.map(judge)
-        if state?.isSettled == true || isLate { return state }
+        var state: Readiness? = live.map(readiness)
+        if state?.isSettled == true || hasTimedOut { return state }
         let watch: WatchID = try cluster.session.watch(
           object, since: live?.string(at: "metadata", "resourceVersion") ?? "")
         while state?.isSettled != true,
-          let notice = try cluster.session.system.nextEvent(watch, until: deadline)
+          let event = try cluster.session.system.nextEvent(watch, until: deadline)
         {
-          state = notice.type == .deleted ? nil : judge(notice.record.tree)
+          state = event.type == .deleted ? nil : readiness(event.record.tree)
         }
         return state
       }
-      if state?.isSettled != true { isLate = true }
-      if let complaint = state == nil
+      if state?.isSettled != true { hasTimedOut = true }
+      if let detail = state == nil
         ? "status: NotFound, message: Resource not found" : state?.complaint
       {
         session.system.explain(blockedBy: object.subject)
-        problems.append("\(Self.title(object)) not ready. \(complaint)")
+        problems.append("\(Self.title(object)) not ready. \(detail)")
       }
     }
-    if isLate { problems.append("context deadline exceeded") }
+    if hasTimedOut { problems.append("context deadline exceeded") }
     if !problems.isEmpty { throw .helm(problems.joined(separator: "\n")) }
   }
 
-  /// The wait of `--wait`.
+  /// Waits for the objects if `--wait` is in effect.
   mutating func wait(for objects: [Target], _ options: ReleaseOptions) throws(Halt) {
     guard options.waits else { return }
     try wait(for: objects, timeout: options.timeout) {
@@ -61,7 +61,7 @@ extension ClusterClient {
     throw .helm((problems + ["context deadline exceeded"]).joined(separator: "\n"))
   }
 
-  /// A timeout of zero stands for 30 seconds.
+  /// A timeout of zero means 30 seconds.
   private mutating func deadline(_ timeout: GoDuration) -> Instant? {
     session.deadline(timeout.nanoseconds > 0 ? timeout : GoDuration(nanoseconds: 30_000_000_000))
   }

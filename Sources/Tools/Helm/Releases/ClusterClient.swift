@@ -9,7 +9,7 @@ struct ClusterClient {
   var session: KubectlSession
   /// Such as `v1.32.0`.
   var serverVersion: String = ""
-  /// The writes of the chart's objects that the API server has refused.
+  /// The failed writes of the chart's objects, which `why` traces back to the templates.
   var refusals: [(object: Value, request: Request, response: Response)] = []
 
   /// Asks for the server's version, which is Helm's check that the cluster is reachable.
@@ -30,20 +30,22 @@ struct ClusterClient {
     serverVersion = response.tree?.string(at: "gitVersion") ?? ""
   }
 
-  /// A program is run again from its start after each response. This keeps the result of `work`
-  /// for those later runs. Calls must not be nested, and `work` must not write files.
+  /// Runs `work` and caches its result. A program runs again from its start after each response,
+  /// and later runs reuse the cached result. Calls must not be nested, and `work` must not write
+  /// files.
   mutating func once<Result: Sendable>(_ work: (inout ClusterClient) throws(Halt) -> Result)
     throws(Halt) -> Result
   {
     let start: Int = session.system.beginPart()
     defer { session.system.endPart() }
+    // The array wrapper distinguishes a cached nil from an empty cache.
     if let kept = session.system.keptOutcome() as? [Result] { return kept[0] }
     let result: Result = try work(&self)
     session.system.keep([result], ofPartFrom: start)
     return result
   }
 
-  /// Sends a request whose failure is an error.
+  /// Sends a request, and throws if the response is a failure.
   @discardableResult
   mutating func demand(_ request: Request) throws(Halt) -> Response {
     let response: Response = try session.request(request)
@@ -59,7 +61,7 @@ struct ClusterClient {
     return response.tree
   }
 
-  /// The objects of a manifest, each with its `tree`.
+  /// Parses a manifest into targets, each with its `tree` and namespace set.
   mutating func objects(in manifest: String) throws(Halt) -> [Target] {
     try once { cluster throws(Halt) in
       let documents: [Value]
@@ -89,11 +91,11 @@ struct ClusterClient {
           continue
         }
         let resource: Resource = cluster.session.resource(index)
-        let place: String =
-          !resource.isNamespaced ? "" : namespace.isEmpty ? cluster.session.namespace : namespace
-        var object = Target(index, resource, place, name)
+        let effectiveNamespace: String = namespace.isEmpty ? cluster.session.namespace : namespace
+        let scope: String = resource.isNamespaced ? effectiveNamespace : ""
+        var object = Target(index, resource, scope, name)
         object.tree = tree
-        object.tree?.set("metadata", "namespace", to: place.isEmpty ? nil : .string(place))
+        object.tree?.set("metadata", "namespace", to: scope.isEmpty ? nil : .string(scope))
         objects.append(object)
       }
       if problems.isEmpty { return objects }

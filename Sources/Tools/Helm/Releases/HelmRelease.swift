@@ -39,9 +39,11 @@ struct HelmRelease: Sendable {
   var usesServerSideApply: Bool = true
   /// The labels of its Secret.
   var labels = Fields()
-  /// How it was rendered, which the record does not hold.
+  /// The inputs of its rendering, for `why`. They are not stored in the release record.
   var run: ChartRun?
 
+  /// True for `pending-install`, `pending-upgrade` and `pending-rollback`.
+  var isPending: Bool { status.hasPrefix("pending") }
   var secretName: String { "\(Self.secretPrefix)\(name).v\(revision)" }
   var chartName: String { chart.string(at: "metadata", "name") }
   var chartVersion: String { chart.string(at: "metadata", "version") }

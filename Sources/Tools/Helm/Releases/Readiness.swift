@@ -8,7 +8,7 @@ enum Readiness: Sendable {
 
   var isSettled: Bool { if case .inProgress = self { false } else { true } }
 
-  /// As it appears in Helm's error; nil when the object is ready.
+  /// The status as it appears in Helm's error, or nil if the object is ready.
   var complaint: String? {
     switch self {
     case .current: nil
@@ -17,7 +17,7 @@ enum Readiness: Sendable {
     }
   }
 
-  /// Of hooks, only Jobs and Pods are waited for, until they finish.
+  /// Returns a hook's readiness. Helm waits for Jobs and Pods to finish, and ignores other kinds.
   static func ofHook(_ object: Value) -> Readiness {
     let name: String = object.string(at: "metadata", "name")
     return switch (object.string(at: "kind"), object.string(at: "status", "phase")) {
@@ -75,16 +75,17 @@ enum Readiness: Sendable {
     condition(type, object)?["status"] == "True"
   }
 
-  /// The first of the status counts that is below `wanted`.
+  /// Returns the progress of the first count that is below `desired`, or nil if none is. `counts`
+  /// maps a label for the message to a status field.
   private static func shortfall(
-    _ object: Value, _ wanted: Int64, _ counts: KeyValuePairs<String, String>
+    _ object: Value, _ desired: Int64, _ counts: KeyValuePairs<String, String>
   ) -> Readiness? {
-    counts.first { object.int(at: "status", $0.value) < wanted }
-      .map { .inProgress("\($0.key): \(object.int(at: "status", $0.value))/\(wanted)") }
+    counts.first { object.int(at: "status", $0.value) < desired }
+      .map { .inProgress("\($0.key): \(object.int(at: "status", $0.value))/\(desired)") }
   }
 
-  private static func surplus(_ object: Value, _ wanted: Int64) -> Readiness? {
-    let count: Int64 = object.int(at: "status", "replicas") - wanted
+  private static func surplus(_ object: Value, _ desired: Int64) -> Readiness? {
+    let count: Int64 = object.int(at: "status", "replicas") - desired
     return count > 0 ? .inProgress("Pending termination: \(count)") : nil
   }
 

@@ -22,26 +22,29 @@ struct ReleaseInput: Sendable {
   var chart: Chart
   var values: Fields
   let flags: ParsedFlags
-  /// The chart as it was typed, where that was, and its absolute path if it is a folder.
+  /// The chart reference as it was typed.
   let reference: String
+  /// The machine or container in which Helm ran.
   let place: Place
+  /// The chart's absolute path, if it is a folder.
   let folder: String?
   /// The sources of `values`. Later ones win.
   var supplied: [ValueLayer]
   /// The revision that an upgrade starts from.
   var previous: (revision: Int, layers: [ValueLayer])?
-  /// With `--reuse-values`, the chart's own defaults and those that replace them.
+  /// With `--reuse-values`, the new chart's defaults, which Helm ignores.
   var ignoredDefaults: Fields?
+  /// With `--reuse-values`, the previous revision's defaults, which Helm uses instead.
   var reusedDefaults: [ValueLayer]?
 
   static func load(_ reference: String, _ flags: ParsedFlags, input: String, _ system: inout System)
     throws(Halt) -> ReleaseInput
   {
-    // Updating dependencies writes files, which every run of the program must repeat.
-    let isKept: Bool = !flags.bool("dependency-update")
-    let start: Int? = isKept ? system.beginPart() : nil
-    defer { if isKept { system.endPart() } }
-    if isKept, let kept = system.keptOutcome() as? ReleaseInput { return kept }
+    // Updating dependencies writes files, which each rerun must repeat, so it cannot be cached.
+    let isCacheable: Bool = !flags.bool("dependency-update")
+    let start: Int? = isCacheable ? system.beginPart() : nil
+    defer { if isCacheable { system.endPart() } }
+    if isCacheable, let cached = system.keptOutcome() as? ReleaseInput { return cached }
     var folder: String?
     if flags.string("repo").isEmpty, !reference.contains("://"),
       case .folder = try system.find(reference)
@@ -100,7 +103,7 @@ struct ReleaseInput: Sendable {
     for note in IgnoredValues.limitations(of: rendering.values, for: chart) { system.report(note) }
   }
 
-  /// A revision that has not been stored yet.
+  /// Builds a new revision from a rendering, without storing it.
   func release(_ rendering: Rendering, _ options: RenderOptions, _ system: inout System)
     throws(Halt) -> HelmRelease
   {
@@ -126,12 +129,12 @@ struct ReleaseInput: Sendable {
   private func labels() throws(Halt) -> Fields {
     var labels = Fields()
     for pair in flags.list("labels") {
-      guard let sign = pair.firstIndex(of: "=") else {
+      guard let equals = pair.firstIndex(of: "=") else {
         throw .helm(
           "invalid argument \(goQuoted(pair)) for \"-l, --labels\" flag: \(pair) must be formatted as key=value"
         )
       }
-      labels[String(pair[..<sign])] = .string(String(pair[sign...].dropFirst()))
+      labels[String(pair[..<equals])] = .string(String(pair[equals...].dropFirst()))
     }
     guard !labels.names.contains(where: HelmRelease.systemLabels.contains) else {
       throw .helm(
@@ -178,7 +181,8 @@ extension ClusterClient {
       options.apiVersions = resources.flatMap { [$0.apiVersion, $0.apiVersion + "/" + $0.kind] }
       try ChartFolder.readUsedFiles(
         of: input.chart, input.values, &options, &cluster.session.system)
-      // The renderer knows nothing about suspended programs, so a halt is carried around it.
+      // The renderer cannot throw `Halt`, so a suspension in `lookup` is saved in `pending` and
+      // thrown after rendering stops.
       var client: ClusterClient = cluster
       var pending: Halt? = nil
       var lookups: [[String]: Value] = [:]

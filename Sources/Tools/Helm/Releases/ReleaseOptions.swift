@@ -3,7 +3,7 @@ import Flags
 import Messages
 import Tree
 
-/// The flags that say how a change to a release is carried out.
+/// The flags that control how a release is installed, upgraded, rolled back or uninstalled.
 struct ReleaseOptions {
   static let waitFlags: [FlagSpec] = [
     FlagSpec("timeout", nil, .duration, default: "5m0s"), FlagSpec("no-hooks", nil, .bool),
@@ -56,24 +56,24 @@ struct ReleaseOptions {
     }
   }
 
-  private static func waits(_ word: String, _ system: inout System) throws(Halt) -> Bool {
-    switch word {
+  private static func waits(_ value: String, _ system: inout System) throws(Halt) -> Bool {
+    switch value {
     case "watcher", "legacy": return true
     case "hookOnly", "": return false
     case "true", "false":
-      let new: String = word == "true" ? "watcher" : "hookOnly"
+      let new: String = value == "true" ? "watcher" : "hookOnly"
       system.logWarning(
-        "--wait=\(word) is deprecated (boolean value) and can be replaced with --wait=\(new)")
-      return word == "true"
+        "--wait=\(value) is deprecated (boolean value) and can be replaced with --wait=\(new)")
+      return value == "true"
     default:
       throw .helm(
-        "invalid argument \(goQuoted(word)) for \"--wait\" flag: invalid wait input \(goQuoted(word)). Valid inputs are watcher, hookOnly, and legacy"
+        "invalid argument \(goQuoted(value)) for \"--wait\" flag: invalid wait input \(goQuoted(value)). Valid inputs are watcher, hookOnly, and legacy"
       )
     }
   }
 
-  private static func dryRun(_ word: String, _ system: inout System) throws(Halt) -> DryRun {
-    switch word {
+  private static func dryRun(_ value: String, _ system: inout System) throws(Halt) -> DryRun {
+    switch value {
     case "none": return .none
     case "client": return .client
     case "server": return .server
@@ -81,12 +81,12 @@ struct ReleaseOptions {
       system.logWarning("--dry-run is deprecated and should be replaced with '--dry-run=client'")
       return .client
     default:
-      guard let isOn = FlagText.bool(word) else {
+      guard let isOn = FlagText.bool(value) else {
         throw .helm(
-          "invalid dry-run value (\(goQuoted(word))). Must be \"none\", \"server\", or \"client\"")
+          "invalid dry-run value (\(goQuoted(value))). Must be \"none\", \"server\", or \"client\"")
       }
       system.logWarning(
-        "boolean '--dry-run=\(word)' flag is deprecated and must be replaced with '--dry-run=\(isOn ? "client" : "none")'"
+        "boolean '--dry-run=\(value)' flag is deprecated and must be replaced with '--dry-run=\(isOn ? "client" : "none")'"
       )
       return isOn ? .client : .none
     }
@@ -98,7 +98,7 @@ struct ReleaseOptions {
     case "auto": return previous.usesServerSideApply
     case "true": return true
     case "false": return false
-    case let word: throw .helm("invalid/unknown release server-side apply method: " + word)
+    case let value: throw .helm("invalid/unknown release server-side apply method: " + value)
     }
   }
 }
@@ -131,7 +131,7 @@ enum ReleaseName {
     throw refusal("release name \(goQuoted(name)): \(problem)", &system)
   }
 
-  /// Helm logs this error before it returns it.
+  /// Logs a name check failure, as Helm does, and returns the error to throw.
   static func refusal(_ problem: String, _ system: inout System) -> Halt {
     system.printError("level=ERROR msg=\"release name check failed\" error=" + goQuoted(problem))
     return .helm("release name check failed: " + problem)

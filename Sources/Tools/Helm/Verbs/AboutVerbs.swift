@@ -48,8 +48,8 @@ struct EnvVerb: HelmVerb {
     let variables: [(name: String, value: String)] = settings.variables.map {
       $0.name == "HELM_NAMESPACE" ? ($0.name, namespace) : $0
     }
-    if let wanted = flags.positional.first {
-      system.print(variables.first { $0.name == wanted }?.value ?? "")
+    if let requested = flags.positional.first {
+      system.print(variables.first { $0.name == requested }?.value ?? "")
     } else {
       for (name, value) in variables { system.print("\(name)=\"\(value)\"") }
     }

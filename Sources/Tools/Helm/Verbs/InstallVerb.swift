@@ -32,7 +32,7 @@ struct InstallVerb: HelmVerb {
     return 0
   }
 
-  /// A client-side dry run needs no cluster.
+  /// Installs a release. A client-side dry run only renders it, and needs no cluster.
   static func install(
     _ source: ReleaseInput, as name: String, reusesName: Bool, _ options: ReleaseOptions,
     _ system: inout System

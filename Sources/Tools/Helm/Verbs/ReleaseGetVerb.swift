@@ -11,14 +11,14 @@ struct ReleaseGetVerb: ClusterVerb {
   let part: Part
   var path: [String] { ["get", part.rawValue] }
   var flags: [FlagSpec] {
-    let own: [FlagSpec] =
+    let partFlags: [FlagSpec] =
       switch part {
       case .all: [FlagSpec("template")]
       case .metadata: [HelmFlags.output]
       case .values: [HelmFlags.output, FlagSpec("all", "a", .bool)]
       case .hooks, .manifest, .notes: []
       }
-    return own + [FlagSpec("revision", nil, .int)]
+    return partFlags + [FlagSpec("revision", nil, .int)]
   }
 
   func run(_ options: ReleaseOptions, _ format: HelmOutput, _ cluster: inout ClusterClient)
@@ -50,7 +50,7 @@ struct ReleaseGetVerb: ClusterVerb {
     }
   }
 
-  /// The release by the names of Go's fields.
+  /// Returns the release with Go's field names, for `--template`.
   private func fields(of release: HelmRelease) -> Value {
     let metadata = Fields(
       (release.chart["metadata"]?.object ?? Fields()).map {

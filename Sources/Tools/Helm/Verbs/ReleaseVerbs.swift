@@ -11,7 +11,7 @@ extension Helm {
     ] + ReleaseGetVerb.Part.allCases.map(ReleaseGetVerb.init)
 }
 
-/// A command that only works with a cluster.
+/// A command that requires a reachable cluster.
 protocol ClusterVerb: HelmVerb {
   func run(_ options: ReleaseOptions, _ format: HelmOutput, _ cluster: inout ClusterClient)
     throws(Halt)
@@ -46,10 +46,10 @@ struct RollbackVerb: ClusterVerb {
   func run(_ options: ReleaseOptions, _ format: HelmOutput, _ cluster: inout ClusterClient)
     throws(Halt)
   {
-    let word: String = options.flags.positional.dropFirst().first ?? "0"
-    guard let revision = Int(word) else {
+    let argument: String = options.flags.positional.dropFirst().first ?? "0"
+    guard let revision = Int(argument) else {
       throw .helm(
-        "could not convert revision to a number: strconv.Atoi: parsing \(goQuoted(word)): invalid syntax"
+        "could not convert revision to a number: strconv.Atoi: parsing \(goQuoted(argument)): invalid syntax"
       )
     }
     try cluster.rollBack(options.flags.positional[0], to: revision, options)

@@ -70,7 +70,7 @@ struct TemplateVerb: HelmVerb {
       source.warn(about: rendering, &system)
       return rendering
     } catch {
-      // Helm has no release to show when the values or the chart's format are at fault.
+      // If the values or the chart's format are invalid, Helm has no output for `--debug` to show.
       guard case .helm(let message) = error,
         context.skipsSchemaValidation
           || ValuesSchema.violation(of: source.values, in: source.chart) == nil,
@@ -103,7 +103,7 @@ struct TemplateVerb: HelmVerb {
     }
   }
 
-  /// The documents of the templates that the patterns match, without the chart's name.
+  /// Returns the documents whose template paths, without the chart's name, match the patterns.
   private func selected(_ files: [ChartFile], _ patterns: [String]) throws(Halt) -> String {
     var text: String = ""
     for pattern in patterns {
@@ -137,16 +137,16 @@ struct TemplateVerb: HelmVerb {
 extension RenderOptions {
   /// Applies `--kube-version`.
   mutating func setKubeVersion(_ flags: ParsedFlags) throws(Halt) {
-    let given: String = flags.string("kube-version")
-    if given.isEmpty { return }
-    kubeVersion = given.hasPrefix("v") ? given : "v" + given
+    let version: String = flags.string("kube-version")
+    if version.isEmpty { return }
+    kubeVersion = version.hasPrefix("v") ? version : "v" + version
     let parts: [Substring] = kubeVersion.dropFirst().split(separator: ".")
     let count: Int = parts.prefix { $0.first?.isNumber == true }.count
     guard count < 2 else { return }
     throw .helm(
-      "invalid kube version '\(given)': "
+      "invalid kube version '\(version)': "
         + (count == 0
-          ? "could not parse \(goQuoted(given)) as version"
-          : "illegal version string \(goQuoted(given))"))
+          ? "could not parse \(goQuoted(version)) as version"
+          : "illegal version string \(goQuoted(version))"))
   }
 }

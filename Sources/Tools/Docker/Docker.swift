@@ -3,7 +3,8 @@ import Cluster
 import Flags
 import Getopt
 
-/// docker 28: words in, requests to a machine's engine, text out.
+/// The Docker 28 command-line client. It finds the `DockerVerb` that the arguments name, parses the
+/// verb's flags and runs it.
 package struct Docker: Command, DocumentedClient {
   package let name = "docker"
   package let isInContainers = false
@@ -15,7 +16,7 @@ package struct Docker: Command, DocumentedClient {
 
   package func words(after path: [String]) -> [String] { Self.commands.words(after: path) }
 
-  /// The flags that the command of a line takes.
+  /// The simulated flags of the subcommand that `line` names.
   package func flags(of line: [String]) -> [FlagSpec] { Self.find(line)?.verb.help.flags ?? [] }
 
   package func helpPage(_ path: [String]) -> HelpPage {
@@ -41,13 +42,17 @@ package struct Docker: Command, DocumentedClient {
     for name in global.order where name == "config" || name.hasPrefix("tls") {
       system.report(DockerLimitations.flag(name, of: "docker"))
     }
-    var words = global.positional
-    if words.first == "help" { words = words.count > 1 ? words.dropFirst() + ["--help"] : [] }
-    guard !words.isEmpty, !global.bool("help") else {
+    var commandLine = global.positional
+    if commandLine.first == "help" {
+      commandLine = commandLine.count > 1 ? commandLine.dropFirst() + ["--help"] : []
+    }
+    guard !commandLine.isEmpty, !global.bool("help") else {
       system.print(HelpPage([name]).text(system.context.language))
       return 0
     }
-    guard let (verb, rest) = Self.find(words) else { return try group(words, &system) }
+    guard let (verb, rest) = Self.find(commandLine) else {
+      return try runGroupOrUnknown(commandLine, &system)
+    }
     let host = global.string(global.isSet("host") ? "host" : "context")
     if !global.isSet("host"), !host.isEmpty, host != "default" {
       throw .failure(
@@ -56,21 +61,23 @@ package struct Docker: Command, DocumentedClient {
     }
     var client = DockerClient(system, host: host, input: input, verb: verb)
     defer { system = client.system }
-    let status: Int32 = try Self.carryOut(verb, rest, &client)
+    let status: Int32 = try Self.execute(verb, rest, &client)
     if status == 0 { client.system.reasons = [] }
     return status
   }
 
   private static let globalFlags: [FlagSpec] = FlagTables.docker["docker"].specs
 
-  private static func carryOut(
-    _ verb: any DockerVerb, _ words: [String], _ client: inout DockerClient
+  /// Parses and validates a verb's arguments, reports the flags that are not simulated, and runs
+  /// it.
+  private static func execute(
+    _ verb: any DockerVerb, _ arguments: [String], _ client: inout DockerClient
   ) throws(Halt) -> Int32 {
     let unsimulated = verb.unsimulatedFlags
     let specs = verb.flags + unsimulated + [FlagSpec("help", "h", .bool)]
     let flags: ParsedFlags
     do throws(FlagError) {
-      flags = try FlagParser.parse(words, specs, stopsAtWord: verb.stopsAtWord)
+      flags = try FlagParser.parse(arguments, specs, stopsAtWord: verb.stopsAtWord)
     } catch {
       throw usage(error.message, "\(verb.title) \(verb.arguments)", verb.title)
     }
@@ -90,6 +97,7 @@ package struct Docker: Command, DocumentedClient {
     for flag in unsimulated
     where flags.isSet(flag.name) && !verb.ineffectiveFlags.contains(flag.name) {
       let value = flags.string(flag.name)
+      // These values ask for what the simulator does anyway, so they need no note.
       let isDefault =
         flag.name == "platform" && ["linux", "linux/amd64", "linux/x86_64"].contains(value)
         || flag.name == "disable-content-trust" && flags.bool(flag.name)
@@ -99,11 +107,13 @@ package struct Docker: Command, DocumentedClient {
     return try verb.run(flags, &client)
   }
 
+  /// A flag error, followed by the usage line. Docker exits with code 125 for these.
   static func usage(_ problem: String, _ usage: String, _ title: String) -> Halt {
     .exit(125, "\(problem)\n\nUsage:  \(usage)\n\nRun '\(title) --help' for more information")
   }
 
-  /// The command that a line names, by any of its names, and the words behind it.
+  /// Finds the subcommand that `words` start with, by its name or an alias. `rest` is its
+  /// arguments.
   static func find(_ words: [String]) -> (verb: any DockerVerb, rest: [String])? {
     let found = commands.match(words)
     if let verb = found.command { return (verb, found.arguments) }
@@ -111,22 +121,24 @@ package struct Docker: Command, DocumentedClient {
     return words.first == "builder" ? find(["buildx"] + words.dropFirst()) : nil
   }
 
-  /// A word that only leads to commands (`docker network`), or one that is none.
-  private func group(_ words: [String], _ system: inout System) throws(Halt) -> Int32 {
+  /// Handles a command line that names no verb. It prints the help of a command group such as
+  /// `docker network`, a note for a real command that is not simulated, or an error.
+  private func runGroupOrUnknown(_ words: [String], _ system: inout System) throws(Halt) -> Int32 {
     let first = words[0]
-    let below = Self.commands(below: first)
+    let subcommands = Self.commands(below: first)
     let table = DockerLimitations.commands
     let path = words.prefix(2).joined(separator: " ")
     let groupRow = table.rows.lazy.flatMap(\.names).first { $0.hasPrefix(first + " ") }
     let namesCommand = words.count > 1 && !words[1].hasPrefix("-")
     if let limitation = table[first]
       ?? table[path.replacing("builder ", with: "buildx "), shownAs: path]
-      ?? (below.isEmpty && !namesCommand ? groupRow.flatMap { table[$0, shownAs: first] } : nil)
+      ?? (subcommands.isEmpty && !namesCommand
+        ? groupRow.flatMap { table[$0, shownAs: first] } : nil)
     {
       system.report(limitation)
       return 1
     }
-    guard !below.isEmpty || groupRow != nil else {
+    guard !subcommands.isEmpty || groupRow != nil else {
       throw .exit(
         1, "docker: unknown command: docker \(first)\n\nRun 'docker --help' for more information")
     }
@@ -137,13 +149,13 @@ package struct Docker: Command, DocumentedClient {
       )
     }
     var page = HelpPage([name, first])
-    page.commands = below
+    page.commands = subcommands
     system.print(page.text(system.context.language))
     return 0
   }
 }
 
-/// The versions that the model's client and engine say of themselves.
+/// The versions that the simulated client and engine report.
 enum DockerVersion {
   static let client = "28.2.2"
   static let commit = "e6534b4"

@@ -1,4 +1,4 @@
-// Every command of docker: a new one is a file and a line here.
+// The registry of docker subcommands. To add one, write a `DockerVerb` and list it here.
 extension Docker {
   static let containerVerbs: [any DockerVerb] =
     [

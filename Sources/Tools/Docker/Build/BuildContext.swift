@@ -3,25 +3,28 @@ import Files
 import Patterns
 import Simulation
 
-/// The files of a folder that a Dockerfile names, without those that `.dockerignore` excludes.
+/// The files that a build reads from its context folder: those that the Dockerfile's steps name,
+/// minus those that `.dockerignore` excludes.
 ///
-/// Files from the real disk are deferred, so copying them records no contents.
+/// Files from the real disk are deferred, so copying them puts no contents in the transcript.
 struct BuildContext {
   private(set) var files = FileTree()
   private(set) var size: Int = 0
-  /// The bytes of the ignore file; 0 if there is none.
+  /// The size in bytes of the ignore file; 0 if there is none.
   private(set) var ignoreSize: Int = 0
   private(set) var ignoreFile: String?
   /// True if any step reads from the folder.
   let isUsed: Bool
   private(set) var ignored = IgnoreRules([])
-  /// Every path in the folders that were listed, whether it was read or not.
+  /// The paths seen in the listed folders, read or not, for suggesting a misspelled source.
+  /// Recording stops once there are 500.
   private(set) var listed: [String] = []
 
   static let fileLimit: Int = 5_000
   private static let depthLimit: Int = 40
 
-  /// Reads what `sources` name. `DOCKERFILE.dockerignore` takes precedence over the folder's `.dockerignore`.
+  /// Reads the files that match the `sources` patterns. `DOCKERFILE.dockerignore` takes precedence
+  /// over the folder's `.dockerignore`.
   init(
     folder: String, sources: [String], dockerfile: String?, _ system: inout System
   ) throws(Halt) {
@@ -36,17 +39,17 @@ struct BuildContext {
     guard isUsed else { return }
     let start = system.beginPart()
     defer { system.endPart() }
-    var reading = system.keptOutcome() as? Reading ?? Reading(sources: sources.map(Self.pattern))
-    while let path = reading.open.popLast() {
+    var walk = system.keptOutcome() as? Walk ?? Walk(sources: sources.map(Self.pattern))
+    while let path = walk.pendingFolders.popLast() {
       try system.walking(folder, for: .building) { system throws(Halt) in
-        try read(path, in: folder, &reading, &system)
+        try read(path, in: folder, &walk, &system)
       }
-      system.keep(reading, ofPartFrom: start)
+      system.keep(walk, ofPartFrom: start)
     }
-    files = reading.files
-    size = reading.size
-    listed = reading.listed
-    if reading.isTruncated {
+    files = walk.files
+    size = walk.size
+    listed = walk.listed
+    if walk.isTruncated {
       system.report(BuildLimitations.features[BuildLimitations.largeContext])
     }
   }
@@ -62,18 +65,19 @@ struct BuildContext {
     }
   }
 
-  /// The progress through a folder. A build resumes from it after each read of the disk.
-  private struct Reading: Sendable {
+  /// The state of the walk through the context folder. It is saved after each folder, so that a
+  /// build resumes from it after waiting for the disk.
+  private struct Walk: Sendable {
     var sources: [PathPattern]
     var files = FileTree()
     var listed: [String] = []
     var size: Int = 0
     var count: Int = 0
     var isTruncated: Bool = false
-    /// The folders still to list, the next one last.
-    var open: [String] = [""]
+    /// A stack of the folders that remain to be listed.
+    var pendingFolders: [String] = [""]
 
-    /// True for what a source names, for everything in it, and for the folders that lead to it.
+    /// True if the path matches a source, is inside one, or is a folder on the way to one.
     func wants(_ path: String, isFolder: Bool) -> Bool {
       sources.contains { source in
         let match = source.match(path)
@@ -82,36 +86,38 @@ struct BuildContext {
     }
   }
 
-  /// A variable can stand for any path, so the pattern ends before it.
+  /// The pattern for a source path. A variable could expand to anything, so the pattern is cut off
+  /// before the first component that has one.
   private static func pattern(_ source: String) -> PathPattern {
     let names = FilePath.absolute(source.filter { $0 != "\"" && $0 != "'" }, in: "/")
       .split(separator: "/").prefix { !$0.contains("$") }
     return PathPattern(docker: names.isEmpty ? "**" : names.joined(separator: "/"))
   }
 
+  /// Lists the folder at `root + relativePath`, reads its needed files, and queues its subfolders.
   private func read(
-    _ inner: String, in root: String, _ reading: inout Reading, _ system: inout System
+    _ relativePath: String, in root: String, _ walk: inout Walk, _ system: inout System
   ) throws(Halt) {
-    var entries = try system.entries(in: root + inner)
-    try system.spend(entries.count * (ignored.count + reading.sources.count))
-    if reading.listed.count < 500 { reading.listed += entries.map { inner + "/" + $0.name } }
+    var entries = try system.entries(in: root + relativePath)
+    try system.spend(entries.count * (ignored.count + walk.sources.count))
+    if walk.listed.count < 500 { walk.listed += entries.map { relativePath + "/" + $0.name } }
     entries = entries.filter { name, isFolder in
-      let path = inner + "/" + name
-      return reading.wants(path, isFolder: isFolder)
+      let path = relativePath + "/" + name
+      return walk.wants(path, isFolder: isFolder)
         && (!ignored.excludes(path) || isFolder && ignored.mayInclude(below: path))
     }
     let room =
-      inner.count(where: { $0 == "/" }) < Self.depthLimit ? Self.fileLimit - reading.count : 0
+      relativePath.count(where: { $0 == "/" }) < Self.depthLimit ? Self.fileLimit - walk.count : 0
     if entries.count > room {
       entries = Array(entries.prefix(room))
-      reading.isTruncated = true
+      walk.isTruncated = true
     }
-    reading.count += entries.count
-    let isOnDisk = entries.contains { system.known(root + inner + "/" + $0.name) == nil }
-    let modes = isOnDisk ? try system.diskModes(in: root + inner) : [:]
-    try system.prefetch(entries.filter { !$0.isFolder }.map { root + inner + "/" + $0.name })
+    walk.count += entries.count
+    let isOnDisk = entries.contains { system.known(root + relativePath + "/" + $0.name) == nil }
+    let modes = isOnDisk ? try system.diskModes(in: root + relativePath) : [:]
+    try system.prefetch(entries.filter { !$0.isFolder }.map { root + relativePath + "/" + $0.name })
     for (name, isFolder) in entries {
-      let path = inner + "/" + name
+      let path = relativePath + "/" + name
       var node = FileNode(.folder, mode: modes[name])
       if case .success(let known) = system.node(at: root + path, followsLast: false) {
         node = FileNode(known.content, mode: known.mode)
@@ -119,17 +125,17 @@ struct BuildContext {
         guard case .file(let content) = try system.content(at: root + path) else { continue }
         node = FileNode(content, mode: modes[name])
       }
-      if node.isFolder { reading.open.append(path) }
-      if let target = node.target.map({ FilePath.absolute($0, in: inner) }),
-        !reading.wants(target, isFolder: false)
+      if node.isFolder { walk.pendingFolders.append(path) }
+      if let target = node.target.map({ FilePath.absolute($0, in: relativePath) }),
+        !walk.wants(target, isFolder: false)
       {
-        // COPY follows a link that it names, so its target has to be read as well.
-        reading.sources.append(Self.pattern(target))
-        reading.open.append("")
+        // COPY follows a symbolic link that is its source, so walk again to read the target.
+        walk.sources.append(Self.pattern(target))
+        walk.pendingFolders.append("")
       }
-      guard reading.files[path] == nil, !ignored.excludes(path) else { continue }
-      reading.files[path] = .node(node)
-      reading.size += node.size
+      guard walk.files[path] == nil, !ignored.excludes(path) else { continue }
+      walk.files[path] = .node(node)
+      walk.size += node.size
     }
   }
 }
@@ -142,20 +148,21 @@ extension FileView {
     self.init([root])
   }
 
-  /// Everything below a folder that has no links on its way, parents first, by paths that start with `/`.
+  /// Lists everything below a folder, parents first, by relative paths that start with `/`. The
+  /// folder's own path must contain no symbolic links.
   func descendants(
     of folder: String, _ system: inout System
   ) throws(Halt) -> [(path: String, node: FileNode)] {
     let prefix = folder == "/" ? "" : folder
     var found: [(path: String, node: FileNode)] = []
-    var open = [""]
-    while let inner = open.popLast() {
-      for name in names(in: inner.isEmpty ? folder : prefix + inner, Disks()) {
+    var pendingFolders = [""]
+    while let relativePath = pendingFolders.popLast() {
+      for name in names(in: relativePath.isEmpty ? folder : prefix + relativePath, Disks()) {
         try system.spend(8)
-        let path = inner + "/" + name
+        let path = relativePath + "/" + name
         guard let node = node(at: prefix + path, Disks()) else { continue }
         found.append((path, node))
-        if node.isFolder { open.append(path) }
+        if node.isFolder { pendingFolders.append(path) }
       }
     }
     return found

@@ -2,7 +2,7 @@ import Cluster
 import Files
 import Messages
 
-/// What BuildKit and Docker's image commands do that is not simulated.
+/// The features of BuildKit and of Docker's image commands that are not simulated.
 package enum BuildLimitations {
   package static let tables: [LimitationTable] = [instructionFlags, flags, features, imageFiles]
 
@@ -30,12 +30,13 @@ package enum BuildLimitations {
   static let imageFiles = LimitationTable(
     "Files of images", in: .build, values: ["anyPath": anyPath])
 
-  /// True for a path at which the real base image, or a package installed in it, may have files that the model lacks.
+  /// True if the real image might have files at a path, from its base or from an installed package,
+  /// that the simulated image lacks.
   static func mayReallyHave(_ image: DockerImage, _ path: String) -> Bool {
     !image.base.isEmpty && RealSystemFiles.isSystemPath(path)
   }
 
-  /// The limitations that a Dockerfile's parser directives run into.
+  /// The notes for a Dockerfile's parser directives that are not simulated.
   static func of(_ dockerfile: Dockerfile) -> [Limitation] {
     var found: [Limitation?] = []
     if let syntax = dockerfile.directives["syntax"], !syntax.contains("docker/dockerfile") {

@@ -4,9 +4,9 @@ import Flags
 import Resources
 import Tree
 
-/// What the command line says about a build.
+/// The parsed and validated arguments of `docker build`.
 struct BuildOptions {
-  /// The build context; nil if standard input holds the Dockerfile and there is no context.
+  /// The build context's folder; nil for `docker build -`, which reads standard input.
   let folder: String?
   /// The Dockerfile's path; nil for standard input.
   let file: String?
@@ -19,13 +19,14 @@ struct BuildOptions {
   let hosts: [String]
   private(set) var progress: BuildProgress.Style = .automatic
   private(set) var arguments = StringMap()
-  /// By ID. A file from the real disk is deferred, so it is read only if a step uses it.
+  /// The `--secret` contents by ID. A file from the real disk is deferred, so it is read only if a
+  /// step uses it.
   private(set) var secrets: [String: FileNode.Content] = [:]
   /// `--build-context`: folders and `docker-image://` references by name.
   let contexts: StringMap
   private(set) var tags: [String]
   private(set) var pushes: Bool
-  /// The folder that receives the result's files in place of an image (`--output type=local`).
+  /// The folder that receives the built files instead of an image (`--output type=local`).
   private(set) var outputFolder: String?
 
   var fileName: String { file.map { FilePath.split($0).name } ?? "Dockerfile" }
@@ -34,8 +35,12 @@ struct BuildOptions {
     var path = flags.positional[0]
     if path.hasSuffix("/"), path.count > 1 { path.removeLast() }
     folder = path == "-" ? nil : path
-    let named = flags.string("file")
-    file = named == "-" ? nil : named.isEmpty ? folder.map { $0 + "/Dockerfile" } : named
+    file =
+      switch flags.string("file") {
+      case "-": nil
+      case "": folder.map { $0 + "/Dockerfile" }
+      case let dockerfilePath: dockerfilePath
+      }
     target = flags.string("target")
     labels = StringMap(flags.list("label").map(OrderFlags.pair))
     usesCache = !flags.bool("no-cache")
@@ -46,9 +51,9 @@ struct BuildOptions {
     contexts = StringMap(flags.list("build-context").map(OrderFlags.pair))
     tags = flags.list("tag")
     pushes = flags.bool("push")
-    for word in flags.list("build-arg") {
-      let (name, value) = OrderFlags.pair(word)
-      arguments[name] = word == name ? docker.system.session.environment[name] : value
+    for argument in flags.list("build-arg") {
+      let (name, value) = OrderFlags.pair(argument)
+      arguments[name] = argument == name ? docker.system.session.environment[name] : value
     }
     for secret in flags.list("secret") { try read(secret: secret, &docker) }
     for output in flags.list("output") { try read(output: output, &docker) }
@@ -74,7 +79,8 @@ struct BuildOptions {
     StringMap(text.split(separator: ",").map { OrderFlags.pair(String($0)) })
   }
 
-  /// Without a source, the secret is the variable or else the file that its ID names.
+  /// Reads a `--secret`. If it has no source, its ID names an environment variable or, failing
+  /// that, a file.
   private mutating func read(secret text: String, _ docker: inout DockerClient) throws(Halt) {
     let fields = Self.fields(text)
     guard let id = fields["id"] else { throw .failure("ERROR: failed to build: secret missing ID") }
@@ -125,13 +131,14 @@ struct BuildOptions {
   private func validate(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) {
     for tag in tags {
       guard !Reference.isValid(tag) else { continue }
-      let isCapital = Reference.isValid(tag.lowercased())
-      let reason = isCapital ? "repository name must be lowercase" : "invalid reference format"
+      let isValidInLowercase = Reference.isValid(tag.lowercased())
+      let reason =
+        isValidInLowercase ? "repository name must be lowercase" : "invalid reference format"
       throw .failure("ERROR: invalid tag \"\(tag)\": \(reason)")
     }
     try BuilderName.check(flags.string("builder"))
     let platforms = flags.list("platform")
-    // The engine's own image store holds one platform of an image.
+    // Docker's default image store holds only one platform of an image.
     guard platforms.count <= 1 else {
       throw .failure(
         """
@@ -151,11 +158,15 @@ struct BuildOptions {
     if pushes, tags.isEmpty {
       throw .failure("ERROR: failed to build: tag is needed when pushing to registry")
     }
-    for place in [folder ?? ""] + contexts.map(\.value)
-    where Self.isRemote(place) || place.contains("://") && !place.hasPrefix("docker-image://") {
+    for location in [folder ?? ""] + contexts.map(\.value)
+    where Self.isRemote(location)
+      || location.contains("://") && !location.hasPrefix("docker-image://")
+    {
       docker.system.report(
-        BuildLimitations.features[BuildLimitations.remoteContext, shownAs: "docker build \(place)"])
-      throw .failure("ERROR: failed to build: unable to prepare context: \(place): not supported")
+        BuildLimitations.features[
+          BuildLimitations.remoteContext, shownAs: "docker build \(location)"])
+      throw .failure(
+        "ERROR: failed to build: unable to prepare context: \(location): not supported")
     }
     if docker.system.session.environment["DOCKER_BUILDKIT"] == "0" {
       docker.system.report(BuildLimitations.features["DOCKER_BUILDKIT=0"])

@@ -2,11 +2,13 @@ import Cluster
 import Simulation
 import Tree
 
-/// The lines that a build shows of its steps, as BuildKit has them on a terminal and without one.
+/// Prints a build's progress as BuildKit does: a summary table on a terminal, and numbered log
+/// lines otherwise.
 struct BuildProgress {
   enum Style { case automatic, plain, quiet }
 
   private let style: Style
+  /// The number of steps so far.
   private var number = 0
   private var titles: [String] = []
   /// The rows that a terminal shows below the summary line when the build has ended.
@@ -36,7 +38,7 @@ struct BuildProgress {
       details: ["transferring dockerfile: \(length)B"], since: now, &docker)
   }
 
-  /// The rules of what stays out of a build, and what it takes from the folder.
+  /// Shows the steps that load `.dockerignore` and the build context.
   mutating func load(_ context: BuildContext?, _ docker: inout DockerClient) {
     guard let context else { return }
     let now = docker.system.now()
@@ -50,6 +52,7 @@ struct BuildProgress {
       &docker)
   }
 
+  /// Shows a finished step. `since` is its start time.
   mutating func step(
     _ title: String, details: [String] = [], output: String = "", since: Instant,
     _ docker: inout DockerClient
@@ -81,7 +84,7 @@ struct BuildProgress {
     }
   }
 
-  /// A step that fails ends the build: what it printed is shown once more below all steps.
+  /// Shows a failed step, and repeats its output below the progress display.
   mutating func fail(
     _ title: String, _ output: String, _ reason: String, since: Instant,
     _ docker: inout DockerClient
@@ -128,7 +131,7 @@ struct BuildProgress {
     rows = []
   }
 
-  /// A step with its time at the right edge.
+  /// A terminal row, with the step's duration aligned to column 79.
   private static func row(_ title: String, _ time: String) -> String {
     let text = " => " + title.prefix(70)
     return text + String(repeating: " ", count: max(1, 79 - text.count - time.count)) + time

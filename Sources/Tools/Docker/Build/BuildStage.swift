@@ -22,17 +22,20 @@ struct BuildStage {
   }
 }
 
-/// How far a stage has been built.
+/// The in-progress state of a build stage.
 struct BuildPosition {
+  /// The stage's index in the Dockerfile.
   let stage: Int
+  /// The image that the steps so far have produced.
   var image: DockerImage
   var state: StageState
   /// The stage's name in the progress display; empty if it is the only one.
   let label: String
-  /// The number of the current step, and of all steps that the progress display shows.
+  /// The number of the current step, as in `[2/5]`.
   var number: Int = 0
+  /// The number of steps that the progress display shows for this stage.
   let total: Int
-  /// The finished steps that make layers.
+  /// The finished steps that change files.
   var steps: [BuildStep] = []
 
   func title(_ text: String) -> String {

@@ -5,14 +5,14 @@ import Messages
 import Resources
 import Simulation
 
-/// `docker build`: makes an image by the instructions of a Dockerfile.
+/// `docker build`: builds an image from a Dockerfile. `Builder` runs the instructions.
 struct BuildVerb: DockerVerb {
   let path = ["build"]
   let aliases = [
     ["image", "build"], ["buildx", "build"], ["buildx", "b"], ["builder", "build"],
   ]
   let arguments = "[OPTIONS] PATH | URL | -"
-  /// Buildx counts the arguments itself, under its own name.
+  /// `run` checks the count instead, because the error must name `docker buildx build`.
   let count = WordCount.any
   let flags = [
     FlagSpec("add-host", nil, .stringList), FlagSpec("build-context", nil, .stringArray),
@@ -24,7 +24,8 @@ struct BuildVerb: DockerVerb {
     FlagSpec("pull", nil, .bool), FlagSpec("push", nil, .bool), .quiet, FlagSpec("sbom"),
     FlagSpec("secret", nil, .stringArray), FlagSpec("tag", "t", .stringArray), FlagSpec("target"),
   ]
-  /// The default builder always loads its result, and Buildx ignores the flags of the legacy builder.
+  /// The default builder always loads its result, and Buildx ignores the flags of the legacy
+  /// builder.
   let ineffectiveFlags: [String] = [
     "compress", "cpu-period", "cpu-quota", "cpu-shares", "cpuset-cpus", "cpuset-mems", "force-rm",
     "isolation", "load", "memory", "memory-swap", "rm", "security-opt", "squash",
@@ -47,13 +48,14 @@ struct BuildVerb: DockerVerb {
       docker.report(flag: name)
     }
     let archive: BuildContext? = try pipedContext(options, &docker)
-    // These only examine the Dockerfile, so building would be wrong.
+    // `--check` and `--call` only examine the Dockerfile, so the command must not build.
     if flags.isSet("check") || flags.isSet("call") && flags.string("call") != "build" {
       _ = try dockerfile(options, in: archive, &docker)
       return 1
     }
     var builder = Builder(try dockerfile(options, in: archive, &docker), options, context: archive)
     var image = try builder.build(&docker)
+    // Record the build's inputs on the image, so that `why` can explain it later.
     let root: String = docker.system.absolute(options.folder ?? ".")
     image.inputs[builder.dockerfilePath] = .node(FileNode(.text(builder.dockerfile.source)))
     for (path, file) in builder.context?.files.all(below: "") ?? [] {
@@ -66,8 +68,8 @@ struct BuildVerb: DockerVerb {
       try export(image, to: folder, &docker)
       builder.progress.export(details: nil, &docker)
     } else {
-      if case .image(let kept) = try docker.ask(.commitImage(image, tags: options.tags)) {
-        image = kept
+      if case .image(let stored) = try docker.ask(.commitImage(image, tags: options.tags)) {
+        image = stored
       }
       let names = options.tags.map { "naming to \(ImageName($0).normalized)" }
       builder.progress.export(
@@ -106,12 +108,12 @@ struct BuildVerb: DockerVerb {
       }
       text = found
     } else if let file = options.file {
-      var finding = try docker.system.find(file)
-      if case .missing = finding, file == (options.folder ?? "") + "/Dockerfile" {
+      var lookup = try docker.system.find(file)
+      if case .missing = lookup, file == (options.folder ?? "") + "/Dockerfile" {
         // Docker falls back on the lowercase name.
-        finding = try docker.system.find((options.folder ?? "") + "/dockerfile")
+        lookup = try docker.system.find((options.folder ?? "") + "/dockerfile")
       }
-      guard case .text(let found) = finding else {
+      guard case .text(let found) = lookup else {
         try check(context: options.folder ?? ".", &docker)
         docker.system.explain(
           Reason(
@@ -147,7 +149,7 @@ struct BuildVerb: DockerVerb {
     if folder == "." { return }
     switch try docker.system.find(folder) {
     case .folder: return
-    // The disk cannot read a folder as a file, and says so.
+    // Reading a real folder as a file fails too, but with an error other than "not found".
     case .missing(let problem) where !problem.isEmpty:
       if !["no such", "does not exist"].contains(where: problem.lowercased().contains) { return }
     default: break

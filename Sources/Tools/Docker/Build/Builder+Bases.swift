@@ -5,17 +5,19 @@ import Resources
 import Simulation
 import Tree
 
-// What a stage starts or copies from: another stage, a local image, or an image from a registry.
+// Resolves the source of FROM and `--from`: another stage, a local image or a registry's image.
 extension Builder {
-  /// The image that a name stands for, which `--build-context NAME=docker-image://…` can replace.
+  /// The image reference for a name, after any `--build-context NAME=docker-image://…` override.
   private func reference(_ name: String) -> String {
     let scheme = "docker-image://"
-    guard let other = options.contexts[name], other.hasPrefix(scheme) else { return name }
-    return String(other.dropFirst(scheme.count))
+    guard let replacement = options.contexts[name], replacement.hasPrefix(scheme) else {
+      return name
+    }
+    return String(replacement.dropFirst(scheme.count))
   }
 
-  /// The image of a name that the machine has, or that was fetched for an earlier build.
-  private func known(_ reference: String) -> DockerImage? {
+  /// Finds an image among the engine's images and those that earlier builds pulled.
+  private func localImage(_ reference: String) -> DockerImage? {
     let name = FamiliarName.text(reference)
     return (images + cache).first { $0.tags.contains(name) || $0.digests.contains(name) }
   }
@@ -24,37 +26,40 @@ extension Builder {
     stages[index].base != "scratch" && stage(named: stages[index].base, before: index) == nil
   }
 
-  /// Looks up a stage's base before anything is fetched, and puts the base's ONBUILD instructions first.
+  /// Loads the metadata of a stage's base without pulling it, and prepends the base's ONBUILD
+  /// instructions to the stage's steps.
   mutating func resolve(_ index: Int, _ docker: inout DockerClient) throws(Halt) {
-    let own = stages[index]
-    if let platform = own.platform, !BuildOptions.isNative(platform) {
+    let current = stages[index]
+    if let platform = current.platform, !BuildOptions.isNative(platform) {
       docker.system.report(
         BuildLimitations.instructionFlags["FROM --platform", shownAs: "FROM --platform=\(platform)"]
       )
     }
-    if namedFolder(own.base) {
-      throw unsupported(BuildLimitations.folderAsBase, own.start, &docker)
+    if isFolderContext(current.base) {
+      throw unsupported(BuildLimitations.folderAsBase, current.start, &docker)
     }
     var triggers: [String] = []
-    if let parent = stage(named: own.base, before: index) {
+    if let parent = stage(named: current.base, before: index) {
       triggers = stages[parent].steps.filter { $0.name == "ONBUILD" }.map(\.textWithHeredocs)
-    } else if own.base != "scratch" {
-      triggers = try metadata(of: reference(own.base), own.start, &docker).onBuild
+    } else if current.base != "scratch" {
+      triggers = try metadata(of: reference(current.base), current.start, &docker).onBuild
     }
-    var steps = try checking(own.start) { () throws(DockerfileError) in
+    var steps = try checking(current.start) { () throws(DockerfileError) in
       try Dockerfile(parsing: (["FROM scratch"] + triggers).joined(separator: "\n")).instructions
     }
-    for place in steps.indices {
-      steps[place].lines = own.start.lines
-      steps[place].isTrigger = true
+    for stepIndex in steps.indices {
+      steps[stepIndex].lines = current.start.lines
+      steps[stepIndex].isTrigger = true
     }
-    stages[index].steps = steps.dropFirst() + own.steps
+    stages[index].steps = steps.dropFirst() + current.steps
   }
 
-  private func namedFolder(_ name: String) -> Bool {
+  private func isFolderContext(_ name: String) -> Bool {
     options.contexts[name].map { !$0.contains("://") } ?? false
   }
 
+  /// Returns an image's configuration. It asks the registry if the image is not local or `--pull`
+  /// is set.
   @discardableResult
   private mutating func metadata(
     of name: String, _ step: DockerfileInstruction, _ docker: inout DockerClient
@@ -66,7 +71,7 @@ extension Builder {
     let full = ImageName(name).normalized
     let title = "[internal] load metadata for \(full)"
     let began = docker.system.now()
-    var image = known(name)
+    var image = localImage(name)
     if image == nil || options.pulls {
       switch try docker.try(.build(.resolve(name))) {
       case .success(.image(let found)):
@@ -89,12 +94,15 @@ extension Builder {
         docker.system.reasons = docker.system.reasons.map {
           $0.showing([listing(step)]).from(origin(of: step))
         }
-        let reason =
-          refusal.status != 404
-          ? "failed to do request: \(refusal.message)"
-          : docker.system.deniesPull(of: name)
-            ? "pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed"
-            : "\(full): not found"
+        let reason: String
+        if refusal.status != 404 {
+          reason = "failed to do request: \(refusal.message)"
+        } else if docker.system.deniesPull(of: name) {
+          reason =
+            "pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed"
+        } else {
+          reason = "\(full): not found"
+        }
         progress.fail(title, "", reason, since: began, &docker)
         throw failure("\(name): failed to resolve source metadata for \(full): \(reason)", at: step)
       }
@@ -109,21 +117,21 @@ extension Builder {
     cache.removeAll { $0.tags.contains(name) }
   }
 
-  /// The position of a stage after its FROM.
+  /// Runs a stage's FROM instruction, and returns the stage's initial state.
   mutating func start(of index: Int, _ docker: inout DockerClient) throws(Halt) -> BuildPosition {
-    let own = stages[index]
+    let current = stages[index]
     var empty = DockerImageConfiguration()
     empty.environment = ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"]
     var position = BuildPosition(
       stage: index, image: DockerImage(layers: [], empty, base: ""), state: StageState(empty),
-      label: stages.count == 1 ? "" : own.name,
-      total: own.steps.count(where: \.changesFiles) + (startsFromImage(index) ? 1 : 0))
-    if let parent = stage(named: own.base, before: index).flatMap({ stages[$0].result }) {
+      label: stages.count == 1 ? "" : current.name,
+      total: current.steps.count(where: \.changesFiles) + (startsFromImage(index) ? 1 : 0))
+    if let parent = stage(named: current.base, before: index).flatMap({ stages[$0].result }) {
       position.image = parent.image
       position.state = parent.state
-    } else if own.base != "scratch" {
+    } else if current.base != "scratch" {
       position.number = 1
-      position.image = try image(reference(own.base), titled: position.title, &docker)
+      position.image = try image(reference(current.base), titled: position.title, &docker)
       position.state = StageState(position.image.configuration)
     }
     position.state.hasCommand = false
@@ -133,6 +141,8 @@ extension Builder {
     return position
   }
 
+  /// Returns an image, and pulls it into the build cache if necessary. `label` formats the step's
+  /// title.
   private mutating func image(
     _ name: String, titled label: (String) -> String, _ docker: inout DockerClient
   ) throws(Halt) -> DockerImage {
@@ -143,7 +153,7 @@ extension Builder {
       return label(
         "FROM \(isLocal || full.contains("@") ? full : full + "@" + image.manifestDigest)")
     }
-    if let image = known(name) {
+    if let image = localImage(name) {
       if !progress.hasShown(title(image)) { progress.step(title(image), since: began, &docker) }
       return image
     }
@@ -163,7 +173,8 @@ extension Builder {
     return image
   }
 
-  /// The files that `--from` names, with their image if they have one; those of the build context for nil.
+  /// The files that a `--from` value names, and their image if they have one. Nil selects the build
+  /// context.
   mutating func source(
     _ from: String?, of step: DockerfileInstruction, in index: Int, _ docker: inout DockerClient
   ) throws(Halt) -> (view: FileView, image: DockerImage?) {
@@ -174,14 +185,14 @@ extension Builder {
         "variable expansion is not supported for --from, define a new stage with FROM using ARG from global scope as a workaround",
         at: step)
     }
-    if let other = Int(from) ?? stage(named: from, before: stages.count) {
-      guard stages.indices.contains(other) else {
-        throw failure("invalid stage index \(other)", at: step)
+    if let sourceStage = Int(from) ?? stage(named: from, before: stages.count) {
+      guard stages.indices.contains(sourceStage) else {
+        throw failure("invalid stage index \(sourceStage)", at: step)
       }
-      guard other != index else {
+      guard sourceStage != index else {
         throw failure("circular dependency detected on stage: \(stages[index].name)", at: step)
       }
-      guard let image = stages[other].result?.image else {
+      guard let image = stages[sourceStage].result?.image else {
         throw failure(
           "cannot copy from stage \(quoted(from)), it needs to be defined before current stage \(quoted(stages[index].name))",
           at: step)
@@ -193,13 +204,13 @@ extension Builder {
     guard docker.system.isPlaceholder(image), image.layers.allSatisfy(\.cacheKey.isEmpty) else {
       return (docker.system.fileView(of: image), image)
     }
-    // A placeholder has none of the real image's files.
+    // A placeholder, which replaces an image outside the catalog, has none of the real files.
     docker.system.report(
       BuildLimitations.imageFiles[BuildLimitations.anyPath, shownAs: reference(from) + ":/"])
     return (FileView(FileTree()), nil)
   }
 
-  /// Reports a row of `BuildLimitations.features` without which the build cannot go on.
+  /// Reports a row of `BuildLimitations.features`, and returns the error that ends the build.
   func unsupported(
     _ feature: String, shownAs shown: String? = nil, _ step: DockerfileInstruction,
     _ docker: inout DockerClient

@@ -21,6 +21,7 @@ extension Builder {
     let owner: String?
     let mode: FileMode?
     let excluded: IgnoreRules
+    /// The step's line in the image history.
     let history: String
 
     init(_ step: DockerfileInstruction, _ lexer: DockerfileLexer) throws(DockerfileError) {
@@ -42,6 +43,7 @@ extension Builder {
     }
   }
 
+  /// Runs COPY or ADD. Returns the new layer's files and its line in the image history.
   mutating func copy(
     _ step: DockerfileInstruction, _ position: BuildPosition, _ title: String,
     _ docker: inout DockerClient
@@ -59,7 +61,7 @@ extension Builder {
       }
       items.append(Item(name: heredoc.name, node: FileNode(.text(text))))
     }
-    // A linked layer is made without the image, so it has no names for users.
+    // A `--link` layer is built without the base image, so it cannot resolve user names.
     let names = (request.owner ?? "").split(separator: ":")
     if step.isOn("link"), names.contains(where: { Int64($0) == nil && $0 != "root" }) {
       throw failure("invalid user index: -1", at: step)
@@ -87,7 +89,7 @@ extension Builder {
       throw failure("checksum requires HTTP(S) or Git sources", at: step)
     }
     let (view, image) = try source(step.flag("from"), of: step, in: position.stage, &docker)
-    // With --parents, `/./` marks where the path that is kept begins.
+    // With `--parents`, `/./` marks the start of the path that is preserved.
     let pivot = path.firstRange(of: "/./")
     let pattern =
       step.isOn("parents")
@@ -122,8 +124,9 @@ extension Builder {
       } else if step.name == "ADD", step.flag("unpack") == nil || step.isOn("unpack") {
         item = try unpacked(item, step, &docker)
       }
-      // An image's programs come from its catalogue base; their files are only stubs.
-      // Comparing `text` instead would record every copied file in the transcript.
+      // Simulated programs come from the base image's catalog entry. Their files are only stubs,
+      // which do not work on another base. Compare `content`, because reading `text` would record
+      // every copied file in the transcript.
       let nodes: [FileNode] = [item.node] + item.contents.map(\.node)
       if let image, image.base != position.image.base,
         nodes.contains(where: { $0.content == .text("\u{7F}ELF") })
@@ -136,7 +139,8 @@ extension Builder {
     return items
   }
 
-  /// The paths that match wildcards, which may be none. A path without wildcards stands for itself.
+  /// Expands the wildcards in a path, which may match nothing. A path without wildcards is returned
+  /// as is, even if it does not exist.
   private static func expand(
     _ path: String, in view: FileView, _ system: inout System
   ) throws(Halt) -> [String] {
@@ -160,7 +164,7 @@ extension Builder {
     return matches
   }
 
-  /// ADD recognizes an archive by its content, not by its name.
+  /// Unpacks an item if it is a tar archive. ADD recognizes one by its content, not by its name.
   private func unpacked(
     _ item: Item, _ step: DockerfileInstruction, _ docker: inout DockerClient
   ) throws(Halt) -> Item {
@@ -197,9 +201,10 @@ extension Builder {
     }
     var writer = LayerWriter(over: view)
     writer.newFolder = adjusted(.folder)
-    let written = request.destination
-    let namesFolder = written.hasSuffix("/") || written == "." || written.hasSuffix("/.")
-    let target = writer.resolved(FilePath.absolute(written, in: state.workingDirectory))
+    let destination = request.destination
+    let namesFolder =
+      destination.hasSuffix("/") || destination == "." || destination.hasSuffix("/.")
+    let target = writer.resolved(FilePath.absolute(destination, in: state.workingDirectory))
     for item in items {
       guard item.node.isFolder else {
         let isFolder = namesFolder || writer.node(at: target)?.isFolder == true

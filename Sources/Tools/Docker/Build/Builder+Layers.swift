@@ -5,7 +5,8 @@ import Resources
 import Simulation
 import Tree
 
-// One step: it makes a layer or an entry in the history, or finds the one that an earlier build has made.
+// Runs one step, which either reuses a cached layer or adds a new one. A step that changes no files
+// adds an empty layer, which appears only in the history.
 extension Builder {
   mutating func run(
     _ step: DockerfileInstruction, _ position: inout BuildPosition, _ docker: inout DockerClient
@@ -33,6 +34,7 @@ extension Builder {
       command = prepared
     case "COPY", "ADD":
       (layer.files, layer.createdBy) = try copy(step, position, title, &docker)
+      // Record the context folder if the step copies from it and it is not the Dockerfile's folder.
       if !step.flags.map(OrderFlags.pair).contains(where: { $0.0.hasSuffix("from") }),
         let folder = options.folder.map({ docker.system.absolute($0) }),
         folder != docker.system.absolute(dockerfilePath + "/..")
@@ -58,18 +60,18 @@ extension Builder {
       }
     }
     try docker.system.spend(bytes: layer.createdBy.utf8.count)
-    if usesCache(in: position.stage), var old = cached(layer.cacheKey) {
+    if usesCache(in: position.stage), var cachedLayer = cached(layer.cacheKey) {
       if step.changesFiles {
         progress.cached(title, &docker)
         position.steps.append(
-          BuildStep(Self.title(of: step, position.state), size: old.size, isCached: true))
+          BuildStep(Self.title(of: step, position.state), size: cachedLayer.size, isCached: true))
       }
-      old.author = layer.author
-      old.origin = layer.origin
-      old.line = layer.line
-      old.context = layer.context
+      cachedLayer.author = layer.author
+      cachedLayer.origin = layer.origin
+      cachedLayer.line = layer.line
+      cachedLayer.context = layer.context
       if step.name == "RUN", reuse == nil { reuse = reuse(of: step, position) }
-      return position.add(old)
+      return position.add(cachedLayer)
     }
     guard step.changesFiles else { return position.add(layer) }
     let instruction: String = Self.title(of: step, position.state)
@@ -98,7 +100,7 @@ extension Builder {
     return (step.isTrigger ? "ONBUILD " : "") + text
   }
 
-  /// The digest of a text and of files with their modes and owners. Their times do not count.
+  /// Hashes `prefix` and the files' paths, owners, modes and contents. Timestamps are not included.
   static func digest(_ prefix: String, _ files: FileTree = FileTree()) -> String {
     var text = prefix
     for (path, entry) in files.all(below: "") {
@@ -106,7 +108,8 @@ extension Builder {
         text += "\n\(path)"
         continue
       }
-      // Recorded inputs name image IDs, which must not depend on the tables of nominal sizes.
+      // Transcripts contain image IDs, so a digest must not depend on the nominal sizes of
+      // placeholder files.
       if node.nominalSize != nil { continue }
       let owner = node.user == 0 && node.group == 0 ? "" : "\(node.user):\(node.group):"
       text += "\n\(path) \(owner)\(node.mode) \(node.fingerprint ?? node.target ?? "")"
@@ -114,7 +117,8 @@ extension Builder {
     return "sha256:" + SHA256.hex(of: text)
   }
 
-  /// A deferred file and one that was written in the session have different keys even if they are equal.
+  /// Finds an earlier layer that copied the same files. A cache key can miss it, because a deferred
+  /// file and an equal file written in the session have different fingerprints.
   private func earlierCopy(like layer: DockerLayer) -> DockerLayer? {
     earlierLayers.last {
       $0.origin == layer.origin && $0.createdBy == layer.createdBy
@@ -126,7 +130,7 @@ extension Builder {
     options.usesCache && !options.uncachedStages.contains(stages[stage].name)
   }
 
-  /// The newest result of a step with the same inputs.
+  /// The newest cached layer with a cache key.
   func cached(_ key: String) -> DockerLayer? {
     for image in cache.reversed() {
       if let layer = image.layers.first(where: { $0.cacheKey == key }) { return layer }
@@ -148,23 +152,24 @@ extension Builder {
     return writer.files
   }
 
-  /// The IDs of `USER[:GROUP]`. As in BuildKit's `readUser`, a name that the image lacks is not an error.
+  /// Resolves `USER[:GROUP]` to IDs. As in BuildKit's `readUser`, an unknown name is not an error.
   static func owner(_ text: String, in view: FileView) -> (user: Int64, group: Int64) {
     func file(_ path: String) -> String { (try? view.find(path, Disks()))?.node.text ?? "" }
     let accounts = Accounts(passwd: file("/etc/passwd"), group: file("/etc/group"))
     let names = text.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
-    var owner: (user: Int64, group: Int64) =
-      Int64(names[0]).map { ($0, $0) } ?? accounts.user(named: names[0]).map {
-        ($0.number, $0.group)
-      }
-      ?? (0, 0)
+    var owner: (user: Int64, group: Int64) = (0, 0)
+    if let id = Int64(names[0]) {
+      owner = (id, id)
+    } else if let account = accounts.user(named: names[0]) {
+      owner = (account.number, account.group)
+    }
     if names.count > 1, let group = Int64(names[1]) ?? accounts.group(named: names[1])?.number {
       owner.group = group
     }
     return owner
   }
 
-  /// Reports a path that is missing here, if the real image may have it.
+  /// Reports a note for a missing path if the real image might have it.
   func reportMissing(_ path: String, in image: DockerImage?, _ docker: inout DockerClient) {
     guard let image,
       BuildLimitations.mayReallyHave(image, path) || docker.system.isPlaceholder(image)
@@ -172,17 +177,17 @@ extension Builder {
     docker.system.report(BuildLimitations.imageFiles[BuildLimitations.anyPath, shownAs: path])
   }
 
-  /// Shows a step as failed because a source is missing.
+  /// Shows a step as failed because a source is missing, and returns the error that ends the build.
   mutating func missing(
     _ path: String, in image: DockerImage?, _ step: DockerfileInstruction, _ title: String,
     _ docker: inout DockerClient
   ) -> Halt {
-    let whole = FilePath.absolute(path, in: "/")
-    reportMissing(whole, in: image, &docker)
+    let absolutePath = FilePath.absolute(path, in: "/")
+    reportMissing(absolutePath, in: image, &docker)
     docker.system.reasons = [self.reason(missing: path, in: image, step)]
     let digits = SHA256.hex(of: path)
     let reason =
-      "failed to calculate checksum of ref \(digits.prefix(25))::\(digits.suffix(25)): \(quoted(whole)): not found"
+      "failed to calculate checksum of ref \(digits.prefix(25))::\(digits.suffix(25)): \(quoted(absolutePath)): not found"
     progress.fail(title, "", reason, since: docker.system.now(), &docker)
     return failure("failed to compute cache key: \(reason)", at: step)
   }

@@ -3,8 +3,9 @@ import Files
 import Messages
 import Tree
 
-// Why a step fails or is not cached.
+// The explanations that `why` gives for a build: failed steps, cache misses and ignored arguments.
 extension Builder {
+  /// A command that shows a step's line in the Dockerfile.
   func listing(_ step: DockerfileInstruction) -> Evidence {
     let path: String = options.file ?? "Dockerfile"
     let file: String = shellQuoted(path) == path ? path.fromHome : shellQuoted(path)
@@ -21,7 +22,7 @@ extension Builder {
         from: .file(dockerfilePath.asTyped, line: step.lines.lowerBound))
   }
 
-  /// What `why` says about a build that succeeded.
+  /// The most relevant explanation for a build that succeeded.
   var outcome: Reason? {
     reason?.severity == .fault ? reason : unusedArgument ?? reason ?? reuse ?? skippedStage
   }
@@ -41,7 +42,7 @@ extension Builder {
       evidence: [listing(stage.start)])
   }
 
-  /// A variable without a value in the name of a base image.
+  /// Explains a FROM whose image name uses a variable that has no value.
   func emptyBase(in step: DockerfileInstruction) -> Reason? {
     guard step.name == "FROM",
       let name = Self.variables(in: step).first(where: {
@@ -77,6 +78,7 @@ extension Builder {
     ).suggesting(Spelling.nearest(to: name, among: declared))
   }
 
+  /// Explains why a RUN step came from the cache.
   func reuse(of step: DockerfileInstruction, _ position: BuildPosition) -> Reason {
     let title: String = Self.title(of: step, position.state).clipped(to: 50)
     return Reason(
@@ -88,13 +90,15 @@ extension Builder {
       evidence: [listing(step)])
   }
 
-  /// The input that differs from the last build of the same Dockerfile; nil for its first build.
+  /// Explains a cache miss by the input that differs from the last build of the same Dockerfile.
+  /// Returns nil for a first build, or if the cache is disabled.
   func miss(of layer: DockerLayer, _ step: DockerfileInstruction, _ position: BuildPosition)
     -> Reason?
   {
     let instruction: String = Self.title(of: step, position.state)
     let title: Substring = instruction.prefix(50)
     guard !earlierLayers.isEmpty, usesCache(in: position.stage) else { return nil }
+    // After one miss, every later step of the stage misses too.
     if let first = position.steps.first(where: { !$0.isCached }) {
       guard let cause = first.miss else { return nil }
       let installers: [String] = ["pip install -r", "npm install", "npm ci", "apt-get", "apk add"]
@@ -113,9 +117,9 @@ extension Builder {
           "安装之前只复制依赖清单，其余文件放到安装之后再复制"), evidence: cause.evidence + [listing(step)])
     }
     var changed: Setting = .directive(step.name, file: dockerfilePath)
-    var what = Text("it or a step before it", "它或它前面的步骤")
+    var changedInput = Text("it or a step before it", "它或它前面的步骤")
     if !earlierLayers.contains(where: { $0.origin.suffix(2) == layer.origin.suffix(2) }) {
-      what = Text("that line of the Dockerfile", " Dockerfile 中的这一行")
+      changedInput = Text("that line of the Dockerfile", " Dockerfile 中的这一行")
     } else if let old = earlierLayers.last(where: { $0.origin == layer.origin }) {
       let paths: [String] = (layer.files.all(below: "") + old.files.all(below: "")).map(\.path)
         .filter {
@@ -124,20 +128,21 @@ extension Builder {
         }
       if let path = paths.first(where: Self.listsDependencies) ?? paths.first {
         changed = .file(path)
-        what = Text(path, " \(path) ")
+        changedInput = Text(path, " \(path) ")
       } else if let name = layer.variables.first(where: { old.variables[$0.key] != $0.value })?.key
       {
         changed = .variable(name)
-        what = Text("$" + name, " $\(name) ")
+        changedInput = Text("$" + name, " $\(name) ")
       }
     }
     let sentence = Text(
-      "\(title) missed the cache because \(what.english) changed",
-      "\(title) 未命中缓存，因为\(what.chinese)变了")
+      "\(title) missed the cache because \(changedInput.english) changed",
+      "\(title) 未命中缓存，因为\(changedInput.chinese)变了")
     return Reason(
       .command, .applies(changed), sentence, severity: .remark, evidence: [listing(step)])
   }
 
+  /// True for a dependency manifest, such as `requirements.txt` or `package.json`.
   private static func listsDependencies(_ path: String) -> Bool {
     ["requirements", "package"].contains(where: path.contains)
   }
@@ -183,7 +188,8 @@ extension Builder {
     }
   }
 
-  /// An ARG that a step uses outside its scope, or a variable that only an earlier RUN exported.
+  /// Explains a step that uses an ARG outside its scope, or a variable that only an earlier RUN
+  /// exported.
   func emptyVariable(in step: DockerfileInstruction, _ state: StageState) -> Reason? {
     let used: [String] = Self.variables(in: step).filter {
       state.variables[$0] == nil && !state.arguments.contains($0) && !step.text.contains($0 + "=")
@@ -203,31 +209,39 @@ extension Builder {
         "在该阶段的 FROM 之后加上 ARG \(name)，或用 ENV 代替 export"), evidence: [listing(step)])
   }
 
-  /// The mistakes that only a Dockerfile allows. The account of the step's container has the others.
+  /// Explains a failed RUN step by a mistake that is specific to Dockerfiles. Other causes come
+  /// from the explanation for the step's container.
   func cause(
     ofFailed step: DockerfileInstruction, _ ending: RunEnding, _ position: BuildPosition,
     _ view: FileView
   ) -> Reason? {
-    let own = stages[position.stage]
+    let stage = stages[position.stage]
     let user = position.state.configuration.user
     let manager: String =
-      view.node(at: "/etc/alpine-release", Disks()) != nil
-      ? "apk add"
-      : view.node(at: "/etc/debian_version", Disks()) != nil ? "apt-get install" : "dnf install"
+      if view.node(at: "/etc/alpine-release", Disks()) != nil {
+        "apk add"
+      } else if view.node(at: "/etc/debian_version", Disks()) != nil {
+        "apt-get install"
+      } else {
+        "dnf install"
+      }
+    /// True if the step uses one of these programs and failed with "command not found".
     func lacks(_ programs: [String]) -> Bool {
       ending.exitCode == 127 && step.words.contains(where: programs.contains)
     }
     let managers: [[String]] = [["apt-get", "apt"], ["apk"], ["dnf", "yum"]]
-    let change = own.steps.prefix { $0 != step }.last { $0.name == "RUN" && $0.words.first == "cd" }
+    let cdStep = stage.steps.prefix { $0 != step }.last {
+      $0.name == "RUN" && $0.words.first == "cd"
+    }
     if lacks(managers.filter { !manager.hasPrefix($0[0]) }.flatMap { $0 }) {
       return Reason(
         .command,
         .mismatch(.directive("RUN", file: dockerfilePath), wanted: step.text, found: manager),
         Text(
-          "\(own.base) is of another distribution, which installs packages with \(manager)",
-          "\(own.base) 属于另一种发行版，它用 \(manager) 安装软件包"),
+          "\(stage.base) is of another distribution, which installs packages with \(manager)",
+          "\(stage.base) 属于另一种发行版，它用 \(manager) 安装软件包"),
         fix: Text("Use \(manager), or another base image", "改用 \(manager)，或换一个基础镜像"),
-        evidence: [listing(own.start)])
+        evidence: [listing(stage.start)])
     } else if lacks(["source"]), manager == "apt-get install",
       position.state.configuration.shell.isEmpty
     {
@@ -260,24 +274,24 @@ extension Builder {
         fix: Text("Put it before USER, or after USER root", "把它放到 USER 之前，或 USER root 之后"),
         evidence: [listing(step)])
     }
-    guard let change, change.words.count == 2 else { return nil }
+    guard let cdStep, cdStep.words.count == 2 else { return nil }
     let folders: [String] = [
-      FilePath.absolute(change.words[1], in: position.state.workingDirectory),
+      FilePath.absolute(cdStep.words[1], in: position.state.workingDirectory),
       position.state.workingDirectory,
     ]
     let names: [String] = step.words + (step.words.first == "npm" ? ["package.json"] : [])
-    let isOnlyThere: Bool = names.contains { name in
-      folders.map { view.node(at: FilePath.absolute(name, in: $0), Disks()) != nil } == [
-        true, false,
-      ]
+    // Look for a file that exists in the folder of the `cd`, but not in the working directory.
+    let isOnlyInCdFolder: Bool = names.contains { name in
+      let exists = folders.map { view.node(at: FilePath.absolute(name, in: $0), Disks()) != nil }
+      return exists == [true, false]
     }
-    guard isOnlyThere else { return nil }
+    guard isOnlyInCdFolder else { return nil }
     return Reason(
-      .command, .invalid(.directive("RUN", file: dockerfilePath), value: change.text),
+      .command, .invalid(.directive("RUN", file: dockerfilePath), value: cdStep.text),
       Text(
-        "RUN \(change.text) lasts only for its own step, so this RUN starts in \(position.state.workingDirectory)",
-        "RUN \(change.text) 只对它自己那一步有效，因此这条 RUN 从 \(position.state.workingDirectory) 开始"),
-      fix: Text("Use WORKDIR instead of RUN cd", "用 WORKDIR 代替 RUN cd"), evidence: [listing(change)]
+        "RUN \(cdStep.text) lasts only for its own step, so this RUN starts in \(position.state.workingDirectory)",
+        "RUN \(cdStep.text) 只对它自己那一步有效，因此这条 RUN 从 \(position.state.workingDirectory) 开始"),
+      fix: Text("Use WORKDIR instead of RUN cd", "用 WORKDIR 代替 RUN cd"), evidence: [listing(cdStep)]
     )
   }
 }

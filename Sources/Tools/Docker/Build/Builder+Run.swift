@@ -7,14 +7,15 @@ import Tree
 /// A RUN instruction that is ready to run.
 struct RunStep {
   let instruction: DockerfileInstruction
+  /// The command and its arguments.
   var words: [String] = []
   var order = DockerCreateOptions()
-  /// The files that the step's mounts show. They do not become part of the image.
+  /// The files that the step's mounts provide. They do not become part of the image.
   var mounted: LayerWriter
   var mountPoints: [String] = []
   /// The cache mounts, by their keys in the build cache.
   var caches: [(key: String, path: String)] = []
-  /// Everything that invalidates the step's cache. Secrets and cache mounts do not.
+  /// The text that the step's cache key hashes. It omits the contents of secrets and cache mounts.
   var inputs: String = ""
   var history: String = ""
 }
@@ -22,11 +23,11 @@ struct RunStep {
 /// How the command of a RUN step ended.
 struct RunEnding {
   var exitCode: Int32 = 0
-  /// What the failed program reported.
+  /// The cause of the failure, if the program reported one.
   var stated: Reason.Rule?
 }
 
-// RUN: a container of the image so far, whose changes become a layer.
+// RUN starts a container from the image built so far, and saves its file changes as a layer.
 extension Builder {
   /// Build arguments that need no ARG and do not affect the cache.
   private static let proxyArguments: [String] = [
@@ -44,7 +45,7 @@ extension Builder {
     if step.words.count == 1, let heredoc = step.heredocs.first {
       script = heredoc.content
       if script.hasPrefix("#!") {
-        // BuildKit mounts the script in /dev/pipes, which the model's /dev would hide.
+        // BuildKit mounts the script in /dev/pipes, but the simulated /dev would hide it there.
         let path = "/.pipes/" + heredoc.name
         run.mounted.replace(path, with: .node(FileNode(.text(script), mode: 0o755)))
         run.mountPoints.append(path)
@@ -87,7 +88,7 @@ extension Builder {
     let step = run.instruction
     var root = FileNode(.folder, user: mount.user, group: mount.group, mode: mount.mode)
     var contents: [(path: String, node: FileNode)] = []
-    var written = mount.target ?? ""
+    var targetPath = mount.target ?? ""
     let cacheKey = Self.digest("cache mount " + mount.id)
     switch mount.kind {
     case .ssh:
@@ -101,7 +102,7 @@ extension Builder {
         run.order.environment.append("\(name)=\(FileNode(secret).text ?? "")")
         if mount.target == nil { return }
       }
-      written = mount.target ?? "/run/secrets/" + mount.id
+      targetPath = mount.target ?? "/run/secrets/" + mount.id
       root.content = secret
       root.mode = mount.mode ?? 0o400
     case .tmpfs:
@@ -121,10 +122,10 @@ extension Builder {
       }
       root = found.node
       if root.isFolder { contents = try files.descendants(of: found.path, &docker.system) }
-      run.inputs += Self.digest(written, FileTree([("", root)] + contents))
+      run.inputs += Self.digest(targetPath, FileTree([("", root)] + contents))
     }
     let target = run.mounted.resolved(
-      FilePath.absolute(written, in: position.state.workingDirectory))
+      FilePath.absolute(targetPath, in: position.state.workingDirectory))
     guard target != "/" else { throw failure("invalid mount target \"/\"", at: step) }
     for (path, _) in try view.descendants(of: target, &docker.system) {
       run.mounted.replace(target + path, with: .hidden)
@@ -147,7 +148,7 @@ extension Builder {
     var ending = RunEnding()
     var (files, output, problem) = try runContainer(run, position.image, &ending, &docker)
     for (key, path) in run.caches {
-      try keep(path, of: [run.mounted.files, files], as: key, &docker)
+      try saveCacheMount(path, of: [run.mounted.files, files], as: key, &docker)
     }
     if let problem {
       let reason =
@@ -162,7 +163,7 @@ extension Builder {
       throw failure(reason, at: run.instruction)
     }
     for path in run.mountPoints + ["/etc/hosts", "/etc/resolv.conf"] { files.forget(below: path) }
-    // Rebuilding the tree drops the folders that only led to a mount point.
+    // Rebuilding the tree drops the folders that existed only as parents of a mount point.
     return (Self.nodes(of: files, below: ""), output)
   }
 
@@ -174,8 +175,8 @@ extension Builder {
     return result
   }
 
-  /// Puts the contents of a cache mount into the build cache. `layers` has the uppermost last.
-  private mutating func keep(
+  /// Saves the contents of a cache mount in the build cache. Later `layers` override earlier ones.
+  private mutating func saveCacheMount(
     _ folder: String, of layers: [FileTree], as key: String, _ docker: inout DockerClient
   ) throws(Halt) {
     var layer = DockerLayer()
@@ -193,6 +194,7 @@ extension Builder {
     _ = try docker.ask(.build(.keep(record)))
   }
 
+  /// Runs the step in a temporary container. `problem` is the error message if the step failed.
   private func runContainer(
     _ run: RunStep, _ base: DockerImage, _ ending: inout RunEnding, _ docker: inout DockerClient
   ) throws(Halt) -> (files: FileTree, output: String, problem: String?) {
@@ -214,12 +216,14 @@ extension Builder {
     layer.digest = Self.digest(base.id, layer.files)
     let image = DockerImage(layers: base.layers + [layer], configuration, base: base.base)
     _ = try docker.ask(.commitImage(image, tags: []))
-    var order = run.order
-    order.image = image.id
-    order.entrypoint = [program]
-    order.command = Array(run.words.dropFirst())
-    order.labels["kubestep.build-step"] = "true"
-    guard case .text(let id) = try docker.ask(.create(order)) else { throw failure("no container") }
+    var createOptions = run.order
+    createOptions.image = image.id
+    createOptions.entrypoint = [program]
+    createOptions.command = Array(run.words.dropFirst())
+    createOptions.labels["kubestep.build-step"] = "true"
+    guard case .text(let id) = try docker.ask(.create(createOptions)) else {
+      throw failure("no container")
+    }
     var result: (files: FileTree, output: String, problem: String?) = (FileTree(), "", nil)
     if case .failure(let refusal) = try docker.try(.start(id)) {
       var reason = refusal.message[...]

@@ -5,6 +5,10 @@ import Simulation
 import Tree
 
 /// Runs the instructions of a Dockerfile, stage by stage.
+///
+/// `build` plans the stages, and runs only those that the target depends on. The extensions resolve
+/// base images (`Bases`), run one step against the cache (`Layers`), implement `Copy` and `Run`,
+/// and record explanations for `why` (`Reasons`).
 struct Builder {
   let dockerfile: Dockerfile
   let options: BuildOptions
@@ -13,19 +17,22 @@ struct Builder {
   private(set) var globals = StringMap()
   /// Every stage of the Dockerfile.
   var stages: [BuildStage] = []
-  /// The main context, and the folders of `--build-context` by name.
+  /// The main build context.
   private(set) var context: BuildContext?
+  /// The folders of `--build-context`, by name.
   private(set) var namedContexts: [String: BuildContext] = [:]
   /// The images that the engine had when the build began.
   var images: [DockerImage] = []
-  /// The build cache, oldest first: the steps of earlier builds, and the base images pulled for them.
+  /// The build cache, oldest first: the steps of earlier builds, and the base images pulled for
+  /// them.
   var cache: [DockerImage] = []
-  /// The layers of this Dockerfile's earlier builds, and its absolute path.
+  /// The cached layers that earlier builds of this Dockerfile made.
   private(set) var earlierLayers: [DockerLayer] = []
+  /// The Dockerfile's absolute path.
   private(set) var dockerfilePath: String = ""
-  /// A step with an empty variable, else the most costly cache miss.
+  /// For `why`: a step that used an empty variable, or else the most severe cache miss.
   var reason: Reason?
-  /// The first RUN that came from the cache.
+  /// For `why`: the first RUN step that came from the cache.
   var reuse: Reason?
 
   init(_ dockerfile: Dockerfile, _ options: BuildOptions, context: BuildContext?) {
@@ -35,14 +42,14 @@ struct Builder {
     progress = BuildProgress(style: options.progress)
   }
 
-  /// Builds the target stage. The image is not yet among the engine's.
+  /// Builds the target stage. The caller adds the returned image to the engine.
   mutating func build(_ docker: inout DockerClient) throws(Halt) -> DockerImage {
     try plan(&docker)
     let target = try targetStage()
     var needed = dependencies(of: target)
     progress.begin(dockerfile, options.fileName, &docker)
     images = try docker.images()
-    if case .images(let kept) = try docker.ask(.build(.look)) { cache = kept }
+    if case .images(let cachedImages) = try docker.ask(.build(.look)) { cache = cachedImages }
     dockerfilePath = docker.system.absolute(options.file ?? "-")
     earlierLayers = cache.flatMap(\.layers).filter { $0.origin.first == dockerfilePath }
     for index in needed { try resolve(index, &docker) }
@@ -65,7 +72,7 @@ struct Builder {
     options.failure(DockerfileError(text, lines: step?.lines), in: dockerfile.source)
   }
 
-  /// Turns a mistake in an instruction into the build's failure.
+  /// Runs `work`, and converts its error to a build failure that shows the step's lines.
   func checking<Result>(
     _ step: DockerfileInstruction, _ work: () throws(DockerfileError) -> Result
   ) throws(Halt) -> Result {
@@ -74,6 +81,7 @@ struct Builder {
 
   // MARK: Planning
 
+  /// Splits the instructions into stages, and evaluates the ARGs before the first FROM.
   private mutating func plan(_ docker: inout DockerClient) throws(Halt) {
     var state = StageState(DockerImageConfiguration())
     for side in ["BUILD", "TARGET"] {
@@ -112,19 +120,21 @@ struct Builder {
         + DockerfileInstruction.suggestion(for: options.target, among: stages.map(\.name)))
   }
 
-  /// The stage that a name stands for, unless `--build-context` replaces it.
+  /// The index of the last stage with a name before index `end`; nil if `--build-context` overrides
+  /// the name.
   func stage(named name: String, before end: Int) -> Int? {
     guard options.contexts[name] == nil else { return nil }
     return stages[..<end].lastIndex { $0.name == name.lowercased() }
   }
 
-  /// A stage and those that it needs, in order. No others are built.
+  /// The indices of a stage and all the stages that it depends on, in file order.
   private func dependencies(of target: Int) -> [Int] {
     var isNeeded = stages.indices.map { $0 == target }
     for index in (0...target).reversed() where isNeeded[index] {
       for name in stages[index].steps.flatMap(\.sources).compactMap(\.from) + [stages[index].base] {
-        if let other = Int(name) ?? stage(named: name, before: index), 0..<index ~= other {
-          isNeeded[other] = true
+        if let dependency = Int(name) ?? stage(named: name, before: index), 0..<index ~= dependency
+        {
+          isNeeded[dependency] = true
         }
       }
     }
@@ -148,7 +158,7 @@ struct Builder {
 
   // MARK: Stages
 
-  /// A build after one of its steps.
+  /// The saved state of a build after a step.
   private struct FinishedStep: Sendable {
     let builder: Builder
     let position: BuildPosition
@@ -157,7 +167,7 @@ struct Builder {
   private mutating func run(stage index: Int, _ docker: inout DockerClient) throws(Halt) {
     var position = try start(of: index, &docker)
     for step in stages[index].steps {
-      // A build runs again at each answer; it then resumes after the steps that are done.
+      // The command reruns from its start after each response, so skip steps that have finished.
       let start = docker.system.beginPart()
       defer { docker.system.endPart() }
       if let done = docker.system.keptOutcome() as? FinishedStep {

@@ -5,7 +5,7 @@ import Resources
 import Simulation
 import Tree
 
-/// The build cache, step by step, as buildx lists it.
+/// The build cache as buildx lists it, with one record for each distinct layer.
 struct BuildCache {
   struct Record {
     let id: String
@@ -18,25 +18,25 @@ struct BuildCache {
   let records: [Record]
 
   init(_ builds: [DockerImage], besides images: [DockerImage]) {
-    let kept = Set(images.flatMap(\.layers).map(\.digest))
+    let imageLayers = Set(images.flatMap(\.layers).map(\.digest))
     var seen: Set<String> = []
     records = builds.flatMap(\.layers).filter { !$0.isEmpty && seen.insert($0.digest).inserted }
       .map {
         Record(
           id: String(SHA256.hex(of: $0.digest).prefix(25)), size: $0.size, created: $0.created,
-          isShared: kept.contains($0.digest))
+          isShared: imageLayers.contains($0.digest))
       }
   }
 
-  /// The bytes that are there for the cache alone.
+  /// The size in bytes of the records that no image shares.
   var size: Int64 { records.reduce(0) { $0 + ($1.isShared ? 0 : $1.size) } }
 
-  /// Columns that tabs keep apart, as Go's tabwriter sets them with a stop every eight columns.
+  /// Aligns columns with tab characters, like Go's tabwriter with a tab stop every eight columns.
   static func columns(_ rows: [[String]]) -> String {
     rows.map { row in
-      row.enumerated().map { place, cell in
-        guard place < row.count - 1 else { return cell }
-        let width = rows.map { $0.count > place ? $0[place].count + 1 : 0 }.max() ?? 0
+      row.enumerated().map { column, cell in
+        guard column < row.count - 1 else { return cell }
+        let width = rows.map { $0.count > column ? $0[column].count + 1 : 0 }.max() ?? 0
         let stops = (width + 7) / 8 - cell.count / 8
         return cell + String(repeating: "\t", count: max(1, stops))
       }.joined()
@@ -67,7 +67,7 @@ extension DockerClient {
   }
 }
 
-/// `docker builder prune`: forgets the steps of earlier builds, so that the next one does them again.
+/// `docker builder prune`: clears the build cache.
 struct BuilderPruneVerb: DockerVerb {
   let path = ["builder", "prune"]
   let aliases = [["buildx", "prune"]]
@@ -77,9 +77,9 @@ struct BuilderPruneVerb: DockerVerb {
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     if !flags.bool("force") {
-      let what = flags.bool("all") ? "all build cache" : "all dangling build cache"
+      let scope = flags.bool("all") ? "all build cache" : "all dangling build cache"
       let question =
-        "WARNING! This will remove \(what). Are you sure you want to continue? [y/N] "
+        "WARNING! This will remove \(scope). Are you sure you want to continue? [y/N] "
       guard try docker.confirms(question) else { return 0 }
     }
     let cache = try docker.buildCache()
@@ -90,7 +90,7 @@ struct BuilderPruneVerb: DockerVerb {
   }
 }
 
-/// `docker buildx du`: what builds have left behind.
+/// `docker buildx du`: shows the disk usage of the build cache.
 struct BuilderDiskVerb: DockerVerb {
   let path = ["buildx", "du"]
   let aliases = [["builder", "du"]]
@@ -117,7 +117,7 @@ struct BuilderDiskVerb: DockerVerb {
   }
 }
 
-/// `docker buildx ls`: the builders; the engine's own BuildKit is the only one here.
+/// `docker buildx ls`. Only the engine's default builder is simulated.
 struct BuilderListVerb: DockerVerb {
   let path = ["buildx", "ls"]
   let aliases = [["builder", "ls"]]
@@ -128,10 +128,13 @@ struct BuilderListVerb: DockerVerb {
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     _ = try docker.ask(.version)
-    func row(_ name: String, _ driver: String, _ state: [String]) -> DockerRow {
+    func row(
+      _ name: String, _ driver: String, status: String, buildKit: String, platforms: String
+    ) -> DockerRow {
       [
-        ("Buildkit", state[1]), ("DriverEndpoint", driver), ("Name", name), ("Platforms", state[2]),
-        ("Status", state[0]),
+        ("Buildkit", buildKit), ("DriverEndpoint", driver), ("Name", name),
+        ("Platforms", platforms),
+        ("Status", status),
       ]
     }
     try DockerTable(
@@ -139,16 +142,16 @@ struct BuilderListVerb: DockerVerb {
       headings: ["Name": "NAME/NODE", "DriverEndpoint": "DRIVER/ENDPOINT"]
     ).print(
       [
-        row("default*", "docker", ["", "", ""]),
+        row("default*", "docker", status: "", buildKit: "", platforms: ""),
         row(
-          " \\_ default", " \\_ default",
-          ["running", DockerVersion.buildKit, "linux/amd64 (+3), linux/386"]),
+          " \\_ default", " \\_ default", status: "running", buildKit: DockerVersion.buildKit,
+          platforms: "linux/amd64 (+3), linux/386"),
       ], format: flags.string("format"), &docker)
     return 0
   }
 }
 
-/// `docker buildx inspect`: the engine's own builder in detail.
+/// `docker buildx inspect`: describes the default builder.
 struct BuilderInspectVerb: DockerVerb {
   let path = ["buildx", "inspect"]
   let arguments = "[NAME]"
@@ -174,7 +177,8 @@ struct BuilderInspectVerb: DockerVerb {
   }
 }
 
-/// `docker buildx create` and `use`: other builders than the engine's own, which the model does not have.
+/// `docker buildx create` and `use`. Additional builders are not simulated, so `create` produces a
+/// note and `use` accepts only `default`.
 struct OtherBuilderVerb: DockerVerb {
   let name: String
   var path: [String] { ["buildx", name] }
@@ -193,7 +197,7 @@ struct OtherBuilderVerb: DockerVerb {
   }
 }
 
-/// The names of builders. The engine's own is the only one.
+/// Validates a builder's name. Only `default` exists.
 enum BuilderName {
   static func check(_ name: String) throws(Halt) {
     guard name.isEmpty || name == "default" else {

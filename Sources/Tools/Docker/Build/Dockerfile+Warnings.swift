@@ -2,7 +2,8 @@ import Resources
 import Tree
 
 extension Dockerfile {
-  /// The warnings of the build checks that need only the file's text (`frontend/dockerfile/linter` of moby/buildkit).
+  /// The warnings of the build checks that need only the file's text (`frontend/dockerfile/linter`
+  /// of moby/buildkit).
   var warnings: [String] {
     let skipped = (directives["check"] ?? "").split(separator: ";").map { $0.trimmed }
       .filter { $0.hasPrefix("skip=") }.flatMap { $0.dropFirst(5).split(separator: ",") }
@@ -44,14 +45,15 @@ extension Dockerfile {
     var found: [(rule: String, text: String)] = []
     let name = step.name
     if name == "FROM", step.list.count == 3 {
-      let word = step.list[1]
+      let asKeyword = step.list[1]
       let stage = step.list[2]
       if stage != stage.lowercased() {
         found.append(("StageNameCasing", "Stage name '\(stage)' should be lowercase"))
       }
-      if step.keyword == "FROM" && word != "AS" || step.keyword == "from" && word != "as" {
+      if step.keyword == "FROM" && asKeyword != "AS" || step.keyword == "from" && asKeyword != "as"
+      {
         found.append(
-          ("FromAsCasing", "'\(word)' and '\(step.keyword)' keywords' casing do not match"))
+          ("FromAsCasing", "'\(asKeyword)' and '\(step.keyword)' keywords' casing do not match"))
       }
     }
     if name == "CMD" || name == "ENTRYPOINT", step.json == nil, seen["SHELL"] == nil {

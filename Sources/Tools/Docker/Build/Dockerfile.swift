@@ -1,12 +1,12 @@
 import Tree
 
-/// A mistake in a Dockerfile, in BuildKit's words.
+/// An error in a Dockerfile, with BuildKit's message.
 package struct DockerfileError: Error, Hashable {
   package enum Mistake: Hashable { case beforeFrom, unknownInstruction }
 
   package let message: String
   package var mistake: Mistake?
-  /// The lines to show, counted from 1; nil if the caller knows the place.
+  /// The lines to show, counted from 1; nil if the caller supplies them.
   package var lines: ClosedRange<Int>?
 
   init(_ message: String, lines: ClosedRange<Int>? = nil, mistake: Mistake? = nil) {
@@ -46,9 +46,9 @@ package struct Dockerfile: Hashable {
     var hasStage = false
     for instruction in instructions {
       do throws(DockerfileError) { try instruction.validate() } catch {
-        let place = "dockerfile parse error on line \(instruction.lines.lowerBound)"
+        let prefix = "dockerfile parse error on line \(instruction.lines.lowerBound)"
         throw DockerfileError(
-          "\(place): \(error.message)", lines: instruction.lines, mistake: error.mistake)
+          "\(prefix): \(error.message)", lines: instruction.lines, mistake: error.mistake)
       }
       hasStage = hasStage || instruction.name == "FROM"
       guard hasStage || instruction.name == "ARG" else {
@@ -59,7 +59,7 @@ package struct Dockerfile: Hashable {
     guard hasStage else { throw DockerfileError("dockerfile contains no stages to build") }
   }
 
-  /// Directives end at the first line that is not one.
+  /// Reads the parser directives, which end at the first line that is not a directive.
   private mutating func readDirectives(_ lines: [String]) throws(DockerfileError) {
     for line in lines.lazy.map(\.trimmed) {
       guard line.hasPrefix("#") else { return }
@@ -76,7 +76,8 @@ package struct Dockerfile: Hashable {
     }
   }
 
-  /// Reads a line with its continuations, between which comments and empty lines may stand.
+  /// Joins the line at index `next` with its continuation lines, skipping comments and empty lines,
+  /// and advances `next`. Returns an empty string for a comment or an empty line.
   private mutating func joinedLine(_ lines: [String], _ next: inout Int) -> String {
     var joined = ""
     var continues = false
@@ -97,15 +98,15 @@ package struct Dockerfile: Hashable {
     return joined.trimmed
   }
 
-  /// The lines around a mistake, as Buildx shows them.
-  static func excerpt(_ place: ClosedRange<Int>?, of source: String, file: String) -> String {
+  /// Formats the lines around an error as Buildx does.
+  static func excerpt(_ errorLines: ClosedRange<Int>?, of source: String, file: String) -> String {
     let lines = source.withUnixLineEndings.utf8Lines
-    guard let place, place.upperBound <= lines.count else { return "" }
-    var text = "\(file):\(place.lowerBound)\n--------------------\n"
-    for number in max(1, place.lowerBound - 2)...min(lines.count, place.upperBound + 2) {
+    guard let errorLines, errorLines.upperBound <= lines.count else { return "" }
+    var text = "\(file):\(errorLines.lowerBound)\n--------------------\n"
+    for number in max(1, errorLines.lowerBound - 2)...min(lines.count, errorLines.upperBound + 2) {
       let label = String(repeating: " ", count: max(0, 4 - String(number).count)) + String(number)
       let line = String(decoding: lines[number - 1], as: UTF8.self).replacingInvalidBytes
-      text += "\(label) | \(place.contains(number) ? ">>>" : "   ") \(line)\n"
+      text += "\(label) | \(errorLines.contains(number) ? ">>>" : "   ") \(line)\n"
     }
     return text + "--------------------\n"
   }

@@ -6,6 +6,7 @@ import Tree
 extension DockerfileInstruction {
   /// The check that a HEALTHCHECK instruction describes.
   func healthCheck() throws(DockerfileError) -> DockerHealthCheck {
+    // The arguments parse like an instruction of their own: `CMD …` or `NONE`.
     let command = trigger
     if command.name == "NONE" {
       guard command.rest.isEmpty else {

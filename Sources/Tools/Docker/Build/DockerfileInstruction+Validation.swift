@@ -2,14 +2,15 @@ import Resources
 import Simulation
 import Tree
 
-// The checks of `frontend/dockerfile/instructions` in moby/buildkit, which precede every build.
+// The syntax checks that precede every build (`frontend/dockerfile/instructions` in moby/buildkit).
 extension DockerfileInstruction {
   private static let names: [String] = [
     "ADD", "ARG", "CMD", "COPY", "ENTRYPOINT", "ENV", "EXPOSE", "FROM", "HEALTHCHECK", "LABEL",
     "MAINTAINER", "ONBUILD", "RUN", "SHELL", "STOPSIGNAL", "USER", "VOLUME", "WORKDIR",
   ]
 
-  /// Every flag that the instruction has. `BuildLimitations.instructionFlags` lists those without an effect.
+  /// The flags that the instruction accepts. `BuildLimitations.instructionFlags` lists those that
+  /// are not simulated.
   private var validFlags: [String] {
     switch name {
     case "ADD": ["checksum", "chmod", "chown", "exclude", "keep-git-dir", "link", "unpack"]

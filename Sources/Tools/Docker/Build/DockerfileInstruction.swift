@@ -24,14 +24,14 @@ struct DockerfileInstruction: Hashable {
 
     var content: String {
       guard stripsTabs else { return raw }
-      let lines = raw.utf8Lines.map { $0.drop { $0 == 9 } }
-      return String(decoding: Array(lines.joined(separator: [10])), as: UTF8.self)
+      let lines = raw.utf8Lines.map { $0.drop { $0 == UInt8(ascii: "\t") } }
+      return String(decoding: Array(lines.joined(separator: [UInt8(ascii: "\n")])), as: UTF8.self)
     }
   }
 
   /// The keyword as it is written.
   let keyword: String
-  /// The keyword in capitals.
+  /// The keyword in uppercase.
   let name: String
   /// Everything after the keyword.
   let rest: String
@@ -40,7 +40,7 @@ struct DockerfileInstruction: Hashable {
   /// Everything after the flags.
   private(set) var text: String
   private(set) var heredocs: [Heredoc] = []
-  /// Counted from 1.
+  /// The instruction's line numbers, counted from 1.
   var lines: ClosedRange<Int>
   /// True for an ONBUILD instruction of the base image.
   var isTrigger: Bool = false
@@ -65,9 +65,11 @@ struct DockerfileInstruction: Hashable {
     return (String(word), text.dropFirst(word.count).trimmed)
   }
 
-  /// The instruction that ONBUILD holds.
+  /// The arguments parsed as a nested instruction, for ONBUILD and HEALTHCHECK.
   var trigger: DockerfileInstruction { DockerfileInstruction(text, lines: lines, escape: escape) }
 
+  /// Reads the bodies of the instruction's here-documents from `file[next...]`, and advances
+  /// `next`.
   mutating func readHeredocs(_ file: [String], _ next: inout Int) throws(DockerfileError) {
     let command = name == "ONBUILD" ? trigger : self
     guard ["RUN", "COPY", "ADD"].contains(command.name), command.json == nil else { return }
@@ -88,7 +90,7 @@ struct DockerfileInstruction: Hashable {
   /// The text followed by its here-documents, as a shell or an ONBUILD trigger needs it.
   var textWithHeredocs: String { text + heredocs.map { "\n" + $0.raw + $0.name }.joined() }
 
-  /// The arguments with their quotes. `<< EOF` counts as one.
+  /// The arguments split at white space outside quotes, which are kept. `<< EOF` is one argument.
   var words: [String] {
     DockerfileLexer.split(text, escape: escape).reduce(into: []) { words, word in
       let isDelimiter = word.allSatisfy { $0.isLetter || "_\"'".contains($0) }
@@ -124,9 +126,11 @@ struct DockerfileInstruction: Hashable {
 
   func flag(_ name: String) -> String? { values(of: name).first }
 
+  /// True if a Boolean flag such as `--link` is present and not `false`.
   func isOn(_ name: String) -> Bool { flag(name).map { $0.lowercased() != "false" } ?? false }
 
-  /// The paths that the step reads, each with its stage, image or named context; nil stands for the build context.
+  /// The paths that the step reads. `from` is a stage, image or named context, or nil for the main
+  /// build context.
   var sources: [(from: String?, path: String)] {
     switch name {
     case "COPY", "ADD":
@@ -138,7 +142,7 @@ struct DockerfileInstruction: Hashable {
     }
   }
 
-  /// True if the step has a line in the build's progress.
+  /// True if the step can change files. Only these steps are numbered in the progress display.
   var changesFiles: Bool {
     ["RUN", "COPY", "ADD"].contains(name) || name == "WORKDIR" && text != "/"
   }

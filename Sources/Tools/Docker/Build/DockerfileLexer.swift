@@ -2,13 +2,14 @@ import Patterns
 import Resources
 import Tree
 
-/// Expands variables and removes quotes in an instruction's arguments (`frontend/dockerfile/shell` of moby/buildkit).
+/// Expands variables and removes quotes in an instruction's arguments (`frontend/dockerfile/shell`
+/// of moby/buildkit).
 struct DockerfileLexer {
   enum Mode {
     case argument
     /// Quotes are ordinary characters.
     case heredoc
-    /// For the progress display: quotes and unset variables stay.
+    /// For the progress display: quotes and unset variables are left as written.
     case display
   }
 
@@ -52,6 +53,7 @@ struct DockerfileLexer {
     }
   }
 
+  /// Expands text up to and including the unquoted delimiter `end`, or to the end if that is nil.
   private func read(
     _ rest: inout Scalars, until end: Unicode.Scalar?, depth: Int
   ) throws(DockerfileError) -> String {
@@ -88,7 +90,7 @@ struct DockerfileLexer {
     return result
   }
 
-  /// Reads what follows a `$`.
+  /// Expands the variable reference that follows a `$`.
   private func substitute(_ rest: inout Scalars, depth: Int) throws(DockerfileError) -> String {
     let start = rest
     let hasBraces = rest.first == "{"
@@ -108,7 +110,7 @@ struct DockerfileLexer {
     return "$" + Substring(start[..<rest.startIndex])
   }
 
-  /// Reads the rest of `${NAME…}`.
+  /// Expands the rest of `${NAME…}`, including a modifier such as `:-`, `#` or `/`.
   private func modified(
     _ name: String, _ rest: inout Scalars, depth: Int
   ) throws(DockerfileError) -> String {
@@ -116,15 +118,16 @@ struct DockerfileLexer {
     let hasColon = rest.first == ":"
     if hasColon { rest.removeFirst() }
     let isSet = hasColon ? !value.isEmpty : variables[name] != nil
-    guard let sign = rest.popFirst() else { throw DockerfileError("syntax error: missing '}'") }
-    if sign == "}", !hasColon { return value }
-    guard (hasColon ? "-+?" : "-+?#%/").unicodeScalars.contains(sign) else {
-      throw DockerfileError("unsupported modifier (\(hasColon ? ":" : "")\(sign)) in substitution")
+    guard let modifier = rest.popFirst() else { throw DockerfileError("syntax error: missing '}'") }
+    if modifier == "}", !hasColon { return value }
+    guard (hasColon ? "-+?" : "-+?#%/").unicodeScalars.contains(modifier) else {
+      throw DockerfileError(
+        "unsupported modifier (\(hasColon ? ":" : "")\(modifier)) in substitution")
     }
-    let isDoubled = "#%/".unicodeScalars.contains(sign) && rest.first == sign
+    let isDoubled = "#%/".unicodeScalars.contains(modifier) && rest.first == modifier
     if isDoubled { rest.removeFirst() }
-    let word = try read(&rest, until: sign == "/" ? "/" : "}", depth: depth + 1)
-    switch sign {
+    let word = try read(&rest, until: modifier == "/" ? "/" : "}", depth: depth + 1)
+    switch modifier {
     case "-": return isSet ? value : word
     case "+": return isSet ? word : ""
     case "?":
@@ -134,10 +137,11 @@ struct DockerfileLexer {
     case "/":
       let new = try read(&rest, until: "}", depth: depth + 1)
       return try Self.replacing(Glob(word), in: value, with: new, all: isDoubled)
-    default: return try Self.trimming(Glob(word), from: value, atEnd: sign == "%", isDoubled)
+    default: return try Self.trimming(Glob(word), from: value, atEnd: modifier == "%", isDoubled)
     }
   }
 
+  /// Implements `${NAME#PATTERN}` and, with `atEnd`, `${NAME%PATTERN}`.
   private static func trimming(
     _ pattern: Glob, from value: String, atEnd: Bool, _ isGreedy: Bool
   ) throws(DockerfileError) -> String {
@@ -153,6 +157,8 @@ struct DockerfileLexer {
     return value
   }
 
+  /// Implements `${NAME/PATTERN/NEW}`, which replaces the longest match at the first position, or
+  /// at `all` positions.
   private static func replacing(
     _ pattern: Glob, in value: String, with new: String, all: Bool
   ) throws(DockerfileError) -> String {

@@ -2,7 +2,8 @@ import Files
 import Patterns
 import Tree
 
-/// The patterns of `.dockerignore` or `COPY --exclude` (moby/patternmatcher). The last one that matches decides.
+/// The patterns of `.dockerignore` or `COPY --exclude` (moby/patternmatcher). The last matching
+/// pattern wins, and one that starts with `!` is an exception.
 package struct IgnoreRules: Sendable {
   private let rules: [(pattern: PathPattern, isException: Bool, text: String)]
 
@@ -25,7 +26,7 @@ package struct IgnoreRules: Sendable {
     rules.last { $0.pattern.match(path).isWithin }.flatMap { $0.isException ? nil : $0.text }
   }
 
-  /// True if an exception may bring back something below an excluded folder.
+  /// True if an exception might include something below an excluded folder.
   package func mayInclude(below path: String) -> Bool {
     rules.contains { $0.isException && $0.pattern.match(path).continuesBelow }
   }

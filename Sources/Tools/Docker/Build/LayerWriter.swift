@@ -1,15 +1,16 @@
 import Files
 
-/// Collects the files of a new layer over those of an image, as `copy` of tonistiigi/fsutil writes them.
+/// Collects the files of a new layer on top of an image's files, following the rules of `copy` in
+/// tonistiigi/fsutil.
 struct LayerWriter {
   private let below: FileView
   private(set) var files = FileTree()
-  /// What a missing folder is created as.
+  /// The node for each folder that has to be created, which sets its owner and mode.
   var newFolder: FileNode = .folder
 
   init(over below: FileView) { self.below = below }
 
-  /// The node at a path that has no links on its way.
+  /// The node at a path whose parent folders are not symbolic links.
   func node(at path: String) -> FileNode? {
     switch files[path] {
     case .node(let node): node
@@ -18,32 +19,33 @@ struct LayerWriter {
     }
   }
 
-  /// An absolute path with its links resolved as far as it exists.
+  /// Resolves the symbolic links in an absolute path, which need not exist. Like Linux, it follows
+  /// at most 40 links.
   func resolved(_ path: String) -> String {
-    var here = "/"
+    var current = "/"
     var links = 0
     var rest = Array(path.split(separator: "/").reversed())
     while let name = rest.popLast() {
-      let next = FilePath.absolute(String(name), in: here)
+      let next = FilePath.absolute(String(name), in: current)
       guard links < 40, let target = node(at: next)?.target else {
-        here = next
+        current = next
         continue
       }
       links += 1
       rest += target.split(separator: "/").reversed()
-      if target.hasPrefix("/") { here = "/" }
+      if target.hasPrefix("/") { current = "/" }
     }
-    return here
+    return current
   }
 
   /// Creates a folder and its missing parents. Existing ones keep their owners and modes.
   mutating func makeFolders(_ path: String) throws(DockerfileError) {
-    var here = ""
+    var current = ""
     for name in resolved(path).split(separator: "/") {
-      here += "/" + name
-      switch node(at: here)?.isFolder {
-      case nil: files[here] = .node(newFolder)
-      case false?: throw DockerfileError("mkdir \(here): not a directory")
+      current += "/" + name
+      switch node(at: current)?.isFolder {
+      case nil: files[current] = .node(newFolder)
+      case false?: throw DockerfileError("mkdir \(current): not a directory")
       case true?: break
       }
     }
@@ -52,17 +54,17 @@ struct LayerWriter {
   /// Writes a node into a folder that exists.
   mutating func put(_ new: FileNode, at path: String) throws(DockerfileError) {
     let (folder, name) = FilePath.split(path)
-    var place = FilePath.absolute(name, in: resolved(folder))
-    if new.isFolder { place = resolved(place) }
-    if let old = node(at: place), old.isFolder != new.isFolder {
+    var target = FilePath.absolute(name, in: resolved(folder))
+    if new.isFolder { target = resolved(target) }
+    if let old = node(at: target), old.isFolder != new.isFolder {
       throw DockerfileError(
         new.isFolder
-          ? "cannot copy to non-directory: \(place)"
-          : "cannot replace to directory \(place) with file")
+          ? "cannot copy to non-directory: \(target)"
+          : "cannot replace to directory \(target) with file")
     }
-    if place != "/" { files[place] = .node(new) }
+    if target != "/" { files[target] = .node(new) }
   }
 
-  /// Sets an entry whatever is there.
+  /// Sets an entry without checking what it replaces.
   mutating func replace(_ path: String, with entry: FileEntry) { files[path] = entry }
 }

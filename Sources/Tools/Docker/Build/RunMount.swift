@@ -18,10 +18,10 @@ struct RunMount {
 
   init(_ text: String) throws(DockerfileError) {
     for field in text.split(separator: ",").map(String.init) {
-      let (written, value) = OrderFlags.pair(field)
-      let key = Self.aliases[written.lowercased()] ?? written.lowercased()
+      let (rawKey, value) = OrderFlags.pair(field)
+      let key = Self.aliases[rawKey.lowercased()] ?? rawKey.lowercased()
       let isSwitch = ["ro", "rw", "required"].contains(key)
-      guard isSwitch || field != written else {
+      guard isSwitch || field != rawKey else {
         throw DockerfileError("invalid field '\(field)' must be a key=value pair")
       }
       guard Self.keys.contains(key) else {
@@ -29,7 +29,7 @@ struct RunMount {
           "unexpected key '\(key)' in '\(field)'"
             + DockerfileInstruction.suggestion(for: key, among: Self.keys))
       }
-      options[key] = field == written ? "true" : value
+      options[key] = field == rawKey ? "true" : value
     }
     let type = options["type"] ?? "bind"
     guard let kind = Kind(rawValue: type.lowercased()) else {

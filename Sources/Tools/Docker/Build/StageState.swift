@@ -3,14 +3,15 @@ import Files
 import Resources
 import Tree
 
-/// The configuration and variables of a build stage, and the instructions that change only those.
+/// The image configuration and variables of a build stage. It applies the instructions that change
+/// only this state, such as ENV and CMD.
 struct StageState {
   var configuration: DockerImageConfiguration
   /// ENV and ARG together. As in BuildKit, the later instruction wins.
   var variables: StringMap
   /// The names that ARG has declared, in order.
   var arguments: [String] = []
-  /// True once the stage has a CMD of its own, which ENTRYPOINT then keeps.
+  /// True once the stage has its own CMD. ENTRYPOINT clears only a CMD inherited from the base.
   var hasCommand: Bool = false
 
   init(_ configuration: DockerImageConfiguration) {
@@ -24,12 +25,13 @@ struct StageState {
     DockerfileLexer(variables: variables, escape: step.escape)
   }
 
-  /// The words that run a command in shell form.
+  /// The argument list that runs a shell-form command.
   func inShell(_ command: String) -> [String] {
     (configuration.shell.isEmpty ? ["/bin/sh", "-c"] : configuration.shell) + [command]
   }
 
-  /// Applies ARG and returns its line in the history. `given` holds `--build-arg`, `global` the ARGs before FROM.
+  /// Applies ARG and returns its line in the history. `given` holds `--build-arg`, `global` the
+  /// ARGs before FROM.
   mutating func declare(
     _ step: DockerfileInstruction, given: StringMap, global: StringMap
   ) throws(DockerfileError) -> String {
@@ -48,7 +50,7 @@ struct StageState {
   /// Applies an instruction that changes no file, and returns its line in the history.
   mutating func apply(_ step: DockerfileInstruction) throws(DockerfileError) -> String {
     let lexer = lexer(for: step)
-    var shown = step.rest
+    var historyText = step.rest
     switch step.name {
     case "ENV", "LABEL":
       var pairs: [(String, String)] = []
@@ -58,47 +60,47 @@ struct StageState {
       for (name, value) in pairs {
         if step.name == "ENV" { set(name, value) } else { configuration.labels[name] = value }
       }
-      shown = pairs.map { "\($0)=\($1)" }.joined(separator: " ")
+      historyText = pairs.map { "\($0)=\($1)" }.joined(separator: " ")
     case "CMD":
       configuration.command = command(step)
       hasCommand = true
-      shown = DockerImage.words(configuration.command)
+      historyText = DockerImage.words(configuration.command)
     case "ENTRYPOINT":
       configuration.entrypoint = command(step)
       if !hasCommand { configuration.command = [] }
-      shown = DockerImage.words(configuration.entrypoint)
+      historyText = DockerImage.words(configuration.entrypoint)
     case "EXPOSE":
       let ports = try Self.ports(lexer.expand(step.text))
       var known = Set(configuration.exposedPorts)
       configuration.exposedPorts += ports.filter { known.insert($0).inserted }
-      shown = "map[\(ports.sortedByBytes().map { $0 + ":{}" }.joined(separator: " "))]"
+      historyText = "map[\(ports.sortedByBytes().map { $0 + ":{}" }.joined(separator: " "))]"
     case "USER":
-      shown = try lexer.expand(step.text)
-      configuration.user = shown
+      historyText = try lexer.expand(step.text)
+      configuration.user = historyText
     case "WORKDIR":
-      shown = FilePath.absolute(try lexer.expand(step.text), in: workingDirectory)
-      configuration.folder = shown
+      historyText = FilePath.absolute(try lexer.expand(step.text), in: workingDirectory)
+      configuration.folder = historyText
     case "VOLUME":
       let paths = try step.list.map(lexer.expand)
       if paths.contains("") { throw DockerfileError("VOLUME specified can not be an empty string") }
       for path in paths where !configuration.volumes.contains(path) {
         configuration.volumes.append(path)
       }
-      shown = "[\(paths.joined(separator: " "))]"
+      historyText = "[\(paths.joined(separator: " "))]"
     case "STOPSIGNAL":
-      shown = try lexer.expand(step.text)
-      guard DockerImageConfiguration.isSignal(shown) else {
-        throw DockerfileError("invalid signal: \(shown)")
+      historyText = try lexer.expand(step.text)
+      guard DockerImageConfiguration.isSignal(historyText) else {
+        throw DockerfileError("invalid signal: \(historyText)")
       }
-      configuration.stopSignal = shown
+      configuration.stopSignal = historyText
     case "HEALTHCHECK": configuration.health = try step.healthCheck()
     case "SHELL":
       configuration.shell = step.json ?? []
-      shown = "[\(configuration.shell.joined(separator: " "))]"
+      historyText = "[\(configuration.shell.joined(separator: " "))]"
     case "ONBUILD": configuration.onBuild.append(step.textWithHeredocs)
     default: break
     }
-    return "\(step.name) \(shown)"
+    return "\(step.name) \(historyText)"
   }
 
   private func command(_ step: DockerfileInstruction) -> [String] {
@@ -114,7 +116,7 @@ struct StageState {
     }
   }
 
-  /// Reads `[HOST:]PORT[-PORT][/PROTOCOL]…`. The host's part has no effect.
+  /// Parses EXPOSE's `[HOST:]PORT[-PORT][/PROTOCOL]…`. The host part is ignored.
   private static func ports(_ text: String) throws(DockerfileError) -> [String] {
     var ports: [String] = []
     for word in text.split(whereSeparator: \.isWhitespace) {

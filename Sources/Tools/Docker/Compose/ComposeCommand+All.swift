@@ -2,6 +2,7 @@ import Cluster
 import Flags
 
 extension ComposeCommand {
+  /// Every simulated subcommand, with the arguments of its usage line and its action.
   static let all: [ComposeCommand] = [
     ComposeCommand(
       "attach", "SERVICE"

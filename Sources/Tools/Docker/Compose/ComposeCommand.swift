@@ -11,7 +11,7 @@ struct ComposeCommand: DockerVerb {
 
   let name: String
   let arguments: String
-  /// False if it can work from the labels of containers when there is a project name but no file.
+  /// False if, given a project name, the command can work from container labels without a file.
   let needsFile: Bool
   /// Nil for the commands that need no project.
   let action: Action?
@@ -31,13 +31,13 @@ struct ComposeCommand: DockerVerb {
   var path: [String] { ["compose", name] }
   var stopsAtWord: Bool { name == "exec" || name == "run" }
 
-  /// The usage line tells: words in brackets are optional, and `...` allows more.
+  /// Derived from the usage line, in which brackets mark optional arguments and `...` allows more.
   var count: WordCount {
     let words = arguments.split(separator: " ").dropFirst()
     let required = words.count { !$0.hasPrefix("[") }
     if arguments.contains("...") { return .atLeast(required) }
-    return required == words.count
-      ? .exactly(required) : required > 0 ? .atLeast(required) : .atMost(words.count)
+    if required == words.count { return .exactly(required) }
+    return required > 0 ? .atLeast(required) : .atMost(words.count)
   }
 
   var flags: [FlagSpec] {
@@ -50,11 +50,11 @@ struct ComposeCommand: DockerVerb {
     "orphans": "true", "protocol": "tcp", "signal": "SIGKILL", "tail": "all",
   ]
 
-  /// Parses the words after the command's name, and runs it.
+  /// Parses the arguments after the command's name, and runs the command.
   func run(_ words: [String], _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    let others: [FlagTable.Flag] = ["compose " + name, "compose commands"]
+    let unsimulated: [FlagTable.Flag] = ["compose " + name, "compose commands"]
       .flatMap { FlagTables.docker[$0].flags }.filter { $0.isIgnored || $0.description != nil }
-    let specs = flags + others.map { FlagSpec($0) }
+    let specs = flags + unsimulated.map { FlagSpec($0) }
     let parsed: ParsedFlags
     do throws(FlagError) {
       parsed = try FlagParser.parse(words, specs, stopsAtWord: stopsAtWord)
@@ -73,11 +73,11 @@ struct ComposeCommand: DockerVerb {
       throw .failure("accepts at most \(number) arg(s), received \(found)")
     default: break
     }
-    for flag in others {
+    for flag in unsimulated {
       let long: String = FlagSpec(flag).name
       guard let real = flag.description, parsed.isSet(long) || global.isSet(long) else { continue }
       guard flag.isIgnored else {
-        // These flags replace the command's job, so it must not run without them.
+        // This flag changes what the command does, so running without the flag would be wrong.
         let table = ComposeLimitations.commands
         docker.system.report(table["\(name) --\(long)"] ?? table["--\(long)"])
         return 1
@@ -93,13 +93,14 @@ struct ComposeCommand: DockerVerb {
       return name == "ls"
         ? try ComposeRun.listProjects(flags, &docker) : Self.printVersion(flags, &docker)
     }
+    // The arguments that may name services, as in `web`, `web=3` and `web:/path`.
     let named = (stopsAtWord ? flags.positional.prefix(1) : flags.positional[...]).map {
       String($0.prefix { $0 != "=" && $0 != ":" })
     }
     let run = try load(flags, naming: named, &docker)
     let status: Int32
     do throws(Halt) { status = try action(run, &docker) } catch {
-      // A program that only waits is run again from its beginning.
+      // Print the progress only on a real exit. A suspended command reruns from its start.
       if case .exit = error {
         docker.showProgress()
         if docker.system.reasons.isEmpty, arguments.contains("SERVICE"),
@@ -117,14 +118,18 @@ struct ComposeCommand: DockerVerb {
 
   static func printVersion(_ flags: ParsedFlags, _ docker: inout DockerClient) -> Int32 {
     let version = "2.36.2"
-    docker.system.print(
-      flags.bool("short")
-        ? version
-        : flags.string("format") == "json"
-          ? "{\"version\":\"v\(version)\"}" : "Docker Compose version v\(version)")
+    if flags.bool("short") {
+      docker.system.print(version)
+    } else if flags.string("format") == "json" {
+      docker.system.print("{\"version\":\"v\(version)\"}")
+    } else {
+      docker.system.print("Docker Compose version v\(version)")
+    }
     return 0
   }
 
+  /// Loads the project from its files or, if there are none, from the labels of its containers.
+  /// `named` lists the services on the command line, whose profiles become active.
   func load(_ flags: ParsedFlags, naming named: [String], _ docker: inout DockerClient) throws(Halt)
     -> ComposeRun
   {

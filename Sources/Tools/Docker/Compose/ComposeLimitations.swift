@@ -28,7 +28,8 @@ package enum ComposeLimitations {
     adding: ["commands", "build", "config"].flatMap { command in
       let table: FlagTable = FlagTables.docker["compose " + command]
       return table.rows(instead: plainConfig) { name in
-        table[name]?.isIgnored == true ? nil : command == "commands" ? name : "\(command) \(name)"
+        if table[name]?.isIgnored == true { return nil }
+        return command == "commands" ? name : "\(command) \(name)"
       }
     })
 
@@ -39,7 +40,7 @@ package enum ComposeLimitations {
 }
 
 extension System {
-  /// Reports Compose keys that nothing acts on. `prefix` is the section that they are in.
+  /// Reports a note for each Compose key that is not simulated. `prefix` is their section.
   mutating func report(composeKeys paths: [String], in prefix: String = "") {
     for path in paths.map({ prefix + $0 }) { report(ComposeLimitations.limitation(ofKey: path)) }
   }

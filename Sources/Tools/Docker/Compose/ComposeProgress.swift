@@ -3,7 +3,8 @@ import Resources
 import Simulation
 import Tree
 
-/// The progress output of compose: a line per step, or on a terminal a list of each resource's final state.
+/// Collects the final state of each resource, for the progress table that Compose shows on a
+/// terminal.
 struct ComposeProgress {
   private struct Row {
     let name: String
@@ -17,14 +18,14 @@ struct ComposeProgress {
   mutating func note(_ name: String, _ state: String, at now: Instant, since began: Instant) {
     let time = now - (last ?? began)
     last = now
-    if let place = rows.firstIndex(where: { $0.name == name }) {
-      rows[place].state = state
+    if let index = rows.firstIndex(where: { $0.name == name }) {
+      rows[index].state = state
     } else {
       rows.append(Row(name: name, state: state, time: time))
     }
   }
 
-  /// The list as compose leaves it on a terminal of so many columns; empty where nothing was done.
+  /// Returns the table for a terminal width, and resets it. Empty if nothing was recorded.
   mutating func take(columns: Int) -> String {
     defer { self = ComposeProgress() }
     guard !rows.isEmpty else { return "" }
@@ -41,13 +42,14 @@ struct ComposeProgress {
 }
 
 extension DockerClient {
-  /// A step of compose's that is done.
-  mutating func tell(_ what: String, _ state: String) {
-    guard system.context.isTerminal else { return system.printError(" \(what)  \(state)") }
-    progress.note(what, state, at: system.now(), since: began)
+  /// Reports a finished Compose step, such as `Container web-1` and `Started`. On a terminal, the
+  /// step is held until `showProgress`.
+  mutating func tell(_ resource: String, _ state: String) {
+    guard system.context.isTerminal else { return system.printError(" \(resource)  \(state)") }
+    progress.note(resource, state, at: system.now(), since: began)
   }
 
-  /// Shows what has been done so far.
+  /// Prints the steps that have finished since the last call.
   mutating func showProgress() {
     let text = progress.take(columns: system.context.columns)
     if !text.isEmpty { system.printError(text) }
@@ -55,7 +57,7 @@ extension DockerClient {
 }
 
 extension System {
-  /// A warning as Compose's logger writes it.
+  /// Prints a warning in the format of Compose's logger.
   mutating func printComposeWarning(_ text: String) {
     guard !context.isTerminal else { return printError("WARN[0000] \(text)") }
     let time = MicroTime(now()).tree.string?.prefix(19) ?? ""

@@ -9,14 +9,14 @@ struct ComposeProject {
   let sources: ComposeSources.Origin
   /// The canonical model, with the enabled services only.
   private(set) var model: Value
-  /// By name.
+  /// The enabled services, sorted by name.
   private(set) var services: [ComposeService] = []
   /// The services of inactive profiles.
   private(set) var disabled: [String] = []
   /// Every profile that a service names.
   private(set) var profiles: [String] = []
 
-  /// What each service's `env_file` holds.
+  /// The variables from each service's `env_file`, by service name.
   private(set) var envFiles: [String: ComposeVariables] = [:]
 
   private static let maximumServices: Int = 300
@@ -46,8 +46,9 @@ struct ComposeProject {
     self.profiles = Set(all.names.flatMap(profiles)).sortedByBytes()
     let active = activeProfiles + named.flatMap(profiles)
     disabled = all.names.filter { name in
-      let own = profiles(of: name)
-      return !own.isEmpty && !active.contains("*") && !own.contains(where: active.contains)
+      let serviceProfiles = profiles(of: name)
+      return !serviceProfiles.isEmpty && !active.contains("*")
+        && !serviceProfiles.contains(where: active.contains)
     }
     for name in disabled { model.set("services", name, to: nil) }
     try ComposeConsistency.checkServices(model, disabled: disabled, &system)
@@ -59,7 +60,9 @@ struct ComposeProject {
     }
   }
 
-  /// Gives names without a value the project's value, and puts `environment` over `env_file`, which it returns.
+  /// Merges a service's `env_file` into `environment` and its `label_file` into `labels`. Variables
+  /// and build arguments without a value take the project's value. Returns the variables from
+  /// `env_file`.
   private func resolveEnvironment(of service: inout Value, _ system: inout System) throws(Halt)
     -> ComposeVariables
   {
@@ -138,7 +141,7 @@ struct ComposeProject {
     return service
   }
 
-  /// The named services, or all. Each comes after those that it depends on.
+  /// The named services, or all if `names` is empty, with each after its dependencies.
   func ordered(_ names: [String], withDependencies: Bool = true) throws(Halt) -> [ComposeService] {
     var result: [ComposeService] = []
     var seen: Set<String> = []
@@ -153,18 +156,19 @@ struct ComposeProject {
     return result.filter { withDependencies || names.isEmpty || names.contains($0.name) }
   }
 
-  /// The name that the engine knows a network, volume, secret or config by.
+  /// The engine's name for a network, volume, secret or config: by default `PROJECT_KEY`.
   func engineName(of key: String, in section: String) -> String {
     model[section]?[key]?["name"]?.string ?? "\(name)_\(key)"
   }
 
-  /// The entries of a top-level section that some services use.
+  /// The entries of a top-level section, such as `networks`, that the given services use.
   func resources(_ section: String, usedBy services: [ComposeService]) -> Fields {
     let used = Set(
       services.flatMap { service -> [String] in
-        let own = service.definition[section]
-        let references = (own?.array ?? []) + (service.definition["build"]?[section]?.array ?? [])
-        return own?.object?.names ?? references.compactMap { $0["source"]?.string }
+        let declared = service.definition[section]
+        let references =
+          (declared?.array ?? []) + (service.definition["build"]?[section]?.array ?? [])
+        return declared?.object?.names ?? references.compactMap { $0["source"]?.string }
       })
     return Fields(
       (model[section]?.object ?? Fields()).filter { used.contains($0.key) }.map {

@@ -1,13 +1,14 @@
 import Tree
 
-/// Hands out the values of a Compose mapping, and knows which keys nobody has taken. Those produce notes.
+/// Reads a Compose mapping by consuming its keys. Any key that remains `unread` is not simulated,
+/// and the caller reports a note for it.
 struct ComposeReader {
   private var rest: Value
   private var unreadInItems: [String] = []
 
   init(_ value: Value?) { rest = value ?? [:] }
 
-  /// Takes the value at a dotted path.
+  /// Removes and returns the value at a dotted path.
   mutating func take(_ path: String) -> Value? {
     let keys = path.split(separator: ".").map(String.init)
     guard let value = rest[keys] else { return nil }
@@ -29,10 +30,10 @@ struct ComposeReader {
   /// Records the path of a field that is accepted but not fully simulated.
   mutating func leaveUnread(_ path: String) { unreadInItems.append(path) }
 
-  /// Takes keys that have no effect in the real Compose either.
+  /// Consumes keys that need no note, because they have no effect or are handled elsewhere.
   mutating func skip(_ paths: String...) { for path in paths { _ = take(path) } }
 
-  /// Takes a key if it has a value that the model behaves like anyway.
+  /// Consumes a key if its value is one that the simulator already behaves like.
   mutating func skip(_ path: String, if values: [Value]) {
     let value = rest[path.split(separator: ".").map(String.init)]
     if let value, values.contains(value) { skip(path) }
@@ -51,7 +52,7 @@ struct ComposeReader {
     return items
   }
 
-  /// The dotted paths that are left, without extensions (`x-`).
+  /// The dotted paths that were not consumed, except for extension fields (`x-`).
   var unread: [String] { Self.paths(in: rest) + unreadInItems }
 
   /// Sections that only group other keys, so that a note names the key inside.

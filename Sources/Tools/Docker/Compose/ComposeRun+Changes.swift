@@ -3,7 +3,7 @@ import Flags
 import Simulation
 import Tree
 
-// The compose commands that act on existing containers.
+// The Compose commands that act on existing containers.
 extension ComposeRun {
   var ending: DockerStopOptions {
     DockerStopOptions(seconds: flags.isSet("timeout") ? Int64(flags.int("timeout")) : nil)
@@ -20,14 +20,15 @@ extension ComposeRun {
     docker.tell("Container \(container.name)", "Removed")
   }
 
-  /// The containers of some services, in the order of the services.
+  /// The containers of the given services, in service order, without one-off containers.
   private func containers(
     in services: [ComposeService], among all: [DockerContainer]
   ) -> [DockerContainer] {
     services.flatMap { service in all.filter { $0.service == service.name && !$0.isOneOff } }
   }
 
-  /// The named services or all, with those that depend on them in a way that `follows` accepts.
+  /// The named services (or all), plus those that depend on them through a dependency that
+  /// `follows` accepts.
   private func withDependents(
     _ follows: (ComposeService.Dependency) -> Bool
   ) throws(Halt) -> [ComposeService] {
@@ -67,12 +68,12 @@ extension ComposeRun {
     let services = try project.ordered(flags.positional)
     let all = try allContainers(&docker)
     for service in services where service.replicas > 0 {
-      let own = containers(in: [service], among: all)
-      guard !own.isEmpty else {
+      let serviceContainers = containers(in: [service], among: all)
+      guard !serviceContainers.isEmpty else {
         throw .failure("service \(goQuoted(service.name)) has no container to start")
       }
       try awaitDependencies(of: service, &docker)
-      for container in own where !container.isRunning {
+      for container in serviceContainers where !container.isRunning {
         _ = try docker.ask(.start(container.id))
         docker.tell("Container \(container.name)", "Started")
       }
@@ -91,7 +92,8 @@ extension ComposeRun {
       containers(in: services, among: all)
       + all.filter { removesOrphans && command == "kill" && isOrphan($0) }
     for container in command == "stop" ? selected.reversed() : selected {
-      let (request, state): (DockerRequest, String)
+      let request: DockerRequest
+      let state: String
       switch command {
       case "stop":
         request = .stop(container.id, ending)
@@ -116,7 +118,8 @@ extension ComposeRun {
     return 0
   }
 
-  /// `docker compose wait`: until the containers of some services have exited.
+  /// `docker compose wait`: waits for the services' containers to exit, and returns the last exit
+  /// code.
   func waitForExit(_ docker: inout DockerClient) throws(Halt) -> Int32 {
     let running = try containers(&docker, of: flags.positional).filter(\.isRunning)
     guard !running.isEmpty else {
@@ -134,29 +137,29 @@ extension ComposeRun {
     return last
   }
 
-  /// `docker compose rm`: containers that have ended, or all with `--stop`.
+  /// `docker compose rm`: removes stopped containers, and running ones too with `--stop`.
   func remove(_ docker: inout DockerClient) throws(Halt) -> Int32 {
     let all = try containers(&docker, of: flags.positional)
     for container in all where container.isRunning && flags.bool("stop") {
       try stop(container, &docker)
     }
-    let gone = all.filter { !$0.isRunning || flags.bool("stop") }
-    guard !gone.isEmpty else {
+    let removable = all.filter { !$0.isRunning || flags.bool("stop") }
+    guard !removable.isEmpty else {
       docker.system.printError("No stopped containers")
       return 0
     }
     if !flags.bool("force") {
-      let names = gone.map(\.name).joined(separator: ", ")
+      let names = removable.map(\.name).joined(separator: ", ")
       guard try docker.confirms("? Going to remove \(names) (y/N) ") else { return 0 }
     }
-    for container in gone {
+    for container in removable {
       _ = try docker.ask(.remove(container.id, force: true, volumes: flags.bool("volumes")))
       docker.tell("Container \(container.name)", "Removed")
     }
     return 0
   }
 
-  /// `docker compose port`: where a port of a service is published.
+  /// `docker compose port`: prints the host address at which a service's port is published.
   func showPort(_ docker: inout DockerClient) throws(Halt) -> Int32 {
     guard let number = UInt16(flags.positional[1]) else {
       throw .failure("strconv.ParseUint: parsing \(goQuoted(flags.positional[1])): invalid syntax")
@@ -172,7 +175,7 @@ extension ComposeRun {
     return 0
   }
 
-  /// `docker compose top`: what runs in each container.
+  /// `docker compose top`: lists the processes of each running container.
   func showPrograms(_ docker: inout DockerClient) throws(Halt) -> Int32 {
     for container in try containers(&docker, of: flags.positional) where container.isRunning {
       docker.system.print(container.name)

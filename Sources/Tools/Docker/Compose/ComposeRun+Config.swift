@@ -3,7 +3,7 @@ import Flags
 import Resources
 import Tree
 
-// `docker compose config`: the canonical model, or a list from it.
+// `docker compose config`: prints the canonical model, or a list such as `--services`.
 extension ComposeRun {
   func showConfiguration(_ docker: inout DockerClient) throws(Halt) -> Int32 {
     let services = try project.ordered(flags.positional)
@@ -27,7 +27,7 @@ extension ComposeRun {
     case "json": text = Self.json(model, at: []) + "\n"
     case let format: throw .failure("unsupported format \(goQuoted(format))")
     }
-    // The output is a Compose file again, so it escapes what would be interpolated.
+    // The output is itself a Compose file, so escape `$` to prevent a second interpolation.
     let escaped = text.replacing("$", with: "$$")
     if flags.bool("quiet") { return 0 }
     let output = flags.string("output")
@@ -39,6 +39,7 @@ extension ComposeRun {
     return 0
   }
 
+  /// The lines for a flag that prints a list instead of the model; nil if there is no such flag.
   private func listing(of model: Value, _ services: [ComposeService]) throws(Halt) -> [String]? {
     if flags.bool("services") { return try project.ordered([]).map(\.name) }
     if let section = ["volumes", "networks", "models"].first(where: flags.bool) {
@@ -73,23 +74,24 @@ extension ComposeRun {
       + members.names.filter { !known.contains($0) }.sorted(by: precedes)
   }
 
-  /// The model as Go's encoding/json writes Compose's structs, where some fields are never left out.
+  /// Formats the model as Go's encoding/json writes Compose's structs, which always have some
+  /// fields.
   private static func json(_ value: Value, at path: [String]) -> String {
-    let (shape, brackets): (ComposeShape?, (open: String, close: String))
-    shape = path.isEmpty ? nil : ComposeSchema.root[path: path]
+    let shape: ComposeShape? = path.isEmpty ? nil : ComposeSchema.root[path: path]
+    let brackets: (open: String, close: String)
     var lines: [String]
     if let items = value.array {
       lines = items.map { json($0, at: path + ["[]"]) }
       brackets = ("[", "]")
     } else if var members = value.object {
-      let always: Fields =
+      let alwaysPresent: Fields =
         switch (path.first, path.count) {
         case ("services", 2): ["command": .null, "entrypoint": .null]
         case ("services", 3) where path[2] == "deploy": ["resources": [:], "placement": [:]]
         case ("networks", 2): ["ipam": [:]]
         default: [:]
         }
-      for (key, zero) in always where members[key] == nil { members[key] = zero }
+      for (key, zero) in alwaysPresent where members[key] == nil { members[key] = zero }
       lines = keys(of: members, shape) { $0.precedes($1) }
         .filter { shape?.fields == nil || !$0.hasPrefix("x-") }
         .map { Value.string($0).json() + ": " + json(members[$0] ?? .null, at: path + [$0]) }

@@ -4,14 +4,14 @@ import Flags
 import Hashing
 import Tree
 
-// The containers of a service: their orders, and creating or recreating them.
+// Builds the create options for a service's containers, and creates or re-creates them.
 extension ComposeRun {
   private static let maximumContainers: Int = 200
   private static let maximumPorts: Int = 4_000
 
-  /// Creates, recreates and removes containers until the service has `count` that match its definition.
-  ///
-  /// - Returns: the containers, with the state to report if they are not started.
+  /// Creates, re-creates and removes containers until the service has `count` that match its
+  /// definition. `forces` re-creates even those that already match.
+  /// - Returns: The containers, each with the state to report if it is not started.
   func converge(
     _ service: ComposeService, count: Int, forces: Bool = false, _ docker: inout DockerClient
   ) throws(Halt) -> [(id: String, name: String, state: String)] {
@@ -32,68 +32,69 @@ extension ComposeRun {
     let template = try order(for: service, &docker)
     var result: [(id: String, name: String, state: String)] = []
     for number in 1...count {
-      var order = template
-      order.name =
+      var options = template
+      options.name =
         service.containerName.isEmpty
         ? "\(project.name)-\(service.name)-\(number)" : service.containerName
-      order.labels[Self.numberLabel] = String(number)
-      order.aliases = [service.name] + order.aliases
+      options.labels[Self.numberLabel] = String(number)
+      options.aliases = [service.name] + options.aliases
       // Each replica takes the next port of a published range.
       for (index, port) in (service.definition["ports"]?.asList ?? []).enumerated() {
         guard let range = ComposeShortSyntax.range(port["published"]?.string?[...] ?? "") else {
           continue
         }
-        order.ports[index].host = range.lowerBound + UInt16((number - 1) % range.count)
+        options.ports[index].host = range.lowerBound + UInt16((number - 1) % range.count)
       }
       let old = present.first { $0.number == number }
       if let old {
-        let isCurrent = try flags.bool("no-recreate") ? true : isCurrent(old, order, &docker)
+        let isCurrent = try flags.bool("no-recreate") ? true : isCurrent(old, options, &docker)
         if isCurrent, !forces {
           result.append((old.id, old.name, old.isRunning ? "Running" : "Created"))
           continue
         }
-        order.sources.recreation = recreation(of: old, as: order, isForced: isCurrent)
+        options.sources.recreation = recreation(of: old, as: options, isForced: isCurrent)
         if !flags.bool("renew-anon-volumes"),
-          case .image(let image) = try docker.ask(.image(order.image))
+          case .image(let image) = try docker.ask(.image(options.image))
         {
-          order.inheritAnonymousVolumes(from: old, declared: image.configuration.volumes)
+          options.inheritAnonymousVolumes(from: old, declared: image.configuration.volumes)
         }
         if old.isRunning { _ = try docker.ask(.stop(old.id, ending)) }
         _ = try docker.ask(.remove(old.id, force: true, volumes: false))
-        docker.tell("Container \(order.name)", "Recreated")
+        docker.tell("Container \(options.name)", "Recreated")
       }
       result.append(
-        (try create(order, service, &docker), order.name, old == nil ? "Created" : "Recreated"))
+        (try create(options, service, &docker), options.name, old == nil ? "Created" : "Recreated"))
     }
     return result
   }
 
-  /// True for a container that matches the files, and is made of the image that now has the name.
+  /// True if a container's configuration hash matches, and its image tag has not moved since.
   private func isCurrent(
-    _ container: DockerContainer, _ order: DockerCreateOptions, _ docker: inout DockerClient
+    _ container: DockerContainer, _ options: DockerCreateOptions, _ docker: inout DockerClient
   ) throws(Halt) -> Bool {
-    if case .success(.image(let image)) = try docker.try(.image(order.image)),
+    if case .success(.image(let image)) = try docker.try(.image(options.image)),
       image.id != container.imageID
     {
       return false
     }
-    return container.order.labels[Self.hashLabel] == order.labels[Self.hashLabel]
+    return container.order.labels[Self.hashLabel] == options.labels[Self.hashLabel]
   }
 
-  /// The order for a container of the service, with the engine's names. It reports the keys that have no effect.
+  /// Builds the create options for a service's containers, with the engine's names for networks and
+  /// volumes. It also reports the keys that are not simulated.
   func order(for service: ComposeService, _ docker: inout DockerClient) throws(Halt)
     -> DockerCreateOptions
   {
-    var order = service.order
+    var options = service.order
     var keys = service.reader
-    guard order.ports.count <= Self.maximumPorts else {
+    guard options.ports.count <= Self.maximumPorts else {
       docker.system.report(ComposeLimitations.features["more than 4,000 ports of a service"])
       throw .exit(1, "")
     }
-    order.limits.restart = try restartPolicy(of: service, &keys)
-    order.sources = sources(of: service)
-    order.dependencies = service.dependencies.map(\.name)
-    order.isExpectedToEnd = project.services.flatMap(\.dependencies)
+    options.limits.restart = try restartPolicy(of: service, &keys)
+    options.sources = sources(of: service)
+    options.dependencies = service.dependencies.map(\.name)
+    options.isExpectedToEnd = project.services.flatMap(\.dependencies)
       .contains { $0.name == service.name && $0.condition == .completed }
     keys.skip(
       "deploy.mode", "deploy.labels", "deploy.update_config", "deploy.rollback_config",
@@ -108,26 +109,27 @@ extension ComposeRun {
         staticAddress: $0.staticAddress)
     }
     if let first = endpoints.first {
-      order.network = first.network
-      order.aliases = first.aliases
-      order.address = first.staticAddress
-      order.otherNetworks = Array(endpoints.dropFirst())
-    } else if order.network.hasPrefix("service:") {
-      order.network =
-        "container:" + (try firstID(of: order.network.dropFirst(8), "network namespace", &docker))
+      options.network = first.network
+      options.aliases = first.aliases
+      options.address = first.staticAddress
+      options.otherNetworks = Array(endpoints.dropFirst())
+    } else if options.network.hasPrefix("service:") {
+      options.network =
+        "container:" + (try firstID(of: options.network.dropFirst(8), "network namespace", &docker))
     }
-    for (index, source) in order.volumesFrom.enumerated() {
+    for (index, source) in options.volumesFrom.enumerated() {
       let name = source.prefix { $0 != ":" }
-      order.volumesFrom[index] =
+      options.volumesFrom[index] =
         name == "container"
         ? String(source.dropFirst(10))
         : try firstID(of: name, "volume", &docker) + source[name.endIndex...]
     }
-    for (index, mount) in order.mounts.enumerated()
+    for (index, mount) in options.mounts.enumerated()
     where mount.kind == .volume && !mount.source.isEmpty {
-      order.mounts[index].source = project.engineName(of: mount.source, in: "volumes")
+      options.mounts[index].source = project.engineName(of: mount.source, in: "volumes")
     }
-    order.mounts += try fileMounts(of: service, &docker)
+    options.mounts += try fileMounts(of: service, &docker)
+    // The configuration hash decides whether a later `up` re-creates the container.
     var hashed = service.definition
     for key in ServiceChange.ignoredKeys { hashed[key] = nil }
     if hashed["deploy"] != nil { hashed.set("deploy", "replicas", to: nil) }
@@ -135,17 +137,18 @@ extension ComposeRun {
       hashed["networks"] ?? .null, .object(project.resources("networks", usedBy: [service])),
     ]
     let references =
-      [order.network] + order.aliases + order.volumesFrom + order.mounts.map(\.source)
-    order.labels = order.labels.merging([
+      [options.network] + options.aliases + options.volumesFrom + options.mounts.map(\.source)
+    options.labels = options.labels.merging([
       Self.projectLabel: project.name, Self.serviceLabel: service.name, Self.singleLabel: "False",
       Self.filesLabel: project.sources.paths.joined(separator: ","),
       Self.projectLabel + ".working_dir": project.sources.directory,
       Self.hashLabel: SHA256.hex(of: hashed.json() + references.joined(separator: " ")),
     ])
-    return order
+    return options
   }
 
-  /// `deploy.restart_policy` wins over `restart`. Without a swarm, its delay and window have no effect.
+  /// `deploy.restart_policy` wins over `restart`. Without a swarm, its delay and window have no
+  /// effect.
   private func restartPolicy(
     of service: ComposeService, _ keys: inout ComposeReader
   ) throws(Halt) -> DockerRestart {
@@ -163,6 +166,7 @@ extension ComposeRun {
     return restart
   }
 
+  /// The ID of a service's first container. `shared` names the shared resource in the error.
   private func firstID(
     of service: Substring, _ shared: String, _ docker: inout DockerClient
   ) throws(Halt) -> String {
@@ -172,24 +176,25 @@ extension ComposeRun {
     return container.id
   }
 
-  /// Creates a container, and writes the secrets and configs into it that have no file to mount.
+  /// Creates a container and returns its ID. Secrets and configs that have no source file to mount
+  /// are written into the container.
   func create(
-    _ order: DockerCreateOptions, _ service: ComposeService, _ docker: inout DockerClient
+    _ options: DockerCreateOptions, _ service: ComposeService, _ docker: inout DockerClient
   ) throws(Halt) -> String {
-    var order = order
-    if order.aliases.contains(service.name) {
-      for index in order.otherNetworks.indices {
-        order.otherNetworks[index].aliases.insert(service.name, at: 0)
+    var options = options
+    if options.aliases.contains(service.name) {
+      for index in options.otherNetworks.indices {
+        options.otherNetworks[index].aliases.insert(service.name, at: 0)
       }
     }
-    if order.network.hasPrefix("container:") || service.networks.isEmpty { order.aliases = [] }
+    if options.network.hasPrefix("container:") || service.networks.isEmpty { options.aliases = [] }
     let files = try inlineFiles(of: service)
-    guard case .text(let id) = try docker.ask(.create(order)) else { return "" }
+    guard case .text(let id) = try docker.ask(.create(options)) else { return "" }
     guard !files.isEmpty else { return id }
-    var inside = docker.system.context
-    inside.place = docker.system.place(of: try docker.container(id))
-    inside.account = .root
-    try docker.system.within(inside) { system throws(Halt) in
+    var containerContext = docker.system.context
+    containerContext.place = docker.system.place(of: try docker.container(id))
+    containerContext.account = .root
+    try docker.system.within(containerContext) { system throws(Halt) in
       for (path, node) in files {
         _ = system.makeFolders(FilePath.split(path).folder + "/")
         _ = system.write([TarArchive.Entry("", node)], below: path, keepsOwners: true)

@@ -18,8 +18,8 @@ extension ComposeRun {
       var isPresent = false
       if case .success = try docker.try(.image(service.image)) { isPresent = true }
       if service.build != nil {
-        let isWanted = !isPresent || flags.bool("build") || policy == "build"
-        if isWanted, !flags.bool("no-build") { try build(service, &docker) }
+        let needsBuild = !isPresent || flags.bool("build") || policy == "build"
+        if needsBuild, !flags.bool("no-build") { try build(service, &docker) }
       } else if policy == "always" || !isPresent && policy != "never",
         !built.contains(where: { $0.image == service.image })
       {
@@ -71,7 +71,7 @@ extension ComposeRun {
     return 0
   }
 
-  /// Builds with `docker build`, whose flags the keys of `build` correspond to.
+  /// Builds a service's image by translating its `build` keys to the flags of `docker build`.
   func build(
     _ service: ComposeService, options: [String] = [], _ docker: inout DockerClient
   ) throws(Halt) {
@@ -79,8 +79,8 @@ extension ComposeRun {
     let context = keys.text("context")
     let inline = keys.take("dockerfile_inline")?.string
     let file = FilePath.absolute(keys.text("dockerfile"), in: context)
-    var words = ["build", "--file=" + (inline == nil ? file : "-")]
-    func add(_ flag: String, _ values: [String]) { words += values.map { "--\(flag)=\($0)" } }
+    var arguments = ["build", "--file=" + (inline == nil ? file : "-")]
+    func add(_ flag: String, _ values: [String]) { arguments += values.map { "--\(flag)=\($0)" } }
     add("tag", [service.image] + keys.list("tags"))
     add("target", keys.list("target"))
     add("network", keys.list("network"))
@@ -94,7 +94,7 @@ extension ComposeRun {
         source.hasPrefix("service:") ? try project.service(String(source.dropFirst(8))).image : nil
       add("build-context", ["\(name)=\(image.map { "docker-image://" + $0 } ?? source)"])
     }
-    // The build gets its own settings, arguments and secrets from `.env` too.
+    // Pass on the project variables that the build reads, which may come from `.env`.
     var environment: StringMap = project.sources.variables.filter { name in
       options.contains("--build-arg=" + name)
         || ["DOCKER_", "BUILDKIT_", "BUILDX_"].contains(where: name.hasPrefix)
@@ -121,7 +121,7 @@ extension ComposeRun {
     if isQuiet { docker.system.outputSink = .nowhere }
     defer { docker.system.outputSink = sink }
     let status = try docker.run(
-      words + options + (isQuiet ? ["-q"] : []) + [context], input: inline)
+      arguments + options + (isQuiet ? ["-q"] : []) + [context], input: inline)
     guard status == 0 else { throw .exit(status, "") }
     if !isQuiet { docker.tell(service.name, "Built") }
   }

@@ -28,7 +28,7 @@ extension ComposeRun {
       return 0
     }
     let rows: [DockerRow] = shown.map { container in
-      PsVerb.row(container, images, now, isWhole: flags.bool("no-trunc")) + [
+      PsVerb.row(container, images, now, isUntruncated: flags.bool("no-trunc")) + [
         ("Name", container.name), ("Service", container.service), ("Project", project.name),
         ("Health", container.health?.status.rawValue ?? ""),
         ("ExitCode", String(container.exitCode)),
@@ -87,22 +87,22 @@ extension ComposeRun {
   /// `docker compose ls`: the projects that have containers.
   static func listProjects(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32
   {
-    let (key, wanted) = OrderFlags.pair(flags.string("filter"))
+    let (key, nameFilter) = OrderFlags.pair(flags.string("filter"))
     guard key.isEmpty || key == "name" else { throw .failure("invalid filter '\(key)'") }
     let all = try docker.containers().filter { $0.isRunning || flags.bool("all") }
     let names = Set(all.compactMap { $0.configuration.labels[projectLabel] }).sortedByBytes()
-      .filter { wanted.isEmpty || $0.contains(wanted) }
+      .filter { nameFilter.isEmpty || $0.contains(nameFilter) }
     if flags.bool("quiet") {
       for name in names { docker.system.print(name) }
       return 0
     }
     let rows: [DockerRow] = names.map { name in
-      let own = all.filter { $0.configuration.labels[projectLabel] == name }
+      let projectContainers = all.filter { $0.configuration.labels[projectLabel] == name }
       let states = ["created", "exited", "paused", "restarting", "running"].compactMap { state in
-        let count = own.count { $0.state.rawValue == state }
+        let count = projectContainers.count { $0.state.rawValue == state }
         return count == 0 ? nil : "\(state)(\(count))"
       }
-      let files = own.first?.configuration.labels[filesLabel] ?? ""
+      let files = projectContainers.first?.configuration.labels[filesLabel] ?? ""
       return [("Name", name), ("Status", states.joined(separator: ", ")), ("ConfigFiles", files)]
     }
     if flags.string("format") == "json" {

@@ -2,10 +2,10 @@ import Cluster
 import Flags
 import Simulation
 
-// The logs of a project's containers, each line with its container's name.
+// Prints and follows the logs of a project's containers, with each line prefixed by its container.
 extension ComposeRun {
-  /// A process can wait for the output of only one container. So several are polled each second, until they have
-  /// been quiet for `quietSeconds` or `pollingSeconds` have passed.
+  /// A process can wait for the output of only one container, so several containers are polled each
+  /// second. Polling ends after `quietSeconds` without output, or after `pollingSeconds` in total.
   private static let quietSeconds: Int = 10
   private static let pollingSeconds: Int = 60
 
@@ -13,24 +13,26 @@ extension ComposeRun {
     let all = try containers(&docker, of: flags.positional).filter {
       flags.int("index") == 0 || $0.number == flags.int("index")
     }
-    let choice = try LogChoice(flags, now: docker.system.now())
+    let logOptions = try LogChoice(flags, now: docker.system.now())
     var seen = all.map { _ in 0 }
-    _ = showNews(of: all, seen: &seen, choice, cuts: true, &docker)
+    _ = printNewLines(of: all, seen: &seen, logOptions, appliesFilters: true, &docker)
     guard flags.bool("follow") else { return 0 }
     _ = try follow(
-      all, running: all.indices.filter { all[$0].isRunning }, seen: &seen, choice, &docker)
+      all, running: all.indices.filter { all[$0].isRunning }, seen: &seen, logOptions, &docker)
     return 0
   }
 
-  /// The foreground part of `up`. Output that containers had printed before is left out.
+  /// Follows the logs for `up` without `--detach`. For containers in `before`, output from before
+  /// this command is skipped.
   func attach(
     to services: [ComposeService], logsBefore before: [DockerContainer],
     _ docker: inout DockerClient
   ) throws(Halt) -> Int32 {
     let started = try containers(&docker, of: services.map(\.name))
-    let wanted = flags.list("attach") + (flags.isSet("attach") ? [] : flags.positional)
+    let selectedServices = flags.list("attach") + (flags.isSet("attach") ? [] : flags.positional)
     let shown = started.filter { container in
-      (wanted.isEmpty || wanted.contains(container.service) || flags.bool("attach-dependencies"))
+      (selectedServices.isEmpty || selectedServices.contains(container.service)
+        || flags.bool("attach-dependencies"))
         && !flags.list("no-attach").contains(container.service)
         && project.model["services"]?[container.service]?["attach"] != false
     }
@@ -42,9 +44,10 @@ extension ComposeRun {
         ? docker.system.log(at: docker.system.place(of: container)).count { $0.at < docker.began }
         : 0
     }
-    let choice = try LogChoice(flags, now: docker.system.now())
+    let logOptions = try LogChoice(flags, now: docker.system.now())
     guard
-      let status = try follow(shown, running: Array(shown.indices), seen: &seen, choice, &docker)
+      let status = try follow(
+        shown, running: Array(shown.indices), seen: &seen, logOptions, &docker)
     else { return 0 }
     docker.system.print("Aborting on container exit...")
     for container in try containers(&docker, of: services.map(\.name)).reversed() {
@@ -54,21 +57,24 @@ extension ComposeRun {
     return try containers(&docker, of: [flags.string("exit-code-from")]).first?.exitCode ?? 0
   }
 
-  /// Shows what containers print until all have exited. Returns the status of one whose exit aborts `up`.
+  /// Prints the containers' output until all have exited. Returns the exit code of a container
+  /// whose exit aborts `up`, or nil if none does.
+  ///
+  /// `running` holds indices into `all`, and `seen` counts the printed log lines of each container.
   private func follow(
-    _ all: [DockerContainer], running: [Int], seen: inout [Int], _ choice: LogChoice,
+    _ all: [DockerContainer], running: [Int], seen: inout [Int], _ logOptions: LogChoice,
     _ docker: inout DockerClient
   ) throws(Halt) -> Int32? {
     var running = running
     var polls = 0
-    var quiet = 0
+    var quietPolls = 0
     while true {
       let states = try docker.containers()
-      quiet = showNews(of: all, seen: &seen, choice, &docker) ? 0 : quiet + 1
+      quietPolls = printNewLines(of: all, seen: &seen, logOptions, &docker) ? 0 : quietPolls + 1
       for index in running {
-        let now = states.first { $0.id == all[index].id }
-        if now?.isRunning == true || now?.state == .restarting { continue }
-        let status = now?.exitCode ?? 0
+        let current = states.first { $0.id == all[index].id }
+        if current?.isRunning == true || current?.state == .restarting { continue }
+        let status = current?.exitCode ?? 0
         docker.system.print("\(shortName(all[index])) exited with code \(status)")
         if aborts, status != 0 || !flags.bool("abort-on-container-failure") { return status }
         running.removeAll { $0 == index }
@@ -82,7 +88,7 @@ extension ComposeRun {
         let decidesStatus = all[index].service == flags.string("exit-code-from")
         programs.insert((index, program.pid), at: decidesStatus ? 0 : programs.count)
       }
-      let isPolling = quiet < Self.quietSeconds && polls < Self.pollingSeconds
+      let isPolling = quietPolls < Self.quietSeconds && polls < Self.pollingSeconds
       // As with `docker logs --follow`, built-in servers offer no output to wait for.
       if programs.isEmpty, running.isEmpty || !isPolling || polls == 0 && !aborts {
         if !running.isEmpty { docker.system.stopFollowing() }
@@ -98,23 +104,27 @@ extension ComposeRun {
     }
   }
 
-  /// Prints what is new in the logs, in the order of time. False if there is nothing.
-  private func showNews(
-    of all: [DockerContainer], seen: inout [Int], _ choice: LogChoice, cuts: Bool = false,
+  /// Prints the unseen log lines in time order. Returns false if there are none. `appliesFilters`
+  /// selects them with `--tail`, `--since` and `--until`.
+  private func printNewLines(
+    of all: [DockerContainer], seen: inout [Int], _ logOptions: LogChoice,
+    appliesFilters: Bool = false,
     _ docker: inout DockerClient
   ) -> Bool {
     var lines: [(name: String, piece: Process.Piece)] = []
     for (index, container) in all.enumerated() {
       let log = docker.system.log(at: docker.system.place(of: container))
-      let news = Array(log.dropFirst(seen[index]))
-      lines += (cuts ? choice.cut(news) : news).map { (shortName(container), $0) }
+      let newLines = Array(log.dropFirst(seen[index]))
+      lines += (appliesFilters ? logOptions.cut(newLines) : newLines).map {
+        (shortName(container), $0)
+      }
       seen[index] = log.count
     }
     let width = all.map { shortName($0).count }.max() ?? 0
     for (name, piece) in lines.sorted(by: { $0.piece.at < $1.piece.at }) {
       let padding = String(repeating: " ", count: width - name.count)
       docker.system.write(
-        (flags.bool("no-log-prefix") ? "" : "\(name)\(padding)  | ") + choice.text(of: piece),
+        (flags.bool("no-log-prefix") ? "" : "\(name)\(padding)  | ") + logOptions.text(of: piece),
         to: docker.system.outputSink)
     }
     return !lines.isEmpty

@@ -3,7 +3,7 @@ import Flags
 import Messages
 import Tree
 
-// What Compose records for `why`.
+// The sources and explanations that Compose records for `why`.
 extension ComposeRun {
   func sources(of service: ComposeService) -> DockerSources {
     var sources: DockerSources = loaded
@@ -14,7 +14,8 @@ extension ComposeRun {
   }
 
   /// Why a container is replaced by one with these options.
-  func recreation(of old: DockerContainer, as order: DockerCreateOptions, isForced: Bool) -> Reason
+  func recreation(of old: DockerContainer, as options: DockerCreateOptions, isForced: Bool)
+    -> Reason
   {
     let setting: Setting
     let cause: Text
@@ -26,13 +27,13 @@ extension ComposeRun {
       setting = .flag(flag)
       cause = Text("the command has " + flag, "命令中带有 " + flag)
     } else if let change = ServiceChange(
-      from: old.order.sources.definition, to: order.sources.definition)
+      from: old.order.sources.definition, to: options.sources.definition)
     {
       setting = change.setting
       cause = change.clause
-    } else if old.order.labels[Self.hashLabel] == order.labels[Self.hashLabel] {
-      setting = .image(order.image)
-      cause = Text("\(order.image) now names a different image", "\(order.image) 现在指向另一个镜像")
+    } else if old.order.labels[Self.hashLabel] == options.labels[Self.hashLabel] {
+      setting = .image(options.image)
+      cause = Text("\(options.image) now names a different image", "\(options.image) 现在指向另一个镜像")
     } else {
       setting = .network
       cause = Text("a network, volume or container that it refers to changed", "它引用的网络、卷或容器变了")
@@ -40,8 +41,8 @@ extension ComposeRun {
     return Reason(
       .command, .applies(setting),
       Text(
-        "Compose re-created container \(order.name) because " + cause.english,
-        "Compose 重新创建了容器 \(order.name)：" + cause.chinese),
+        "Compose re-created container \(options.name) because " + cause.english,
+        "Compose 重新创建了容器 \(options.name)：" + cause.chinese),
       severity: .remark)
   }
 
@@ -49,14 +50,15 @@ extension ComposeRun {
   func absence(of name: String) -> Reason {
     let rule: Reason.Rule = .missing(.object(kind: "service", name: name))
     guard let service = try? project.service(name) else {
-      let meant: String? = project.services.first {
+      let intendedService: String? = project.services.first {
         $0.containerName == name || name.hasPrefix("\(project.name)-\($0.name)-")
       }?.name
       return Reason(
         .command, rule,
         Text("Project \(project.name) has no service \(name)", "项目 \(project.name) 中没有服务 \(name)"),
         fix: Text("Use a key under services, not a container's name", "使用 services 下的键名，而不是容器名")
-      ).suggesting(meant ?? Spelling.nearest(to: name, among: project.services.map(\.name)))
+      ).suggesting(
+        intendedService ?? Spelling.nearest(to: name, among: project.services.map(\.name)))
     }
     if let profile = service.definition["profiles"]?.asList.first?.scalarText {
       return Reason(

@@ -96,8 +96,9 @@ extension ComposeRun {
     let request = DockerRequest.createNetwork(
       name, subnet: pool?.subnet ?? "", gateway: pool?.gateway ?? "",
       isInternal: keys.flag("internal"), labels: labels, range: pool?.range ?? "")
+    let simulatedPoolCount = pool == nil ? 0 : 1
     let otherPools =
-      pools.count > (pool == nil ? 0 : 1) ? ["ipam.config (IPv6, or several subnets)"] : []
+      pools.count > simulatedPoolCount ? ["ipam.config (IPv6, or several subnets)"] : []
     docker.system.report(composeKeys: keys.unread + otherPools, in: "networks.")
     if case .failure(let refusal) = try docker.try(request) {
       throw .failure(
@@ -111,7 +112,8 @@ extension ComposeRun {
       .merging([Self.projectLabel: project.name, "com.docker.compose.\(kind)": key])
   }
 
-  /// Removes the project's networks, and with `--volumes` its volumes. False if there were none.
+  /// Removes the project's networks and, with `--volumes`, its volumes. Returns false if there were
+  /// none.
   func removeResources(of services: [ComposeService], _ docker: inout DockerClient) throws(Halt)
     -> Bool
   {

@@ -4,7 +4,7 @@ import Resources
 import Simulation
 import Tree
 
-// `up`, `create`, `scale` and `run`: containers as the files want them.
+// `up`, `create`, `scale` and `run`, which bring containers to the state that the files declare.
 extension ComposeRun {
   func up(starts: Bool, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     try checkUpFlags()
@@ -40,7 +40,8 @@ extension ComposeRun {
     return try attach(to: services, logsBefore: before, &docker)
   }
 
-  /// Compose starts services concurrently, so one that waits for a condition delays only its own dependents.
+  /// Sorts services by how many conditions they transitively wait for. The real Compose starts
+  /// services concurrently, so one that waits delays only its own dependents.
   private static func startOrder(of services: [ComposeService]) -> [ComposeService] {
     var waits: [String: Int] = [:]
     for service in services {
@@ -51,7 +52,8 @@ extension ComposeRun {
     return services.sorted { waits[$0.name, default: 0] < waits[$1.name, default: 0] }
   }
 
-  /// Reports an nginx that failed to resolve a service which was started after it.
+  /// Reports a note if nginx failed to resolve a service that started after it. The real Compose
+  /// starts them concurrently, so its result may differ.
   private func reportStartOrder(
     of services: [ComposeService], _ docker: inout DockerClient
   ) throws(Halt) {
@@ -83,7 +85,7 @@ extension ComposeRun {
     }
   }
 
-  /// True if the exit of a container can stop all others.
+  /// True if a flag makes `up` stop all containers when one exits.
   var aborts: Bool {
     flags.bool("abort-on-container-exit") || flags.bool("abort-on-container-failure")
       || flags.isSet("exit-code-from")
@@ -153,21 +155,24 @@ extension ComposeRun {
   // MARK: Waiting
 
   func awaitDependencies(of service: ComposeService, _ docker: inout DockerClient) throws(Halt) {
-    for other in service.dependencies
-    where other.condition != .started && !flags.bool("no-deps")
-      && !project.disabled.contains(other.name)
+    for dependency in service.dependencies
+    where dependency.condition != .started && !flags.bool("no-deps")
+      && !project.disabled.contains(dependency.name)
     {
-      guard let problem = try wait(for: other.name, other.condition, &docker) else { continue }
-      if other.isRequired {
+      guard let problem = try wait(for: dependency.name, dependency.condition, &docker) else {
+        continue
+      }
+      if dependency.isRequired {
         throw .failure(
-          (other.condition == .healthy ? "dependency failed to start: " : "") + problem)
+          (dependency.condition == .healthy ? "dependency failed to start: " : "") + problem)
       }
       docker.system.printComposeWarning(
-        "optional dependency \(goQuoted(other.name)) failed to start: \(problem)")
+        "optional dependency \(goQuoted(dependency.name)) failed to start: \(problem)")
     }
   }
 
-  /// `--wait`: until each service is running or healthy, or has completed if another one waits for that.
+  /// Implements `--wait`: waits until each service is running or healthy, or has completed if
+  /// another service depends on its completion.
   func awaitHealth(of services: [ComposeService], _ docker: inout DockerClient) throws(Halt) {
     let jobs = services.flatMap(\.dependencies).filter { $0.condition == .completed }.map(\.name)
     for service in services {
@@ -176,39 +181,45 @@ extension ComposeRun {
     }
   }
 
-  /// Waits for a condition, and returns why it cannot be met. `started` also waits for a health check, if any.
+  /// Waits for a condition. Returns nil once it holds, or an error message if it cannot be met.
+  /// `started` also waits for the health check, if there is one.
   private func wait(
     for name: String, _ condition: ComposeService.Condition, _ docker: inout DockerClient
   ) throws(Halt) -> String? {
     let timeout = Int64(flags.int("wait-timeout"))
-    // Compose's first look comes after half a second, when a container that fails at once has exited.
+    // Compose first polls after half a second, by when a container that fails at once has exited.
     if condition == .started { try docker.system.sleep(Milliseconds(500)) }
     for container in try containers(&docker, of: [name]) {
       docker.depend(on: container.id)
       while true {
         if condition == .completed, timeout == 0 { _ = try docker.ask(.wait(container.id)) }
-        let now = try docker.container(container.id)
-        if condition == .completed, now.state == .exited {
-          guard now.exitCode == 0 else {
-            return "service \(goQuoted(name)) didn't complete successfully: exit \(now.exitCode)"
+        let current = try docker.container(container.id)
+        if condition == .completed, current.state == .exited {
+          guard current.exitCode == 0 else {
+            return
+              "service \(goQuoted(name)) didn't complete successfully: exit \(current.exitCode)"
           }
-          docker.tell("Container \(now.name)", "Exited")
+          docker.tell("Container \(current.name)", "Exited")
           break
         }
-        if condition != .completed, now.state != .restarting {
-          guard now.isRunning else { return "container \(now.name) exited (\(now.exitCode))" }
-          if now.health == nil, condition == .healthy {
-            docker.depend(on: now.id, Self.missingHealthCheck(of: now))
-            return "container \(now.name) has no healthcheck configured"
+        if condition != .completed, current.state != .restarting {
+          guard current.isRunning else {
+            return "container \(current.name) exited (\(current.exitCode))"
           }
-          if now.health?.status == .unhealthy { return "container \(now.name) is unhealthy" }
-          if now.health?.status != .starting {
-            docker.tell("Container \(now.name)", "Healthy")
+          if current.health == nil, condition == .healthy {
+            docker.depend(on: current.id, Self.missingHealthCheck(of: current))
+            return "container \(current.name) has no healthcheck configured"
+          }
+          if current.health?.status == .unhealthy {
+            return "container \(current.name) is unhealthy"
+          }
+          if current.health?.status != .starting {
+            docker.tell("Container \(current.name)", "Healthy")
             break
           }
         }
-        if condition == .healthy, now.state == .restarting {
-          return "container \(now.name) is unhealthy"
+        if condition == .healthy, current.state == .restarting {
+          return "container \(current.name) is unhealthy"
         }
         if timeout > 0, (docker.system.now() - docker.began).count / 1000 >= timeout {
           return "application not healthy after \(GoDuration(seconds: timeout).text)"
@@ -221,7 +232,7 @@ extension ComposeRun {
 
   // MARK: One-off containers
 
-  /// `docker compose run`: one more container of a service, for one command.
+  /// `docker compose run`: runs one command in an additional, one-off container of a service.
   func runOnce(_ docker: inout DockerClient) throws(Halt) -> Int32 {
     if flags.bool("service-ports"), flags.isSet("publish") {
       throw .failure("--service-ports and --publish are incompatible")
@@ -231,15 +242,15 @@ extension ComposeRun {
     try prepare(services, &docker)
     let before = try allContainers(&docker)
     try handleOrphans(among: before, &docker)
-    for other in services.dropLast() { try bringUp(other, &docker) }
+    for dependency in services.dropLast() { try bringUp(dependency, &docker) }
     try awaitDependencies(of: service, &docker)
-    var order = try order(for: service, &docker)
+    var options = try order(for: service, &docker)
     let slug = UInt64(docker.system.now().microseconds) &+ UInt64(before.count { $0.isOneOff })
-    order.name =
+    options.name =
       flags.isSet("name")
       ? flags.string("name") : "\(project.name)-\(service.name)-run-\(String(slug, radix: 16))"
-    try applyRunFlags(to: &order, service, &docker)
-    let id = try create(order, service, &docker)
+    try applyRunFlags(to: &options, service, &docker)
+    let id = try create(options, service, &docker)
     let container = try docker.container(id)
     docker.showProgress()
     let isPiped: Bool = !flags.bool("detach") && docker.openPipe(to: container)
@@ -249,49 +260,49 @@ extension ComposeRun {
       return 0
     }
     return try DockerAttachment(
-      container: container, isInteractive: order.isInteractive, hasTerminal: order.hasTerminal,
+      container: container, isInteractive: options.isInteractive, hasTerminal: options.hasTerminal,
       isPiped: isPiped
     ).run(&docker)
   }
 
   private func applyRunFlags(
-    to order: inout DockerCreateOptions, _ service: ComposeService, _ docker: inout DockerClient
+    to options: inout DockerCreateOptions, _ service: ComposeService, _ docker: inout DockerClient
   ) throws(Halt) {
-    order.labels = order.labels.merging(StringMap(flags.list("label").map(OrderFlags.pair)))
-    order.labels[Self.singleLabel] = "True"
-    order.sources.flags = flags.given
-    order.aliases = flags.bool("use-aliases") ? [service.name] + order.aliases : []
-    if !flags.bool("service-ports") { order.ports = [] }
-    for text in flags.list("publish") { order.ports += try OrderFlags.ports(text) }
+    options.labels = options.labels.merging(StringMap(flags.list("label").map(OrderFlags.pair)))
+    options.labels[Self.singleLabel] = "True"
+    options.sources.flags = flags.given
+    options.aliases = flags.bool("use-aliases") ? [service.name] + options.aliases : []
+    if !flags.bool("service-ports") { options.ports = [] }
+    for text in flags.list("publish") { options.ports += try OrderFlags.ports(text) }
     for text in flags.list("volume") {
       var mount = try OrderFlags.volume(text, &docker)
       if let name = project.model["volumes"]?[mount.source]?["name"]?.string { mount.source = name }
-      order.mounts = order.mounts.filter { $0.target != mount.target } + [mount]
+      options.mounts = options.mounts.filter { $0.target != mount.target } + [mount]
     }
     if flags.isSet("entrypoint") {
-      order.entrypoint = ComposeShortSyntax.words(flags.string("entrypoint")) ?? []
-      order.command = []
+      options.entrypoint = ComposeShortSyntax.words(flags.string("entrypoint")) ?? []
+      options.command = []
     }
-    if flags.positional.count > 1 { order.command = Array(flags.positional.dropFirst()) }
-    var variables = StringMap(order.environment.map(OrderFlags.pair))
+    if flags.positional.count > 1 { options.command = Array(flags.positional.dropFirst()) }
+    var variables = StringMap(options.environment.map(OrderFlags.pair))
     if flags.isSet("env-from-file") {
       let paths = flags.list("env-from-file").map(docker.system.absolute)
       variables = variables.merging(
         try ComposeLoader.variables(ComposeVariables(), paths, in: "", &docker.system).all)
     }
-    for word in flags.list("env") {
-      let (name, value) = OrderFlags.pair(word)
-      variables[name] = word.contains("=") ? value : project.sources.variables[name]
+    for argument in flags.list("env") {
+      let (name, value) = OrderFlags.pair(argument)
+      variables[name] = argument.contains("=") ? value : project.sources.variables[name]
     }
-    order.environment = variables.map { "\($0.key)=\($0.value)" }
-    order.addedCapabilities += flags.list("cap-add")
-    order.droppedCapabilities += flags.list("cap-drop")
-    if flags.isSet("user") { order.user = flags.string("user") }
-    if flags.isSet("workdir") { order.folder = flags.string("workdir") }
-    order.isRemovedAtEnd = flags.bool("rm")
-    order.isExpectedToEnd = true
-    order.limits.restart = DockerRestart()
-    order.isInteractive = true
-    order.hasTerminal = wantsTerminal && docker.system.context.isTerminal && docker.input.isEmpty
+    options.environment = variables.map { "\($0.key)=\($0.value)" }
+    options.addedCapabilities += flags.list("cap-add")
+    options.droppedCapabilities += flags.list("cap-drop")
+    if flags.isSet("user") { options.user = flags.string("user") }
+    if flags.isSet("workdir") { options.folder = flags.string("workdir") }
+    options.isRemovedAtEnd = flags.bool("rm")
+    options.isExpectedToEnd = true
+    options.limits.restart = DockerRestart()
+    options.isInteractive = true
+    options.hasTerminal = wantsTerminal && docker.system.context.isTerminal && docker.input.isEmpty
   }
 }

@@ -18,7 +18,8 @@ struct ComposeWatch {
     ignored = keys.list("ignore")
   }
 
-  /// The way from the rule's path to a file that it is about; empty for the path itself, nil for others.
+  /// A file's path relative to the watched path, which is empty for that path itself. Returns nil
+  /// if the file is outside it or ignored.
   func part(of file: String) -> String? {
     if file == path { return "" }
     guard file.hasPrefix(path + "/") else { return nil }
@@ -42,7 +43,7 @@ extension ComposeService {
   fileprivate var watches: [ComposeWatch] { development.watches }
 }
 
-// `docker compose watch`: containers follow the files of the project.
+// `docker compose watch`: syncs, restarts or rebuilds containers when the project's files change.
 extension ComposeRun {
   func watch(_ docker: inout DockerClient) throws(Halt) -> Int32 {
     let services = try project.ordered(flags.positional)
@@ -58,36 +59,38 @@ extension ComposeRun {
     return try follow(changesOf: services, &docker)
   }
 
-  /// Waits for files to change, for as long as somebody lets it.
+  /// Applies each file change to the services, until the command is interrupted.
   func follow(
     changesOf services: [ComposeService], _ docker: inout DockerClient
   ) throws(Halt) -> Int32 {
     docker.system.report(composeKeys: services.flatMap(\.development.unread), in: "develop.")
     let paths = services.flatMap(\.watches).map(\.path)
     guard let first = paths.first else { return 0 }
-    // The folder that they have in common.
-    var top = first
-    while !paths.allSatisfy({ $0 == top || $0.hasPrefix(top + "/") }), !top.isEmpty {
-      top = FilePath.split(top).folder
+    // Find the common ancestor of the watched paths.
+    var commonFolder = first
+    while !paths.allSatisfy({ $0 == commonFolder || $0.hasPrefix(commonFolder + "/") }),
+      !commonFolder.isEmpty
+    {
+      commonFolder = FilePath.split(commonFolder).folder
     }
-    var known = try fingerprints(below: paths, &docker)
+    var previous = try fingerprints(below: paths, &docker)
     docker.system.print("Watch enabled")
     while true {
-      try docker.system.awaitChange(of: top)
-      let now = try fingerprints(below: paths, &docker)
-      let changed = Set(known.keys).union(now.keys).filter { known[$0] != now[$0] }
+      try docker.system.awaitChange(of: commonFolder)
+      let current = try fingerprints(below: paths, &docker)
+      let changed = Set(previous.keys).union(current.keys).filter { previous[$0] != current[$0] }
         .sortedByBytes()
-      known = now
+      previous = current
       for service in services { try update(service, changed, &docker) }
     }
   }
 
-  /// Identifies the contents of the files that the watch rules cover, and no other files of the project.
+  /// The content fingerprints of the watched files, by path. It reads no other project files.
   private func fingerprints(
     below paths: [String], _ docker: inout DockerClient
   ) throws(Halt) -> [String: String] {
     var result: [String: String] = [:]
-    // One path can lie in another, or belong to several services.
+    // Skip duplicate paths, and those inside another watched path.
     for path in Set(paths).sortedByBytes()
     where !paths.contains(where: { $0 != path && FilePath.isWithin(path, $0) }) {
       for entry in try docker.system.files(below: path) {
@@ -135,20 +138,20 @@ extension ComposeRun {
     }
   }
 
-  /// Brings a file of a container to what the project has; one that is gone goes there, too.
+  /// Copies a file into a container, or deletes it there if the source no longer exists.
   private func copy(
     _ source: String, _ target: String, to container: DockerContainer,
     _ docker: inout DockerClient
   ) throws(Halt) {
-    var inside = docker.system.context
-    inside.place = docker.system.place(of: container)
-    inside.account = .root
+    var containerContext = docker.system.context
+    containerContext.place = docker.system.place(of: container)
+    containerContext.account = .root
     let found = try docker.system.files(below: source)
     guard !found.isEmpty else {
-      _ = try docker.system.run("rm -f \(shellQuoted(target))", in: inside)
+      _ = try docker.system.run("rm -f \(shellQuoted(target))", in: containerContext)
       return
     }
-    try docker.system.within(inside) { system throws(Halt) in
+    try docker.system.within(containerContext) { system throws(Halt) in
       _ = system.write(found, below: target, keepsOwners: false)
     }
   }

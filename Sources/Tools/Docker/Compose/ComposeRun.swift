@@ -3,7 +3,11 @@ import Flags
 import Simulation
 import Tree
 
-/// One command of compose on a project.
+/// One invocation of a Compose command on a loaded project.
+///
+/// Each command is a method that `ComposeCommand.all` names. Compose keeps no state of its own: it
+/// finds a project's containers, networks and volumes by their labels. The extensions implement the
+/// commands, with `Up` and `Containers` at the center.
 struct ComposeRun {
   let project: ComposeProject
   let flags: ParsedFlags
@@ -11,7 +15,7 @@ struct ComposeRun {
   let global: ParsedFlags
   /// The variables that the files refer to.
   var references: [ComposeInterpolation.Reference] = []
-  /// For `why`: what was read for the whole project.
+  /// For `why`: the files that were read for the whole project.
   var loaded = DockerSources()
 
   static let projectLabel = "com.docker.compose.project"
@@ -21,13 +25,13 @@ struct ComposeRun {
   static let singleLabel = "com.docker.compose.oneoff"
   static let hashLabel: String = "com.docker.compose.config-hash"
 
-  /// The project's containers by name, with those of `run` and of services that are not in the project.
+  /// All of the project's containers, sorted by name, including one-off containers and orphans.
   func allContainers(_ docker: inout DockerClient) throws(Halt) -> [DockerContainer] {
     try docker.containers().filter { $0.configuration.labels[Self.projectLabel] == project.name }
       .sorted { $0.name.precedes($1.name) }
   }
 
-  /// The containers of the named services or of all, without those of `run`.
+  /// The containers of the named services (or all), without one-off containers.
   func containers(
     _ docker: inout DockerClient, of services: [String] = []
   ) throws(Halt) -> [DockerContainer] {
@@ -54,24 +58,24 @@ struct ComposeRun {
     return found
   }
 
-  /// True for a container of a service that the files no longer have, or a finished one of `run`.
+  /// True for a container whose service is no longer in the files, or an exited one-off container.
   func isOrphan(_ container: DockerContainer) -> Bool {
     container.isOneOff && container.state == .exited
       || !(project.services.map(\.name) + project.disabled).contains(container.service)
   }
 
-  /// `web-1` of `shop-web-1`, or a service's own `container_name`.
+  /// The name in log prefixes: `web-1` for `shop-web-1`, or a custom `container_name` unchanged.
   func shortName(_ container: DockerContainer) -> String {
     let short = "\(container.service)-\(container.number)"
     return container.name == "\(project.name)-\(short)" ? short : container.name
   }
 
-  /// The flags of the line that a docker command knows under the same names.
+  /// The named flags as arguments, for forwarding to a docker command that has the same flags.
   func passed(_ names: String...) -> [String] {
     names.flatMap { name in (flags.given[name] ?? []).map { "--\(name)=\($0)" } }
   }
 
-  // MARK: Commands that docker has for one container
+  // MARK: Commands that delegate to a docker command
 
   func exec(_ docker: inout DockerClient) throws(Halt) -> Int32 {
     let id = try container(of: flags.positional[0], &docker).id
@@ -92,23 +96,24 @@ struct ComposeRun {
   }
 
   func copy(_ docker: inout DockerClient) throws(Halt) -> Int32 {
-    let sides = flags.positional.indices.filter {
+    let serviceArguments = flags.positional.indices.filter {
       flags.positional[$0].contains(":") && !"./".contains(flags.positional[$0].prefix(1))
     }
-    guard sides.count == 1, let side = sides.first else {
+    guard serviceArguments.count == 1, let serviceIndex = serviceArguments.first else {
       throw .failure(
-        sides.isEmpty ? "unknown copy direction" : "copying between services is not supported")
+        serviceArguments.isEmpty
+          ? "unknown copy direction" : "copying between services is not supported")
     }
-    let service = String(flags.positional[side].prefix { $0 != ":" })
+    let service = String(flags.positional[serviceIndex].prefix { $0 != ":" })
     let all = try containers(&docker, of: [service]).filter {
       flags.int("index") == 0 || $0.number == flags.int("index")
     }
     guard !all.isEmpty else {
       throw .failure("no container found for service \(goQuoted(service))")
     }
-    for container in side == 0 ? [all[0]] : all {
+    for container in serviceIndex == 0 ? [all[0]] : all {
       var paths = flags.positional
-      paths[side] = container.name + paths[side].dropFirst(service.count)
+      paths[serviceIndex] = container.name + paths[serviceIndex].dropFirst(service.count)
       _ = try docker.run(["cp", "-q"] + passed("archive", "follow-link") + paths)
       docker.tell("\(container.name) copy \(paths[0]) to \(paths[1])", "Copied")
     }
@@ -133,8 +138,9 @@ extension DockerContainer {
 
 extension DockerClient {
   /// Runs another docker command against the same engine.
-  mutating func run(_ words: [String], input other: String? = nil) throws(Halt) -> Int32 {
+  mutating func run(_ words: [String], input replacementInput: String? = nil) throws(Halt) -> Int32
+  {
     let line = (host.isEmpty ? [] : ["--host", host]) + words
-    return try Docker().run(line, input: other ?? input, &system)
+    return try Docker().run(line, input: replacementInput ?? input, &system)
   }
 }

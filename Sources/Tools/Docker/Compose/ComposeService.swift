@@ -3,7 +3,8 @@ import Resources
 import Simulation
 import Tree
 
-/// A service of a Compose project: the order for its containers, and what else Compose has to know.
+/// A service of a Compose project, decoded into container options and the settings that Compose
+/// itself acts on, such as dependencies and replicas.
 struct ComposeService {
   enum Condition: String {
     case started = "service_started"
@@ -31,9 +32,10 @@ struct ComposeService {
   }
 
   let name: String
-  /// Its part of the canonical model.
+  /// The service's entry in the project's canonical model.
   let definition: Value
-  /// Networks and volumes have the names of the file, not those of the engine.
+  /// The container options. Networks and volumes still have their keys from the file, not the
+  /// engine's names.
   private(set) var order = DockerCreateOptions()
   private(set) var networks: [DockerEndpoint] = []
   private(set) var dependencies: [Dependency] = []
@@ -44,7 +46,7 @@ struct ComposeService {
   private(set) var pullPolicy: String = ""
   /// As in `docker run --restart`.
   private(set) var restart: String = ""
-  /// The keys that have not been read; `docker stack` goes on with them.
+  /// The keys that remain unread. `up` and `docker stack deploy` each consume more of them.
   private(set) var reader: ComposeReader
 
   var image: String { order.image }
@@ -155,6 +157,7 @@ struct ComposeService {
     let target = keys.text("target")
     if source.hasPrefix("/") { source = FilePath.absolute(source, in: "/") }
     let isReadOnly = keys.flag("read_only")
+    // Read `type` from a copy, so that an unsupported type stays unread and produces a note.
     var probe = keys
     guard let kind = DockerMount.Kind(rawValue: probe.text("type")) else { return nil }
     var mount = DockerMount(kind, source: source, target: target, isReadOnly: isReadOnly)
@@ -181,9 +184,9 @@ struct ComposeService {
 
   private mutating func readHealthCheck(_ keys: inout ComposeReader) {
     var check = DockerHealthCheck(test: keys.list("healthcheck.test"))
-    func time(_ key: String, or standard: Milliseconds) -> Milliseconds {
+    func time(_ key: String, or fallback: Milliseconds) -> Milliseconds {
       let time = Milliseconds(parsing: keys.text("healthcheck." + key))
-      return time.flatMap { $0.count > 0 ? $0 : nil } ?? standard
+      return time.flatMap { $0.count > 0 ? $0 : nil } ?? fallback
     }
     check.interval = time("interval", or: check.interval)
     check.timeout = time("timeout", or: check.timeout)

@@ -3,7 +3,7 @@ import Cluster
 import Flags
 import Getopt
 
-/// `docker compose`: the containers of one file, made and removed together.
+/// `docker compose`: parses Compose's global flags and dispatches to a `ComposeCommand`.
 struct ComposeVerb: DockerVerb {
   let path = ["compose"]
   let arguments = "[OPTIONS] COMMAND"

@@ -1,6 +1,6 @@
 import Cluster
 
-/// `docker-compose`: compose as a program of its own, as it also comes.
+/// The standalone `docker-compose` program, which is the same as `docker compose`.
 package struct DockerCompose: Command {
   package let name = "docker-compose"
   package let isInContainers = false

@@ -3,7 +3,7 @@ import Files
 import Flags
 import Tree
 
-/// `docker cp`: files and folders into a container, or out of one.
+/// `docker cp`: copies files between the client's file system and a container.
 struct DockerCopyVerb: DockerVerb {
   let path = ["cp"]
   let aliases = [["container", "cp"]]
@@ -25,11 +25,11 @@ struct DockerCopyVerb: DockerVerb {
       throw .failure("must specify at least one container source")
     }
     let container = try docker.container(name)
-    let outside = docker.system.context
-    var inside = outside
-    inside.place = docker.system.place(of: container)
-    // dockerd itself does it, whoever the container runs as.
-    inside.account = .root
+    let clientContext = docker.system.context
+    var containerContext = clientContext
+    containerContext.place = docker.system.place(of: container)
+    // dockerd copies the files as root, regardless of the container's user.
+    containerContext.account = .root
     let path = source.path
     let folder = docker.system.session.folder
     let entries: [TarArchive.Entry]
@@ -39,12 +39,13 @@ struct DockerCopyVerb: DockerVerb {
       }
       entries = archive.entries
     } else {
-      entries = try docker.system.within(source.container == nil ? outside : inside) {
+      entries = try docker.system.within(source.container == nil ? clientContext : containerContext)
+      {
         system throws(Halt) in
         // A container's relative paths start at its root, not at its working directory.
-        let whole = FilePath.absolute(path, in: source.container == nil ? folder : "/")
-        let resolved = flags.bool("follow-link") ? system.realPath(whole) : nil
-        return try system.files(below: resolved ?? whole)
+        let absolutePath = FilePath.absolute(path, in: source.container == nil ? folder : "/")
+        let resolved = flags.bool("follow-link") ? system.realPath(absolutePath) : nil
+        return try system.files(below: resolved ?? absolutePath)
       }
     }
     guard let first = entries.first else {
@@ -64,23 +65,25 @@ struct DockerCopyVerb: DockerVerb {
     }
     let isStream = path == "-" && source.container == nil
     let root = target.container == nil ? folder : ""
-    let wanted = target.path.hasPrefix("/") ? target.path : root + "/" + target.path
-    let takesContents = isStream || path.hasSuffix("/.") || path == "."
+    let destination = target.path.hasPrefix("/") ? target.path : root + "/" + target.path
+    let copiesContents = isStream || path.hasSuffix("/.") || path == "."
     let keepsOwners = flags.bool("archive")
     let isFolder = first.node.isFolder || isStream
-    let shown = target.container.map { "\($0):\(wanted)" } ?? docker.system.absolute(wanted)
-    try docker.system.within(target.container == nil ? outside : inside) { system throws(Halt) in
-      let place = try Self.place(
-        wanted, for: base, isFolder: isFolder, takesContents: takesContents,
+    let shown =
+      target.container.map { "\($0):\(destination)" } ?? docker.system.absolute(destination)
+    try docker.system.within(target.container == nil ? clientContext : containerContext) {
+      system throws(Halt) in
+      let writePath = try Self.writePath(
+        destination, for: base, isFolder: isFolder, copiesContents: copiesContents,
         container: target.container, &system)
-      if let (path, problem) = system.write(entries, below: place, keepsOwners: keepsOwners) {
+      if let (path, problem) = system.write(entries, below: writePath, keepsOwners: keepsOwners) {
         throw .failure(
           problem == .readOnly
             ? "Error response from daemon: container rootfs is marked read-only"
             : "open \(path): \(problem.text.lowercased())")
       }
     }
-    // Only a terminal is told how much it was, with the archive around it.
+    // Docker prints this only on a terminal. The size includes the tar headers.
     if docker.system.context.isTerminal, !flags.bool("quiet") {
       let size = Int64(TarArchive(entries).size)
       docker.system.printError("Successfully copied \(DockerUnits.size(size)) to \(shown)")
@@ -88,19 +91,24 @@ struct DockerCopyVerb: DockerVerb {
     return 0
   }
 
-  /// The place for the files: in a folder that is there, or under the name that is given.
-  private static func place(
-    _ wanted: String, for base: String, isFolder: Bool, takesContents: Bool, container: String?,
+  /// The path to write the source to: `destination/base` if the destination is an existing folder,
+  /// and otherwise the destination itself. With `copiesContents`, as for `SRC/.`, a folder's
+  /// contents go directly into the destination.
+  private static func writePath(
+    _ destination: String, for base: String, isFolder: Bool, copiesContents: Bool,
+    container: String?,
     _ system: inout System
   ) throws(Halt) -> String {
-    let whole = wanted.hasSuffix("/") && wanted.count > 1 ? String(wanted.dropLast()) : wanted
-    switch try system.probe(whole) {
-    case .folder: return isFolder && takesContents ? whole : whole + "/" + base
+    let path =
+      destination.hasSuffix("/") && destination.count > 1
+      ? String(destination.dropLast()) : destination
+    switch try system.probe(path) {
+    case .folder: return isFolder && copiesContents ? path : path + "/" + base
     case .file:
       if isFolder { throw .failure("cannot copy directory") }
-      return whole
+      return path
     case .missing:
-      let parent = FilePath.split(system.absolute(whole)).folder
+      let parent = FilePath.split(system.absolute(path)).folder
       let hasParent: Bool
       if case .folder = try system.find(parent.isEmpty ? "/" : parent) {
         hasParent = true
@@ -113,12 +121,12 @@ struct DockerCopyVerb: DockerVerb {
             "Error response from daemon: Could not find the file \(parent) in container \($0)"
           } ?? "invalid output path: directory \(goQuoted(parent)) does not exist")
       }
-      guard isFolder || !wanted.hasSuffix("/") else { throw .failure("no such directory") }
-      return whole
+      guard isFolder || !destination.hasSuffix("/") else { throw .failure("no such directory") }
+      return path
     }
   }
 
-  /// `web:/etc/hosts` names a container; a path that begins with a slash or a dot does not.
+  /// Splits `CONTAINER:PATH`. An argument that starts with a slash or a dot is always a local path.
   private static func split(_ text: String) -> (container: String?, path: String) {
     guard let colon = text.firstIndex(of: ":"), !text.hasPrefix("/"), !text.hasPrefix(".") else {
       return (nil, text)
@@ -127,7 +135,7 @@ struct DockerCopyVerb: DockerVerb {
   }
 }
 
-/// `docker diff`: what a container has changed over its image.
+/// `docker diff`: lists the files that differ between a container and its image.
 struct DiffVerb: DockerVerb {
   let path = ["diff"]
   let aliases = [["container", "diff"]]

@@ -3,10 +3,11 @@ import Resources
 import Simulation
 import Tree
 
-/// Containers and networks as `docker inspect` prints them.
+/// Builds the JSON that `docker inspect` prints for containers and networks.
 enum ContainerTree {
+  /// - Parameter pid: The host's process ID for the container's main process.
   static func tree(_ container: DockerContainer, pid: Int) -> Value {
-    let line = container.line
+    let commandLine = container.line
     var state: Value = [
       "Status": .string(container.state.rawValue),
       "Running": .bool(container.isRunning || container.state == .restarting),
@@ -32,19 +33,19 @@ enum ContainerTree {
     }
     return [
       "Id": .string(container.id), "Created": time(container.created),
-      "Path": .string(line.first ?? ""),
-      "Args": .array(line.dropFirst().map { .string($0) }), "State": state,
+      "Path": .string(commandLine.first ?? ""),
+      "Args": .array(commandLine.dropFirst().map { .string($0) }), "State": state,
       "Image": .string(container.imageID),
       "ResolvConfPath": .string("/var/lib/docker/containers/\(container.id)/resolv.conf"),
       "HostnamePath": .string("/var/lib/docker/containers/\(container.id)/hostname"),
       "HostsPath": .string("/var/lib/docker/containers/\(container.id)/hosts"),
       "LogPath": .string("/var/lib/docker/containers/\(container.id)/\(container.id)-json.log"),
       "Name": .string("/" + container.name), "RestartCount": .int(Int64(container.restarts)),
-      "Driver": "overlay2", "Platform": "linux", "HostConfig": host(container),
+      "Driver": "overlay2", "Platform": "linux", "HostConfig": hostConfig(container),
       "Mounts": .array(
         container.mounts.filter { $0.kind != .tmpfs || !$0.createsSource }.map(mount)),
       "Config": configuration(container),
-      "NetworkSettings": network(container),
+      "NetworkSettings": networkSettings(container),
     ]
   }
 
@@ -52,13 +53,15 @@ enum ContainerTree {
     .string(instant.map { MicroTime($0).nanoseconds } ?? "0001-01-01T00:00:00Z")
   }
 
-  private static func host(_ container: DockerContainer) -> Value {
-    let order = container.order
+  private static func hostConfig(_ container: DockerContainer) -> Value {
+    let options = container.order
     let limits = container.limits
-    let binds = order.mounts.filter { $0.kind != .tmpfs && $0.createsSource && !$0.source.isEmpty }
-      .map { "\($0.source):\($0.target)" + ($0.isReadOnly ? ":ro" : "") }
-    func list(_ words: [String]) -> Value {
-      words.isEmpty ? .null : .array(words.map { .string($0) })
+    let binds = options.mounts.filter {
+      $0.kind != .tmpfs && $0.createsSource && !$0.source.isEmpty
+    }
+    .map { "\($0.source):\($0.target)" + ($0.isReadOnly ? ":ro" : "") }
+    func list(_ strings: [String]) -> Value {
+      strings.isEmpty ? .null : .array(strings.map { .string($0) })
     }
     func capabilities(_ names: [String]) -> Value {
       list(
@@ -67,26 +70,26 @@ enum ContainerTree {
     }
     var tree: Value = [
       "Binds": list(binds), "LogConfig": ["Type": "json-file", "Config": [:]],
-      "VolumesFrom": list(order.volumesFrom), "CapAdd": capabilities(order.addedCapabilities),
-      "CapDrop": capabilities(order.droppedCapabilities),
-      "Dns": .array(order.dns.map { .string($0) }),
-      "DnsOptions": .array(order.dnsOptions.map { .string($0) }),
-      "DnsSearch": .array(order.dnsSearch.map { .string($0) }), "ExtraHosts": list(order.hosts),
-      "GroupAdd": list(order.groups), "Runtime": "runc",
+      "VolumesFrom": list(options.volumesFrom), "CapAdd": capabilities(options.addedCapabilities),
+      "CapDrop": capabilities(options.droppedCapabilities),
+      "Dns": .array(options.dns.map { .string($0) }),
+      "DnsOptions": .array(options.dnsOptions.map { .string($0) }),
+      "DnsSearch": .array(options.dnsSearch.map { .string($0) }), "ExtraHosts": list(options.hosts),
+      "GroupAdd": list(options.groups), "Runtime": "runc",
       "NetworkMode": .string(
         container.networkOwner.map { "container:" + $0 }
-          ?? (order.network == "default" ? "bridge" : order.network)),
-      "PortBindings": bindings(order.ports),
+          ?? (options.network == "default" ? "bridge" : options.network)),
+      "PortBindings": bindings(options.ports),
       "RestartPolicy": [
         "Name": .string(limits.restart.policy.rawValue),
         "MaximumRetryCount": .int(Int64(limits.restart.limit)),
-      ], "AutoRemove": .bool(order.isRemovedAtEnd), "Privileged": .bool(order.isPrivileged),
-      "PublishAllPorts": .bool(order.publishesAll), "ReadonlyRootfs": .bool(order.isReadOnly),
+      ], "AutoRemove": .bool(options.isRemovedAtEnd), "Privileged": .bool(options.isPrivileged),
+      "PublishAllPorts": .bool(options.publishesAll), "ReadonlyRootfs": .bool(options.isReadOnly),
       "Memory": .int(limits.memory),
       "MemorySwap": .int(limits.swap == 0 ? limits.memory *| 2 : limits.swap),
       "NanoCpus": .int(limits.cpu *| 1_000_000),
     ]
-    if order.usesInit { tree["Init"] = true }
+    if options.usesInit { tree["Init"] = true }
     return tree
   }
 
@@ -104,11 +107,18 @@ enum ContainerTree {
   }
 
   private static func mount(_ mount: DockerMount) -> Value {
+    let mode: String =
+      if mount.isReadOnly && mount.createsSource {
+        "ro"
+      } else if mount.kind == .volume {
+        "z"
+      } else {
+        ""
+      }
     var tree: Value = [
       "Type": .string(mount.kind.rawValue), "Source": .string(mount.source),
       "Destination": .string(mount.target), "RW": .bool(!mount.isReadOnly),
-      "Mode": .string(
-        mount.isReadOnly && mount.createsSource ? "ro" : mount.kind == .volume ? "z" : ""),
+      "Mode": .string(mode),
       "Propagation": .string(mount.kind == .bind ? "rprivate" : ""), "Name": "", "Driver": "",
     ]
     if mount.kind == .volume {
@@ -120,28 +130,28 @@ enum ContainerTree {
   }
 
   private static func configuration(_ container: DockerContainer) -> Value {
-    let order = container.order
+    let options = container.order
     var tree: Value = [
       "Hostname": .string(container.hostName), "Domainname": "",
-      "User": .string(container.configuration.user), "AttachStdin": .bool(order.isInteractive),
-      "Tty": .bool(order.hasTerminal), "OpenStdin": .bool(order.isInteractive),
-      "Image": .string(order.image),
+      "User": .string(container.configuration.user), "AttachStdin": .bool(options.isInteractive),
+      "Tty": .bool(options.hasTerminal), "OpenStdin": .bool(options.isInteractive),
+      "Image": .string(options.image),
     ]
     for (name, value) in container.configuration.tree.object ?? Fields() where name != "User" {
       tree[name] = value
     }
     tree["Labels"] = container.configuration.labels.tree
-    for port in order.ports {
+    for port in options.ports {
       var exposed = tree["ExposedPorts"] ?? [:]
       exposed["\(port.container)/\(port.transport)"] = [:]
       tree["ExposedPorts"] = exposed
     }
     if tree["Volumes"] == nil { tree["Volumes"] = .null }
-    if order.stopSeconds != 10 { tree["StopTimeout"] = .int(order.stopSeconds) }
+    if options.stopSeconds != 10 { tree["StopTimeout"] = .int(options.stopSeconds) }
     return tree
   }
 
-  private static func network(_ container: DockerContainer) -> Value {
+  private static func networkSettings(_ container: DockerContainer) -> Value {
     var ports: Value = [:]
     if container.isRunning {
       for port in container.configuration.exposedPorts { ports[port] = .null }
@@ -172,12 +182,12 @@ enum ContainerTree {
         "DNSNames": names.isEmpty ? .null : .array(names.map { .string($0) }),
       ]
     }
-    let first = container.endpoints.first { $0.network == "bridge" }
+    let bridge = container.endpoints.first { $0.network == "bridge" }
     return [
-      "Ports": ports, "Gateway": .string(first?.gateway ?? ""),
-      "IPAddress": .string(first?.address ?? ""),
-      "IPPrefixLen": .int(first.map { $0.address.isEmpty ? 0 : Int64($0.prefixLength) } ?? 0),
-      "MacAddress": .string(first?.mac ?? ""), "Networks": networks,
+      "Ports": ports, "Gateway": .string(bridge?.gateway ?? ""),
+      "IPAddress": .string(bridge?.address ?? ""),
+      "IPPrefixLen": .int(bridge.map { $0.address.isEmpty ? 0 : Int64($0.prefixLength) } ?? 0),
+      "MacAddress": .string(bridge?.mac ?? ""), "Networks": networks,
     ]
   }
 
@@ -185,7 +195,7 @@ enum ContainerTree {
     var members: Value = [:]
     for container in containers where container.isRunning {
       let endpoint = container.endpoints.first { $0.network == network.name }
-      // The networks `host` and `none` give no address.
+      // Containers on the `host` and `none` networks have no address.
       let hasNoAddress: Bool = container.isOnNoneNetwork || container.order.network == "host"
       guard endpoint != nil || hasNoAddress && container.order.network == network.name else {
         continue

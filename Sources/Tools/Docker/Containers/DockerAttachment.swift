@@ -1,16 +1,17 @@
 import Cluster
 import Simulation
 
-/// Standard input and output of a container's program, as `docker run` and `docker attach` have them.
+/// Connects the client's standard streams to a container's main process, for commands such as
+/// `docker run` and `docker attach`.
 struct DockerAttachment {
   let container: DockerContainer
   let isInteractive: Bool
   let hasTerminal: Bool
   /// True when signals sent to the docker client are forwarded to the container.
   var passesSignals = true
-  /// The lines that the log had before; they are not shown again.
+  /// The number of log lines that existed before attaching, which are skipped.
   var earlierLines: Int = 0
-  /// When the client attached to a program that was already running.
+  /// When the client attached, if the process was already running. Earlier output is skipped.
   var attachedAt: Instant?
 
   /// True when the program waits for all of the client's input; see `DockerClient.openPipe`.
@@ -18,8 +19,8 @@ struct DockerAttachment {
 
   private static let unreadInput: String = "input piped to a server or an interpreter"
 
-  /// Passes lines and output on until the program ends, and gives back its exit status. The container itself may be gone by
-  /// then (`--rm`).
+  /// Relays input and output until the process exits, and returns its exit code. With `--rm`, the
+  /// container may already be gone by then.
   func run(_ docker: inout DockerClient) throws(Halt) -> Int32 {
     let place = docker.system.place(of: container)
     if passesSignals { _ = try docker.try(.attach(container.id, .signal)) }
@@ -27,26 +28,28 @@ struct DockerAttachment {
       if isInteractive, !docker.input.isEmpty { docker.report(feature: Self.unreadInput) }
       return try follow(place, &docker)
     }
-    let types = isInteractive && docker.system.context.isInteractive && docker.input.isEmpty
-    var given = ClientInput(isInteractive ? docker.input : "")
+    let readsKeyboard = isInteractive && docker.system.context.isInteractive && docker.input.isEmpty
+    var pipedInput = ClientInput(isInteractive ? docker.input : "")
+    // The count of output pieces shown so far. The loop saves its state so that it resumes quickly.
     var seen = isPiped ? program.printed : 0
     var loop: NestedLoop? = docker.system.enterNestedLoop()
-    if let saved = loop?.state as? (Int, ClientInput) { (seen, given) = saved }
+    if let saved = loop?.state as? (Int, ClientInput) { (seen, pipedInput) = saved }
     while true {
-      docker.system.save((seen, given), in: &loop)
-      let news = try docker.system.attached(
-        to: program.pid, seen: seen, forInput: types || !given.isEmpty || isInteractive)
-      for piece in news.pieces where attachedAt.map({ piece.at > $0 }) ?? true {
+      docker.system.save((seen, pipedInput), in: &loop)
+      let update = try docker.system.attached(
+        to: program.pid, seen: seen, forInput: readsKeyboard || !pipedInput.isEmpty || isInteractive
+      )
+      for piece in update.pieces where attachedAt.map({ piece.at > $0 }) ?? true {
         let isOutput = piece.stream == .output || hasTerminal
         docker.system.write(
           piece.text, to: isOutput ? docker.system.outputSink : docker.system.errorSink)
       }
-      seen += news.pieces.count
-      if news.isOver { return try docker.system.end(of: program.pid)?.status ?? 130 }
-      guard let prompt = news.prompt else { continue }
-      if let line = given.next(for: prompt) {
+      seen += update.pieces.count
+      if update.isOver { return try docker.system.end(of: program.pid)?.status ?? 130 }
+      guard let prompt = update.prompt else { continue }
+      if let line = pipedInput.next(for: prompt) {
         try docker.system.feed(line, to: program.pid)
-      } else if types, prompt != System.pipePrompt {
+      } else if readsKeyboard, prompt != System.pipePrompt {
         try docker.system.feed(try docker.system.readLine(prompt: prompt), to: program.pid)
       } else {
         try docker.system.feed(nil, to: program.pid)
@@ -54,7 +57,8 @@ struct DockerAttachment {
     }
   }
 
-  /// A server, which takes no lines, or a program that has ended already: its log is all that there is to see.
+  /// Prints the log and waits for the container to exit. This handles a container with no process
+  /// to attach to: it runs a built-in server, which reads no input, or it has already exited.
   private func follow(
     _ place: ProcessContext.Place, _ docker: inout DockerClient
   ) throws(Halt) -> Int32 {
@@ -79,7 +83,8 @@ struct DockerAttachment {
 }
 
 extension DockerClient {
-  /// Makes a container that is about to start wait for piped input; false if it is to get none.
+  /// Makes a container that is about to start wait for the client's piped input. Returns false if
+  /// there is no input to pass to it.
   mutating func openPipe(to container: DockerContainer) -> Bool {
     guard container.order.isInteractive, !container.isRunning, !input.isEmpty else { return false }
     system.openPipe(to: system.place(of: container))

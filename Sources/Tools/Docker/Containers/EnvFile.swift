@@ -2,9 +2,10 @@ import Cluster
 import Resources
 import Tree
 
-/// The files of `--env-file` and `--label-file` (docker/cli, pkg/kvfile). Quotes and trailing spaces are part of a value.
+/// The files of `--env-file` and `--label-file` (docker/cli, pkg/kvfile). Quotes and trailing
+/// spaces are part of a value.
 enum EnvFile {
-  /// A name alone takes its value from the shell if `inherits` is true.
+  /// Parses a file. If `inherits` is true, a name without `=` takes its value from the shell.
   static func read(
     _ path: String, inherits: Bool = true, _ docker: inout DockerClient
   ) throws(Halt) -> (text: String, entries: [DockerSources.Assignment]) {
@@ -35,9 +36,8 @@ enum EnvFile {
       if key.contains(" ") || key.contains("\t") {
         throw invalid("variable '\(name)' contains whitespaces")
       }
-      if let value = key.endIndex == line.endIndex
-        ? environment[name] : String(line[key.endIndex...].dropFirst())
-      {
+      let isBareName = key.endIndex == line.endIndex
+      if let value = isBareName ? environment[name] : String(line[key.endIndex...].dropFirst()) {
         entries.append(
           DockerSources.Assignment(name, value, path: docker.system.absolute(path), line: index + 1)
         )
@@ -46,7 +46,8 @@ enum EnvFile {
     return (text, entries)
   }
 
-  /// The variables of `--env-file`, then those of `--env`.
+  /// Returns the `NAME=VALUE` entries of `--env-file` and then of `--env` (`words`), and records
+  /// their origins in `sources`.
   static func variables(
     files: [String], words: [String], _ sources: inout DockerSources, _ docker: inout DockerClient
   ) throws(Halt) -> [String] {
@@ -57,14 +58,15 @@ enum EnvFile {
       sources.assignments += file.entries
       sources.files[docker.system.absolute(path)] = .text(file.text)
     }
-    for word in words {
-      if word.isEmpty || word.hasPrefix("=") {
-        throw docker.invalid(word, for: "-e, --env", "invalid environment variable: \(word)")
+    for argument in words {
+      if argument.isEmpty || argument.hasPrefix("=") {
+        throw docker.invalid(
+          argument, for: "-e, --env", "invalid environment variable: \(argument)")
       }
-      if word.contains("=") {
-        result.append(word)
-      } else if let value = docker.system.session.environment[word] {
-        result.append("\(word)=\(value)")
+      if argument.contains("=") {
+        result.append(argument)
+      } else if let value = docker.system.session.environment[argument] {
+        result.append("\(argument)=\(value)")
       }
     }
     var environment = Fields()

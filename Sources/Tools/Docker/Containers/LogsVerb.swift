@@ -4,7 +4,7 @@ import Resources
 import Simulation
 import Tree
 
-/// `docker logs`: what a container's program has printed.
+/// `docker logs`: prints a container's output, and follows it with `--follow`.
 struct DockerLogsVerb: DockerVerb {
   let path = ["logs"]
   let aliases = [["container", "logs"]]
@@ -16,15 +16,16 @@ struct DockerLogsVerb: DockerVerb {
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let container = try docker.container(flags.positional[0])
-    let choice = try LogChoice(flags, now: docker.system.now())
+    let logOptions = try LogChoice(flags, now: docker.system.now())
     let place = docker.system.place(of: container)
-    let all = docker.system.log(at: place)
-    for line in choice.cut(all) { print(line, container, choice, &docker) }
+    let existingLines = docker.system.log(at: place)
+    for line in logOptions.cut(existingLines) { print(line, container, logOptions, &docker) }
     guard flags.bool("follow"), flags.string("until").isEmpty, container.isRunning else { return 0 }
+    // A built-in server has no process to follow, so show its startup log and stop.
     guard let program = docker.system.mainProgram(of: place) else {
       try docker.system.awaitInitialization(at: place)
-      for line in docker.system.log(at: place).dropFirst(all.count) {
-        print(line, container, choice, &docker)
+      for line in docker.system.log(at: place).dropFirst(existingLines.count) {
+        print(line, container, logOptions, &docker)
       }
       docker.system.stopFollowing()
       return 0
@@ -33,26 +34,26 @@ struct DockerLogsVerb: DockerVerb {
     var seen: Int = loop?.state as? Int ?? 0
     while true {
       docker.system.save(seen, in: &loop)
-      let news = try docker.system.attached(to: program.pid, seen: seen, forInput: false)
-      for line in news.pieces where all.last.map({ line.at > $0.at }) ?? true {
-        print(line, container, choice, &docker)
+      let update = try docker.system.attached(to: program.pid, seen: seen, forInput: false)
+      for line in update.pieces where existingLines.last.map({ line.at > $0.at }) ?? true {
+        print(line, container, logOptions, &docker)
       }
-      seen += news.pieces.count
-      if news.isOver { return 0 }
+      seen += update.pieces.count
+      if update.isOver { return 0 }
     }
   }
 
   private func print(
-    _ line: Process.Piece, _ container: DockerContainer, _ choice: LogChoice,
+    _ line: Process.Piece, _ container: DockerContainer, _ logOptions: LogChoice,
     _ docker: inout DockerClient
   ) {
     let isOutput = line.stream == .output || container.order.hasTerminal
     docker.system.write(
-      choice.text(of: line), to: isOutput ? docker.system.outputSink : docker.system.errorSink)
+      logOptions.text(of: line), to: isOutput ? docker.system.outputSink : docker.system.errorSink)
   }
 }
 
 extension MicroTime {
-  /// With nine digits, as log drivers write it.
+  /// The RFC 3339 timestamp with nine fractional digits, as log drivers write it.
   var nanoseconds: String { (tree.string ?? "").replacing("Z", with: "000Z") }
 }

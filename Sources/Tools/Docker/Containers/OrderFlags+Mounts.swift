@@ -11,7 +11,7 @@ extension OrderFlags {
   ]
 
   private static let sharedPropagations: [Substring] = ["shared", "rshared", "slave", "rslave"]
-  /// The model's tmpfs behaves like this anyway.
+  /// Options that need no note, because the simulated tmpfs already behaves this way.
   private static let assumedTmpfsOptions: [String] = ["rw", "exec", "private", "rprivate"]
 
   private static func ignored(option: some StringProtocol, of flag: String) -> Limitation? {
@@ -24,7 +24,8 @@ extension OrderFlags {
     guard !parts.contains("") else {
       throw docker.problem("invalid spec: \(text): empty section between colons")
     }
-    // The client takes `C:` for a Windows drive, and leaves the mistake to the engine.
+    // The client reads `C:` as a Windows drive, so it allows one more colon and the engine reports
+    // the error.
     guard parts.count <= (parts[0].count == 1 ? 4 : 3) else {
       throw docker.problem("invalid spec: \(text): too many colons")
     }
@@ -56,6 +57,7 @@ extension OrderFlags {
     var mount = DockerMount(.volume, source: "", target: "")
     mount.createsSource = false
     var type: String = "volume"
+    // The mount types that option names imply, such as `tmpfs` for `tmpfs-size`.
     var prefixes: [Substring] = []
     func invalid(_ reason: String) -> Halt { docker.invalid(text, for: "--mount", reason) }
     for field in CommaSeparated.split(text) {
@@ -88,7 +90,7 @@ extension OrderFlags {
         mount.mode = mode
       case "bind-propagation" where sharedPropagations.contains(value[...]):
         docker.system.report(ignored(option: field, of: "--mount"))
-      // No mount here has submounts, and Linux ignores the consistency.
+      // Simulated mounts have no submounts, and Linux ignores `consistency`.
       case "consistency", "bind-propagation", "bind-nonrecursive", "bind-recursive": break
       case "volume-driver" where value == "local": break
       case "volume-driver", "volume-label", "volume-opt", "image-subpath":
@@ -113,7 +115,7 @@ extension OrderFlags {
     return mount
   }
 
-  /// `--tmpfs PATH[:OPTIONS]`.
+  /// Parses `--tmpfs PATH[:OPTIONS]`. `notes` has an entry for each option that is not simulated.
   static func tmpfs(_ text: String) -> (mount: DockerMount, notes: [Limitation]) {
     var mount = DockerMount(.tmpfs, source: "", target: String(text.prefix { $0 != ":" }))
     var notes: [Limitation?] = []

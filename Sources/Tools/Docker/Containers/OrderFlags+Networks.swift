@@ -6,7 +6,7 @@ import Wire
 // The flags of `docker run` for networks, names and ports.
 extension OrderFlags {
   static func applyNetworks(
-    _ flags: ParsedFlags, to order: inout DockerCreateOptions, _ docker: inout DockerClient
+    _ flags: ParsedFlags, to options: inout DockerCreateOptions, _ docker: inout DockerClient
   ) throws(Halt) {
     var endpoints: [DockerEndpoint] = []
     for text in flags.list("network") + flags.list("net") {
@@ -24,31 +24,31 @@ extension OrderFlags {
       throw docker.problem(
         "conflicting options: cannot attach both user-defined and non-user-defined network-modes")
     }
-    order.network = endpoints.first?.network ?? "default"
-    order.otherNetworks = Array(endpoints.dropFirst())
-    order.aliases =
+    options.network = endpoints.first?.network ?? "default"
+    options.otherNetworks = Array(endpoints.dropFirst())
+    options.aliases =
       (endpoints.first?.aliases ?? []) + flags.list("network-alias") + flags.list("net-alias")
-    if !order.aliases.isEmpty, isUserDefined.first != true {
+    if !options.aliases.isEmpty, isUserDefined.first != true {
       throw docker.problem("network-scoped aliases are only supported for user-defined networks")
     }
-    order.address = flags.isSet("ip") ? flags.string("ip") : endpoints.first?.staticAddress ?? ""
-    for text in flags.list("publish") { order.ports += try ports(text, &docker) }
-    if order.network == "host", !order.ports.isEmpty {
+    options.address = flags.isSet("ip") ? flags.string("ip") : endpoints.first?.staticAddress ?? ""
+    for text in flags.list("publish") { options.ports += try ports(text, &docker) }
+    if options.network == "host", !options.ports.isEmpty {
       docker.system.printError(
         "WARNING: Published ports are discarded when using host network mode")
     }
     for text in flags.list("expose") {
       if text.contains(":") { throw docker.problem("invalid port format for --expose: \(text)") }
-      order.exposed += try ports(text, &docker).map { "\($0.container)/\($0.transport)" }
+      options.exposed += try ports(text, &docker).map { "\($0.container)/\($0.transport)" }
     }
-    for text in flags.list("add-host") { order.hosts.append(try extraHost(text, docker)) }
+    for text in flags.list("add-host") { options.hosts.append(try extraHost(text, docker)) }
     for text in flags.list("dns") where !isAddress(text) {
       throw docker.invalid(text, for: "--dns", "IP address is not correctly formatted: \(text)")
     }
-    order.dns = flags.list("dns")
-    order.dnsSearch = flags.list("dns-search")
-    order.dnsOptions = flags.list("dns-option") + flags.list("dns-opt")
-    for link in flags.list("link") { order.hosts += try hosts(ofLink: link, order, &docker) }
+    options.dns = flags.list("dns")
+    options.dnsSearch = flags.list("dns-search")
+    options.dnsOptions = flags.list("dns-option") + flags.list("dns-opt")
+    for link in flags.list("link") { options.hosts += try hosts(ofLink: link, options, &docker) }
   }
 
   /// `NETWORK`, or `name=NETWORK,alias=NAME,ip=ADDRESS`.
@@ -95,23 +95,24 @@ extension OrderFlags {
 
   /// The entries of `/etc/hosts` for `--link NAME[:ALIAS]`.
   private static func hosts(
-    ofLink link: String, _ order: DockerCreateOptions, _ docker: inout DockerClient
+    ofLink link: String, _ options: DockerCreateOptions, _ docker: inout DockerClient
   ) throws(Halt) -> [String] {
     let parts = link.split(separator: ":").map(String.init)
     let name = parts.first ?? link
     let alias = parts.last ?? link
-    guard case .success(.container(let other)) = try docker.try(.container(name)) else {
+    guard case .success(.container(let linked)) = try docker.try(.container(name)) else {
       throw docker.problem(
         "Error response from daemon: could not get container for \(name): No such container: \(name)"
       )
     }
-    let endpoint = other.endpoints.first { $0.network == order.network } ?? other.endpoints.first
-    guard other.isRunning, let address = endpoint?.address else {
+    let endpoint =
+      linked.endpoints.first { $0.network == options.network } ?? linked.endpoints.first
+    guard linked.isRunning, let address = endpoint?.address else {
       throw docker.problem(
-        "Error response from daemon: Cannot link to a non running container: /\(other.name) AS /\(order.name)/\(alias)"
+        "Error response from daemon: Cannot link to a non running container: /\(linked.name) AS /\(options.name)/\(alias)"
       )
     }
     docker.report(feature: "--link", shownAs: "--link (ALIAS_*)")
-    return (alias == other.name ? [alias] : [alias, other.name]).map { "\($0):\(address)" }
+    return (alias == linked.name ? [alias] : [alias, linked.name]).map { "\($0):\(address)" }
   }
 }

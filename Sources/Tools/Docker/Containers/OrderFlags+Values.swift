@@ -3,51 +3,59 @@ import Flags
 import Simulation
 import Tree
 
-// The texts behind the flags: ports, sizes and rules.
+// Parsers for flag values: ports, resource limits, restart policies and health checks.
 extension OrderFlags {
-  /// `[[ADDRESS:]HOST:]CONTAINER[/PROTOCOL]`, each port a range if need be.
+  /// Parses `[[ADDRESS:]HOST:]CONTAINER[/PROTOCOL]`. Either port can be a range. A host port of 0
+  /// lets the engine choose one.
   static func ports(_ text: String) throws(Halt) -> [DockerPort] {
     let parts = text.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)
     let transport = parts.count > 1 ? String(parts[1]) : "tcp"
     guard ["tcp", "udp", "sctp"].contains(transport) else {
       throw problem("invalid proto: \(transport)")
     }
-    var words = parts[0].split(separator: ":", omittingEmptySubsequences: false).map(String.init)
-    let container = words.popLast() ?? ""
+    var fields = parts[0].split(separator: ":", omittingEmptySubsequences: false).map(String.init)
+    let container = fields.popLast() ?? ""
     guard !container.isEmpty else { throw problem("no port specified: \(text)<empty>") }
-    let host = words.popLast() ?? ""
-    let address = words.joined(separator: ":").filter { $0 != "[" && $0 != "]" }
+    let host = fields.popLast() ?? ""
+    let address = fields.joined(separator: ":").filter { $0 != "[" && $0 != "]" }
     guard address.isEmpty || isAddress(address) else {
       throw problem("invalid IP address: \(address)")
     }
-    guard let inner = range(container) else { throw problem("invalid containerPort: \(container)") }
+    guard let containerPorts = range(container) else {
+      throw problem("invalid containerPort: \(container)")
+    }
     guard host.isEmpty || host == "0" || range(host) != nil else {
       throw problem("invalid hostPort: \(host)")
     }
-    let outer = host.isEmpty ? nil : range(host)
-    if let outer, outer.count != inner.count, inner.count > 1 {
+    let hostPorts = host.isEmpty ? nil : range(host)
+    if let hostPorts, hostPorts.count != containerPorts.count, containerPorts.count > 1 {
       throw problem(
         "invalid ranges specified for container and host Ports: \(container) and \(host)")
     }
-    guard inner.count <= mostPorts else { throw problem("too many ports: \(container)") }
-    return inner.enumerated().map { place, port in
+    guard containerPorts.count <= maximumPorts else {
+      throw problem("too many ports: \(container)")
+    }
+    return containerPorts.enumerated().map { offset, port in
       DockerPort(
-        host: outer.map { $0.lowerBound + UInt16(place) } ?? 0, container: port,
+        host: hostPorts.map { $0.lowerBound + UInt16(offset) } ?? 0, container: port,
         transport: transport, address: address)
     }
   }
 
-  /// The same, with a note for a range that is too large.
+  /// Parses a port mapping, and also reports a note if its range is too large to simulate.
   static func ports(_ text: String, _ docker: inout DockerClient) throws(Halt) -> [DockerPort] {
-    let inner = text.prefix { $0 != "/" }.split(separator: ":").last.flatMap { range(String($0)) }
-    if let inner, inner.count > mostPorts {
+    let containerPorts = text.prefix { $0 != "/" }.split(separator: ":").last.flatMap {
+      range(String($0))
+    }
+    if let containerPorts, containerPorts.count > maximumPorts {
       docker.report(feature: "-p with a large range", shownAs: "-p " + text)
     }
     return try ports(text)
   }
 
-  /// Each costs the machine a rule and a docker-proxy. A cluster's node ports, 30000 to 32767, still fit.
-  private static let mostPorts = 4_000
+  /// Limits a range, because each port needs a rule and a docker-proxy process on the host. The
+  /// NodePort range, 30000 to 32767, still fits.
+  private static let maximumPorts = 4_000
 
   private static func range(_ text: String) -> ClosedRange<UInt16>? {
     let ends = text.split(separator: "-", omittingEmptySubsequences: false).map { UInt16($0) }
@@ -59,7 +67,7 @@ extension OrderFlags {
 
   // MARK: Limits
 
-  /// A size such as `512m` or `1.5g`; 0 for an empty text.
+  /// Parses a size such as `512m` or `1.5g`. An empty string is 0.
   static func bytes(_ text: String, flag: String) throws(Halt) -> Int64 {
     guard let result = text.isEmpty ? 0 : DockerUnits.bytes(parsing: text) else {
       let suffix = text.drop { $0.isNumber || $0 == "." || $0 == " " }.lowercased()
@@ -74,19 +82,19 @@ extension OrderFlags {
     return result
   }
 
-  /// The limit that `--cpu-quota` and `--cpu-period` set, in thousandths of a processor.
+  /// The CPU limit in millicores that `--cpu-quota` and `--cpu-period` set; nil without a quota.
   static func quota(_ flags: ParsedFlags) -> Int64? {
     guard flags.int("cpu-quota") > 0 else { return nil }
     let period = flags.int("cpu-period") > 0 ? flags.int("cpu-period") : 100_000
     return Int64(flags.int("cpu-quota")) *| 1000 / Int64(period)
   }
 
-  /// Memory and swap together: -1 for no limit.
+  /// Parses `--memory-swap`, the limit in bytes on memory plus swap. -1 means unlimited.
   static func swap(_ text: String) throws(Halt) -> Int64 {
     text == "-1" ? -1 : try bytes(text, flag: "--memory-swap")
   }
 
-  /// Thousandths of a processor.
+  /// Parses a decimal number of CPUs into millicores. An empty string is 0.
   static func processors(_ text: String) throws(Halt) -> Int64 {
     if text.isEmpty { return 0 }
     let parts = text.split(separator: ".", maxSplits: 1, omittingEmptySubsequences: false)
@@ -120,14 +128,16 @@ extension OrderFlags {
     return restart
   }
 
+  /// The health check that the `--health-*` flags define; nil to keep the image's.
   static func health(_ flags: ParsedFlags) -> DockerHealthCheck? {
     if flags.bool("no-healthcheck") { return DockerHealthCheck(test: ["NONE"]) }
     guard flags.order.contains(where: { $0.hasPrefix("health-") }) else { return nil }
-    // Without a command, the image's is used.
+    // An empty test keeps the image's health check command.
     var check = DockerHealthCheck(
       test: flags.isSet("health-cmd") ? ["CMD-SHELL", flags.string("health-cmd")] : [])
-    func time(_ name: String, _ old: Milliseconds) -> Milliseconds {
-      flags.isSet(name) ? Milliseconds(Int64(flags.duration(name).nanoseconds) / 1_000_000) : old
+    func time(_ name: String, _ fallback: Milliseconds) -> Milliseconds {
+      flags.isSet(name)
+        ? Milliseconds(Int64(flags.duration(name).nanoseconds) / 1_000_000) : fallback
     }
     check.interval = time("health-interval", check.interval)
     check.timeout = time("health-timeout", check.timeout)

@@ -4,7 +4,8 @@ import Resources
 import Simulation
 import Tree
 
-/// The options of `docker run` and `docker create`, and the order that they make.
+/// Parses the flags of `docker run` and `docker create` into `DockerCreateOptions`. Compose and
+/// Swarm reuse the parsers for single values, such as ports and mounts.
 enum OrderFlags {
   static let all: [FlagSpec] = [
     FlagSpec("add-host", nil, .stringArray), FlagSpec("cap-add", nil, .stringArray),
@@ -34,17 +35,17 @@ enum OrderFlags {
     FlagSpec("workdir", "w"),
   ]
 
-  /// The order that a line's flags and words make; a mistake ends the program in docker's words.
+  /// Builds the options for a new container. An invalid flag ends the command with Docker's error.
   static func order(
     _ flags: ParsedFlags, _ docker: inout DockerClient
   ) throws(Halt) -> DockerCreateOptions {
-    var order = DockerCreateOptions()
-    order.image = flags.positional.first ?? ""
-    order.command = Array(flags.positional.dropFirst())
-    order.name = flags.string("name")
+    var options = DockerCreateOptions()
+    options.image = flags.positional.first ?? ""
+    options.command = Array(flags.positional.dropFirst())
+    options.name = flags.string("name")
     if flags.isSet("entrypoint") {
       let text = flags.string("entrypoint")
-      order.entrypoint = text.isEmpty ? [] : [text]
+      options.entrypoint = text.isEmpty ? [] : [text]
     }
     var labels: [String] = []
     for path in flags.list("label-file") {
@@ -52,60 +53,62 @@ enum OrderFlags {
         "\($0.name)=\($0.value)"
       }
     }
-    order.labels = StringMap((labels + flags.list("label")).map(pair))
-    order.folder = flags.string("workdir")
-    order.user = flags.string("user")
-    order.hostName = flags.string("hostname")
-    order.hasTerminal = flags.bool("tty")
-    order.isInteractive = flags.bool("interactive")
-    order.publishesAll = flags.bool("publish-all")
-    order.usesInit = flags.bool("init")
-    order.groups = flags.list("group-add")
-    order.isRemovedAtEnd = flags.bool("rm")
-    order.isReadOnly = flags.bool("read-only")
-    order.isPrivileged = flags.bool("privileged")
-    order.addedCapabilities = flags.list("cap-add")
-    order.droppedCapabilities = flags.list("cap-drop")
-    order.stopSignal = flags.string("stop-signal")
-    order.stopSeconds = Int64(flags.int("stop-timeout"))
+    options.labels = StringMap((labels + flags.list("label")).map(pair))
+    options.folder = flags.string("workdir")
+    options.user = flags.string("user")
+    options.hostName = flags.string("hostname")
+    options.hasTerminal = flags.bool("tty")
+    options.isInteractive = flags.bool("interactive")
+    options.publishesAll = flags.bool("publish-all")
+    options.usesInit = flags.bool("init")
+    options.groups = flags.list("group-add")
+    options.isRemovedAtEnd = flags.bool("rm")
+    options.isReadOnly = flags.bool("read-only")
+    options.isPrivileged = flags.bool("privileged")
+    options.addedCapabilities = flags.list("cap-add")
+    options.droppedCapabilities = flags.list("cap-drop")
+    options.stopSignal = flags.string("stop-signal")
+    options.stopSeconds = Int64(flags.int("stop-timeout"))
     var sources = DockerSources()
     sources.describe(client: docker.system)
     sources.flags = flags.given
-    order.environment = try EnvFile.variables(
+    options.environment = try EnvFile.variables(
       files: flags.list("env-file"), words: flags.list("env"), &sources, &docker)
-    order.sources = sources
-    for text in flags.list("volume") { order.mounts.append(try volume(text, &docker)) }
-    for text in flags.list("mount") { order.mounts.append(try mount(text, &docker)) }
+    options.sources = sources
+    for text in flags.list("volume") { options.mounts.append(try volume(text, &docker)) }
+    for text in flags.list("mount") { options.mounts.append(try mount(text, &docker)) }
     for (mount, notes) in flags.list("tmpfs").map(tmpfs) {
-      order.mounts.append(mount)
+      options.mounts.append(mount)
       for note in notes { docker.system.report(note) }
     }
-    order.volumesFrom = flags.list("volumes-from")
-    try applyNetworks(flags, to: &order, &docker)
-    order.limits.memory = try bytes(flags.string("memory"), flag: "-m, --memory")
-    order.limits.swap = try swap(flags.string("memory-swap"))
-    order.limits.cpu = try processors(flags.string("cpus"))
-    order.limits.cpu = quota(flags) ?? order.limits.cpu
-    order.limits.restart = try restart(flags.string("restart"))
-    if order.isRemovedAtEnd, order.limits.restart.policy != .no {
+    options.volumesFrom = flags.list("volumes-from")
+    try applyNetworks(flags, to: &options, &docker)
+    options.limits.memory = try bytes(flags.string("memory"), flag: "-m, --memory")
+    options.limits.swap = try swap(flags.string("memory-swap"))
+    options.limits.cpu = try processors(flags.string("cpus"))
+    options.limits.cpu = quota(flags) ?? options.limits.cpu
+    options.limits.restart = try restart(flags.string("restart"))
+    if options.isRemovedAtEnd, options.limits.restart.policy != .no {
       throw problem("conflicting options: cannot specify both --restart and --rm")
     }
     if flags.bool("no-healthcheck"), flags.order.contains(where: { $0.hasPrefix("health-") }) {
       throw docker.problem("--no-healthcheck conflicts with --health-* options")
     }
-    order.health = health(flags)
+    options.health = health(flags)
     guard ["always", "missing", "never"].contains(flags.string("pull")) else {
       throw docker.problem(
         "invalid pull option: '\(flags.string("pull"))': must be one of \"always\", \"missing\" or \"never\""
       )
     }
-    return order
+    return options
   }
 
+  /// A usage error of `docker run`, which exits with code 125.
   static func problem(_ text: String) -> Halt {
     .exit(125, "docker: \(text)\n\nRun 'docker run --help' for more information")
   }
 
+  /// Splits `NAME=VALUE` at the first `=`. Without one, the value is empty.
   static func pair(_ text: String) -> (String, String) {
     let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     return (String(parts[0]), parts.count > 1 ? String(parts[1]) : "")

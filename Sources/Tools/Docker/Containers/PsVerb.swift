@@ -3,7 +3,7 @@ import Flags
 import Simulation
 import Tree
 
-/// `docker ps`: the containers of an engine, the newest first.
+/// `docker ps`: lists containers, newest first.
 struct PsVerb: DockerVerb {
   let path = ["ps"]
   let aliases = [["container", "ls"], ["container", "list"], ["container", "ps"]]
@@ -48,14 +48,16 @@ struct PsVerb: DockerVerb {
       return 0
     }
     let now = docker.system.now()
-    var rows = all.map { Self.row($0, images, now, isWhole: flags.bool("no-trunc")) }
+    var rows = all.map { Self.row($0, images, now, isUntruncated: flags.bool("no-trunc")) }
     if flags.bool("size") || flags.string("format").contains(".Size") {
-      for (place, container) in all.enumerated() {
-        let own = docker.size(of: container)
-        let whole = own + (images.first { $0.id == container.imageID }?.size ?? 0)
-        rows[place] = rows[place].map { name, value in
+      for (index, container) in all.enumerated() {
+        let writableSize = docker.size(of: container)
+        let virtualSize = writableSize + (images.first { $0.id == container.imageID }?.size ?? 0)
+        rows[index] = rows[index].map { name, value in
           guard name == "Size" else { return (name, value) }
-          return (name, "\(DockerUnits.size(own)) (virtual \(DockerUnits.size(whole)))")
+          return (
+            name, "\(DockerUnits.size(writableSize)) (virtual \(DockerUnits.size(virtualSize)))"
+          )
         }
       }
     }
@@ -78,6 +80,7 @@ struct PsVerb: DockerVerb {
   ) -> Bool {
     let labels = container.configuration.labels
     func port(_ text: String) -> String { text.contains("/") ? text : text + "/tcp" }
+    /// True if the container's image is the named image or is built on it.
     func descends(from name: String) -> Bool {
       let layers = images.first { $0.id == container.imageID }?.layers.map(\.digest) ?? []
       return images.contains { image in
@@ -111,22 +114,23 @@ struct PsVerb: DockerVerb {
   }
 
   static func row(
-    _ container: DockerContainer, _ images: [DockerImage], _ now: Instant, isWhole: Bool
+    _ container: DockerContainer, _ images: [DockerImage], _ now: Instant, isUntruncated: Bool
   ) -> DockerRow {
     let arguments: [String] = container.line.dropFirst().map { $0.contains(" ") ? "'\($0)'" : $0 }
     let line: String = (container.line.prefix(1) + arguments).joined(separator: " ")
-    let command = isWhole || line.count <= 20 ? line : String(line.prefix(19)) + "…"
+    let command = isUntruncated || line.count <= 20 ? line : String(line.prefix(19)) + "…"
     let image = images.first { $0.id == container.imageID }
-    // An image that has lost its name is shown by its ID.
+    // If the tag has since moved or been removed, show the image ID instead.
     let isNamed = image?.tags.contains(FamiliarName.text(container.order.image)) ?? false
     let age = DockerUnits.span(seconds: (now - container.created).count / 1000) + " ago"
     let mounts = container.mounts.map { mount in
-      isWhole || mount.source.count <= 15 ? mount.source : String(mount.source.prefix(14)) + "…"
+      isUntruncated || mount.source.count <= 15
+        ? mount.source : String(mount.source.prefix(14)) + "…"
     }
     return [
       ("Command", goQuoted(command)),
       ("CreatedAt", Timestamp(seconds: container.created.unixSeconds).spaced + " +0000 UTC"),
-      ("ID", isWhole ? container.id : container.shortID),
+      ("ID", isUntruncated ? container.id : container.shortID),
       ("Image", isNamed ? container.order.image : image?.shortID ?? container.order.image),
       (
         "Labels",
@@ -145,7 +149,7 @@ struct PsVerb: DockerVerb {
       ? container.order.network : container.endpoints.map(\.network).joined(separator: ",")
   }
 
-  /// `Up 3 seconds`, `Exited (0) 5 seconds ago`.
+  /// The STATUS column, such as `Up 3 seconds` or `Exited (0) 5 seconds ago`.
   static func status(of container: DockerContainer, _ now: Instant) -> String {
     func span(_ since: Instant?) -> String {
       DockerUnits.span(seconds: (now - (since ?? now)).count / 1000)
@@ -168,13 +172,13 @@ struct PsVerb: DockerVerb {
     }
   }
 
-  /// Published ports by both families, then those that are only exposed.
+  /// The PORTS column: published ports for IPv4 and IPv6, then ports that are only exposed.
   static func ports(of container: DockerContainer) -> String {
     guard container.isRunning else { return "" }
-    var words: [String] = []
+    var entries: [String] = []
     var rest = container.ports.sorted { ($0.container, $0.host) < ($1.container, $1.host) }[...]
     while let first = rest.popFirst() {
-      // Consecutive ports that keep their numbers are shown as a range.
+      // Show consecutive ports as a range if each has the same number on the host.
       var last = first
       while first.host == first.container, let next = rest.first, next.host == next.container,
         next.host - 1 == last.host, next.address == first.address, next.transport == first.transport
@@ -183,17 +187,17 @@ struct PsVerb: DockerVerb {
       }
       let end = last == first ? "" : "-\(last.host)"
       let addresses = first.address.isEmpty ? ["0.0.0.0", "[::]"] : [first.address]
-      words += addresses.map {
+      entries += addresses.map {
         "\($0):\(first.host)\(end)->\(first.container)\(end)/\(first.transport)"
       }
     }
     let published = container.ports.map { "\($0.container)/\($0.transport)" }
-    return (words + container.configuration.exposedPorts.filter { !published.contains($0) })
+    return (entries + container.configuration.exposedPorts.filter { !published.contains($0) })
       .joined(separator: ", ")
   }
 }
 
 extension Timestamp {
-  /// `2026-01-01 00:00:12`.
+  /// The date and time with a space between them, such as `2026-01-01 00:00:12`.
   var spaced: String { String(text.prefix(19)).replacing("T", with: " ") }
 }

@@ -3,7 +3,7 @@ import Flags
 import Messages
 import Simulation
 
-/// `docker run`: makes a container, starts it, and shows what it prints until it ends.
+/// `docker run`: creates and starts a container and, without `--detach`, attaches to it.
 struct RunVerb: DockerVerb {
   let path = ["run"]
   let aliases = [["container", "run"]]
@@ -16,9 +16,9 @@ struct RunVerb: DockerVerb {
     ]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    var order = try OrderFlags.order(flags, &docker)
-    order.isExpectedToEnd = !flags.bool("detach")
-    if order.hasTerminal, order.isInteractive, !flags.bool("detach"), !docker.input.isEmpty {
+    var options = try OrderFlags.order(flags, &docker)
+    options.isExpectedToEnd = !flags.bool("detach")
+    if options.hasTerminal, options.isInteractive, !flags.bool("detach"), !docker.input.isEmpty {
       docker.system.explain(
         Reason(
           .command, .invalid(.flag("--tty")),
@@ -27,35 +27,36 @@ struct RunVerb: DockerVerb {
           fix: Text("Use -i without -t", "只用 -i，不用 -t")))
       throw .failure("the input device is not a TTY")
     }
-    let id = try CreateVerb.create(order, flags, &docker)
+    let id = try CreateVerb.create(options, flags, &docker)
     let isDetached = flags.bool("detach")
-    let printed = isDetached ? nil : try docker.container(id)
-    let isPiped: Bool = printed.map { docker.openPipe(to: $0) } ?? false
+    let foreground = isDetached ? nil : try docker.container(id)
+    let isPiped: Bool = foreground.map { docker.openPipe(to: $0) } ?? false
     if case .failure(let refusal) = try docker.try(.start(id)) { throw Self.failure(refusal) }
-    guard let container = printed else {
+    guard let container = foreground else {
       docker.system.print(id)
       return 0
     }
     return try DockerAttachment(
-      container: container, isInteractive: order.isInteractive, hasTerminal: order.hasTerminal,
+      container: container, isInteractive: options.isInteractive, hasTerminal: options.hasTerminal,
       passesSignals: flags.bool("sig-proxy"), isPiped: isPiped
     ).run(&docker)
   }
 
-  /// The end of a `docker run` that the engine refused, with docker's exit status: 127, 126 or 125.
+  /// Converts an engine error to the exit code of `docker run`: 127 if the command is not found,
+  /// 126 if it cannot be executed, and 125 otherwise.
   static func failure(_ refusal: DockerRefusal) -> Halt {
     let text = refusal.message
     let isMissing =
       text.contains("executable file not found") || text.contains("no such file or directory")
     let isDenied = text.contains("permission denied") || text.contains("is a directory")
-    let status: Int32 = isMissing ? 127 : isDenied ? 126 : 125
+    let status: Int32 = if isMissing { 127 } else if isDenied { 126 } else { 125 }
     return .exit(
       status,
       "docker: Error response from daemon: \(text)\n\nRun 'docker run --help' for more information")
   }
 }
 
-/// `docker create`: a container that does not run yet.
+/// `docker create`: creates a container without starting it.
 struct CreateVerb: DockerVerb {
   let path = ["create"]
   let aliases = [["container", "create"]]
@@ -65,22 +66,22 @@ struct CreateVerb: DockerVerb {
   let flags = OrderFlags.all
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    let order = try OrderFlags.order(flags, &docker)
-    docker.system.print(try Self.create(order, flags, &docker))
+    let options = try OrderFlags.order(flags, &docker)
+    docker.system.print(try Self.create(options, flags, &docker))
     return 0
   }
 
-  /// Makes the container, and fetches its image first where the machine has none.
+  /// Creates a container, pulling its image if necessary, and returns its ID.
   static func create(
-    _ order: DockerCreateOptions, _ flags: ParsedFlags, _ docker: inout DockerClient
+    _ options: DockerCreateOptions, _ flags: ParsedFlags, _ docker: inout DockerClient
   ) throws(Halt) -> String {
-    if let problem = Reference.problem(order.image) {
+    if let problem = Reference.problem(options.image) {
       docker.system.explain(
         Reason(
-          .command, .invalid(.image(order.image)),
+          .command, .invalid(.image(options.image)),
           Text(
-            "Docker takes `\(order.image)` as the image, but that is not a lowercase NAME[:TAG]",
-            "Docker 把 `\(order.image)` 当作镜像名，但它不是小写的 名称[:标签]"),
+            "Docker takes `\(options.image)` as the image, but that is not a lowercase NAME[:TAG]",
+            "Docker 把 `\(options.image)` 当作镜像名，但它不是小写的 名称[:标签]"),
           fix: Text(
             "Correct it, or look for an empty variable or an unquoted space before it",
             "改正它，或检查它前面是否有空变量或未加引号的空格")))
@@ -91,9 +92,10 @@ struct CreateVerb: DockerVerb {
       throw docker.problem(
         "container ID file found, make sure the other container isn't running or delete \(idFile)")
     }
-    if flags.string("pull") == "always" { try pull(order.image, flags, &docker) }
+    if flags.string("pull") == "always" { try pull(options.image, flags, &docker) }
+    // If the image is missing, pull it and try once more.
     for _ in 0..<2 {
-      switch try docker.try(.create(order)) {
+      switch try docker.try(.create(options)) {
       case .success(.text(let id)):
         if !idFile.isEmpty { docker.system.writeFile(idFile, id) }
         return id
@@ -104,13 +106,15 @@ struct CreateVerb: DockerVerb {
           flags.string("pull") != "never"
         else { throw RunVerb.failure(refusal) }
         docker.system.printError(
-          "Unable to find image '\(FamiliarName.text(order.image))' locally")
-        try pull(order.image, flags, &docker)
+          "Unable to find image '\(FamiliarName.text(options.image))' locally")
+        try pull(options.image, flags, &docker)
       }
     }
-    throw OrderFlags.problem("Error response from daemon: No such image: \(order.image)")
+    throw OrderFlags.problem("Error response from daemon: No such image: \(options.image)")
   }
 
+  /// Pulls an image with its progress on standard error, so that standard output has only the
+  /// container's ID or output.
   private static func pull(
     _ image: String, _ flags: ParsedFlags, _ docker: inout DockerClient
   ) throws(Halt) {

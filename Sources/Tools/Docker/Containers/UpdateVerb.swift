@@ -1,7 +1,7 @@
 import Cluster
 import Flags
 
-/// `docker update`: other limits for containers that are there already.
+/// `docker update`: changes the resource limits or restart policy of existing containers.
 struct DockerUpdateVerb: DockerVerb {
   let path = ["update"]
   let aliases = [["container", "update"]]
@@ -25,7 +25,7 @@ struct DockerUpdateVerb: DockerVerb {
     if flags.isSet("cpus") { change.cpu = try OrderFlags.processors(flags.string("cpus")) }
     change.cpu = OrderFlags.quota(flags) ?? change.cpu
     if flags.isSet("restart") { change.restart = try OrderFlags.restart(flags.string("restart")) }
-    let made = change
-    return try docker.each(flags.positional) { .update($0, made) }
+    let update = change
+    return try docker.each(flags.positional) { .update($0, update) }
   }
 }

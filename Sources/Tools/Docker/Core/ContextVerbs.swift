@@ -1,7 +1,7 @@
 import Cluster
 import Flags
 
-/// `docker context ls`: the engines that the command line knows by name; here that is the machine's own.
+/// `docker context ls`. Only the default context is simulated.
 struct ContextListVerb: DockerVerb {
   let path = ["context", "ls"]
   let aliases = [["context", "list"]]
@@ -14,14 +14,14 @@ struct ContextListVerb: DockerVerb {
       docker.system.print("default")
       return 0
     }
-    let place = docker.host.isEmpty ? "unix:///var/run/docker.sock" : docker.host
+    let endpoint = docker.host.isEmpty ? "unix:///var/run/docker.sock" : docker.host
     try DockerTable(
       columns: ["Name", "Description", "DockerEndpoint", "Error"],
       headings: ["DockerEndpoint": "DOCKER ENDPOINT"]
     ).print(
       [
         [
-          ("Description", "Current DOCKER_HOST based configuration"), ("DockerEndpoint", place),
+          ("Description", "Current DOCKER_HOST based configuration"), ("DockerEndpoint", endpoint),
           ("Error", ""), ("Name", flags.string("format").isEmpty ? "default *" : "default"),
         ]
       ], format: flags.string("format"), &docker)
@@ -31,6 +31,7 @@ struct ContextListVerb: DockerVerb {
 
 /// `docker context show` and `docker context use`.
 struct ContextVerb: DockerVerb {
+  /// True for `show`, false for `use`.
   let shows: Bool
   var path: [String] { ["context", shows ? "show" : "use"] }
   var arguments: String { shows ? "" : "CONTEXT" }

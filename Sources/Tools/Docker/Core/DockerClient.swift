@@ -5,20 +5,23 @@ import Simulation
 import Tree
 import Wire
 
-/// A run of the docker command: what it was given, and its connection to an engine.
+/// The state of one docker invocation, and its connection to an engine. Every verb receives it.
 struct DockerClient {
-  /// Boxed, to keep the code that copies this type small.
+  /// Boxed, which reduces the machine code generated for each copy of this type.
   private var sharedSystem: Shared<System>
   var system: System {
     _read { yield sharedSystem.wrappedValue }
     _modify { yield &sharedSystem.wrappedValue }
   }
-  /// `ssh://host-2`, `tcp://host-2:2375` or a context's name; empty for the machine that it runs on.
+  /// The engine's address, such as `ssh://host-2` or `tcp://host-2:2375`, or a context name. Empty
+  /// for the local engine.
   let host: String
+  /// The command's standard input.
   let input: String
   let verb: any DockerVerb
-  /// The compose steps that are done but not yet printed.
+  /// The Compose steps that have finished but are not printed yet.
   var progress = ComposeProgress()
+  /// When the command started.
   let began: Instant
 
   init(_ system: System, host: String, input: String, verb: any DockerVerb) {
@@ -29,15 +32,16 @@ struct DockerClient {
     began = sharedSystem.wrappedValue.now()
   }
 
-  /// Sends a request and gives back the answer; what the engine refuses ends the program in its words.
+  /// Sends a request and returns the response. An engine error ends the command with its message.
   mutating func ask(_ request: DockerRequest) throws(Halt) -> DockerResponse {
     switch try self.try(request) {
     case .failure(let refusal): throw .failure("Error response from daemon: \(refusal.message)")
-    case .success(let answer): return answer
+    case .success(let response): return response
     }
   }
 
-  /// The same, with a refusal as a value.
+  /// Sends a request, and returns an engine error as a value. An unreachable engine still ends the
+  /// command.
   mutating func `try`(_ request: DockerRequest) throws(Halt) -> Result<
     DockerResponse, DockerRefusal
   > {
@@ -49,26 +53,28 @@ struct DockerClient {
       return .failure(DockerRefusal(status: status, message: message, rule: reason?.rule))
     case .unreachable:
       system.explain(blockedBy: .component(.dockerd(on: engineHost)))
-      throw .failure(unreachable)
-    case .noRoute: throw .failure(noRoute)
-    case let answer: return .success(answer)
+      throw .failure(unreachableMessage)
+    case .noRoute: throw .failure(noRouteMessage)
+    case let response: return .success(response)
     }
   }
 
-  /// Gives the engine the files on the real disk that a request needs for bind mounts.
+  /// Copies the real disk's files that a request needs for bind mounts to the engine.
   private mutating func shareFiles(for request: DockerRequest) throws(Halt) {
     switch request {
-    case .create(let order):
-      for mount in order.mounts where mount.isSystemPath && !mount.isTimeZone {
+    case .create(let options):
+      for mount in options.mounts where mount.isSystemPath && !mount.isTimeZone {
         let name = mount.isEngineSocket ? "-v /var/run/docker.sock" : "-v /proc, /sys, /dev"
         report(feature: name, shownAs: "-v " + mount.source)
       }
-      try system.shareBindSources(of: order, on: machine)
+      try system.shareBindSources(of: options, on: machine)
     case .start(let name), .restart(let name, _): try shareBindMounts(of: name)
     default: break
     }
   }
 
+  /// Copies a container's bind mount sources from the real disk, and reports any that are too
+  /// large.
   mutating func shareBindMounts(of container: String) throws(Halt) {
     for source in try system.shareBindMounts(ofContainer: container, on: machine) {
       report(
@@ -78,14 +84,15 @@ struct DockerClient {
 
   private var engineHost: String { machine.isEmpty ? system.context.place.machineName : machine }
 
-  /// Has `why` continue with a container if the command fails from here on.
+  /// Records that a later failure of this command is caused by a container, so that `why` goes on
+  /// to investigate that container.
   mutating func depend(on id: String, _ cause: Reason? = nil) {
     let symptom = Text("\(verb.title) failed", "\(verb.title) 失败")
     let container: Reason.Subject = .container(Place(container: id, on: engineHost))
     system.reasons = [Reason(.command, .symptom, symptom).because(cause).blocked(by: container)]
   }
 
-  /// A mistake in a command line. `docker run` reports it with status 125.
+  /// A usage error. `docker run` and `docker create` exit with code 125, and other commands with 1.
   func problem(_ text: String) -> Halt {
     verb.path == ["run"] || verb.path == ["create"]
       ? .exit(125, "docker: \(text)\n\nRun '\(verb.title) --help' for more information")
@@ -99,7 +106,8 @@ struct DockerClient {
       "\(verb.title) \(verb.arguments)", verb.title)
   }
 
-  /// Does something for each of several names; what fails is said, and the others go on.
+  /// Sends a request for each name, and prints the name or the error. An error does not stop the
+  /// remaining requests. Returns 1 if any failed, not counting a 404 if `allowsMissing` is set.
   mutating func each(
     _ names: [String], allowsMissing: Bool = false, _ request: (String) -> DockerRequest
   ) throws(Halt) -> Int32 {
@@ -115,19 +123,19 @@ struct DockerClient {
     return status
   }
 
-  /// The machine whose engine is meant; empty for the one that the program runs on.
+  /// The host name of the engine's machine; empty for the local engine.
   var machine: String {
     if host.isEmpty || host == "default" || host.hasPrefix("unix://") { return "" }
     return URLParts(host).host
   }
 
-  private var noRoute: String {
+  private var noRouteMessage: String {
     "error during connect: Get \"http://docker.example.com/v\(DockerVersion.api)/containers/json\": command [ssh -o ConnectTimeout=30 -T -- \(machine) docker system dial-stdio] has exited with exit status 255, make sure the URL is valid, and Docker 18.09 or later is installed on the remote host: stderr=ssh: connect to host \(machine) port 22: No route to host"
   }
 
-  private var unreachable: String {
-    let place = host.isEmpty || host == "default" ? "unix:///var/run/docker.sock" : host
-    return "Cannot connect to the Docker daemon at \(place). Is the docker daemon running?"
+  private var unreachableMessage: String {
+    let endpoint = host.isEmpty || host == "default" ? "unix:///var/run/docker.sock" : host
+    return "Cannot connect to the Docker daemon at \(endpoint). Is the docker daemon running?"
   }
 
   mutating func containers() throws(Halt) -> [DockerContainer] {
@@ -146,9 +154,11 @@ struct DockerClient {
   }
 }
 
-/// An engine's answer to a request that it does not carry out.
+/// An error response from the engine.
 struct DockerRefusal: Error, Hashable {
+  /// The HTTP status code.
   let status: Int
   let message: String
+  /// The cause that the engine gave for `why`, if any.
   var rule: Reason.Rule?
 }

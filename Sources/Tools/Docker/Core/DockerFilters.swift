@@ -3,11 +3,13 @@ import Flags
 import Patterns
 import Resources
 
-/// The `--filter` flags of a list command. Values of one key are alternatives, except that every label must match.
+/// The `--filter` flags of a list command. An object must match one value of each key, and every
+/// `label` filter.
 struct DockerFilters {
   private let pairs: [(key: String, value: String)]
 
-  /// `unsimulated` lists the real keys that get a note. Any key that is in neither list is an error.
+  /// `keys` are the simulated filter keys, and `unsimulated` the real ones that produce a note. Any
+  /// other key is an error.
   init(
     _ flags: ParsedFlags, keys: [String], unsimulated: [String] = [], _ docker: inout DockerClient
   ) throws(Halt) {
@@ -40,12 +42,12 @@ struct DockerFilters {
 
   func matches(labels: StringMap) -> Bool {
     values("label").allSatisfy { text in
-      let (key, wanted) = OrderFlags.pair(text)
-      return labels[key].map { !text.contains("=") || $0 == wanted } ?? false
+      let (key, expected) = OrderFlags.pair(text)
+      return labels[key].map { !text.contains("=") || $0 == expected } ?? false
     }
   }
 
-  /// The value of `name` is a regular expression.
+  /// Tests the `name` filters, which are regular expressions, against an object's names.
   func matches(names: [String]) -> Bool {
     matches("name") { value in
       guard let regex = try? Regex(value, .perl) else { return false }
@@ -53,6 +55,7 @@ struct DockerFilters {
     }
   }
 
+  /// Tests a Boolean filter such as `dangling=true` against the object's actual value.
   func matches(_ key: String, isTrue: Bool) -> Bool {
     matches(key) { FlagText.bool($0) == isTrue }
   }

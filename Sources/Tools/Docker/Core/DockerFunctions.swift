@@ -13,6 +13,7 @@ struct DockerFunctions: TemplateFunctions, Sendable {
     try call.expect(Self.argumentCounts[call.name] ?? 0)
     let text: String = call[0].string ?? ""
     try call.engine.spend(text.utf8.count)
+    /// Reads an integer argument. The clamp bounds the output of `pad`.
     func number(_ index: Int) -> Int { Int(max(0, min(1_000, call[index].integer ?? 0))) }
     switch call.name {
     case "json": return .string(try call.engine.tree(call[0]).json())

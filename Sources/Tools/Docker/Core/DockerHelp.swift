@@ -12,7 +12,8 @@ extension DockerVerb {
 }
 
 extension Docker {
-  /// The commands of a group such as `container`, many of which are aliases.
+  /// The subcommands of a group such as `container`. `path` is the command's main name, because
+  /// many are aliases: `container run` has the path `docker run`.
   static func commands(below group: String) -> [(name: String, path: [String])] {
     verbs.compactMap { verb in
       ([verb.path] + verb.aliases).first { $0.count == 2 && $0[0] == group }

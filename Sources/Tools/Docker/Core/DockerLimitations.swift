@@ -11,7 +11,7 @@ package enum DockerLimitations {
 
   static let commands = LimitationTable("Docker commands", in: .docker)
 
-  /// Flags that mean the same for every command that has them.
+  /// Notes for flags that mean the same in every command that has them.
   static let flags = LimitationTable(
     "Docker flags", in: .docker,
     adding: FlagTables.docker["container resources"].rows(
@@ -45,7 +45,8 @@ package enum DockerLimitations {
       "这里会忽略它；\(command) --help 列出了可用的参数。")
   }
 
-  /// The note for a flag of a command, such as `docker run` and `gpus`.
+  /// Builds the note for a command's flag, such as `gpus` of `docker run`. A row in `table` takes
+  /// precedence over the general wording.
   static func flag(
     _ name: String, value: String? = nil, of command: String, in table: LimitationTable = flags
   ) -> Limitation {
@@ -58,7 +59,7 @@ package enum DockerLimitations {
 }
 
 extension DockerClient {
-  /// Reports a flag that the command does not act on, or one value of a flag.
+  /// Reports a flag that is not simulated or, if `value` is given, just that value of the flag.
   mutating func report(flag name: String, value: String? = nil) {
     system.report(
       DockerLimitations.flag(name, value: value, of: verb.title, in: verb.flagLimitations))

@@ -4,26 +4,28 @@ import Resources
 import Simulation
 import Tree
 
-/// A moment as docker's flags name it: a span back from now (`10m`), a time (`2026-01-01T00:00:10`), or seconds since 1970.
+/// A point in time in a flag such as `--since`: a duration before now (`10m`), a timestamp
+/// (`2026-01-01T00:00:10`) or Unix seconds.
 enum DockerMoment {
-  /// Nil for a text that is none of them.
+  /// Returns nil if the text has none of these formats.
   static func parse(_ text: String, now: Instant) -> Instant? {
-    if text != "0", let span = try? GoDuration(parsing: text) {
-      // Cut to whole seconds, as it goes to the engine.
-      let start = now.unixSeconds -| (span.nanoseconds + 999_999_999) / 1_000_000_000
+    if text != "0", let duration = try? GoDuration(parsing: text) {
+      // The client sends whole seconds to the engine, so round the duration up.
+      let start = now.unixSeconds -| (duration.nanoseconds + 999_999_999) / 1_000_000_000
       return instant(start)
     }
     if let seconds = Int64(text.prefix { $0 != "." }) { return instant(seconds) }
-    var whole = text.contains("T") ? text : text + "T00:00:00"
-    let clock = whole.drop { $0 != "T" }
+    // Complete a partial timestamp to RFC 3339, with zeros for missing fields and UTC as the zone.
+    var timestamp = text.contains("T") ? text : text + "T00:00:00"
+    let clock = timestamp.drop { $0 != "T" }
     let hasZone = clock.contains { "zZ+-".contains($0) }
     if !hasZone {
       for _ in clock.count(where: { $0 == ":" })..<max(2, clock.count(where: { $0 == ":" })) {
-        whole += ":00"
+        timestamp += ":00"
       }
-      whole += "Z"
+      timestamp += "Z"
     }
-    return (try? Timestamp(parsing: whole)).map {
+    return (try? Timestamp(parsing: timestamp)).map {
       Instant(microseconds: $0.microseconds -| Instant.epochUnixSeconds * 1_000_000)
     }
   }
@@ -34,14 +36,15 @@ enum DockerMoment {
 }
 
 extension Milliseconds {
-  /// A span as Go writes it, `1m30s`; nil for any other text.
+  /// Parses a Go duration such as `1m30s`.
   init?(parsing text: String) {
-    guard let span = try? GoDuration(parsing: text) else { return nil }
-    self.init(span.nanoseconds / 1_000_000)
+    guard let duration = try? GoDuration(parsing: text) else { return nil }
+    self.init(duration.nanoseconds / 1_000_000)
   }
 }
 
-/// The part of a log that somebody wants to see (`--since`, `--until`, `--tail`), and how (`--timestamps`).
+/// The flags that select log lines (`--since`, `--until`, `--tail`) and format them
+/// (`--timestamps`).
 struct LogChoice {
   static let flags = [
     FlagSpec("since"), FlagSpec("until"), FlagSpec("tail", "n", default: "all"),
@@ -50,11 +53,11 @@ struct LogChoice {
 
   private var since: Instant?
   private var until: Instant?
-  private let count: Int?
+  private let tailCount: Int?
   private let showsTimes: Bool
 
   init(_ flags: ParsedFlags, now: Instant) throws(Halt) {
-    count = Int(flags.string("tail")).flatMap { $0 >= 0 ? $0 : nil }
+    tailCount = Int(flags.string("tail")).flatMap { $0 >= 0 ? $0 : nil }
     showsTimes = flags.bool("timestamps")
     for name in ["since", "until"] where !flags.string(name).isEmpty {
       let text = flags.string(name)
@@ -67,9 +70,9 @@ struct LogChoice {
     }
   }
 
-  /// The last lines first, and of those what lies in the time, as the engine cuts them.
+  /// Applies `--tail` and then the time range, in the same order as the engine.
   func cut(_ lines: [Process.Piece]) -> [Process.Piece] {
-    (count.map { Array(lines.suffix($0)) } ?? lines).filter { line in
+    (tailCount.map { Array(lines.suffix($0)) } ?? lines).filter { line in
       (since.map { line.at >= $0 } ?? true) && (until.map { line.at <= $0 } ?? true)
     }
   }

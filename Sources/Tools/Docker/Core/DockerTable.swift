@@ -3,15 +3,18 @@ import Flags
 import GoTemplates
 import Tree
 
-/// One row of a list, by the names that templates use (`{{.Names}}`), in the order of `--format json`.
+/// One row of a listing. The names are the fields of `--format` templates, as in `{{.Names}}`.
 typealias DockerRow = [(name: String, value: String)]
 
-/// A list as docker prints it: a table, a table of one's own columns, JSON, or a template's text for each row.
+/// Prints a listing according to `--format`: the default table, a `table` template, JSON, or a
+/// template for each row.
 struct DockerTable {
-  /// The columns without `--format`, and every heading.
+  /// The field names of the default table's columns.
   let columns: [String]
+  /// The headings by field name. In the default table, a missing one is the name in uppercase.
   let headings: KeyValuePairs<String, String>
 
+  /// - Parameter minimum: The minimum column width.
   func print(
     _ rows: [DockerRow], format: String, _ docker: inout DockerClient, minimum: Int = 10
   ) throws(Halt) {
@@ -37,7 +40,8 @@ struct DockerTable {
     default:
       let isTable = format.hasPrefix("table ")
       var source = isTable ? String(format.dropFirst(6)) : format
-      // `.Label "KEY"` is a method of the row; each use becomes a field.
+      // `.Label "KEY"` is a method call in Go. Rewrite each use as a field, `.Label0`, `.Label1`
+      // and so on, and add those fields to the rows.
       let keys = source.split(separator: ".Label \"", omittingEmptySubsequences: false).dropFirst()
         .map { String($0.prefix { $0 != "\"" }) }
       for (index, key) in keys.enumerated() {
@@ -70,7 +74,7 @@ struct DockerTable {
     }
   }
 
-  /// The IDs alone, as `--quiet` has them.
+  /// Prints only the IDs, for `--quiet`.
   static func printIDs(_ rows: [DockerRow], _ docker: inout DockerClient) {
     for row in rows { docker.system.print(row.first { $0.name == "ID" }?.value ?? "") }
   }

@@ -1,8 +1,8 @@
 import Simulation
 
-/// Numbers as Docker shows them to people (go-units).
+/// Formats and parses durations and sizes as Docker's go-units package does.
 package enum DockerUnits {
-  /// A span of time, roughly: `About a minute`, `3 weeks`.
+  /// An approximate duration, such as `About a minute` or `3 weeks`.
   static func span(seconds: Int64) -> String {
     let minutes = seconds / 60
     let hours = (seconds + 1800) / 3600
@@ -19,12 +19,12 @@ package enum DockerUnits {
     return "\(seconds / 3600 / 24 / 365) years"
   }
 
-  /// Bytes in powers of 1,000 with three or four digits: `192MB`, `4.27MB`.
+  /// A size in decimal units with `digits` significant digits, such as `192MB` or `4.27MB`.
   package static func size(_ bytes: Int64, digits: Int = 3) -> String {
     scaled(bytes, by: 1000, ["B", "kB", "MB", "GB", "TB", "PB"], digits)
   }
 
-  /// Bytes in powers of 1,024: `7.66GiB`.
+  /// A size in binary units, such as `7.66GiB`.
   static func binary(_ bytes: Int64) -> String {
     scaled(bytes, by: 1024, ["B", "KiB", "MiB", "GiB", "TiB", "PiB"], 4)
   }
@@ -45,29 +45,30 @@ package enum DockerUnits {
     return bytes < 9e18 ? Int64(bytes) : .max
   }
 
-  /// As Go's `%.Ng`, without an exponent.
+  /// Formats a size like Go's `%.Ng`, but with integer arithmetic and no exponent.
   private static func scaled(
     _ bytes: Int64, by step: Int64, _ units: [String], _ digits: Int
   ) -> String {
-    var place = 0
+    var unitIndex = 0
     var divisor = Int64(1)
-    while bytes / divisor >= step, place < units.count - 1 {
+    while bytes / divisor >= step, unitIndex < units.count - 1 {
       divisor *= step
-      place += 1
+      unitIndex += 1
     }
     let whole = bytes / divisor
     var decimals = max(0, digits - String(whole).count)
     var power: Int64 = 1
     for _ in 0..<decimals { power *= 10 }
-    let (high, low) = bytes.quotientAndRemainder(dividingBy: divisor)
-    var number = high * power + (low * power + divisor / 2) / divisor
+    let (quotient, remainder) = bytes.quotientAndRemainder(dividingBy: divisor)
+    var number = quotient * power + (remainder * power + divisor / 2) / divisor
     while decimals > 0, number % 10 == 0 {
       number /= 10
       power /= 10
       decimals -= 1
     }
-    guard decimals > 0 else { return "\(number)\(units[place])" }
+    guard decimals > 0 else { return "\(number)\(units[unitIndex])" }
+    // Adding `power` and dropping the leading 1 pads the fraction with zeros.
     let fraction = String(number % power + power).dropFirst()
-    return "\(number / power).\(fraction)\(units[place])"
+    return "\(number / power).\(fraction)\(units[unitIndex])"
   }
 }

@@ -3,22 +3,25 @@ import Flags
 import Getopt
 import Messages
 
-/// One command of docker: `run`, `network create`.
+/// A docker subcommand, such as `run` or `network create`.
 protocol DockerVerb: Sendable {
-  /// The words by which usage lines name it.
+  /// The subcommand's main name, such as `["network", "create"]`.
   var path: [String] { get }
-  /// Other names for it (`container run`).
+  /// Its other names, such as `["container", "run"]`.
   var aliases: [[String]] { get }
-  /// The rest of the usage line, behind the words: `[OPTIONS] IMAGE [COMMAND] [ARG...]`.
+  /// The usage line after the name, such as `[OPTIONS] IMAGE [COMMAND] [ARG...]`.
   var arguments: String { get }
+  /// The number of positional arguments that it accepts.
   var count: WordCount { get }
   /// The flags that the command acts on. Any other flag of the real command produces a note.
   var flags: [FlagSpec] { get }
-  /// Real flags that need no note, because the model behaves as the real command does with them.
+  /// Real flags that are ignored without a note, because they would not change the simulated
+  /// result.
   var ineffectiveFlags: [String] { get }
-  /// Explanations for the notes, by names such as `--ssh`. Other flags get a general one.
+  /// Specific notes for unsimulated flags, by names such as `--ssh`. Other flags get a general
+  /// note.
   var flagLimitations: LimitationTable { get }
-  /// True where flags end at the first word that is none: the rest belongs to another program.
+  /// True if flag parsing stops at the first positional argument, as in `docker run IMAGE ls -l`.
   var stopsAtWord: Bool { get }
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32
 }
@@ -38,7 +41,7 @@ extension DockerVerb {
   }
 }
 
-/// How many words a command takes beside its flags.
+/// The number of positional arguments that a command accepts.
 enum WordCount: Hashable, Sendable {
   case none
   case exactly(Int)
@@ -46,18 +49,20 @@ enum WordCount: Hashable, Sendable {
   case atMost(Int)
   case any
 
-  /// True where any number of further words may follow.
+  /// True for `atLeast`, whose error message Docker words differently.
   var isOpen: Bool { if case .atLeast = self { true } else { false } }
 
+  /// The error message if the command `title` does not accept `found` arguments.
   func problem(_ found: Int, _ title: String) -> String? {
-    func words(_ number: Int) -> String { "\(number) argument\(number == 1 ? "" : "s")" }
+    func phrase(_ number: Int) -> String { "\(number) argument\(number == 1 ? "" : "s")" }
     switch self {
     case .none: return found == 0 ? nil : "'\(title)' accepts no arguments"
-    case .exactly(let number): return found == number ? nil : "'\(title)' requires \(words(number))"
+    case .exactly(let number):
+      return found == number ? nil : "'\(title)' requires \(phrase(number))"
     case .atLeast(let number):
-      return found >= number ? nil : "'\(title)' requires at least \(words(number))"
+      return found >= number ? nil : "'\(title)' requires at least \(phrase(number))"
     case .atMost(let number):
-      return found <= number ? nil : "'\(title)' requires at most \(words(number))"
+      return found <= number ? nil : "'\(title)' requires at most \(phrase(number))"
     case .any: return nil
     }
   }

@@ -1,6 +1,7 @@
 import Tree
 
-/// JSON with its members in the order in which the engine's own structures have them (moby's api/types).
+/// Formats `inspect` output as indented JSON, with fields in the order of the engine's Go structs
+/// (moby's api/types).
 enum InspectText {
   static func text(_ value: Value, indent: String = "") -> String {
     let inner = indent + "    "
@@ -18,7 +19,8 @@ enum InspectText {
     }
   }
 
-  /// The structure is the one that has the most of the names; what it lacks comes behind, as it was.
+  /// Sorts field names by the struct that contains the most of them. Names that the struct lacks
+  /// come last, in their original order.
   private static func ordered(_ names: [String]) -> [String] {
     let best = structures.max { left, right in
       names.count(where: left.contains) < names.count(where: right.contains)

@@ -1,6 +1,7 @@
 import Tree
 
-/// The Go types of moby's API, which decide how an `inspect` template prints a whole struct, map or slice.
+/// The Go types of moby's API, which decide how an `inspect` template prints a whole struct, map or
+/// slice.
 indirect enum InspectType: Sendable {
   case text, flag, number
   case list(InspectType)
@@ -8,10 +9,10 @@ indirect enum InspectType: Sendable {
   case pointer(InspectType)
   /// All fields, in the order of their declaration.
   case structure([(String, InspectType)])
-  /// A struct with fields that the model lacks. Only fields that are not scalars are listed.
+  /// A struct that is only partly simulated. Its scalar fields are not listed.
   case partial([(String, InspectType)])
 
-  private static let texts: InspectType = .list(.text)
+  private static let strings: InspectType = .list(.text)
   private static let labels: InspectType = .map(.text)
   private static let set: InspectType = .map(.structure([]))
   private static let ports: InspectType = .map(.list(.structure(fields("HostIp HostPort"))))
@@ -34,19 +35,19 @@ indirect enum InspectType: Sendable {
           ]))),
     ].flatMap { $0 })
   private static let host: InspectType = .partial(
-    fields("Binds VolumesFrom CapAdd CapDrop ExtraHosts GroupAdd", texts) + [
+    fields("Binds VolumesFrom CapAdd CapDrop ExtraHosts GroupAdd", strings) + [
       ("PortBindings", ports), ("LogConfig", .structure([("Type", .text), ("Config", labels)])),
       ("RestartPolicy", .structure([("Name", .text), ("MaximumRetryCount", .number)])),
     ])
   private static let configuration: InspectType = .partial(
-    fields("Env Cmd Entrypoint OnBuild", texts) + [
+    fields("Env Cmd Entrypoint OnBuild", strings) + [
       ("ExposedPorts", set), ("Volumes", set), ("Labels", labels),
       ("Healthcheck", .pointer(.partial([]))),
     ])
   private static let mount: InspectType = .structure(
     fields("Type Name Source Destination Driver Mode") + [("RW", .flag), ("Propagation", .text)])
   private static let endpoint: InspectType = .partial(
-    fields("Links Aliases DNSNames", texts) + [("IPAMConfig", .pointer(.partial([])))])
+    fields("Links Aliases DNSNames", strings) + [("IPAMConfig", .pointer(.partial([])))])
   private static let addressing: InspectType = .structure([
     ("Driver", .text), ("Options", labels),
     ("Config", .list(.structure(fields("Subnet IPRange Gateway") + [("AuxAddress", labels)]))),
@@ -56,12 +57,13 @@ indirect enum InspectType: Sendable {
   static let object: InspectType = .partial([
     ("State", state), ("HostConfig", host), ("Config", configuration), ("Mounts", .list(mount)),
     ("NetworkSettings", .partial([("Ports", ports), ("Networks", .map(.pointer(endpoint)))])),
-    ("RootFS", .structure([("Type", .text), ("Layers", texts)])), ("IPAM", addressing),
+    ("RootFS", .structure([("Type", .text), ("Layers", strings)])), ("IPAM", addressing),
     ("Containers", .map(.structure(fields("Name EndpointID MacAddress IPv4Address IPv6Address")))),
     ("Labels", labels), ("Options", labels),
   ])
 
-  /// Names that only the JSON has. A template that uses one fails on the struct, and the client then runs it on the JSON.
+  /// True if a template uses a JSON name that differs from the Go field's, such as `Id` for `ID`.
+  /// The real client then fails on the struct, and runs the template on the raw JSON instead.
   static func isForJSON(_ template: String) -> Bool {
     template.split { !$0.isLetter && $0 != "." }.flatMap {
       $0.split(separator: ".", omittingEmptySubsequences: false).dropFirst()
@@ -82,7 +84,7 @@ indirect enum InspectType: Sendable {
     }
   }
 
-  /// The value with its nil slices and maps made empty, which is how `len`, `index` and `range` see them.
+  /// Replaces nil slices and maps with empty ones, as `len`, `index` and `range` treat them.
   func withEmptyCollections(_ value: Value) -> Value {
     if value == .null, case .list = self { return .array([]) }
     if value == .null, case .map = self { return [:] }
@@ -92,20 +94,17 @@ indirect enum InspectType: Sendable {
         fields.map { ($0.key, type(at: [$0.key])?.withEmptyCollections($0.value) ?? $0.value) }))
   }
 
-  /// The value as `%v` prints it; nil if the model lacks fields of it.
+  /// Formats a value like Go's `%v`. Returns nil for a struct that is only partly simulated.
   func printed(_ value: Value) -> String? {
     switch self {
     case .text: return value.string ?? ""
     case .flag: return value == .null ? "false" : value.goPrinted
     case .number: return value == .null ? "0" : value.goPrinted
     case .pointer:
-      // Go prints the address of a nested pointer, which means nothing to the reader.
-      return value == .null
-        ? "<nil>"
-        : "0xc000"
-          + String(
-            0x100000 + value.json().utf8.reduce(0) { ($0 * 31 + Int($1)) % 0x20000 } * 16, radix: 16
-          )
+      // Go prints the address of a nested pointer. Derive a plausible, stable one from the value.
+      if value == .null { return "<nil>" }
+      let hash: Int = value.json().utf8.reduce(0) { ($0 * 31 + Int($1)) % 0x20000 }
+      return "0xc000" + String(0x100000 + hash * 16, radix: 16)
     case .list(let element):
       return "[" + (value.array ?? []).compactMap(element.printed).joined(separator: " ") + "]"
     case .map(let element):

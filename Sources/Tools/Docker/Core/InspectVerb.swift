@@ -3,9 +3,9 @@ import Flags
 import GoTemplates
 import Tree
 
-/// `docker inspect`: all that an engine knows of something, as JSON.
+/// `docker inspect`, and the `inspect` subcommands of containers, images, networks and volumes.
 struct DockerInspectVerb: DockerVerb {
-  /// `container`, `image`, `network` or `volume`; nil for whatever has the name.
+  /// `container`, `image`, `network` or `volume`; nil for `docker inspect`, which tries each kind.
   let kind: String?
   var path: [String] { kind.map { [$0, "inspect"] } ?? ["inspect"] }
   var arguments: String {
@@ -20,17 +20,17 @@ struct DockerInspectVerb: DockerVerb {
   }
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    let wanted = kind ?? (flags.string("type").isEmpty ? nil : flags.string("type"))
+    let requestedKind = kind ?? (flags.string("type").isEmpty ? nil : flags.string("type"))
     let kinds = [
       "config", "container", "image", "network", "node", "plugin", "secret", "service", "task",
       "volume",
     ]
-    if let wanted, !kinds.contains(wanted) {
+    if let requestedKind, !kinds.contains(requestedKind) {
       let list = kinds.map { "\"\($0)\"" }.joined(separator: ", ")
-      throw .failure("unknown type: \"\(wanted)\": must be one of \(list)")
+      throw .failure("unknown type: \"\(requestedKind)\": must be one of \(list)")
     }
-    if let wanted, !["container", "image", "network", "volume"].contains(wanted) {
-      docker.report(flag: "type", value: wanted)
+    if let requestedKind, !["container", "image", "network", "volume"].contains(requestedKind) {
+      docker.report(flag: "type", value: requestedKind)
       return 1
     }
     let format = flags.string("format")
@@ -38,12 +38,13 @@ struct DockerInspectVerb: DockerVerb {
     var found: [Value] = []
     var missing: [String] = []
     for name in flags.positional {
-      if let tree = try tree(of: name, wanted, showsSize: flags.bool("size"), &docker) {
+      if let tree = try tree(of: name, requestedKind, showsSize: flags.bool("size"), &docker) {
         found.append(tree)
-      } else if wanted == nil, case .success(.swarm(let swarm, _)) = try docker.try(.swarm(.look)),
-        let place = swarm.service(name)
+      } else if requestedKind == nil,
+        case .success(.swarm(let swarm, _)) = try docker.try(.swarm(.look)),
+        let index = swarm.service(name)
       {
-        found.append(ServiceInspectVerb.tree(swarm.services[place], format: format, &docker))
+        found.append(ServiceInspectVerb.tree(swarm.services[index], format: format, &docker))
       } else {
         missing.append(name)
       }
@@ -56,12 +57,12 @@ struct DockerInspectVerb: DockerVerb {
     } else {
       docker.system.print(found.isEmpty ? "[]" : InspectText.text(.array(found)))
     }
-    for name in missing { docker.system.printError(problem(name, wanted)) }
+    for name in missing { docker.system.printError(notFoundMessage(name, requestedKind)) }
     return missing.isEmpty ? 0 : 1
   }
 
-  private func problem(_ name: String, _ wanted: String?) -> String {
-    switch wanted {
+  private func notFoundMessage(_ name: String, _ requestedKind: String?) -> String {
+    switch requestedKind {
     case "container": "Error response from daemon: No such container: \(name)"
     case "image": "Error response from daemon: No such image: \(FamiliarName.text(name))"
     case "network": "Error response from daemon: network \(name) not found"
@@ -71,9 +72,9 @@ struct DockerInspectVerb: DockerVerb {
   }
 
   private func tree(
-    of name: String, _ wanted: String?, showsSize: Bool, _ docker: inout DockerClient
+    of name: String, _ requestedKind: String?, showsSize: Bool, _ docker: inout DockerClient
   ) throws(Halt) -> Value? {
-    if wanted == nil || wanted == "container",
+    if requestedKind == nil || requestedKind == "container",
       case .success(.container(let container)) = try docker.try(.container(name))
     {
       var tree = ContainerTree.tree(container, pid: docker.system.hostProcess(of: container))
@@ -85,17 +86,19 @@ struct DockerInspectVerb: DockerVerb {
       }
       return tree
     }
-    if wanted == nil || wanted == "image",
+    if requestedKind == nil || requestedKind == "image",
       case .success(.image(let image)) = try docker.try(.image(name))
     {
       return image.tree
     }
-    if wanted == nil || wanted == "network", case .networks(let all) = try docker.ask(.networks),
+    if requestedKind == nil || requestedKind == "network",
+      case .networks(let all) = try docker.ask(.networks),
       let network = all.first(where: { $0.name == name || $0.id.hasPrefix(name) })
     {
       return ContainerTree.tree(network, try docker.containers())
     }
-    if wanted == nil || wanted == "volume", case .volumes(let all) = try docker.ask(.volumes),
+    if requestedKind == nil || requestedKind == "volume",
+      case .volumes(let all) = try docker.ask(.volumes),
       let volume = all.first(where: { $0.name == name })
     {
       return [
@@ -111,7 +114,7 @@ struct DockerInspectVerb: DockerVerb {
 }
 
 extension DockerClient {
-  /// Fields of the real API that `inspect`, `info` and `version` lack here.
+  /// Fields of the real API that the simulated `inspect`, `info` and `version` omit.
   private static let unsimulatedFields: [Substring] = """
     AppArmorProfile AttachStderr AttachStdout BlkioWeight Bridge BuildTime CgroupParent
     CgroupnsMode ClientInfo Cluster Components ConfigFrom ConfigOnly ContainerIDFile CpuCount CpuPeriod
@@ -123,27 +126,30 @@ extension DockerClient {
     ShmSize StdinOnce StorageOpt Sysctls SystemTime UTSMode Ulimits UsernsMode VolumeDriver
     """.split(whereSeparator: \.isWhitespace)
 
-  /// Prints an object with a template. A real field that the object lacks gets a note.
+  /// Prints an object with a template. A real field that is not simulated produces a note. `type`
+  /// gives the Go types with which to print whole structs, maps and slices.
   mutating func print(_ tree: Value, as type: InspectType? = nil, with template: GoTemplate)
     throws(Halt)
   {
-    var incomplete: [String]?
+    var incompletePath: [String]?
     do throws(GoTemplateError) {
       let text: String = try template.output(for: tree, allowingMissingKeys: false) { value, path in
         guard value == .null || value.array != nil || value.object != nil,
           let type = type?.type(at: path)
         else { return nil }
         let text: String? = type.printed(value)
-        if text == nil { incomplete = path }
+        if text == nil { incompletePath = path }
         return text
       }
       system.print(text)
-      if let incomplete {
+      if let incompletePath {
         report(
           feature: "docker inspect --format",
-          shownAs: "\(verb.title) --format {{.\(incomplete.joined(separator: "."))}} without json")
+          shownAs:
+            "\(verb.title) --format {{.\(incompletePath.joined(separator: "."))}} without json")
       }
     } catch {
+      // Retry, in case `len`, `index` or `range` failed on a null collection.
       if let filled = type?.withEmptyCollections(tree), filled != tree {
         return try print(filled, as: type, with: template)
       }
@@ -155,7 +161,7 @@ extension DockerClient {
     }
   }
 
-  /// The same for a `--format` value, which may also be `json`.
+  /// Prints an object with a `--format` value, which is a template or `json`.
   mutating func print(_ tree: Value, format: String) throws(Halt) {
     guard format != "json" else { return system.print(tree.json()) }
     try print(tree, with: try DockerTable.template(format))

@@ -2,7 +2,7 @@ import Cluster
 import Flags
 import Tree
 
-/// `docker login`: a name at a registry, without which nobody may push there.
+/// `docker login`. It saves only the user name, which a push to Docker Hub requires.
 struct LoginVerb: DockerVerb {
   let path = ["login"]
   let arguments = "[OPTIONS] [SERVER]"
@@ -12,7 +12,7 @@ struct LoginVerb: DockerVerb {
   ]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    // Typed input is kept in recordings, so no password is asked for.
+    // Transcripts record typed input, so the command never prompts for a password.
     docker.report(feature: "docker login")
     guard !flags.string("username").isEmpty else { return 1 }
     var accounts = docker.accounts
@@ -45,20 +45,20 @@ struct LogoutVerb: DockerVerb {
   }
 }
 
-/// The file in which the command line keeps one's names at registries (`~/.docker/config.json`).
+/// The keys of `auths` in `~/.docker/config.json`, where the client saves its logins.
 enum LoginFile {
   static let hub = "https://index.docker.io/v1/"
 
-  static func server(_ given: String?) -> String {
-    guard let given, given != "docker.io", given != "index.docker.io" else { return hub }
-    return given
+  static func server(_ argument: String?) -> String {
+    guard let argument, argument != "docker.io", argument != "index.docker.io" else { return hub }
+    return argument
   }
 }
 
 extension DockerClient {
   private var folder: String { (system.session.variables["HOME"] ?? "/root") + "/.docker" }
 
-  /// User names by registry, from the world's own file; the file on the real disk is never read.
+  /// The logins by registry, from the simulated file. The file on the real disk is never read.
   var accounts: Fields {
     mutating get {
       guard let text = system.worldFile(folder + "/config.json") else { return Fields() }
@@ -73,7 +73,8 @@ extension DockerClient {
       Value.object(["auths": .object(accounts)]).indentedJSON(by: 8) + "\n")
   }
 
-  /// True for a repository that one may push to: at Docker Hub only those under one's own name.
+  /// True if a push to the repository is allowed. Docker Hub accepts only repositories under the
+  /// logged-in user's name; other registries accept any.
   mutating func mayPush(_ repository: String) -> Bool {
     guard repository.hasPrefix("docker.io/") else { return true }
     let owner = repository.split(separator: "/").dropFirst().first.map(String.init) ?? ""

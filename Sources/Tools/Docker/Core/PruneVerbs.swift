@@ -2,7 +2,8 @@ import Cluster
 import Flags
 import Tree
 
-/// `docker container prune` and its like: removes what nobody uses any more.
+/// The `prune` subcommands of containers, networks, volumes and images, which remove unused
+/// objects.
 struct PruneVerb: DockerVerb {
   enum Kind: String, CaseIterable, Sendable { case container, network, volume, image }
 
@@ -18,23 +19,23 @@ struct PruneVerb: DockerVerb {
   }
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    let rule = try Pruning.rule(flags, &docker)
-    let what =
+    let pruneFilter = try Pruning.parseFilter(flags, &docker)
+    let scope =
       switch kind {
       case .container: "all stopped containers."
       case .network: "all custom networks not used by at least one container."
       case .volume:
-        "\(rule.takesNamed ? "all" : "anonymous") local volumes not used by at least one container."
+        "\(pruneFilter.takesNamed ? "all" : "anonymous") local volumes not used by at least one container."
       case .image:
-        rule.takesNamed
+        pruneFilter.takesNamed
           ? "all images without at least one container associated to them." : "all dangling images."
       }
     if !flags.bool("force") {
       let question =
-        "WARNING! This will remove \(what)\nAre you sure you want to continue? [y/N] "
+        "WARNING! This will remove \(scope)\nAre you sure you want to continue? [y/N] "
       guard try docker.confirms(question) else { return 0 }
     }
-    let bytes = try Pruning.prune(kind, rule, &docker)
+    let bytes = try Pruning.prune(kind, pruneFilter, &docker)
     if kind != .network {
       docker.system.print("Total reclaimed space: \(DockerUnits.size(bytes, digits: 4))")
     }
@@ -42,7 +43,8 @@ struct PruneVerb: DockerVerb {
   }
 }
 
-/// `docker system prune`: all of these at once.
+/// `docker system prune`: prunes containers, networks, images, the build cache and, with
+/// `--volumes`, anonymous volumes.
 struct SystemPruneVerb: DockerVerb {
   let path = ["system", "prune"]
   let arguments = "[OPTIONS]"
@@ -53,7 +55,7 @@ struct SystemPruneVerb: DockerVerb {
   ]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    let rule = try Pruning.rule(flags, &docker)
+    let pruneFilter = try Pruning.parseFilter(flags, &docker)
     if !flags.bool("force") {
       var lines = ["all stopped containers", "all networks not used by at least one container"]
       if flags.bool("volumes") {
@@ -74,9 +76,9 @@ struct SystemPruneVerb: DockerVerb {
     }
     var bytes: Int64 = 0
     for kind in PruneVerb.Kind.allCases where kind != .volume || flags.bool("volumes") {
-      var own = rule
-      if kind == .volume { own.takesNamed = false }
-      bytes += try Pruning.prune(kind, own, &docker)
+      var kindFilter = pruneFilter
+      if kind == .volume { kindFilter.takesNamed = false }
+      bytes += try Pruning.prune(kind, kindFilter, &docker)
     }
     let cache = try docker.buildCache()
     _ = try docker.ask(.build(.prune))
@@ -91,15 +93,15 @@ struct SystemPruneVerb: DockerVerb {
   }
 }
 
-/// The flag, the rule and the work that all prunes share.
+/// The `--filter` flag and the removal code that all prune commands share.
 private enum Pruning {
   static let filter = FlagSpec("filter", nil, .stringArray)
 
-  static func rule(
+  static func parseFilter(
     _ flags: ParsedFlags, _ docker: inout DockerClient
   ) throws(Halt) -> DockerPruneFilter {
-    var rule = DockerPruneFilter()
-    rule.takesNamed = flags.bool("all")
+    var pruneFilter = DockerPruneFilter()
+    pruneFilter.takesNamed = flags.bool("all")
     for (name, value) in flags.list("filter").map(OrderFlags.pair) {
       switch name {
       case "until":
@@ -108,25 +110,25 @@ private enum Pruning {
             "Error response from daemon: failed to parse value as time or duration: \(goQuoted(value))"
           )
         }
-        rule.until = moment.unixSeconds
+        pruneFilter.until = moment.unixSeconds
       case "dangling" where docker.verb.path[0] == "image":
-        rule.takesNamed = FlagText.bool(value) == false
+        pruneFilter.takesNamed = FlagText.bool(value) == false
       case "all" where docker.verb.path[0] == "volume":
-        rule.takesNamed = FlagText.bool(value) == true
+        pruneFilter.takesNamed = FlagText.bool(value) == true
       case "label", "label!":
-        let (label, wanted) = OrderFlags.pair(value)
-        rule.labels.append(
+        let (label, expected) = OrderFlags.pair(value)
+        pruneFilter.labels.append(
           DockerPruneFilter.Label(
-            label, value.contains("=") ? wanted : nil, isWanted: name == "label"))
+            label, value.contains("=") ? expected : nil, isWanted: name == "label"))
       default: throw .failure("Error response from daemon: invalid filter '\(name)'")
       }
     }
-    return rule
+    return pruneFilter
   }
 
-  /// Removes, says what, and gives back how many bytes that frees.
+  /// Removes and lists the unused objects of one kind. Returns the number of bytes reclaimed.
   static func prune(
-    _ kind: PruneVerb.Kind, _ rule: DockerPruneFilter, _ docker: inout DockerClient
+    _ kind: PruneVerb.Kind, _ pruneFilter: DockerPruneFilter, _ docker: inout DockerClient
   ) throws(Halt) -> Int64 {
     var lines: [String] = []
     var bytes: Int64 = 0
@@ -134,22 +136,28 @@ private enum Pruning {
     case .container:
       // Measure the containers first: their files are gone after the prune.
       let sizes = try docker.containers().map { ($0.id, docker.size(of: $0)) }
-      guard case .containers(let gone) = try docker.ask(.pruneContainers(rule)) else { return 0 }
-      lines = gone.map(\.id)
+      guard case .containers(let removed) = try docker.ask(.pruneContainers(pruneFilter)) else {
+        return 0
+      }
+      lines = removed.map(\.id)
       bytes = sizes.reduce(0) { sum, size in lines.contains(size.0) ? sum + size.1 : sum }
     case .network:
-      guard case .networks(let gone) = try docker.ask(.pruneNetworks(rule)) else { return 0 }
-      lines = gone.map(\.name)
+      guard case .networks(let removed) = try docker.ask(.pruneNetworks(pruneFilter)) else {
+        return 0
+      }
+      lines = removed.map(\.name)
     case .volume:
       guard case .volumes(let all) = try docker.ask(.volumes) else { return 0 }
       let sizes = all.map { ($0.name, docker.system.size(of: $0, on: docker.machine)) }
-      guard case .volumes(let gone) = try docker.ask(.pruneVolumes(rule)) else { return 0 }
-      lines = gone.map(\.name)
+      guard case .volumes(let removed) = try docker.ask(.pruneVolumes(pruneFilter)) else {
+        return 0
+      }
+      lines = removed.map(\.name)
       bytes = sizes.reduce(0) { sum, size in lines.contains(size.0) ? sum + size.1 : sum }
     case .image:
-      guard case .images(let gone) = try docker.ask(.pruneImages(rule)) else { return 0 }
+      guard case .images(let removed) = try docker.ask(.pruneImages(pruneFilter)) else { return 0 }
       let kept = try docker.images().flatMap(\.layers).map(\.digest)
-      for image in gone {
+      for image in removed {
         lines += image.tags.map { "untagged: \($0)" } + ["deleted: \(image.id)"]
         for layer in image.layers where !layer.isEmpty && !kept.contains(layer.digest) {
           bytes += layer.size
@@ -165,7 +173,7 @@ private enum Pruning {
 }
 
 extension DockerClient {
-  /// The bytes that a container has written over its image.
+  /// The size in bytes of a container's writable layer.
   mutating func size(of container: DockerContainer) -> Int64 {
     DockerLayer.size(of: system.changedFiles(at: system.place(of: container)))
   }

@@ -2,7 +2,7 @@ import Cluster
 import Flags
 import Tree
 
-/// `docker version`: the client's, then the engine's.
+/// `docker version`. It prints the client's version even if the engine is unreachable.
 struct DockerVersionVerb: DockerVerb {
   let path = ["version"]
   let arguments = "[OPTIONS]"
@@ -49,7 +49,7 @@ struct DockerVersionVerb: DockerVerb {
   }
 }
 
-/// `docker info`: an engine in numbers.
+/// `docker info`. The host's hardware, kernel and drivers are fixed values.
 struct DockerInfoVerb: DockerVerb {
   let path = ["info"]
   let aliases = [["system", "info"]]
@@ -61,11 +61,11 @@ struct DockerInfoVerb: DockerVerb {
     let containers = try docker.containers()
     if !flags.string("format").isEmpty {
       var swarm: Value = ["LocalNodeState": "inactive", "NodeID": "", "ControlAvailable": false]
-      if case .success(.swarm(let own, let id)) = try docker.try(.swarm(.state)) {
-        let isManager = own.nodes.first { $0.id == id }?.isManager ?? false
+      if case .success(.swarm(let state, let id)) = try docker.try(.swarm(.state)) {
+        let isManager = state.nodes.first { $0.id == id }?.isManager ?? false
         swarm = [
           "LocalNodeState": "active", "NodeID": .string(id), "ControlAvailable": .bool(isManager),
-          "Nodes": .int(Int64(own.nodes.count)),
+          "Nodes": .int(Int64(state.nodes.count)),
         ]
       }
       let tree: Value = [
@@ -116,18 +116,18 @@ struct DockerInfoVerb: DockerVerb {
 
   private func swarm(_ docker: inout DockerClient) throws(Halt) -> String {
     guard case .success(.swarm(let swarm, let id)) = try docker.try(.swarm(.state)),
-      let own = swarm.nodes.first(where: { $0.id == id })
+      let localNode = swarm.nodes.first(where: { $0.id == id })
     else { return " Swarm: inactive" }
-    var text = " Swarm: active\n  NodeID: \(id)\n  Is Manager: \(own.isManager)\n"
-    if own.isManager {
+    var text = " Swarm: active\n  NodeID: \(id)\n  Is Manager: \(localNode.isManager)\n"
+    if localNode.isManager {
       text +=
         "  ClusterID: \(swarm.id)\n  Managers: \(swarm.nodes.count(where: \.isManager))\n  Nodes: \(swarm.nodes.count)\n"
     }
-    return text + "  Node Address: \(own.address)"
+    return text + "  Node Address: \(localNode.address)"
   }
 }
 
-/// `docker system df`: what images, containers and volumes take on the disk.
+/// `docker system df`: the disk usage of images, containers, volumes and the build cache.
 struct SystemDiskVerb: DockerVerb {
   let path = ["system", "df"]
   let arguments = "[OPTIONS]"
@@ -138,7 +138,7 @@ struct SystemDiskVerb: DockerVerb {
     let images = try docker.images()
     let containers = try docker.containers()
     guard case .volumes(let volumes) = try docker.ask(.volumes) else { return 1 }
-    // A layer that several images share lies on the disk once.
+    // Count a layer once, even if several images share it.
     var layers: [String: Int64] = [:]
     for layer in images.flatMap(\.layers) { layers[layer.digest] = layer.size }
     let used = images.filter { image in containers.contains { $0.imageID == image.id } }
@@ -146,26 +146,27 @@ struct SystemDiskVerb: DockerVerb {
     for layer in used.flatMap(\.layers) { usedLayers[layer.digest] = layer.size }
     func sum(_ sizes: [String: Int64]) -> Int64 { sizes.reduce(0) { $0 + $1.value } }
     let size = sum(layers)
-    let free = sum(layers) - sum(usedLayers)
-    func row(_ type: String, _ total: Int, _ active: Int, _ size: Int64, _ free: Int64)
+    let reclaimable = sum(layers) - sum(usedLayers)
+    func row(_ type: String, _ total: Int, _ active: Int, _ size: Int64, _ reclaimable: Int64)
       -> DockerRow
     {
-      let share = size == 0 || type == "Build Cache" ? "" : " (\(free * 100 / size)%)"
+      let share = size == 0 || type == "Build Cache" ? "" : " (\(reclaimable * 100 / size)%)"
       return [
-        ("Active", String(active)), ("Reclaimable", DockerUnits.size(free, digits: 4) + share),
+        ("Active", String(active)),
+        ("Reclaimable", DockerUnits.size(reclaimable, digits: 4) + share),
         ("Size", DockerUnits.size(size, digits: 4)), ("TotalCount", String(total)), ("Type", type),
       ]
     }
-    /// A row of things that can go when nobody uses them.
-    func row(_ type: String, _ things: [(size: Int64, isUsed: Bool)]) -> DockerRow {
-      let unused = things.filter { !$0.isUsed }
+    /// A row in which the unused objects count as reclaimable.
+    func row(_ type: String, _ objects: [(size: Int64, isUsed: Bool)]) -> DockerRow {
+      let unused = objects.filter { !$0.isUsed }
       return row(
-        type, things.count, things.count - unused.count, things.reduce(0) { $0 + $1.size },
+        type, objects.count, objects.count - unused.count, objects.reduce(0) { $0 + $1.size },
         unused.reduce(0) { $0 + $1.size })
     }
     let cache = try docker.buildCache()
-    let written = containers.map { (size: docker.size(of: $0), isUsed: $0.isRunning) }
-    let kept = volumes.map { volume in
+    let containerUsage = containers.map { (size: docker.size(of: $0), isUsed: $0.isRunning) }
+    let volumeUsage = volumes.map { volume in
       (
         size: docker.system.size(of: volume, on: docker.machine),
         isUsed: containers.contains { $0.mounts.contains { $0.source == volume.name } }
@@ -179,15 +180,16 @@ struct SystemDiskVerb: DockerVerb {
       ]
     ).print(
       [
-        row("Images", images.count, used.count, size, free), row("Containers", written),
-        row("Local Volumes", kept),
+        row("Images", images.count, used.count, size, reclaimable),
+        row("Containers", containerUsage),
+        row("Local Volumes", volumeUsage),
         row("Build Cache", cache.records.count, 0, cache.size, cache.size),
       ], format: flags.string("format"), &docker)
     return 0
   }
 }
 
-/// `docker stats`: what containers use, once.
+/// `docker stats`. It prints one sample of resource usage instead of streaming.
 struct DockerStatsVerb: DockerVerb {
   let path = ["stats"]
   let aliases = [["container", "stats"]]
@@ -201,22 +203,23 @@ struct DockerStatsVerb: DockerVerb {
     for name in flags.positional { containers.append(try docker.container(name)) }
     if !flags.bool("no-stream") { docker.report(feature: "docker stats") }
     let rows: [DockerRow] = containers.map { container in
-      let use = docker.system.use(of: container)
+      let usage = docker.system.use(of: container)
       let traffic = docker.system.traffic(of: container)
+      // Without a limit, Docker shows the host's memory, which `docker info` also reports.
       let limit = container.limits.memory == 0 ? 8_323_584 * 1000 : container.limits.memory
-      let share = use.memory * 10_000 / max(1, limit)
+      let memoryHundredths = usage.memory * 10_000 / max(1, limit)
       func percent(_ hundredths: Int64) -> String {
         "\(hundredths / 100).\(String(hundredths % 100 + 100).dropFirst())%"
       }
       return [
-        ("BlockIO", "0B / 0B"), ("CPUPerc", percent(use.processor * 10)),
+        ("BlockIO", "0B / 0B"), ("CPUPerc", percent(usage.processor * 10)),
         ("Container", container.name),
         ("ID", flags.bool("no-trunc") ? container.id : container.shortID),
-        ("MemPerc", percent(share)),
-        ("MemUsage", "\(DockerUnits.binary(use.memory)) / \(DockerUnits.binary(limit))"),
+        ("MemPerc", percent(memoryHundredths)),
+        ("MemUsage", "\(DockerUnits.binary(usage.memory)) / \(DockerUnits.binary(limit))"),
         ("Name", container.name),
         ("NetIO", "\(DockerUnits.size(traffic.received)) / \(DockerUnits.size(traffic.sent))"),
-        ("PIDs", String(use.processes)),
+        ("PIDs", String(usage.processes)),
       ]
     }
     try DockerTable(

@@ -1,7 +1,7 @@
 import Cluster
 import Flags
 
-/// `docker save`: images as an archive, to carry to another machine.
+/// `docker save`: writes images to an archive for `docker load`.
 struct SaveVerb: DockerVerb {
   let path = ["save"]
   let aliases = [["image", "save"]]
@@ -18,7 +18,7 @@ struct SaveVerb: DockerVerb {
   }
 }
 
-/// `docker load`: takes images out of such an archive.
+/// `docker load`: imports the images in an archive from `docker save`.
 struct LoadVerb: DockerVerb {
   let path = ["load"]
   let aliases = [["image", "load"]]
@@ -45,7 +45,7 @@ struct LoadVerb: DockerVerb {
   }
 }
 
-/// `docker export`: a container's files as an archive, without what the image says of them.
+/// `docker export`: writes a container's file system to an archive, without the image's metadata.
 struct ExportVerb: DockerVerb {
   let path = ["export"]
   let aliases = [["container", "export"]]
@@ -62,7 +62,7 @@ struct ExportVerb: DockerVerb {
   }
 }
 
-/// `docker import`: an image of such files.
+/// `docker import`: creates an image from a file system archive.
 struct ImportVerb: DockerVerb {
   let path = ["import"]
   let aliases = [["image", "import"]]
@@ -79,23 +79,24 @@ struct ImportVerb: DockerVerb {
     }
     let packed = file == "-" ? docker.input : try Archives.read(file, &docker)
     let text = try Archives.decompressed(packed, &docker)
-    var note = DockerCommit()
-    note.comment = flags.string("message")
-    note.tag = flags.positional.dropFirst().first ?? ""
-    try Reference.check(note.tag)
-    note.configuration = try ChangeFlag.apply(
+    var commit = DockerCommit()
+    commit.comment = flags.string("message")
+    commit.tag = flags.positional.dropFirst().first ?? ""
+    try Reference.check(commit.tag)
+    commit.configuration = try ChangeFlag.apply(
       flags.list("change"), to: DockerImageConfiguration())
-    if case .image(let image) = try docker.ask(.importFiles(text, note)) {
+    if case .image(let image) = try docker.ask(.importFiles(text, commit)) {
       docker.system.print(image.id)
     }
     return 0
   }
 }
 
-/// Archives as files, or on standard output.
+/// Reads and writes the archives of `save`, `load`, `export` and `import`.
 enum Archives {
   static let output = FlagSpec("output", "o")
 
+  /// Refuses to write an archive to the terminal.
   static func check(
     _ flags: ParsedFlags, _ verb: String, _ docker: DockerClient
   ) throws(Halt) {

@@ -1,32 +1,33 @@
 import Cluster
 import Flags
 
-/// `docker commit`: an image of a container's present files.
+/// `docker commit`: creates an image from a container's current file system.
 struct CommitVerb: DockerVerb {
   let path = ["commit"]
   let aliases = [["container", "commit"]]
   let arguments = "[OPTIONS] CONTAINER [REPOSITORY[:TAG]]"
   let count = WordCount.atLeast(1)
   let flags = [FlagSpec("author", "a"), ChangeFlag.spec, FlagSpec("message", "m")]
-  /// A commit takes no time here, so no program can write during it.
+  /// A simulated commit takes no time, so there is no need to pause the container.
   let ineffectiveFlags: [String] = ["pause"]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let container = try docker.container(flags.positional[0])
-    var note = DockerCommit()
-    note.tag = flags.positional.dropFirst().first ?? ""
-    try Reference.check(note.tag)
-    note.comment = flags.string("message")
-    note.author = flags.string("author")
-    note.configuration = try ChangeFlag.apply(flags.list("change"), to: container.configuration)
-    if case .image(let image) = try docker.ask(.commit(container.id, note)) {
+    var commit = DockerCommit()
+    commit.tag = flags.positional.dropFirst().first ?? ""
+    try Reference.check(commit.tag)
+    commit.comment = flags.string("message")
+    commit.author = flags.string("author")
+    commit.configuration = try ChangeFlag.apply(flags.list("change"), to: container.configuration)
+    if case .image(let image) = try docker.ask(.commit(container.id, commit)) {
       docker.system.print(image.id)
     }
     return 0
   }
 }
 
-/// `--change`: instructions of a Dockerfile on an image that is made without one.
+/// The `--change` flag of `commit` and `import`, which applies Dockerfile instructions to the new
+/// image's configuration.
 enum ChangeFlag {
   static let spec = FlagSpec("change", "c", .stringArray)
 

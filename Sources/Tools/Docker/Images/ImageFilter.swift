@@ -19,17 +19,17 @@ struct ImageFilter {
         }
         conditions.append { $0.tags.isEmpty == (value == "true" || value == "1") }
       case "label":
-        let (label, wanted) = OrderFlags.pair(value)
+        let (label, expected) = OrderFlags.pair(value)
         conditions.append { image in
-          image.configuration.labels[label].map { label == value || $0 == wanted } ?? false
+          image.configuration.labels[label].map { label == value || $0 == expected } ?? false
         }
       case "before", "since":
-        guard case .image(let other) = try docker.ask(.image(value)) else { continue }
+        guard case .image(let boundary) = try docker.ask(.image(value)) else { continue }
         // Creation times have a resolution of a second, and the engine lists the newest first.
-        let order = try docker.images().newestFirst.map(\.id)
-        let rank = order.firstIndex(of: other.id) ?? 0
-        let wanted = key == "since" ? order[..<rank] : order.dropFirst(rank + 1)
-        conditions.append { wanted.contains($0.id) }
+        let imageIDs = try docker.images().newestFirst.map(\.id)
+        let rank = imageIDs.firstIndex(of: boundary.id) ?? 0
+        let selectedIDs = key == "since" ? imageIDs[..<rank] : imageIDs.dropFirst(rank + 1)
+        conditions.append { selectedIDs.contains($0.id) }
       case "until":
         guard let moment = DockerMoment.parse(value, now: docker.system.now()) else {
           throw .failure(
@@ -44,17 +44,19 @@ struct ImageFilter {
 
   func includes(_ image: DockerImage) -> Bool { conditions.allSatisfy { $0(image) } }
 
-  /// A pattern may match the repository alone, or with the tag.
+  /// Tests a tag against the name patterns, which may match either `REPOSITORY` or
+  /// `REPOSITORY:TAG`.
   func includes(tag: String) -> Bool {
     let repository = FamiliarName.repository(ImageName(tag))
     return references.isEmpty
       || references.contains { [tag, repository].contains(where: PathPattern(docker: $0).matches) }
   }
 
+  /// True if there is a name pattern, which hides untagged images.
   var namesReferences: Bool { !references.isEmpty }
 }
 
 extension [DockerImage] {
-  /// Images of the same second keep their order.
+  /// Sorted by creation time. Images created in the same second keep their order.
   var newestFirst: [DockerImage] { sorted { $0.created > $1.created } }
 }

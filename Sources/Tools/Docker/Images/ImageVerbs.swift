@@ -3,7 +3,7 @@ import Flags
 import Resources
 import Tree
 
-/// `docker images`: the images of a machine, the newest first.
+/// `docker images`: lists images, newest first, with a row for each tag.
 struct ImagesVerb: DockerVerb {
   let path = ["images"]
   let aliases = [["image", "ls"], ["image", "list"]]
@@ -15,7 +15,7 @@ struct ImagesVerb: DockerVerb {
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let now = docker.system.now().unixSeconds
-    let isWhole = flags.bool("no-trunc")
+    let isUntruncated = flags.bool("no-trunc")
     let filter = try ImageFilter(flags.list("filter"), name: flags.positional.first, &docker)
     var rows: [DockerRow] = []
     for image in try docker.images().newestFirst where filter.includes(image) {
@@ -34,7 +34,7 @@ struct ImagesVerb: DockerVerb {
           ("CreatedAt", Timestamp(seconds: image.created).spaced + " +0000 UTC"),
           ("CreatedSince", age),
           ("Digest", digest),
-          ("ID", isWhole ? image.id : image.shortID), ("Repository", repository),
+          ("ID", isUntruncated ? image.id : image.shortID), ("Repository", repository),
           ("SharedSize", "N/A"), ("Size", DockerUnits.size(image.size)), ("Tag", label),
           ("UniqueSize", "N/A"),
         ])
@@ -56,7 +56,7 @@ struct ImagesVerb: DockerVerb {
   }
 }
 
-/// `docker history`: the steps that made an image, the last first.
+/// `docker history`: lists an image's layers, newest first.
 struct HistoryVerb: DockerVerb {
   let path = ["history"]
   let aliases = [["image", "history"]]
@@ -67,14 +67,15 @@ struct HistoryVerb: DockerVerb {
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     guard case .image(let image) = try docker.ask(.image(flags.positional[0])) else { return 1 }
     let now = docker.system.now().unixSeconds
-    let isWhole = flags.bool("no-trunc")
-    let rows: [DockerRow] = image.layers.reversed().enumerated().map { place, layer in
+    let isUntruncated = flags.bool("no-trunc")
+    let imageID = isUntruncated ? image.id : image.shortID
+    let rows: [DockerRow] = image.layers.reversed().enumerated().map { index, layer in
       let text = layer.createdBy
-      let id = place == 0 ? (isWhole ? image.id : image.shortID) : "<missing>"
+      let id = index == 0 ? imageID : "<missing>"
       return [
         ("Comment", layer.comment),
         ("CreatedAt", Timestamp(seconds: layer.created).text),
-        ("CreatedBy", isWhole || text.count <= 45 ? text : String(text.prefix(44)) + "…"),
+        ("CreatedBy", isUntruncated || text.count <= 45 ? text : String(text.prefix(44)) + "…"),
         ("CreatedSince", DockerUnits.span(seconds: now - layer.created) + " ago"), ("ID", id),
         ("Size", flags.bool("human") ? DockerUnits.size(layer.size) : String(layer.size)),
       ]
@@ -94,14 +95,14 @@ struct HistoryVerb: DockerVerb {
   }
 }
 
-/// `docker rmi`: takes names from images, and removes those that have none left.
+/// `docker rmi`: untags images, and deletes those that have no tags left.
 struct RemoveImageVerb: DockerVerb {
   let path = ["rmi"]
   let aliases = [["image", "rm"], ["image", "remove"]]
   let arguments = "[OPTIONS] IMAGE [IMAGE...]"
   let count = WordCount.atLeast(1)
   let flags = [FlagSpec("force", "f", .bool)]
-  /// No image here has an untagged parent.
+  /// Simulated images have no untagged parents to prune.
   let ineffectiveFlags: [String] = ["no-prune"]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -119,7 +120,7 @@ struct RemoveImageVerb: DockerVerb {
   }
 }
 
-/// `docker tag`: another name for an image.
+/// `docker tag`: adds a name to an image.
 struct TagVerb: DockerVerb {
   let path = ["tag"]
   let aliases = [["image", "tag"]]

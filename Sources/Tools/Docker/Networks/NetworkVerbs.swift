@@ -52,7 +52,7 @@ struct NetworkListVerb: DockerVerb {
   }
 }
 
-/// `docker network create`: a bridge of one's own, on which containers find each other by name.
+/// `docker network create`, for the bridge and overlay drivers.
 struct NetworkCreateVerb: DockerVerb {
   let path = ["network", "create"]
   let arguments = "[OPTIONS] NETWORK"
@@ -65,6 +65,7 @@ struct NetworkCreateVerb: DockerVerb {
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let driver = flags.string("driver")
+    // Only the first IPv4 subnet is simulated.
     let subnet = flags.list("subnet").first { !$0.contains(":") } ?? ""
     for other in flags.list("subnet") where other != subnet {
       docker.report(flag: "subnet", value: other)
@@ -100,19 +101,20 @@ struct NetworkCreateVerb: DockerVerb {
         "Error response from daemon: could not find plugin \(driver) in v1 plugin registry: plugin not found"
       )
     }
-    let answer = try docker.ask(
+    let response = try docker.ask(
       .createNetwork(
         flags.positional[0], subnet: subnet, gateway: flags.string("gateway"),
         isInternal: flags.bool("internal"),
         labels: StringMap(flags.list("label").map(OrderFlags.pair)), range: flags.string("ip-range")
       ))
-    if case .text(let id) = answer { docker.system.print(id) }
+    if case .text(let id) = response { docker.system.print(id) }
     return 0
   }
 }
 
 /// `docker network connect` and `disconnect`.
 struct NetworkMemberVerb: DockerVerb {
+  /// True for `connect`, false for `disconnect`.
   let joins: Bool
   var path: [String] { ["network", joins ? "connect" : "disconnect"] }
   let arguments = "[OPTIONS] NETWORK CONTAINER"

@@ -4,11 +4,11 @@ import Flags
 import Messages
 import Tree
 
-// Compares a container with what its source files say now.
+// Compares a container's settings with the current contents of its source files.
 extension ContainerSources {
-  /// An edit that the container has not picked up.
-  ///
-  /// - Parameter disk: the latest versions of the real disk's files that the session has read, by absolute path.
+  /// Explains an edit to a Compose file or env file that the container has not picked up.
+  /// - Parameter disk: The latest version of each real file that the session has read, by absolute
+  ///   path.
   package func pendingChange(in world: World, disk: [String: FileNode.Content]) -> Reason? {
     guard !sources.files.isEmpty, !container.isOneOff, container.number == 1 else { return nil }
     // Only `.env` can be parsed without reading all of it into the transcript.
@@ -38,11 +38,12 @@ extension ContainerSources {
     if let name = change.variable, let value = change.new {
       origin?.value = name + "=" + ServiceChange.shown(value).concealed(asValueOf: name)
     }
+    // Name the edited file that the changed setting comes from, if that can be determined.
     var file: String = changed.asTyped
     if case .file(let path, _)? = origin?.sources.last(where: { source in
       guard case .file(let path, _) = source else { return false }
-      let whole: String = FilePath.absolute(path, in: ShellSession.home)
-      return sources.files[whole] != current.files[whole]
+      let absolutePath: String = FilePath.absolute(path, in: ShellSession.home)
+      return sources.files[absolutePath] != current.files[absolutePath]
     }) {
       file = path
     }
@@ -67,22 +68,25 @@ extension ContainerSources {
     let running: Evidence =
       change.variable.map(environment)
       ?? Evidence(
-        "docker inspect -f '{{json \(Self.inspected[change.path[0]] ?? ".HostConfig")}}' "
+        "docker inspect -f '{{json \(Self.inspectFields[change.path[0]] ?? ".HostConfig")}}' "
           + container.name)
     guard container.composeService != nil else {
       return (change.new == nil ? [] : Evidence.search(key, in: .file(file, line: nil))) + [running]
     }
-    let wanted = Evidence(
+    // Show the value too, if it is not secret and YAML prints it verbatim.
+    let valueSuffix: String? = change.new?.string.flatMap {
+      let isPlain =
+        !key.namesSecret && $0.allSatisfy(\.isLetter) && Value.string($0).yaml().trimmed == $0
+      return isPlain ? " " + $0 : nil
+    }
+    let desired = Evidence(
       container.composeCommand("config " + container.service),
-      shows: key + ":"
-        + (change.new?.string.flatMap {
-          !key.namesSecret && $0.allSatisfy(\.isLetter) && Value.string($0).yaml().trimmed == $0
-            ? " " + $0 : nil
-        } ?? ""))
-    return [change.new == nil ? wanted.lacking(key + ":") : wanted, running]
+      shows: key + ":" + (valueSuffix ?? ""))
+    return [change.new == nil ? desired.lacking(key + ":") : desired, running]
   }
 
-  private static let inspected: [String: String] = [
+  /// The `docker inspect` field that shows each Compose key.
+  private static let inspectFields: [String: String] = [
     "command": ".Config.Cmd", "entrypoint": ".Config.Entrypoint",
     "healthcheck": ".Config.Healthcheck",
     "hostname": ".Config.Hostname", "image": ".Config.Image", "labels": ".Config.Labels",
@@ -90,7 +94,7 @@ extension ContainerSources {
     "user": ".Config.User", "volumes": ".Mounts", "working_dir": ".Config.WorkingDir",
   ]
 
-  /// Runs the client's own loader again.
+  /// Loads the container's source files again, with the same code and flags that created it.
   private func reread(_ system: System) throws(Halt) -> DockerSources {
     var command = ComposeCommand("up", "", needsFile: true)
     var docker = DockerClient(system, host: "", input: "", verb: command)
@@ -108,7 +112,7 @@ extension ContainerSources {
     return run.sources(of: try run.project.service(service))
   }
 
-  /// A build argument in the Compose file that the image was built without.
+  /// Explains a build argument in the Compose file whose value the image was not built with.
   private var unbuiltArgument: Reason? {
     guard let image, image.dockerfile != nil,
       let argument = sources.definition[["build", "args"]]?.object?.first(where: {

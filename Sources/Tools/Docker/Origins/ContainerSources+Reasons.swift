@@ -4,14 +4,15 @@ import Messages
 import Resources
 import Tree
 
-// Settings that the learner wrote, but that have no effect on the container.
+// Explanations for settings that have no effect on the container, and for startup races between
+// services.
 extension ContainerSources {
   package func ineffectiveSettings(in world: World) -> [Reason] {
     variableReasons
       + [missedVariable(in: world), ignoredCommand, unexpandedVariable].compactMap { $0 }
   }
 
-  /// A variable of the container in a command that no shell reads.
+  /// Explains a `$NAME` in the container's command that stays literal because no shell runs it.
   private var unexpandedVariable: Reason? {
     let words: [String] = container.line
     guard !words.contains(where: { $0.hasSuffix("sh") || ["-c", "-e", "envsubst"].contains($0) }),
@@ -32,7 +33,7 @@ extension ContainerSources {
       ])
   }
 
-  /// The names that `.env` or the Dockerfile sets, and that the container lacks.
+  /// The variables that `.env` or the Dockerfile sets but that the container does not have.
   package var withheldVariables: [String] {
     let variables: StringMap = container.configuration.variables
     return (sources.interpolated.map(\.name) + buildVariables.map(\.name)).filter {
@@ -46,7 +47,7 @@ extension ContainerSources {
       && !sources.documents.values.contains { references(in: $0).contains { $0.name == name } }
   }
 
-  /// A withheld variable that the container's command or script reads.
+  /// Explains one of the `withheldVariables` that the container's command or script reads.
   private func missedVariable(in world: World) -> Reason? {
     let names: [String] = withheldVariables
     guard !names.isEmpty else { return nil }
@@ -75,7 +76,7 @@ extension ContainerSources {
     return name.flatMap { interpolationOnly($0) ?? buildOnly($0) }
   }
 
-  /// A CMD or arguments that the container does not run.
+  /// Explains a CMD or arguments that the container does not run.
   private var ignoredCommand: Reason? {
     let configuration: DockerImageConfiguration = container.configuration
     let entrypoint: DockerLayer? = builtLayers.last { $0.instruction == "ENTRYPOINT" }
@@ -104,12 +105,12 @@ extension ContainerSources {
       fix = container.fix(container.order.command[0], flag: "--entrypoint", key: "entrypoint")
     } else if container.order.entrypoint?.count == 1, container.composeService != nil,
       configuration.command.isEmpty, !container.isRunning, !container.wasStopped,
-      let lost = image?.configuration.command, !lost.isEmpty
+      let ignored = image?.configuration.command, !ignored.isEmpty
     {
       sentence = Text(
-        "doesn't get the image's CMD \(ContainerAccount.shown(lost)), because setting entrypoint clears it",
-        "没有得到镜像的 CMD \(ContainerAccount.shown(lost))，因为设置 entrypoint 会清空 CMD")
-      fix = container.fix(ContainerAccount.shown(lost), flag: "", key: "command")
+        "doesn't get the image's CMD \(ContainerAccount.shown(ignored)), because setting entrypoint clears it",
+        "没有得到镜像的 CMD \(ContainerAccount.shown(ignored))，因为设置 entrypoint 会清空 CMD")
+      fix = container.fix(ContainerAccount.shown(ignored), flag: "", key: "command")
     } else if let last = commands.last, !container.isOneOff, sources.definition["command"] != nil,
       configuration.command != image?.configuration.command
     {
@@ -118,11 +119,11 @@ extension ContainerSources {
         "runs \(arguments), because the service's command overrides the CMD in \(last.source.name.english)",
         "运行的是 \(arguments)，因为服务的 command 覆盖了 \(last.source.name.chinese)的 CMD")
       fix = Text("To run the CMD, remove command from the service", "要运行 CMD，请删除服务的 command")
-    } else if container.order.command.isEmpty, let lost = repeatedCommand {
+    } else if container.order.command.isEmpty, let ignored = repeatedCommand {
       winner = .command
       sentence = Text(
-        "doesn't run \(lost.statement), because only the last CMD of a stage counts",
-        "没有运行 \(lost.statement)，因为一个阶段中只有最后一条 CMD 有效")
+        "doesn't run \(ignored.statement), because only the last CMD of a stage counts",
+        "没有运行 \(ignored.statement)，因为一个阶段中只有最后一条 CMD 有效")
       fix = Text(
         "Use RUN for build steps, and one CMD for the main process", "构建步骤用 RUN，主进程只写一条 CMD")
     } else {
@@ -139,7 +140,7 @@ extension ContainerSources {
       ])
   }
 
-  /// The CMD before the last one in the same stage.
+  /// A CMD that a later CMD in the same stage overrides.
   private var repeatedCommand: DockerLayer? {
     let commands: [DockerLayer] = builtLayers.filter { $0.instruction == "CMD" }.suffix(2)
     guard commands.count == 2, commands[0].origin[0] == commands[1].origin[0],
@@ -151,12 +152,13 @@ extension ContainerSources {
     return start.lines.lowerBound < commands[0].line ? commands[0] : nil
   }
 
-  /// The container exited after looking up a service that Compose had not started yet.
+  /// Explains a container that exited after looking up a service that Compose had not started yet.
   package func earlyLookup(of server: DockerContainer) -> Reason? {
     let service: String = server.service
     guard server.composeProject == container.composeProject, server.isRunning,
       container.state == .exited,
-      let began = container.startedAt, let later = server.startedAt, later >= began,
+      let clientStart = container.startedAt, let serverStart = server.startedAt,
+      serverStart >= clientStart,
       sources.definition[["depends_on", service]] == nil,
       server.endpoints.contains(where: { container.endpoints.map(\.network).contains($0.network) })
     else { return nil }
@@ -172,7 +174,7 @@ extension ContainerSources {
       ])
   }
 
-  /// The container connected to a service that Compose had started, but that was not ready.
+  /// Explains a failed connection to a service that Compose had started, but that was not ready.
   package func startRace(with server: DockerContainer, port: UInt16) -> Reason? {
     guard let service = server.composeService, server.composeProject == container.composeProject,
       sources.definition[["depends_on", service, "condition"]] == "service_started"

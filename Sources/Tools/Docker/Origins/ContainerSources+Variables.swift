@@ -3,8 +3,9 @@ import Files
 import Messages
 import Tree
 
-// Which source sets a variable, and why another one does not.
+// Traces an environment variable to its source, and explains why it is missing or overridden.
 extension ContainerSources {
+  /// A source that sets a variable.
   enum Definition {
     case baseImage
     case layer(DockerLayer)
@@ -68,6 +69,7 @@ extension ContainerSources {
       to: 70)
   }
 
+  /// A command that shows the container's value for a variable, or that the variable is absent.
   func environment(showing name: String) -> Evidence {
     let command: String = "docker inspect -f '{{json .Config.Env}}' " + container.name
     return container.configuration.variables[name].map {
@@ -92,7 +94,7 @@ extension ContainerSources {
     return literalQuotes(name) ?? override(of: name, includesImage: true)
   }
 
-  /// What is odd about the variables, whether or not the program needs them.
+  /// Explanations for likely mistakes in the variables, whether or not the program reads them.
   var variableReasons: [Reason] {
     var found: [Reason] = []
     for key in Set(services.flatMap { $0.value.object?.names ?? [] }).sortedByBytes()
@@ -120,26 +122,29 @@ extension ContainerSources {
     }
   }
 
+  /// Explains a reference that Compose replaced with its default or an empty string.
   private func unset(_ reference: ComposeInterpolation.Reference, at written: Written, key: String)
     -> Reason?
   {
     let name: String = reference.name
-    let inFile: DockerSources.Assignment? = sources.assignments.last { $0.name == name }
+    let envFileEntry: DockerSources.Assignment? = sources.assignments.last { $0.name == name }
     guard name != "COMPOSE_PROJECT_NAME", !sources.includedFiles.contains(written.file),
-      reference.modifier == nil || inFile != nil && inFile?.value != reference.modifier?.text
+      reference.modifier == nil
+        || envFileEntry != nil && envFileEntry?.value != reference.modifier?.text
     else { return nil }
     let field: String = "services.\(container.service).\(key)"
     let file: String = sources.composeFlags["env-file"]?.last ?? ".env"
     let used: Text =
       reference.modifier == nil ? Text("an empty string", "空字符串") : Text("the default", "默认值")
-    let isInside: Bool = inFile != nil || container.configuration.variables[name]?.isEmpty == false
+    let isSetInContainer: Bool =
+      envFileEntry != nil || container.configuration.variables[name]?.isEmpty == false
     let aside: Text =
-      isInside
+      isSetInContainer
       ? Text(
         "; env_file and environment set variables only inside the container",
         "；env_file 和 environment 只在容器内设置变量") : .none
     let fix: Text =
-      isInside && ["command", "entrypoint", "healthcheck"].contains(key)
+      isSetInContainer && ["command", "entrypoint", "healthcheck"].contains(key)
       ? Text(
         "Write $$\(name), so that a shell in the container expands it",
         "写成 $$\(name)，交给容器中的 shell 展开")
@@ -162,10 +167,11 @@ extension ContainerSources {
     ).from(Origin("$" + name, from: line))
   }
 
-  /// A variable of the shell that wins over `.env`, or that a command meant to take from the container.
+  /// Explains a shell variable that overrides `.env`, or that Compose substituted into a command
+  /// which probably meant the container's variable.
   private func shellValue(_ name: String, key: String) -> Reason? {
     guard let value = sources.shell[name]?.concealed(asValueOf: name) else { return nil }
-    guard let lost = interpolated(name) else {
+    guard let overridden = interpolated(name) else {
       guard ["command", "entrypoint"].contains(key),
         ["HOME", "HOSTNAME", "PATH", "PWD", "USER"].contains(name)
       else { return nil }
@@ -178,9 +184,9 @@ extension ContainerSources {
         fix: Text("Write $$\(name) for the container's value", "写成 $$\(name) 才能取到容器中的值"),
         evidence: [Evidence(container.composeCommand("config"), shows: value)])
     }
-    let line: Text = lost.source.name
+    let line: Text = overridden.source.name
     return Reason(
-      subject, .overridden(.file(lost.path), by: .variable(name)),
+      subject, .overridden(.file(overridden.path), by: .variable(name)),
       Text(
         "Compose took \(name)=\(value) from the shell, which overrides \(line.english)",
         "Compose 使用了 shell 中的 \(name)=\(value)，它的优先级高于 \(line.chinese)"),
@@ -188,12 +194,13 @@ extension ContainerSources {
       fix: Text(
         "To use the file's value, run unset \(name) and \(container.composeCommand("up -d"))",
         "要使用文件中的值，请执行 unset \(name)，再执行 \(container.composeCommand("up -d"))"),
-      evidence: Evidence.search(name, in: lost.source) + [
+      evidence: Evidence.search(name, in: overridden.source) + [
         Evidence(container.composeCommand("config"), shows: value.publicPrefix(asValueOf: name))
       ])
   }
 
-  /// A statement of `.env`. Only its name goes into the transcript, so a reason must not depend on its value.
+  /// The last assignment to a variable in `.env`. Only its name is recorded in the transcript, so
+  /// an explanation must not depend on its value.
   private func interpolated(_ name: String) -> DockerSources.Assignment? {
     guard let found = sources.interpolated.last(where: { $0.name == name }) else { return nil }
     if case .deferred(let file)? = sources.files[found.path] { file.use(found.nameRange) }
@@ -202,6 +209,7 @@ extension ContainerSources {
 
   // MARK: Variables that the container lacks
 
+  /// Explains a variable that is set in `.env`, which Compose uses only for interpolation.
   func interpolationOnly(_ name: String) -> Reason? {
     guard let found = interpolated(name) else { return nil }
     let line: Text = found.source.name
@@ -234,6 +242,7 @@ extension ContainerSources {
     }
   }
 
+  /// Explains a variable that existed only during the build.
   func buildOnly(_ name: String) -> Reason? {
     guard let found = buildVariables.last(where: { $0.name == name }) else { return nil }
     let scope: Text =
@@ -263,7 +272,8 @@ extension ContainerSources {
     ).from(Origin(name, from: found.source))
   }
 
-  /// A variable of the client's shell, or a name without a value that the shell had not exported.
+  /// Explains a shell variable that was not passed to the container, or a name without a value that
+  /// the shell had not exported.
   private func notPassed(_ name: String) -> Reason? {
     let isListed: Bool =
       sources.flags["env"]?.contains(name) == true
@@ -288,6 +298,7 @@ extension ContainerSources {
 
   // MARK: Variables with another value
 
+  /// Explains a value that includes its quotes, because its syntax does not remove them.
   private func literalQuotes(_ name: String) -> Reason? {
     guard let value = container.configuration.variables[name], value.count > 2,
       value.first == value.last, "\"'".contains(value.prefix(1))
@@ -307,7 +318,9 @@ extension ContainerSources {
       evidence: [environment(showing: name)])
   }
 
-  /// - Parameter includesImage: false to pass over the image's ENV and `.env`, which are usually meant as defaults.
+  /// Explains a definition that a later one overrides with a different value.
+  /// - Parameter includesImage: False to ignore the image's ENV and `.env`, which are usually meant
+  ///   as defaults.
   private func override(of name: String, includesImage: Bool) -> Reason? {
     let all: [Definition] = definitions(of: name)
     guard let winner = all.last, let value = container.configuration.variables[name] else {
@@ -326,8 +339,8 @@ extension ContainerSources {
       if case .layer = winner, includesImage { return interpolationOnly(name)?.with(.remark) }
       return nil
     }
-    let won: Origin = origin(ofVariable: name, winner)
-    let lost: Origin.Source = origin(ofVariable: name, loser).sources[0]
+    let winnerOrigin: Origin = origin(ofVariable: name, winner)
+    let loserSource: Origin.Source = origin(ofVariable: name, loser).sources[0]
     let rule: Text =
       switch (winner, loser) {
       case (_, .layer): Text("ENV is only a default", "ENV 只是默认值")
@@ -340,14 +353,15 @@ extension ContainerSources {
     return Reason(
       subject, .overridden(.variable(name), by: .variable(name)),
       Text(
-        "Container \(container.name) has \(won.value), because \(won.sources[0].name.english) overrides \(lost.name.english): "
+        "Container \(container.name) has \(winnerOrigin.value), because \(winnerOrigin.sources[0].name.english) overrides \(loserSource.name.english): "
           + rule.english,
-        "容器 \(container.name) 中 \(won.value)，\(lost.name.chinese)的值被覆盖了：" + rule.chinese),
+        "容器 \(container.name) 中 \(winnerOrigin.value)，\(loserSource.name.chinese)的值被覆盖了："
+          + rule.chinese),
       severity: .remark,
       fix: Text(
-        "To use the other value, remove \(name) from \(won.sources[0].name.english)",
-        "要使用另一个值，请删除这里的 \(name)：\(won.sources[0].name.chinese)"),
-      evidence: Evidence.search(name, in: lost) + [environment(showing: name)]
-    ).from(won)
+        "To use the other value, remove \(name) from \(winnerOrigin.sources[0].name.english)",
+        "要使用另一个值，请删除这里的 \(name)：\(winnerOrigin.sources[0].name.chinese)"),
+      evidence: Evidence.search(name, in: loserSource) + [environment(showing: name)]
+    ).from(winnerOrigin)
   }
 }

@@ -4,7 +4,12 @@ import Manifest
 import Resources
 import Tree
 
-/// Traces a Docker container's settings to the flags, Compose lines and Dockerfile lines that made them.
+/// Traces a Docker container's settings to the flags, Compose lines and Dockerfile lines that set
+/// them, for the `why` command.
+///
+/// It works from the `DockerSources` that the client recorded when it created the container. The
+/// extensions explain environment variables, settings without effect, and edits that the container
+/// has not picked up.
 package struct ContainerSources {
   /// A value as it is written in a Compose file.
   struct Written {
@@ -70,7 +75,7 @@ package struct ContainerSources {
     }
     for flag in spelling.flags {
       if let value = sources.flags[flag]?.last {
-        return typed(value == "true" ? "--" + flag : "--\(flag) \(value)")
+        return commandLineOrigin(value == "true" ? "--" + flag : "--\(flag) \(value)")
       }
     }
     // Without --service-ports, `compose run` ignores the service's ports.
@@ -81,25 +86,27 @@ package struct ContainerSources {
     return spelling.instruction.flatMap { origin(ofInstruction: $0) }
   }
 
+  /// True if `docker update` has changed a setting since the container was created.
   private func isUpdated(_ flag: String) -> Bool {
-    let first: DockerLimits = container.order.limits
+    let initial: DockerLimits = container.order.limits
     return switch flag {
-    case "memory": first.memory != container.limits.memory
-    case "cpus": first.cpu != container.limits.cpu
-    default: first.restart != container.limits.restart
+    case "memory": initial.memory != container.limits.memory
+    case "cpus": initial.cpu != container.limits.cpu
+    default: initial.restart != container.limits.restart
     }
   }
 
   private var imageOrigin: Origin? {
     container.composeService == nil
-      ? typed(container.order.image) : origin(ofOption: "image") ?? origin(ofOption: "build")
+      ? commandLineOrigin(container.order.image)
+      : origin(ofOption: "image") ?? origin(ofOption: "build")
   }
 
   private var commandOrigin: Origin? {
     let words: [String] = container.order.command
     if !words.isEmpty {
       return sources.definition["command"]?.asList.map(\.scalarText) == words
-        ? origin(ofOption: "command") : typed(ContainerAccount.shown(words))
+        ? origin(ofOption: "command") : commandLineOrigin(ContainerAccount.shown(words))
     }
     let hasOwnEntrypoint: Bool =
       container.order.entrypoint != nil || builtLayers.contains { $0.instruction == "ENTRYPOINT" }
@@ -112,7 +119,9 @@ package struct ContainerSources {
       (try? OrderFlags.ports(text))?.contains { $0.host == number || $0.container == number }
         ?? false
     }
-    if let text = sources.flags["publish"]?.last(where: matches) { return typed("-p " + text) }
+    if let text = sources.flags["publish"]?.last(where: matches) {
+      return commandLineOrigin("-p " + text)
+    }
     return items("ports").last { matches(expanded($0.value)) }.map { origin(of: $0, as: "ports") }
   }
 
@@ -125,7 +134,7 @@ package struct ContainerSources {
     }
     for flag in ["volume", "mount", "tmpfs"] {
       if let text = sources.flags[flag]?.last(where: matches) {
-        return typed((flag == "volume" ? "-v " : "--\(flag) ") + text)
+        return commandLineOrigin((flag == "volume" ? "-v " : "--\(flag) ") + text)
       }
     }
     for key in ["volumes", "tmpfs"] {
@@ -143,7 +152,8 @@ package struct ContainerSources {
     if let mount = mounts.max(by: { $0.target.count < $1.target.count }) {
       return origin(ofMount: mount)
     }
-    // A later chmod does not write the content.
+    // Find the first layer with the final content, so that a later chmod is not named as its
+    // source.
     guard let content = builtLayers.compactMap({ $0.files.node(at: path) }).last?.content else {
       return nil
     }
@@ -152,23 +162,29 @@ package struct ContainerSources {
     }
   }
 
-  /// The command, or the only variable, that names a host.
+  /// The origin of a host name: the command if it mentions the name, or else the only variable that
+  /// does.
   private func origin(ofAddress name: String) -> Origin? {
-    func names(_ text: String) -> Bool {
+    func mentionsHost(_ text: String) -> Bool {
       text.split(whereSeparator: " /:@=,;'\"".contains).contains(name[...])
     }
-    if container.line.contains(where: names) { return commandOrigin }
-    let holders: [String] = container.order.environment.map(OrderFlags.pair).filter { names($0.1) }
-      .map(\.0)
-    return holders.count == 1 ? origin(of: .variable(holders[0])) : nil
+    if container.line.contains(where: mentionsHost) { return commandOrigin }
+    let variables: [String] = container.order.environment.map(OrderFlags.pair).filter {
+      mentionsHost($0.1)
+    }
+    .map(\.0)
+    return variables.count == 1 ? origin(of: .variable(variables[0])) : nil
   }
 
-  private func typed(_ text: String) -> Origin { Origin(text, from: .command(runCommand)) }
+  private func commandLineOrigin(_ text: String) -> Origin {
+    Origin(text, from: .command(runCommand))
+  }
 
   var runCommand: String { container.composeService == nil ? "docker run" : "docker compose run" }
 
   // MARK: Dockerfiles
 
+  /// The image's layers that a simulated build made, as opposed to those of its base image.
   var builtLayers: [DockerLayer] { image?.layers.filter { !$0.origin.isEmpty } ?? [] }
 
   var baseImage: Origin.Source {
@@ -184,23 +200,23 @@ package struct ContainerSources {
 
   // MARK: Compose files
 
-  /// The service's definitions, in the order in which they are merged.
+  /// The service's definition in each file and in the services that it extends, in merge order.
   var services: [Written] {
     func chain(_ name: String, in file: String, depth: Int) -> [Written] {
       guard depth < 32, let value = sources.documents[file]?[["services", name]] else { return [] }
-      let own = Written(file: file, path: "services." + name, value: value)
+      let definition = Written(file: file, path: "services." + name, value: value)
       guard let base = value["extends"]?.string ?? value[["extends", "service"]]?.string else {
-        return [own]
+        return [definition]
       }
-      let other: String? = value[["extends", "file"]]?.string.map {
+      let baseFile: String? = value[["extends", "file"]]?.string.map {
         FilePath.absolute($0, in: FilePath.split(file).folder)
       }
-      return chain(base, in: other ?? file, depth: depth + 1) + [own]
+      return chain(base, in: baseFile ?? file, depth: depth + 1) + [definition]
     }
     return sources.composeFiles.flatMap { chain(container.service, in: $0, depth: 0) }
   }
 
-  /// Each file's value for a dotted key, from the last `!reset` or `!override` on.
+  /// Each definition's value for a dotted key, starting from the last `!reset` or `!override`.
   func written(_ key: String) -> [Written] {
     var found: [Written] = []
     for service in services {
@@ -233,11 +249,12 @@ package struct ContainerSources {
       "\(key): \(expanded(written.value))", from: source(of: written), suppliers(of: written.value))
   }
 
-  /// Where the first variable in a template got its value.
+  /// The source of the first set variable that a value interpolates. There is at most one result.
   func suppliers(of template: Value) -> [Origin.Source] {
     Array(references(in: template).compactMap { supplier(of: $0.name) }.prefix(1))
   }
 
+  /// Where Compose's interpolation gets a variable: the shell, or else `.env`.
   func supplier(of name: String) -> Origin.Source? {
     sources.shell[name].map {
       .command("export \(name)=\($0.concealed(asValueOf: name).clipped(to: 40))")
@@ -272,7 +289,7 @@ extension DockerSources.Assignment {
   var source: Origin.Source { .file(path.asTyped, line: line) }
 }
 
-// These need a layer that a build on this machine made.
+// Accessors for the elements of `origin`. They trap unless a simulated build made the layer.
 extension DockerLayer {
   var instruction: String { origin[2] }
   var statement: String { (origin[2] + " " + origin[3]).clipped(to: 60) }
@@ -280,7 +297,7 @@ extension DockerLayer {
 }
 
 extension Evidence {
-  /// Searches the file that a value came from.
+  /// A `grep` command for the file that a value came from; empty if the source is not a file.
   static func search(_ word: String, in source: Origin.Source?) -> [Evidence] {
     guard case .file(let path, _)? = source, !path.hasSuffix("-") else { return [] }
     let file: String = (path.hasPrefix("/") ? "" : "~/") + shellQuoted(path)

@@ -2,12 +2,13 @@ import Cluster
 import Messages
 import Tree
 
-/// The first difference between two definitions of a Compose service that makes `up` re-create its containers.
+/// The first difference between two definitions of a Compose service that makes `up` re-create its
+/// containers.
 struct ServiceChange {
   /// The keys that are not part of a container's configuration hash.
   static let ignoredKeys: [String] = ["build", "pull_policy", "scale", "depends_on", "profiles"]
 
-  /// The keys below the service.
+  /// The key path of the difference within the service.
   let path: [String]
   let old: Value?
   let new: Value?
@@ -34,7 +35,7 @@ struct ServiceChange {
   var name: String { variable ?? path.joined(separator: ".") }
   var setting: Setting { variable.map(Setting.variable) ?? .field(name) }
 
-  /// `MODE changed from quiet to loud`.
+  /// A description of the change, such as `MODE changed from quiet to loud`.
   var clause: Text {
     func text(_ value: Value?, _ other: Value?) -> String {
       value.map { Self.shown($0, without: other).concealed(asValueOf: variable ?? "") } ?? ""
@@ -48,7 +49,8 @@ struct ServiceChange {
     }
   }
 
-  /// A canonical value in short syntax. Ports and mounts that `other` also has are left out.
+  /// Formats a canonical value in short syntax, omitting the ports and mounts that `other` also
+  /// has.
   static func shown(_ value: Value, without other: Value? = nil) -> String {
     if let items = value.array {
       return items.filter { $0.object == nil || other?.array?.contains($0) != true }.map {
@@ -62,8 +64,7 @@ struct ServiceChange {
     let parts: [String] = ["host_ip", "published", "source", "target"].compactMap {
       members[$0]?.scalarText.fromHome
     }
-    return parts.isEmpty
-      ? members.names.joined(separator: ", ")
-      : parts.joined(separator: ":") + (members["read_only"] == true ? ":ro" : "")
+    if parts.isEmpty { return members.names.joined(separator: ", ") }
+    return parts.joined(separator: ":") + (members["read_only"] == true ? ":ro" : "")
   }
 }

@@ -3,7 +3,7 @@ import Flags
 import Resources
 import Tree
 
-/// `docker node ls`: the machines of a swarm.
+/// `docker node ls`: lists the nodes of a swarm.
 struct NodeListVerb: DockerVerb {
   let path = ["node", "ls"]
   let aliases = [["node", "list"]]
@@ -12,22 +12,29 @@ struct NodeListVerb: DockerVerb {
   let flags = [.format, FlagSpec.quiet]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    let (swarm, own) = try docker.swarm()
+    let (swarm, localNodeID) = try docker.swarm()
     let nodes = swarm.nodes.sorted { $0.host.precedes($1.host) }
     if flags.bool("quiet") {
       for node in nodes { docker.system.print(node.id) }
       return 0
     }
     let rows: [DockerRow] = nodes.map { node in
-      let status =
-        !node.isManager
-        ? "" : node.id == swarm.leader ? "Leader" : node.isReady ? "Reachable" : "Unreachable"
+      let status: String =
+        if !node.isManager {
+          ""
+        } else if node.id == swarm.leader {
+          "Leader"
+        } else if node.isReady {
+          "Reachable"
+        } else {
+          "Unreachable"
+        }
       return [
         ("Availability", node.availability.rawValue.capitalisedFirst),
         ("EngineVersion", DockerVersion.client), ("Hostname", node.host), ("ID", node.id),
-        ("ManagerStatus", status), ("Self", node.id == own ? "true" : "false"),
+        ("ManagerStatus", status), ("Self", node.id == localNodeID ? "true" : "false"),
         ("Status", node.isReady ? "Ready" : "Down"),
-        ("ShownID", node.id + (node.id == own ? " *" : "  ")),
+        ("ShownID", node.id + (node.id == localNodeID ? " *" : "  ")),
       ]
     }
     try DockerTable(
@@ -44,7 +51,7 @@ struct NodeListVerb: DockerVerb {
   }
 }
 
-/// `docker node update`: whether a node takes tasks, and its labels.
+/// `docker node update`: changes a node's availability, role or labels.
 struct NodeUpdateVerb: DockerVerb {
   let path = ["node", "update"]
   let arguments = "[OPTIONS] NODE"
@@ -58,11 +65,11 @@ struct NodeUpdateVerb: DockerVerb {
     var change = SwarmNodeChange()
     if flags.isSet("availability") {
       let text = flags.string("availability")
-      guard let wanted = SwarmNode.Availability(rawValue: text.lowercased()) else {
+      guard let availability = SwarmNode.Availability(rawValue: text.lowercased()) else {
         throw .failure(
           "invalid availability \(goQuoted(text)), only active, pause and drain are supported")
       }
-      change.availability = wanted
+      change.availability = availability
     }
     if flags.isSet("role") { change.isManager = flags.string("role") == "manager" }
     change.labels = StringMap(
@@ -73,7 +80,7 @@ struct NodeUpdateVerb: DockerVerb {
   }
 }
 
-/// `docker node promote` and `demote`: managers are made and unmade.
+/// `docker node promote` and `demote`: turn a worker into a manager, and back.
 struct NodeRoleVerb: DockerVerb {
   let promotes: Bool
   var path: [String] { ["node", promotes ? "promote" : "demote"] }
@@ -100,7 +107,7 @@ struct NodeRoleVerb: DockerVerb {
   }
 }
 
-/// `docker node rm`: takes a node that is gone off the list.
+/// `docker node rm`: removes nodes from the swarm's node list.
 struct NodeRemoveVerb: DockerVerb {
   let path = ["node", "rm"]
   let aliases = [["node", "remove"]]
@@ -115,6 +122,6 @@ struct NodeRemoveVerb: DockerVerb {
 }
 
 extension String {
-  /// With a capital at its beginning, as docker shows states.
+  /// The string with its first letter in uppercase, as docker shows states.
   var capitalisedFirst: String { prefix(1).uppercased() + dropFirst() }
 }

@@ -3,7 +3,7 @@ import Flags
 import Simulation
 import Tree
 
-/// The flags of `docker service create` and `update`, and the service spec that they make.
+/// The flags that `docker service create` and `update` share.
 enum ServiceFlags {
   static let common = [
     FlagSpec("detach", "d", .bool), FlagSpec("entrypoint"), FlagSpec("health-cmd"),
@@ -16,7 +16,7 @@ enum ServiceFlags {
     FlagSpec("user", "u"), FlagSpec("workdir", "w"),
   ]
 
-  /// Applies the line's flags to a service spec.
+  /// Applies the shared flags to a service spec. Settings whose flags are absent stay unchanged.
   static func apply(
     _ flags: ParsedFlags, to spec: inout SwarmSpec, _ docker: inout DockerClient
   ) throws(Halt) {
@@ -49,28 +49,28 @@ enum ServiceFlags {
     func time(_ name: String) -> Milliseconds? {
       flags.isSet(name) ? Milliseconds(flags.duration(name).nanoseconds / 1_000_000) : nil
     }
-    var order = spec.template.order
+    var options = spec.template.order
     if flags.isSet("entrypoint") {
-      order.entrypoint = ComposeShortSyntax.words(flags.string("entrypoint")) ?? []
+      options.entrypoint = ComposeShortSyntax.words(flags.string("entrypoint")) ?? []
     }
-    if flags.isSet("hostname") { order.hostName = flags.string("hostname") }
-    if flags.isSet("user") { order.user = flags.string("user") }
-    if flags.isSet("workdir") { order.folder = flags.string("workdir") }
+    if flags.isSet("hostname") { options.hostName = flags.string("hostname") }
+    if flags.isSet("user") { options.user = flags.string("user") }
+    if flags.isSet("workdir") { options.folder = flags.string("workdir") }
     if flags.isSet("limit-memory") {
-      order.limits.memory = try OrderFlags.bytes(
+      options.limits.memory = try OrderFlags.bytes(
         flags.string("limit-memory"), flag: "--limit-memory")
     }
     if flags.isSet("limit-cpu") {
-      order.limits.cpu = try OrderFlags.processors(flags.string("limit-cpu"))
+      options.limits.cpu = try OrderFlags.processors(flags.string("limit-cpu"))
     }
-    if let grace = time("stop-grace-period") { order.stopSeconds = grace.count / 1000 }
+    if let grace = time("stop-grace-period") { options.stopSeconds = grace.count / 1000 }
     if flags.isSet("health-cmd") {
       var check = DockerHealthCheck(test: ["CMD-SHELL", flags.string("health-cmd")])
       check.interval = time("health-interval") ?? check.interval
       if flags.isSet("health-retries") { check.retries = flags.int("health-retries") }
-      order.health = check
+      options.health = check
     }
-    spec.template.order = order
+    spec.template.order = options
     if flags.isSet("restart-condition") {
       let text = flags.string("restart-condition")
       guard let condition = SwarmRestart.Condition(rawValue: text) else {
@@ -92,7 +92,7 @@ enum ServiceFlags {
     }
   }
 
-  /// `8080:80`, or `published=8080,target=80`.
+  /// Parses `--publish` values in either syntax: `8080:80` or `published=8080,target=80`.
   static func ports(_ texts: [String]) throws(Halt) -> [DockerPort] {
     var ports: [DockerPort] = []
     for text in texts {
@@ -102,33 +102,34 @@ enum ServiceFlags {
       }
       let parts = text.split(separator: ",").map { OrderFlags.pair(String($0)) }
       func value(_ name: String) -> String { parts.first { $0.0 == name }?.1 ?? "" }
-      let outer = value("published")
+      let published = value("published")
       let suffix = value("protocol").isEmpty ? "" : "/" + value("protocol")
-      ports += try OrderFlags.ports((outer.isEmpty ? "" : outer + ":") + value("target") + suffix)
+      ports += try OrderFlags.ports(
+        (published.isEmpty ? "" : published + ":") + value("target") + suffix)
     }
     return ports
   }
 }
 
 extension DockerClient {
-  /// Shows how a service comes to what was asked for, and waits until it has stayed so for five seconds.
+  /// Prints a service's progress until it has had all its desired tasks running for five seconds.
   mutating func follow(service id: String, isQuiet: Bool = false) throws(Halt) {
-    var seen: String = ""
+    var lastProgress: String = ""
     var stableSince: Instant? = nil
-    // Tasks that cannot be placed would be waited for without end; the model's prompt comes back after two minutes.
-    let giveUp = system.now() + .seconds(120)
+    // The real client waits forever for tasks that cannot be scheduled. Stop after two minutes.
+    let deadline = system.now() + .seconds(120)
     while true {
       let (swarm, _) = try swarm()
-      guard let place = swarm.service(id) else { return }
-      let service = swarm.services[place]
+      guard let index = swarm.service(id) else { return }
+      let service = swarm.services[index]
       let count = swarm.count(of: service)
       let current = swarm.tasks.count {
         $0.service == service.id && $0.isWanted && $0.state == .running
           && $0.template == service.spec.template
       }
       let text = "overall progress: \(current) out of \(count.wanted) tasks"
-      if text != seen, !isQuiet { system.print(text) }
-      seen = text
+      if text != lastProgress, !isQuiet { system.print(text) }
+      lastProgress = text
       if service.update == .paused {
         throw .failure("service update paused: \(service.updateMessage)")
       }
@@ -143,7 +144,7 @@ extension DockerClient {
         if stableSince != nil { system.print("verify: Detected task failure") }
         stableSince = nil
         let problem = swarm.tasks.last { $0.service == service.id && !$0.problem.isEmpty }?.problem
-        if system.now() >= giveUp {
+        if system.now() >= deadline {
           if let problem { system.print("1/\(count.wanted): \(problem)") }
           system.print(
             "Operation continuing in background.\nUse `docker service ps \(service.id)` to check progress."

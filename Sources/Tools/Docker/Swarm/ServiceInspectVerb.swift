@@ -16,15 +16,15 @@ struct ServiceInspectVerb: DockerVerb {
     let (swarm, _) = try docker.swarm()
     var found: [SwarmService] = []
     for name in flags.positional {
-      guard let place = swarm.service(name) else {
+      guard let index = swarm.service(name) else {
         docker.system.print("[]")
         throw .failure("Status: Error: no such service: \(name), Code: 1")
       }
-      found.append(swarm.services[place])
+      found.append(swarm.services[index])
     }
     let format: String = flags.string("format")
     if flags.bool("pretty") {
-      for service in found { docker.system.print(text(service)) }
+      for service in found { docker.system.print(prettyText(service)) }
     } else if format.isEmpty || format == "json" {
       let trees: [Value] = found.map { Self.tree($0, format: format, &docker) }
       docker.system.print(Value.array(trees).indentedJSON(by: 4))
@@ -38,14 +38,15 @@ struct ServiceInspectVerb: DockerVerb {
     return 0
   }
 
-  /// A service as JSON. A format that would show its virtual IPs gets a note.
+  /// Builds a service's JSON. Virtual IPs are not simulated, so a format that would show them
+  /// produces a note.
   static func tree(_ service: SwarmService, format: String, _ docker: inout DockerClient) -> Value {
     let fields: [Substring] = format.split { !$0.isLetter }.filter { $0 != "json" }
     if fields.isEmpty || fields.contains("Endpoint") && !fields.contains("Ports") {
       docker.system.report(NetworkToolLimitations.swarm["SERVICE", shownAs: service.spec.name])
     }
     let spec = service.spec
-    let order = spec.template.order
+    let options = spec.template.order
     let ports = spec.template.ports.map { port -> Value in
       [
         "Protocol": .string(port.transport), "TargetPort": .int(Int64(port.container)),
@@ -59,8 +60,8 @@ struct ServiceInspectVerb: DockerVerb {
         "Name": .string(spec.name), "Labels": spec.labels.tree,
         "TaskTemplate": [
           "ContainerSpec": [
-            "Image": .string(order.image), "Args": .array(order.command.map { .string($0) }),
-            "Env": .array(order.environment.map { .string($0) }),
+            "Image": .string(options.image), "Args": .array(options.command.map { .string($0) }),
+            "Env": .array(options.environment.map { .string($0) }),
           ],
           "RestartPolicy": [
             "Condition": .string(spec.template.restart.condition.rawValue),
@@ -89,7 +90,7 @@ struct ServiceInspectVerb: DockerVerb {
 
   private static func time(_ instant: Instant) -> Value { .string(MicroTime(instant).nanoseconds) }
 
-  private func text(_ service: SwarmService) -> String {
+  private func prettyText(_ service: SwarmService) -> String {
     let spec = service.spec
     var text = "\nID:\t\t\(service.id)\nName:\t\t\(spec.name)\n"
     text +=

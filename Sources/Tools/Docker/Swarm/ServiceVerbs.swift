@@ -20,10 +20,10 @@ struct ServiceCreateVerb: DockerVerb {
     ]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    let wanted = flags.list("network")
-    if !wanted.isEmpty {
+    let requestedNetworks = flags.list("network")
+    if !requestedNetworks.isEmpty {
       let known = try docker.swarm().swarm.networks.map(\.name)
-      if let network = wanted.first(where: { !known.contains($0) }) {
+      if let network = requestedNetworks.first(where: { !known.contains($0) }) {
         guard case .networks(let local) = try docker.ask(.networks),
           local.contains(where: { $0.name == network })
         else { throw .failure("Error: No such network: \(network)") }
@@ -52,7 +52,7 @@ struct ServiceCreateVerb: DockerVerb {
       spec.template.order.mounts.append(try OrderFlags.mount(text, &docker))
     }
     spec.template.constraints = flags.list("constraint")
-    spec.template.networks = wanted
+    spec.template.networks = requestedNetworks
     spec.template.ports = try ServiceFlags.ports(flags.list("publish"))
     try ServiceFlags.apply(flags, to: &spec, &docker)
     let (swarm, _) = try docker.swarm(.create(spec))
@@ -77,6 +77,8 @@ struct ServiceListVerb: DockerVerb {
     try list(flags, only: nil, &docker)
   }
 
+  /// Prints the service table. `docker stack services` passes `names` to show only a stack's
+  /// services.
   func list(
     _ flags: ParsedFlags, only names: [String]?, _ docker: inout DockerClient
   ) throws(Halt) -> Int32 {
@@ -140,10 +142,10 @@ struct ServiceScaleVerb: DockerVerb {
         )
       }
       let (swarm, _) = try docker.swarm()
-      guard let place = swarm.service(name) else {
+      guard let index = swarm.service(name) else {
         throw .failure("\(name): Error response from daemon: service \(name) not found")
       }
-      var spec = swarm.services[place].spec
+      var spec = swarm.services[index].spec
       guard spec.replicas != nil else {
         throw .failure("\(name): scale can only be used with replicated or replicated-job mode")
       }
@@ -157,7 +159,7 @@ struct ServiceScaleVerb: DockerVerb {
   }
 }
 
-/// `docker service update`: a new spec, rolled out to a few tasks at a time.
+/// `docker service update`: changes a service's spec, which starts a rolling update.
 struct ServiceUpdateVerb: DockerVerb {
   let path = ["service", "update"]
   let arguments = "[OPTIONS] SERVICE"
@@ -178,10 +180,10 @@ struct ServiceUpdateVerb: DockerVerb {
     let name = flags.positional[0]
     if flags.bool("rollback") { return try ServiceRollbackVerb().run(flags, &docker) }
     let (swarm, _) = try docker.swarm()
-    guard let place = swarm.service(name) else {
+    guard let index = swarm.service(name) else {
       throw .failure("Error response from daemon: service \(name) not found")
     }
-    var spec = swarm.services[place].spec
+    var spec = swarm.services[index].spec
     if flags.isSet("image") { spec.template.order.image = flags.string("image") }
     if flags.isSet("args") {
       spec.template.order.command = ComposeShortSyntax.words(flags.string("args")) ?? []
@@ -214,7 +216,7 @@ struct ServiceUpdateVerb: DockerVerb {
   }
 }
 
-/// `docker service rollback`: back to the previous spec.
+/// `docker service rollback`: restores a service's previous spec.
 struct ServiceRollbackVerb: DockerVerb {
   let path = ["service", "rollback"]
   let arguments = "[OPTIONS] SERVICE"
@@ -242,7 +244,8 @@ struct ServiceRemoveVerb: DockerVerb {
   }
 }
 
-/// `docker service logs`: what the tasks of a service have printed, each line with its task.
+/// `docker service logs`: prints the logs of a service's tasks, with each line prefixed by its
+/// task.
 struct ServiceLogsVerb: DockerVerb {
   let path = ["service", "logs"]
   let arguments = "[OPTIONS] SERVICE|TASK"
@@ -259,14 +262,14 @@ struct ServiceLogsVerb: DockerVerb {
     guard service != nil || !tasks.isEmpty else {
       throw .failure("no such task or service: \(name)")
     }
-    let choice = try LogChoice(flags, now: docker.system.now())
+    let logOptions = try LogChoice(flags, now: docker.system.now())
     for task in tasks {
       let host = swarm.nodes.first { $0.id == task.node }?.host ?? ""
       let title = "\(swarm.name(of: task)).\(task.id.prefix(12))@\(host)"
       let log = docker.system.log(at: .container(node: host, pod: "", name: task.container))
-      for line in choice.cut(log) {
+      for line in logOptions.cut(log) {
         docker.system.write(
-          (flags.bool("raw") ? "" : title + "    | ") + choice.text(of: line),
+          (flags.bool("raw") ? "" : title + "    | ") + logOptions.text(of: line),
           to: line.stream == .output ? docker.system.outputSink : docker.system.errorSink)
       }
     }

@@ -3,7 +3,7 @@ import Flags
 import Simulation
 import Tree
 
-/// `docker stack deploy`: the services of a compose file as services of a swarm.
+/// `docker stack deploy`: creates or updates a swarm service for each service of a Compose file.
 struct StackDeployVerb: DockerVerb {
   let path = ["stack", "deploy"]
   let aliases = [["stack", "up"]]
@@ -24,7 +24,7 @@ struct StackDeployVerb: DockerVerb {
       throw .failure("please specify a Compose file (with --compose-file)")
     }
     let project = try project(stack, paths, &docker)
-    let (before, _) = try docker.swarm()
+    let (initialSwarm, _) = try docker.swarm()
     let ignored = Self.unsupportedKeys.filter { key in
       project.services.contains { $0.definition[key] != nil }
     }
@@ -41,7 +41,7 @@ struct StackDeployVerb: DockerVerb {
     }
     for (key, network) in project.resources("networks", usedBy: project.services) {
       let name = project.engineName(of: key, in: "networks")
-      if before.networks.contains(where: { $0.name == name }) { continue }
+      if initialSwarm.networks.contains(where: { $0.name == name }) { continue }
       if network["external"] == true {
         throw .failure(
           "network \(goQuoted(name)) is declared as external, but could not be found. You need to create a swarm-scoped network before the stack is deployed"
@@ -55,8 +55,11 @@ struct StackDeployVerb: DockerVerb {
     }
     for service in project.services {
       let spec = spec(of: service, in: project, stack, &docker.system)
-      if let place = before.service(spec.name), before.services[place].spec.name == spec.name {
-        docker.system.print("Updating service \(spec.name) (id: \(before.services[place].id))")
+      if let index = initialSwarm.service(spec.name),
+        initialSwarm.services[index].spec.name == spec.name
+      {
+        docker.system.print(
+          "Updating service \(spec.name) (id: \(initialSwarm.services[index].id))")
         _ = try docker.swarm(.update(spec.name, spec))
       } else {
         docker.system.print("Creating service \(spec.name)")
@@ -64,9 +67,9 @@ struct StackDeployVerb: DockerVerb {
       }
     }
     if flags.bool("prune") {
-      let wanted = project.services.map { "\(stack)_\($0.name)" }
-      for service in before.services
-      where service.spec.labels[Self.label] == stack && !wanted.contains(service.spec.name) {
+      let declaredNames = project.services.map { "\(stack)_\($0.name)" }
+      for service in initialSwarm.services
+      where service.spec.labels[Self.label] == stack && !declaredNames.contains(service.spec.name) {
         docker.system.print("Removing service \(service.spec.name)")
         _ = try docker.swarm(.remove(service.spec.name))
       }
@@ -84,7 +87,8 @@ struct StackDeployVerb: DockerVerb {
     "userns_mode",
   ]
 
-  /// Unlike Compose, `docker stack` reads no `.env` and does not warn about unset variables.
+  /// Loads the Compose files. Unlike Compose, `docker stack` reads no `.env` and does not warn
+  /// about unset variables.
   private func project(
     _ stack: String, _ paths: [String], _ docker: inout DockerClient
   ) throws(Halt) -> ComposeProject {
@@ -114,20 +118,20 @@ struct StackDeployVerb: DockerVerb {
     for (name, value) in keys.entries("deploy.labels").map(OrderFlags.pair) {
       spec.labels[name] = value
     }
-    var order = service.order
-    spec.template.ports = order.ports
-    order.ports = []
-    order.labels[Self.label] = stack
-    order.mounts = order.mounts.map { mount in
+    var options = service.order
+    spec.template.ports = options.ports
+    options.ports = []
+    options.labels[Self.label] = stack
+    options.mounts = options.mounts.map { mount in
       var mount = mount
       if mount.kind == .volume, !mount.source.isEmpty {
         mount.source = project.engineName(of: mount.source, in: "volumes")
       }
       return mount
     }
-    // In its networks a service goes by its name in the file, too.
-    order.aliases = [service.name] + service.networks.flatMap(\.aliases)
-    spec.template.order = order
+    // The service's name in the file, without the stack's prefix, also resolves on its networks.
+    options.aliases = [service.name] + service.networks.flatMap(\.aliases)
+    spec.template.order = options
     spec.template.networks = service.networks.map {
       project.engineName(of: $0.network, in: "networks")
     }
@@ -177,7 +181,8 @@ struct StackListVerb: DockerVerb {
   }
 }
 
-/// `docker stack services` and `docker stack ps`: what the same commands of services show, for one stack.
+/// `docker stack services` and `docker stack ps`: `docker service ls` and `docker service ps` for
+/// one stack.
 struct StackLookVerb: DockerVerb {
   let showsTasks: Bool
   var path: [String] { ["stack", showsTasks ? "ps" : "services"] }
@@ -198,7 +203,7 @@ struct StackLookVerb: DockerVerb {
   }
 }
 
-/// `docker stack rm`: the services of a stack, then its networks.
+/// `docker stack rm`: removes a stack's services and then its networks.
 struct StackRemoveVerb: DockerVerb {
   let path = ["stack", "rm"]
   let aliases = [["stack", "remove"], ["stack", "down"]]

@@ -2,7 +2,7 @@ import Cluster
 import Flags
 
 extension DockerClient {
-  /// The swarm as its manager knows it, and the manager's own node.
+  /// Sends a swarm request. Returns the swarm's resulting state and the ID of the engine's node.
   mutating func swarm(
     _ request: SwarmRequest = .look
   ) throws(Halt) -> (swarm: Swarm, node: String) {
@@ -10,7 +10,7 @@ extension DockerClient {
     throw .failure("Error response from daemon: the engine told nothing of a swarm")
   }
 
-  /// Says how another machine joins.
+  /// Prints the `docker swarm join` command that adds another machine through `node`.
   mutating func tellJoining(_ swarm: Swarm, _ node: String, asManager: Bool) {
     let address = swarm.nodes.first { $0.id == node }?.address ?? ""
     let token = asManager ? swarm.managerToken : swarm.workerToken
@@ -20,7 +20,7 @@ extension DockerClient {
   }
 }
 
-/// `docker swarm init`: the first manager of a swarm.
+/// `docker swarm init`: creates a swarm with this machine as its first manager.
 struct SwarmInitVerb: DockerVerb {
   let path = ["swarm", "init"]
   let arguments = "[OPTIONS]"
@@ -38,7 +38,7 @@ struct SwarmInitVerb: DockerVerb {
   }
 }
 
-/// `docker swarm join`: another machine for a swarm; the token says as what.
+/// `docker swarm join`: joins a swarm. The token determines whether as a worker or a manager.
 struct SwarmJoinVerb: DockerVerb {
   let path = ["swarm", "join"]
   let arguments = "[OPTIONS] HOST:PORT"
@@ -54,7 +54,7 @@ struct SwarmJoinVerb: DockerVerb {
   }
 }
 
-/// `docker swarm join-token`: how another machine joins.
+/// `docker swarm join-token`: prints or rotates the token for joining as a worker or a manager.
 struct JoinTokenVerb: DockerVerb {
   let path = ["swarm", "join-token"]
   let arguments = "[OPTIONS] (worker|manager)"

@@ -3,7 +3,8 @@ import Flags
 import Simulation
 import Tree
 
-/// `docker service ps` and `docker node ps`: the tasks of services, or of nodes, with those that they replaced.
+/// `docker service ps` and `docker node ps`: list the current and earlier tasks of services or
+/// nodes.
 struct TaskListVerb: DockerVerb {
   let ofNodes: Bool
   var path: [String] { [ofNodes ? "node" : "service", "ps"] }
@@ -18,16 +19,16 @@ struct TaskListVerb: DockerVerb {
   func list(
     _ flags: ParsedFlags, of names: [String], _ docker: inout DockerClient
   ) throws(Halt) -> Int32 {
-    let (swarm, own) = try docker.swarm()
+    let (swarm, localNodeID) = try docker.swarm()
     var tasks: [SwarmTask] = []
     for name in names.isEmpty ? ["self"] : names {
       if ofNodes {
-        let id = name == "self" ? own : swarm.node(name).map { swarm.nodes[$0].id }
+        let id = name == "self" ? localNodeID : swarm.node(name).map { swarm.nodes[$0].id }
         guard let id else { throw .failure("Error: No such node: \(name)") }
         tasks += swarm.tasks.filter { $0.node == id }
       } else {
-        guard let place = swarm.service(name) else { throw .failure("no such service: \(name)") }
-        tasks += swarm.tasks.filter { $0.service == swarm.services[place].id }
+        guard let index = swarm.service(name) else { throw .failure("no such service: \(name)") }
+        tasks += swarm.tasks.filter { $0.service == swarm.services[index].id }
       }
     }
     let filters = try DockerFilters(
@@ -42,34 +43,35 @@ struct TaskListVerb: DockerVerb {
         && filters.matches("id") { task.id.hasPrefix($0) }
     }
     // Tasks of the same slot are listed together, the newest first.
-    tasks = tasks.enumerated().sorted { one, other in
-      let left = swarm.name(of: one.element)
-      let right = swarm.name(of: other.element)
+    tasks = tasks.enumerated().sorted { lhs, rhs in
+      let left = swarm.name(of: lhs.element)
+      let right = swarm.name(of: rhs.element)
       if left != right { return precedesNaturally(left, right) }
-      return (other.element.created, other.offset) < (one.element.created, one.offset)
+      return (rhs.element.created, rhs.offset) < (lhs.element.created, lhs.offset)
     }.map(\.element)
     if flags.bool("quiet") {
       for task in tasks { docker.system.print(String(task.id.prefix(12))) }
       return 0
     }
     let now = docker.system.now()
-    let isWhole = flags.bool("no-trunc")
+    let isUntruncated = flags.bool("no-trunc")
     let isTable = flags.string("format").isEmpty || flags.string("format").hasPrefix("table")
-    var last = ""
+    var previousName = ""
     let rows: [DockerRow] = tasks.map { task in
       let name = swarm.name(of: task)
-      let isOld = name == last
-      last = name
+      let isEarlierTask = name == previousName
+      previousName = name
       let span = DockerUnits.span(seconds: (now - task.since).count / 1000).lowercased()
       let problem =
-        isWhole || task.problem.count <= 30 ? task.problem : String(task.problem.prefix(29)) + "…"
+        isUntruncated || task.problem.count <= 30
+        ? task.problem : String(task.problem.prefix(29)) + "…"
       return [
         ("CurrentState", "\(task.state.rawValue.capitalisedFirst) \(span) ago"),
         ("DesiredState", task.wanted.rawValue.capitalisedFirst),
         ("Error", problem.isEmpty ? "" : "\"\(problem)\""),
-        ("ID", isWhole ? task.id : String(task.id.prefix(12))),
+        ("ID", isUntruncated ? task.id : String(task.id.prefix(12))),
         ("Image", FamiliarName.text(task.template.order.image)),
-        ("Name", (isOld && isTable ? " \\_ " : "") + name),
+        ("Name", (isEarlierTask && isTable ? " \\_ " : "") + name),
         ("Node", swarm.nodes.first { $0.id == task.node }?.host ?? ""), ("Ports", ""),
       ]
     }

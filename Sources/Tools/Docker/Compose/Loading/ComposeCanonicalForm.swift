@@ -1,11 +1,12 @@
 import Cluster
 import Tree
 
-/// Rewrites a Compose file in long syntax, with absolute paths and defaults (compose-go's transform, paths and normalize).
+/// Rewrites a Compose file in long syntax, with absolute paths and defaults (compose-go's
+/// transform, paths and normalize).
 enum ComposeCanonicalForm {
   static let resourceSections: [String] = ["networks", "volumes", "secrets", "configs"]
 
-  /// The value of a service's key as the list or mapping that merges work on.
+  /// Converts the short form of a service's key to a list or mapping, so that it can be merged.
   static func collection(_ value: Value, of key: String) -> Value {
     switch (key, value) {
     case ("build", .string): ["context": value]
@@ -19,6 +20,7 @@ enum ComposeCanonicalForm {
     }
   }
 
+  /// Rewrites every service and resource in long syntax.
   static func expand(_ tree: inout Value, _ system: inout System) throws(Halt) {
     for (name, service) in tree["services"]?.object ?? Fields() {
       tree.set("services", name, to: try expanded(service, &system))

@@ -2,7 +2,8 @@ import Cluster
 import Messages
 import Tree
 
-/// The rules that span several keys of a Compose model, with the messages of compose-go's loader/validate.go.
+/// The rules that span several keys of a Compose model, with the messages of compose-go's
+/// loader/validate.go.
 enum ComposeConsistency {
   /// Checks the top-level volumes, secrets and configs, before defaults are added.
   static func checkResources(_ tree: Value) throws(Halt) {
@@ -40,10 +41,13 @@ enum ComposeConsistency {
         throw invalid("service \(goQuoted(name)) \(problem)")
       }
       try checkSettings(service, named: name)
-      if let own = service["container_name"]?.string, !containerNames.insert(own).inserted {
+      if let containerName = service["container_name"]?.string,
+        !containerNames.insert(containerName).inserted
+      {
         // The real message fails to name the other service.
         throw .failure(
-          "services.\(name): container name \(goQuoted(own)) is already in use by service {}\"")
+          "services.\(name): container name \(goQuoted(containerName)) is already in use by service {}\""
+        )
       }
     }
     var visited: Set<String> = []
@@ -60,6 +64,8 @@ enum ComposeConsistency {
     for name in services.names { try visit(name, from: []) }
   }
 
+  /// The first error in a service's references, as a clause that follows its name; nil if there is
+  /// none.
   private static func referenceProblem(
     _ service: Value, _ model: Value, disabled: [String], _ system: inout System
   ) -> String? {
@@ -117,12 +123,12 @@ enum ComposeConsistency {
     {
       throw .failure("healthcheck.test must start either by \"CMD\", \"CMD-SHELL\" or \"NONE\"")
     }
-    for (key, twin) in twins {
-      let path = twin.split(separator: ".").map(String.init)
+    for (key, deployKey) in equivalentKeys {
+      let path = deployKey.split(separator: ".").map(String.init)
       // A section that is present counts as zero for the limits that it leaves out.
       let isPresent = service[key == "scale" ? path : Array(path.dropLast())] != nil
       if let value = service[key], isPresent, value != service[path] {
-        throw invalid("services.\(name): can't set distinct values on '\(key)' and '\(twin)'")
+        throw invalid("services.\(name): can't set distinct values on '\(key)' and '\(deployKey)'")
       }
     }
     let scaleKey = service["scale"] == nil ? "deploy.replicas" : "scale"
@@ -143,16 +149,16 @@ enum ComposeConsistency {
     for key in ["tmpfs", "volumes"] {
       for (index, mount) in (service[key]?.asList ?? []).enumerated() {
         let target = mount["target"]?.string ?? String(mount.scalarText.prefix { $0 != ":" })
-        let place = "services.\(name).\(key)[\(index)]"
-        if let other = mounts.updateValue(place, forKey: target) {
-          throw .failure("\(place): target \(target) already mounted as \(other)")
+        let location = "services.\(name).\(key)[\(index)]"
+        if let other = mounts.updateValue(location, forKey: target) {
+          throw .failure("\(location): target \(target) already mounted as \(other)")
         }
       }
     }
   }
 
-  /// Settings that can be written in two places.
-  private static let twins: KeyValuePairs<String, String> = [
+  /// Service keys that have an equivalent under `deploy`. If both are set, they must agree.
+  private static let equivalentKeys: KeyValuePairs<String, String> = [
     "scale": "deploy.replicas", "cpus": "deploy.resources.limits.cpus",
     "mem_limit": "deploy.resources.limits.memory",
     "mem_reservation": "deploy.resources.reservations.memory",

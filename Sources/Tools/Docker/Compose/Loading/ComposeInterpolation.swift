@@ -24,7 +24,7 @@ struct ComposeInterpolation {
 
   var variables: ComposeVariables
   private(set) var references: [Reference] = []
-  /// Each warning once.
+  /// The distinct warnings, in order of first occurrence.
   private(set) var warnings: [String] = []
 
   private var warned: Set<String> = []
@@ -109,7 +109,7 @@ struct ComposeInterpolation {
 
   // MARK: Trees
 
-  /// Expands every string, and casts those that the schema wants as a Boolean or a number.
+  /// Expands every string in a tree, and casts those that the schema types as Booleans or numbers.
   mutating func expand(
     _ value: Value, at path: [String] = [], _ system: inout System
   ) throws(Halt) -> Value {
@@ -122,26 +122,26 @@ struct ComposeInterpolation {
       for (key, member) in members { members[key] = try expand(member, at: path + [key], &system) }
       return .object(members)
     case .string(let template):
-      let (text, place): (String, String)
-      place = path.joined(separator: ".")
+      let field: String = path.joined(separator: ".")
+      let text: String
       do throws(Problem) { text = try expand(template) } catch {
         switch error {
         case .missing(let problem):
           let name: String = references.last { $0.modifier?.symbol == "?" }?.name ?? ""
           system.explain(
             Reason(
-              .command, .missing(.variable(name), namedBy: .field(place)),
+              .command, .missing(.variable(name), namedBy: .field(field)),
               Text(
-                "\(place) requires $\(name), but neither the shell nor .env gives it a value",
-                "\(place) 需要 $\(name)，但 shell 和 .env 中都没有它的值"),
+                "\(field) requires $\(name), but neither the shell nor .env gives it a value",
+                "\(field) 需要 $\(name)，但 shell 和 .env 中都没有它的值"),
               fix: Text(
                 "Export it, or set it in .env or --env-file; env_file is not used for interpolation",
                 "导出它，或在 .env、--env-file 中设置它；env_file 不参与变量插值")))
-          throw .failure("error while interpolating \(place): \(problem)")
+          throw .failure("error while interpolating \(field): \(problem)")
         case .tooLarge: throw .spent
         case .invalid:
           throw .failure(
-            "invalid interpolation format for \(place).\nYou may need to escape any $ with another $.\n\(template)"
+            "invalid interpolation format for \(field).\nYou may need to escape any $ with another $.\n\(template)"
           )
         }
       }

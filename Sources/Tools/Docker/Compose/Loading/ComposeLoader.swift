@@ -4,7 +4,8 @@ import Manifest
 import Messages
 import Tree
 
-/// Reads Compose files into one tree, in the steps and with the messages of compose-go's loader.
+/// Reads Compose files into one tree, with the steps and error messages of compose-go's loader:
+/// interpolation, `include`, `extends`, merging, validation and conversion to long syntax.
 struct ComposeLoader {
   struct File {
     let path: String
@@ -49,7 +50,7 @@ struct ComposeLoader {
   /// The files that led to this loader through `include`.
   private var includers: [String] = []
   private var printedWarnings: Int = 0
-  /// For `why`: what has been read.
+  /// For `why`: the files that have been read.
   private(set) var loaded = DockerSources()
 
   init(directory: String, variables: ComposeVariables, printsWarnings: Bool = true) {
@@ -58,11 +59,12 @@ struct ComposeLoader {
     interpolation = ComposeInterpolation(variables)
   }
 
-  /// The merged files, valid and in long syntax.
+  /// Merges and validates the files, and returns the result in long syntax.
   mutating func load(_ files: [File], _ system: inout System) throws(Halt) -> Value {
     var tree: Value = [:]
     for file in files {
       for document in file.documents {
+        // The paths whose earlier values a `!reset` or `!override` tag discards.
         var discarded: [[String]] = []
         var next = try interpolated(document, discarded: &discarded, &system)
         try include(into: &next, from: file.path, &system)
@@ -104,7 +106,7 @@ struct ComposeLoader {
     return tree
   }
 
-  /// Only collects the references to variables, so a missing one is no error.
+  /// Collects the variable references for `config --variables`. A missing variable is not an error.
   mutating func listVariables(in files: [File]) {
     var pending = files.flatMap(\.documents)
     while let value = pending.popLast() {
@@ -135,7 +137,8 @@ struct ComposeLoader {
     return try interpolation.expand(untagged, &system)
   }
 
-  /// A service merged over the one that it extends. `chain` lists the services that extend it.
+  /// Merges a service over the one that it extends. `chain` lists the services that led here, to
+  /// detect cycles.
   private mutating func extended(
     _ name: String, in services: Value, of path: String, _ chain: [String],
     _ discarded: [[String]], _ system: inout System
@@ -241,7 +244,8 @@ struct ComposeLoader {
     throw .exit(1, "")
   }
 
-  /// The shell's variables over those of the env files, or of the directory's `.env` if none is given.
+  /// Reads the env files, or the directory's `.env` if none is given. `shell` takes precedence over
+  /// them.
   static func variables(
     _ shell: ComposeVariables, _ envFiles: [String], in directory: String, _ system: inout System
   ) throws(Halt) -> ComposeVariables {
@@ -252,7 +256,8 @@ struct ComposeLoader {
       }
       switch found {
       case .file(let content):
-        // A copy in the world outlives this command, and a resumed session may need its other variables.
+        // A copy in the simulated file system outlives this command, and a resumed session may need
+        // its other variables. Read all of it, rather than only the statements that are used.
         let source: FileNode.Content =
           system.known(path) == nil ? content : .text(FileNode(content).text ?? "")
         try DotEnv.read(source, path: path, into: &variables, outer: shell, &system)

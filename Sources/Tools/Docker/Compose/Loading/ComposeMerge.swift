@@ -2,7 +2,7 @@ import Cluster
 import Manifest
 import Tree
 
-/// How Compose puts one file or service over another (compose-go's override package).
+/// Merges one Compose file or service over another, by the rules of compose-go's override package.
 enum ComposeMerge {
   static func merge(_ old: Value, _ new: Value, at path: [String] = []) throws(Halt) -> Value {
     if case .notation(let notation, _)? = ComposeSchema.root[path: path] {
@@ -46,7 +46,8 @@ enum ComposeMerge {
     }
   }
 
-  /// Removes the `!reset` and `!override` tags, and collects the paths whose earlier values they discard.
+  /// Removes the `!reset` and `!override` tags, and collects the paths whose earlier values they
+  /// discard.
   static func removingTags(
     _ value: Value, at path: [String] = [], discarded: inout [[String]]
   ) -> Value? {
@@ -66,7 +67,8 @@ enum ComposeMerge {
 
   // MARK: Duplicates
 
-  /// Of list items that set the same thing, such as a variable or a mount point, keeps the last.
+  /// Deduplicates list items that set the same thing, such as a variable or a mount point. The last
+  /// item wins, at the position of the first.
   static func removingDuplicates(_ value: Value, at path: [String] = []) throws(Halt) -> Value {
     if var members = value.object {
       for (key, member) in members where path != [] || key == "services" || key == "networks" {
@@ -98,18 +100,19 @@ enum ComposeMerge {
     "volumes",
   ]
 
+  /// The key by which the items of a list count as duplicates. `location` is for error messages.
   private static func identity(
-    of item: Value, in list: String, at place: String
+    of item: Value, in list: String, at location: String
   ) throws(Halt) -> String {
     switch (list, item) {
     case ("volumes", .string(let text)):
       return try ComposeShortSyntax.mount(text)["target"]?.string ?? ""
     case ("volumes", .object):
       if let target = item["target"]?.string { return target }
-      throw .failure("service volume \(place) is missing a mount target")
+      throw .failure("service volume \(location) is missing a mount target")
     case ("ports", .object):
       guard let target = item["target"] else {
-        throw .failure("service ports \(place) is missing a target port")
+        throw .failure("service ports \(location) is missing a target port")
       }
       return [
         item["host_ip"] ?? "0.0.0.0", item["published"] ?? "", target, item["protocol"] ?? "tcp",
@@ -122,7 +125,7 @@ enum ComposeMerge {
     case ("volumes", _), ("ports", _), ("expose", _): return item.scalarText
     case (_, .string(let text)): return OrderFlags.pair(text).0
     default:
-      throw .failure("\(place): unexpected type \(item.int == nil ? item.goType : "int")")
+      throw .failure("\(location): unexpected type \(item.int == nil ? item.goType : "int")")
     }
   }
 }

@@ -1,8 +1,10 @@
-/// The keys and types of the Compose Specification. Fields are in the order that `docker compose config` prints.
-///
-/// `{a b:T}` is a record, whose fields are strings by default; `!` marks a required field and `*` one that keeps its
-/// zero value. `<T>` maps identifiers and `(T)` any keys. `[T]` is a list, and `[T]1` one without duplicates.
-/// `T|U` is either, and `=a,b` one of those words.
+/// The keys and types of the Compose Specification, parsed from `Data/compose-schema.txt`. Fields
+/// are in the order that `docker compose config` prints. The file's notation is:
+/// - `{a b:T}` is a record, whose fields are strings by default. `!` marks a required field, and
+///   `*` a field that keeps its zero value.
+/// - `<T>` is a map whose keys are identifiers, and `(T)` a map with any keys.
+/// - `[T]` is a list, and `[T]1` a list without duplicates.
+/// - `T|U` is either type, and `=a,b` is one of those strings.
 enum ComposeSchema {
   static let root: ComposeShape = {
     var parser = Parser()

@@ -1,7 +1,8 @@
 import Cluster
 import Tree
 
-// Conversion of a valid tree to Compose's model: one spelling for each value, and no zero values.
+// Converts a validated tree to Compose's canonical model, which has one form for each value and
+// omits zero values.
 extension ComposeShape {
   /// - Parameter path: as Compose's messages write it, such as `services[web].ports[0]`.
   func decode(_ value: Value, at path: String = "") throws(Halt) -> Value {
@@ -70,9 +71,12 @@ extension ComposeShape.Scalar {
       throw ComposeShape.failure(
         isNumeric ? "invalid suffix: '\(suffix)'" : "invalid size: '\(text)'", at: path)
     case .duration:
-      // Compose also knows days and weeks.
-      let hours: Int? = text.hasSuffix("d") ? 24 : text.hasSuffix("w") ? 168 : nil
-      let inHours = hours.flatMap { unit in UInt16(text.dropLast()).map { "\(Int($0) * unit)h" } }
+      // Compose also accepts days and weeks, which Go's durations lack.
+      let hoursPerUnit: Int? =
+        if text.hasSuffix("d") { 24 } else if text.hasSuffix("w") { 168 } else { nil }
+      let inHours = hoursPerUnit.flatMap { unit in
+        UInt16(text.dropLast()).map { "\(Int($0) * unit)h" }
+      }
       do throws(GoDurationError) {
         return .string(try GoDuration(parsing: inHours ?? text).text)
       } catch { throw ComposeShape.failure(error.description, at: path) }

@@ -85,7 +85,8 @@ extension ComposeShape {
     }
   }
 
-  /// Of several alternatives, Compose names only the first, unless its schema lists them as one type.
+  /// The type to name in an error. Compose names only the first alternative, unless its JSON Schema
+  /// lists them as a single type.
   private var expectedType: String {
     let isOneType = alternatives.count == 2 && (types.last == "null" || types.first == "boolean")
     let names = (isOneType ? types : alternatives[0].types).sortedByBytes()

@@ -1,24 +1,27 @@
 import Tree
 
-/// The type of a part of a Compose file. It drives casts, validation, decoding and the order of `config`'s output.
+/// The schema type of a value in a Compose file. It drives casts, validation, decoding and the
+/// order of `config`'s output.
 indirect enum ComposeShape: Sendable {
   enum Scalar: String, Sendable {
     case string, null, duration
-    /// These three are also accepted as strings, so that they can be variables.
+    /// These three also accept strings, so that a variable can supply the value.
     case boolean, integer, number
-    /// A string or a number. `bytes` is a size, `mode` a file mode, and `count` an integer or `all`.
+    /// A string or a number. `bytes` is a size, `mode` a file mode, and `count` an integer or
+    /// `all`.
     case text, bytes, mode, count
-    /// The resources of `deploy`: a number of processors, and a size that must be a string.
+    /// The resources of `deploy`: a number of CPUs, and a size that must be a string.
     case cpus, memory
     /// Any scalar.
     case any
   }
 
-  /// Values with several spellings, which decode to one.
+  /// Values with several syntaxes, which all decode to one canonical form.
   enum Notation: String, Sendable {
-    /// Words, from a list or a command line.
+    /// An argument list, written as a list or as a command line.
     case command
-    /// A mapping, from a mapping or a list of `NAME=VALUE`. In `variables`, a name alone has no value.
+    /// A mapping, written as a mapping or a list of `NAME=VALUE`. A name alone is null in
+    /// `variables`, and an empty string in `pairs`.
     case pairs, variables
     /// A list of `HOST=ADDRESS`.
     case hosts

@@ -2,7 +2,7 @@ import Cluster
 import Tree
 import Wire
 
-/// The short forms of Compose values, and the long forms that they stand for.
+/// Parses the short syntax of Compose values, such as ports and mounts, into the long syntax.
 enum ComposeShortSyntax {
   /// A mapping, or a list of `NAME=VALUE` in which a name alone has the value null.
   static func pairs(_ value: Value) -> Fields {
@@ -20,7 +20,8 @@ enum ComposeShortSyntax {
     }
   }
 
-  /// Splits a command line as go-shellwords does: it ends at the first operator. Nil if a quote is left open.
+  /// Splits a command line as go-shellwords does, stopping at the first shell operator. Returns nil
+  /// for an unterminated quote or escape.
   static func words(_ line: String) -> [String]? {
     var words: [String] = []
     var word: String?
@@ -85,9 +86,9 @@ enum ComposeShortSyntax {
       var entry: Value = ["target": .int(Int64(port)), "protocol": .string(transport)]
       if !address.isEmpty { entry["host_ip"] = .string(address) }
       if let hostPorts {
-        let own = hostPorts.lowerBound + (port - targets.lowerBound)
+        let hostPort = hostPorts.lowerBound + (port - targets.lowerBound)
         entry["published"] = .string(
-          hostPorts.count == targets.count ? String(own) : String(published))
+          hostPorts.count == targets.count ? String(hostPort) : String(published))
       }
       return entry
     }

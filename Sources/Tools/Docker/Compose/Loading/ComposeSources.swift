@@ -2,9 +2,10 @@ import Cluster
 import Flags
 import Tree
 
-/// What a command line selects: the Compose files, the project directory, variables, profiles and the project name.
+/// What a command line selects: the Compose files, the project directory, variables, profiles and
+/// the project name.
 struct ComposeSources {
-  /// What a project keeps of its sources.
+  /// The part of the sources that a loaded project keeps.
   struct Origin {
     var paths: [String] = []
     var directory: String = ""
@@ -29,7 +30,8 @@ struct ComposeSources {
     "docker-compose.override.yaml",
   ]
 
-  /// `files` is empty if there is no Compose file, and `name` too unless one was given.
+  /// If there is no Compose file, `files` is empty, and so is `name` unless a flag or variable sets
+  /// it.
   init(_ flags: ParsedFlags, input: String, _ system: inout System) throws(Halt) {
     let shell = system.session.environment
     let current = system.absolute(".")
@@ -40,29 +42,32 @@ struct ComposeSources {
     let envFiles = list("env-file", or: shell["COMPOSE_ENV_FILES"], separator: ",").map {
       FilePath.absolute($0, in: current)
     }
-    func locate(_ file: String?) -> String {
-      let own = file.map { FilePath.split(FilePath.absolute($0, in: current)).folder + "/" }
+    func projectDirectory(_ file: String?) -> String {
+      let fileDirectory = file.map {
+        FilePath.split(FilePath.absolute($0, in: current)).folder + "/"
+      }
       return FilePath.absolute(
-        flags.isSet("project-directory") ? flags.string("project-directory") : own ?? ".",
+        flags.isSet("project-directory") ? flags.string("project-directory") : fileDirectory ?? ".",
         in: current)
     }
-    // The first `.env` can name the files, whose directory can have another.
-    let start = locate(flags.list("file").first)
+    // The first `.env` can set `COMPOSE_FILE`, and that file's directory can have its own `.env`.
+    let start = projectDirectory(flags.list("file").first)
     variables = try ComposeLoader.variables(ComposeVariables(shell), envFiles, in: start, &system)
     var paths = list(
       "file", or: variables["COMPOSE_FILE"],
       separator: variables["COMPOSE_PATH_SEPARATOR"]?.first ?? ":")
     if paths.isEmpty { paths = try Self.search(from: start, &system) }
-    directory = locate(paths.first)
+    directory = projectDirectory(paths.first)
     if directory != start, envFiles.isEmpty {
       variables = try ComposeLoader.variables(variables, [], in: directory, &system)
     }
-    for given in paths {
-      let path = try ComposeLoader.localPath(given, in: current, &system)
+    for argument in paths {
+      let path = try ComposeLoader.localPath(argument, in: current, &system)
       let problem = "compose file \(goQuoted(path)) is invalid: "
-      switch given == "-" ? .text(input) : try system.find(path) {
+      switch argument == "-" ? .text(input) : try system.find(path) {
       case .text(let text):
-        files.append(try ComposeLoader.File(path: given == "-" ? "-" : path, text: text, &system))
+        files.append(
+          try ComposeLoader.File(path: argument == "-" ? "-" : path, text: text, &system))
       case .folder: throw .failure(problem + "\(path) is a directory")
       case .missing: throw .failure(problem + "open \(path): no such file or directory")
       }
@@ -72,7 +77,7 @@ struct ComposeSources {
     variables.set("COMPOSE_PROJECT_NAME", to: name)
   }
 
-  /// The default file of the nearest directory that has one, and its override file.
+  /// Searches upward from `start` for a default Compose file. Returns it and any override file.
   private static func search(from start: String, _ system: inout System) throws(Halt) -> [String] {
     func existing(_ names: [String], in directory: String) throws(Halt) -> [String] {
       var paths: [String] = []
@@ -83,7 +88,8 @@ struct ComposeSources {
     }
     var directory = start
     var found = try existing(fileNames, in: directory)
-    // Above the home directory lies the real disk, which the user has not pointed at.
+    // Stop at the home directory. Above it is the real disk, which the user has not chosen to
+    // share.
     while found.isEmpty, directory.hasPrefix(ShellSession.home + "/") {
       directory = FilePath.split(directory).folder
       found = try existing(fileNames, in: directory)
@@ -99,17 +105,17 @@ struct ComposeSources {
   }
 
   private func projectName(_ flag: String, _ system: inout System) throws(Halt) -> String {
-    let given = flag.isEmpty ? variables["COMPOSE_PROJECT_NAME"] ?? "" : flag
-    guard given == Self.normalized(given) else {
+    let explicitName = flag.isEmpty ? variables["COMPOSE_PROJECT_NAME"] ?? "" : flag
+    guard explicitName == Self.normalized(explicitName) else {
       throw .failure(
-        "invalid project name \(goQuoted(given)): must consist only of lowercase alphanumeric characters, hyphens, and underscores as well as start with a letter or number"
+        "invalid project name \(goQuoted(explicitName)): must consist only of lowercase alphanumeric characters, hyphens, and underscores as well as start with a letter or number"
       )
     }
-    if !given.isEmpty || files.isEmpty { return given }
+    if !explicitName.isEmpty || files.isEmpty { return explicitName }
     var interpolation = ComposeInterpolation(variables)
     let declared = files.flatMap(\.documents).compactMap { $0["name"]?.string }.last ?? ""
-    let own = try interpolation.expand(.string(declared), at: ["name"], &system).scalarText
-    let names = [own, FilePath.split(directory).name].map(Self.normalized)
+    let nameInFile = try interpolation.expand(.string(declared), at: ["name"], &system).scalarText
+    let names = [nameInFile, FilePath.split(directory).name].map(Self.normalized)
     guard let name = names.first(where: { !$0.isEmpty }) else {
       throw .failure("project name must not be empty")
     }

@@ -4,7 +4,10 @@ import Resources
 import Simulation
 import Tree
 
-/// A project's variables. Looking one up puts its statements in `.env` into the transcript, and no others.
+/// A project's variables, with the env file statements that they come from.
+///
+/// A `.env` file on the real disk may hold unrelated secrets. Looking up a variable therefore
+/// records in the transcript only the statements that its value depends on.
 struct ComposeVariables {
   /// A statement in an env file on the real disk.
   struct Statement: Hashable {
@@ -29,10 +32,10 @@ struct ComposeVariables {
     return values[name]
   }
 
-  /// Looks up every variable.
+  /// Every variable. This records all their statements in the transcript.
   var all: StringMap { filter { _ in true } }
 
-  /// Looks up the variables whose names match.
+  /// The variables whose names match. This records their statements in the transcript.
   func filter(_ isIncluded: (String) -> Bool) -> StringMap {
     StringMap(values.keys.filter(isIncluded).map { ($0, self[$0] ?? "") })
   }
@@ -45,7 +48,7 @@ struct ComposeVariables {
     statements[name] = sources
   }
 
-  /// The other's variables take precedence.
+  /// Merges two sets of variables. Those of `other` take precedence.
   func merging(_ other: ComposeVariables) -> ComposeVariables {
     var result: ComposeVariables = self
     result.files.merge(other.files) { $1 }

@@ -8,7 +8,7 @@ struct DotEnv {
   private let path: String
   /// Variables from outside the file, which win when the file refers to a name.
   private let outer: ComposeVariables
-  /// Nil if the whole text is already in the transcript.
+  /// The file on the real disk; nil if the whole text is already in the transcript.
   private let file: DeferredFile?
   private var rest: ArraySlice<Unicode.Scalar>
   private var line: Int = 1
@@ -32,7 +32,8 @@ struct DotEnv {
     while reader.skipToStatement() { try reader.statement(into: &variables, &system) }
   }
 
-  /// Reads one statement. If it causes a warning or an error, it counts as used, because a replay has to print that too.
+  /// Reads one statement. One that causes a warning or an error is recorded in the transcript,
+  /// because a replay must print the same message.
   private mutating func statement(into variables: inout ComposeVariables, _ system: inout System)
     throws(Halt)
   {
@@ -42,6 +43,7 @@ struct DotEnv {
     let number: Int = line
     var nameEnd: Int = rest.startIndex
     var inherited: [String] = []
+    /// This statement up to offset `end`, and the statements of the variables that it refers to.
     func sources(upTo end: Int) -> Set<ComposeVariables.Statement> {
       var all: Set<ComposeVariables.Statement> = []
       if let file {
@@ -77,7 +79,7 @@ struct DotEnv {
     if outer.untracked[key.name] == nil { interpolation.variables.set(key.name, to: text) }
   }
 
-  /// Skips white space and comments. False at the end of the file.
+  /// Skips white space and comments. Returns false at the end of the file.
   private mutating func skipToStatement() -> Bool {
     while let first = rest.first, first == "#" || first.properties.isWhitespace {
       if first == "\n" { line += 1 }

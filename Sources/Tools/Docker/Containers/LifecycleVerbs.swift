@@ -1,10 +1,12 @@
 import Cluster
 import Flags
 
-/// Commands that do one thing to each container named: `start`, `stop`, `kill`, `rm` and their like.
+/// A command that sends one request for each named container: `stop`, `restart`, `kill`, `pause`,
+/// `unpause` or `rm`.
 struct LifeVerb: DockerVerb {
   let path: [String]
   var flags: [FlagSpec] = []
+  /// Builds the request from a container's name and the flags.
   let request: @Sendable (String, ParsedFlags) -> DockerRequest
 
   var aliases: [[String]] {
@@ -25,23 +27,23 @@ struct LifeVerb: DockerVerb {
     }
   }
 
-  private static let time = FlagSpec("timeout", "t", .int)
+  private static let timeout = FlagSpec("timeout", "t", .int)
 
   private static let signal = FlagSpec("signal", "s")
 
-  /// The signal and the time that a line gives a container.
-  private static func ending(_ flags: ParsedFlags) -> DockerStopOptions {
+  /// Reads `--signal` and `--timeout`, or the deprecated `--time`.
+  private static func stopOptions(_ flags: ParsedFlags) -> DockerStopOptions {
     DockerStopOptions(
       seconds: ["timeout", "time"].first(where: flags.isSet).map { Int64(flags.int($0)) },
       signal: flags.isSet("signal") ? flags.string("signal") : nil)
   }
 
   static let all: [any DockerVerb] = [
-    LifeVerb(path: ["stop"], flags: [time, FlagSpec("time", nil, .int), signal]) {
-      .stop($0, ending($1))
+    LifeVerb(path: ["stop"], flags: [timeout, FlagSpec("time", nil, .int), signal]) {
+      .stop($0, stopOptions($1))
     },
-    LifeVerb(path: ["restart"], flags: [time, FlagSpec("time", nil, .int), signal]) {
-      .restart($0, ending($1))
+    LifeVerb(path: ["restart"], flags: [timeout, FlagSpec("time", nil, .int), signal]) {
+      .restart($0, stopOptions($1))
     },
     LifeVerb(path: ["kill"], flags: [FlagSpec("signal", "s", default: "KILL")]) {
       .kill($0, signal: $1.string("signal"))
@@ -53,7 +55,7 @@ struct LifeVerb: DockerVerb {
   ]
 }
 
-/// `docker start`: lets a container that has ended, or never ran, run again.
+/// `docker start`: starts stopped or newly created containers.
 struct StartVerb: DockerVerb {
   let path = ["start"]
   let aliases = [["container", "start"]]
@@ -83,7 +85,7 @@ struct StartVerb: DockerVerb {
   }
 }
 
-/// `docker attach`: what a running container's program prints and reads.
+/// `docker attach`: connects to a running container's standard streams.
 struct DockerAttachVerb: DockerVerb {
   let path = ["attach"]
   let aliases = [["container", "attach"]]
@@ -107,7 +109,7 @@ struct DockerAttachVerb: DockerVerb {
   }
 }
 
-/// `docker wait`: prints exit statuses when containers have ended.
+/// `docker wait`: waits for each container to exit, and prints its exit code.
 struct DockerWaitVerb: DockerVerb {
   let path = ["wait"]
   let aliases = [["container", "wait"]]
@@ -138,7 +140,7 @@ struct RenameVerb: DockerVerb {
 }
 
 extension DockerClient {
-  /// Asks before something is removed for good.
+  /// Asks a yes-or-no question, and reads the reply from the terminal or from piped input.
   mutating func confirms(_ question: String) throws(Halt) -> Bool {
     let answer: String
     if system.context.isInteractive, input.isEmpty {

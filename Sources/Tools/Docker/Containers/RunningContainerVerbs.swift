@@ -75,8 +75,8 @@ struct DockerExecVerb: DockerVerb {
       docker.system.standardInput = flags.bool("interactive") ? docker.input : ""
       return try docker.system.run(line, in: context)
     }
-    let hidden = line + " > /dev/null 2>&1"
-    _ = try docker.system.within(context) { system throws(Halt) in try system.spawn(hidden) }
+    let silencedLine = line + " > /dev/null 2>&1"
+    _ = try docker.system.within(context) { system throws(Halt) in try system.spawn(silencedLine) }
     return 0
   }
 
@@ -99,7 +99,8 @@ struct DockerExecVerb: DockerVerb {
 }
 
 extension DockerClient {
-  /// The account that a name means in a container; nil for no name, which leaves the container's own user.
+  /// Looks up a `--user` value in a container's accounts. Returns nil for an empty name, which
+  /// selects the container's default user.
   mutating func account(
     _ name: String, in container: DockerContainer
   ) throws(Halt) -> (user: FileUser, home: String)? {
@@ -113,7 +114,7 @@ extension DockerClient {
   }
 }
 
-/// `docker port`: where a container's ports are published.
+/// `docker port`: lists a container's published ports.
 struct PortVerb: DockerVerb {
   let path = ["port"]
   let aliases = [["container", "port"]]
@@ -122,25 +123,28 @@ struct PortVerb: DockerVerb {
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let container = try docker.container(flags.positional[0])
-    let wanted = flags.positional.dropFirst().first.map { $0.contains("/") ? $0 : $0 + "/tcp" }
-    let ports = container.ports.filter {
-      wanted == nil || "\($0.container)/\($0.transport)" == wanted
+    let requestedPort = flags.positional.dropFirst().first.map {
+      $0.contains("/") ? $0 : $0 + "/tcp"
     }
-    if let wanted, ports.isEmpty {
-      throw .failure("Error: No public port '\(wanted)' published for \(flags.positional[0])")
+    let ports = container.ports.filter {
+      requestedPort == nil || "\($0.container)/\($0.transport)" == requestedPort
+    }
+    if let requestedPort, ports.isEmpty {
+      throw .failure(
+        "Error: No public port '\(requestedPort)' published for \(flags.positional[0])")
     }
     for port in ports {
       for address in port.address.isEmpty ? ["0.0.0.0", "[::]"] : [port.address] {
         let target = "\(address):\(port.host)"
         docker.system.print(
-          wanted == nil ? "\(port.container)/\(port.transport) -> \(target)" : target)
+          requestedPort == nil ? "\(port.container)/\(port.transport) -> \(target)" : target)
       }
     }
     return 0
   }
 }
 
-/// `docker top`: the processes of a container as the machine sees them.
+/// `docker top`: lists a container's processes with their host process IDs.
 struct DockerTopVerb: DockerVerb {
   let path = ["top"]
   let aliases = [["container", "top"]]
@@ -163,11 +167,11 @@ struct DockerTopVerb: DockerVerb {
   static func show(
     _ container: DockerContainer, _ docker: inout DockerClient
   ) throws(Halt) -> Int32 {
-    // As dockerd does, this asks the machine's own ps.
+    // Like dockerd, run `ps` on the host.
     let place = docker.system.place(of: container)
-    let numbers = docker.system.processes(ofContainer: place).map { String($0.number) }
+    let pids = docker.system.processes(ofContainer: place).map { String($0.number) }
     var context = docker.system.context
     if case .container(let host, _, _) = place { context.place = Place(machine: host) }
-    return try docker.system.run("ps -f -p " + numbers.joined(separator: ","), in: context)
+    return try docker.system.run("ps -f -p " + pids.joined(separator: ","), in: context)
   }
 }

@@ -12,7 +12,7 @@ package struct Kubeadm: Command, DocumentedClient {
 
   package init() {}
 
-  /// The subcommands that the help pages show as a placeholder.
+  /// The completions for subcommands that the help pages show only as a placeholder.
   package func words(after path: [String]) -> [String] {
     switch path {
     case ["certs", "renew"]: ["all"] + KubeadmCertificates.purposes.map(\.key)
@@ -86,7 +86,7 @@ package struct Kubeadm: Command, DocumentedClient {
     return 0
   }
 
-  /// The end of kubeadm where a phase of its work cannot go on.
+  /// An error in a phase, such as `preflight`, in kubeadm's format.
   static func failure(_ phase: String, _ text: String) -> Halt {
     .exit(
       1,
@@ -103,7 +103,7 @@ package struct Kubeadm: Command, DocumentedClient {
   static let stackTraceAdvice: String =
     "\nTo see the stack trace of this error execute with --v=5 or higher"
 
-  /// The error for a command whose last word does not exist, or that needs a subcommand.
+  /// The error for a command whose last subcommand is unknown or missing.
   static func unknown(_ words: [String]) -> Halt {
     let parent = (["kubeadm"] + words.dropLast()).joined(separator: " ")
     let last = words.last ?? ""
@@ -119,7 +119,7 @@ package struct Kubeadm: Command, DocumentedClient {
       "missing subcommand; \(goQuoted(name)) is not meant to be run on its own" + stackTraceAdvice)
   }
 
-  /// The lines with which most of kubeadm's commands begin.
+  /// The "Reading configuration" lines that most kubeadm commands print first.
   static func reads(_ phase: String) -> String {
     """
     [\(phase)] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...
@@ -127,7 +127,7 @@ package struct Kubeadm: Command, DocumentedClient {
     """
   }
 
-  /// Rows in columns, `gap` spaces apart.
+  /// Formats rows as left-aligned columns that are `gap` spaces apart.
   static func table(_ rows: [[String]], gap: Int = 3) -> String {
     let widths = (rows.first ?? []).indices.map { column in
       rows.map { $0[column].utf8.count }.max() ?? 0

@@ -3,7 +3,7 @@ import Simulation
 import TLS
 import Tree
 
-/// `kubeadm certs`: when the certificates of a control plane end, and new ones.
+/// `kubeadm certs`: shows when a control plane's certificates expire, and renews them.
 struct KubeadmCertificates {
   private static let folder = "/etc/kubernetes/"
 
@@ -54,7 +54,7 @@ struct KubeadmCertificates {
           $0.name.replacing("/", with: "-") == label
         })
       else { continue }
-      // A signature takes its time.
+      // Simulate the time that signing takes.
       try system.sleep(Milliseconds(50))
       let path = path(of: item)
       guard let text = system.renewedCertificate(inFile: path) else {
@@ -85,31 +85,31 @@ struct KubeadmCertificates {
   private func check(_ system: inout System) throws(Halt) -> Int32 {
     system.print(Kubeadm.reads("check-expiration") + "\n")
     let now = system.now().unixSeconds
-    var own: [[String]] = []
+    var leafCertificates: [[String]] = []
     var authorities: [[String]] = []
     for item in ClusterCertificates.items {
       let label = item.name.replacing("/", with: "-")
-      let above = item.authority.replacing("/", with: "-")
-      guard let end = try expiry(of: item, &system) else {
-        own.append([label, "!MISSING!", "", "", ""])
+      let issuer = item.authority.replacing("/", with: "-")
+      guard let notAfter = try expiry(of: item, &system) else {
+        leafCertificates.append([label, "!MISSING!", "", "", ""])
         continue
       }
-      let days = max(0, (end - now) / 86_400)
-      let left = days >= 365 * 2 ? "\(days / 365)y" : "\(days)d"
-      let date = Self.date(end)
+      let days = max(0, (notAfter - now) / 86_400)
+      let residualTime = days >= 365 * 2 ? "\(days / 365)y" : "\(days)d"
+      let date = Self.date(notAfter)
       if item.isAuthority {
-        authorities.append([label, date, left, "no"])
+        authorities.append([label, date, residualTime, "no"])
       } else {
-        own.append([label, date, left, above, "no"])
+        leafCertificates.append([label, date, residualTime, issuer, "no"])
       }
     }
-    let heads = [
+    let headers = [
       ["CERTIFICATE", "EXPIRES", "RESIDUAL TIME", "CERTIFICATE AUTHORITY", "EXTERNALLY MANAGED"],
       ["CERTIFICATE AUTHORITY", "EXPIRES", "RESIDUAL TIME", "EXTERNALLY MANAGED"],
     ]
-    show([heads[0]] + own.sorted { $0[0].precedes($1[0]) }, &system)
+    show([headers[0]] + leafCertificates.sorted { $0[0].precedes($1[0]) }, &system)
     system.print("")
-    show([heads[1]] + authorities.sorted { $0[0].precedes($1[0]) }, &system)
+    show([headers[1]] + authorities.sorted { $0[0].precedes($1[0]) }, &system)
     return 0
   }
 
@@ -127,7 +127,7 @@ struct KubeadmCertificates {
     return Certificate.all(in: text)?.first?.notAfter
   }
 
-  /// `Jan 01, 2027 00:00 UTC`.
+  /// Formats a Unix time like `Jan 01, 2027 00:00 UTC`.
   private static func date(_ seconds: Int64) -> String {
     Timestamp(microseconds: seconds * 1_000_000).formatted("%b %d, %Y %H:%M UTC")
   }

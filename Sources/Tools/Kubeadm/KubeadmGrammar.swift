@@ -6,25 +6,27 @@ import Tree
 
 /// The commands of kubeadm 1.32 that are simulated, with all of their real flags.
 enum KubeadmGrammar {
-  /// Running without one of these would do something that the user did not ask for.
+  /// Flags that change what a command does. If one is not simulated, the command stops rather than
+  /// run without it.
   fileprivate static let essential: [String] = [
     "config", "discovery-file", "dry-run", "skip-phases",
   ]
 
-  /// The flags that can accompany `init --config`, besides `--skip-*` (`isAllowedFlag`).
-  private static let besideConfig: [String] = [
+  /// The flags that `init --config` also allows, in addition to `--skip-*` (`isAllowedFlag`).
+  private static let allowedWithConfig: [String] = [
     "config", "dry-run", "ignore-preflight-errors", "kubeconfig", "node-name", "rootfs",
     "upload-certs", "v",
   ]
 
   private static let commands = CommandTree(FlagTables.clients, of: "kubeadm")
 
-  /// The simulated flags of the command that the words begin with.
+  /// The simulated flags of the subcommand that `words` start with.
   static func flags(of words: [String]) -> [FlagSpec] {
     commands.match(words).command?.simulatedSpecs ?? []
   }
 
-  /// Checks a command line and reports what is not simulated. Returns it with only the simulated flags.
+  /// Parses a command line, and reports what is not simulated. The result has only the simulated
+  /// flags.
   static func parse(_ arguments: [String], _ system: inout System) throws(Halt) -> ParsedFlags {
     let line = commands.find(arguments) { $0?.specs ?? [] }
     let words: [String] = line.path + line.arguments.drop { $0 != line.firstArgument }
@@ -36,7 +38,7 @@ enum KubeadmGrammar {
     guard let table = found.command else {
       throw Kubeadm.unknown(Array(words.prefix(found.path.isEmpty ? 1 : 2)))
     }
-    let active = table.simulatedSpecs
+    let simulated = table.simulatedSpecs
     var flags: ParsedFlags
     do throws(FlagError) {
       flags = try FlagParser.parse(arguments, table.specs + FlagTables.clients["kubeadm"].specs)
@@ -44,13 +46,13 @@ enum KubeadmGrammar {
       throw .exit(1, error.message + Kubeadm.stackTraceAdvice)
     }
     let mixed: [String] = flags.order.filter {
-      !besideConfig.contains($0) && !$0.hasPrefix("skip-")
+      !allowedWithConfig.contains($0) && !$0.hasPrefix("skip-")
     }
     if found.path == ["init"], flags.isSet("config"), !mixed.isEmpty {
       throw Kubeadm.error(
         "can not mix '--config' with arguments [\(mixed.sortedByBytes().joined(separator: " "))]")
     }
-    for name in flags.order where !active.contains(where: { $0.name == name }) {
+    for name in flags.order where !simulated.contains(where: { $0.name == name }) {
       let shown = "\(table.command) --\(name)"
       let isEssential = Self.essential.contains(name)
       system.report(
@@ -76,11 +78,13 @@ extension ParsedFlags {
   }
 }
 
+/// The commands and flags of kubeadm, minikube and gcloud that are not simulated.
 package enum KubeadmLimitations {
   package static let tables: [LimitationTable] =
     [commands, flags] + ClusterClientLimitations.tables
 
-  /// Reports a control plane that the world has no place for, and returns the command's end.
+  /// Reports that the world cannot run a control plane on this machine, and returns the error that
+  /// ends the command.
   static func otherMachine(_ command: String, _ system: inout System) -> Halt {
     system.report(
       commands[command + " on another machine", shownAs: "\(command) on \(system.hostName)"])

@@ -22,26 +22,28 @@ struct KubeadmInit {
     self.flags = flags
     self.installation = installation
     configuration = try KubeadmConfiguration(flags, &system)
-    let own: Release = system.release(of: "kubeadm") ?? installation.setup.release
-    let wanted: String = configuration.cluster["kubernetesVersion"]?.string ?? "stable-1"
-    if wanted == "stable-1" || wanted == "stable" {
-      release = own.lastOfSeries
-    } else if let found = Release(wanted)
-      ?? Release.last.first(where: { wanted == "stable-1.\($0.minor)" })
+    let kubeadmRelease: Release = system.release(of: "kubeadm") ?? installation.setup.release
+    let requestedVersion: String = configuration.cluster["kubernetesVersion"]?.string ?? "stable-1"
+    if requestedVersion == "stable-1" || requestedVersion == "stable" {
+      release = kubeadmRelease.lastOfSeries
+    } else if let found = Release(requestedVersion)
+      ?? Release.last.first(where: { requestedVersion == "stable-1.\($0.minor)" })
     {
       release = found
     } else {
-      guard wanted.drop(while: { $0 == "v" }).split(separator: ".").count != 3,
-        !wanted.hasPrefix("stable"), !wanted.hasPrefix("latest")
+      // A well-formed version or label that is not simulated produces a note, not an error.
+      guard requestedVersion.drop(while: { $0 == "v" }).split(separator: ".").count != 3,
+        !requestedVersion.hasPrefix("stable"), !requestedVersion.hasPrefix("latest")
       else {
         system.report(
-          KubeadmLimitations.flags["other flags", shownAs: "--kubernetes-version " + wanted])
-        release = own.lastOfSeries
+          KubeadmLimitations.flags[
+            "other flags", shownAs: "--kubernetes-version " + requestedVersion])
+        release = kubeadmRelease.lastOfSeries
         return
       }
       throw .exit(
         1,
-        "version \(goQuoted(wanted)) doesn't match patterns for neither semantic version nor labels (stable, latest, ...)"
+        "version \(goQuoted(requestedVersion)) doesn't match patterns for neither semantic version nor labels (stable, latest, ...)"
           + Kubeadm.stackTraceAdvice)
     }
   }
@@ -80,11 +82,13 @@ struct KubeadmInit {
     return 0
   }
 
-  /// The hosts that lead to this machine's API server, the world's load balancer first.
+  /// The host names and addresses that reach this machine's API server, starting with the world's
+  /// load balancer.
   private func endpointHosts(_ address: String, _ name: String) -> [String] {
     [installation.loadBalancer, address, name].compactMap { $0 }
   }
 
+  /// Reports the settings that are not simulated, such as addresses that differ from the world's.
   private func reportSettings(_ system: inout System) throws(Halt) {
     let host: String = system.hostName
     let address: String = setup.nodes.first { $0.name == host }?.address ?? system.address ?? ""
@@ -105,7 +109,7 @@ struct KubeadmInit {
       let shown: String = flags.isSet("config") ? "\(field): \(given)" : "--\(flag)=\(given)"
       system.report(KubeadmLimitations.flags["other addresses", shownAs: shown])
     }
-    // These stop the command, like the flags that they stand for.
+    // These fields stop the command, like their equivalent flags.
     for (field, flag) in [("dryRun", "--dry-run"), ("skipPhases", "--skip-phases")]
     where configuration.unsimulated.contains(field) {
       system.report(KubeadmLimitations.flags[flag, shownAs: field])
@@ -135,7 +139,7 @@ struct KubeadmInit {
     return files
   }
 
-  /// Makes the machine the first of a new cluster, and returns the host that its clients connect to.
+  /// Starts a new cluster on the machine, and returns the host that clients connect to.
   private func beginCluster(on machine: WorldSetup.NodeSetup, _ system: inout System) throws(Halt)
     -> String
   {
@@ -146,8 +150,8 @@ struct KubeadmInit {
     }
     let hosts: [String] = endpointHosts(machine.address, machine.name)
     let endpoint = ControlPlaneEndpoint(
-      host: configuration.endpoint.map { given in
-        hosts.first { $0 == given.prefix { $0 != ":" } } ?? hosts[0]
+      host: configuration.endpoint.map { requested in
+        hosts.first { $0 == requested.prefix { $0 != ":" } } ?? hosts[0]
       },
       otherNames: configuration.cluster.strings("apiServer", "certSANs"))
     if system.storeHasPeers || endpoint != installation.endpoint {
@@ -173,11 +177,11 @@ struct KubeadmInit {
     try files.writeCredentials(isFirst: true, &system)
     files.writeEtcdManifest(&system)
     files.writeManifests(KubeadmUpgrade.components, &system)
-    let usual: String = system.joinedFile(NodePaths.kubeletConfig)
+    let defaultKubeletConfig: String = system.joinedFile(NodePaths.kubeletConfig)
     let kubelet: String? = configuration.kubelet.flatMap {
-      system.document(usual)?.overlaid(with: $0).yaml()
+      system.document(defaultKubeletConfig)?.overlaid(with: $0).yaml()
     }
-    try KubeadmJoin.startKubelet(with: kubelet ?? usual, &system)
+    try KubeadmJoin.startKubelet(with: kubelet ?? defaultKubeletConfig, &system)
     let start: Instant = system.now()
     system.print("[api-check] Waiting for a healthy API server. This can take up to 4m0s")
     guard
@@ -199,9 +203,9 @@ struct KubeadmInit {
   private func createObjects(
     _ files: ControlPlaneFiles, server: String, kubelet: String?, _ system: inout System
   ) throws(Halt) {
-    let usual: String = installation.loadBalancer ?? files.machine.address
+    let defaultServer: String = installation.loadBalancer ?? files.machine.address
     var objects: [Value] = setup.objects.filter { Self.addons.contains($0.objectName) }.compactMap {
-      system.document(files.versioned($0).replacing("//\(usual):", with: "//\(server):"))
+      system.document(files.versioned($0).replacing("//\(defaultServer):", with: "//\(server):"))
     }
     if let index = objects.firstIndex(where: { $0.objectName == "kubeadm-config" }) {
       var cluster: Value = ConfigurationSchema.cluster.document(configuration.cluster)
@@ -223,7 +227,8 @@ struct KubeadmInit {
       """)
   }
 
-  /// Returns the key as the output shows it; nil without `--upload-certs`.
+  /// Runs the `upload-certs` phase. Returns the certificate key as the output shows it, or nil
+  /// without `--upload-certs`.
   private func uploadCertificates(_ system: inout System) throws(Halt) -> String? {
     guard flags.bool("upload-certs") else {
       system.print("[upload-certs] Skipping phase. Please see --upload-certs")

@@ -3,41 +3,42 @@ import Resources
 import Simulation
 import Tree
 
-/// `kubeadm join`: makes a machine a node of the cluster that its token and the authority's fingerprint name.
+/// `kubeadm join`: adds this machine to a cluster. The machine authenticates with a bootstrap
+/// token, and verifies the cluster by the hash of its CA.
 struct KubeadmJoin {
-  private static let access = "/etc/kubernetes/kubelet.conf"
-  private static let authority = "/etc/kubernetes/pki/ca.crt"
-  private static let settings = "/var/lib/kubelet/config.yaml"
-  private static let flags = "/var/lib/kubelet/kubeadm-flags.env"
-  private static let certificate: String = "/var/lib/kubelet/pki/kubelet-client-current.pem"
+  private static let kubeconfigPath = "/etc/kubernetes/kubelet.conf"
+  private static let caPath = "/etc/kubernetes/pki/ca.crt"
+  private static let configPath = "/var/lib/kubelet/config.yaml"
+  private static let flagsPath = "/var/lib/kubelet/kubeadm-flags.env"
+  private static let certificatePath: String = "/var/lib/kubelet/pki/kubelet-client-current.pem"
 
   private var server = ""
   private var token = ""
   private var hashes: [String] = []
-  private var trustsAnyone = false
+  private var skipsCAVerification = false
   private var isControlPlane: Bool = false
   private var certificateKey: String?
-  private var ignored: [String] = []
+  private var ignoredChecks: [String] = []
 
   mutating func run(_ arguments: [String], _ system: inout System) throws(Halt) -> Int32 {
     try read(arguments, &system)
     system.print("[preflight] Running pre-flight checks")
-    var preflight = KubeadmPreflight(ignoring: ignored)
-    preflight.requireAbsent([Self.access], &system)
+    var preflight = KubeadmPreflight(ignoring: ignoredChecks)
+    preflight.requireAbsent([Self.kubeconfigPath], &system)
     try preflight.checkNode(&system)
-    if !isControlPlane { preflight.requireAbsent([Self.authority], &system) }
+    if !isControlPlane { preflight.requireAbsent([Self.caPath], &system) }
     try preflight.finish(&system)
     try discover(&system)
     system.print(Kubeadm.reads("preflight"))
     let files: ControlPlaneFiles? =
       isControlPlane
-      ? try ControlPlaneJoin.prepare(key: certificateKey, ignoring: ignored, &system) : nil
-    try refuseDouble(&system)
+      ? try ControlPlaneJoin.prepare(key: certificateKey, ignoring: ignoredChecks, &system) : nil
+    try requireUnusedNodeName(&system)
     try system.set(unit: "kubelet", running: false)
     system.makeFolders("/etc/kubernetes/pki")
     system.writeFile(
-      Self.authority,
-      system.renewedCertificate(inFile: Self.authority) ?? system.joinedFile(Self.authority))
+      Self.caPath,
+      system.renewedCertificate(inFile: Self.caPath) ?? system.joinedFile(Self.caPath))
     try Self.startKubelet(with: system.clusterKubeletSettings(), &system)
     system.print("[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap")
     try system.sleep(Milliseconds(1000))
@@ -62,11 +63,13 @@ struct KubeadmJoin {
   /// Writes the kubelet's files and starts it, as both `join` and `init` do.
   static func startKubelet(with settings: String, _ system: inout System) throws(Halt) {
     system.makeFolders("/var/lib/kubelet/pki")
-    system.print("[kubelet-start] Writing kubelet configuration to file \"\(Self.settings)\"")
-    system.writeFile(Self.settings, settings)
+    system.print("[kubelet-start] Writing kubelet configuration to file \"\(Self.configPath)\"")
+    system.writeFile(Self.configPath, settings)
     system.print(
-      "[kubelet-start] Writing kubelet environment file with flags to file \"\(Self.flags)\"")
-    for path in [flags, access, certificate] { system.writeFile(path, system.joinedFile(path)) }
+      "[kubelet-start] Writing kubelet environment file with flags to file \"\(Self.flagsPath)\"")
+    for path in [flagsPath, kubeconfigPath, certificatePath] {
+      system.writeFile(path, system.joinedFile(path))
+    }
     system.print("[kubelet-start] Starting the kubelet")
     let start = system.now()
     try system.set(unit: "kubelet", running: true)
@@ -90,8 +93,8 @@ struct KubeadmJoin {
       switch parts.first ?? "" {
       case "token", "discovery-token": token = value()
       case "discovery-token-ca-cert-hash": hashes.append(value())
-      case "discovery-token-unsafe-skip-ca-verification": trustsAnyone = true
-      case "ignore-preflight-errors": ignored.append(value())
+      case "discovery-token-unsafe-skip-ca-verification": skipsCAVerification = true
+      case "ignore-preflight-errors": ignoredChecks.append(value())
       case "control-plane": isControlPlane = true
       case "certificate-key": certificateKey = value()
       default: break
@@ -105,56 +108,57 @@ struct KubeadmJoin {
         "join.go:366] [preflight] WARNING: --control-plane is also required when passing control-plane related flags such as [certificate-key, apiserver-advertise-address, apiserver-bind-port]"
       )
     }
-    var faults: [String] = []
+    var errors: [String] = []
     if server.isEmpty {
-      faults.append("discovery: Invalid value: \"\": bootstrapToken or file must be set")
-    } else if hashes.isEmpty && !trustsAnyone {
-      faults.append(
+      errors.append("discovery: Invalid value: \"\": bootstrapToken or file must be set")
+    } else if hashes.isEmpty && !skipsCAVerification {
+      errors.append(
         "discovery.bootstrapToken.caCertHashes: Invalid value: \"\": using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue"
       )
     }
     if !KubeadmTokens.isToken(token) {
-      faults.append(
+      errors.append(
         "discovery.tlsBootstrapToken: Invalid value: \(goQuoted(token)): the bootstrap token is invalid"
       )
     }
-    guard !faults.isEmpty else { return }
+    guard !errors.isEmpty else { return }
     system.explain(KubeadmReasons.incompleteJoin)
-    let text = faults.joined(separator: ", ")
+    let text = errors.joined(separator: ", ")
     throw .exit(
       3,
-      (faults.count > 1 ? "[\(text)]" : text)
+      (errors.count > 1 ? "[\(text)]" : text)
         + "\nTo see the stack trace of this error execute with --v=5 or higher")
   }
 
-  /// Asks the API server for what everybody may know of the cluster, which the token has signed.
+  /// Validates the token and the CA hash against the cluster, as token-based discovery does. It
+  /// retries every five seconds for up to five minutes.
   private func discover(_ system: inout System) throws(Halt) {
-    let end = system.now().microseconds + 300_000_000
-    let number = String(token.prefix(6))
-    let wrong = "couldn't validate the identity of the API Server: "
+    let deadline = system.now().microseconds + 300_000_000
+    let tokenID = String(token.prefix(6))
+    let errorPrefix = "couldn't validate the identity of the API Server: "
     while true {
-      let problem = try self.problem(number, &system)
+      let problem = try discoveryProblem(tokenID, &system)
       guard let problem else { break }
-      if problem.isFinal || system.now().microseconds >= end {
+      if problem.isFinal || system.now().microseconds >= deadline {
         system.explain(problem.reason)
-        throw Kubeadm.failure("preflight", wrong + problem.text)
+        throw Kubeadm.failure("preflight", errorPrefix + problem.text)
       }
       try system.sleep(.seconds(5))
     }
-    let own = "sha256:" + (system.authorityFingerprint ?? "")
-    if !trustsAnyone, !hashes.contains(own) {
+    let actualHash = "sha256:" + (system.authorityFingerprint ?? "")
+    if !skipsCAVerification, !hashes.contains(actualHash) {
       system.explain(KubeadmReasons.wrongHash)
       throw Kubeadm.failure(
         "preflight",
-        wrong
-          + "cluster CA found in cluster-info ConfigMap is invalid: none of the public keys \"\(own)\" are pinned"
+        errorPrefix
+          + "cluster CA found in cluster-info ConfigMap is invalid: none of the public keys \"\(actualHash)\" are pinned"
       )
     }
   }
 
-  /// The reason why discovery by the token fails; a missing token may still appear.
-  private func problem(
-    _ number: String, _ system: inout System
+  /// Tries discovery once, and returns nil on success. `isFinal` is false if a retry might succeed.
+  private func discoveryProblem(
+    _ tokenID: String, _ system: inout System
   ) throws(Halt) -> (text: String, isFinal: Bool, reason: Reason?)? {
     let hosts: [String] = try system.apiServerHosts()
     if !hosts.contains(where: { server == $0 + ":6443" }) {
@@ -175,15 +179,15 @@ struct KubeadmJoin {
     let response = try system.request(
       Request(
         .get, Catalog.secrets, namespace: "kube-system",
-        name: "bootstrap-token-" + number))
+        name: "bootstrap-token-" + tokenID))
     let now = system.now().unixSeconds
     guard let secret = response.record as? Object<Secret>,
       !secret.hasExpired(at: now)
     else {
       return (
-        "could not find a JWS signature in the cluster-info ConfigMap for token ID \"\(number)\"",
+        "could not find a JWS signature in the cluster-info ConfigMap for token ID \"\(tokenID)\"",
         false,
-        response.record != nil || response.code == 404 ? KubeadmReasons.unknownToken(number) : nil
+        response.record != nil || response.code == 404 ? KubeadmReasons.unknownToken(tokenID) : nil
       )
     }
     if secret.decoded("token-secret") != token.dropFirst(7) {
@@ -195,8 +199,8 @@ struct KubeadmJoin {
     return nil
   }
 
-  /// A machine does not take the name of a node that lives.
-  private func refuseDouble(_ system: inout System) throws(Halt) {
+  /// Fails if a Ready node already has this machine's name.
+  private func requireUnusedNodeName(_ system: inout System) throws(Halt) {
     let name = system.hostName
     let found = try system.request(Request(.get, Catalog.nodes, name: name)).record
     guard let node = found as? Object<Node>,

@@ -3,8 +3,9 @@ import Resources
 import Simulation
 import Tree
 
-/// `kubeadm upgrade plan`: the releases that a cluster can go to from where it is.
+/// `kubeadm upgrade plan`: lists the releases that the cluster can be upgraded to.
 struct KubeadmPlan {
+  /// The release of the installed kubeadm.
   let own: Release
 
   func run(_ system: inout System) throws(Halt) -> Int32 {
@@ -44,21 +45,22 @@ struct KubeadmPlan {
     _ nodes: [Object<Node>], _ system: inout System
   ) throws(Halt) {
     let target = offer.target
-    let heads = ["COMPONENT", "NODE", "CURRENT", "TARGET"]
+    let header = ["COMPONENT", "NODE", "CURRENT", "TARGET"]
     let kubelets = nodes.map {
       ["kubelet", $0.name, $0.body.status.nodeInfo.kubeletVersion, target.text]
     }
     system.print(
-      "Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':\n\(Kubeadm.table([heads] + kubelets))\n\nUpgrade to the latest \(offer.description):\n"
+      "Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':\n\(Kubeadm.table([header] + kubelets))\n\nUpgrade to the latest \(offer.description):\n"
     )
-    let planes = nodes.filter { $0.metadata.labels[KubeadmUpgrade.role] != nil }.map(\.name)
-    var rows = [heads]
+    let controlPlaneNodes = nodes.filter { $0.metadata.labels[KubeadmUpgrade.role] != nil }.map(
+      \.name)
+    var rows = [header]
     for component in KubeadmUpgrade.components {
-      rows += planes.map { [component, $0, current.text, target.text] }
+      rows += controlPlaneNodes.map { [component, $0, current.text, target.text] }
     }
     rows.append(["kube-proxy", "", String(current.text.dropFirst()), target.text])
     rows.append(["CoreDNS", "", current.coreDNS, target.coreDNS])
-    rows += planes.map { ["etcd", $0, current.etcd, target.etcd] }
+    rows += controlPlaneNodes.map { ["etcd", $0, current.etcd, target.etcd] }
     system.print(Kubeadm.table(rows))
     system.print(
       "\nYou can now apply the upgrade by executing the following command:\n\n\tkubeadm upgrade apply \(target.text)\n"

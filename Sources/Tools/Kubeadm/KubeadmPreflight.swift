@@ -1,7 +1,8 @@
 import Cluster
 import Tree
 
-/// The checks of a machine before `init` and `join` (cmd/kubeadm/app/preflight/checks.go).
+/// The preflight checks of `init` and `join` (cmd/kubeadm/app/preflight/checks.go). The checks
+/// collect errors, and `finish` reports them together.
 struct KubeadmPreflight {
   private let ignored: [String]
   private var errors: [(name: String, text: String, reason: Reason)] = []
@@ -11,7 +12,7 @@ struct KubeadmPreflight {
     ignored = lists.flatMap { $0.lowercased().split(separator: ",").map(String.init) }
   }
 
-  /// - Parameter isFirst: false on a joining node, which has passed `checkNode` already.
+  /// - Parameter isFirst: False on a joining node, which has already passed `checkNode`.
   static func checkControlPlane(ignoring lists: [String], isFirst: Bool, _ system: inout System)
     throws(Halt)
   {
@@ -49,7 +50,7 @@ struct KubeadmPreflight {
       ))
   }
 
-  /// Checks the ports that a running control plane component holds.
+  /// Records an error for each of a control plane component's ports if the component is running.
   mutating func requireStopped(_ program: String, ports: [Int], _ system: inout System) {
     let isRunning: Bool = system.processTable().contains { entry in
       entry.command.split(separator: " ").first?.split(separator: "/").last == program[...]
@@ -104,7 +105,8 @@ struct KubeadmPreflight {
       }
     }
     if fatal.isEmpty { return }
-    // An earlier installation's files also account for the ports in use.
+    // Explain the files of an earlier installation first, because it also causes any port
+    // conflicts.
     let leftover: Reason? = reasons.first {
       if case .taken(.file, _) = $0.rule { true } else { false }
     }

@@ -1,7 +1,7 @@
 import Cluster
 import Messages
 
-/// Why kubeadm refuses to install, join or upgrade a node.
+/// The explanations that `why` gives when kubeadm fails to install, join or upgrade a node.
 enum KubeadmReasons {
   private static let newJoinCommand = Text(
     "Run kubeadm token create --print-join-command on the control plane, and use the command that it prints",
@@ -81,10 +81,12 @@ enum KubeadmReasons {
       fix: newJoinCommand)
   }
 
-  static func wrongServer(_ given: String, actual: String) -> Reason {
+  static func wrongServer(_ requested: String, actual: String) -> Reason {
     Reason(
-      .command, .mismatch(.address(given), wanted: given, found: actual),
-      Text("The API server is at \(actual), not at \(given)", "API 服务器的地址是 \(actual)，而不是 \(given)"),
+      .command, .mismatch(.address(requested), wanted: requested, found: actual),
+      Text(
+        "The API server is at \(actual), not at \(requested)",
+        "API 服务器的地址是 \(actual)，而不是 \(requested)"),
       fix: newJoinCommand, evidence: [Evidence("kubectl cluster-info")])
   }
 
@@ -170,7 +172,9 @@ enum KubeadmReasons {
   }
 
   /// The first rule of the version skew policy that a refused upgrade breaks.
-  static func skew(to target: Release, from current: Release, kubeadm own: Release, on host: String)
+  static func skew(
+    to target: Release, from current: Release, kubeadm kubeadmRelease: Release, on host: String
+  )
     -> Reason
   {
     if abs(target.minor - current.minor) > 1 {
@@ -182,15 +186,15 @@ enum KubeadmReasons {
         fix: Text("Go one minor version at a time", "每次只变更一个次版本"),
         evidence: [Evidence("kubectl version", shows: current.text)])
     }
-    if own < target || own.minor != target.minor {
+    if kubeadmRelease < target || kubeadmRelease.minor != target.minor {
       return Reason(
-        .command, .mismatch(.program("kubeadm"), wanted: own.text, found: target.text),
+        .command, .mismatch(.program("kubeadm"), wanted: kubeadmRelease.text, found: target.text),
         Text(
-          "kubeadm on \(host) is \(own.text), so it cannot install \(target.text)",
-          "\(host) 上的 kubeadm 是 \(own.text)，无法安装 \(target.text)"),
+          "kubeadm on \(host) is \(kubeadmRelease.text), so it cannot install \(target.text)",
+          "\(host) 上的 kubeadm 是 \(kubeadmRelease.text)，无法安装 \(target.text)"),
         fix: Text(
           "Install the kubeadm package of \(target.text) first", "先安装 \(target.text) 的 kubeadm 软件包"),
-        evidence: [.on(host, "kubeadm version -o short", shows: own.text)])
+        evidence: [.on(host, "kubeadm version -o short", shows: kubeadmRelease.text)])
     }
     return Reason(
       .command, .invalid(.program("kubelet")),

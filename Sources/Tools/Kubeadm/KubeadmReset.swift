@@ -2,7 +2,7 @@ import Cluster
 import Simulation
 import Tree
 
-/// `kubeadm reset`: takes back what `kubeadm init` or `join` has done to this machine.
+/// `kubeadm reset`: reverts the changes that `kubeadm init` or `join` made to this machine.
 struct KubeadmReset {
   private static let home = "/etc/kubernetes/"
   private static let folders = [home + "manifests", "/var/lib/kubelet", home + "pki"]

@@ -4,12 +4,13 @@ import Resources
 import Simulation
 import Tree
 
-/// `kubeadm token`: what a machine shows to be let into the cluster.
+/// `kubeadm token`: manages bootstrap tokens, with which new nodes authenticate. A token has the
+/// form `ID.SECRET`, and is stored in the Secret `bootstrap-token-ID` in kube-system.
 struct KubeadmTokens {
   private static let type = "bootstrap.kubernetes.io/token"
-  private static let day: Int64 = 86_400
+  private static let secondsPerDay: Int64 = 86_400
   static let group: String = "system:bootstrappers:kubeadm:default-node-token"
-  private static let joining: [String: String] = [
+  private static let joinFields: [String: String] = [
     "auth-extra-groups": group, "usage-bootstrap-authentication": "true",
     "usage-bootstrap-signing": "true",
   ]
@@ -36,7 +37,10 @@ struct KubeadmTokens {
 
   private static func isPart(_ text: Substring, length: Int) -> Bool {
     text.utf8.count == length
-      && text.utf8.allSatisfy { (48...57).contains($0) || (97...122).contains($0) }
+      && text.utf8.allSatisfy {
+        (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0)
+          || (UInt8(ascii: "a")...UInt8(ascii: "z")).contains($0)
+      }
   }
 
   static func generate(_ system: inout System) -> String {
@@ -44,16 +48,16 @@ struct KubeadmTokens {
     return "\(text.prefix(6)).\(text.dropFirst(6).prefix(16))"
   }
 
-  /// The given token, or a new one if none is given.
-  static func token(_ given: String?, _ system: inout System) throws(Halt) -> String {
-    guard let given else { return generate(&system) }
-    guard isToken(given) else {
+  /// Validates and returns the supplied token, or generates one if it is nil.
+  static func token(_ supplied: String?, _ system: inout System) throws(Halt) -> String {
+    guard let supplied else { return generate(&system) }
+    guard isToken(supplied) else {
       throw .exit(
         1,
-        "the bootstrap token \(goQuoted(given)) was not of the form \(goQuoted(#"\A([a-z0-9]{6})\.([a-z0-9]{16})\z"#))"
+        "the bootstrap token \(goQuoted(supplied)) was not of the form \(goQuoted(#"\A([a-z0-9]{6})\.([a-z0-9]{16})\z"#))"
           + Kubeadm.stackTraceAdvice)
     }
-    return given
+    return supplied
   }
 
   private func create(_ options: [String], _ system: inout System) throws(Halt) -> Int32 {
@@ -100,19 +104,19 @@ struct KubeadmTokens {
     return 0
   }
 
-  /// Creates the Secret that makes a token valid, by default for joining and for a day.
+  /// Creates the Secret that makes a token valid. By default, the token allows joining for one day.
   @discardableResult
   static func store(
-    _ token: String, seconds: Int64 = day, fields: [String: String] = joining,
+    _ token: String, seconds: Int64 = secondsPerDay, fields: [String: String] = joinFields,
     _ system: inout System
   ) throws(Halt) -> Metadata {
     let name = String(token.prefix(6))
     let secret = String(token.dropFirst(7))
-    let end = Timestamp(seconds: system.now().unixSeconds + seconds).text
+    let expiration = Timestamp(seconds: system.now().unixSeconds + seconds).text
     var body = Secret()
     body.type = Self.type
     let values: [String: String] = fields.merging([
-      "expiration": end, "token-id": name, "token-secret": secret,
+      "expiration": expiration, "token-id": name, "token-secret": secret,
     ]) { $1 }
     for key in values.keys.sorted(by: { $0.precedes($1) }) {
       body.data[key] = Base64.encoded((values[key] ?? "").utf8)
@@ -141,11 +145,18 @@ struct KubeadmTokens {
       let details: [String] = [
         usages.joined(separator: ","), value("description"), value("auth-extra-groups"),
       ].map { $0.isEmpty ? "<none>" : $0 }
-      let left = ((try? Timestamp(parsing: value("expiration")))?.seconds ?? now) - now
+      let secondsLeft = ((try? Timestamp(parsing: value("expiration")))?.seconds ?? now) - now
+      let ttl: String =
+        if secondsLeft <= 0 {
+          "<expired>"
+        } else if secondsLeft >= 3600 {
+          "\(secondsLeft / 3600)h"
+        } else {
+          "\(secondsLeft / 60)m"
+        }
       rows.append(
         [
-          value("token-id") + "." + value("token-secret"),
-          left <= 0 ? "<expired>" : left >= 3600 ? "\(left / 3600)h" : "\(left / 60)m",
+          value("token-id") + "." + value("token-secret"), ttl,
           value("expiration"),
         ] + details)
     }
@@ -159,14 +170,15 @@ extension Object<Secret> {
     String(decoding: Base64.decoded(body.data[key] ?? "") ?? [], as: UTF8.self)
   }
 
-  /// True for a bootstrap token that is no longer valid at a Unix time.
+  /// True if a bootstrap token has expired by a Unix time. One without an expiration never does.
   func hasExpired(at now: Int64) -> Bool {
     (try? Timestamp(parsing: decoded("expiration")))?.seconds ?? .max <= now
   }
 }
 
 extension System {
-  /// The addresses and names at which an API server answers: at least one, and the cluster's endpoint first.
+  /// The addresses and names of the API servers, starting with the control plane endpoint if there
+  /// is one. Never empty.
   mutating func apiServerHosts() throws(Halt) -> [String] {
     let hosts: [String] = try nodes().filter { $0.metadata.labels[KubeadmUpgrade.role] != nil }
       .flatMap { $0.body.status.addresses.map(\.address) }
@@ -174,7 +186,7 @@ extension System {
     return hosts.isEmpty ? [address ?? ""] : hosts
   }
 
-  /// The cluster's nodes by name; a refusal ends the program with the server's words.
+  /// Lists the cluster's nodes. An API error ends the program with the server's message.
   mutating func nodes() throws(Halt) -> [Object<Node>] {
     let response = try request(Request(.list, Catalog.nodes))
     if let failure = response.failure { throw .exit(1, "error: " + failure.message) }

@@ -2,16 +2,17 @@ import Cluster
 import Resources
 
 extension KubeadmUpgrade {
-  /// The rules by which releases may follow each other (`EnforceVersionPolicies`).
+  /// Enforces the version skew policy for an upgrade (`EnforceVersionPolicies`). `--force`
+  /// overrides some errors, but not the fatal ones.
   func check(
     _ target: Release, from current: Release, _ nodes: [Object<Node>], isForced: Bool,
     _ system: inout System
   ) throws(Halt) {
-    let wanted = "Specified version to upgrade to \"\(target.text)\""
+    let prefix = "Specified version to upgrade to \"\(target.text)\""
     var fatal: [String] = []
-    var others: [String] = []
+    var skippable: [String] = []
     if target.minor > current.minor + 1 {
-      fatal.append("\(wanted) is too high; kubeadm can upgrade only 1 minor version at a time")
+      fatal.append("\(prefix) is too high; kubeadm can upgrade only 1 minor version at a time")
     }
     if target.minor < current.minor - 1 {
       fatal.append(
@@ -20,28 +21,28 @@ extension KubeadmUpgrade {
     }
     if target.minor > own.minor {
       fatal.append(
-        "\(wanted) is at least one minor release higher than the kubeadm minor release (\(target.minor) > \(own.minor)). Such an upgrade is not supported"
+        "\(prefix) is at least one minor release higher than the kubeadm minor release (\(target.minor) > \(own.minor)). Such an upgrade is not supported"
       )
     } else if own < target {
-      others.append(
-        "\(wanted) is higher than the kubeadm version \"\(own.text)\". Upgrade kubeadm first using the tool you used to install kubeadm"
+      skippable.append(
+        "\(prefix) is higher than the kubeadm version \"\(own.text)\". Upgrade kubeadm first using the tool you used to install kubeadm"
       )
     }
     if own.minor > target.minor {
-      others.append(
+      skippable.append(
         "Kubeadm version \(own.text) can only be used to upgrade to Kubernetes version 1.\(own.minor)"
       )
     }
-    let old = nodes.map(\.body.status.nodeInfo.kubeletVersion).filter { version in
+    let outdatedKubelets = nodes.map(\.body.status.nodeInfo.kubeletVersion).filter { version in
       Release(version).map { target.minor > $0.minor + 3 } ?? false
     }
-    if !old.isEmpty {
-      others.append(
-        "There are kubelets in this cluster that are too old that have these versions [\(old.joined(separator: " "))]"
+    if !outdatedKubelets.isEmpty {
+      skippable.append(
+        "There are kubelets in this cluster that are too old that have these versions [\(outdatedKubelets.joined(separator: " "))]"
       )
     }
     func list(_ errors: [String]) -> String { errors.map { "\t- \($0)\n" }.joined() }
-    if !fatal.isEmpty || !others.isEmpty && !isForced {
+    if !fatal.isEmpty || !skippable.isEmpty && !isForced {
       system.explain(
         KubeadmReasons.skew(to: target, from: current, kubeadm: own, on: system.hostName))
     }
@@ -51,10 +52,10 @@ extension KubeadmUpgrade {
         "the version argument is invalid due to these fatal errors:\n\n\(list(fatal))\nPlease fix the misalignments highlighted above and try upgrading again"
       )
     }
-    if !others.isEmpty, !isForced {
+    if !skippable.isEmpty, !isForced {
       throw Kubeadm.failure(
         "preflight",
-        "the version argument is invalid due to these errors:\n\n\(list(others))\nCan be bypassed if you pass the --force flag"
+        "the version argument is invalid due to these errors:\n\n\(list(skippable))\nCan be bypassed if you pass the --force flag"
       )
     }
   }

@@ -3,12 +3,12 @@ import Resources
 import Simulation
 import Tree
 
-/// `kubeadm upgrade`: a newer release for the control plane, one component after the other (kubeadm 1.32).
+/// `kubeadm upgrade`, as in kubeadm 1.32: upgrades the control plane one component at a time.
 struct KubeadmUpgrade {
   static let role = "node-role.kubernetes.io/control-plane"
   static let components = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"]
 
-  /// kubeadm's own release: it makes no newer cluster than itself.
+  /// The release of the installed kubeadm, which cannot upgrade a cluster to anything newer.
   let own: Release
 
   init(_ system: inout System) { own = system.release(of: "kubeadm") ?? system.worldRelease }
@@ -29,16 +29,16 @@ struct KubeadmUpgrade {
 
   private func apply(_ arguments: [String], _ system: inout System) throws(Halt) -> Int32 {
     let options = arguments.filter { $0.hasPrefix("-") }
-    guard let wanted = arguments.first(where: { !$0.hasPrefix("-") }) else {
+    guard let requestedVersion = arguments.first(where: { !$0.hasPrefix("-") }) else {
       throw Kubeadm.failure(
         "preflight", "missing one or more required arguments. Required arguments: [version]")
     }
     system.print(Kubeadm.reads("upgrade"))
     system.print("[upgrade/preflight] Running preflight checks")
-    guard let target = Release(wanted) else {
+    guard let target = Release(requestedVersion) else {
       throw Kubeadm.failure(
         "preflight",
-        "couldn't parse Kubernetes version \(goQuoted(wanted)): there is no such release")
+        "couldn't parse Kubernetes version \(goQuoted(requestedVersion)): there is no such release")
     }
     guard system.known(manifest(of: "kube-apiserver"))?.isFile == true else {
       system.explain(KubeadmReasons.notControlPlane(system.hostName))
@@ -66,7 +66,7 @@ struct KubeadmUpgrade {
       }
     }
     try replaceAll(with: target, &system)
-    try renewAddons(to: target, &system)
+    try upgradeAddons(to: target, &system)
     system.print(
       "\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to \"\(target.text)\".\n\n[upgrade] Now please proceed with upgrading the rest of the nodes by following the right order."
     )
@@ -96,7 +96,8 @@ struct KubeadmUpgrade {
       "[upgrade/control-plane] The control plane instance for this node was successfully upgraded!")
   }
 
-  /// Puts a manifest with another image into the kubelet's folder, and waits until the new pod is ready.
+  /// Changes the image in a component's static pod manifest, and waits until the new pod is ready.
+  /// It restores the old manifest after a timeout.
   private func replace(
     _ name: String, tag: String, _ backup: String, _ system: inout System
   ) throws(Halt) {
@@ -121,7 +122,7 @@ struct KubeadmUpgrade {
       [upgrade/staticpods] Waiting for the kubelet to restart the component
       [upgrade/staticpods] This can take up to 5m0s
       """)
-    guard try waits(for: name, image, &system) else {
+    guard try waitUntilReady(for: name, image, &system) else {
       system.writeFile(path, old)
       throw Kubeadm.failure(
         "control-plane",
@@ -132,8 +133,8 @@ struct KubeadmUpgrade {
     system.print("[upgrade/staticpods] Component \"\(name)\" upgraded successfully!")
   }
 
-  /// Asks for a component's pod until it runs with an image; false after five minutes.
-  private func waits(
+  /// Polls until a component's pod is ready with an image. Returns false after five minutes.
+  private func waitUntilReady(
     for name: String, _ image: String, _ system: inout System
   ) throws(Halt) -> Bool {
     for _ in 0..<300 {
@@ -152,7 +153,7 @@ struct KubeadmUpgrade {
 
   // MARK: Components that run as pods
 
-  private func renewAddons(to target: Release, _ system: inout System) throws(Halt) {
+  private func upgradeAddons(to target: Release, _ system: inout System) throws(Halt) {
     let configuration = Request(
       .get, Catalog.configMaps, namespace: "kube-system", name: "kubeadm-config")
     if let map = try system.request(configuration).record as? Object<ConfigMap>,

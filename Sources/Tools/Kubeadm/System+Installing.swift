@@ -5,7 +5,7 @@ import Tree
 
 // Steps that kubeadm, minikube and gcloud share.
 extension System {
-  /// Runs a line as root on a node, and returns its status with all that it printed.
+  /// Runs a shell command as root on a node. Returns its exit code and its combined output.
   mutating func output(
     of line: String, on node: String
   ) throws(Halt) -> (status: Int32, text: String) {
@@ -73,10 +73,11 @@ extension System {
       ?? (session.environment["HOME"] ?? ShellSession.home) + "/.kube/config"
   }
 
-  /// Replaces the kubeconfig entries that are named `name` with those of the world's cluster, or removes them.
+  /// Replaces the kubeconfig entries named `name` with those of the world's cluster, or removes
+  /// them if `isPresent` is false.
   mutating func updateKubeconfig(_ name: String, isPresent: Bool) throws(Halt) {
     let path: String = kubeconfigPath
-    let own: Value = installation().kubeconfig.tree
+    let clusterKubeconfig: Value = installation().kubeconfig.tree
     var tree: Value = ["apiVersion": "v1", "kind": "Config", "preferences": [:]]
     if let text = worldFile(path), !text.isEmpty {
       guard let found = document(text), found.object != nil else {
@@ -86,10 +87,14 @@ extension System {
     }
     for list in ["clusters", "contexts", "users"] {
       let others: [Value] = (tree[list]?.array ?? []).filter { $0["name"]?.string != name }
-      tree[list] = .array(others + (isPresent ? own[list]?.array ?? [] : []))
+      tree[list] = .array(others + (isPresent ? clusterKubeconfig[list]?.array ?? [] : []))
     }
     let current: String = tree["current-context"]?.string ?? ""
-    tree["current-context"] = .string(isPresent ? name : current == name ? "" : current)
+    if isPresent {
+      tree["current-context"] = .string(name)
+    } else {
+      tree["current-context"] = .string(current == name ? "" : current)
+    }
     makeFolders(FilePath.split(absolute(path)).folder)
     if let problem = writeFile(path, tree.yaml()) { throw .exit(1, "\(path): \(problem.text)") }
   }

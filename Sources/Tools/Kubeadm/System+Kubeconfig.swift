@@ -1,15 +1,21 @@
 import Cluster
 import Tree
 
-// The kubeconfig files that kubeadm needs on a node (cmd/kubeadm/app/cmd/util, `GetKubeConfigPath`).
+// The kubeconfig files that kubeadm needs on a node (cmd/kubeadm/app/cmd/util,
+// `GetKubeConfigPath`).
 extension System {
   private static let adminKubeconfig: String = "/etc/kubernetes/admin.conf"
 
-  /// `kubeadm token` uses the first file that exists: `KUBECONFIG` or `~/.kube/config`, then admin.conf.
+  /// Requires a kubeconfig for `kubeadm token`, which uses the first file that exists: `KUBECONFIG`
+  /// or `~/.kube/config`, then admin.conf. The command always acts as an administrator here, so a
+  /// file for any other user produces a note.
   mutating func requireTokenKubeconfig() throws(Halt) {
-    let own: [String] =
+    let pathsFromEnvironment: [String] =
       session.environment["KUBECONFIG"]?.split(separator: ":").map(String.init) ?? []
-    let paths: [String] = (own.isEmpty ? [kubeconfigPath] : own) + [Self.adminKubeconfig]
+    let paths: [String] =
+      (pathsFromEnvironment.isEmpty ? [kubeconfigPath] : pathsFromEnvironment) + [
+        Self.adminKubeconfig
+      ]
     for path in paths {
       guard let text = worldFile(path) else { continue }
       let users: [String] = (document(text)?["users"]?.array ?? []).compactMap {
@@ -27,7 +33,8 @@ extension System {
     throw .exit(1, Self.missing(paths[0]))
   }
 
-  /// `kubeadm upgrade plan` and `apply` use admin.conf, which only a control plane has.
+  /// Requires admin.conf, which only a control plane node has, for commands such as `kubeadm
+  /// upgrade plan`.
   mutating func requireAdminKubeconfig() throws(Halt) {
     guard case .host = context.place, !installation().setup.controlPlane.isEmpty,
       names(in: "/etc/kubernetes")?.contains("admin.conf") != true

@@ -2,7 +2,7 @@ import Cluster
 import Getopt
 import Messages
 
-/// The limits of minikube and gcloud.
+/// The commands, flags and add-ons of minikube and gcloud that are not simulated.
 enum ClusterClientLimitations {
   static let tables: [LimitationTable] = [minikube, addons, gcloud]
 

@@ -14,7 +14,8 @@ struct GKENodePool {
   /// The desired number of nodes in each zone.
   var size: Int
 
-  /// The cluster's pools, oldest first, as the labels of its nodes show them. Only a lone default pool can be empty.
+  /// The cluster's pools, oldest first, derived from the labels of its nodes. A cluster without
+  /// nodes has one empty default pool; no other pool can be empty.
   static func all(of cluster: GKECluster) -> [GKENodePool] {
     var pools: [GKENodePool] = []
     for node in cluster.nodes where !pools.contains(where: { $0.name == poolName(of: node) }) {
@@ -34,7 +35,7 @@ struct GKENodePool {
 
   static func isZone(_ location: String) -> Bool { location.split(separator: "-").count == 3 }
 
-  /// The zone itself, or three zones of a region; nil if the text has the form of neither.
+  /// The zones of a location: a zone itself, or three zones of a region. Nil if it is neither.
   static func zones(of location: String) -> [String]? {
     let parts: [Substring] = location.split(separator: "-", omittingEmptySubsequences: false)
     guard (2...3).contains(parts.count), parts[1].last?.isNumber == true,
@@ -45,7 +46,7 @@ struct GKENodePool {
     return letters.map { "\(location)-\($0)" }
   }
 
-  /// The processors and memory of a machine type; nil if it is not simulated.
+  /// The CPU count and memory of a machine type; nil if it is not simulated.
   static func capacity(of type: String) -> (cpu: Int, mebibytes: Int)? {
     if let memory = ["e2-micro": 1024, "e2-small": 2048, "e2-medium": 4096][type] {
       return (2, memory)
@@ -70,6 +71,7 @@ struct GKENodePool {
     }
   }
 
+  /// Ends the command with a note if the desired size is not simulated.
   func checkLimit(_ system: inout System) throws(Halt) {
     if size == 0, name != GKECluster.pool || Self.all(of: cluster).count > 1 {
       throw Gcloud.unsimulated("with an empty node pool", shownAs: "--num-nodes 0", &system)
@@ -79,6 +81,7 @@ struct GKENodePool {
     }
   }
 
+  /// Adds nodes, or drains and removes them, until each zone has `size` of them.
   func resize(_ system: inout System) throws(Halt) {
     if !additions.isEmpty { try system.sleep(.seconds(30)) }
     for zone in additions {
@@ -101,7 +104,7 @@ struct GKENodePool {
     let group: String =
       nodes(in: zone).first.map { String($0.dropLast(5)) }
       ?? "gke-\(cluster.name.prefix(20))-\(name.prefix(16))-\(SHA256.hex(of: cluster.name + zone).prefix(8))"
-    // The last two digits make the name unique.
+    // The node's index, in the last two hexadecimal digits, makes the name unique.
     let suffix: String =
       SHA256.hex(of: "\(group) \(index)").prefix(2) + hexadecimal(UInt64(index), digits: 2)
     var node: WorldSetup.NodeSetup = setup.nodes[0]

@@ -11,7 +11,8 @@ package struct Gcloud: Command {
   package let isInContainers: Bool = false
 
   static let defaultZone: String = "europe-west1-b"
-  /// The nodes' addresses must stay below those that other machines on the LAN get.
+  /// The most nodes in a cluster. Their addresses must stay below those of other machines on the
+  /// LAN.
   static let machineLimit: Int = 60
   /// The commands, with the flags that they act on.
   private static let commands = CommandTree<(path: String, flags: [String])>([
@@ -79,12 +80,12 @@ package struct Gcloud: Command {
   private func unknown(
     _ line: GcloudArguments, _ arguments: [String], _ system: inout System
   ) -> Halt {
-    let others: [String] = [
+    let unsimulatedCommands: [String] = [
       "check-autopilot-compatibility", "create-auto", "describe", "get-upgrade-info", "update",
       "upgrade",
     ]
     if line.words.starts(with: ["container", "clusters"]),
-      !others.contains(line.words.dropFirst(2).first ?? "")
+      !unsimulatedCommands.contains(line.words.dropFirst(2).first ?? "")
     {
       let problem: String =
         line.words.count > 2
@@ -191,7 +192,8 @@ package struct Gcloud: Command {
     try system.install(.createCluster(cluster))
     _ = try system.wait(seconds: 60) { system throws(Halt) in try system.isAPIServerUp() }
     try pool.resize(&system)
-    // StorageClass parameters have no effect here, and would produce a note about a field that the user never wrote.
+    // StorageClass parameters are not simulated. Remove them, or they would produce a note about a
+    // field that the user never wrote.
     let addons: [Value] = installation.setup.objects.map { object in
       var object: Value = object
       object["parameters"] = nil
@@ -209,7 +211,7 @@ package struct Gcloud: Command {
     system.printError("kubeconfig entry generated for \(cluster.name).")
   }
 
-  /// Without input, gcloud takes the default answer, which is yes.
+  /// Asks for confirmation unless `--quiet` is set. Empty input selects the default, which is yes.
   func confirm(_ text: String, _ line: GcloudArguments, _ system: inout System) throws(Halt) {
     if line.isQuiet { return }
     system.printError(text + "\n")

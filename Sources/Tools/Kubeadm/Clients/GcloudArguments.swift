@@ -2,7 +2,8 @@ import Cluster
 import Getopt
 import Tree
 
-/// The words and flags of a gcloud command line. gcloud has thousands of flags, so any that is not simulated gets a note.
+/// A parsed gcloud command line. gcloud has too many flags to list, so every flag that is not
+/// simulated produces a note, and none is rejected as unknown.
 struct GcloudArguments {
   /// Standard input, which can answer a confirmation prompt.
   let input: String

@@ -16,7 +16,7 @@ package struct Minikube: Command, DocumentedClient {
 
   package init() {}
 
-  /// The words that the help pages show as a placeholder.
+  /// The completions for add-on names, which the help pages show only as a placeholder.
   package func words(after path: [String]) -> [String] {
     [["addons", "enable"], ["addons", "disable"]].contains(path) ? MinikubeAddons.simulated : []
   }
@@ -84,7 +84,7 @@ package struct Minikube: Command, DocumentedClient {
       )
     }
     let tables: [FlagTable] = [table, FlagTables.clients[name]]
-    let active: [FlagSpec] = tables.flatMap(\.simulatedSpecs)
+    let simulated: [FlagSpec] = tables.flatMap(\.simulatedSpecs)
     let flags: ParsedFlags
     do throws(FlagError) { flags = try FlagParser.parse(arguments, tables.flatMap(\.specs)) } catch
     {
@@ -93,7 +93,7 @@ package struct Minikube: Command, DocumentedClient {
     for name in flags.order {
       let isOtherDriver: Bool = name.hasSuffix("driver") && flags.list(name).last != "docker"
       if name == "shell", ["bash", "sh", "zsh"].contains(flags.string(name)) { continue }
-      guard isOtherDriver || !active.contains(where: { $0.name == name }) else { continue }
+      guard isOtherDriver || !simulated.contains(where: { $0.name == name }) else { continue }
       let shown: String = "\(command) --\(name)"
       system.report(ClusterClientLimitations.minikube["other flags", shownAs: shown])
     }
@@ -182,7 +182,8 @@ package struct Minikube: Command, DocumentedClient {
     )
   }
 
-  /// Without a command, the input is the shell's script. The console opens the interactive shell.
+  /// Runs a command on the node or, without one, runs standard input as a script. The console
+  /// handles the interactive shell.
   private func ssh(
     _ node: String, _ flags: ParsedFlags, input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
@@ -206,7 +207,8 @@ package struct Minikube: Command, DocumentedClient {
     system.print("* 1 node stopped.")
   }
 
-  /// The exit status has a bit each for the machine, the cluster and the kubeconfig (cmd/minikube/cmd/status.go).
+  /// `minikube status`. The exit code has a failure bit each for the machine (1), the cluster (2)
+  /// and the kubeconfig (4), as in cmd/minikube/cmd/status.go.
   private func status(
     _ node: String, isStopped: Bool, _ system: inout System
   ) throws(Halt) -> Int32 {
@@ -221,6 +223,8 @@ package struct Minikube: Command, DocumentedClient {
     }
     let isConfigured: Bool = clusters?.contains { $0["name"]?.string == node } ?? false
     func state(_ isRunning: Bool) -> String { isRunning ? "Running" : "Stopped" }
+    let kubeconfigState: String =
+      if isStopped { "Stopped" } else if isConfigured { "Configured" } else { "Misconfigured" }
     system.print(
       """
       \(node)
@@ -228,9 +232,10 @@ package struct Minikube: Command, DocumentedClient {
       host: \(state(!isStopped))
       kubelet: \(state(hasKubelet))
       apiserver: \(state(hasServer))
-      kubeconfig: \(isStopped ? "Stopped" : isConfigured ? "Configured" : "Misconfigured")
+      kubeconfig: \(kubeconfigState)
 
       """)
-    return isStopped ? 7 : (hasKubelet && hasServer ? 0 : 2) + (isConfigured ? 0 : 4)
+    if isStopped { return 7 }
+    return (hasKubelet && hasServer ? 0 : 2) + (isConfigured ? 0 : 4)
   }
 }

@@ -30,7 +30,8 @@ struct MinikubeAddons {
   ]
   private static let ingressURL: String =
     "https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.11.3/deploy/static/provider/baremetal/deploy.yaml"
-  /// minikube's controller is the default one, serves Ingresses without a class, and listens on the node's ports 80 and 443.
+  /// The commands that install ingress-nginx as minikube configures it: as the default class,
+  /// serving Ingresses without a class, and listening on the node's ports 80 and 443.
   private static let ingressSetup: [String] = [
     "kubectl apply -f " + ingressURL,
     "kubectl annotate --overwrite ingressclass nginx ingressclass.kubernetes.io/is-default-class=true",

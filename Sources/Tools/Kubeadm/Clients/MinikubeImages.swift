@@ -61,7 +61,8 @@ struct MinikubeImages {
       80, "GUEST_IMAGE_" + action, "Failed to \(action.lowercased()) image: " + reason)
   }
 
-  /// Takes an image from standard input, an archive, the local Docker or a registry, in that order.
+  /// Loads an image from standard input (`-`) or an archive. Any other name comes from the local
+  /// Docker engine if it has the image, and otherwise from a registry.
   private func load(_ name: String, _ system: inout System) throws(Halt) {
     var request: DockerRequest = .pull(name)
     if name == "-" {

@@ -4,7 +4,7 @@ import Messages
 import Resources
 import Tree
 
-/// `minikube service`: the URLs of Services' node ports.
+/// `minikube service`: prints the NodePort URLs of Services.
 struct MinikubeServices {
   let address: String
   let flags: ParsedFlags

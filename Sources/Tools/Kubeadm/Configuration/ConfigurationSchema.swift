@@ -9,11 +9,12 @@ struct ConfigurationSchema {
   let kind: String
   /// The values that `kubeadm config print` shows.
   let defaults: Value
-  /// A value of the right type for each field that the model acts on.
+  /// A sample document with a value of the right type for each simulated field.
   private let simulated: Value
-  /// The paths of the remaining fields.
+  /// The dotted paths of the real fields that are in neither `defaults` nor `simulated`.
   private let others: [String]
 
+  /// The schema of InitConfiguration.
   static let initial = ConfigurationSchema(
     kind: "InitConfiguration",
     defaults: [
@@ -81,20 +82,21 @@ struct ConfigurationSchema {
     "scheduler": "v1beta4.ControlPlaneComponent", "timeouts": "v1beta4.Timeouts",
   ]
 
+  /// The problems in a document. `unknown` and `unsimulated` hold dotted field paths.
   struct Findings {
     var unknown: [String] = []
     var unsimulated: [String] = []
     var typeErrors: [String] = []
   }
 
-  /// A whole document, with the defaults for what the settings leave out.
+  /// Builds a complete document from settings, with defaults for the fields that they omit.
   func document(_ settings: Value) -> Value {
     defaults.overlaid(with: settings).overlaid(with: [
       "apiVersion": .string(Self.version), "kind": .string(kind),
     ])
   }
 
-  /// The simulated settings of a document, and what else it has.
+  /// Extracts a document's simulated settings, and reports its other fields as findings.
   func read(_ document: Value) -> (settings: Value, findings: Findings) {
     var body = document
     var findings = Findings()
@@ -103,32 +105,36 @@ struct ConfigurationSchema {
     return (read(body, at: [], simulated, defaults, &findings) ?? [:], findings)
   }
 
+  /// Checks a value against the same path in `simulated` (`sample`) and in `defaults`
+  /// (`defaultValue`). Returns its simulated part, or nil if it has none.
   private func read(
-    _ value: Value, at path: [String], _ model: Value?, _ usual: Value?, _ findings: inout Findings
+    _ value: Value, at path: [String], _ sample: Value?, _ defaultValue: Value?,
+    _ findings: inout Findings
   ) -> Value? {
     let name: String = path.joined(separator: ".")
-    if model == nil, usual == nil, !others.contains(name) {
+    if sample == nil, defaultValue == nil, !others.contains(name) {
       findings.unknown.append(name)
       return nil
     }
-    switch (value, model ?? (usual?.object == nil ? nil : usual)) {
+    switch (value, sample ?? (defaultValue?.object == nil ? nil : defaultValue)) {
     case (.null, _), (.string(""), .string?): break
     case (.string, .string?): return value
     case (.object(let fields), .object?):
       var kept: Value = [:]
       for (key, field) in fields {
-        kept[key] = read(field, at: path + [key], model?[key], usual?[key], &findings)
+        kept[key] = read(field, at: path + [key], sample?[key], defaultValue?[key], &findings)
       }
       return kept
     case (.array(let items), .array?):
-      return .array(items.compactMap { read($0, at: path, model?[0], usual?[0], &findings) })
-    case (_, nil): if value != usual { findings.unsimulated.append(name) }
-    case (_, let wanted?):
+      return .array(
+        items.compactMap { read($0, at: path, sample?[0], defaultValue?[0], &findings) })
+    case (_, nil): if value != defaultValue { findings.unsimulated.append(name) }
+    case (_, let expected?):
       let owner: Substring =
         path.dropLast().last.flatMap { Self.types[$0]?.split(separator: ".").last } ?? kind[...]
       let type: String = path.last.flatMap { Self.types[$0] } ?? "string"
       findings.typeErrors.append(
-        "json: cannot unmarshal \(value.typeName) into Go struct field \(owner).\(name) of type \(wanted.array == nil ? String(type.trimmingPrefix("[]")) : type)"
+        "json: cannot unmarshal \(value.typeName) into Go struct field \(owner).\(name) of type \(expected.array == nil ? String(type.trimmingPrefix("[]")) : type)"
       )
     }
     return nil
@@ -136,7 +142,7 @@ struct ConfigurationSchema {
 }
 
 extension Value {
-  /// Merges mappings field by field. Any other value replaces the one below it.
+  /// Merges `other` over this value. Mappings merge recursively, and any other value replaces.
   func overlaid(with other: Value) -> Value {
     guard object != nil, let fields = other.object else { return other }
     var result: Value = self

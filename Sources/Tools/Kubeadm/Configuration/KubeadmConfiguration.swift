@@ -6,10 +6,13 @@ import Wire
 
 /// The simulated settings of `kubeadm init`, from its flags or from `--config`.
 struct KubeadmConfiguration {
+  /// The simulated fields of InitConfiguration.
   var initial: Value = [:]
+  /// The simulated fields of ClusterConfiguration.
   var cluster: Value = [:]
+  /// The KubeletConfiguration document, if the file has one.
   var kubelet: Value?
-  /// The fields and kinds in the file on which the model does not act.
+  /// The fields and kinds in the file that are not simulated.
   var unsimulated: [String] = []
 
   var token: String? { initial["bootstrapTokens"]?[0]?["token"]?.string }
@@ -65,11 +68,11 @@ struct KubeadmConfiguration {
         )
       }
     }
-    for case (let field, let given?) in [
+    for case (let field, let subnet?) in [
       ("podSubnet", podSubnet), ("serviceSubnet", serviceSubnet),
     ]
-    where !given.contains("/") || !given.contains(":") && CIDR(parsing: given) == nil {
-      throw Kubeadm.invalid("networking." + field, given, "couldn't parse subnet")
+    where !subnet.contains("/") || !subnet.contains(":") && CIDR(parsing: subnet) == nil {
+      throw Kubeadm.invalid("networking." + field, subnet, "couldn't parse subnet")
     }
     if let certificateKey {
       try SharedCertificates.validate(certificateKey, field: "certificateKey")

@@ -2,7 +2,8 @@ import Cluster
 import Simulation
 import Tree
 
-/// The certificates, kubeconfig files and static pod manifests that `init` and `join` write on a control plane node.
+/// The certificates, kubeconfig files and static pod manifests that `init` and `join` write on a
+/// control plane node.
 struct ControlPlaneFiles {
   static let home: String = "/etc/kubernetes/"
   static let folder: String = home + "manifests"
@@ -12,12 +13,12 @@ struct ControlPlaneFiles {
   ]
 
   let machine: WorldSetup.NodeSetup
-  /// False to leave out the flags by which the controller manager gives each node a pod range.
+  /// False to omit the flags that make the controller manager assign a pod CIDR to each node.
   var hasPodNetwork: Bool = true
   private let cluster: Value
   private let release: Release
-  /// The release of the world's own manifests.
-  private let usual: Release
+  /// The release of the manifests in the world's setup, which serve as templates.
+  private let templateRelease: Release
 
   /// Nil if the world has no control plane manifests for the host.
   init?(on host: String, _ setup: WorldSetup, cluster: Value, release: Release) {
@@ -29,20 +30,22 @@ struct ControlPlaneFiles {
     self.machine = machine
     self.cluster = cluster
     self.release = release
-    usual = setup.release
+    templateRelease = setup.release
   }
 
   var peerURL: String { "https://\(machine.address):2380" }
 
-  /// - Parameter isFirst: false on a joining node, which has the shared files and gets no super-admin.conf.
+  /// Writes the certificates and kubeconfig files that do not exist yet.
+  /// - Parameter isFirst: False on a joining node, which already has the shared files and gets no
+  ///   super-admin.conf.
   func writeCredentials(isFirst: Bool, _ system: inout System) throws(Halt) {
     system.makeFolders(Self.home + "pki/etcd")
     system.print("[certs] Using certificateDir folder \"\(Self.home)pki\"")
-    /// Returns false if the first file already exists.
+    /// Writes a set of files, unless the first already exists. Returns true if it wrote them.
     func write(_ names: [String]) throws(Halt) -> Bool {
       if system.known(Self.home + names[0])?.isFile == true { return false }
       for path in names.map({ Self.home + $0 }) {
-        // Each key and signature takes time.
+        // Simulate the time that generating and signing a key takes.
         try system.sleep(Milliseconds(50))
         let text: String = system.renewedCertificate(inFile: path) ?? ""
         system.writeFile(path, text)
@@ -100,7 +103,7 @@ struct ControlPlaneFiles {
         + (peers.isEmpty ? [] : [("initial-cluster-state", "existing")]), &system)
   }
 
-  /// The arguments replace those of the same name.
+  /// Writes a component's static pod manifest. `arguments` replace flags of the same name.
   private func write(
     _ name: String, arguments: [(name: String, value: String)], _ system: inout System
   ) {
@@ -122,11 +125,12 @@ struct ControlPlaneFiles {
     _ = system.changeNode(at: path) { $0.mode = 0o600 }
   }
 
-  /// A manifest of the world's setup, with the images of the requested release.
+  /// The YAML of a manifest from the world's setup, with image tags changed to the requested
+  /// release.
   func versioned(_ manifest: Value) -> String {
-    if release == usual { return manifest.yaml() }
-    return manifest.yaml().replacing(usual.text, with: release.text)
-      .replacing("etcd:" + usual.etcd, with: "etcd:" + release.etcd)
-      .replacing("coredns:" + usual.coreDNS, with: "coredns:" + release.coreDNS)
+    if release == templateRelease { return manifest.yaml() }
+    return manifest.yaml().replacing(templateRelease.text, with: release.text)
+      .replacing("etcd:" + templateRelease.etcd, with: "etcd:" + release.etcd)
+      .replacing("coredns:" + templateRelease.coreDNS, with: "coredns:" + release.coreDNS)
   }
 }

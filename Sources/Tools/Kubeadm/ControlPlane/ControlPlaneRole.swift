@@ -17,7 +17,8 @@ enum ControlPlaneRole {
     }
   }
 
-  /// Waits for this machine's Node, which registers with the role that it last had, and corrects that role.
+  /// Waits for this machine's Node, and adds or removes the control plane labels and taint. The
+  /// Node registers with the role that it last had, which may now be wrong.
   static func set(_ isControlPlane: Bool, _ system: inout System) throws(Halt) {
     let name: String = system.hostName
     _ = try system.wait(seconds: 120) { system throws(Halt) in

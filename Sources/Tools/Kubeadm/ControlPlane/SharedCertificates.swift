@@ -4,7 +4,8 @@ import Resources
 import Simulation
 import Tree
 
-/// The keys that all control plane nodes share, and the Secret that carries them (cmd/kubeadm/app/phases/copycerts).
+/// The CAs and keys that all control plane nodes share, and the kubeadm-certs Secret that transfers
+/// them (cmd/kubeadm/app/phases/copycerts).
 enum SharedCertificates {
   private static let name: String = "kubeadm-certs"
   private static let folder: String = ControlPlaneFiles.home + "pki"
@@ -40,15 +41,21 @@ enum SharedCertificates {
     guard let file = files.first(where: { system.known("\(folder)/\($0.path)")?.isFile != true })
     else { return nil }
     let path: String = "\(folder)/\(file.path)"
-    let (what, kind) =
-      path.hasSuffix(".crt")
-      ? ("certificate", "certificate")
-      : ("key", path.hasSuffix(".pub") ? "public key" : "private key")
+    let category: String = path.hasSuffix(".crt") ? "certificate" : "key"
+    let kind: String =
+      if path.hasSuffix(".crt") {
+        "certificate"
+      } else if path.hasSuffix(".pub") {
+        "public key"
+      } else {
+        "private key"
+      }
     return
-      "failure loading \(what) for \(file.owner): couldn't load the \(kind) file \(path): open \(path): no such file or directory"
+      "failure loading \(category) for \(file.owner): couldn't load the \(kind) file \(path): open \(path): no such file or directory"
   }
 
-  /// Replaces the Secret. Its owner is a token that expires after two hours.
+  /// Replaces the Secret with this machine's files, encrypted with `key`. The Secret's owner is a
+  /// bootstrap token that expires after two hours.
   static func upload(key: String, _ system: inout System) throws(Halt) {
     system.print(
       "[upload-certs] Storing the certificates in Secret \"\(name)\" in the \"kube-system\" Namespace"
@@ -106,7 +113,8 @@ enum SharedCertificates {
     }
   }
 
-  /// The Secret, unless its token has expired. The model has no token cleaner that would delete both.
+  /// The Secret, or nil if its owner token has expired. The token cleaner, which would delete both,
+  /// is not simulated.
   private static func current(_ system: inout System) throws(Halt) -> Object<Secret>? {
     func get(_ name: String) throws(Halt) -> Object<Secret>? {
       try system.request(Request(.get, Catalog.secrets, namespace: "kube-system", name: name))
@@ -138,7 +146,7 @@ enum SharedCertificates {
     ]
   }
 
-  // MARK: A stand-in for AES-GCM: only the same key opens the data, but it is not secure
+  // MARK: An insecure substitute for AES-GCM, which only detects a wrong key
 
   private static func seal(_ text: String, _ key: String) -> String {
     let tag: [UInt8] = SHA256.bytes(of: Array(text.utf8))

@@ -6,7 +6,7 @@ enum StackedEtcd {
   /// kubeadm's `timeouts.etcdAPICall`.
   private static let timeoutSeconds: Int = 120
 
-  /// None if no member responds.
+  /// The current members; empty if none responds.
   static func members(_ system: inout System) throws(Halt) -> [Etcd.Member] {
     guard case .members(let etcd, _, _) = try system.storeReply(.members) else { return [] }
     return etcd.members.filter { !$0.isRemoved }
@@ -24,7 +24,8 @@ enum StackedEtcd {
     )
   }
 
-  /// The member starts as a learner, so it counts toward the quorum only once it has caught up.
+  /// Adds this machine's member as a learner, and promotes it once it has caught up. Only then does
+  /// it count toward the quorum.
   static func join(_ files: ControlPlaneFiles, _ system: inout System) throws(Halt) {
     func failure(_ text: String) -> Halt {
       Kubeadm.failure(
@@ -43,10 +44,11 @@ enum StackedEtcd {
     files.writeEtcdManifest(
       peers: peers.flatMap { peer in peer.peerURLs.map { "\(peer.name)=\($0)" } }, &system)
     let isVoter: Bool = try system.wait(seconds: timeoutSeconds) { system throws(Halt) in
-      guard let own = try members(&system).first(where: { $0.peerURL == files.peerURL }) else {
+      guard let localMember = try members(&system).first(where: { $0.peerURL == files.peerURL })
+      else {
         return false
       }
-      return own.isLearner ? try change(.promote(own.id), &system) == nil : true
+      return localMember.isLearner ? try change(.promote(localMember.id), &system) == nil : true
     }
     guard isVoter else {
       throw failure("etcdserver: can only promote a learner member which is in sync with leader")
@@ -59,8 +61,8 @@ enum StackedEtcd {
   static func leave(_ system: inout System) throws(Halt) {
     let all = try members(&system)
     let host = system.hostName
-    guard all.count > 1, let own = all.first(where: { $0.name == host }),
-      let error = try change(.remove(own.id), &system)
+    guard all.count > 1, let localMember = all.first(where: { $0.name == host }),
+      let error = try change(.remove(localMember.id), &system)
     else { return }
     system.warn(
       "removeetcdmember.go:69] [reset] Failed to remove etcd member: \(error), please manually remove this etcd member using etcdctl"

@@ -8,20 +8,21 @@ struct EtcdCredentials {
   let key: String
 
   private static let folder: String = "/etc/kubernetes/pki/"
-  /// The client certificates that kubeadm signs with etcd's own authority.
+  /// The client certificates that kubeadm signs with etcd's CA.
   private static let clients: [String] = [
     "etcd/server", "etcd/peer", "etcd/healthcheck-client", "apiserver-etcd-client",
   ]
 
   /// True when etcdctl and etcd accept each other's certificates.
   func areAccepted(_ system: inout System) throws(Halt) -> Bool {
-    let areKubeadms: Bool =
+    let areStandardFiles: Bool =
       authority == Self.folder + "etcd/ca.crt"
       && Self.clients.contains {
         certificate == Self.folder + $0 + ".crt" && key == Self.folder + $0 + ".key"
       }
-    if areKubeadms { return true }
-    // The workstation has no such files: its paths stand for the control plane's.
+    if areStandardFiles { return true }
+    // The workstation has no such files, so its paths are taken to mean the control plane's. Reject
+    // only a wrong combination of files in the PKI folder.
     if system.context.place == .workstation {
       return ![authority, certificate, key].allSatisfy { $0.hasPrefix(Self.folder) }
     }

@@ -3,7 +3,7 @@ import Flags
 import Messages
 import Tree
 
-/// The flags and words of a line for etcdctl.
+/// The parsed flags and arguments of an etcdctl or etcdutl command.
 struct EtcdFlags: Sendable {
   static let global = [
     FlagSpec("endpoints", nil, .stringList), FlagSpec("cacert"), FlagSpec("cert"), FlagSpec("key"),
@@ -41,10 +41,10 @@ struct EtcdFlags: Sendable {
       + (isNumber ? "value out of range" : "invalid syntax")
   }
 
-  /// The words of a line that are neither flags nor the values of global flags.
+  /// The positional arguments, without flags or the values of global flags.
   static func words(in line: [String]) -> [String] { PartialCommandLine(line, global).words }
 
-  /// The limitations of the flags that were given.
+  /// The notes for the flags on the command line that are not simulated.
   var limitations: [Limitation] {
     flags.order.compactMap {
       EtcdLimitations.flags["--" + $0] ?? EtcdLimitations.flags["\(command) --\($0)"]
@@ -56,16 +56,17 @@ struct EtcdFlags: Sendable {
   func value(_ name: String) -> String? { flags.isSet(name) ? flags.string(name) : nil }
   var format: String { flags.string("write-out") }
 
-  /// The endpoints that the line asks, each with the index of the member that answers there.
+  /// Resolves the command's endpoints against the member list in `reply`. `member` is the index of
+  /// the member that responds at an endpoint, or nil if none does.
   func endpoints(_ reply: StoreReply, _ system: System) -> [(name: String, member: Int?)] {
-    var names: [String] = givenEndpoints(system)
+    var names: [String] = explicitEndpoints(system)
     guard case .members(let etcd, _, _) = reply else {
       return (names.isEmpty ? ["127.0.0.1:2379"] : names).map { ($0, nil) }
     }
     let members = etcd.members
     let local = members.count == 1 ? 0 : members.firstIndex { $0.name == system.hostName }
     if has("cluster") { names = members.filter { !$0.isRemoved }.map(\.clientURL) }
-    // A machine that has no member is set up to ask all of them.
+    // On a machine without a member, the default is to contact all members.
     if names.isEmpty {
       names =
         local == nil
@@ -82,20 +83,20 @@ struct EtcdFlags: Sendable {
     }
   }
 
-  private func givenEndpoints(_ system: System) -> [String] {
+  private func explicitEndpoints(_ system: System) -> [String] {
     flags.isSet("endpoints")
       ? flags.list("endpoints")
       : (system.session.variables["ETCDCTL_ENDPOINTS"] ?? "").split(separator: ",").map(String.init)
   }
 
-  /// True when endpoints are given, and the default one is not among them.
+  /// True if endpoints are specified and the default local one is not among them.
   func namesRemoteEndpoints(_ system: System) -> Bool {
-    let names: [String] = givenEndpoints(system)
+    let names: [String] = explicitEndpoints(system)
     return !names.isEmpty
       && !names.contains { $0.contains("127.0.0.1:2379") || $0.contains("localhost:2379") }
   }
 
-  /// The keys that `KEY [END]`, `--prefix` and `--from-key` mean.
+  /// The key range that `KEY [END]`, `--prefix` and `--from-key` select.
   func range(_ command: String) throws(Halt) -> KeyRange {
     guard (1...2).contains(arguments.count) else {
       throw .exit(

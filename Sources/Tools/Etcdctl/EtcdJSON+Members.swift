@@ -1,7 +1,8 @@
 import Cluster
 import Tree
 
-// Member IDs are unsigned 64-bit numbers, which a `Value` cannot hold, so these responses are written as text.
+// Member IDs are unsigned 64-bit numbers, which a `Value` cannot hold, so these responses are
+// written as text.
 extension EtcdJSON {
   static func members(_ etcd: Etcd, added: UInt64? = nil) -> String {
     let new = etcd.listing.first { $0.id == added }.map { #""member":\#(text($0)),"# } ?? ""

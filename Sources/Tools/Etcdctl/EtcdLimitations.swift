@@ -6,7 +6,7 @@ import Messages
 package enum EtcdLimitations {
   package static let tables: [LimitationTable] = [commands, databases, values, prompts, flags]
 
-  /// The limitation of the real command that the words begin with.
+  /// The note for a real subcommand that is not simulated, if `words` start with one.
   static func command(_ words: [String], of program: String) -> Limitation? {
     commands.command([program] + words, depth: 3)
   }

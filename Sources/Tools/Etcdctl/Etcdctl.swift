@@ -3,7 +3,7 @@ import Cluster
 import Flags
 import Messages
 
-/// etcdctl 3.5 and 3.6: the store's own client.
+/// etcdctl 3.5 and 3.6, the command-line client for the cluster's etcd.
 package struct Etcdctl: Command, DocumentedClient {
   package let name = "etcdctl"
   package var isInContainers: Bool { false }
@@ -48,7 +48,7 @@ package struct Etcdctl: Command, DocumentedClient {
       )
     }
     if Self.movedToEtcdutl.contains(command.path), system.etcdctlRelease().has(.noEtcdctlRestore) {
-      // The word is an argument of `snapshot` now, which has no flags of its own.
+      // In 3.6, `restore` and `status` are just arguments of `snapshot`, which rejects their flags.
       if let flag = command.flags.first(where: { flag in
         arguments.contains { $0.prefix { $0 != "=" } == "--" + flag.name }
       }) {
@@ -70,7 +70,7 @@ package struct Etcdctl: Command, DocumentedClient {
       return 0
     }
     for limitation in flags.limitations { system.report(limitation) }
-    if command.asksMembers { try identify(flags, &system) }
+    if command.asksMembers { try authenticate(flags, &system) }
     if command.needsEndpoint(flags), system.storeHasPeers || flags.namesRemoteEndpoints(system) {
       try connect(flags, &system)
     }
@@ -90,7 +90,7 @@ package struct Etcdctl: Command, DocumentedClient {
     return page
   }
 
-  /// The command whose words begin the line; flags may stand before and between them.
+  /// Finds the subcommand that the arguments name. Flags may come before and between its words.
   private static func command(in arguments: [String]) -> (any EtcdCommand)? {
     let parsed: ParsedFlags? = try? FlagParser.parse(
       arguments, EtcdFlags.global + all.flatMap(\.flags))
@@ -105,13 +105,15 @@ package struct Etcdctl: Command, DocumentedClient {
     throw EtcdFlags.silence
   }
 
-  /// A store that requires a client certificate refuses clients without one.
-  private func identify(_ flags: EtcdFlags, _ system: inout System) throws(Halt) {
+  /// Checks the TLS files if etcd requires a client certificate. Like the real client, the command
+  /// times out if they are incomplete or rejected.
+  private func authenticate(_ flags: EtcdFlags, _ system: inout System) throws(Halt) {
     guard system.storeAsksForCertificate else { return }
     let paths = ["cacert", "cert", "key"].compactMap {
       flags.value($0) ?? system.session.variables["ETCDCTL_" + $0.uppercased()]
     }
-    // At the learner's own machine the paths stand for the control plane's.
+    // On the workstation, the paths are taken to mean the control plane's files, so skip this
+    // check.
     for path in paths where system.context.place != .workstation {
       let (folder, name) = FilePath.split(system.absolute(path))
       if system.names(in: folder)?.contains(name) != true {
@@ -148,10 +150,10 @@ package struct Etcdctl: Command, DocumentedClient {
   }
 }
 
-/// One of etcdctl's commands.
+/// A subcommand of etcdctl or etcdutl.
 protocol EtcdCommand: Sendable {
   var path: [String] { get }
-  /// Its own flags.
+  /// The command's flags, in addition to `EtcdFlags.global`.
   var flags: [FlagSpec] { get }
   /// True when the command contacts the etcd members.
   var asksMembers: Bool { get }
@@ -162,7 +164,7 @@ extension EtcdCommand {
   var flags: [FlagSpec] { [] }
   var asksMembers: Bool { true }
 
-  /// Lists the flags that produce no note.
+  /// The command's help page, which lists only the simulated flags.
   func help(inherits: Bool = true) -> HelpPage {
     let simulated: [FlagSpec] = flags.filter {
       (EtcdLimitations.flags["--" + $0.name] ?? EtcdLimitations.flags["\(path[0]) --\($0.name)"])
@@ -171,7 +173,8 @@ extension EtcdCommand {
     return HelpPage(["etcdctl"] + path, flags: simulated, inherits: inherits)
   }
 
-  /// False for commands that report on each endpoint, and for reads that an isolated member can serve.
+  /// True if the command fails unless an endpoint responds. It is false for commands that report on
+  /// each endpoint, and for serializable reads, which an isolated member can serve.
   fileprivate func needsEndpoint(_ line: EtcdFlags) -> Bool {
     asksMembers && !flags.contains { $0.name == "cluster" }
       && !(path == ["get"] && line.value("consistency") == "s")
@@ -192,7 +195,8 @@ struct VersionCommand: EtcdCommand {
 }
 
 extension System {
-  /// The release whose etcd this etcdctl belongs to. Only the one in etcd's own image is upgraded.
+  /// The Kubernetes release that determines this etcdctl's version. Only the copy in etcd's image
+  /// is upgraded with the cluster.
   mutating func etcdctlRelease() -> Release {
     if case .container = context.place { return serverRelease() }
     return worldRelease

@@ -2,7 +2,7 @@ import ClientHelp
 import Cluster
 import Flags
 
-/// etcdutl 3.5: looks into snapshots and restores them, without a member to ask.
+/// etcdutl 3.5, which inspects and restores snapshots without contacting a member.
 package struct Etcdutl: Command, DocumentedClient {
   package let name = "etcdutl"
   package var isInContainers: Bool { false }

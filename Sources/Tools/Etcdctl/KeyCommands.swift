@@ -3,7 +3,7 @@ import Flags
 import Simulation
 import Tree
 
-/// A command that is one request about keys, so that it can also be a line of a transaction.
+/// A command that makes one key-value request, so it can also be part of a transaction.
 protocol KeyCommand: EtcdCommand {
   func query(_ flags: EtcdFlags, input: String) throws(Halt) -> StoreQuery
   /// The reply as lines of the simple format, and as JSON fields other than the header.
@@ -53,8 +53,8 @@ struct GetCommand: KeyCommand {
       throw .exit(
         128, "Error: `--keys-only` and `--count-only` cannot be set at the same time, choose one")
     }
-    let past = flags.value("rev").flatMap { Int64($0) } ?? 0
-    return past > 0 ? .past(range, past) : .range(range, isSerializable: consistency == "s")
+    let revision = flags.value("rev").flatMap { Int64($0) } ?? 0
+    return revision > 0 ? .past(range, revision) : .range(range, isSerializable: consistency == "s")
   }
 
   func output(_ reply: StoreReply, _ flags: EtcdFlags) -> (
@@ -67,11 +67,11 @@ struct GetCommand: KeyCommand {
       keys = Array(keys.prefix(limit))
     }
     if flags.has("count-only") { keys = [] }
-    let isBare = flags.has("keys-only")
+    let isKeysOnly = flags.has("keys-only")
     let lines = keys.flatMap { key in
-      (flags.has("print-value-only") ? [] : [key.key]) + [isBare ? "" : key.value]
+      (flags.has("print-value-only") ? [] : [key.key]) + [isKeysOnly ? "" : key.value]
     }
-    let trees = keys.map { EtcdJSON.tree($0, isBare: isBare) }
+    let trees = keys.map { EtcdJSON.tree($0, omitsValue: isKeysOnly) }
     return (lines, [("kvs", .array(trees)), ("count", .int(Int64(count)))])
   }
 
@@ -112,8 +112,9 @@ struct PutCommand: KeyCommand {
     if flags.has("ignore-lease"), lease != 0 {
       throw .exit(1, "Error: etcdserver: lease is provided")
     }
+    let value: String = words.count > 1 ? words[1] : input
     return .put(
-      words[0], keepsValue ? nil : words.count > 1 ? words[1] : input,
+      words[0], keepsValue ? nil : value,
       lease: flags.has("ignore-lease") ? nil : lease)
   }
 
@@ -123,7 +124,7 @@ struct PutCommand: KeyCommand {
     guard flags.has("prev-kv"), case .done(let keys, _) = reply, let old = keys.first else {
       return (["OK"], [])
     }
-    return (["OK", old.key, old.value], [("prev_kv", EtcdJSON.tree(old, isBare: false))])
+    return (["OK", old.key, old.value], [("prev_kv", EtcdJSON.tree(old, omitsValue: false))])
   }
 }
 
@@ -148,7 +149,7 @@ struct DelCommand: KeyCommand {
   }
 }
 
-/// `etcdctl watch KEY [END]`: until Ctrl-C.
+/// `etcdctl watch KEY [END]`: prints changes until it is interrupted.
 struct WatchCommand: EtcdCommand {
   let path = ["watch"]
   let flags = [
@@ -159,39 +160,42 @@ struct WatchCommand: EtcdCommand {
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
     let range = try flags.range("watch")
-    var last: Int64
-    if let given = flags.value("rev").flatMap({ Int64($0) }) {
-      last = given -| 1
+    var lastRevision: Int64
+    if let startRevision = flags.value("rev").flatMap({ Int64($0) }) {
+      lastRevision = startRevision -| 1
     } else {
+      // Any read returns the current revision, so ask for a key that is unlikely to exist.
       guard
         case .keys(_, let revision) = try system.store(
           .range(KeyRange("\u{1}"), isSerializable: false))
       else { throw EtcdFlags.silence }
-      last = revision
+      lastRevision = revision
     }
-    while case .changes(let changes, let revision) = try system.store(.watch(range, after: last)) {
+    while case .changes(let changes, let revision) = try system.store(
+      .watch(range, after: lastRevision))
+    {
       for change in changes {
         system.print(change.new == nil ? "DELETE" : "PUT")
         if flags.has("prev-kv"), let old = change.old { system.print(old.key + "\n" + old.value) }
         system.print(change.key + "\n" + (change.new?.value ?? ""))
       }
-      last = revision
+      lastRevision = revision
     }
     return 0
   }
 }
 
-/// Answers as `-w json` has them: keys and values in base 64.
+/// Formats responses for `--write-out=json`, in which keys and values are Base64-encoded.
 enum EtcdJSON {
-  /// Of the cluster, as `etcdctl` reports it for the default token.
+  /// The cluster ID, as `etcdctl` reports it for the default cluster token.
   static let cluster: Int64 = 1_478_371_120_148_498_443
 
-  static func tree(_ key: StoredKey, isBare: Bool) -> Value {
+  static func tree(_ key: StoredKey, omitsValue: Bool) -> Value {
     var tree: Value = [
       "key": .string(Base64.encoded(key.key.utf8)), "create_revision": .int(key.createRevision),
       "mod_revision": .int(key.modRevision), "version": .int(key.version),
     ]
-    if !isBare { tree["value"] = .string(Base64.encoded(key.value.utf8)) }
+    if !omitsValue { tree["value"] = .string(Base64.encoded(key.value.utf8)) }
     if key.lease != 0 { tree["lease"] = .int(key.lease) }
     return tree
   }

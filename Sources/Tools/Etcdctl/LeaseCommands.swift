@@ -85,7 +85,8 @@ struct LeaseTimeToLiveCommand: EtcdCommand {
   }
 }
 
-/// `etcdctl lease keep-alive ID`: renews the lease once, or after each third of its TTL until Ctrl-C.
+/// `etcdctl lease keep-alive ID`: renews the lease once, or after each third of its TTL until
+/// Ctrl-C.
 struct LeaseKeepAliveCommand: EtcdCommand {
   let path: [String] = ["lease", "keep-alive"]
   let flags: [FlagSpec] = [FlagSpec("once", nil, .bool)]
@@ -126,7 +127,8 @@ private struct LeaseReply {
     throw .exit(1, "Error: " + (failure.map { "\($0) (\(reason))" } ?? reason))
   }
 
-  /// In JSON, the header's fields stand beside the others.
+  /// Prints `text`, or `fields` for JSON output. Lease responses have the header's fields at the
+  /// top level.
   func print(
     _ text: String, _ fields: [(String, Value)], _ flags: EtcdFlags, _ system: inout System
   ) {

@@ -1,7 +1,7 @@
 import Cluster
 import Flags
 
-/// `etcdctl compaction REVISION`; cobra takes `compact` for it too.
+/// `etcdctl compaction REVISION`. Cobra also accepts the prefix `compact`.
 struct CompactionCommand: EtcdCommand {
   let path: [String]
   let flags = [FlagSpec("physical", nil, .bool)]
@@ -19,7 +19,7 @@ struct CompactionCommand: EtcdCommand {
   }
 }
 
-/// `etcdctl defrag`. The model's database has no free pages, so its size stays.
+/// `etcdctl defrag`. The simulated database has no free pages, so its size does not change.
 struct DefragCommand: EtcdCommand {
   let path = ["defrag"]
   let flags = [FlagSpec("cluster", nil, .bool)]
@@ -37,7 +37,7 @@ struct DefragCommand: EtcdCommand {
   }
 }
 
-/// `etcdctl alarm list`. The model's store has no quota to run into, so it raises no alarm.
+/// `etcdctl alarm list`. The simulated store has no quota, so there are never any alarms.
 struct AlarmListCommand: EtcdCommand {
   let path = ["alarm", "list"]
 

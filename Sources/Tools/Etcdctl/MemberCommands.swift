@@ -35,25 +35,27 @@ struct EndpointStatusCommand: EtcdCommand {
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
     let reply = try system.store(.status)
     var rows: [[String]] = []
-    var silent: [String] = []
+    var unreachable: [String] = []
     var objects: [String] = []
     let version: String = system.serverRelease().etcdVersion
-    let isWide: Bool = system.etcdctlRelease().has(.etcdStatusColumns)
-    for (endpoint, place) in flags.endpoints(reply, system) {
-      guard let place, case .members(let etcd, let revision, let size?) = reply else {
-        silent.append(endpoint)
+    let hasExtraColumns: Bool = system.etcdctlRelease().has(.etcdStatusColumns)
+    for (endpoint, memberIndex) in flags.endpoints(reply, system) {
+      guard let memberIndex, case .members(let etcd, let revision, let size?) = reply else {
+        unreachable.append(endpoint)
         continue
       }
       objects.append(
         EtcdJSON.status(
-          of: place, in: etcd, at: endpoint, revision: revision, size: size, version: version))
+          of: memberIndex, in: etcd, at: endpoint, revision: revision, size: size, version: version)
+      )
       var row: [String] = [
-        endpoint, hex(etcd.members[place].id), version, bytes(size), String(etcd.leader == place),
-        String(etcd.members[place].isLearner),
+        endpoint, hex(etcd.members[memberIndex].id), version, bytes(size),
+        String(etcd.leader == memberIndex),
+        String(etcd.members[memberIndex].isLearner),
         String(etcd.term), String(revision + etcd.term), String(revision + etcd.term),
         etcd.leader == nil ? "etcdserver: no leader" : "",
       ]
-      if isWide {
+      if hasExtraColumns {
         // Without --quota-backend-bytes, 3.6.5 reports 0 and later versions report the default.
         let isNewer: Bool = !version.hasPrefix("3.5.")
         let quota: String = isNewer && version != "3.6.5" ? bytes(2 << 30) : "0 B"
@@ -62,8 +64,8 @@ struct EndpointStatusCommand: EtcdCommand {
       }
       rows.append(row)
     }
-    if !silent.isEmpty, case .members = reply { try system.sleep(.seconds(5)) }
-    for endpoint in silent {
+    if !unreachable.isEmpty, case .members = reply { try system.sleep(.seconds(5)) }
+    for endpoint in unreachable {
       system.printError(
         "Failed to get the status of endpoint \(endpoint) (context deadline exceeded)")
     }
@@ -71,7 +73,7 @@ struct EndpointStatusCommand: EtcdCommand {
       "ENDPOINT", "ID", "VERSION", "DB SIZE", "IS LEADER", "IS LEARNER", "RAFT TERM", "RAFT INDEX",
       "RAFT APPLIED INDEX", "ERRORS",
     ]
-    if isWide {
+    if hasExtraColumns {
       header.replaceSubrange(
         3...3, with: ["STORAGE VERSION", "DB SIZE", "IN USE", "PERCENTAGE NOT IN USE", "QUOTA"])
       header += ["DOWNGRADE TARGET VERSION", "DOWNGRADE ENABLED"]
@@ -81,7 +83,7 @@ struct EndpointStatusCommand: EtcdCommand {
     } else if !rows.isEmpty {
       show(header, rows, flags, &system)
     }
-    return silent.isEmpty ? 0 : 1
+    return unreachable.isEmpty ? 0 : 1
   }
 }
 
@@ -119,21 +121,21 @@ struct EndpointHealthCommand: EtcdCommand {
 extension EtcdCommand {
   func hex(_ number: UInt64) -> String { String(number, radix: 16) }
 
-  /// `20 kB`, `4.1 MB`, as go-humanize writes it.
+  /// Formats a size as go-humanize does, such as `20 kB` or `4.1 MB`.
   func bytes(_ count: Int) -> String {
     var unit = 0
-    var size = count * 10
+    var tenths = count * 10
     let units = ["B", "kB", "MB", "GB", "TB"]
-    while size >= 10_000, unit < units.count - 1 {
+    while tenths >= 10_000, unit < units.count - 1 {
       unit += 1
-      size = size / 1000
+      tenths = tenths / 1000
     }
-    let isWhole = unit == 0 || size >= 100
+    let isWhole = unit == 0 || tenths >= 100
     return isWhole
-      ? "\((size + 5) / 10) \(units[unit])" : "\(size / 10).\(size % 10) \(units[unit])"
+      ? "\((tenths + 5) / 10) \(units[unit])" : "\(tenths / 10).\(tenths % 10) \(units[unit])"
   }
 
-  /// One row a line with commas, or a table with its columns to the right.
+  /// Prints rows in the `--write-out` format: a table, JSON, or comma-separated lines.
   func show(
     _ header: [String], _ rows: [[String]], _ flags: EtcdFlags, _ system: inout System
   ) {
@@ -148,10 +150,10 @@ extension EtcdCommand {
     }
   }
 
-  /// `IS LEADER` as `isLeader`.
+  /// Converts a column title such as `IS LEADER` to a JSON key such as `isLeader`.
   private static func field(_ title: String) -> String {
-    title.lowercased().split(separator: " ").enumerated().map { place, word in
-      place == 0 ? String(word) : word.prefix(1).uppercased() + word.dropFirst()
+    title.lowercased().split(separator: " ").enumerated().map { index, word in
+      index == 0 ? String(word) : word.prefix(1).uppercased() + word.dropFirst()
     }.joined()
   }
 }

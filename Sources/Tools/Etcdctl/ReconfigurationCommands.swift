@@ -45,7 +45,7 @@ struct MemberAddCommand: EtcdCommand {
     return 0
   }
 
-  /// `types.NewURLs`.
+  /// Validates a peer URL as etcd's `types.NewURLs` does.
   private static func validate(_ url: String) throws(Halt) {
     let parts = URLParts(url)
     guard ["http", "https", "unix", "unixs"].contains(parts.scheme) else {

@@ -27,7 +27,7 @@ struct SnapshotSaveCommand: EtcdCommand {
 struct SnapshotStatusCommand: EtcdCommand {
   let path = ["snapshot", "status"]
   let asksMembers = false
-  /// True for etcdctl's, which sends people to etcdutl.
+  /// True when run through etcdctl, which prints a notice to use etcdutl instead.
   var isDeprecated = true
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
@@ -36,12 +36,12 @@ struct SnapshotStatusCommand: EtcdCommand {
     }
     let snapshot = try SnapshotFile.read(flags.arguments[0], &system)
     if isDeprecated { system.printError("Deprecated: Use `etcdutl snapshot status` instead.\n") }
-    let isWide: Bool = system.etcdctlRelease().has(.etcdStatusColumns)
+    let showsVersion: Bool = system.etcdctlRelease().has(.etcdStatusColumns)
     let version: String = system.serverRelease().etcdVersion.hasPrefix("3.5.") ? "" : "3.6.0"
     guard flags.format != "json" else {
       system.print(
         "{\"hash\":\(UInt64(snapshot.hash, radix: 16) ?? 0),\"revision\":\(snapshot.revision),\"totalKey\":\(snapshot.keyCount),\"totalSize\":\(snapshot.size)"
-          + (isWide ? ",\"version\":\"\(version)\"}" : "}")
+          + (showsVersion ? ",\"version\":\"\(version)\"}" : "}")
       )
       return 0
     }
@@ -49,12 +49,15 @@ struct SnapshotStatusCommand: EtcdCommand {
       snapshot.hash, String(snapshot.revision), String(snapshot.keyCount), bytes(snapshot.size),
     ]
     let titles: [String] = ["HASH", "REVISION", "TOTAL KEYS", "TOTAL SIZE"]
-    show(titles + (isWide ? ["VERSION"] : []), [row + (isWide ? [version] : [])], flags, &system)
+    show(
+      titles + (showsVersion ? ["VERSION"] : []), [row + (showsVersion ? [version] : [])], flags,
+      &system)
     return 0
   }
 }
 
-/// `etcdctl snapshot restore FILE --data-dir DIR`: a data directory that a member can start from.
+/// `etcdctl snapshot restore FILE --data-dir DIR`: creates a data directory that a member can start
+/// from.
 struct SnapshotRestoreCommand: EtcdCommand {
   let path = ["snapshot", "restore"]
   let flags = [
@@ -85,7 +88,8 @@ struct SnapshotRestoreCommand: EtcdCommand {
   }
 }
 
-/// A snapshot as a file: its number stands for what the world keeps of it.
+/// A simulated snapshot file. It holds only a hash, which identifies the snapshot data that the
+/// world stores.
 enum SnapshotFile {
   static func text(_ hash: String) -> String { StoreSnapshot.mark + hash + "\n" }
 
@@ -104,15 +108,15 @@ enum SnapshotFile {
   }
 }
 
-/// The lines that etcdctl logs beside its work.
+/// Writes the JSON log lines that the snapshot commands print to standard error.
 private struct SnapshotLog {
   private let time: String
 
   init(_ now: Instant) { time = MicroTime(now).tree.string ?? "" }
 
-  func note(_ place: String, _ message: String, _ path: String, _ system: inout System) {
+  func note(_ caller: String, _ message: String, _ path: String, _ system: inout System) {
     system.printError(
-      "{\"level\":\"info\",\"ts\":\"\(time)\",\"caller\":\"\(place)\",\"msg\":\"\(message)\",\"path\":\(Value.string(path).json())}"
+      "{\"level\":\"info\",\"ts\":\"\(time)\",\"caller\":\"\(caller)\",\"msg\":\"\(message)\",\"path\":\(Value.string(path).json())}"
     )
   }
 }

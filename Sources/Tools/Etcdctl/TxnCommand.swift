@@ -2,7 +2,8 @@ import Cluster
 import Flags
 import Tree
 
-/// `etcdctl txn`: reads comparisons, success requests and failure requests, each list ended by a blank line.
+/// `etcdctl txn`: reads comparisons, success requests and failure requests, each list ended by a
+/// blank line.
 struct TxnCommand: EtcdCommand {
   let path: [String] = ["txn"]
   let flags: [FlagSpec] = [FlagSpec("interactive", "i", .bool)]
@@ -23,7 +24,8 @@ struct TxnCommand: EtcdCommand {
       throw .exit(128, "Error: txn command does not accept argument")
     }
     // Text after the last newline is not a line.
-    var lines = input.utf8.split(separator: 10, omittingEmptySubsequences: false).dropLast()
+    var lines = input.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+      .dropLast()
     func section<Item>(
       _ prompt: String, _ parse: (String) throws(Halt) -> Item
     ) throws(Halt) -> [Item] {
@@ -118,7 +120,7 @@ struct TxnCommand: EtcdCommand {
     return Request(command: command, flags: flags, query: try command.query(flags, input: ""))
   }
 
-  /// Takes a double-quoted Go string from the start of the text.
+  /// Removes a double-quoted Go string from the start of the text, and returns its value.
   private static func quoted(_ text: inout Substring) -> String? {
     guard text.first == "\"" else { return nil }
     var isEscaped = false

@@ -1,7 +1,8 @@
 import Cluster
 import Machines
 
-/// One conversation with a server on the network: all that is said, and all that comes back.
+/// A single round trip to a server: connect, send all the request bytes, and read the whole
+/// response.
 enum Exchanges {
   enum Answer {
     case bytes([UInt8])
@@ -16,12 +17,14 @@ enum Exchanges {
     case timedOut = "Connection timed out"
   }
 
-  /// Clients are in the images of their servers, and on machines.
+  /// Fails with "not found" in a container whose image lacks the server, because a client ships
+  /// with its server. Machines have every client.
   static func require(_ server: String, for name: String, _ system: inout System) throws(Halt) {
     guard case .container = system.context.place, !system.hasServer(server) else { return }
     throw .exit(127, "sh: \(name): not found")
   }
 
+  /// Sends bytes through the simulated network, with the internal `exchange` tool.
   static func ask(
     _ host: String, _ port: String, _ bytes: [UInt8], _ system: inout System,
     isReadinessCheck: Bool = false, isUnixSocket: Bool = false

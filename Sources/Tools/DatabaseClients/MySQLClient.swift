@@ -3,8 +3,8 @@ import Getopt
 import Servers
 import Shell
 
-/// `mysql` and `mariadb`: statements for a server, of a line (`-e`), of standard input, or as they are typed; `mysqladmin
-/// ping` asks whether one is there.
+/// The `mysql` and `mariadb` clients, which run statements from `-e`, standard input or a prompt.
+/// It also implements `mysqladmin ping`.
 struct MySQLClient: Command {
   let name: String
 
@@ -18,19 +18,19 @@ struct MySQLClient: Command {
     var user = "root"
     var password = ""
     var database = ""
-    var hasNames = true
+    var showsColumnNames = true
     var isTable = false
     /// True when row counts are printed, as in an interactive session.
-    var isTyped = false
+    var isInteractive = false
   }
 
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     if !system.hasServer("mariadbd") { try Exchanges.require("mysqld", for: name, &system) }
-    // `-pWORD` takes a word only where it stands right behind.
-    let asks = arguments.contains { $0 == "-p" || $0 == "--password" }
-    let given = Arguments(
+    // `-p` takes a password only if it is attached, as in `-pSECRET`. On its own, it prompts.
+    let promptsForPassword = arguments.contains { $0 == "-p" || $0 == "--password" }
+    let parsed = Arguments(
       arguments.filter { $0 != "-p" && $0 != "--password" }, flags: "BNstvfAbrV",
       values: "hPupeDS",
       long: [
@@ -38,29 +38,31 @@ struct MySQLClient: Command {
         "table": "t", "batch": "B", "skip-column-names": "N", "silent": "s", "protocol": "S",
         "socket": "S", "version": "V", "verbose": "v", "force": "f", "raw": "r",
       ])
-    try ClientOptions.check(given, of: name, &system)
-    if given.has("V") {
+    try ClientOptions.check(parsed, of: name, &system)
+    if parsed.has("V") {
       system.print(banner(system))
       return 0
     }
     var options = Options()
-    options.host = given["h"] ?? ""
-    options.port = given["P"] ?? "3306"
-    options.user = given["u"] ?? (name == "mysqladmin" ? "root" : options.user)
-    options.password = given["p"] ?? system.session.variables["MYSQL_PWD"] ?? ""
-    options.hasNames = !given.has("N")
-    options.isTable = given.has("t") || system.context.isTerminal && !given.has("B")
-    if given["p"] != nil, !name.hasPrefix("mariadb") {
+    options.host = parsed["h"] ?? ""
+    options.port = parsed["P"] ?? "3306"
+    options.user = parsed["u"] ?? (name == "mysqladmin" ? "root" : options.user)
+    options.password = parsed["p"] ?? system.session.variables["MYSQL_PWD"] ?? ""
+    options.showsColumnNames = !parsed.has("N")
+    options.isTable = parsed.has("t") || system.context.isTerminal && !parsed.has("B")
+    if parsed["p"] != nil, !name.hasPrefix("mariadb") {
       system.printError(
         "\(name): [Warning] Using a password on the command line interface can be insecure.")
     }
-    if asks { options.password = try system.readLine(prompt: "Enter password: ") ?? "" }
-    if name.hasSuffix("admin") { return try administer(given.operands, options, &system) }
-    options.database = given["D"] ?? given.operands.first ?? ""
-    if let text = given["e"] { return try send(text, options, &system) }
+    if promptsForPassword {
+      options.password = try system.readLine(prompt: "Enter password: ") ?? ""
+    }
+    if name.hasSuffix("admin") { return try administer(parsed.operands, options, &system) }
+    options.database = parsed["D"] ?? parsed.operands.first ?? ""
+    if let text = parsed["e"] { return try send(text, options, &system) }
     if !input.isEmpty { return try send(input, options, &system) }
-    options.isTyped = true
-    return try converse(&options, &system)
+    options.isInteractive = true
+    return try runInteractively(&options, &system)
   }
 
   private func banner(_ system: System) -> String {
@@ -68,19 +70,21 @@ struct MySQLClient: Command {
       return "\(name) from \(version)-MariaDB, client 15.2 for debian-linux-gnu (x86_64)"
     }
     let version: String = ClientOptions.version("MYSQL_VERSION", system) ?? "8.4.6"
-    return version.hasPrefix("5.")
-      ? "\(name)  Ver \(name == "mysql" ? "14.14" : "8.42") Distrib \(version), for Linux (x86_64)"
-      : "\(name)  Ver \(version) for Linux on x86_64 (MySQL Community Server - GPL)"
+    guard version.hasPrefix("5.") else {
+      return "\(name)  Ver \(version) for Linux on x86_64 (MySQL Community Server - GPL)"
+    }
+    return
+      "\(name)  Ver \(name == "mysql" ? "14.14" : "8.42") Distrib \(version), for Linux (x86_64)"
   }
 
   private func administer(
     _ words: [String], _ options: Options, _ system: inout System
   ) throws(Halt) -> Int32 {
     guard words.first == "ping" else {
-      let real: String =
+      let realCommands: String =
         "create debug drop extended-status kill password processlist refresh reload shutdown status variables version"
       if let word = words.first,
-        word.hasPrefix("flush-") || real.split(separator: " ").contains(word[...])
+        word.hasPrefix("flush-") || realCommands.split(separator: " ").contains(word[...])
       {
         system.report(ServerLimitations.option("\(name) \(word)"))
         return 1
@@ -93,7 +97,9 @@ struct MySQLClient: Command {
     return 0
   }
 
-  private func converse(_ options: inout Options, _ system: inout System) throws(Halt) -> Int32 {
+  private func runInteractively(_ options: inout Options, _ system: inout System) throws(Halt)
+    -> Int32
+  {
     guard let first = try ask("select @@version", options, &system) else { return 1 }
     switch first.first {
     case .failure(let number, let state, let text)?:
@@ -106,9 +112,8 @@ struct MySQLClient: Command {
     default: break
     }
     var text = ""
-    let prompt =
-      name == "mariadb"
-      ? "MariaDB [\(options.database.isEmpty ? "(none)" : options.database)]> " : "mysql> "
+    let database = options.database.isEmpty ? "(none)" : options.database
+    let prompt = name == "mariadb" ? "MariaDB [\(database)]> " : "mysql> "
     while let line = try system.readLine(prompt: text.isEmpty ? prompt : "    -> ") {
       let words = line.split(separator: " ").map { $0.filter { $0 != ";" } }
       if text.isEmpty, ["exit", "quit", "\\q"].contains(words.first ?? "") { break }
@@ -123,8 +128,10 @@ struct MySQLClient: Command {
     return 0
   }
 
-  // MARK: Answers
+  // MARK: Queries and results
 
+  /// Sends statements and returns their results. Prints an error and returns nil if it cannot
+  /// connect.
   private func ask(
     _ text: String, _ options: Options, _ system: inout System
   ) throws(Halt) -> [MySQLMessage.Answer]? {
@@ -159,22 +166,21 @@ struct MySQLClient: Command {
     for answer in answers {
       switch answer {
       case .failure(let number, let state, let text):
-        let place = options.isTyped || number == 1045 ? "" : " at line 1"
-        system.printError("ERROR \(number) (\(state))\(place): \(text)")
+        // Error 1045 is "Access denied", which belongs to no line.
+        let location = options.isInteractive || number == 1045 ? "" : " at line 1"
+        system.printError("ERROR \(number) (\(state))\(location): \(text)")
         return 1
-      case .done(let count) where options.isTyped:
+      case .done(let count) where options.isInteractive:
+        let noun = count == 1 ? "row" : "rows"
         system.print(
-          isUse
-            ? "Database changed"
-            : "Query OK, \(count) \(count == 1 ? "row" : "rows") affected (0.01 sec)\n")
+          isUse ? "Database changed" : "Query OK, \(count) \(noun) affected (0.01 sec)\n")
       case .done: break
       case .table(let columns, let rows):
         if !rows.isEmpty { show(columns, rows, options, &system) }
-        guard options.isTyped else { continue }
+        guard options.isInteractive else { continue }
+        let noun = rows.count == 1 ? "row" : "rows"
         system.print(
-          rows.isEmpty
-            ? "Empty set (0.00 sec)\n"
-            : "\(rows.count) \(rows.count == 1 ? "row" : "rows") in set (0.00 sec)\n")
+          rows.isEmpty ? "Empty set (0.00 sec)\n" : "\(rows.count) \(noun) in set (0.00 sec)\n")
       }
     }
     return 0
@@ -186,32 +192,33 @@ struct MySQLClient: Command {
   ) {
     let cells = rows.map { $0.map { $0 ?? "NULL" } }
     guard options.isTable else {
-      if options.hasNames { system.print(columns.map(\.name).joined(separator: "\t")) }
+      if options.showsColumnNames { system.print(columns.map(\.name).joined(separator: "\t")) }
       for row in cells { system.print(row.joined(separator: "\t")) }
       return
     }
-    let widths = columns.indices.map { place in
-      ((options.hasNames ? [columns[place].name] : []) + cells.map { $0[place] }).map {
+    let widths = columns.indices.map { column in
+      ((options.showsColumnNames ? [columns[column].name] : []) + cells.map { $0[column] }).map {
         $0.unicodeScalars.count
       }.max() ?? 0
     }
     let rule = "+" + widths.map { String(repeating: "-", count: $0 + 2) + "+" }.joined()
-    func line(_ row: [String], isHead: Bool) -> String {
+    func line(_ row: [String], isHeader: Bool) -> String {
       "|"
-        + row.indices.map { place in
-          let isRight = columns[place].isNumber && !isHead
+        + row.indices.map { column in
+          let isRight = columns[column].isNumber && !isHeader
           let text =
             isRight
-            ? row[place].leftPadded(to: widths[place]) : row[place].rightPadded(to: widths[place])
+            ? row[column].leftPadded(to: widths[column])
+            : row[column].rightPadded(to: widths[column])
           return " \(text) |"
         }.joined()
     }
     system.print(rule)
-    if options.hasNames {
-      system.print(line(columns.map(\.name), isHead: true))
+    if options.showsColumnNames {
+      system.print(line(columns.map(\.name), isHeader: true))
       system.print(rule)
     }
-    for row in cells { system.print(line(row, isHead: false)) }
+    for row in cells { system.print(line(row, isHeader: false)) }
     system.print(rule)
   }
 }

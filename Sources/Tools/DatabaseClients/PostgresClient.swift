@@ -4,7 +4,8 @@ import Messages
 import Servers
 import Shell
 
-/// psql: statements for a PostgreSQL server, of a line or as they are typed.
+/// psql, which runs statements from `-c`, `-f`, standard input or a prompt. Each request opens a
+/// new connection.
 struct PostgresClient: Command {
   let name = "psql"
 
@@ -20,7 +21,8 @@ struct PostgresClient: Command {
     var listing: Listing?
   }
 
-  /// A command with a backslash: a question to the server's catalogue, shown under headings of its own.
+  /// A backslash command such as `\l`, implemented as a catalog query with its own title and column
+  /// headings.
   private struct Listing {
     let commands: [String]
     let title: String
@@ -43,7 +45,7 @@ struct PostgresClient: Command {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     try Exchanges.require("postgres", for: name, &system)
-    let given = Arguments(
+    let parsed = Arguments(
       arguments, flags: "tAqwWXlV", values: "hpUdcfvFoP",
       long: [
         "host": "h", "port": "p", "username": "U", "dbname": "d", "command": "c",
@@ -51,60 +53,65 @@ struct PostgresClient: Command {
         "quiet": "q", "no-password": "w", "password": "W", "no-psqlrc": "X", "set": "v",
         "variable": "v", "field-separator": "F", "output": "o", "pset": "P",
       ])
-    try ClientOptions.check(given, of: name, &system)
-    for option in given.options where "vFoP".contains(option.letter) {
+    try ClientOptions.check(parsed, of: name, &system)
+    for option in parsed.options where "vFoP".contains(option.letter) {
       system.report(ServerLimitations.option("psql -\(option.letter)"))
     }
-    if given.has("V") {
+    if parsed.has("V") {
       system.print("psql (PostgreSQL) \(Self.version(system))")
       return 0
     }
     let variables = system.session.variables
     var options = Options()
-    options.host = given["h"] ?? variables["PGHOST"] ?? ""
-    options.port = given["p"] ?? variables["PGPORT"] ?? "5432"
-    let own: String = try Self.defaultUser(&system)
-    options.user = given["U"] ?? given.operands.dropFirst().first ?? own
-    options.database = given["d"] ?? given.operands.first ?? variables["PGDATABASE"] ?? options.user
+    options.host = parsed["h"] ?? variables["PGHOST"] ?? ""
+    options.port = parsed["p"] ?? variables["PGPORT"] ?? "5432"
+    let systemUser: String = try Self.defaultUser(&system)
+    options.user = parsed["U"] ?? parsed.operands.dropFirst().first ?? systemUser
+    options.database =
+      parsed["d"] ?? parsed.operands.first ?? variables["PGDATABASE"] ?? options.user
     options.password = variables["PGPASSWORD"] ?? ""
     if options.database.contains("://") || options.database.contains("=") {
       system.report(ServerLimitations.option("psql with a connection string"))
       return 2
     }
-    options.showsRowsOnly = given.has("t")
-    options.isUnaligned = given.has("A")
-    options.statements = given.has("l") ? ["\\l"] : given.all("c")
-    for file in given.all("f") where file != "-" {
+    options.showsRowsOnly = parsed.has("t")
+    options.isUnaligned = parsed.has("A")
+    options.statements = parsed.has("l") ? ["\\l"] : parsed.all("c")
+    for file in parsed.all("f") where file != "-" {
       guard case .text(let text) = try system.find(file) else {
         throw .exit(1, "psql: error: \(file): No such file or directory")
       }
       options.statements.append(text)
     }
     if options.statements.isEmpty, !input.isEmpty { options.statements = [input] }
-    if given.has("l"), given["d"] == nil, given.operands.isEmpty { options.database = "postgres" }
-    var status: Int32 = try connect(&options, mayAsk: !given.has("w"), &system)
+    if parsed.has("l"), parsed["d"] == nil, parsed.operands.isEmpty {
+      options.database = "postgres"
+    }
+    var status: Int32 = try connect(&options, mayAsk: !parsed.has("w"), &system)
     if status != 0 { return status }
     for statement in options.statements { status = try send(statement, options, &system) }
-    return options.statements.isEmpty ? try converse(options, &system) : status
+    return options.statements.isEmpty ? try runInteractively(options, &system) : status
   }
 
   /// libpq's default role: `PGUSER`, or else the name of the system user.
   static func defaultUser(_ system: inout System) throws(Halt) -> String {
     let uid: Int64 = system.fileUser.user
-    let own: String? = try system.readAccounts().users.first { $0.number == uid }?.name
-    return system.session.variables["PGUSER"] ?? own ?? String(uid)
+    let accountName: String? = try system.readAccounts().users.first { $0.number == uid }?.name
+    return system.session.variables["PGUSER"] ?? accountName ?? String(uid)
   }
 
-  /// Logs in, and asks for a password if the server wants one.
+  /// Tests the login, and prompts for a password if the server requires one. Returns an exit code.
   private func connect(
     _ options: inout Options, mayAsk: Bool, _ system: inout System
   ) throws(Halt) -> Int32 {
     if options.password.isEmpty, !options.host.isEmpty {
-      var out = PostgresMessages()
-      out.begin(user: options.user, database: options.database)
-      out.add("X", [])
-      if case .bytes(let bytes) = try Exchanges.ask(options.host, options.port, out.bytes, &system)
+      var request = PostgresMessages()
+      request.begin(user: options.user, database: options.database)
+      request.add("X", [])
+      if case .bytes(let bytes) = try Exchanges.ask(
+        options.host, options.port, request.bytes, &system)
       {
+        // An authentication request with code 3 asks for a cleartext password.
         guard PostgresMessages.read(bytes[...])?.body.last == 3 else {
           return show(bytes, options, &system)
         }
@@ -131,7 +138,7 @@ struct PostgresClient: Command {
     ClientOptions.version("PG_VERSION", system) ?? "17.6"
   }
 
-  private func converse(_ options: Options, _ system: inout System) throws(Halt) -> Int32 {
+  private func runInteractively(_ options: Options, _ system: inout System) throws(Halt) -> Int32 {
     system.print("psql (\(Self.version(system)))\nType \"help\" for help.\n")
     var text = ""
     while let line = try system.readLine(
@@ -163,13 +170,14 @@ struct PostgresClient: Command {
       return 1
     }
     let host = options.host.isEmpty ? "127.0.0.1" : options.host
-    var out = PostgresMessages()
-    out.begin(user: options.user, database: options.database)
-    out.add("p", Array(options.password.utf8) + [0])
-    out.add("Q", Array(text.utf8) + [0])
-    out.add("X", [])
+    // The whole session: startup, password (`p`), query (`Q`) and terminate (`X`).
+    var request = PostgresMessages()
+    request.begin(user: options.user, database: options.database)
+    request.add("p", Array(options.password.utf8) + [0])
+    request.add("Q", Array(text.utf8) + [0])
+    request.add("X", [])
     switch try Exchanges.ask(
-      host, options.port, out.bytes, &system, isUnixSocket: options.host.isEmpty)
+      host, options.port, request.bytes, &system, isUnixSocket: options.host.isEmpty)
     {
     case .failure(let reason):
       if reason == .unknownName {
@@ -186,12 +194,14 @@ struct PostgresClient: Command {
     }
   }
 
+  /// Prints the server's response and returns an exit code. The message types are error (`E`), row
+  /// description (`T`), data row (`D`) and command complete (`C`).
   private func show(
     _ bytes: [UInt8], _ options: Options, _ system: inout System
   ) -> Int32 {
     var rest = bytes[...]
     var names: [String] = []
-    var numbers: [Bool] = []
+    var isNumeric: [Bool] = []
     var rows: [[String]] = []
     while let (kind, body, more) = PostgresMessages.read(rest) {
       rest = more
@@ -206,15 +216,17 @@ struct PostgresClient: Command {
         }
         return fail("FATAL:  " + message, options, &system)
       case UInt8(ascii: "T"):
-        (names, numbers) = PostgresMessages.columns(body)
-        if let own = options.listing?.headings, own.count == names.count { names = own }
+        (names, isNumeric) = PostgresMessages.columns(body)
+        if let headings = options.listing?.headings, headings.count == names.count {
+          names = headings
+        }
         rows = []
       case UInt8(ascii: "D"): rows.append(PostgresMessages.row(body))
       case UInt8(ascii: "C"):
         if names.isEmpty {
           system.print(String(decoding: body.dropLast(), as: UTF8.self))
         } else {
-          table(names, numbers, rows, options, &system)
+          table(names, isNumeric, rows, options, &system)
         }
         names = []
       default: break
@@ -224,7 +236,7 @@ struct PostgresClient: Command {
   }
 
   private func table(
-    _ names: [String], _ numbers: [Bool], _ rows: [[String]], _ options: Options,
+    _ names: [String], _ isNumeric: [Bool], _ rows: [[String]], _ options: Options,
     _ system: inout System
   ) {
     if options.isUnaligned {
@@ -233,17 +245,17 @@ struct PostgresClient: Command {
       if !options.showsRowsOnly { system.print(Self.count(rows)) }
       return
     }
-    let widths = names.indices.map { place in
-      ([names[place]] + rows.map { $0[place] }).map(\.count).max() ?? 0
+    let widths = names.indices.map { column in
+      ([names[column]] + rows.map { $0[column] }).map(\.count).max() ?? 0
     }
-    func line(_ cells: [String], _ isHead: Bool) -> String {
-      var text = cells.enumerated().map { place, cell in
-        let space = widths[place] - cell.count
-        let left = isHead ? space / 2 : numbers[place] ? space : 0
+    func line(_ cells: [String], _ isHeader: Bool) -> String {
+      var text = cells.enumerated().map { column, cell in
+        let space = widths[column] - cell.count
+        let left: Int = if isHeader { space / 2 } else if isNumeric[column] { space } else { 0 }
         return " " + String(repeating: " ", count: left) + cell
           + String(repeating: " ", count: space - left) + " "
       }.joined(separator: "|")
-      if !isHead { while text.last == " " { text.removeLast() } }
+      if !isHeader { while text.last == " " { text.removeLast() } }
       return text
     }
     if !options.showsRowsOnly {

@@ -3,7 +3,7 @@ import Getopt
 import Servers
 import Shell
 
-/// pg_isready: any answer of the server counts, a refusal of the user too.
+/// pg_isready. Any response means that the server is ready, even one that rejects the user.
 struct PostgresReadiness: Command {
   let name = "pg_isready"
 
@@ -11,32 +11,33 @@ struct PostgresReadiness: Command {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     try Exchanges.require("postgres", for: name, &system)
-    let given = Arguments(
+    let parsed = Arguments(
       arguments, flags: "qV", values: "hpUdt",
       long: [
         "host": "h", "port": "p", "username": "U", "dbname": "d", "timeout": "t", "quiet": "q",
         "version": "V",
       ])
-    try ClientOptions.check(given, of: name, &system)
-    if given.has("V") {
+    try ClientOptions.check(parsed, of: name, &system)
+    if parsed.has("V") {
       system.print("pg_isready (PostgreSQL) \(PostgresClient.version(system))")
       return 0
     }
-    let host = given["h"] ?? system.session.variables["PGHOST"]
-    let port = given["p"] ?? system.session.variables["PGPORT"] ?? "5432"
-    var out = PostgresMessages()
-    let own: String = try PostgresClient.defaultUser(&system)
-    let user: String = given["U"] ?? own
-    out.begin(user: user, database: given["d"] ?? system.session.variables["PGDATABASE"] ?? user)
-    out.add("X", [])
+    let host = parsed["h"] ?? system.session.variables["PGHOST"]
+    let port = parsed["p"] ?? system.session.variables["PGPORT"] ?? "5432"
+    var request = PostgresMessages()
+    let systemUser: String = try PostgresClient.defaultUser(&system)
+    let user: String = parsed["U"] ?? systemUser
+    request.begin(
+      user: user, database: parsed["d"] ?? system.session.variables["PGDATABASE"] ?? user)
+    request.add("X", [])
     var isReady = false
     if case .bytes(let bytes) = try Exchanges.ask(
-      host ?? "127.0.0.1", port, out.bytes, &system, isReadinessCheck: true,
+      host ?? "127.0.0.1", port, request.bytes, &system, isReadinessCheck: true,
       isUnixSocket: host == nil)
     {
       isReady = PostgresMessages.read(bytes[...]) != nil
     }
-    if !given.has("q") {
+    if !parsed.has("q") {
       system.print(
         "\(host ?? "/var/run/postgresql"):\(port) - \(isReady ? "accepting connections" : "no response")"
       )

@@ -4,7 +4,8 @@ import Servers
 import Shell
 import Wire
 
-/// redis-cli: commands for a redis server, one or as many as are typed.
+/// redis-cli, which runs one command from its arguments, or several from standard input or a
+/// prompt.
 struct RedisClient: Command {
   let name = "redis-cli"
 
@@ -70,22 +71,22 @@ struct RedisClient: Command {
     if let port = parts.port { options.port = port }
   }
 
-  /// The words of a line; quotes hold one together.
+  /// Splits a line at spaces outside quotes.
   private static func words(_ line: String) -> [String] {
     var words: [String] = []
     var current: String? = nil
     var quote: Character? = nil
-    for letter in line {
+    for character in line {
       if let open = quote {
-        if letter == open { quote = nil } else { current = (current ?? "") + String(letter) }
-      } else if letter == "\"" || letter == "'" {
-        quote = letter
+        if character == open { quote = nil } else { current = (current ?? "") + String(character) }
+      } else if character == "\"" || character == "'" {
+        quote = character
         current = current ?? ""
-      } else if letter == " " {
+      } else if character == " " {
         if let word = current { words.append(word) }
         current = nil
       } else {
-        current = (current ?? "") + String(letter)
+        current = (current ?? "") + String(character)
       }
     }
     return words + (current.map { [$0] } ?? [])
@@ -110,10 +111,11 @@ struct RedisClient: Command {
       if !options.password.isEmpty, case .error(let text)? = replies.first {
         system.printError("AUTH failed: \(text)")
       }
-      let place = options.password.isEmpty ? 0 : 1
-      guard replies.indices.contains(place) else { return 0 }
+      // Skip the reply to AUTH, if one was sent.
+      let index = options.password.isEmpty ? 0 : 1
+      guard replies.indices.contains(index) else { return 0 }
       let isFormatted = options.isFormatted || system.context.isTerminal && !options.isRaw
-      system.print(isFormatted ? Self.formatted(replies[place]) : Self.raw(replies[place]))
+      system.print(isFormatted ? Self.formatted(replies[index]) : Self.raw(replies[index]))
       return 0
     }
   }
@@ -141,10 +143,10 @@ struct RedisClient: Command {
     case .list(let items):
       if items.isEmpty { return "(empty array)" }
       let width = String(items.count).count
-      return items.enumerated().map { place, item in
-        let number = String(place + 1).leftPadded(to: width) + ") "
+      return items.enumerated().map { index, item in
+        let number = String(index + 1).leftPadded(to: width) + ") "
         let deeper = indent + String(repeating: " ", count: number.count)
-        return (place == 0 ? "" : indent) + number + formatted(item, indent: deeper)
+        return (index == 0 ? "" : indent) + number + formatted(item, indent: deeper)
       }.joined(separator: "\n")
     }
   }

@@ -1,7 +1,8 @@
 import Resources
 import Simulation
 
-/// The slots of the events table by the name of the involved object.
+/// An index of the Event table by `involvedObject.name`, so that listing one object's events needs
+/// no scan.
 struct EventIndex: Sendable {
   private var index = SlotIndex()
 
@@ -13,12 +14,13 @@ struct EventIndex: Sendable {
     if let after { index.insert(after, slot) }
   }
 
-  /// The slots that may hold an event about an object of this name.
+  /// The slots that may hold an event about an object with this name. Hashes can collide, so the
+  /// caller must filter the events.
   func candidates(for name: String) -> [Int] {
     let hash = ObjectKey("", name).hash
-    var place = index.start(hash)
+    var cursor = index.start(hash)
     var slots: [Int] = []
-    while let slot = index.next(hash, &place) { slots.append(slot) }
+    while let slot = index.next(hash, &cursor) { slots.append(slot) }
     return slots
   }
 

@@ -1,9 +1,13 @@
 import Simulation
 
-/// Writes in order, each at a stable index; of very long histories only the newest part is kept.
+/// The log of writes, oldest first. A change keeps its index when earlier changes are dropped.
+///
+/// To bound memory, the log keeps two generations. When the newer one is full, the older one is
+/// dropped.
 public struct History: Sendable {
-  /// Changes that a generation holds before the one before it is forgotten: etcd's own limit is five minutes. 150,000 pods
-  /// take 1,350,000 to come up, which are to be explained.
+  /// The number of changes in a generation. Real etcd is compacted every five minutes instead, but
+  /// starting 150,000 pods takes 1,350,000 changes, and they must remain available for
+  /// explanations.
   private let generationSize: Int
 
   private var older = PagedArray<Change>()
@@ -13,7 +17,7 @@ public struct History: Sendable {
 
   public init(generationSize: Int = 1_400_000) { self.generationSize = generationSize }
 
-  /// Gives back the last revision that was forgotten to make room, if any was.
+  /// Appends a change. If that drops the older generation, returns the last dropped revision.
   mutating func append(_ change: consuming Change) -> Int64? {
     var forgotten: Int64?
     if newer.count == generationSize {
@@ -27,20 +31,20 @@ public struct History: Sendable {
   }
 
   /// Drops the changes before an index.
-  mutating func removeAll(before place: Int) {
+  mutating func removeAll(before start: Int) {
     var kept = PagedArray<Change>()
-    for index in place..<endIndex { kept.append(self[index]) }
+    for index in start..<endIndex { kept.append(self[index]) }
     older = PagedArray()
     newer = kept
-    startIndex = place
+    startIndex = start
   }
 }
 
 extension History: RandomAccessCollection {
   public var endIndex: Int { startIndex + older.count + newer.count }
 
-  public subscript(place: Int) -> Change {
-    let index = place - startIndex
-    return index < older.count ? older[index] : newer[index - older.count]
+  public subscript(index: Int) -> Change {
+    let offset = index - startIndex
+    return offset < older.count ? older[offset] : newer[offset - older.count]
   }
 }

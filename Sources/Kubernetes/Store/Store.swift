@@ -1,7 +1,8 @@
 import Resources
 import Simulation
 
-/// etcd as a value: the living objects, the revision, and the history since the last compaction.
+/// The contents of etcd: the current objects, the revision, and the history since the last
+/// compaction.
 public struct Store: Sendable {
   /// The revision of the last write; etcd starts at 1.
   public private(set) var revision: Int64 = 1
@@ -9,11 +10,12 @@ public struct Store: Sendable {
   public private(set) var tables: [Table]
   public private(set) var history = History()
   private var eventIndex = EventIndex()
-  /// The last revision that wrote an object of a kind, at the kind's index.
+  /// The revision of the last write to each kind, by the kind's index.
   private var latest: [Int64]
-  /// The seeded objects, as they were added.
+  /// The objects that `seed` added, in their original versions.
   private var seeds: [any Record] = []
-  /// Revisions up to this one can no longer be watched from.
+  /// The changes up to and including this revision have been dropped, so a watch cannot start
+  /// before it.
   public private(set) var compactedRevision: Int64 = 1
 
   public init(kinds: Int) {
@@ -21,7 +23,7 @@ public struct Store: Sendable {
     latest = Array(repeating: 0, count: kinds)
   }
 
-  /// Makes room for one more kind, and returns its index.
+  /// Adds a table for a new kind, and returns the kind's index.
   public mutating func addKind() -> Int {
     tables.append(Table())
     latest.append(0)
@@ -34,7 +36,7 @@ public struct Store: Sendable {
     tables[Catalog.index(of: kind)][key] as? Object<K>
   }
 
-  /// Writes one object and gives back the version that carries the new revision.
+  /// Creates or replaces an object. Returns the stored version, which has the new resource version.
   @discardableResult
   public mutating func put(
     _ record: any Record, kind: Int, at now: Instant, cause: EventID?
@@ -44,11 +46,13 @@ public struct Store: Sendable {
     metadata.resourceVersion = String(revision)
     let written = record.replacingMetadata(metadata)
     let old = set(kind, written.key, to: written)
-    note(Change(revision: revision, at: now, cause: cause, kind: kind, old: old, new: written))
+    appendToHistory(
+      Change(revision: revision, at: now, cause: cause, kind: kind, old: old, new: written))
     return written
   }
 
-  /// Writes an object that is not there yet; nil, and nothing written, where there is one of its name.
+  /// Creates an object and returns the stored version. Returns nil if the name is already taken,
+  /// unless the existing object is an unchanged seed.
   public mutating func create(
     _ record: any Record, kind: Int, at now: Instant, cause: EventID?
   ) -> (any Record)? {
@@ -65,19 +69,22 @@ public struct Store: Sendable {
     let written = record.replacingMetadata(metadata)
     let slot = tables[kind].add(written, hash)
     if kind == Catalog.events { eventIndex.update(slot: slot, from: nil, to: written) }
-    note(Change(revision: revision, at: now, cause: cause, kind: kind, old: nil, new: written))
+    appendToHistory(
+      Change(revision: revision, at: now, cause: cause, kind: kind, old: nil, new: written))
     return written
   }
 
-  /// Adds a missing object as part of the past revision that it carries. The history does not list it.
-  /// Until it changes, `create` replaces it, because lesson files and scripts may create it themselves.
+  /// Adds an object, unless it exists, as if it had been written at the resource version that it
+  /// carries. The history does not list it. Until it changes, `create` replaces it, because lesson
+  /// files and scripts may create it themselves.
   public mutating func seed(_ record: any Record, kind: Int) {
     guard tables[kind][record.key] == nil else { return }
     _ = set(kind, record.key, to: record)
     seeds.append(record)
   }
 
-  /// Takes one object out and gives back its last version, which carries the revision of the deletion.
+  /// Deletes an object. Returns its last version with the revision of the deletion, or nil if it
+  /// does not exist.
   @discardableResult
   public mutating func delete(
     _ kind: Int, _ key: ObjectKey, at now: Instant, cause: EventID?
@@ -88,10 +95,12 @@ public struct Store: Sendable {
     metadata.resourceVersion = String(revision)
     let last = old.replacingMetadata(metadata)
     _ = set(kind, key, to: nil)
-    note(Change(revision: revision, at: now, cause: cause, kind: kind, old: last, new: nil))
+    appendToHistory(
+      Change(revision: revision, at: now, cause: cause, kind: kind, old: last, new: nil))
     return last
   }
 
+  /// Updates the table and the event index, and returns the previous version.
   private mutating func set(_ kind: Int, _ key: ObjectKey, to record: (any Record)?) -> (
     any Record
   )? {
@@ -100,34 +109,35 @@ public struct Store: Sendable {
     return old
   }
 
-  /// The wanted objects in key order. `fields` is a selector that `isWanted` implies; it can avoid a scan.
+  /// Lists the objects that satisfy a predicate, in key order. `fields` only serves to avoid a
+  /// scan, so the predicate must already imply it.
   public func list(
-    _ kind: Int, namespace: String?, fields: FieldSelector?, where isWanted: (any Record) -> Bool
+    _ kind: Int, namespace: String?, fields: FieldSelector?, where isIncluded: (any Record) -> Bool
   ) -> [any Record] {
     guard kind == Catalog.events, let name = fields?.exactValue(of: "involvedObject.name") else {
-      return tables[kind].sorted(namespace: namespace, where: isWanted)
+      return tables[kind].sorted(namespace: namespace, where: isIncluded)
     }
     return eventIndex.candidates(for: name).compactMap { tables[kind][slot: $0] }
-      .filter { (namespace == nil || $0.namespace == namespace) && isWanted($0) }
+      .filter { (namespace == nil || $0.namespace == namespace) && isIncluded($0) }
       .sorted { $0.key < $1.key }
   }
 
-  /// Counts a write that concerns no object.
+  /// Advances the revision for an etcd write that changes no API object.
   public mutating func passRevision() { revision += 1 }
 
   public func latestRevision(of kind: Int) -> Int64 { latest[kind] }
 
-  private mutating func note(_ change: consuming Change) {
+  private mutating func appendToHistory(_ change: consuming Change) {
     latest[change.kind] = change.revision
-    if let forgotten = history.append(consume change) {
-      compactedRevision = max(compactedRevision, forgotten)
+    if let dropped = history.append(consume change) {
+      compactedRevision = max(compactedRevision, dropped)
     }
   }
 
-  /// The change with a revision, unless it is compacted or yet to come. O(log n).
+  /// The change that made a revision, or nil if the history has none. O(log n).
   public func change(_ revision: Int64) -> Change? {
-    let place = firstPlace(after: revision - 1)
-    return place < history.endIndex && history[place].revision == revision ? history[place] : nil
+    let index = firstIndex(after: revision - 1)
+    return index < history.endIndex && history[index].revision == revision ? history[index] : nil
   }
 
   /// The changes after a revision, oldest first.
@@ -135,10 +145,11 @@ public struct Store: Sendable {
     guard revision >= compactedRevision else {
       throw Compacted(asked: revision, oldest: compactedRevision)
     }
-    return history[firstPlace(after: revision)...]
+    return history[firstIndex(after: revision)...]
   }
 
-  /// A copy whose tables are as they were at a revision, only for reading those; nil if it is compacted.
+  /// A copy whose tables are rolled back to a revision, or nil if that revision is compacted. Only
+  /// the copy's tables are valid.
   public func reverted(to revision: Int64) -> Store? {
     guard let later = try? changes(since: revision) else { return nil }
     var copy: Store = self
@@ -146,7 +157,7 @@ public struct Store: Sendable {
     return copy
   }
 
-  private func firstPlace(after revision: Int64) -> Int {
+  private func firstIndex(after revision: Int64) -> Int {
     var low = history.startIndex
     var high = history.endIndex
     while low < high {
@@ -156,10 +167,10 @@ public struct Store: Sendable {
     return low
   }
 
-  /// Forgets the history up to a revision, as the API server asks etcd to every five minutes.
+  /// Drops the history up to a revision, as a real API server has etcd do every five minutes.
   public mutating func compact(to revision: Int64) {
     guard revision > compactedRevision, revision <= self.revision else { return }
-    history.removeAll(before: firstPlace(after: revision))
+    history.removeAll(before: firstIndex(after: revision))
     compactedRevision = revision
   }
 }

@@ -1,7 +1,8 @@
 import Resources
 import Simulation
 
-/// All living objects of one kind, each at a slot of its own.
+/// The current objects of one kind. Each object has a *slot*, its index in `rows`, which is never
+/// reused.
 public struct Table: Sendable {
   private var rows = PagedArray<(any Record)?>()
   private var index = SlotIndex()
@@ -16,8 +17,8 @@ public struct Table: Sendable {
   public subscript(slot slot: Int) -> (any Record)? { rows[slot] }
 
   private func slot(_ key: ObjectKey, _ hash: Int) -> Int? {
-    var place = index.start(hash)
-    while let slot = index.next(hash, &place) {
+    var cursor = index.start(hash)
+    while let slot = index.next(hash, &cursor) {
       if let record = rows[slot], record.name == key.name, record.namespace == key.namespace {
         return slot
       }
@@ -27,20 +28,20 @@ public struct Table: Sendable {
 
   func contains(_ key: ObjectKey, _ hash: Int) -> Bool { slot(key, hash) != nil }
 
-  /// Enters an object that is not there, with its key's hash; returns its slot.
+  /// Adds an object that is not in the table, and returns its slot. `hash` is its key's hash.
   mutating func add(_ record: any Record, _ hash: Int) -> Int {
     index.insert(hash, rows.count)
     rows.append(record)
     return rows.count - 1
   }
 
-  /// Puts the newest version of an object in its place, or takes it out; gives back the version before.
+  /// Stores an object, or removes it if `record` is nil. Returns the previous version.
   @discardableResult
   public mutating func set(_ key: ObjectKey, to record: (any Record)?) -> (any Record)? {
     place(key, record)?.old
   }
 
-  /// The same, and says which slot it is; nil where there was nothing to take out.
+  /// Like `set`, but also returns the slot. Returns nil when asked to remove a missing object.
   public mutating func place(
     _ key: ObjectKey, _ record: (any Record)?
   ) -> (slot: Int, old: (any Record)?)? {
@@ -55,16 +56,16 @@ public struct Table: Sendable {
     return (add(record, hash), nil)
   }
 
-  /// Every object in the order of creation: the same in every process, unlike the order of a hash table.
+  /// All objects in order of creation, which unlike a hash table's order is deterministic.
   public var records: some Sequence<any Record> { rows.lazy.compactMap { $0 } }
 
   /// The objects as etcd lists them: in byte order of namespace and name.
   public func sorted(
-    namespace: String? = nil, where isWanted: (any Record) -> Bool = { _ in true }
+    namespace: String? = nil, where isIncluded: (any Record) -> Bool = { _ in true }
   ) -> [any Record] {
     var found: [(key: ObjectKey, record: any Record)] = []
     for case let record? in rows
-    where (namespace == nil || record.namespace == namespace) && isWanted(record) {
+    where (namespace == nil || record.namespace == namespace) && isIncluded(record) {
       found.append((record.key, record))
     }
     found.sort { $0.key < $1.key }

@@ -36,7 +36,7 @@ extension Release {
     } else if has(.quotaAgeLast), row.record is Object<ResourceQuota> {
       cells.append(cells.remove(at: 1))
     } else if has(.nodeArchitectureColumn), let node = row.record as? Object<Node> {
-      // The kernel version is the column before the last.
+      // The kernel version is the second-to-last column.
       let architecture: String = node.body.status.nodeInfo.architecture
       if !architecture.isEmpty { cells[cells.count - 2] += " (\(architecture))" }
     } else if has(.defaultIngressClassMark), row.record is Object<IngressClass>,

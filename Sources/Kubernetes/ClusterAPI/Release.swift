@@ -5,9 +5,9 @@ public struct Release: Hashable, Comparable, Sendable {
   public let minor: Int
   public let patch: Int
 
-  /// The release of a world that names none.
+  /// The default release, for a world that does not specify one.
   public static let usual = Release(minor: 32, patch: 13)
-  /// The last release of each series, oldest first.
+  /// The last patch release of each series (minor version), oldest first.
   public static let last: [Release] = [
     (28, 15), (29, 15), (30, 14), (31, 14), (32, 13), (33, 9), (34, 5), (35, 7), (36, 3),
   ].map { Release(minor: $0, patch: $1) }
@@ -22,7 +22,7 @@ public struct Release: Hashable, Comparable, Sendable {
     self.patch = patch
   }
 
-  /// Reads `v1.32.13`, and a package's `1.32.13-1.1`; nil where the text is no release that there is.
+  /// Parses `v1.32.13`, or a package version such as `1.32.13-1.1`. Fails for an unknown release.
   public init?(_ text: some StringProtocol) {
     let digits = text.hasPrefix("v") ? text.dropFirst() : text[...]
     let parts = digits.prefix { $0 != "-" }.split(
@@ -48,19 +48,20 @@ public struct Release: Hashable, Comparable, Sendable {
   public var text: String { "v1.\(minor).\(patch)" }
   /// `1.32`, as files and flags name a series.
   public var name: String { "1.\(minor)" }
-  /// What `stable.txt` names in a world of this release. Worlds of 1.32 keep the answer that their transcripts hold.
+  /// The release in `stable.txt`, as seen from a world of this release. Worlds of 1.32 keep the
+  /// value that their transcripts have recorded.
   public var stable: Release { self == .usual ? Release(minor: 34, patch: 5) : .newest }
   /// `v1.32`.
   public var series: String { "v1.\(minor)" }
   /// The last release of the same series.
   public var lastOfSeries: Release { Release.last.first { $0.minor == minor } ?? self }
-  /// All of a series, newest first.
+  /// All patch releases of a series such as `v1.32`, newest first.
   public static func all(ofSeries series: String) -> [Release] {
     guard let last = last.first(where: { $0.series == series }) else { return [] }
     return (0...last.patch).reversed().map { Release(minor: last.minor, patch: $0) }
   }
 
-  /// The answer to `/version`.
+  /// The response body of `/version`.
   public var tree: Value {
     [
       "major": "1", "minor": .string("\(minor)"), "gitVersion": .string(text),

@@ -1,7 +1,7 @@
-/// A difference between releases of Kubernetes that the model follows. Each has one row in `origin`.
+/// A difference between Kubernetes releases that kubestep simulates. Each has one row in `origin`.
 ///
-/// Ask kubectl's release about a change in kubectl, the kubelet's about one in the kubelet, and
-/// the API server's about the rest.
+/// Test for one with `Release.has`: on kubectl's release for a change in kubectl, on the kubelet's
+/// for a change in the kubelet, and on the API server's for all others.
 public enum ReleaseChange: CaseIterable, Sendable {
   case inPlaceResize, podLevelResources, podGeneration
   case warningOnEndpoints, warningOnExternalIPs, invalidValuesAsJSON, podObservedGeneration

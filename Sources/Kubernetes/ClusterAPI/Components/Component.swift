@@ -1,15 +1,16 @@
-/// Anything that runs: the name by which it gets messages and timers, and by which it is stopped and started.
+/// Identifies something that runs in the world. Messages, timers, starts and stops are addressed to
+/// a component.
 public enum Component: Hashable, Sendable {
   case apiServer
   case controllerManager
   case cloudControllerManager
   case scheduler
-  /// A member of the store, by its place among them.
+  /// An etcd member, by its index.
   case etcd(Int)
-  /// One of several programs of a name that waits for its turn, and the machine that it runs on.
+  /// An additional instance of a control plane program, by the program's name and its node.
   case standby(String, on: String)
   case metricsServer
-  /// By the name in StorageClasses.
+  /// A volume provisioner, by the name that StorageClasses use for it.
   case provisioner(String)
   /// By node name.
   case kubelet(String)
@@ -17,14 +18,14 @@ public enum Component: Hashable, Sendable {
   case flanneld(String)
   /// A controller that runs in a pod, by the pod's namespace and name.
   case controller(String)
-  /// Any other service of a machine's supervisor (containerd, docker, kube-proxy), and its machine.
+  /// Any other systemd unit, such as containerd, docker or kube-proxy, and its machine.
   case unit(String, on: String)
-  /// The programs of a container, a pod's or Docker's.
+  /// The programs in a pod's container or in a Docker container.
   indirect case container(Place)
-  /// A command that somebody typed, by its number.
+  /// A command line that is running, by its process index.
   case process(Int)
 
-  /// True when the component runs by itself, unlike a typed command.
+  /// False only for a `process`, such as a kubectl command.
   public var isProgramOfCluster: Bool { if case .process = self { false } else { true } }
 
   public var isOfControlPlane: Bool {
@@ -34,7 +35,7 @@ public enum Component: Hashable, Sendable {
     }
   }
 
-  /// The name that people know it by.
+  /// The name for messages to the learner.
   public var name: String {
     switch self {
     case .apiServer: "kube-apiserver"

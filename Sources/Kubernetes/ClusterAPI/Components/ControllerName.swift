@@ -6,7 +6,7 @@ public enum ControllerName: Int, Hashable, Sendable, CaseIterable {
   case volume, quota, disruption, autoscaler, roleAggregation, podGarbageCollector, balancer
   case certificateSigning, token, cloudNode, cloudRoute, cloudIngress, endpointSliceMirroring
 
-  /// The process that runs it.
+  /// The manager process that runs the controller.
   public var manager: Component {
     switch self {
     case .balancer, .cloudNode, .cloudRoute, .cloudIngress: .cloudControllerManager
@@ -51,7 +51,7 @@ public enum ControllerName: Int, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// The name under which it leaves events (`reportingComponent`).
+  /// The `reportingComponent` of the events that the controller records.
   public var eventSource: String {
     switch self {
     case .deployment: "deployment-controller"

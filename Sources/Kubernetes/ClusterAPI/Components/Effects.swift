@@ -1,6 +1,9 @@
 import Simulation
 
-/// The effects that an actor requests, collected while it handles one event.
+/// The requests, timers and notes that a component produces while it handles one event. The world
+/// schedules them afterward.
+///
+/// A *background* request or timer does not keep the world from being settled.
 public struct Effects: Sendable {
   public struct Send: Sendable {
     public let request: Request
@@ -19,6 +22,7 @@ public struct Effects: Sendable {
   /// The component that requests these effects and receives the responses.
   public var sender: Component
   public let now: Instant
+  /// The event that is being handled.
   public let event: EventID
   public private(set) var sends = ShortList<Send>()
   public private(set) var timers = ShortList<Timer>()
@@ -35,6 +39,7 @@ public struct Effects: Sendable {
     self.event = event
   }
 
+  /// Sends a request to the API server. The response comes back to `sender` with the same ticket.
   public mutating func send(
     _ request: consuming Request, _ ticket: Ticket, background: Bool = false
   ) {
@@ -50,7 +55,7 @@ public struct Effects: Sendable {
         component: component, wake: wake, delay: delay.microseconds, isBackground: background))
   }
 
-  /// The same on a finer clock, for what takes less than a millisecond.
+  /// Sets a timer with a delay in microseconds.
   public mutating func wake(
     _ component: Component, _ wake: TimerReason, afterMicroseconds delay: Int64,
     background: Bool = false
@@ -59,7 +64,7 @@ public struct Effects: Sendable {
   }
 
   public mutating func add(_ effect: any CustomEffect) { custom.append(effect) }
-  /// Has the sender end with a status.
+  /// Makes the sender exit with this exit code.
   public mutating func exit(_ status: Int32) { exitCode = status }
   public mutating func note(_ note: Note) { notes.append(note) }
 }

@@ -8,10 +8,12 @@ extension Ticket {
   public static let election = Ticket(-5)
 }
 
-/// A program's part in the choice of a leader: whoever holds the Lease works, the others wait until it has run out.
+/// Leader election for one program: the holder of the Lease is active, and other instances wait for
+/// the Lease to expire.
 ///
-/// After `tools/leaderelection/leaderelection.go` of client-go, with the defaults of kube-scheduler and
-/// kube-controller-manager: 15 s a lease, 10 s to renew it, a try every 2 s.
+/// Follows `tools/leaderelection/leaderelection.go` in client-go, with the defaults of
+/// kube-scheduler and kube-controller-manager: a 15 s lease duration, a 10 s renew deadline and a 2
+/// s retry period.
 public struct Elector: Sendable {
   /// The `--leader-elect-*` durations.
   public struct Timing: Sendable {
@@ -29,11 +31,11 @@ public struct Elector: Sendable {
     var requestTimeout: Milliseconds { Milliseconds(max(renewDeadline.count / 2, 1_000)) }
   }
 
-  private enum Errand: Sendable { case read, write }
+  private enum Operation: Sendable { case read, write }
 
   public let component: Component
   public let user: User
-  /// Who it is in the Lease: `HOST_UUID`.
+  /// This instance's `holderIdentity`: `HOST_UUID`.
   public let identity: String
   public private(set) var isLeading = false
   /// True once it has failed to renew its Lease, which ends the process.
@@ -41,11 +43,11 @@ public struct Elector: Sendable {
   public var timing = Timing(
     leaseSeconds: 15, renewDeadline: .seconds(10), retryPeriod: .seconds(2))
   private var random: Random
-  private var errand: Errand?
-  /// The Lease as it was last seen to change, and when that was seen.
+  private var pending: Operation?
+  /// The last observed version of the Lease. `observedAt` is when that version was first seen.
   private var observed: Object<Lease>?
   private var observedAt = Instant.zero
-  /// When the renewal that is under way began.
+  /// When the current renewal began, or nil if none is in progress.
   private var renewalBegan: Instant?
 
   public init(_ component: Component, _ user: User, host: String, random: Random) {
@@ -55,7 +57,7 @@ public struct Elector: Sendable {
     identity = host + "_" + self.random.uuid()
   }
 
-  /// The next try to get or to renew the Lease.
+  /// Tries to acquire or renew the Lease. Call it when the `.elect` timer fires.
   public mutating func attempt(_ effects: inout Effects) {
     guard isLeading else { return read(&effects) }
     let began = renewalBegan ?? effects.now
@@ -64,15 +66,16 @@ public struct Elector: Sendable {
     renew(&effects)
   }
 
-  /// Takes in what became of a request; nil for an answer to something else, true when it leads from now on.
+  /// Handles the response to a Lease request. Returns true if this instance has just become the
+  /// leader, and nil if the response is for another request.
   public mutating func receive(
     _ response: Response, _ ticket: Ticket, _ recorder: inout EventRecorder,
     _ effects: inout Effects
   ) -> Bool? {
-    guard ticket == .election, let errand else { return nil }
-    self.errand = nil
+    guard ticket == .election, let pending else { return nil }
+    self.pending = nil
     if let failure = response.failure {
-      switch (errand, failure.code) {
+      switch (pending, failure.code) {
       case (.read, 404): write(.create, Lease(), Metadata(name: component.name), &effects)
       // The write conflicted, or the Lease is gone: a leader reads it again before giving up.
       case (.write, 404): read(&effects)
@@ -82,9 +85,9 @@ public struct Elector: Sendable {
       return false
     }
     guard let lease = response.record as? Object<Lease> else { return false }
-    if errand == .read {
+    if pending == .read {
       observe(lease, effects.now)
-      if isFree(effects.now) { take(lease, &effects) } else { retry(&effects) }
+      if isFree(effects.now) { acquire(lease, &effects) } else { retry(&effects) }
       return false
     }
     observed = lease
@@ -100,7 +103,8 @@ public struct Elector: Sendable {
     return true
   }
 
-  /// Gives the Lease back, so that the next one need not wait (`ReleaseOnCancel`); nil where it does not hold it.
+  /// The request that releases the Lease, so that the next leader need not wait for it to expire
+  /// (`ReleaseOnCancel`). Nil if this instance is not the leader.
   public func release(at now: Instant) -> Request? {
     guard isLeading, let observed else { return nil }
     var body = observed.body
@@ -130,7 +134,7 @@ public struct Elector: Sendable {
     return now > observedAt + .seconds(Int64(spec.leaseDurationSeconds ?? 0))
   }
 
-  private mutating func take(_ lease: Object<Lease>, _ effects: inout Effects) {
+  private mutating func acquire(_ lease: Object<Lease>, _ effects: inout Effects) {
     var body = lease.body
     if body.spec.holderIdentity != identity {
       body.spec.leaseTransitions = (body.spec.leaseTransitions ?? 0) +| 1
@@ -176,12 +180,14 @@ public struct Elector: Sendable {
     return request
   }
 
-  private mutating func send(_ request: Request, _ errand: Errand, _ effects: inout Effects) {
+  private mutating func send(_ request: Request, _ pending: Operation, _ effects: inout Effects) {
     var request = request
-    let left = renewalBegan.map { $0 + timing.renewDeadline - effects.now } ?? timing.requestTimeout
-    request.timeout = min(left, timing.requestTimeout)
-    self.errand = errand
-    // A cluster is settled while its leaders renew, and not before there are any.
+    let remaining =
+      renewalBegan.map { $0 + timing.renewDeadline - effects.now } ?? timing.requestTimeout
+    request.timeout = min(remaining, timing.requestTimeout)
+    self.pending = pending
+    // A leader's renewals are background work, but the cluster is not settled before it has
+    // leaders.
     effects.send(request, .election, background: isLeading)
   }
 
@@ -189,9 +195,9 @@ public struct Elector: Sendable {
   private mutating func retry(_ effects: inout Effects) {
     var delay = timing.retryPeriod
     if isLeading, let renewalBegan {
-      // The next try of a renewal, or its end.
-      let left = renewalBegan + timing.renewDeadline - effects.now
-      delay = max(.zero, min(delay, left))
+      // Wake up no later than the renew deadline.
+      let remaining = renewalBegan + timing.renewDeadline - effects.now
+      delay = max(.zero, min(delay, remaining))
     } else {
       delay = delay + Milliseconds(Int64(random.below(Int(timing.retryPeriod.count * 12 / 10))))
     }

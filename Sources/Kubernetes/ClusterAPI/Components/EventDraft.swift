@@ -1,6 +1,6 @@
 import Resources
 
-/// An event before the recorder has counted it.
+/// A Kubernetes Event that a component wants to record, before `EventRecorder` deduplicates it.
 public struct EventDraft: Sendable {
   /// The object that the event is about; `fieldPath` names the part of it.
   public let object: any Record

@@ -3,13 +3,13 @@ import Simulation
 import Store
 import Tree
 
-/// Leaves events about objects as client-go's recorder does: alike ones are counted, floods are cut off.
+/// Records Kubernetes Events as client-go's recorder does, with deduplication and rate limiting.
 ///
-/// After `k8s.io/client-go/tools/record/events_cache.go`: the same event again raises its count; more than ten
-/// that differ in their message alone within ten minutes become one; and an object gets 25 at once, then one
-/// every five minutes.
+/// Follows `k8s.io/client-go/tools/record/events_cache.go`. A repeated event increases the count of
+/// the existing Event. More than ten events within ten minutes that differ only in their message
+/// are combined into one. Each object gets a burst of 25 events, then one every five minutes.
 public struct EventRecorder: Sendable {
-  /// An event that was left, and how often.
+  /// An Event object that was created, and how many times its event has occurred.
   private struct Seen: Sendable {
     let key: Fingerprint
     let name: String
@@ -24,15 +24,15 @@ public struct EventRecorder: Sendable {
     var messages = ShortList<Fingerprint>()
     var seen = ShortList<Seen>()
 
-    /// Counts an event; a name for it is made where it is new.
+    /// Counts an occurrence, and generates a name if it needs a new Event object.
     mutating func note(_ draft: EventDraft, _ now: Instant, _ sequence: inout UInt64) -> Outcome {
       let message = Fingerprint(draft.message)
       let isAggregate = aggregates(message, now)
-      // An aggregate counts as one event, whatever the newest message says.
+      // Combined events share one key, whatever the latest message is.
       let key = isAggregate ? Fingerprint() : message
-      if let place = seen.firstIndex(where: { $0.key == key }) {
-        seen[place].count += 1
-        return .again(name: seen[place].name, count: seen[place].count, isAggregate: isAggregate)
+      if let index = seen.firstIndex(where: { $0.key == key }) {
+        seen[index].count += 1
+        return .again(name: seen[index].name, count: seen[index].count, isAggregate: isAggregate)
       }
       sequence += 1
       let name = EventRecorder.name(draft, now, sequence)
@@ -52,28 +52,28 @@ public struct EventRecorder: Sendable {
     }
   }
 
-  /// One object that there were events about.
+  /// The events about one object, and the token bucket that limits their rate.
   private struct Subject: Sendable {
     var tokens: Int64 = 25
     var last: Instant
     var streams: [Stream] = []
 
     mutating func note(_ draft: EventDraft, _ now: Instant, _ sequence: inout UInt64) -> Outcome {
-      guard takeToken(now) else { return .swallowed }
-      let known = streams.firstIndex {
+      guard takeToken(now) else { return .dropped }
+      let existing = streams.firstIndex {
         $0.reason == draft.reason && $0.isWarning == draft.isWarning
       }
-      let place = known ?? streams.count
-      if known == nil {
-        // A container that has a second reason has a third: pulled, created, started.
+      let index = existing ?? streams.count
+      if existing == nil {
+        // A container usually has three reasons: Pulled, Created and Started.
         if streams.count == 1 { streams.reserveCapacity(3) }
         streams.append(Stream(isWarning: draft.isWarning, reason: draft.reason, last: now))
       }
-      return streams[place].note(draft, now, &sequence)
+      return streams[index].note(draft, now, &sequence)
     }
 
     private mutating func takeToken(_ now: Instant) -> Bool {
-      let interval: Int64 = 300_000
+      let interval: Int64 = 300_000  // Five minutes, in milliseconds.
       let earned = (now - last).count / interval
       if earned > 0 {
         tokens = min(25, tokens + earned)
@@ -87,12 +87,13 @@ public struct EventRecorder: Sendable {
 
   /// The result of recording an event.
   private enum Outcome {
-    case swallowed
+    case dropped
     case first(name: String, isAggregate: Bool)
     case again(name: String, count: Int32, isAggregate: Bool)
   }
 
-  /// Objects that are remembered, half of them at least (`maxLruCacheEntries`).
+  /// The capacity of `recent` (`maxLruCacheEntries`). When it is full, it replaces `older`, which
+  /// approximates an LRU cache.
   private static let limit = 4096
 
   private let component: String
@@ -106,7 +107,8 @@ public struct EventRecorder: Sendable {
     self.host = host
   }
 
-  /// Has an event recorded, unless the recorder swallows it.
+  /// Sends the request that creates or updates the Event, unless the rate limit drops it. `source`
+  /// overrides the recorder's component name.
   public mutating func record(
     _ draft: EventDraft, from source: String? = nil, _ effects: inout Effects
   ) {
@@ -117,11 +119,11 @@ public struct EventRecorder: Sendable {
       older = recent
       recent = PagedDictionary()
     }
-    let known = older.isEmpty ? nil : older[key]
-    // In place: the streams of a subject that was taken out would be copied when one is added.
-    let outcome = recent[key, default: known ?? Subject(last: now)].note(draft, now, &sequence)
+    let existing = older.isEmpty ? nil : older[key]
+    // Mutate in place, because taking the subject out would copy its streams.
+    let outcome = recent[key, default: existing ?? Subject(last: now)].note(draft, now, &sequence)
     switch outcome {
-    case .swallowed: break
+    case .dropped: break
     case .first(let name, let isAggregate):
       effects.send(
         create(draft, name, message(draft, isAggregate), component, now), Ticket(0))
@@ -134,7 +136,8 @@ public struct EventRecorder: Sendable {
     isAggregate ? "(combined from similar events): " + draft.message : draft.message
   }
 
-  /// The object's name with the time in nanoseconds, made unlike any other by a count.
+  /// An Event's name: the object's name and the time in nanoseconds, plus `sequence` for
+  /// uniqueness.
   private static func name(_ draft: EventDraft, _ now: Instant, _ sequence: UInt64) -> String {
     let stamp =
       UInt64(bitPattern: now.unixSeconds &* 1_000_000_000) &+ UInt64(now.microseconds % 1_000_000)
@@ -175,11 +178,12 @@ public struct EventRecorder: Sendable {
 }
 
 extension Record {
-  /// Events about objects outside of namespaces live in `default`.
+  /// The namespace of this object's Events, which is `default` for a cluster-scoped object.
   public var eventNamespace: String { namespace.isEmpty ? "default" : namespace }
 }
 
-/// Stands for texts where only their being alike matters: two sums of 64 bits, which do not collide in practice.
+/// A 128-bit hash that replaces strings that are only compared for equality. Collisions do not
+/// occur in practice.
 private struct Fingerprint: Hashable, Sendable {
   private var low: UInt64 = 0xCBF2_9CE4_8422_2325
   private var high: UInt64 = 0x6C62_272E_07BB_0142
@@ -188,7 +192,7 @@ private struct Fingerprint: Hashable, Sendable {
 
   init(_ text: String) { mix(text) }
 
-  /// A component and the object, or the part of one, that it speaks of.
+  /// Identifies a reporting component together with the object and field that it reports on.
   init(_ component: String, _ object: any Record, _ fieldPath: String) {
     mix(component)
     let uid = object.uid

@@ -1,6 +1,6 @@
 import Messages
 
-/// A component has met something that is not simulated.
+/// Reports that a component encountered a feature that kubestep does not simulate.
 public final class LimitationEffect: CustomEffect {
   public let limitation: Limitation
 
@@ -8,7 +8,7 @@ public final class LimitationEffect: CustomEffect {
 }
 
 extension Effects {
-  /// Has the tutor show a note. Nil reports nothing.
+  /// Asks the tutor to show a note about the limitation, if there is one.
   public mutating func report(_ limitation: Limitation?) {
     if let limitation { add(LimitationEffect(limitation)) }
   }

@@ -1,9 +1,9 @@
 import Messages
 import Resources
 
-/// A sentence about a decision, in both languages: what `why` and the journal quote.
+/// A bilingual sentence about a component's decision, which `why` and the journal quote.
 ///
-/// A lesson's `note` pattern matches the English, so that wording is stable.
+/// Lessons match the English text with `note` patterns, so its wording must not change.
 public struct Note: Hashable, Sendable {
   public let subject: ObjectKey?
   private let content: Content
@@ -25,20 +25,23 @@ public struct Note: Hashable, Sendable {
     self.content = content
   }
 
-  /// The scheduler's choice: put into words only when somebody reads it, since every pod has one.
+  /// The scheduler's choice of a node. Every pod has one, so the text is built only when it is
+  /// read.
   public static func placed(_ pod: ObjectKey, on node: String) -> Note {
     Note(pod, .placed(node: node))
   }
 
-  /// A node's agent has not been heard of for so long that it matters: what led to that is no event.
+  /// Says that a node's kubelet has missed its heartbeats. No earlier event causes this, because it
+  /// results from a timeout.
   public static func silent(_ node: String) -> Note { Note(nil, .silent(node: node)) }
 
-  /// What a component does, for the list of events. Its request has the reason.
+  /// Describes a component's action for the list of events. The reason is in the request's
+  /// `Rationale`.
   public static func action(_ subject: ObjectKey, _ text: Text) -> Note {
     Note(subject, .action(text))
   }
 
-  /// False if it only restates an action.
+  /// True if the note gives a reason, and false if it only describes an action.
   public var isReason: Bool {
     switch content {
     case .text, .silent: true

@@ -1,20 +1,21 @@
 import Simulation
 
 extension Ticket {
-  /// For the watch of a kind, and the list before it.
+  /// The ticket for the list and watch requests of a kind. Numbers from -16 down are reserved for
+  /// these.
   public static func watch(_ kind: Int) -> Ticket { Ticket(-16 - kind) }
-  /// The kind whose watch it was for.
+  /// The kind, if this ticket came from `watch(_:)`.
   public var watchedKind: Int? { number <= -16 ? -16 - number : nil }
 }
 
 /// The reflectors that fill one program's caches: watches, retried while the API server is unreachable.
 ///
-/// After `tools/cache/reflector.go` of client-go: 800 ms after the first failure, twice as long after each that follows,
-/// 30 seconds at most; the jitter is left out.
+/// Follows `tools/cache/reflector.go` in client-go: the back-off starts at 800 ms and doubles up to
+/// 30 seconds. Jitter is not simulated.
 public struct Reflectors: Sendable {
   public let component: Component
   public let user: User
-  /// How often in a row the watch of a kind could not be opened.
+  /// The number of consecutive failures to open a watch, by kind.
   private var failures: [Int: Int] = [:]
   /// The kinds whose first watch is not open yet.
   private var unsynced: [Int] = []
@@ -36,7 +37,8 @@ public struct Reflectors: Sendable {
     watch(kind, background: background, &effects)
   }
 
-  /// Opens a watch, after a list if events were missed.
+  /// Opens a watch from a resource version. If events were missed and no version is given, sends a
+  /// list request instead, whose response `receive` follows with the watch.
   public func watch(
     _ kind: Int, from version: String = "", background: Bool = false, _ effects: inout Effects
   ) {
@@ -48,11 +50,11 @@ public struct Reflectors: Sendable {
 
   /// Lists a kind again. The caller replaces its cache with the response.
   public mutating func watchEnded(_ kind: Int, _ effects: inout Effects) {
-    // Otherwise a request or its retry is pending already.
+    // A kind that is already stale or unsynced has a request or a retry pending.
     if stale.insert(kind).inserted, !unsynced.contains(kind) { watch(kind, &effects) }
   }
 
-  /// Handles the response to a watch or a list; false for a response to something else.
+  /// Handles the response to a watch or list request. Returns false if it is for another request.
   public mutating func receive(_ response: Response, _ ticket: Ticket, _ effects: inout Effects)
     -> Bool
   {

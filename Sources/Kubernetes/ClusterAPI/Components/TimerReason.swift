@@ -2,51 +2,51 @@ import Resources
 
 /// Why a component's timer was set.
 public enum TimerReason: Hashable, Sendable {
-  /// The next key of a controller's work queue.
+  /// A controller processes the next key in its work queue.
   case work(ControllerName)
-  /// A key that was to be looked at again after a while.
+  /// A key is added to a controller's work queue after a delay.
   case enqueue(ControllerName, ObjectKey)
-  /// The controller manager's regular look at the nodes' leases.
+  /// The controller manager's periodic check of the node Leases.
   case monitorNodes
   /// The scheduler takes the next pod.
   case schedule
-  /// Pods that could not be placed are tried again.
+  /// The scheduler retries its unschedulable pods.
   case flushUnschedulable
-  /// A kubelet's regular sign of life.
+  /// A kubelet's periodic heartbeat.
   case heartbeat
-  /// The folder of a kubelet's own manifests has changed.
+  /// A kubelet's static pod directory has changed.
   case manifests
-  /// A kubelet looks at one of its pods.
+  /// A kubelet syncs one of its pods.
   case sync(pod: String)
-  /// Something that a container or the runtime was doing is done.
+  /// An operation of a container or of the container runtime has finished.
   case runtime(pod: String, container: String, RuntimeStep)
-  /// Discovery shows a kind that was not there before.
+  /// A new kind has appeared in API discovery.
   case discovered(kind: Int)
-  /// A flanneld that is slow comes to what its watch told it of a node.
+  /// A delayed flanneld processes the watch event for a node's subnet lease.
   case leases(of: String, revision: Int64)
-  /// A pod's controller looks at what has changed.
+  /// A controller that runs in a pod reconciles.
   case reconcile
-  /// The watch of a kind, which could not be opened, is tried again.
+  /// A reflector retries a watch that failed to open.
   case reflect(kind: Int)
   /// The connection that carried the watch of a kind was reset.
   case watchEnded(kind: Int)
   /// A component starts: it lists and watches what it needs.
   case start
-  /// Whoever supervises a component that has ended starts it again.
+  /// The supervisor of a component that has exited restarts it.
   case restart
-  /// A component tries to get or to renew the Lease by which it leads; a member of the store stands for election.
+  /// A component tries to acquire or renew its leader Lease, or an etcd member starts an election.
   case elect
-  /// A request has waited for so long that its sender gives up.
+  /// A deadline of the process with this index has expired.
   case giveUp(Int)
-  /// A provisioner takes on a claim, or has its disk ready.
+  /// A provisioner starts on a claim or, if `isReady`, has finished creating its disk.
   case provision(ObjectKey, isReady: Bool)
-  /// A provisioner makes the disk of a claim that has grown larger.
+  /// A provisioner expands the disk of a claim whose request has grown.
   case expand(ObjectKey)
-  /// A provisioner takes away a volume that nobody claims any more.
+  /// A provisioner deletes a released volume.
   case reclaim(ObjectKey)
-  /// metrics-server asks the kubelets what is used.
+  /// metrics-server scrapes the kubelets.
   case measure
-  /// The API server tries to reach the store again.
+  /// The API server tries to reconnect to etcd.
   case reconnect
   /// A container's server has initialized and opens its ports.
   case initialized
@@ -57,8 +57,8 @@ public enum TimerReason: Hashable, Sendable {
 }
 
 extension TimerReason {
-  /// True when the wake happens even without the process that waits for it: containers also exit while their kubelet is
-  /// down.
+  /// True if the timer fires even when its component is down: containers still exit without their
+  /// kubelet.
   public var isOfRuntime: Bool {
     if case .runtime(_, _, .exited) = self { true } else { false }
   }
@@ -67,10 +67,12 @@ extension TimerReason {
 /// An operation that the container runtime has finished.
 public enum RuntimeStep: Hashable, Sendable {
   case pulled, started, exited(ContainerExit), killed
+  /// A probe is due.
   case probe(ProbeKind)
-  /// The result of a check inside the container: exit status and output.
+  /// A probe has finished, with its exit code and output. `lacksProgram` is true if its command was
+  /// not found.
   case probed(ProbeKind, Int32, lacksProgram: Bool = false, String)
-  /// The end of a hook, with its exit status; nil where its time is over.
+  /// A lifecycle hook has finished, with its exit code, or with nil if it timed out.
   case hooked(HookKind, Int32?)
 }
 

@@ -2,15 +2,17 @@ import Simulation
 import TLS
 import Tree
 
-/// An authority that kubeadm makes with a cluster: it signs the certificates of servers, of components and of people.
+/// A certificate authority, such as those that kubeadm creates, which signs server and client
+/// certificates.
 package struct CertificateAuthority: Sendable {
-  /// The authority of the cluster itself, which is the same in all worlds.
+  /// The cluster's root CA, which is the same in all worlds.
   package static let cluster = RSAKey(bits: 2048, seed: Array("kubernetes".utf8)).map {
     CertificateAuthority(name: DistinguishedName([("CN", "kubernetes")]), key: $0)
   }
   package static let clusterCertificate = cluster?.certificate(
     serial: [0x4B], known: knownSignature)
-  /// Every world begins with this certificate, and to sign it took a quarter of the time until the prompt.
+  /// The precomputed signature of `clusterCertificate`. Every world needs it, and signing would
+  /// take a quarter of the startup time.
   package static let knownSignature =
     "qGtBAQyUt2rNQRIZKtMzr5jumVZg74qb2yf6TuPJv3atZKADkfVNMuTrfPcb7aQ9doOVAn19MJPlWtmfRNzQSV/5RT3WBz2cPj0W1+X6HPsZ"
     + "z2fxPpqtDMThENYnU6LXzjvGf49DY8cmEr+0GifDKFxvO14cOpFl01MZUfQV8xbTg3Rpmd5cJ0yDDx37HzlpRTWBzfR3Gb1eA3lARtBjckSA"
@@ -25,7 +27,8 @@ package struct CertificateAuthority: Sendable {
     self.key = key
   }
 
-  /// Its own certificate, valid for ten years from the beginning of all worlds.
+  /// The CA's self-signed certificate, valid for ten years from the day before simulated time
+  /// starts. `known` is a precomputed Base64 signature to use if it is valid.
   package func certificate(serial: [UInt8], known: String = "") -> Certificate? {
     var body = CertificateBody(
       name, key.open, serial: serial, from: Instant.epochUnixSeconds - 86_400, days: 3650)
@@ -35,29 +38,31 @@ package struct CertificateAuthority: Sendable {
     return body.signed(by: name, key, known: known)
   }
 
-  /// A certificate for whoever asks, valid for so many seconds from a moment on.
+  /// Issues a certificate that is valid from five minutes before `now`, in Unix time, until
+  /// `seconds` after it.
   ///
   /// - Parameters:
-  ///   - purpose: `clientAuth`, `serverAuth` or both, with a comma.
-  ///   - hosts: the names that a server answers to, as `subjectAltName` lists them.
+  ///   - purpose: `clientAuth`, `serverAuth`, or both with a comma between them.
+  ///   - hosts: a server's names, in the syntax of `subjectAltName`.
+  ///   - known: a precomputed Base64 signature to use if it is valid.
   package func sign(
-    _ subject: DistinguishedName, _ open: PublicKey, purpose: String, hosts: String = "",
+    _ subject: DistinguishedName, _ publicKey: PublicKey, purpose: String, hosts: String = "",
     from now: Int64, seconds: Int64, serial: [UInt8], known: String = ""
   ) -> Certificate? {
-    var body = CertificateBody(subject, open, serial: serial, from: now - 300, days: 0)
+    var body = CertificateBody(subject, publicKey, serial: serial, from: now - 300, days: 0)
     body.notAfter = now +| seconds
-    var wanted: [(name: String, value: String)] = [
+    var requested: [(name: String, value: String)] = [
       ("keyUsage", "critical,digitalSignature,keyEncipherment"), ("extendedKeyUsage", purpose),
       ("basicConstraints", "critical,CA:FALSE"), ("authorityKeyIdentifier", "keyid"),
     ]
-    if !hosts.isEmpty { wanted.append(("subjectAltName", hosts)) }
-    body.extensions = extensions(wanted, of: open)
+    if !hosts.isEmpty { requested.append(("subjectAltName", hosts)) }
+    body.extensions = extensions(requested, of: publicKey)
     return body.signed(by: name, key, known: known)
   }
 
   private func extensions(
-    _ wanted: [(name: String, value: String)], of open: PublicKey
+    _ requested: [(name: String, value: String)], of publicKey: PublicKey
   ) -> [CertificateExtension] {
-    CertificateExtension.all(wanted, key: open, issuer: key.open)
+    CertificateExtension.all(requested, key: publicKey, issuer: key.open)
   }
 }

@@ -1,14 +1,14 @@
-/// The proof that a client shows of who it is.
+/// The credentials that a client presents to the API server.
 public enum Credentials: Hashable, Sendable {
-  /// Nothing.
+  /// An anonymous request.
   case none
   /// `Authorization: Bearer …`
   case token(String)
-  /// A certificate and its key, as files have them.
+  /// A client certificate and its private key, both in PEM.
   case certificate(String, key: String)
 }
 
-/// Details that authentication finds out besides a name and groups.
+/// The UID and extra attributes of an authenticated user.
 public struct UserDetails: Hashable, Sendable {
   public struct Extra: Hashable, Sendable {
     public let name: String
@@ -28,7 +28,7 @@ public struct UserDetails: Hashable, Sendable {
     self.extra = extra
   }
 
-  /// The token or the certificate by which somebody is known.
+  /// The attribute that identifies the token or certificate with which the user authenticated.
   public static func credential(_ text: String) -> Extra {
     Extra(name: "authentication.kubernetes.io/credential-id", values: [text])
   }

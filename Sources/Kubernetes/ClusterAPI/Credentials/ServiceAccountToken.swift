@@ -3,9 +3,9 @@ import Resources
 import Simulation
 import Tree
 
-/// A token of a service account: a JWT that says for whom it speaks, until when, and to which servers (RFC 7519).
+/// A ServiceAccount token: a JWT (RFC 7519) with an account, an expiry time and audiences.
 public struct ServiceAccountToken: Hashable, Sendable {
-  /// The object with which a token ends.
+  /// The object that a token is bound to. Deleting that object invalidates the token.
   public struct Bound: Hashable, Sendable {
     public let kind: String
     public let name: String
@@ -23,19 +23,19 @@ public struct ServiceAccountToken: Hashable, Sendable {
     "Node": Catalog.nodes, "Pod": Catalog.pods, "Secret": Catalog.secrets,
   ]
 
-  /// The API server, as tokens name it.
+  /// The API server's audience, which is also the issuer of all tokens.
   public static let audience = "https://kubernetes.default.svc.cluster.local"
 
   public var namespace: String
   public var account: String
-  /// Empty for the tokens that pods get with their start.
+  /// Empty in the tokens that are mounted into pods.
   public var accountUID = ""
   public var bound: Bound?
   public var audiences = [ServiceAccountToken.audience]
   /// Seconds since 1970.
   public var issuedAt: Int64
   public var expiresAt: Int64
-  /// By which logs speak of it (`jti`).
+  /// The token's unique ID (`jti`).
   public var identifier: String
 
   public init(
@@ -48,7 +48,7 @@ public struct ServiceAccountToken: Hashable, Sendable {
     self.identifier = identifier
   }
 
-  /// The token that a pod finds in its files.
+  /// The token that is mounted into a pod. It is valid for one year.
   public static func text(for pod: Object<Pod>) -> String {
     let account = pod.spec.serviceAccountName.isEmpty ? "default" : pod.spec.serviceAccountName
     var token = ServiceAccountToken(
@@ -58,7 +58,7 @@ public struct ServiceAccountToken: Hashable, Sendable {
     return token.text
   }
 
-  /// A number in the form of a UUID that follows from a text.
+  /// Derives a UUID-shaped identifier from a string's hash.
   public static func identifier(from text: String) -> String {
     let digits = SHA256.hex(of: text)
     var parts: [Substring] = []
@@ -72,10 +72,11 @@ public struct ServiceAccountToken: Hashable, Sendable {
 
   // MARK: Text
 
-  private static let head: Value = [
+  private static let header: Value = [
     "alg": "RS256", "kid": "Tq3x8yPzqUuX0n0iTqXQmJcFhXWJ0f0m7rW1bC5sV2k",
   ]
 
+  /// The encoded JWT.
   public var text: String {
     var kubernetes: Value = [
       "namespace": .string(namespace), "serviceaccount": ["name": .string(account)],
@@ -91,35 +92,37 @@ public struct ServiceAccountToken: Hashable, Sendable {
       "iss": .string(Self.audience), "jti": .string(identifier), "kubernetes.io": kubernetes,
       "nbf": .int(issuedAt), "sub": .string("system:serviceaccount:\(namespace):\(account)"),
     ]
-    let signed = [Self.head, body].map { Base64.urlEncoded($0.json(escapingHTML: false).utf8) }
+    let signed = [Self.header, body].map { Base64.urlEncoded($0.json(escapingHTML: false).utf8) }
       .joined(separator: ".")
     return signed + "." + Self.signature(of: signed)
   }
 
-  /// Reads a token; nil where it is none, or somebody has changed it.
+  /// Parses a token. Fails if it is malformed or its signature does not match.
   public init?(_ text: String) {
     let parts = text.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
     guard parts.count == 3, parts[2] == Self.signature(of: parts[0] + "." + parts[1]),
       let bytes = Self.decoded(parts[1])
     else { return nil }
     var reader = JSONReader(bytes)
-    guard let body = try? reader.document(), let own = body["kubernetes.io"],
-      let namespace = own["namespace"]?.string,
-      let account = own["serviceaccount"]?["name"]?.string
+    guard let body = try? reader.document(), let claims = body["kubernetes.io"],
+      let namespace = claims["namespace"]?.string,
+      let account = claims["serviceaccount"]?["name"]?.string
     else { return nil }
     let issuedAt = body["iat"]?.int ?? 0
     self.init(
       namespace, account, from: issuedAt, seconds: (body["exp"]?.int ?? 0) -| issuedAt,
       identifier: body["jti"]?.string ?? "")
     audiences = body["aud"]?.array?.compactMap(\.string) ?? []
-    accountUID = own["serviceaccount"]?["uid"]?.string ?? ""
+    accountUID = claims["serviceaccount"]?["uid"]?.string ?? ""
     for kind in ["Node", "Pod", "Secret"] {
-      guard let object = own[kind.lowercased()], let name = object["name"]?.string else { continue }
+      guard let object = claims[kind.lowercased()], let name = object["name"]?.string else {
+        continue
+      }
       bound = Bound(kind: kind, name: name, uid: object["uid"]?.string ?? "")
     }
   }
 
-  /// As many bytes as RSA has: they follow from the text, and only the model can make them.
+  /// A stand-in for an RSA signature: 256 bytes derived from the text with SHA-256.
   private static func signature(of text: String) -> String {
     Base64.urlEncoded(
       (0..<8).flatMap { SHA256.bytes(of: Array("service account key \($0) \(text)".utf8)) })

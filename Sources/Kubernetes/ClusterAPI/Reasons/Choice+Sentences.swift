@@ -4,7 +4,7 @@ extension Choice {
   /// The most candidates that a sentence names.
   private static let mostNamed: Int = 4
 
-  /// Who chose what and why, without the final period.
+  /// Says which component chose which candidate and why, without the final period.
   public var sentence: Text {
     let ending: Text
     switch basis {

@@ -3,9 +3,10 @@ import Resources
 import Tree
 
 extension Choice {
-  /// The smallest of the free volumes that satisfy a claim.
+  /// The choice of the smallest of the available volumes that satisfy a claim. Nil if there are
+  /// none.
   ///
-  /// - Parameter unfit: some of the other volumes, with what rules them out.
+  /// - Parameter unfit: some of the other volumes, each with the reason that rules it out.
   public static func smallest(
     of volumes: [(name: String, size: Quantity)], for claim: ObjectKey,
     requesting request: Quantity,
@@ -20,10 +21,10 @@ extension Choice {
       ? Text(
         "; a claim gets a whole volume, here \(best.size.text)", "；PVC 总是得到整个卷，即 \(best.size.text)")
       : .none
-    let place: Text = node.map { Text(" for " + $0, " \($0) 可用、") } ?? .none
+    let nodeClause: Text = node.map { Text(" for " + $0, " \($0) 可用、") } ?? .none
     let clause = Text(
-      "it was the \(rank.english) free volume\(place.english) with the claim's class and access modes and at least \(request.text)\(surplus.english)",
-      "在\(place.chinese)存储类和访问模式相符、容量不小于 \(request.text) 的空闲 PV 中，它是\(rank.chinese)的一个\(surplus.chinese)"
+      "it was the \(rank.english) free volume\(nodeClause.english) with the claim's class and access modes and at least \(request.text)\(surplus.english)",
+      "在\(nodeClause.chinese)存储类和访问模式相符、容量不小于 \(request.text) 的空闲 PV 中，它是\(rank.chinese)的一个\(surplus.chinese)"
     )
     return Choice(
       .volume, by: chooser, for: "PersistentVolumeClaim " + claim.name,

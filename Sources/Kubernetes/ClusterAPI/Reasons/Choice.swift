@@ -1,7 +1,9 @@
 import Messages
 
-/// A component's selection of one candidate among several.
+/// A component's selection of one candidate among several, which `why` uses to explain questions
+/// such as why a pod runs on its node.
 public struct Choice: Hashable, Sendable {
+  /// The kind of thing that was chosen.
   public enum Question: Hashable, Sendable {
     case node, preemptionVictim, evictionVictim, podToRemove, backend, ingressRule, route, volume
   }
@@ -29,9 +31,9 @@ public struct Choice: Hashable, Sendable {
   public let question: Question
   /// The component that chose, such as `kube-scheduler`.
   public let chooser: String
-  /// What it chose for: a title such as `Pod web`, a URL or an address.
+  /// What the choice was for: a title such as `Pod web`, a URL or an address.
   public let purpose: String
-  /// The best first, including the winner.
+  /// All candidates, including the winner, from best to worst.
   public let candidates: [Candidate]
   public let winner: String
   public let basis: Basis

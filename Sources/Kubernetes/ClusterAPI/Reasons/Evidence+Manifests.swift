@@ -8,14 +8,15 @@ extension Evidence {
     return yaml(record, shows: line.yaml().trimmed)
   }
 
-  /// The side of a pod or a workload in its disagreement with a taint.
+  /// Shows the tolerations of a pod or workload that does not tolerate a taint: one with a similar
+  /// key, or else the absence of the key.
   public static func tolerations(of spec: PodSpec, in record: any Record, for taint: Taint)
     -> Evidence
   {
-    let near: Toleration? = spec.tolerations.first { $0.key.contains(taint.key) }
+    let similar: Toleration? = spec.tolerations.first { $0.key.contains(taint.key) }
     let evidence: Evidence = kubectl(
       "get \(record.resource.word) \(record.name) -o jsonpath='{..tolerations}'",
-      in: record.namespace, shows: near?.key ?? "")
-    return near == nil ? evidence.lacking("\"key\":" + quoted(taint.key)) : evidence
+      in: record.namespace, shows: similar?.key ?? "")
+    return similar == nil ? evidence.lacking("\"key\":" + quoted(taint.key)) : evidence
   }
 }

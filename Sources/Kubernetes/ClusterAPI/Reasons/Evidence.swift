@@ -13,7 +13,7 @@ public struct Evidence: Hashable, Sendable {
     self.excerpt = excerpt
   }
 
-  /// The same command as evidence of what its output does not contain.
+  /// The same command, as evidence that its output does not contain `excerpt`.
   public func lacking(_ excerpt: String) -> Evidence {
     var evidence = Evidence(command, shows: excerpt)
     evidence.isAbsence = true
@@ -44,7 +44,8 @@ public struct Evidence: Hashable, Sendable {
 }
 
 extension Resource {
-  /// The kind as people type it: `pod`, but `pvc`.
+  /// The resource's name in suggested commands: the singular (`pod`), or a short name (`pvc`) if
+  /// the singular is long.
   public var word: String { singular.count > 14 ? shortNames.first ?? singular : singular }
 }
 

@@ -1,10 +1,12 @@
 import Tree
 
-/// The place of a field, which finds the same field in another version of the object or in its manifest.
+/// The path of a field. It can locate the same field in another version of the object, or in its
+/// manifest.
 public struct FieldPath: Hashable, Sendable {
   public enum Step: Hashable, Sendable {
     case member(String)
-    /// An element of a list of `count`. Its identity, such as a container's name, finds it if it has moved.
+    /// The element at an index, in a list that has `count` elements. `identity`, such as a
+    /// container's name, finds the element if it has moved.
     case item(Int, count: Int, identity: Value)
   }
 
@@ -36,14 +38,16 @@ public struct FieldPath: Hashable, Sendable {
 
   public func starts(with other: FieldPath) -> Bool { steps.starts(with: other.steps) }
 
-  /// Nil also for null and for an empty struct or list, which set nothing.
+  /// The value at this path. Nil if it is missing, null, or an empty struct or list.
   public func value(in tree: Value) -> Value? {
     let (path, value): Field = nearest(in: tree)
-    let isUnset: Bool = value.isNull || value.object?.isEmpty ?? value.array?.isEmpty ?? false
+    let isEmpty: Bool = value.object?.isEmpty ?? value.array?.isEmpty ?? false
+    let isUnset: Bool = value.isNull || isEmpty
     return path.steps.count == steps.count && !isUnset ? value : nil
   }
 
-  /// The longest start of the path that exists in a tree, with that tree's indexes.
+  /// The longest prefix of this path that exists in a tree, using that tree's list indexes, and the
+  /// value there.
   public func nearest(in tree: Value) -> Field {
     var found: Field = (FieldPath(), tree)
     for step in steps {
@@ -54,11 +58,12 @@ public struct FieldPath: Hashable, Sendable {
         found.value = member
       case .item(let index, let count, let identity):
         let items: [Value] = found.value.array ?? []
-        let same: [Int] = items.indices.filter { Self.identity(of: items[$0]) == identity }
-        let isInPlace: Bool = same.contains(index) || same.isEmpty && items.count == count
-        guard let place = isInPlace ? index : same.first else { return found }
-        found.path.steps.append(.item(place, count: items.count, identity: identity))
-        found.value = items[place]
+        let matching: [Int] = items.indices.filter { Self.identity(of: items[$0]) == identity }
+        // An element whose identity is gone keeps its index if the list's length is unchanged.
+        let isInPlace: Bool = matching.contains(index) || (matching.isEmpty && items.count == count)
+        guard let position = isInPlace ? index : matching.first else { return found }
+        found.path.steps.append(.item(position, count: items.count, identity: identity))
+        found.value = items[position]
       }
     }
     return found
@@ -78,35 +83,39 @@ public struct FieldPath: Hashable, Sendable {
     return children.flatMap { [$0] + fields(of: $0.value, at: $0.path) }
   }
 
-  /// The fields that a whole path names, else those that end with it. List indexes are optional.
+  /// The fields whose whole path matches a typed query or, if there are none, those whose path ends
+  /// with it. The query may omit list indexes, or give an element's name instead.
   public static func matches(_ query: String, among fields: [Field]) -> [Field] {
-    let wanted: [Substring] = parts(of: query)
+    let queryParts: [Substring] = parts(of: query)
     var whole: [Field] = []
     var ending: [Field] = []
-    for field in fields where !wanted.isEmpty {
-      var rest: ArraySlice<Substring> = wanted[...]
+    // Match each path against the query backward, from the last step.
+    for field in fields where !queryParts.isEmpty {
+      var unmatched: ArraySlice<Substring> = queryParts[...]
       var steps: ArraySlice<Step> = field.path.steps[...]
-      scan: while !rest.isEmpty, let step = steps.popLast() {
+      scan: while !unmatched.isEmpty, let step = steps.popLast() {
         switch step {
         case .member(let name):
-          let own: [Substring] = parts(of: name)
-          guard rest.suffix(own.count).elementsEqual(own) else { break scan }
-          rest.removeLast(own.count)
+          let nameParts: [Substring] = parts(of: name)
+          guard unmatched.suffix(nameParts.count).elementsEqual(nameParts) else { break scan }
+          unmatched.removeLast(nameParts.count)
         case .item(let index, _, let identity):
-          if rest.count > 1, rest.last == "\(index)" || rest.last == identity.string?[...] {
-            rest.removeLast()
-          } else if rest.count == wanted.count {
+          if unmatched.count > 1,
+            unmatched.last == "\(index)" || unmatched.last == identity.string?[...]
+          {
+            unmatched.removeLast()
+          } else if unmatched.count == queryParts.count {
             break scan
           }
         }
       }
-      guard rest.isEmpty else { continue }
+      guard unmatched.isEmpty else { continue }
       if steps.isEmpty { whole.append(field) } else { ending.append(field) }
     }
     return whole.isEmpty ? ending : whole
   }
 
-  /// The names and indexes in a path as it is typed.
+  /// Splits a typed path into its names and indexes.
   public static func parts(of query: String) -> [Substring] {
     query.split { $0 == "." || $0 == "[" || $0 == "]" || $0 == "\\" || $0 == "*" }
   }

@@ -2,7 +2,8 @@ import Messages
 import Resources
 import Store
 
-/// A matcher's report: what was wanted, the nearest candidate, and the field that differs.
+/// Why a lookup found no match: the required value, the nearest candidate, and the field that
+/// differs.
 public struct Mismatch: Hashable, Sendable {
   public let field: Text
   public let wanted: String
@@ -32,7 +33,8 @@ public struct Mismatch: Hashable, Sendable {
         + (found.map { "的是 " + $0 } ?? lack.chinese))
   }
 
-  /// The first unmet requirement of the record that comes closest. Nil if one matches or there are none.
+  /// Finds the object that comes closest to matching a selector, and its first unmet requirement.
+  /// Nil if any object matches, or if there are no objects.
   public static func labels(_ selector: Selector, among records: [any Record])
     -> (record: any Record, mismatch: Mismatch)?
   {
@@ -50,7 +52,9 @@ public struct Mismatch: Hashable, Sendable {
     return best.map { ($0.record, $0.mismatch) }
   }
 
-  /// The label that was probably meant: one with the same key, the same value or a similar key.
+  /// Finds the label that an unmet requirement probably meant: one with the same key, the same
+  /// value or a similar key. The distance is 200 without such a label, and otherwise about 100 plus
+  /// the edit distance between the values.
   private static func miss(of requirement: LabelRequirement, _ labels: StringMap)
     -> (wanted: String, found: String?, distance: Int)
   {
@@ -67,11 +71,13 @@ public struct Mismatch: Hashable, Sendable {
 }
 
 extension Reason {
-  /// A reference by name to an object that does not exist, with the nearest one that does.
+  /// The reason for a reference to an object that does not exist. It suggests an object with the
+  /// same name in another namespace, or one with a similar name.
   ///
   /// - Parameters:
-  ///   - asker: the title of what refers to it.
-  ///   - field: the path of the reference; nil if it is not in an object.
+  ///   - asker: the title of the object or program that has the reference.
+  ///   - field: the path of the reference, or nil if it is not in an object.
+  ///   - meant: the name to suggest, if the caller knows one.
   public static func missing(
     _ resource: Resource, _ key: ObjectKey, among table: Table, for asker: String,
     _ subject: Subject, field: String?, verb: Text = Text("refers to", "引用了"), meant: String? = nil
@@ -82,7 +88,8 @@ extension Reason {
       meant ?? Spelling.nearest(to: key.name, among: local)
       ?? local.first { $0.hasPrefix(key.name) || $0.hasSuffix(key.name) || key.name.hasPrefix($0) }
     var listing = Evidence.kubectl("get " + resource.word, in: key.namespace, shows: similar ?? "")
-    // The name may also be part of another column, or of the message for an empty list.
+    // Cite the name's absence only if it is unlikely to occur elsewhere in the output, such as in
+    // another column or in the message for an empty list.
     if similar == nil, key.name.count > 4,
       !(local + [key.namespace]).contains(where: { $0.contains(key.name) })
     {

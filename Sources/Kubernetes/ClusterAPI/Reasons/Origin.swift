@@ -3,13 +3,13 @@ import Messages
 /// Where a value came from. A chain of reasons ends here.
 public struct Origin: Hashable, Sendable {
   public enum Source: Hashable, Sendable {
-    /// The learner's own file, by the path that they typed. Lines start at 1.
+    /// The learner's file, by the path that they typed. Lines start at 1.
     case file(String, line: Int?)
     /// A file that has changed since, with the line of a change that has not been applied.
     case earlierVersion(of: String, pendingLine: Int?)
     /// A typed command, or the part of it that matters, such as `--set replicaCount=2`.
     case command(String)
-    /// A default, with whose it is, such as `kube-apiserver` or a chart.
+    /// A default value, with the name of its provider, such as `kube-apiserver` or a chart.
     case `default`(of: String)
     /// An admission plugin, with the title of the object that configures it.
     case admission(plugin: String, object: String?)
@@ -21,11 +21,11 @@ public struct Origin: Hashable, Sendable {
     case writableLayer
     /// Another object, by its title, such as `ConfigMap options`.
     case object(String)
-    /// The Helm values that a template made it of, such as `service.port`.
+    /// The Helm values from which a template built the value, such as `service.port`.
     case values([String])
     /// An earlier revision of a Helm release, whose values an upgrade reused.
     case revision(Int, release: String)
-    /// A component that writes it, with the title of the object that makes it do so.
+    /// A component that sets the value, with the title of the object that it acts for.
     case component(String, for: String?)
   }
 
@@ -43,7 +43,7 @@ public struct Origin: Hashable, Sendable {
     sources = [source] + earlier
   }
 
-  /// Continues with where the last source got the value.
+  /// Appends the sources from which the last source got the value.
   public func from(_ earlier: Origin?) -> Origin {
     var origin: Origin = self
     origin.sources += earlier?.sources ?? []

@@ -1,18 +1,21 @@
 import Messages
 import Resources
 
-/// Why a component sends a request. The journal keeps it with the request, and it is put into words only when asked.
+/// Why a component sends an API request. The journal keeps it with the request, and its text is
+/// built only on demand. It must not affect the simulation.
 ///
-/// Its closures capture the few values that decided, and never a cache or a snapshot.
+/// Its closures must capture only the few values that decided the request, never a cache or a
+/// snapshot.
 public final class Rationale: Sendable {
-  /// What a write means, where the written object does not show it.
+  /// Context for a write that the written object does not show.
   public enum Fact: Sendable {
+    /// The pod for which the written pod is preempted.
     case preemptor(ObjectKey)
     /// The EndpointSlice with other ports that the written one replaces, or is replaced by.
     indirect case counterpart(EndpointSlice)
     case probe(ProbeKind)
     case pull(image: String)
-    /// The filters' objections to a pod.
+    /// Why the scheduler's filters rejected the nodes for a pod.
     case unschedulable(String)
   }
 

@@ -1,25 +1,28 @@
 extension Reason {
-  /// What a reason says, as facts. Code decides from this, and never from the sentence.
+  /// The facts of a reason, in a form that code can use. Code must make decisions from the rule,
+  /// and never from the sentence.
   public enum Rule: Hashable, Sendable {
-    /// Only what happens. Without a deeper reason, the cause is unknown.
+    /// Describes only an observed effect. Without a deeper reason, the cause is unknown.
     case symptom
-    /// The model does not simulate it.
+    /// kubestep does not simulate the feature.
     case limitation
-    /// It does not exist or is not set. `namedBy` is the reference to it.
+    /// The setting does not exist or is not set. `namedBy` is the reference to it.
     case missing(Setting, namedBy: Setting? = nil)
-    /// The setting is `wanted`, and the other side has `found`.
+    /// Two values that must match do not: the setting has `wanted`, and its counterpart has
+    /// `found`.
     case mismatch(Setting, wanted: String, found: String?)
     /// The value is wrong by itself.
     case invalid(Setting, value: String? = nil)
     case exceeded(Setting, needed: String, limit: String)
-    /// Something else holds it.
+    /// The setting's value, such as a port or a name, is already in use.
     case taken(Setting, by: Setting? = nil)
+    /// A policy or a permission check forbids it.
     case denied(Setting, by: Setting? = nil)
     /// Another setting covers or overrides it.
     case overridden(Setting, by: Setting)
-    /// It is set, but nothing reads it.
+    /// The setting is set, but nothing reads it.
     case unused(Setting)
-    /// Its source has changed since it was read.
+    /// The setting's source has changed since the running value was read.
     case stale(Setting, running: String? = nil, source: String? = nil)
     /// It exists, but is stopped, unreachable or not ready.
     case unavailable(Setting)

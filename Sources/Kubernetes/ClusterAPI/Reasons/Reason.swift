@@ -2,16 +2,31 @@ import Messages
 import Resources
 
 /// A component's statement of why something is not in its desired state.
+///
+/// The simulated component that makes a decision also states the reason for it. The `Why` target
+/// collects and links the reasons for the `why` command. A reason has these parts:
+///
+/// - The `subject`, such as a pod, and the `blockers`, which are other subjects that block it.
+/// - A `Rule`, which holds the facts in a form that code can use.
+/// - One `sentence` for the learner. Code must make decisions from the rule, never from this text.
+/// - `Evidence`, a real command whose output shows the problem.
+///
+/// Reasons are computed on demand, from the current state. Reasons for past events come from small
+/// records, which must not affect the simulation. For example, `FailedCall` records what made a
+/// program give up, `RequestStages` how far a client's request got, and `Rationale` why a component
+/// sent an API request.
 public struct Reason: Hashable, Sendable {
   /// What a reason is about, or what blocks it.
   public enum Subject: Hashable, Sendable {
     case object(kind: Int, ObjectKey)
     /// A custom object, by its `PLURAL.GROUP`.
     case custom(String, ObjectKey)
-    /// A pod's container, or Docker's, whose place has an empty `pod` and its ID as `name`.
+    /// A container. For a Docker container, the place has an empty `pod`, and the container's ID as
+    /// its `name`.
     case container(Place)
     case image(String, host: String)
     case composeService(String, project: String, host: String)
+    /// A Helm release.
     case release(ObjectKey)
     case component(Component)
     case machine(String)
@@ -27,9 +42,9 @@ public struct Reason: Hashable, Sendable {
   }
 
   public enum Severity: Comparable, Hashable, Sendable {
-    /// It works as it was asked to, which may still be a surprise.
+    /// The subject works as configured, but the result may be surprising.
     case remark
-    /// It ends without any change.
+    /// The condition will resolve by itself.
     case waiting
     /// Something must change.
     case fault
@@ -44,14 +59,16 @@ public struct Reason: Hashable, Sendable {
   public var fix: Text?
   /// The command that `fix` quotes for pasting.
   public private(set) var fixCommand: String?
-  /// True if `fix` changes another setting than the rule's, whose origin would then misdirect.
+  /// True if `fix` changes a setting other than the rule's. The origin of the rule's setting would
+  /// then mislead, so it is not shown.
   public var isFixedElsewhere: Bool = false
   public var evidence: [Evidence]
-  /// Deeper reasons that the component knows itself.
+  /// Underlying reasons that the component already knows.
   public private(set) var causes: [Reason] = []
-  /// The subjects to ask next. Healthy ones are skipped.
+  /// The subjects to investigate next. Healthy ones are skipped.
   public private(set) var blockers: [Subject] = []
-  /// Whose setting the rule names, if not the subject's: a Service's, for a request that it misdirects.
+  /// The object that has the rule's setting, if that is not the subject. For example, a Service
+  /// owns the setting that misdirects a request.
   public private(set) var owner: Subject?
   /// Where the rule's setting came from. If the component leaves it out, the investigation looks it up.
   public private(set) var origin: Origin?
@@ -88,7 +105,7 @@ public struct Reason: Hashable, Sendable {
     return reason
   }
 
-  /// For a subject that is gone, so that no command can show it.
+  /// This reason and its causes without evidence, for a deleted subject that no command can show.
   public var withoutEvidence: Reason {
     var reason: Reason = self
     reason.evidence = []
@@ -96,7 +113,7 @@ public struct Reason: Hashable, Sendable {
     return reason
   }
 
-  /// Adds evidence wherever it or a cause is about one of these settings.
+  /// Adds evidence to this reason and to each of its causes whose rule is about one of `settings`.
   public func citing(_ evidence: Evidence, for settings: [Setting]) -> Reason {
     var reason: Reason = self
     if rule.setting.map(settings.contains) == true { reason.evidence.append(evidence) }

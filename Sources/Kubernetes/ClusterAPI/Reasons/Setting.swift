@@ -1,6 +1,7 @@
 import Resources
 
-/// The thing that a rule is about. Pictures and origins are chosen by it.
+/// The thing that a `Reason.Rule` is about. `why` uses it to choose a picture and to look up the
+/// value's origin.
 public enum Setting: Hashable, Sendable {
   /// An object of Kubernetes, Docker or Helm, by its kind as a sentence shows it, such as `Service` or `network`.
   case object(kind: String, name: String)
@@ -11,6 +12,7 @@ public enum Setting: Hashable, Sendable {
   case selector(String)
   /// A command-line flag, with its dashes.
   case flag(String)
+  /// An environment variable.
   case variable(String)
   /// A Helm value, such as `service.port`.
   case value(String)

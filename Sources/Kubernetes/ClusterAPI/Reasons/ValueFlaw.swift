@@ -1,16 +1,22 @@
 import Messages
 import Tree
 
-/// How a value was damaged on its way into a setting.
+/// A common way in which a configured value, such as a password, differs from the intended one.
 public enum ValueFlaw: Sendable {
   case newline, carriageReturn, padding, base64
 
-  /// Nil unless the value is a damaged form of one that `isMeant` accepts.
+  /// Detects the flaw. Fails unless removing it gives a value that `isMeant` accepts.
   public init?(of value: String, meaning isMeant: (String) -> Bool) {
     let bare: String = Self.stripped(value)
     if bare != value, !bare.isEmpty, isMeant(bare) {
       let last: Character = value.last ?? " "
-      self = last == "\n" ? .newline : last.isNewline ? .carriageReturn : .padding
+      if last == "\n" {
+        self = .newline
+      } else if last.isNewline {
+        self = .carriageReturn
+      } else {
+        self = .padding
+      }
       return
     }
     let plain: String = Self.stripped(String(decoding: Base64.decoded(bare) ?? [], as: UTF8.self))
@@ -18,6 +24,7 @@ public enum ValueFlaw: Sendable {
     self = .base64
   }
 
+  /// Removes surrounding whitespace, and then one pair of quotes.
   private static func stripped(_ value: String) -> String {
     var rest: Substring = value.drop(while: \.isWhitespace)
     while rest.last?.isWhitespace == true { rest.removeLast() }
@@ -25,7 +32,7 @@ public enum ValueFlaw: Sendable {
     return String(isQuoted ? rest.dropFirst().dropLast() : rest)
   }
 
-  /// A predicate whose subject is the value.
+  /// Describes the flaw, as the rest of a sentence that begins with the value.
   public var text: Text {
     switch self {
     case .newline: Text("ends in a newline", "末尾有一个换行符")

@@ -1,14 +1,14 @@
 import Resources
 
-/// The answer to a client that asks the resource metrics API for pods.
+/// The result of a request for pod metrics to the resource metrics API.
 public enum MetricsAnswer: Sendable {
-  /// No APIService names the group.
+  /// No APIService is registered for the API group.
   case unknown
-  /// The server behind the group does not answer.
+  /// The group's server does not respond.
   case unavailable
   case pods([Object<PodMetrics>])
 
-  /// How client-go words it that there is no answer.
+  /// client-go's error message, or an empty string on success.
   public var problem: String {
     switch self {
     case .unknown: "the server could not find the requested resource (get pods.metrics.k8s.io)"

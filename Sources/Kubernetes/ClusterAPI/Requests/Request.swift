@@ -2,16 +2,17 @@ import Resources
 import Simulation
 import Tree
 
-/// Who asks: a name and groups, as authentication found them.
+/// The authenticated user of a request.
 public struct User: Hashable, Sendable {
   public var name: String
   public var groups: [String]
-  /// None or one: most users have none, and requests are passed on often.
-  private var more: [UserDetails] = []
+  /// Holds at most one element. An array keeps the struct small: most users have no details, and
+  /// requests are copied often.
+  private var detailsStorage: [UserDetails] = []
 
   public var details: UserDetails? {
-    get { more.first }
-    set { more = newValue.map { [$0] } ?? [] }
+    get { detailsStorage.first }
+    set { detailsStorage = newValue.map { [$0] } ?? [] }
   }
 
   public init(_ name: String, groups: [String] = []) {
@@ -19,7 +20,7 @@ public struct User: Hashable, Sendable {
     self.groups = groups
   }
 
-  /// The administrator that kubectl's configuration names in a new cluster.
+  /// The user in the kubeconfig of a new cluster.
   public static let admin = User(
     "kubernetes-admin", groups: ["system:masters", "system:authenticated"])
   public static let scheduler = component("kube-scheduler")
@@ -34,7 +35,7 @@ public enum RequestVerb: String, Hashable, Sendable {
   case get, list, watch, create, update, patch, delete, deletecollection
 }
 
-/// How a patch is written.
+/// The format of a patch.
 public enum PatchType: String, Hashable, Sendable {
   case json, merge, strategic, apply
 }
@@ -46,14 +47,16 @@ public enum Propagation: String, Hashable, Sendable {
   case orphan = "Orphan"
 }
 
-/// How strictly unknown fields are taken.
+/// How the API server treats unknown fields.
 public enum FieldValidation: String, Hashable, Sendable {
   case strict = "Strict"
   case warn = "Warn"
   case ignore = "Ignore"
 }
 
-/// One request to the API server: the same value whoever sends it.
+/// A request to the API server. Components and command-line clients use the same type.
+///
+/// The members of `RequestDetails` are available as if they were members of the request.
 @dynamicMemberLookup
 public struct Request: Sendable {
   /// The payload of the request.
@@ -61,30 +64,31 @@ public struct Request: Sendable {
     case none
     /// JSON as it came over the wire.
     case tree(Value)
-    /// An object of a component that speaks the server's own types.
+    /// A typed object from a component, which needs no decoding.
     case record(any Record)
-    /// The scheduler's `v1.Binding`, which says nothing but a node's name.
+    /// The scheduler's `v1.Binding`, reduced to the node's name.
     case binding(node: String)
   }
 
   public var verb: RequestVerb
   /// True for a pod's status from a component that sends its whole copy where the real one sends a patch.
   public var isStatusPatch: Bool = false
-  /// The kind's place in the store.
+  /// The kind's index in the store.
   public var kind: Int
   public var namespace = ""
   public var name = ""
   public var subresource = ""
   public var body = Body.none
   public var user = User.admin
-  /// Whom the answer goes to.
+  /// The component that receives the response.
   public var client = Component.apiServer
   /// The field manager, taken from the program's name.
   public var manager = "kubectl"
   /// For explanations only. The API server does not read it.
   public var rationale: Rationale?
 
-  /// Rarely used options, stored separately because requests are passed on more often than they are read.
+  /// Rarely used options, stored behind a pointer because requests are copied more often than these
+  /// are read.
   private var details: Shared<RequestDetails>?
 
   public init(_ verb: RequestVerb, _ kind: Int, namespace: String = "", name: String = "") {
@@ -95,33 +99,34 @@ public struct Request: Sendable {
   }
 }
 
-/// Selectors, conditions and manners of a request, of which most have none.
+/// The selectors, preconditions and options of a request. Most requests set none of them.
 public struct RequestDetails: Hashable, Sendable {
-  fileprivate static let usual = RequestDetails()
+  fileprivate static let defaults = RequestDetails()
 
   public var labelSelector = ""
   public var fieldSelector = ""
   /// Where a list or watch starts, or the precondition of a deletion.
   public var resourceVersion = ""
-  /// The API version of the patch and the response, if it is older than the kind's own.
+  /// The API version of the patch and the response, if it is older than the stored version.
   public var apiVersion: String = ""
   public var limit = 0
   public var patchType = PatchType.strategic
   public var isDryRun = false
-  /// Server-side apply takes over fields that others manage.
+  /// True if a server-side apply takes over conflicting fields from other managers.
   public var force = false
   public var fieldValidation = FieldValidation.warn
   public var propagation: Propagation?
   /// Seconds.
   public var gracePeriod: Int64?
   public var preconditionUID = ""
-  /// Ask for the table that the server prints instead of the objects.
+  /// True to get a server-side table instead of the objects.
   public var wantsTable = false
   /// The client's timeout; zero when the server's own timeout applies.
   public var timeout = Milliseconds.zero
   /// A non-resource path, such as `/readyz`.
   public var path = ""
-  /// The sender's proof of who it is; nil for those that the model vouches for: components, and the administrator.
+  /// The client's credentials. Nil for trusted senders, the components and the administrator, whose
+  /// `user` is accepted without authentication.
   public var credentials: Credentials?
   public var source: RequestSource?
 }
@@ -131,11 +136,11 @@ extension Request {
     dynamicMember path: WritableKeyPath<RequestDetails, Detail>
   ) -> Detail {
     get {
-      guard let details else { return RequestDetails.usual[keyPath: path] }
+      guard let details else { return RequestDetails.defaults[keyPath: path] }
       return details.wrappedValue[keyPath: path]
     }
     set {
-      var changed = details?.wrappedValue ?? .usual
+      var changed = details?.wrappedValue ?? .defaults
       changed[keyPath: path] = newValue
       details = Shared(wrappedValue: changed)
     }

@@ -1,19 +1,20 @@
 import Tree
 
-/// The kubectl command and the manifest behind a request. It is for `why`, and is not sent.
+/// The kubectl command and the manifest behind a request. Only `why` uses it; it is not part of the
+/// simulated request.
 public struct RequestSource: Hashable, Sendable {
-  /// The command's words, without those that may hold a secret.
+  /// The command line, without arguments that may hold a secret.
   public var words: [String]
   public let place: Place
-  /// The working folder.
+  /// The working directory.
   public let folder: String
-  /// The folder of `-k`.
+  /// The directory that `-k` names.
   public var kustomization: String?
   /// The values of `--from-file`.
   public var dataFiles: [String] = []
   /// The object's definition, then each kustomize step that changed it. Empty without a manifest.
   public var layers: [ManifestLayer] = []
-  /// True if the command goes on when an object that it reads or deletes does not exist.
+  /// True if the command continues when an object that it reads or deletes does not exist.
   public var toleratesAbsence: Bool = false
 
   public init(_ words: [String], at place: Place, in folder: String) {
@@ -23,7 +24,7 @@ public struct RequestSource: Hashable, Sendable {
   }
 }
 
-/// One file's part in an object.
+/// One file's contribution to an object: its definition, a patch, or a kustomization.
 public struct ManifestLayer: Hashable, Sendable {
   public enum Role: Hashable, Sendable {
     case definition

@@ -5,7 +5,7 @@ import Tree
 public struct Response: Sendable {
   public enum Body: Sendable {
     case record(any Record)
-    // Indirect, because a response is passed on several times and most hold a single object.
+    // Indirect, because a response is copied several times and most hold a single object.
     indirect case list(ObjectList)
     indirect case table(ObjectTable)
     indirect case tree(Value)
@@ -15,7 +15,7 @@ public struct Response: Sendable {
   }
 
   public var body: Body
-  /// Texts of `Warning` headers, in order.
+  /// The messages of the `Warning` headers, in order.
   public var warnings: [String] = []
   /// True when the write created a new object.
   public var isCreated = false
@@ -73,7 +73,7 @@ public struct ObjectTable: Sendable {
   }
 }
 
-/// Names one watch of the API server.
+/// Identifies an open watch on the API server.
 public struct WatchID: Hashable, Sendable {
   public let number: Int
   public init(_ number: Int) { self.number = number }

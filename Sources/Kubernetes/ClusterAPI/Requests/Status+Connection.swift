@@ -22,7 +22,7 @@ extension Status {
   public static let handshakeTimeout = Status(
     0, unreachableReason, "Unable to connect to the server: net/http: TLS handshake timeout")
 
-  /// The API server's own limit for a read, in the client's words.
+  /// The error for a read that exceeds the API server's timeout, as client-go reports it.
   public static func timeout(_ request: Request, _ resource: Resource) -> Status {
     let name = request.name.isEmpty ? "" : " " + request.name
     let verb = request.verb == .list ? "get" : request.verb.rawValue
@@ -36,7 +36,7 @@ extension Status {
     504, "Timeout",
     "Timeout: request did not complete within requested timeout - context deadline exceeded")
 
-  /// True when the status reports a missing response rather than the server's answer.
+  /// True if the connection failed (code 0) or the request timed out.
   public var isSilence: Bool { code == 0 || code == 504 }
 
   /// True when the same request can succeed later: the fault is in the connection or the server.

@@ -1,14 +1,15 @@
 import Resources
 import Tree
 
-/// The API server's way to say no (`metav1.Status`).
+/// An error response of the API server (`metav1.Status`). A `code` of 0 means that the client got
+/// no response.
 public struct Status: Error, Hashable, Sendable {
-  /// One reason among several.
+  /// One entry of `details.causes`, such as an invalid field.
   public struct Cause: Hashable, Sendable {
     public let reason: String
     public let message: String
     public let field: String
-    /// It is for `why`, and is not sent.
+    /// Extra information for `why`, which is not serialized.
     public let fact: FieldErrors.Fact?
 
     public init(reason: String, message: String, field: String, fact: FieldErrors.Fact? = nil) {
@@ -26,9 +27,10 @@ public struct Status: Error, Hashable, Sendable {
   public var group = ""
   public var kind = ""
   public var causes: [Cause] = []
-  /// How the client's transport words it that there was no answer; empty where there was one.
+  /// The error of the client's HTTP transport, or empty if the server responded.
   public var transport = ""
-  /// What the check that refused knows beyond the message. It is for `why`, and is not sent.
+  /// Explanations from the check that rejected the request. They are for `why`, and are not
+  /// serialized.
   public private(set) var reasons: [Reason] = []
 
   public func because(_ reasons: Reason...) -> Status {
@@ -71,7 +73,7 @@ public struct Status: Error, Hashable, Sendable {
       "Operation cannot be fulfilled on \(resource.groupResource) \(quoted(name)): \(detail)")
   }
 
-  /// Somebody wrote in between (optimistic concurrency).
+  /// The conflict for an update that is based on an outdated resource version.
   public static func stale(_ resource: Resource, _ name: String) -> Status {
     conflict(
       resource, name,
@@ -110,7 +112,7 @@ public struct Status: Error, Hashable, Sendable {
       "the server does not allow this method on the requested resource")
   }
 
-  /// The object as it travels.
+  /// The status as it is sent to clients.
   public var tree: Value {
     var tree: Value = [
       "kind": "Status", "apiVersion": "v1", "metadata": [:], "status": "Failure",

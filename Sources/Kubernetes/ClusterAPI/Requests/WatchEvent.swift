@@ -1,7 +1,7 @@
 import Resources
 import Store
 
-/// One change as a watch tells it.
+/// One event of a watch: an object that was added, modified or deleted.
 public struct WatchEvent: Sendable {
   public let watch: WatchID
   public let kind: Int

@@ -2,9 +2,9 @@ import Resources
 import Store
 import Tree
 
-/// Gives claims and Ingresses the class that is marked as the default.
+/// The admission plugins that give claims and Ingresses the default class.
 public enum DefaultClasses {
-  /// The newest default class of storage (`DefaultStorageClass`).
+  /// Gives a claim without a class the newest default StorageClass (`DefaultStorageClass`).
   public static func admit(
     _ claim: inout PersistentVolumeClaim, _ metadata: Metadata, classes: [any Record]
   ) {
@@ -15,7 +15,7 @@ public enum DefaultClasses {
     claim.spec.storageClassName = newest(defaults)?.name
   }
 
-  /// The default class of Ingresses (`DefaultIngressClass`).
+  /// Gives an Ingress without a class the newest default IngressClass (`DefaultIngressClass`).
   public static func admit(
     _ ingress: inout Ingress, _ metadata: Metadata, _ store: Store
   ) throws(Status) {
@@ -31,7 +31,7 @@ public enum DefaultClasses {
     var best: (any Record)?
     for record in records {
       let time = record.metadata.creationTimestamp?.unixSeconds ?? 0
-      if let known = best?.metadata.creationTimestamp?.unixSeconds, time <= known { continue }
+      if let bestTime = best?.metadata.creationTimestamp?.unixSeconds, time <= bestTime { continue }
       best = record
     }
     return best

@@ -1,7 +1,8 @@
 import Resources
 
 extension Object where K == Node {
-  /// Region and zone as one name (`utilnode.GetZoneKey`); empty for a node without either.
+  /// A key that combines the region and the zone (`utilnode.GetZoneKey`). Empty if the node has
+  /// neither.
   public var zone: String {
     let labels = metadata.labels
     let zone =

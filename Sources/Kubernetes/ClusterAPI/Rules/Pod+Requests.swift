@@ -1,15 +1,16 @@
 import Resources
 import Tree
 
-// What a pod asks of its node, after `PodRequests` (k8s.io/component-helpers/resource/helpers.go).
+// A pod's resource requests, following `PodRequests` in
+// k8s.io/component-helpers/resource/helpers.go.
 extension PodSpec {
   /// The pod-level requests, or else the containers' total, plus the runtime's overhead.
   public func requests(of metadata: Metadata, defaults: NamedValues<Quantity> = NamedValues())
     -> NamedValues<Quantity>
   {
     var sum = containerRequests(defaults: defaults)
-    if let own = resources(of: metadata) {
-      for (name, amount) in own.requests { sum[name] = amount }
+    if let podLevel = resources(of: metadata) {
+      for (name, amount) in podLevel.requests { sum[name] = amount }
     }
     if case .object(let overhead)? = rest["overhead"] {
       for (name, amount) in overhead {
@@ -24,15 +25,17 @@ extension PodSpec {
 extension Object where K == Pod {
   public var requests: NamedValues<Quantity> { body.spec.requests(of: metadata) }
 
-  /// The requests for CPU (in millicores) and memory (in bytes) that exceed all that a node has for pods.
+  /// The requests for CPU (in millicores) and memory (in bytes) that exceed a node's allocatable
+  /// amount.
   public func requests(beyond node: Object<Node>) -> [(
     name: String, requested: Int64, allocatable: Int64
   )] {
-    let asked = requests
+    let podRequests = requests
     return ["cpu", "memory"].compactMap { name in
-      guard let amount = asked[name], let most = node.status.allocatable[name], most < amount
+      guard let amount = podRequests[name], let allocatable = node.status.allocatable[name],
+        allocatable < amount
       else { return nil }
-      return (name, amount.units(of: name), most.units(of: name))
+      return (name, amount.units(of: name), allocatable.units(of: name))
     }
   }
 

@@ -9,7 +9,7 @@ extension PodCondition {
     self.message = message
   }
 
-  /// `PodConditionByKubelet`.
+  /// True for the condition types that the kubelet manages (`PodConditionByKubelet`).
   public var isOwnedByKubelet: Bool { Self.kubeletTypes.contains(type) }
 
   private static let kubeletTypes: [String] = [
@@ -19,7 +19,8 @@ extension PodCondition {
 }
 
 extension PodStatus {
-  /// A kubelet's status with the stored version of the conditions that others own (`mergePodStatus`).
+  /// This status from a kubelet, with the stored version of each condition that the kubelet does
+  /// not own (`mergePodStatus`).
   public func keepingOthersConditions(of stored: PodStatus) -> PodStatus {
     var merged: PodStatus = self
     for condition in stored.conditions where !condition.isOwnedByKubelet {
@@ -32,13 +33,13 @@ extension PodStatus {
     return merged
   }
 
-  /// Sets a condition; the time of transition moves only when the status does.
+  /// Adds or replaces a condition. `lastTransitionTime` changes only if the status does.
   public mutating func set(_ condition: PodCondition, at time: Time) {
     var new = condition
-    if let place = conditions.firstIndex(where: { $0.type == condition.type }) {
+    if let index = conditions.firstIndex(where: { $0.type == condition.type }) {
       new.lastTransitionTime =
-        conditions[place].status == condition.status ? conditions[place].lastTransitionTime : time
-      conditions[place] = new
+        conditions[index].status == condition.status ? conditions[index].lastTransitionTime : time
+      conditions[index] = new
     } else {
       new.lastTransitionTime = time
       conditions.append(new)

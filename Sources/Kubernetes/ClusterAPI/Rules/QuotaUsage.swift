@@ -41,7 +41,7 @@ public enum QuotaUsage {
     }
   }
 
-  /// A pod that has ended counts only as an object.
+  /// Adds a pod's compute resources. A terminated pod counts only toward `count/pods`.
   private static func add(_ pod: Object<Pod>, _ usage: inout NamedValues<Quantity>) {
     guard !pod.body.isTerminal else { return }
     usage["pods"] = Quantity(1)
@@ -52,7 +52,8 @@ public enum QuotaUsage {
     for (name, amount) in total(pod, \.limits) { usage["limits." + name] = amount }
   }
 
-  /// The pod-level amount, or else all containers together, or the largest init container where that is more.
+  /// A pod's total requests or limits: the pod-level amount if it is set, and otherwise the sum
+  /// over the containers or the largest init container, whichever is greater.
   public static func total(
     _ pod: Object<Pod>, _ part: KeyPath<ResourceRequirements, NamedValues<Quantity>>
   ) -> NamedValues<Quantity> {
@@ -64,17 +65,17 @@ public enum QuotaUsage {
     }
     for container in pod.spec.initContainers {
       for (name, amount) in container.resources[keyPath: part] {
-        if let known = sum[name], !(known < amount) { continue }
+        if let current = sum[name], !(current < amount) { continue }
         sum[name] = amount
       }
     }
-    if let own = pod.podResources {
-      for (name, amount) in own[keyPath: part] { sum[name] = amount }
+    if let podLevel = pod.podResources {
+      for (name, amount) in podLevel[keyPath: part] { sum[name] = amount }
     }
     return sum
   }
 
-  /// True when a quota with scopes counts an object; scopes apply only to pods.
+  /// True if an object is within a quota's scopes. A quota with scopes counts only pods.
   public static func counts(_ quota: ResourceQuotaSpec, _ record: any Record) -> Bool {
     var conditions = quota.scopes.map { (name: $0, operation: "Exists", values: [String]()) }
     for expression in quota.scopeSelector["matchExpressions"]?.array ?? [] {
@@ -87,10 +88,10 @@ public enum QuotaUsage {
     }
     guard !conditions.isEmpty else { return true }
     guard let pod = record as? Object<Pod> else { return false }
-    return conditions.allSatisfy { holds($0.name, $0.operation, $0.values, pod) }
+    return conditions.allSatisfy { matchesScope($0.name, $0.operation, $0.values, pod) }
   }
 
-  private static func holds(
+  private static func matchesScope(
     _ scope: String, _ operation: String, _ values: [String], _ pod: Object<Pod>
   ) -> Bool {
     switch scope {

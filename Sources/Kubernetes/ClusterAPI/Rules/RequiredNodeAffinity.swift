@@ -4,9 +4,9 @@ import Tree
 /// The labels and fields that a pod requires of its node (`nodeaffinity.RequiredNodeAffinity` of component-helpers).
 public struct RequiredNodeAffinity: Hashable, Sendable {
   public let selector: Selector
-  /// One of these must hold; nil when the pod requires none.
+  /// A node must match at least one term. Nil if the pod has no required node affinity.
   public let terms: [NodeTerm]?
-  /// The nodes that the terms name, when each of them names some; nil when any node may do.
+  /// The only nodes that can match, if every term restricts `metadata.name`. Otherwise nil.
   public let names: [String]?
 
   public init(_ spec: PodSpec) {
@@ -30,7 +30,8 @@ public struct RequiredNodeAffinity: Hashable, Sendable {
     for term in terms {
       var names: [String]?
       for field in term.matchFields where field.key == "metadata.name" && field.operator == "In" {
-        names = names.map { known in known.filter { field.values.contains($0) } } ?? field.values
+        names =
+          names.map { previous in previous.filter { field.values.contains($0) } } ?? field.values
       }
       guard let names else { return nil }
       for name in names where !union.contains(name) { union.append(name) }
@@ -39,7 +40,7 @@ public struct RequiredNodeAffinity: Hashable, Sendable {
   }
 }
 
-/// Conditions on a node's labels and name that must all hold; an empty term holds for no node.
+/// A node selector term, all of whose requirements must match. An empty term matches no node.
 public struct NodeTerm: Hashable, Sendable {
   public let labels: Selector
   private let fields: [NodeSelectorRequirement]
@@ -66,12 +67,12 @@ public struct NodeTerm: Hashable, Sendable {
   }
 }
 
-/// A term that nodes had better fulfil, with its weight.
+/// A preferred node affinity term and its weight.
 public struct NodePreference: Hashable, Sendable {
   public let weight: Int64
   public let term: NodeTerm
 
-  /// A term without weight or without conditions counts for nothing.
+  /// Fails for a term that has no weight or no requirements, which the scheduler ignores.
   public init?(_ preferred: PreferredSchedulingTerm) {
     let term = preferred.preference
     if preferred.weight == 0 || (term.matchExpressions.isEmpty && term.matchFields.isEmpty) {

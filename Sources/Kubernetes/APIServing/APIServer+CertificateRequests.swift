@@ -5,7 +5,8 @@ import Store
 import TLS
 import Tree
 
-// Requests for certificates: who asks, and who may decide (`pkg/registry/certificates/certificates`).
+// The creation and approval of CertificateSigningRequests
+// (`pkg/registry/certificates/certificates`).
 extension APIServer {
   /// Records the authenticated user in the spec, overriding what the client sent. Rejects an invalid signing request.
   func asked(_ record: any Record, by user: User) throws(Status) -> any Record {
@@ -54,7 +55,8 @@ extension APIServer {
     }
   }
 
-  /// The object after a write to its `approval`: nothing but the decision changes, and none is taken back.
+  /// Applies a write to the `approval` subresource, which may change only the conditions, and may
+  /// not remove a decision.
   func decided(
     _ new: any Record, old: any Record, by user: User, _ moment: Moment
   ) throws(Status) -> any Record {
@@ -64,9 +66,9 @@ extension APIServer {
     try checkSigner(old.spec.signerName, "approve", user, old.name)
     var conditions = new.status.conditions
     let now = Time(moment.now)
-    for place in conditions.indices {
-      if conditions[place].lastUpdateTime == nil { conditions[place].lastUpdateTime = now }
-      if conditions[place].lastTransitionTime == nil { conditions[place].lastTransitionTime = now }
+    for index in conditions.indices {
+      if conditions[index].lastUpdateTime == nil { conditions[index].lastUpdateTime = now }
+      if conditions[index].lastTransitionTime == nil { conditions[index].lastTransitionTime = now }
     }
     let types = conditions.map(\.type)
     var errors = FieldErrors()
@@ -75,9 +77,9 @@ extension APIServer {
       errors.forbidden(
         "status.conditions", "updates may not remove a condition of type \(quoted(type))")
     }
-    if types.contains("Approved"), let place = types.firstIndex(of: "Denied") {
+    if types.contains("Approved"), let index = types.firstIndex(of: "Denied") {
       errors.invalid(
-        "status.conditions[\(place)].type", string: "Denied",
+        "status.conditions[\(index)].type", string: "Denied",
         "Approved and Denied conditions are mutually exclusive")
     }
     guard errors.isEmpty else {
@@ -88,17 +90,18 @@ extension APIServer {
     return Object(new.metadata, body)
   }
 
-  /// Signers are resources of their own for whoever decides in their name.
+  /// Checks that RBAC allows the verb on the `signers` resource, for this signer or for its whole
+  /// domain.
   private func checkSigner(
     _ signer: String, _ verb: String, _ user: User, _ name: String
   ) throws(Status) {
     let domain = signer.prefix { $0 != "/" } + "/*"
-    for wanted in [signer, String(domain)] {
+    for signerName in [signer, String(domain)] {
       var attributes = AccessAttributes()
       attributes.verb = verb
       attributes.group = "certificates.k8s.io"
       attributes.resource = "signers"
-      attributes.name = wanted
+      attributes.name = signerName
       if Authorizer(store).decide(user, attributes).isAllowed { return }
     }
     throw .forbidden(

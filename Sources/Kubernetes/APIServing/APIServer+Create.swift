@@ -10,7 +10,7 @@ extension APIServer {
     if request.subresource == "eviction" { return try evict(request, moment) }
     if request.subresource == "token" { return try issueToken(request, moment) }
     let type = types[request.kind]
-    // A connection to a container, which the pod's kubelet takes over.
+    // The kubelet serves these streams. The API server only checks that the pod exists.
     if request.kind == Catalog.pods,
       ["exec", "attach", "portforward"].contains(request.subresource)
     {
@@ -24,7 +24,7 @@ extension APIServer {
     if request.kind == Catalog.pods { try checkRoom() }
     var warnings: [String] = []
     var record = try decode(request, &warnings)
-    record = try placed(record, request, type)
+    record = try withNamespace(record, request, type)
     // Fields that admission or the server adds belong to no manager.
     if isTracked(request) {
       var written = type.withDefaults(record)
@@ -38,7 +38,7 @@ extension APIServer {
       record = record.replacingMetadata(metadata)
     }
     record = try admitted(record, request, moment)
-    record = try identified(record, request, moment)
+    record = try withIdentity(record, request, moment)
     record = type.preparedForCreate(record)
     if request.kind == Catalog.certificateRequests {
       record = try asked(record, by: request.user)
@@ -81,7 +81,7 @@ extension APIServer {
     if isValidSoFar, errors.isEmpty { sharedSpecs.setValid(pod.body.sharedSpec) }
   }
 
-  /// The object of a request's body, in the server's own types.
+  /// Decodes the request's body into a typed object.
   func decode(_ request: Request, _ warnings: inout [String]) throws(Status) -> any Record {
     switch request.body {
     case .record(let record): return record
@@ -111,8 +111,8 @@ extension APIServer {
     return try withoutUnknownFields(record, tree, request, &warnings) { .badRequest(prefix + $0) }
   }
 
-  /// Puts the object into the namespace of the request, or refuses where they disagree.
-  private func placed(
+  /// Sets the object's namespace from the request. Throws if the object names a different one.
+  private func withNamespace(
     _ record: any Record, _ request: Request, _ type: any KindType
   ) throws(Status) -> any Record {
     if type.resource.isNamespaced, record.namespace == request.namespace { return record }
@@ -129,13 +129,13 @@ extension APIServer {
     return record.replacingMetadata(metadata)
   }
 
-  /// Gives a new object its name, identity and time.
-  private mutating func identified(
+  /// Sets a new object's generated name, UID, creation timestamp and generation.
+  private mutating func withIdentity(
     _ record: any Record, _ request: Request, _ moment: Moment
   ) throws(Status) -> any Record {
     var metadata = record.metadata
     if metadata.name.isEmpty, !metadata.generateName.isEmpty {
-      // The API server cuts the prefix so that five characters fit (names.SimpleNameGenerator).
+      // Truncate the prefix so that the name fits in 63 characters (`names.SimpleNameGenerator`).
       metadata.name = String(metadata.generateName.prefix(58)) + random.suffix(length: 5)
     }
     if metadata.name.isEmpty {
@@ -155,7 +155,8 @@ extension APIServer {
   }
 }
 
-/// Which kinds count the changes of their spec; a pod does only from 1.33 on, a node and a Service never.
+/// The kinds whose `metadata.generation` counts changes to the spec. Nodes and Services have none,
+/// and pods only from 1.33 on (see `hasGeneration`).
 enum Generations {
   static func counts(_ type: any KindType) -> Bool {
     type is CustomType || counts(type.resource)

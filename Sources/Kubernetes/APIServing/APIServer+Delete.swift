@@ -5,6 +5,7 @@ import Store
 import Tree
 
 extension APIServer {
+  /// Removes an object, or only marks it for deletion if it has finalizers or a grace period.
   mutating func delete(_ request: Request, _ moment: Moment) throws(Status) -> Response {
     let type = types[request.kind]
     let key = ObjectKey(request.namespace, request.name)
@@ -39,17 +40,18 @@ extension APIServer {
     } else {
       return
     }
-    // This error names the kind where others name the resource.
-    let own: Resource = record.resource
+    // Unlike other errors, this one shows the kind in place of the resource's plural name.
+    let resource: Resource = record.resource
     throw .conflict(
-      Resource(own.group, own.version, own.kind, plural: own.kind), record.name, detail)
+      Resource(resource.group, resource.version, resource.kind, plural: resource.kind), record.name,
+      detail)
   }
 
   /// Sets the deletion timestamp, which can only move earlier.
   private mutating func markForDeletion(
-    _ old: any Record, _ wanted: Metadata, _ grace: Int64, _ request: Request, _ moment: Moment
+    _ old: any Record, _ newMetadata: Metadata, _ grace: Int64, _ request: Request, _ moment: Moment
   ) -> any Record {
-    var metadata = wanted
+    var metadata = newMetadata
     let isFirst = !metadata.isBeingDeleted
     if isFirst {
       metadata.deletionTimestamp = Time(unixSeconds: moment.now.unixSeconds +| grace)
@@ -57,10 +59,10 @@ extension APIServer {
       if hasGeneration(request.kind) { metadata.generation += 1 }
     } else if let before = metadata.deletionGracePeriodSeconds, grace < before {
       let end: Time = metadata.deletionTimestamp ?? Time(moment.now)
-      // A timestamp that saturated no longer tells when the deletion began.
-      let asked: Int64 =
+      // Recover the time of the first request, which a saturated timestamp no longer reveals.
+      let requestedAt: Int64 =
         end == Time(unixSeconds: .max) ? moment.now.unixSeconds : end.unixSeconds -| before
-      metadata.deletionTimestamp = Time(unixSeconds: asked +| grace)
+      metadata.deletionTimestamp = Time(unixSeconds: requestedAt +| grace)
       metadata.deletionGracePeriodSeconds = grace
     }
     var new = old.replacingMetadata(metadata)
@@ -84,21 +86,21 @@ extension APIServer {
   }
 
   private func addPropagationFinalizer(_ request: Request, _ metadata: inout Metadata) {
-    func set(_ finalizer: String, _ isWanted: Bool) {
+    func set(_ finalizer: String, _ isEnabled: Bool) {
       metadata.finalizers.removeAll { $0 == finalizer }
-      if isWanted { metadata.finalizers.append(finalizer) }
+      if isEnabled { metadata.finalizers.append(finalizer) }
     }
     guard let propagation = request.propagation else { return }
     set("orphan", propagation == .orphan)
     set("foregroundDeletion", propagation == .foreground)
   }
 
-  /// Only pods take time to end; one that never ran, or has ended, needs none.
+  /// The grace period. Only pods have one, and it is zero for an unscheduled or terminated pod.
   private func graceSeconds(for record: any Record, _ request: Request) -> Int64 {
     guard let pod = record as? Object<Pod> else { return 0 }
-    let wanted = request.gracePeriod ?? pod.spec.terminationGracePeriodSeconds ?? 30
+    let requested = request.gracePeriod ?? pod.spec.terminationGracePeriodSeconds ?? 30
     if pod.spec.nodeName.isEmpty || pod.body.isTerminal { return 0 }
-    return max(0, wanted)
+    return max(0, requested)
   }
 
   mutating func deleteCollection(_ request: Request, _ moment: Moment) throws(Status) -> Response {
@@ -107,11 +109,11 @@ extension APIServer {
     let found = store.tables[request.kind].sorted(
       namespace: namespace, where: selection.matches)
     for record in found {
-      var one = request
-      one.verb = .delete
-      one.namespace = record.namespace
-      one.name = record.name
-      _ = try delete(one, moment)
+      var deletion = request
+      deletion.verb = .delete
+      deletion.namespace = record.namespace
+      deletion.name = record.name
+      _ = try delete(deletion, moment)
     }
     return Response(
       .list(

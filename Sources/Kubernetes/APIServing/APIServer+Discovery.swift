@@ -2,9 +2,9 @@ import Hashing
 import Resources
 import Tree
 
-// Discovery, which clients ask for first: the groups, their versions and the resources of each.
+// API discovery: the groups, their versions, and the resources of each version.
 extension APIServer {
-  /// The answer of `/api`, `/apis` and the paths below them; nil for any other path.
+  /// The response for `/api`, `/apis` or a path below them. Nil for any other path.
   func discovery(at path: String) -> Value? {
     let parts = path.split(separator: "/").map(String.init)
     switch (parts.first, parts.count) {
@@ -30,7 +30,7 @@ extension APIServer {
     }
   }
 
-  /// The API server's address as it tells it: the endpoint of the Service `kubernetes`.
+  /// The API server's advertised address and port, from the endpoints of the `kubernetes` Service.
   var ownAddress: String {
     let endpoints = store.get(Endpoints.self, ObjectKey("default", "kubernetes"))
     let subset = endpoints?.body.subsets.first
@@ -95,7 +95,7 @@ extension APIServer {
     return tree
   }
 
-  /// A resource with the parts of its objects that have paths of their own.
+  /// The discovery entries for a resource and its subresources.
   private func entries(of resource: Resource) -> [Value] {
     func list(_ texts: [String]) -> Value { .array(texts.map(Value.string)) }
     var main: Value = [
@@ -110,16 +110,16 @@ extension APIServer {
       main["storageVersionHash"] = .string(
         Base64.encoded(SHA256.bytes(of: Array(name.utf8)).prefix(8)))
     }
-    var parts = Resource.subresources(of: resource.groupResource).filter {
+    var subresources = Resource.subresources(of: resource.groupResource).filter {
       $0 != "resize" || release.has(.inPlaceResize)
     }
-    if resource.hasStatus { parts.append("status") }
-    if resource.hasScale { parts.append("scale") }
+    if resource.hasStatus { subresources.append("status") }
+    if resource.hasScale { subresources.append("scale") }
     return [main]
-      + parts.map { part in
-        let (kind, verbs) = Self.part(part, of: resource)
+      + subresources.map { subresource in
+        let (kind, verbs) = Self.subresource(subresource, of: resource)
         var entry: Value = [
-          "name": .string(resource.plural + "/" + part), "singularName": "",
+          "name": .string(resource.plural + "/" + subresource), "singularName": "",
           "namespaced": .bool(resource.isNamespaced), "kind": .string(kind.kind),
           "verbs": list(verbs),
         ]
@@ -131,26 +131,26 @@ extension APIServer {
       }
   }
 
-  /// The kind of object that is sent to a part of another, and the verbs that the part knows.
-  private static func part(
+  /// A subresource's request kind and its verbs.
+  private static func subresource(
     _ name: String, of resource: Resource
   ) -> (kind: (group: String, version: String, kind: String), verbs: [String]) {
-    let own = ("", "", resource.kind)
+    let parentKind = ("", "", resource.kind)
     switch name {
     case "attach", "exec", "portforward":
-      let word = ["attach": "Attach", "exec": "Exec"][name] ?? "PortForward"
-      return (("", "", "Pod\(word)Options"), ["create", "get"])
+      let action = ["attach": "Attach", "exec": "Exec"][name] ?? "PortForward"
+      return (("", "", "Pod\(action)Options"), ["create", "get"])
     case "binding": return (("", "", "Binding"), ["create"])
     case "eviction": return (("policy", "v1", "Eviction"), ["create"])
-    case "log": return (own, ["get"])
+    case "log": return (parentKind, ["get"])
     case "proxy":
       return (
         ("", "", resource.kind + "ProxyOptions"), ["create", "delete", "get", "patch", "update"]
       )
-    case "finalize": return (own, ["update"])
+    case "finalize": return (parentKind, ["update"])
     case "token": return (("authentication.k8s.io", "v1", "TokenRequest"), ["create"])
     case "scale": return (("autoscaling", "v1", "Scale"), ["get", "patch", "update"])
-    default: return (own, ["get", "patch", "update"])
+    default: return (parentKind, ["get", "patch", "update"])
     }
   }
 }

@@ -6,13 +6,13 @@ import Store
 import Tree
 
 extension APIServer {
-  /// Asks a pod to go, where a disruption budget allows it (`pods/eviction`).
+  /// Handles `pods/eviction`: deletes a pod if its PodDisruptionBudget allows that.
   mutating func evict(_ request: Request, _ moment: Moment) throws(Status) -> Response {
     guard let pod = store.get(Pod.self, ObjectKey(request.namespace, request.name)) else {
       throw .notFound(Pod.resource, request.name)
     }
     if !pod.body.isTerminal, pod.status.phase != "Pending", !pod.metadata.isBeingDeleted {
-      try spend(on: pod, moment)
+      try consumeDisruption(on: pod, moment)
     }
     try checkPreconditions(of: request, pod)
     var body = pod.body
@@ -21,11 +21,11 @@ extension APIServer {
         type: "DisruptionTarget", status: "True", reason: "EvictionByEvictionAPI",
         message: "Eviction API: evicting"),
       at: Time(moment.now))
-    var marking = request
-    marking.verb = .update
-    marking.subresource = "status"
-    marking.body = .record(Object(pod.metadata, body))
-    _ = try update(marking, moment)
+    var statusUpdate = request
+    statusUpdate.verb = .update
+    statusUpdate.subresource = "status"
+    statusUpdate.body = .record(Object(pod.metadata, body))
+    _ = try update(statusUpdate, moment)
     var deletion = request
     deletion.verb = .delete
     deletion.subresource = ""
@@ -35,7 +35,8 @@ extension APIServer {
     return try delete(deletion, moment)
   }
 
-  private mutating func spend(on pod: Object<Pod>, _ moment: Moment) throws(Status) {
+  /// Uses up one allowed disruption of the pod's budget, if it has one. Throws if none is left.
+  private mutating func consumeDisruption(on pod: Object<Pod>, _ moment: Moment) throws(Status) {
     let budgets = store.tables[Catalog.disruptionBudgets].sorted(namespace: pod.namespace)
       .compactMap { $0 as? Object<PodDisruptionBudget> }
       .filter { $0.spec.selector?.requirements?.matches(pod.metadata.labels) ?? false }
@@ -47,7 +48,7 @@ extension APIServer {
       )
     }
     if !pod.status.isReady {
-      // A pod that is not ready costs nothing while enough others are.
+      // Evicting an unready pod uses no disruption while the budget has enough healthy pods.
       let isEnough =
         budget.status.currentHealthy >= budget.status.desiredHealthy
         && budget.status.desiredHealthy > 0

@@ -1,9 +1,9 @@
 import ClusterAPI
 import Tree
 
-/// How large requests and objects may be.
+/// Size limits for requests and objects.
 extension APIServer {
-  /// Bytes of a request's body.
+  /// The maximum size of a request body, in bytes.
   private static let largestRequest = 3 * 1024 * 1024
   /// The most bytes that etcd accepts in one write.
   private static let largestObject = 1_572_864
@@ -21,7 +21,7 @@ extension APIServer {
     }
   }
 
-  /// About the bytes of a tree's JSON.
+  /// Estimates the size of a tree's JSON encoding, in bytes.
   private static func size(of tree: Value) -> Int {
     switch tree {
     case .null, .bool: 5

@@ -47,6 +47,8 @@ extension APIServer {
     return try withoutUnknownFields(record, tree, request, &warnings, refusal: invalid)
   }
 
+  /// Applies a patch of the request's type. Without a `shape`, a strategic merge patch is treated
+  /// as a JSON merge patch.
   private func patched(
     _ tree: Value, _ patch: Value, _ request: Request, shape: (any KindType)?
   ) throws(Status) -> Value {

@@ -7,7 +7,7 @@ extension APIServer {
   func answer(path: String) -> Response {
     if let health = HealthPath(path) {
       let answer = health.answer(hasStore: self.health.hasStore)
-      if answer.isWell { return Response(.tree(.string(answer.text))) }
+      if answer.isHealthy { return Response(.tree(.string(answer.text))) }
       return Response(
         .failure(
           Status(
@@ -21,16 +21,16 @@ extension APIServer {
     case "/openapi/v2"?, "/openapi/v3"?: return Response(.tree(.emptyObject))
     case "/.well-known/openid-configuration"?, "/.well-known/openid-configuration/"?:
       return Response(.tree(.string(issuerDocument)))
-    case let place?:
+    case let route?:
       if unavailableServices.contains(where: {
-        (place + "/").hasPrefix("/apis/\($0.group)/\($0.version)/")
+        (route + "/").hasPrefix("/apis/\($0.group)/\($0.version)/")
       }) {
         return Response(
           .failure(
             Status(
               503, "ServiceUnavailable", "the server is currently unable to handle the request")))
       }
-      if let found = discovery(at: String(place)) { return Response(.tree(found)) }
+      if let found = discovery(at: String(route)) { return Response(.tree(found)) }
       fallthrough
     default:
       return Response(
@@ -47,7 +47,7 @@ extension APIServer {
     """
   }
 
-  /// All that `/` names, in order.
+  /// The sorted list of paths that `/` returns.
   private var paths: [String] {
     var paths = [
       "/.well-known/openid-configuration", "/api", "/api/v1", "/apis", "/apis/", "/logs",

@@ -11,10 +11,10 @@ extension APIServer {
       guard let record = health.records.first(where: { $0.name == request.name }) else {
         throw Status(500, "", "Component not found: \(request.name)")
       }
-      return shown([record], request, moment, single: true)
+      return readResponse([record], request, moment, single: true)
     }
     if let records = aggregated(request.kind) {
-      return shown([try found(request, records)], request, moment, single: true)
+      return readResponse([try found(request, records)], request, moment, single: true)
     }
     guard let record = read(request.kind, ObjectKey(request.namespace, request.name)) else {
       throw .notFound(type.resource, request.name)
@@ -32,21 +32,21 @@ extension APIServer {
             columns: ["Name", "Desired", "Available", "Age"].map { ($0, 0) },
             rows: [ObjectTable.Row(cells: cells, record: record)], resourceVersion: "")))
     }
-    return shown([record], request, moment, single: true)
+    return readResponse([record], request, moment, single: true)
   }
 
   func list(_ request: Request, _ moment: Moment) throws(Status) -> Response {
     let selection = try selection(of: request)
     if request.kind == Catalog.componentStatuses {
-      return shown(health.records.filter(selection.matches), request, moment)
+      return readResponse(health.records.filter(selection.matches), request, moment)
     }
     if let records = aggregated(request.kind) {
-      return shown(
+      return readResponse(
         records.filter {
           (request.namespace.isEmpty || $0.namespace == request.namespace) && selection.matches($0)
         }, request, moment)
     }
-    return shown(found(selection, request), request, moment)
+    return readResponse(found(selection, request), request, moment)
   }
 
   /// Gets one object of an aggregated kind; metrics-server first checks that the measured object exists.
@@ -85,7 +85,9 @@ extension APIServer {
       fields: selection.fields, where: selection.matches)
   }
 
-  private func shown(
+  /// Builds the response for a read: a table if the client asked for one, and otherwise a list, or
+  /// one object if `single` is true.
+  private func readResponse(
     _ records: [any Record], _ request: Request, _ moment: Moment, single: Bool = false
   ) -> Response {
     let type = types[request.kind]
@@ -124,8 +126,8 @@ extension APIServer {
       {
         throw .badRequest(error.description)
       }
-      let known = ["metadata.name", "metadata.namespace"] + type.selectableFields
-      for field in fields.terms.map(\.field) where !known.contains(field) {
+      let supported = ["metadata.name", "metadata.namespace"] + type.selectableFields
+      for field in fields.terms.map(\.field) where !supported.contains(field) {
         throw .badRequest("field label not supported: \(field)")
       }
       selection.fields = fields
@@ -136,6 +138,7 @@ extension APIServer {
   mutating func watch(_ request: Request) throws(Status) -> Response {
     let selection = try selection(of: request)
     if let since = Int64(request.resourceVersion), since > 0, !request.client.isProgramOfCluster {
+      // Called only to fail if the revision has been compacted.
       _ = try backlog(of: request)
     }
     let id = watches.open(request.kind, request.client, selection)

@@ -20,7 +20,7 @@ extension APIServer {
       || ["Endpoints", "Event", "Lease", "LimitRange", "Service"].contains(resource.kind)
   }
 
-  /// True when objects of a kind count the changes of their spec.
+  /// True if objects of a kind have a `metadata.generation` in this release.
   func hasGeneration(_ kind: Int) -> Bool {
     countsGenerations[kind] || kind == Catalog.pods && release.has(.podGeneration)
   }

@@ -3,25 +3,27 @@ import Resources
 import Store
 import Tree
 
-// `pods/resize`: the one way to change the CPU and memory of an existing pod (KEP-1287).
+// The `pods/resize` subresource, the only way to change an existing pod's CPU and memory
+// (KEP-1287).
 extension APIServer {
   /// The old pod with the resources of the new one; other changes are dropped (`dropNonResizeUpdates`).
   mutating func resized(
     _ record: any Record, old: any Record, _ request: Request, _ moment: Moment
   ) throws(Status) -> any Record {
-    guard let given = types[request.kind].withDefaults(record) as? Object<Pod>,
+    guard let requested = types[request.kind].withDefaults(record) as? Object<Pod>,
       let old = old as? Object<Pod>
     else { return old }
     var body = old.body
-    body.spec = old.spec.withResources(of: given.spec)
+    body.spec = old.spec.withResources(of: requested.spec)
     for list in [\PodSpec.containers, \PodSpec.initContainers] {
-      let wanted: [Container] = given.spec[keyPath: list]
-      guard wanted.map(\.name) == old.spec[keyPath: list].map(\.name) else {
-        body.spec[keyPath: list] = wanted
+      let requestedContainers: [Container] = requested.spec[keyPath: list]
+      guard requestedContainers.map(\.name) == old.spec[keyPath: list].map(\.name) else {
+        body.spec[keyPath: list] = requestedContainers
         continue
       }
-      for index in wanted.indices {
-        body.spec[keyPath: list][index].rest["resizePolicy"] = wanted[index].rest["resizePolicy"]
+      for index in requestedContainers.indices {
+        body.spec[keyPath: list][index].rest["resizePolicy"] =
+          requestedContainers[index].rest["resizePolicy"]
       }
     }
     if release.has(.podLevelResize) {
@@ -30,7 +32,7 @@ extension APIServer {
       body.spec.rest["resources"] = old.spec.rest["resources"]
     }
     var metadata = old.metadata
-    metadata.managedFields = given.metadata.managedFields
+    metadata.managedFields = requested.metadata.managedFields
     if body.spec != old.spec { metadata.generation += 1 }
     let new = Object(metadata, body)
     var errors = newErrors()
@@ -44,7 +46,7 @@ extension APIServer {
     return new
   }
 
-  /// After `ValidatePodResize`.
+  /// Follows `ValidatePodResize`.
   private func validateResize(_ new: Object<Pod>, _ old: Object<Pod>, _ errors: inout FieldErrors) {
     if old.metadata.annotations["kubernetes.io/config.mirror"] != nil {
       return errors.forbidden("[]", "static pods cannot be resized")
@@ -57,7 +59,7 @@ extension APIServer {
         "spec", string: old.qualityOfService, "Pod QOS Class may not change as a result of resizing"
       )
     }
-    var changesOthers: Bool = false
+    var changesOtherResources: Bool = false
     for (name, list) in [
       ("containers", \PodSpec.containers), ("initContainers", \PodSpec.initContainers),
     ] {
@@ -75,29 +77,32 @@ extension APIServer {
           return errors.forbidden("spec", "resources for non-sidecar init containers are immutable")
         }
         let path = "spec.\(name)[\(index)].resources"
-        let known = before[index].resources
-        Self.forbidRemoval(container.resources, known, at: path, &errors)
+        let oldResources = before[index].resources
+        Self.forbidRemoval(container.resources, oldResources, at: path, &errors)
         if !release.has(.memoryLimitDecrease), !container.restartsToResize("memory"),
           let limit = container.resources.limits["memory"],
-          known.limits["memory"].map({ limit < $0 }) ?? true
+          oldResources.limits["memory"].map({ limit < $0 }) ?? true
         {
-          let change = known.limits["memory"] == nil ? "added" : "decreased"
+          let change = oldResources.limits["memory"] == nil ? "added" : "decreased"
           errors.forbidden(
             path + ".limits[memory]",
             "memory limits cannot be \(change) unless resizePolicy is RestartContainer")
         }
+        // Undo the allowed changes, to see whether anything else differs.
         for resource in ["cpu", "memory"] {
-          container.resources.requests[resource] = known.requests[resource]
-          container.resources.limits[resource] = known.limits[resource]
+          container.resources.requests[resource] = oldResources.requests[resource]
+          container.resources.limits[resource] = oldResources.limits[resource]
         }
-        if container != before[index] { changesOthers = true }
+        if container != before[index] { changesOtherResources = true }
       }
     }
-    if let known = old.podResources {
+    if let oldResources = old.podResources {
       Self.forbidRemoval(
-        new.podResources ?? ResourceRequirements(), known, at: "spec.resources", &errors)
+        new.podResources ?? ResourceRequirements(), oldResources, at: "spec.resources", &errors)
     }
-    if changesOthers { errors.forbidden("spec", "only cpu and memory resources are mutable") }
+    if changesOtherResources {
+      errors.forbidden("spec", "only cpu and memory resources are mutable")
+    }
   }
 
   private static func forbidRemoval(

@@ -4,7 +4,7 @@ import Simulation
 import Store
 import Tree
 
-/// The one object that every scalable kind shows at its `scale` subresource (`autoscaling/v1.Scale`).
+/// Converts between scalable objects and their `scale` subresource (`autoscaling/v1.Scale`).
 package enum Scale {
   package static func tree(of record: any Record) throws(Status) -> Value {
     let spec: Int32
@@ -124,7 +124,7 @@ extension APIServer {
     }
   }
 
-  /// Gives a pod its node: the scheduler's one write (`pods/binding`).
+  /// Handles `pods/binding`, with which the scheduler assigns a pod to a node.
   mutating func bind(_ request: Request, _ moment: Moment) throws(Status) -> Response {
     let resource = Pod.resource
     guard let pod = store.get(Pod.self, ObjectKey(request.namespace, request.name)) else {

@@ -4,7 +4,7 @@ import Simulation
 import Store
 import Tree
 
-/// Objects that a cluster cannot be without.
+/// System objects, which either cannot be deleted or are recreated at once.
 extension APIServer {
   func checkProtected(_ record: any Record) throws(Status) {
     let resource = record.resource
@@ -35,7 +35,7 @@ extension APIServer {
     }
     var metadata = Metadata(
       name: deleted.name, namespace: deleted.namespace, labels: deleted.metadata.labels)
-    // A separate generator leaves later names as they would have been.
+    // Use a separate generator, so that names generated later are not affected.
     var generator = random.derived(UInt64(store.revision))
     metadata.uid = generator.uuid()
     metadata.creationTimestamp = Time(moment.now)

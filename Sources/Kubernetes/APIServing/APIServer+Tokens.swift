@@ -54,20 +54,20 @@ extension APIServer {
     }
   }
 
-  /// The object that the token is bound to and expires with.
+  /// Resolves a request's `boundObjectRef`. Nil if the request has none.
   private func bound(
     _ reference: Value?, _ request: Request
   ) throws(Status) -> ServiceAccountToken.Bound? {
     guard let reference, !reference.isNull, let kind = reference["kind"]?.string else { return nil }
     let name = reference["name"]?.string ?? ""
-    guard let place = ServiceAccountToken.bindable[kind] else {
+    guard let kindIndex = ServiceAccountToken.bindable[kind] else {
       throw .badRequest(
         "cannot bind token to object of type \(reference["apiVersion"]?.string ?? "v1"), Kind=\(kind)"
       )
     }
-    let resource = types[place].resource
+    let resource = types[kindIndex].resource
     let key = ObjectKey(resource.isNamespaced ? request.namespace : "", name)
-    guard let record = store.get(place, key) else { throw .notFound(resource, name) }
+    guard let record = store.get(kindIndex, key) else { throw .notFound(resource, name) }
     if let pod = record as? Object<Pod>, pod.spec.serviceAccountName != request.name {
       throw .badRequest(
         "cannot bind token for serviceaccount \(quoted(request.name)) to pod running with different serviceaccount name."
@@ -98,7 +98,7 @@ extension APIServer {
 }
 
 extension User {
-  /// As reviews show it (`authentication/v1.UserInfo`).
+  /// The user as an `authentication/v1.UserInfo`.
   var tree: Value {
     var tree: Value = [
       "username": .string(name), "groups": .array(groups.map(Value.string)),

@@ -3,13 +3,14 @@ import Resources
 import Tree
 
 extension APIServer {
-  /// The decoded object without fields that its kind does not have. The request's `fieldValidation` decides between
-  /// a refusal, a warning and silence; such fields are never stored.
+  /// Removes the fields that the object's kind does not have. The request's `fieldValidation`
+  /// decides whether they cause an error, a warning or neither. `refusal` turns a message into the
+  /// error to throw.
   func withoutUnknownFields(
     _ record: any Record, _ tree: Value, _ request: Request, _ warnings: inout [String],
     refusal: (String) -> Status
   ) throws(Status) -> any Record {
-    // The cluster's own programs write known fields only.
+    // Components write only known fields, so skip the check for them.
     guard !request.client.isProgramOfCluster || request.fieldValidation == .strict,
       case .object(var members) = tree
     else {
@@ -17,7 +18,7 @@ extension APIServer {
     }
     let type = types[request.kind]
     let shape = Shape.structure { type.structure }
-    // These three belong to every object.
+    // A kind's structure does not list the three fields that every object has.
     members["apiVersion"] = nil
     members["kind"] = nil
     let metadata = members.take("metadata") ?? .emptyObject
@@ -41,8 +42,8 @@ extension APIServer {
     guard let shape = OlderVersion.structure(version, of: kind)?["spec"]?.shape,
       let spec = tree["spec"]
     else { return tree }
-    if let share = spec[OlderVersion.share], share.int == nil, !share.isNull {
-      var failure = DecodingFailure(found: share, expected: .int32)
+    if let target = spec[OlderVersion.share], target.int == nil, !target.isNull {
+      var failure = DecodingFailure(found: target, expected: .int32)
       failure.owner = kind + "Spec"
       failure.path = ["spec", OlderVersion.share]
       throw refusal(failure.message)

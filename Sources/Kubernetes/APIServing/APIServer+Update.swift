@@ -14,7 +14,7 @@ extension APIServer {
     return response
   }
 
-  /// Replaces the old version of an object, whichever kind of write produced the new one.
+  /// Validates and stores a new version of an existing object, for an update, a patch or an apply.
   mutating func replace(
     _ record: any Record, _ request: Request, _ moment: Moment
   ) throws(Status) -> Response {
@@ -22,7 +22,7 @@ extension APIServer {
     let key = ObjectKey(request.namespace, request.name)
     guard let old = read(request.kind, key) else {
       if !request.client.isProgramOfCluster, !record.uid.isEmpty, checksUIDOfAbsent(type.resource) {
-        throw Self.otherObject(record, found: "", request, type.resource)
+        throw Self.uidConflict(record, found: "", request, type.resource)
       }
       throw .notFound(type.resource, request.name)
     }
@@ -40,8 +40,9 @@ extension APIServer {
         new = Self.patchingStatus(of: stored, from: pod)
       }
     case "finalize" where request.client == .controllerManager:
-      // The namespace controller has no cache of Events. A request of its own would renumber later events, and so
-      // change the generated names that stored inputs use.
+      // Delete the namespace's Events here, because the namespace controller has no cache of them.
+      // A separate request would renumber the world's later events, and so change the generated
+      // names that recorded inputs use.
       _ = try deleteCollection(
         Request(.deletecollection, Catalog.events, namespace: request.name), moment)
     case "finalize": break
@@ -72,7 +73,8 @@ extension APIServer {
     return Response(.record(written))
   }
 
-  /// The sender's copy can be stale, so it must not undo what others have written.
+  /// Treats a full status update as a patch. The sender's copy can be stale, so it must not undo
+  /// other components' conditions or metadata.
   private static func patchingStatus(of stored: Object<Pod>, from pod: Object<Pod>) -> Object<Pod> {
     var body: Pod = pod.body
     if !stored.status.conditions.allSatisfy(\.isOwnedByKubelet) {
@@ -119,27 +121,29 @@ extension APIServer {
     guard errors.isEmpty else { throw .invalid(type.resource, new.name, errors) }
   }
 
+  /// Throws if the new version's UID or resource version is set and differs from the stored one.
   private func checkIdentity(
     _ record: any Record, _ old: any Record, _ request: Request
   ) throws(Status) {
-    let wanted = record.metadata
+    let metadata = record.metadata
     let resource = old.resource
-    let isOther = !wanted.uid.isEmpty && wanted.uid != old.uid
-    if isOther, request.verb != .patch {
-      throw Self.otherObject(record, found: old.uid, request, resource)
+    let hasDifferentUID = !metadata.uid.isEmpty && metadata.uid != old.uid
+    if hasDifferentUID, request.verb != .patch {
+      throw Self.uidConflict(record, found: old.uid, request, resource)
     }
-    if !wanted.resourceVersion.isEmpty, wanted.resourceVersion != old.metadata.resourceVersion {
+    if !metadata.resourceVersion.isEmpty, metadata.resourceVersion != old.metadata.resourceVersion {
       throw .stale(resource, old.name)
     }
-    if isOther {
+    if hasDifferentUID {
       var errors = FieldErrors()
-      errors.invalid("metadata.uid", string: wanted.uid, "field is immutable")
+      errors.invalid("metadata.uid", string: metadata.uid, "field is immutable")
       throw .invalid(resource, old.name, errors)
     }
   }
 
-  /// An update carries its object's UID as a precondition for the store.
-  private static func otherObject(
+  /// The conflict for an update whose object has a different UID than the stored one. The real
+  /// store checks the UID as a precondition.
+  private static func uidConflict(
     _ record: any Record, found: String, _ request: Request, _ resource: Resource
   ) -> Status {
     let folder = resource.plural == "services" ? "services/specs" : resource.plural
@@ -151,9 +155,9 @@ extension APIServer {
     )
   }
 
-  /// The metadata that a writer may set, over what the server keeps.
+  /// The client's metadata, with the fields that the server controls restored from the old version.
   private func merged(_ new: Metadata, _ old: Metadata, _ request: Request) -> Metadata {
-    // Components send back what they were given.
+    // Fast path: components usually send the stored metadata back unchanged.
     if new.isIdentical(to: old) { return old }
     var result = new
     result.uid = old.uid
@@ -166,21 +170,23 @@ extension APIServer {
     result.resourceVersion = old.resourceVersion
     if result.managedFields.isEmpty { result.managedFields = old.managedFields }
     if request.subresource == "status" {
-      // A status write leaves the metadata alone but for annotations, labels and finalizers.
+      // Of the metadata, a status write may change only annotations, labels and finalizers.
       result.ownerReferences = old.ownerReferences
       result.managedFields = old.managedFields
     }
     return result
   }
 
-  /// Writes a version, or lets the object go when its last finalizer has been taken off.
+  /// Stores a version of an object, and then removes the object if nothing delays its deletion any
+  /// longer.
   mutating func commit(_ new: any Record, _ kind: Int, _ moment: Moment) -> any Record {
     let written = store.put(new, kind: kind, at: moment.now, cause: moment.cause)
     if new.isFinalized { remove(kind, new.key, moment) }
     return written
   }
 
-  /// Takes an object out of the store and gives back what it held.
+  /// Removes an object from the store, releases its Service addresses and ports, and returns its
+  /// last version.
   @discardableResult
   mutating func remove(_ kind: Int, _ key: ObjectKey, _ moment: Moment) -> (any Record)? {
     let last = store.delete(kind, key, at: moment.now, cause: moment.cause)
@@ -196,7 +202,8 @@ extension APIServer {
 extension Record {
   /// True when nothing delays the object's deletion any longer. A namespace also has finalizers in its spec.
   var isFinalized: Bool {
-    isBeingDeleted && metadata.finalizers.isEmpty && (metadata.deletionGracePeriodSeconds ?? 0) == 0
-      && (self as? Object<Namespace>)?.body.spec.finalizers.isEmpty != false
+    guard isBeingDeleted, metadata.finalizers.isEmpty else { return false }
+    guard (metadata.deletionGracePeriodSeconds ?? 0) == 0 else { return false }
+    return (self as? Object<Namespace>)?.body.spec.finalizers.isEmpty ?? true
   }
 }

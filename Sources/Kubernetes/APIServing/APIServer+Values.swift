@@ -19,13 +19,14 @@ extension APIServer {
     return errors
   }
 
-  /// Adds the invalid values of a user's write. An update may keep those that the object had.
+  /// Adds the `ValueRules` errors of a user's write, if those rules are enforced. An update may
+  /// keep invalid values that the object already had.
   func validateValues(
     of record: any Record, old: (any Record)?, _ request: Request, _ errors: inout FieldErrors
   ) {
     guard refusesInvalidValues, !request.client.isProgramOfCluster else { return }
     let type: any KindType = types[request.kind]
-    let known: FieldErrors = old.map { invalidValues(in: $0, type) } ?? FieldErrors()
-    errors.append(invalidValues(in: record, type), except: known)
+    let existing: FieldErrors = old.map { invalidValues(in: $0, type) } ?? FieldErrors()
+    errors.append(invalidValues(in: record, type), except: existing)
   }
 }

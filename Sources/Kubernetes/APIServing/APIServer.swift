@@ -4,27 +4,50 @@ import Simulation
 import Store
 import Tree
 
-/// The API server: the only one that reads and writes the store.
+/// The simulated kube-apiserver, which owns the store. Components and clients write objects through
+/// its requests; cluster setup and etcdctl bypass it.
 ///
-/// Every request takes one path: authorise, decode and default, mutating admission, validate, validating
-/// admission, commit. Watches are told by the world, from what the store's history gained.
+/// `handle` answers a request synchronously. Every request takes the same path: authentication,
+/// authorization, decoding and defaults, mutating admission, validation, validating admission, and
+/// commit. A stage rejects a request by throwing a `Status`. The server sends no watch events
+/// itself; the world derives them from the changes that a request added to the store's history.
+///
+/// `types`, `countsGenerations`, the store's tables and the watches all use the same kind indexes.
+/// Kinds are only ever appended, so an index stays valid after its definition is deleted.
+///
+/// The extensions are grouped as follows:
+///
+/// - Verbs: `+Read`, `+Create`, `+Update`, `+Patch` and `+Delete`. Every update, patch and apply of
+///   an existing object ends in `replace`.
+/// - Subresources: `+Subresources` (scale and binding), `+Eviction`, `+Resize`,
+///   `+EphemeralContainers`, `+Tokens` and `+CertificateRequests`.
+/// - Checks beyond each kind's own validation: `+UnknownFields`, `+CreationRules`, `+Values`,
+///   `+Releases`, `+Limits`, `+PodLimit` and `+SystemObjects`.
+/// - Non-resource paths: `+Paths` and `+Discovery`.
+/// - `Access`: authentication, RBAC and reviews.
+/// - `Admission`: the admission plugins.
+/// - `FieldManagement`: server-side apply and `managedFields`.
+/// - `CustomResources` and `Aggregation`: kinds that are added at run time.
+/// - `Reasons`: explanations of rejected requests, for `why`.
 package struct APIServer: Sendable {
   package var store: Store
   /// The type of each kind, at the kind's index in the store.
   package internal(set) var types: [any KindType]
   package var watches: Watches
   package var services: ServiceAllocator
-  /// Kinds that came or went since the start, in order: what discovery showed at any time can be told from it.
+  /// The log of kinds that were added or removed, from which `kinds(after:)` reconstructs API
+  /// discovery at any earlier time.
   package internal(set) var discovery: [DiscoveryChange] = []
-  /// Which kinds count the changes of their spec, at the kind's place.
+  /// Whether each kind has a `metadata.generation`, by the kind's index.
   var countsGenerations: [Bool]
   package var health = ControlPlaneHealth()
-  /// Nil while no APIService names another server.
+  /// The state of aggregated APIs. Nil until an APIService names a Service or metrics arrive.
   var aggregation: Shared<Aggregation>?
   var sharedSpecs = SharedSpecs()
   package var plugins = AdmissionPlugins()
   package var admissions = AdmissionCache()
-  /// The latest forbidden request with a pod's token and its event, by the pod's UID.
+  /// For each pod UID, the latest forbidden request that used the pod's token, with its response
+  /// and event.
   package private(set) var denials = PagedDictionary<String, (Request, Response, EventID?)>()
   package var random: Random
   /// The Kubernetes release that the API server runs.
@@ -43,16 +66,17 @@ package struct APIServer: Sendable {
 
   package func type(_ kind: Int) -> any KindType { types[kind] }
 
-  /// Answers one request and commits what it wants.
+  /// Handles one request and commits its writes. `cause` is the event that the history records for
+  /// them.
   package mutating func handle(_ request: Request, at now: Instant, cause: EventID?) -> Response {
     if request.credentials != nil {
       do throws(Status) {
-        let known: Request = try authenticated(request, at: now)
-        let response: Response = handle(known, at: now, cause: cause)
+        let authenticatedRequest: Request = try authenticated(request, at: now)
+        let response: Response = handle(authenticatedRequest, at: now, cause: cause)
         if response.code == 403, case .token(let text)? = request.credentials,
           let uid = ServiceAccountToken(text)?.bound?.uid
         {
-          denials[uid] = (known, response, cause)
+          denials[uid] = (authenticatedRequest, response, cause)
         }
         return response
       } catch { return Response(.failure(error)) }
@@ -64,10 +88,11 @@ package struct APIServer: Sendable {
       return answer(path: request.path)
     }
     if request.isDryRun {
-      var rehearsal = self
+      // A dry run handles the request on a copy of the server.
+      var copy = self
       var real = request
       real.isDryRun = false
-      return unwritten(rehearsal.handle(real, at: now, cause: cause), request)
+      return dryRunResponse(copy.handle(real, at: now, cause: cause), request)
     }
     let moment = Moment(now: now, cause: cause)
     do throws(Status) {
@@ -77,15 +102,15 @@ package struct APIServer: Sendable {
     } catch {
       return Response(.failure(error))
     }
+    let isFromCommand = !request.client.isProgramOfCluster
+    let isUpdate = request.verb == .update || request.verb == .patch
     let before =
-      !request.client.isProgramOfCluster && [.update, .patch].contains(request.verb)
+      isFromCommand && isUpdate
       ? store.get(request.kind, ObjectKey(request.namespace, request.name)) : nil
     var response = answer(request, moment)
-    // Only people read warnings.
-    if !request.client.isProgramOfCluster, let record = response.record,
-      request.subresource.isEmpty,
-      response.isCreated || request.verb == .create
-        || [.update, .patch].contains(request.verb) && request.kind != Catalog.pods
+    // Components ignore warnings, so compute them only for command-line clients.
+    if isFromCommand, let record = response.record, request.subresource.isEmpty,
+      response.isCreated || request.verb == .create || (isUpdate && request.kind != Catalog.pods)
     {
       response.warnings += warnings(for: record, before: before as? Object<Namespace>)
       response.warnings += UsageWarnings.of(record, old: before, release)
@@ -95,10 +120,11 @@ package struct APIServer: Sendable {
     }
     response.warnings += deprecations(request, response)
     if let warning = roomWarning(request, response) { response.warnings.append(warning) }
-    return request.kind == Catalog.autoscalers ? inAskedVersion(response, request) : response
+    return request.kind == Catalog.autoscalers ? inRequestedVersion(response, request) : response
   }
 
-  private func inAskedVersion(_ response: Response, _ request: Request) -> Response {
+  /// Converts a response's objects to the API version that the client used.
+  private func inRequestedVersion(_ response: Response, _ request: Request) -> Response {
     var response: Response = response
     var version: String = request.apiVersion
     if case .tree(let tree) = request.body { version = tree["apiVersion"]?.string ?? version }
@@ -119,7 +145,7 @@ package struct APIServer: Sendable {
     return PodSecurityAdmission.warnings(for: record, store)
   }
 
-  /// The response of the kind's own handler, which may be a failure.
+  /// Dispatches a request to the handler for its verb, and turns an error into a failure response.
   private mutating func answer(_ request: Request, _ moment: Moment) -> Response {
     do throws(Status) {
       switch request.verb {
@@ -138,7 +164,7 @@ package struct APIServer: Sendable {
   }
 
   /// The response to a dry run: the object keeps its stored resource version, if any.
-  private func unwritten(_ response: Response, _ request: Request) -> Response {
+  private func dryRunResponse(_ response: Response, _ request: Request) -> Response {
     guard let record = response.record else { return response }
     var metadata = record.metadata
     let old = store.get(request.kind, record.key)
@@ -148,7 +174,7 @@ package struct APIServer: Sendable {
     return response
   }
 
-  /// When a request is handled, and by which event.
+  /// The time at which a request is handled, and the event that delivered it.
   struct Moment {
     let now: Instant
     let cause: EventID?

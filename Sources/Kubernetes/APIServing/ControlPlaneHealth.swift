@@ -3,23 +3,24 @@ import Resources
 import Simulation
 import Tree
 
-/// The health of the other control plane components as the API server sees it: not stored objects, but the current
-/// results of their health checks (pkg/registry/core/componentstatus).
+/// The health of the other control plane components, from which the API server computes
+/// ComponentStatus objects on request (pkg/registry/core/componentstatus).
 package struct ControlPlaneHealth: Sendable {
   /// The components and their health check ports, in the order in which they are checked.
   private static let parts: [(name: String, component: Component, port: Int)] = [
     ("scheduler", .scheduler, 10259), ("controller-manager", .controllerManager, 10257),
   ]
   static let store = "etcd-0"
-  private var silent: [Component] = []
+  /// Stopped components: their port refuses connections.
+  private var stopped: [Component] = []
   /// Hung components: their port accepts connections but never responds.
   private var hung: [Component] = []
   /// True when the store responds.
   package var hasStore = true
 
   package mutating func set(_ component: Component, listens: Bool) {
-    silent.removeAll { $0 == component }
-    if !listens { silent.append(component) }
+    stopped.removeAll { $0 == component }
+    if !listens { stopped.append(component) }
     hung.removeAll { $0 == component }
   }
 
@@ -35,28 +36,29 @@ package struct ControlPlaneHealth: Sendable {
     return waits ? 10_000_000 : 0
   }
 
+  /// The ComponentStatus objects.
   var records: [any Record] {
     Self.parts.map { part in
-      if silent.contains(part.component) {
+      if stopped.contains(part.component) {
         let reason = "dial tcp 127.0.0.1:\(part.port): connect: connection refused"
-        return record(part.name, message: complaint(at: part.port, reason))
+        return record(part.name, message: probeError(at: part.port, reason))
       }
       return hung.contains(part.component)
-        ? record(part.name, message: complaint(at: part.port, "net/http: TLS handshake timeout"))
+        ? record(part.name, message: probeError(at: part.port, "net/http: TLS handshake timeout"))
         : record(part.name)
     } + [hasStore ? record(Self.store) : record(Self.store, error: "context deadline exceeded")]
   }
 
-  private func complaint(at port: Int, _ reason: String) -> String {
+  private func probeError(at port: Int, _ reason: String) -> String {
     "Get \"https://127.0.0.1:\(port)/healthz\": \(reason)"
   }
 
   private func record(_ name: String, message: String? = nil, error: String = "") -> any Record {
-    let isWell = message == nil && error.isEmpty
+    let isHealthy = message == nil && error.isEmpty
     var status = ComponentStatus()
     var condition: Value = [
-      "type": "Healthy", "status": .string(isWell ? "True" : "False"),
-      "message": .string(message ?? (isWell ? "ok" : "")),
+      "type": "Healthy", "status": .string(isHealthy ? "True" : "False"),
+      "message": .string(message ?? (isHealthy ? "ok" : "")),
     ]
     if !error.isEmpty { condition["error"] = .string(error) }
     status.conditions = [condition]

@@ -1,8 +1,10 @@
 import Simulation
 
-/// `/livez`, `/readyz` and `/healthz`, all checks or one of them (`k8s.io/apiserver/pkg/server/healthz`).
+/// A request for `/livez`, `/readyz` or `/healthz`, or for a single check below one of them
+/// (`k8s.io/apiserver/pkg/server/healthz`).
 package struct HealthPath {
   private let endpoint: String
+  /// The name of a single check, or empty for all checks.
   private let check: String
   private let excluded: [String]
   private let isVerbose: Bool
@@ -51,18 +53,18 @@ package struct HealthPath {
 
   private var checks: [String] { Self.checks(of: endpoint) }
 
-  /// Those that ask the store, each for two seconds.
-  private var asksStore: [String] {
-    let asked = check.isEmpty ? checks.filter { !excluded.contains($0) } : [check]
-    return asked.filter { $0 == "etcd" || $0 == "etcd-readiness" }
+  /// The requested checks that contact etcd. Each has a timeout of two seconds.
+  private var storeChecks: [String] {
+    let requested = check.isEmpty ? checks.filter { !excluded.contains($0) } : [check]
+    return requested.filter { $0 == "etcd" || $0 == "etcd-readiness" }
   }
 
   /// The time in microseconds until the checks of an unresponsive store have timed out.
-  package var patience: Int64 { Int64(asksStore.count) * 2_000_000 }
+  package var patience: Int64 { Int64(storeChecks.count) * 2_000_000 }
 
   /// The response text, and whether all checks passed.
-  func answer(hasStore: Bool) -> (text: String, isWell: Bool) {
-    let failed = hasStore ? [] : asksStore
+  func answer(hasStore: Bool) -> (text: String, isHealthy: Bool) {
+    let failed = hasStore ? [] : storeChecks
     if !check.isEmpty {
       return failed.isEmpty
         ? ("ok", true)
@@ -71,10 +73,13 @@ package struct HealthPath {
     if failed.isEmpty, !isVerbose { return ("ok", true) }
     var text = ""
     for check in checks {
-      text +=
-        failed.contains(check)
-        ? "[-]\(check) failed: reason withheld\n"
-        : excluded.contains(check) ? "[+]\(check) excluded: ok\n" : "[+]\(check) ok\n"
+      if failed.contains(check) {
+        text += "[-]\(check) failed: reason withheld\n"
+      } else if excluded.contains(check) {
+        text += "[+]\(check) excluded: ok\n"
+      } else {
+        text += "[+]\(check) ok\n"
+      }
     }
     for name in excluded where !checks.contains(name) {
       text += "warn: some health checks cannot be excluded: no matches for \"\(name)\"\n"

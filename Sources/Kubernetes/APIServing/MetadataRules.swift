@@ -1,7 +1,7 @@
 import Resources
 import Tree
 
-/// The rules for metadata, after `ValidateObjectMeta` of k8s.io/apimachinery.
+/// Validates metadata, following `ValidateObjectMeta` in k8s.io/apimachinery.
 package enum MetadataRules {
   package static func validate(
     _ metadata: Metadata, _ resource: Resource, _ rule: NameRule, _ errors: inout FieldErrors
@@ -44,15 +44,15 @@ package enum MetadataRules {
   private static func validateOwners(_ owners: [OwnerReference], _ errors: inout FieldErrors) {
     func check(_ name: String, _ isEmpty: Bool) {
       if isEmpty {
-        let word: String = name == "apiVersion" ? "version" : name
-        errors.invalid("metadata.ownerReferences.\(name)", "\"\"", word + " must not be empty")
+        let label: String = name == "apiVersion" ? "version" : name
+        errors.invalid("metadata.ownerReferences.\(name)", "\"\"", label + " must not be empty")
       }
     }
-    for place in owners.indices {
-      check("apiVersion", owners[place].apiVersion.isEmpty)
-      check("kind", owners[place].kind.isEmpty)
-      check("name", owners[place].name.isEmpty)
-      check("uid", owners[place].uid.isEmpty)
+    for index in owners.indices {
+      check("apiVersion", owners[index].apiVersion.isEmpty)
+      check("kind", owners[index].kind.isEmpty)
+      check("name", owners[index].name.isEmpty)
+      check("uid", owners[index].uid.isEmpty)
     }
     let controllers = owners.indices.filter { owners[$0].controller == true }
     if controllers.count > 1 {

@@ -6,9 +6,9 @@ import Tree
 import struct Wire.CIDR
 import struct Wire.IPv4Address
 
-/// Gives Services their cluster addresses and node ports, and takes them back.
+/// Allocates and releases the cluster IPs and node ports of Services.
 package struct ServiceAllocator: Sendable {
-  /// The address of the range itself, as a number.
+  /// The network address of the Service CIDR.
   private let base: UInt32
   private let size: Int
   private let range: String
@@ -21,14 +21,15 @@ package struct ServiceAllocator: Sendable {
 
   package init(range: String) {
     self.range = range
-    let known = CIDR(parsing: range) ?? CIDR(IPv4Address(10, 96, 0, 0), 12)
-    base = known.host(0).bits
-    size = 1 << (32 - known.length)
+    let cidr = CIDR(parsing: range) ?? CIDR(IPv4Address(10, 96, 0, 0), 12)
+    base = cidr.host(0).bits
+    size = 1 << (32 - cidr.length)
   }
 
   /// The address of the API server's own Service: the first of the range.
   package var serverAddress: String { IPv4Address(base &+ 1).description }
-  /// The address at which pods ask for names: kubeadm keeps the tenth for CoreDNS (`GetDNSIP`).
+  /// The cluster DNS address: kubeadm reserves the tenth address of the range for CoreDNS
+  /// (`GetDNSIP`).
   package var nameServer: String { IPv4Address(base &+ 10).description }
 
   /// An update that leaves out the cluster IP or node ports keeps the allocated ones.
@@ -78,7 +79,7 @@ package struct ServiceAllocator: Sendable {
     if body.spec.clusterIP.isEmpty {
       body.spec.clusterIP = IPv4Address(try freeAddress()).description
     } else {
-      try claim(body.spec.clusterIP, name, release)
+      try checkAddress(body.spec.clusterIP, name, release)
     }
     if let number = IPv4Address(parsing: body.spec.clusterIP, as: .strict)?.bits {
       addresses.insert(number)
@@ -86,7 +87,8 @@ package struct ServiceAllocator: Sendable {
     body.spec.clusterIPs = [body.spec.clusterIP]
   }
 
-  private func claim(_ address: String, _ name: String, _ release: Release) throws(Status) {
+  /// Throws unless a requested cluster IP is valid, in range and free.
+  private func checkAddress(_ address: String, _ name: String, _ release: Release) throws(Status) {
     var errors = FieldErrors(showsJSON: release.has(.invalidValuesAsJSON))
     let value = "[]string{\(quoted(address))}"
     guard let number = IPv4Address(parsing: address, as: .strict)?.bits else {
@@ -175,7 +177,8 @@ package struct ServiceAllocator: Sendable {
     try allocateHealthCheck(&body, before)
   }
 
-  /// Load balancers that keep clients' addresses ask every node at a port of its own.
+  /// Allocates or releases `healthCheckNodePort`, which a load balancer with
+  /// `externalTrafficPolicy: Local` needs.
   private mutating func allocateHealthCheck(
     _ body: inout Service, _ before: Service?
   ) throws(Status) {
@@ -208,7 +211,7 @@ package struct ServiceAllocator: Sendable {
     throw .invalid(Service.resource, name, errors)
   }
 
-  /// Takes back what a Service held.
+  /// Releases a Service's cluster IP and node ports. Other objects are ignored.
   package mutating func release(_ record: any Record) {
     guard let service = record as? Object<Service> else { return }
     if let number = IPv4Address(parsing: service.spec.clusterIP, as: .strict)?.bits {
@@ -223,8 +226,8 @@ extension ServiceSpec {
   /// Sets the IP families, and refuses those that an IPv4 cluster cannot serve (`initIPFamilies`).
   fileprivate mutating func assignFamilies(_ errors: inout FieldErrors) {
     // Nothing is allocated for a headless Service without a selector, so it may have any family.
-    let isFree: Bool = clusterIP == "None" && selector.isEmpty
-    let policy: String = ipFamilyPolicy ?? (isFree ? "RequireDualStack" : "SingleStack")
+    let allowsAnyFamily: Bool = clusterIP == "None" && selector.isEmpty
+    let policy: String = ipFamilyPolicy ?? (allowsAnyFamily ? "RequireDualStack" : "SingleStack")
     ipFamilyPolicy = policy
     if policy == "SingleStack", ipFamilies.count > 1 {
       return errors.invalid(
@@ -232,7 +235,7 @@ extension ServiceSpec {
         "must be 'RequireDualStack' or 'PreferDualStack' when multiple IP families are specified")
     }
     if ipFamilies.isEmpty { ipFamilies = ["IPv4"] }
-    if isFree {
+    if allowsAnyFamily {
       if policy != "SingleStack" {
         ipFamilies += ["IPv4", "IPv6"].filter { !ipFamilies.contains($0) }
       }

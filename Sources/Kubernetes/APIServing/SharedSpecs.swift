@@ -3,20 +3,21 @@ import Simulation
 import Store
 import Tree
 
-/// The specs of pods that were made lately: a new pod with an equal one takes it over, so that all pods of a
-/// template share one in memory, and it is validated once.
+/// A cache of recent pod specs. A new pod reuses an equal spec, so that all pods of a template
+/// share one copy in memory, which is validated only once.
 struct SharedSpecs: Sendable {
   private static let limit = 8
   private var recent: [(spec: Shared<PodSpec>, isValid: Bool)] = []
-  /// By node: the spec that was bound to it last.
+  /// For each node, the spec of the last pod that was bound to it, before and after `nodeName` was
+  /// set.
   private var onNodes = PagedDictionary<
     TextKey, (before: Shared<PodSpec>, after: Shared<PodSpec>)
   >()
 
-  /// An equal spec that is known already, or the one given.
+  /// Returns an equal spec from the cache, or adds this one and returns it.
   mutating func shared(_ spec: Shared<PodSpec>) -> Shared<PodSpec> {
-    if let place = recent.firstIndex(where: { $0.spec == spec }) {
-      if place > 0 { recent.swapAt(0, place) }
+    if let index = recent.firstIndex(where: { $0.spec == spec }) {
+      if index > 0 { recent.swapAt(0, index) }
       return recent[0].spec
     }
     if recent.count == Self.limit { recent.removeLast() }
@@ -24,9 +25,11 @@ struct SharedSpecs: Sendable {
     return spec
   }
 
-  /// The spec as it is on a node; pods of one template on one node share that too.
+  /// Returns the spec with `nodeName` set. Pods of one template on one node share the result.
   mutating func bound(_ spec: Shared<PodSpec>, to node: String) -> Shared<PodSpec> {
-    if let known = onNodes[TextKey(node)], known.before.isIdentical(to: spec) { return known.after }
+    if let cached = onNodes[TextKey(node)], cached.before.isIdentical(to: spec) {
+      return cached.after
+    }
     var bound = spec.wrappedValue
     bound.nodeName = node
     let after = Shared(wrappedValue: bound)
@@ -39,8 +42,8 @@ struct SharedSpecs: Sendable {
   }
 
   mutating func setValid(_ spec: Shared<PodSpec>) {
-    if let place = recent.firstIndex(where: { $0.spec.isIdentical(to: spec) }) {
-      recent[place].isValid = true
+    if let index = recent.firstIndex(where: { $0.spec.isIdentical(to: spec) }) {
+      recent[index].isValid = true
     }
   }
 }

@@ -40,10 +40,10 @@ enum UsageWarnings {
       return release.has(.warningOnAmbiguousCIDR) ? ambiguousRanges(policy.tree) : []
     }
     if let ingress = record as? Object<Ingress> {
-      let isOld =
+      let usesClassAnnotation =
         old == nil && ingress.spec.ingressClassName == nil
         && ingress.metadata.annotations["kubernetes.io/ingress.class"] != nil
-      return isOld
+      return usesClassAnnotation
         ? [
           "annotation \"kubernetes.io/ingress.class\" is deprecated, please use 'spec.ingressClassName' instead"
         ] : []
@@ -58,11 +58,12 @@ enum UsageWarnings {
       )
     }
     warnings += ofScheduling(spec, at: path)
-    let place: [String] = path.split(separator: ".").dropLast().map(String.init) + ["metadata"]
-    for key in record.tree[place]?["annotations"]?.object?.names ?? [] {
+    let metadataPath: [String] =
+      path.split(separator: ".").dropLast().map(String.init) + ["metadata"]
+    for key in record.tree[metadataPath]?["annotations"]?.object?.names ?? [] {
       for (prefix, text) in annotations where key.hasPrefix(prefix) {
         warnings.append(
-          "\(place.joined(separator: ".")).annotations[\(key)]: \(text) field instead")
+          "\(metadataPath.joined(separator: ".")).annotations[\(key)]: \(text) field instead")
       }
     }
     if spec.terminationGracePeriodSeconds ?? 0 < 0, !(record is Object<Pod>) {
@@ -78,22 +79,23 @@ enum UsageWarnings {
       }
     }
     var seen: [[String]: String] = [:]
-    for (number, container) in spec.containers.enumerated() {
+    for (containerIndex, container) in spec.containers.enumerated() {
       for (index, port) in container.ports.enumerated() {
-        let place: String = "\(path).containers[\(number)].ports[\(index)]"
+        let portPath: String = "\(path).containers[\(containerIndex)].ports[\(index)]"
         let key: [String] = [
           "\(port.containerPort)", port.protocol, "\(port.hostPort)", port.hostIP,
         ]
         guard let first = seen[key] else {
-          seen[key] = place
+          seen[key] = portPath
           continue
         }
-        warnings.append("\(place): duplicate port definition with \(first)")
+        warnings.append("\(portPath): duplicate port definition with \(first)")
       }
     }
     return warnings
   }
 
+  /// The prefixes of deprecated pod annotations, each with the start of its warning.
   private static let annotations: KeyValuePairs<String, String> = [
     "container.apparmor.security.beta.kubernetes.io/":
       #"deprecated since v1.30; use the "appArmorProfile""#,
@@ -105,7 +107,7 @@ enum UsageWarnings {
 
   private static func of(_ spec: ServiceSpec, _ release: Release) -> [String] {
     let isHeadless: Bool = spec.clusterIP == "None" && release.has(.warningsOnHeadlessServices)
-    let isName: Bool = spec.type == "ExternalName"
+    let isExternalName: Bool = spec.type == "ExternalName"
     let hasIPs: Bool = !spec.externalIPs.isEmpty
     let all: [(applies: Bool, text: String)] = [
       (isHeadless && hasIPs, "externalIPs is ignored for headless services"),
@@ -113,15 +115,16 @@ enum UsageWarnings {
         isHeadless && spec.sessionAffinity != "None",
         "SessionAffinity is ignored for headless services"
       ),
-      (isName && hasIPs, #"externalIPs is ignored when spec.type is "ExternalName""#),
+      (isExternalName && hasIPs, #"externalIPs is ignored when spec.type is "ExternalName""#),
       (
-        !isName && spec.externalName != "",
+        !isExternalName && spec.externalName != "",
         #"externalName is ignored when spec.type is not "ExternalName""#
       ),
     ]
     return all.filter(\.applies).map { "spec." + $0.text }
   }
 
+  /// Warnings for a NetworkPolicy's CIDRs that have host bits set.
   private static func ambiguousRanges(_ policy: Value) -> [String] {
     var warnings: [String] = []
     for (direction, side) in [("ingress", "from"), ("egress", "to")] {
@@ -141,25 +144,27 @@ enum UsageWarnings {
 
   private static func ofScheduling(_ spec: PodSpec, at path: String) -> [String] {
     var warnings: [String] = []
-    func check(_ key: String, at place: String) {
-      if let text = deprecation(of: key) { warnings.append("\(place): \(key) is \(text)") }
+    func check(_ key: String, at fieldPath: String) {
+      if let text = deprecation(of: key) { warnings.append("\(fieldPath): \(key) is \(text)") }
     }
-    let null: String = ".labelSelector: a null labelSelector results in matching no pod"
+    let nullSelectorWarning: String =
+      ".labelSelector: a null labelSelector results in matching no pod"
     for key in spec.nodeSelector.keys {
       warnings += deprecation(of: key).map { ["\(path).nodeSelector[\(key)]: \($0)"] } ?? []
     }
-    for (place, term) in spec.affinity?.nodeTerms(at: path + ".affinity") ?? [] {
+    for (fieldPath, term) in spec.affinity?.nodeTerms(at: path + ".affinity") ?? [] {
       for (index, expression) in term.matchExpressions.enumerated() {
-        check(expression.key, at: "\(place).matchExpressions[\(index)].key")
+        check(expression.key, at: "\(fieldPath).matchExpressions[\(index)].key")
       }
     }
     for (index, constraint) in spec.topologySpreadConstraints.enumerated() {
-      let place: String = "\(path).topologySpreadConstraints[\(index)]"
-      check(constraint.topologyKey, at: place + ".topologyKey")
-      if constraint.labelSelector == nil { warnings.append(place + null) }
+      let fieldPath: String = "\(path).topologySpreadConstraints[\(index)]"
+      check(constraint.topologyKey, at: fieldPath + ".topologyKey")
+      if constraint.labelSelector == nil { warnings.append(fieldPath + nullSelectorWarning) }
     }
     let terms = spec.affinity?.podTerms(at: path + ".affinity") ?? []
-    return warnings + terms.filter { $0.term.labelSelector == nil }.map { $0.path + null }
+    return warnings
+      + terms.filter { $0.term.labelSelector == nil }.map { $0.path + nullSelectorWarning }
   }
 
   private static func deprecation(of label: String) -> String? {
@@ -171,6 +176,7 @@ enum UsageWarnings {
     }
   }
 
+  /// The warning for a byte quantity that is not a whole number.
   private static func fraction(_ amount: Quantity?, at path: String) -> [String] {
     guard let amount, amount.value < 1 << 50, amount.milliValue % 1000 != 0 else { return [] }
     return ["\(path): fractional byte value \(quoted(amount.text)) is invalid, must be an integer"]
@@ -195,6 +201,7 @@ enum UsageWarnings {
     return warnings
   }
 
+  /// The pod spec of a pod or workload, and its field path.
   static func podSpec(of record: any Record) -> (PodSpec, String)? {
     let path = "spec.template.spec"
     switch record {

@@ -3,7 +3,7 @@ import Resources
 import Store
 import Tree
 
-/// Which objects a list or watch is about.
+/// The filter of a list or watch request.
 package struct Selection: Sendable {
   package var namespace = ""
   package var name = ""
@@ -27,9 +27,10 @@ package final class Watch: Sendable {
   package let kind: Int
   package let client: Component
   package let selection: Selection
-  /// Watches of pods on one node are found by it, so that a change costs the same in a cluster of any size.
+  /// The node that a `spec.nodeName` selector names. `Watches` indexes by it, so that the cost of a
+  /// change does not grow with the cluster.
   package let node: String?
-  /// The two commonest selections, which are told without asking for fields by name.
+  /// Fast paths for the two most common selections, which avoid looking up fields by name.
   private let isEverything: Bool
   private let isNodeOnly: Bool
 
@@ -62,7 +63,7 @@ package final class Watch: Sendable {
           revision: change.revision)
       }
     }
-    guard let type = view(of: change) else { return nil }
+    guard let type = eventType(of: change) else { return nil }
     var record: any Record = change.record
     if type == .deleted, change.new != nil, let old = change.old {
       // An object that leaves the selection appears in its last matching state.
@@ -73,11 +74,12 @@ package final class Watch: Sendable {
     return WatchEvent(watch: id, kind: kind, type: type, record: record, revision: change.revision)
   }
 
-  private func view(of change: Change) -> WatchEventType? {
+  private func eventType(of change: Change) -> WatchEventType? {
     if isEverything {
-      return change.new == nil ? .deleted : change.old == nil ? .added : .modified
+      if change.new == nil { return .deleted }
+      return change.old == nil ? .added : .modified
     }
-    if isNodeOnly, let node { return view(of: change, on: node) }
+    if isNodeOnly, let node { return eventType(of: change, on: node) }
     let before = change.old.map(selection.matches) ?? false
     guard let new = change.new else { return before ? .deleted : nil }
     switch (before, selection.matches(new)) {
@@ -88,21 +90,23 @@ package final class Watch: Sendable {
     }
   }
 
-  private func view(of change: Change, on node: String) -> WatchEventType? {
+  private func eventType(of change: Change, on node: String) -> WatchEventType? {
     let before = (change.old as? Object<Pod>)?.body.spec.nodeName == node
     guard let new = change.new as? Object<Pod> else { return before ? .deleted : nil }
     let after = new.body.spec.nodeName == node
-    return after ? (before ? .modified : .added) : (before ? .deleted : nil)
+    guard after else { return before ? .deleted : nil }
+    return before ? .modified : .added
   }
 }
 
 /// All open watches, by kind.
 package struct Watches: Sendable {
   private var byKind: [[Watch]]
+  /// Watches of the pods on one node, by the node's name.
   private var byNode: [TextKey: [Watch]] = [:]
-  /// Watches of one node, by its name: each kubelet has one of its own.
+  /// Watches of a single Node object, by its name. Each kubelet has one.
   private var ofNode: [TextKey: [Watch]] = [:]
-  /// The nodes that a client's watches are found by.
+  /// For each client, the keys under which `byNode` and `ofNode` hold its watches.
   private var nodesOfClient: [Component: [TextKey]] = [:]
   private var issued = 0
 
@@ -136,7 +140,7 @@ package struct Watches: Sendable {
     }
   }
 
-  /// Closes every watch of a client that has gone.
+  /// Closes all watches of a client.
   package mutating func closeAll(of client: Component) {
     for kind in byKind.indices where byKind[kind].contains(where: { $0.client == client }) {
       byKind[kind].removeAll { $0.client == client }
@@ -158,8 +162,8 @@ package struct Watches: Sendable {
       || byKind[kind].contains { $0.client == client }
   }
 
-  /// The watches that may care for a change: those of its kind, those of the nodes that a pod is or was on, and those of
-  /// the node itself.
+  /// The watches that may see a change: `all` watch the whole kind, `after` watch the pod's current
+  /// node or the changed Node itself, and `before` watch the pod's previous node.
   package func interested(in change: Change) -> (all: [Watch], after: [Watch], before: [Watch]) {
     let all = byKind[change.kind]
     if change.kind == Catalog.nodes { return (all, ofNode[TextKey(change.record.name)] ?? [], []) }

@@ -5,15 +5,15 @@ import Store
 import TLS
 import Tree
 
-/// Finds out who is behind a request (`k8s.io/apiserver/pkg/authentication`).
+/// Determines the user from a request's credentials (`k8s.io/apiserver/pkg/authentication`).
 struct Authenticator {
   let store: Store
   /// Seconds since 1970.
   let now: Int64
-  /// A token has to be for one of these.
+  /// A token must have at least one of these audiences.
   var audiences = [ServiceAccountToken.audience]
 
-  /// The user behind some credentials; nil where nobody is known by them.
+  /// The authenticated user, or nil if the credentials are invalid.
   func user(of credentials: Credentials) -> User? {
     switch credentials {
     case .none: User("system:anonymous", groups: ["system:unauthenticated"])
@@ -22,20 +22,23 @@ struct Authenticator {
     }
   }
 
-  /// The user that a certificate of the cluster names: the common name, and an organisation for each group.
+  /// The user of a client certificate that the cluster's CA signed. The common name is the user
+  /// name, and each organization is a group.
   private func user(ofCertificate text: String) -> User? {
     guard let authority = CertificateAuthority.clusterCertificate,
-      let own = Certificate.all(in: text)?.first,
-      Trust([authority]).check([own], at: now).problem == nil, let name = own.subject.commonName
+      let certificate = Certificate.all(in: text)?.first,
+      Trust([authority]).check([certificate], at: now).problem == nil,
+      let name = certificate.subject.commonName
     else { return nil }
-    let groups = own.subject.parts.filter { $0.type == "O" }.map(\.value)
+    let groups = certificate.subject.parts.filter { $0.type == "O" }.map(\.value)
     var user = User(name, groups: groups + ["system:authenticated"])
-    let digits = CertificateText.digits(own.hash, separator: "", uppercase: false)
+    let digits = CertificateText.digits(certificate.hash, separator: "", uppercase: false)
     user.details = UserDetails(extra: [UserDetails.credential("X509SHA256=" + digits)])
     return user
   }
 
-  /// The account that a token speaks for, while it and what the token is bound to are there.
+  /// The user of a ServiceAccount token. Nil if the token has expired or has the wrong audience, or
+  /// if its account or bound object no longer exists.
   func user(of token: ServiceAccountToken) -> User? {
     guard token.expiresAt > now, token.audiences.contains(where: audiences.contains),
       let account = store.get(ServiceAccount.self, ObjectKey(token.namespace, token.account)),
@@ -77,6 +80,7 @@ extension APIServer {
     guard let caller = authenticator.user(of: credentials) else { throw .unauthorized }
     var request = request
     request.credentials = nil
+    // The default user means that the client did not ask for impersonation.
     if request.user == .admin {
       request.user = caller
     } else {

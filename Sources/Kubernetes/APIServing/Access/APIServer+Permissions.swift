@@ -12,7 +12,7 @@ extension APIServer {
 }
 
 extension User {
-  /// The user of a pod's ServiceAccount; an empty name stands for `default`.
+  /// The user of a pod's ServiceAccount. An empty name means `default`.
   package init(serviceAccount name: String, in namespace: String) {
     self.init(
       "system:serviceaccount:\(namespace):\(name.isEmpty ? "default" : name)",

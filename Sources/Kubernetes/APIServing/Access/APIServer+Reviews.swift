@@ -4,7 +4,8 @@ import Simulation
 import Store
 import Tree
 
-/// Kinds that are only created: the answer comes back, and nothing is stored.
+/// Reviews: kinds that support only `create`, which returns the result in `status` and stores
+/// nothing.
 extension APIServer {
   func review(_ request: Request, _ moment: Moment) throws(Status) -> Response {
     var warnings: [String] = []
@@ -71,7 +72,8 @@ extension APIServer {
     ]
   }
 
-  /// `pods/binding` under its other name: the pod stands in the metadata.
+  /// Handles the `bindings` resource, an equivalent of `pods/binding` that names the pod in the
+  /// body's metadata.
   mutating func bindByName(_ request: Request, _ moment: Moment) throws(Status) -> Response {
     guard case .tree(let tree) = request.body else { throw .badRequest("the request has no body") }
     var binding = request

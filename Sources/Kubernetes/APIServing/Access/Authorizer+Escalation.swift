@@ -5,7 +5,8 @@ import Store
 import Tree
 
 extension Authorizer {
-  /// Nobody can grant permissions that they lack, except with the verb `escalate` or `bind` (`pkg/registry/rbac`).
+  /// Rejects a role or binding that grants permissions which the user lacks, unless the user has
+  /// the verb `escalate` or `bind` (`pkg/registry/rbac`).
   func checkEscalation(_ record: any Record, _ request: Request) throws(Status) {
     guard !request.client.isProgramOfCluster, record.resource.group == "rbac.authorization.k8s.io",
       !request.user.groups.contains("system:masters")
@@ -38,9 +39,9 @@ extension Authorizer {
     for rule in granted {
       for (title, attributes) in Self.targets(of: rule) {
         for verb in rule.verbs where missing[title]?.contains(verb) != true {
-          var wanted = attributes
-          wanted.verb = verb
-          if held.contains(where: { $0.allows(wanted) }) { continue }
+          var action = attributes
+          action.verb = verb
+          if held.contains(where: { $0.allows(action) }) { continue }
           if missing[title] == nil { titles.append(title) }
           missing[title, default: []].append(verb)
         }
@@ -64,11 +65,12 @@ extension Authorizer {
     ).because(reason)
   }
 
-  private static func list(_ words: [String]) -> String {
-    "[" + words.map(quoted).joined(separator: " ") + "]"
+  private static func list(_ items: [String]) -> String {
+    "[" + items.map(quoted).joined(separator: " ") + "]"
   }
 
-  /// Each resource and path of a rule, with its title in the error.
+  /// Expands a rule into its individual resources and paths, each with its label in the error
+  /// message.
   private static func targets(of rule: PolicyRule) -> [(String, AccessAttributes)] {
     var targets = rule.nonResourceURLs.map {
       ("NonResourceURLs:" + list([$0]), AccessAttributes(path: $0))

@@ -3,15 +3,15 @@ import Resources
 import Store
 import Tree
 
-/// The action to authorise, in RBAC terms.
+/// The action to authorize, in RBAC terms.
 struct AccessAttributes: Hashable, Sendable {
   var verb = ""
   var group = ""
-  /// With its subresource: `pods/log`.
+  /// The resource, including any subresource: `pods/log`.
   var resource = ""
   var namespace = ""
   var name = ""
-  /// A path of the API server instead of a resource.
+  /// A non-resource URL, which is set instead of a resource.
   var path: String?
 }
 
@@ -42,9 +42,11 @@ extension AccessAttributes {
   }
 }
 
-/// Who may do what: roles and bindings of the store, after `plugin/pkg/auth/authorizer/rbac`.
+/// The RBAC authorizer, which reads roles and bindings from the store
+/// (`plugin/pkg/auth/authorizer/rbac`).
 package struct Authorizer {
-  /// An authorisation decision: allowed or not, by which binding, and which roles were not found.
+  /// An authorization decision. `reason` names the binding that allowed the action, or the bound
+  /// roles that were not found.
   struct Decision {
     var isAllowed = false
     var reason = ""
@@ -76,18 +78,19 @@ package struct Authorizer {
       "forbidden: User \(quoted(request.user.name)) cannot get path \(quoted(path))")
   }
 
-  /// Refuses a caller that may not speak for another user: for the name, and for every group that comes with it.
-  func checkImpersonation(of other: User, by caller: User) throws(Status) {
-    let parts = other.name.split(separator: ":").map(String.init)
-    let isAccount = parts.count == 4 && other.name.hasPrefix("system:serviceaccount:")
-    var wanted = [
+  /// Throws unless the caller may impersonate the user and each of its groups. Of the `system:`
+  /// groups, only `system:masters` is checked.
+  func checkImpersonation(of target: User, by caller: User) throws(Status) {
+    let parts = target.name.split(separator: ":").map(String.init)
+    let isAccount = parts.count == 4 && target.name.hasPrefix("system:serviceaccount:")
+    var targets = [
       isAccount
         ? (resource: "serviceaccounts", namespace: parts[2], name: parts[3])
-        : (resource: "users", namespace: "", name: other.name)
+        : (resource: "users", namespace: "", name: target.name)
     ]
-    let given = other.groups.filter { !$0.hasPrefix("system:") || $0 == "system:masters" }
-    wanted += given.map { (resource: "groups", namespace: "", name: $0) }
-    for (resource, namespace, name) in wanted {
+    let explicitGroups = target.groups.filter { !$0.hasPrefix("system:") || $0 == "system:masters" }
+    targets += explicitGroups.map { (resource: "groups", namespace: "", name: $0) }
+    for (resource, namespace, name) in targets {
       var attributes = AccessAttributes()
       attributes.verb = "impersonate"
       attributes.resource = resource
@@ -100,36 +103,36 @@ package struct Authorizer {
   }
 
   private static func refusal(
-    _ user: User, _ wanted: AccessAttributes, _ resource: Resource, _ name: String,
+    _ user: User, _ action: AccessAttributes, _ resource: Resource, _ name: String,
     _ reason: String
   ) -> Status {
-    let place =
-      wanted.namespace.isEmpty
-      ? " at the cluster scope" : " in the namespace \(quoted(wanted.namespace))"
+    let scope =
+      action.namespace.isEmpty
+      ? " at the cluster scope" : " in the namespace \(quoted(action.namespace))"
     let subject =
-      wanted.name.isEmpty
-      ? resource.groupResource : "\(resource.groupResource) \(quoted(wanted.name))"
+      action.name.isEmpty
+      ? resource.groupResource : "\(resource.groupResource) \(quoted(action.name))"
     var status = Status(
       403, "Forbidden",
-      "\(subject) is forbidden: User \(quoted(user.name)) cannot \(wanted.verb) resource "
-        + "\(quoted(wanted.resource)) in API group \(quoted(wanted.group))\(place)"
+      "\(subject) is forbidden: User \(quoted(user.name)) cannot \(action.verb) resource "
+        + "\(quoted(action.resource)) in API group \(quoted(action.group))\(scope)"
         + (reason.isEmpty ? "" : ": " + reason))
     status.kind = resource.plural
     status.group = resource.group
-    status.name = wanted.name
+    status.name = action.name
     return status
   }
 
-  func decide(_ user: User, _ wanted: AccessAttributes) -> Decision {
+  func decide(_ user: User, _ action: AccessAttributes) -> Decision {
     if user.groups.contains("system:masters") { return Decision(isAllowed: true) }
     var missing: [String] = []
-    for grant in grants(to: user, in: wanted.namespace) {
+    for grant in grants(to: user, in: action.namespace) {
       guard let rules = rules(of: grant, &missing) else { continue }
-      if rules.contains(where: { $0.allows(wanted) }) {
+      if rules.contains(where: { $0.allows(action) }) {
         return Decision(isAllowed: true, reason: "RBAC: allowed by " + grant.text)
       }
     }
-    if user.name.hasPrefix("system:serviceaccount:"), Self.issuerDiscovery.allows(wanted) {
+    if user.name.hasPrefix("system:serviceaccount:"), Self.issuerDiscovery.allows(action) {
       return Decision(isAllowed: true)
     }
     if missing.isEmpty { return Decision() }
@@ -137,7 +140,7 @@ package struct Authorizer {
     return Decision(reason: "RBAC: " + list)
   }
 
-  /// Everything that somebody may do in a namespace.
+  /// All rules that apply to a user in a namespace.
   func rules(for user: User, in namespace: String) -> [PolicyRule] {
     var missing: [String] = []
     let bound = grants(to: user, in: namespace).flatMap { rules(of: $0, &missing) ?? [] }
@@ -154,7 +157,7 @@ package struct Authorizer {
 
   // MARK: Bindings
 
-  /// One binding that gives somebody a role.
+  /// A binding that applies to a user. `text` describes it for the decision's reason.
   private struct Grant {
     let role: RoleReference
     let namespace: String
@@ -175,7 +178,7 @@ package struct Authorizer {
     }
     guard !namespace.isEmpty else { return found }
     for binding in all(RoleBinding.self) where binding.namespace == namespace {
-      // A ServiceAccount without a namespace is in the binding's own.
+      // A ServiceAccount's namespace defaults to the binding's.
       let subjects = binding.subjects.lazy.map { subject in
         var subject = subject
         if subject.namespace.isEmpty { subject.namespace = namespace }
@@ -196,6 +199,8 @@ package struct Authorizer {
     store.tables[Catalog.index(of: kind)].records.compactMap { $0 as? Object<K> }
   }
 
+  /// The rules of a grant's role. If the role does not exist, adds an error to `missing` and
+  /// returns nil.
   private func rules(of grant: Grant, _ missing: inout [String]) -> [PolicyRule]? {
     let name = grant.role.name
     if grant.role.kind == "Role" {
@@ -211,7 +216,7 @@ package struct Authorizer {
   }
 }
 
-/// A user's name and every group that the name brings with it.
+/// A user's name and groups, including the groups that the name implies.
 struct Identity {
   let name: String
   let groups: [String]
@@ -248,20 +253,20 @@ extension Subject {
 
 extension PolicyRule {
   /// True when the rule covers the requested action.
-  func allows(_ wanted: AccessAttributes) -> Bool {
-    guard verbs.contains("*") || verbs.contains(wanted.verb) else { return false }
-    if let path = wanted.path {
+  func allows(_ action: AccessAttributes) -> Bool {
+    guard verbs.contains("*") || verbs.contains(action.verb) else { return false }
+    if let path = action.path {
       return nonResourceURLs.contains { url in
         url == "*" || url == path || url.hasSuffix("*") && path.hasPrefix(url.dropLast())
       }
     }
-    guard apiGroups.contains("*") || apiGroups.contains(wanted.group) else { return false }
-    let part = wanted.resource.split(separator: "/", maxSplits: 1).dropFirst().first
-    let isNamed = resources.contains { resource in
-      resource == "*" || resource == wanted.resource
-        || part.map { resource == "*/" + $0 } ?? false
+    guard apiGroups.contains("*") || apiGroups.contains(action.group) else { return false }
+    let subresource = action.resource.split(separator: "/", maxSplits: 1).dropFirst().first
+    let matchesResource = resources.contains { resource in
+      resource == "*" || resource == action.resource
+        || subresource.map { resource == "*/" + $0 } ?? false
     }
-    guard isNamed else { return false }
-    return resourceNames.isEmpty || resourceNames.contains(wanted.name)
+    guard matchesResource else { return false }
+    return resourceNames.isEmpty || resourceNames.contains(action.name)
   }
 }

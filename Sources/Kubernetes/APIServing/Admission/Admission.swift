@@ -5,7 +5,7 @@ import Store
 
 /// The admission plugins that a new cluster runs, in the API server's order.
 extension APIServer {
-  /// Plugins that may change what is written.
+  /// Runs the mutating admission plugins, and returns the changed object.
   mutating func admitMutating(
     _ record: any Record, old: (any Record)?, _ request: Request, _ moment: Moment
   ) throws(Status) -> any Record {
@@ -76,7 +76,7 @@ extension APIServer {
     return Object(metadata, body)
   }
 
-  /// Plugins that only say yes or no, after validation.
+  /// Runs the validating admission plugins, which follow validation.
   mutating func admitValidating(
     _ record: any Record, old: (any Record)?, _ request: Request, _ moment: Moment
   ) throws(Status) {

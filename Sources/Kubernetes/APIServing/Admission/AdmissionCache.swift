@@ -3,19 +3,20 @@ import Resources
 import Simulation
 import Store
 
-/// A cache of pod specs after defaulting and admission: the next pod of a template reuses the result, as long as none
-/// of their inputs has changed.
+/// A cache of pod specs after defaulting and admission. The next pod from the same template reuses
+/// the result, unless an object that admission reads has changed.
 package struct AdmissionCache: Sendable {
   private struct Entry: Sendable {
-    let given: Shared<PodSpec>
+    let original: Shared<PodSpec>
     let namespace: String
     let owner: String
-    /// The newest write of a kind that admission asks for.
+    /// The revision of the latest write to any of `kinds` when the entry was added.
     let revision: Int64
     let admitted: Shared<PodSpec>
   }
 
   private static let limit = 8
+  /// The kinds that pod admission reads.
   private static let kinds = [
     Catalog.serviceAccounts, Catalog.index(of: LimitRange.self),
     Catalog.index(of: PriorityClass.self), Catalog.index(of: RuntimeClass.self),
@@ -29,32 +30,33 @@ package struct AdmissionCache: Sendable {
     kinds.reduce(0) { max($0, store.latestRevision(of: $1)) }
   }
 
-  /// The spec that such a pod was given the last time; nil where it is to be worked out.
+  /// The admitted spec of an earlier pod with the same template and owner, or nil on a cache miss.
   func admitted(_ pod: Object<Pod>, _ store: Store) -> Shared<PodSpec>? {
     guard pod.metadata.annotations.isEmpty, let owner = pod.metadata.controllerUID,
-      let place = entries.firstIndex(where: {
-        $0.given.isIdentical(to: pod.body.sharedSpec) && $0.owner == owner
+      let index = entries.firstIndex(where: {
+        $0.original.isIdentical(to: pod.body.sharedSpec) && $0.owner == owner
           && $0.namespace == pod.namespace
-      }), entries[place].revision == Self.revision(store)
+      }), entries[index].revision == Self.revision(store)
     else { return nil }
-    return entries[place].admitted
+    return entries[index].admitted
   }
 
-  mutating func remember(_ given: Object<Pod>, _ admitted: Object<Pod>, _ store: Store) {
-    guard given.metadata.annotations.isEmpty, admitted.metadata.isIdentical(to: given.metadata),
-      let owner = given.metadata.controllerUID
+  mutating func remember(_ original: Object<Pod>, _ admitted: Object<Pod>, _ store: Store) {
+    guard original.metadata.annotations.isEmpty,
+      admitted.metadata.isIdentical(to: original.metadata),
+      let owner = original.metadata.controllerUID
     else { return }
-    entries.removeAll { $0.given.isIdentical(to: given.body.sharedSpec) }
+    entries.removeAll { $0.original.isIdentical(to: original.body.sharedSpec) }
     if entries.count == Self.limit { entries.removeFirst() }
     entries.append(
       Entry(
-        given: given.body.sharedSpec, namespace: given.namespace, owner: owner,
+        original: original.body.sharedSpec, namespace: original.namespace, owner: owner,
         revision: Self.revision(store), admitted: admitted.body.sharedSpec))
   }
 }
 
 extension APIServer {
-  /// A new object with defaults and with what admission adds.
+  /// Applies defaults and mutating admission to a new object, using the cache for pods.
   mutating func admitted(
     _ record: any Record, _ request: Request, _ moment: Moment
   ) throws(Status) -> any Record {
@@ -75,7 +77,7 @@ extension APIServer {
     return sharing
   }
 
-  /// The pod with the spec of one before it, if that is equal.
+  /// Makes the pod share its spec's storage with a recent pod that has an equal spec.
   private mutating func sharingSpec(_ pod: Object<Pod>) -> Object<Pod> {
     let shared = sharedSpecs.shared(pod.body.sharedSpec)
     if shared.isIdentical(to: pod.body.sharedSpec) { return pod }

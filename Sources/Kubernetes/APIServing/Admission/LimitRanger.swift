@@ -4,7 +4,8 @@ import Resources
 import Store
 import Tree
 
-/// Fills in and checks what containers, pods and claims may ask for (`plugin/pkg/admission/limitranger`).
+/// Applies the defaults of a namespace's LimitRanges, and enforces their bounds on containers, pods
+/// and claims (`plugin/pkg/admission/limitranger`).
 enum LimitRanger {
   private static let kind = Catalog.index(of: LimitRange.self)
 
@@ -14,7 +15,7 @@ enum LimitRanger {
       .flatMap(\.body.spec.limits)
   }
 
-  // MARK: Filling in
+  // MARK: Defaults
 
   static func fill(_ pod: inout Pod, _ metadata: inout Metadata, _ store: Store) {
     var notes: [String] = []
@@ -32,7 +33,7 @@ enum LimitRanger {
   }
 
   private static func fill(
-    _ container: inout Container, _ item: LimitRangeItem, _ word: String
+    _ container: inout Container, _ item: LimitRangeItem, _ containerType: String
   ) -> [String] {
     var requests: [String] = []
     var limits: [String] = []
@@ -47,12 +48,13 @@ enum LimitRanger {
     var notes: [String] = []
     for (names, kind) in [(requests, "request"), (limits, "limit")] where !names.isEmpty {
       notes.append(
-        "\(names.sortedByBytes().joined(separator: ", ")) \(kind) for \(word) \(container.name)")
+        "\(names.sortedByBytes().joined(separator: ", ")) \(kind) for \(containerType) \(container.name)"
+      )
     }
     return notes
   }
 
-  // MARK: Checking
+  // MARK: Validation
 
   static func check(_ record: any Record, _ store: Store) throws(Status) {
     var problems: [String] = []
@@ -91,41 +93,41 @@ enum LimitRanger {
     _ resources: ResourceRequirements, _ item: LimitRangeItem, isClaim: Bool = false
   ) -> [String] {
     var problems: [String] = []
-    for (name, least) in item.min {
-      let start = "minimum \(name) usage per \(item.type) is \(least.text)"
+    for (name, minimum) in item.min {
+      let constraint = "minimum \(name) usage per \(item.type) is \(minimum.text)"
       if let request = resources.requests[name] {
-        if request < least {
-          problems.append("\(start), but request is \(request.text)")
-        } else if let limit = resources.limits[name], limit < least {
-          problems.append("\(start), but limit is \(limit.text)")
+        if request < minimum {
+          problems.append("\(constraint), but request is \(request.text)")
+        } else if let limit = resources.limits[name], limit < minimum {
+          problems.append("\(constraint), but limit is \(limit.text)")
         }
       } else {
-        problems.append(start + ".  No request is specified")
+        problems.append(constraint + ".  No request is specified")
       }
     }
-    for (name, most) in item.max {
-      let start = "maximum \(name) usage per \(item.type) is \(most.text)"
+    for (name, maximum) in item.max {
+      let constraint = "maximum \(name) usage per \(item.type) is \(maximum.text)"
       let limit = resources.limits[name]
       if limit == nil, !isClaim {
-        problems.append(start + ".  No limit is specified")
-      } else if let limit, most < limit {
-        problems.append("\(start), but limit is \(limit.text)")
-      } else if let request = resources.requests[name], most < request {
-        problems.append("\(start), but request is \(request.text)")
+        problems.append(constraint + ".  No limit is specified")
+      } else if let limit, maximum < limit {
+        problems.append("\(constraint), but limit is \(limit.text)")
+      } else if let request = resources.requests[name], maximum < request {
+        problems.append("\(constraint), but request is \(request.text)")
       }
     }
     for (name, ratio) in item.maxLimitRequestRatio {
-      let start = "\(name) max limit to request ratio per \(item.type) is \(ratio.text)"
+      let constraint = "\(name) max limit to request ratio per \(item.type) is \(ratio.text)"
       guard let request = resources.requests[name], !request.isZero else {
-        problems.append(start + ", but no request is specified or request is 0")
+        problems.append(constraint + ", but no request is specified or request is 0")
         continue
       }
       guard let limit = resources.limits[name], !limit.isZero else {
-        problems.append(start + ", but no limit is specified or limit is 0")
+        problems.append(constraint + ", but no limit is specified or limit is 0")
         continue
       }
       if let provided = QuantityRatio(limit, to: request), provided.exceeds(ratio) {
-        problems.append("\(start), but provided ratio is \(provided.text)")
+        problems.append("\(constraint), but provided ratio is \(provided.text)")
       }
     }
     return problems

@@ -3,14 +3,14 @@ import Messages
 import Resources
 import Store
 
-/// Nothing is created in a namespace that is not there or is going.
+/// Rejects new objects in a namespace that does not exist or is terminating.
 enum NamespaceLifecycle {
   static func admit(
     _ record: any Record, old: (any Record)?, _ store: Store, _ resource: Resource
   ) throws(Status) {
     guard resource.isNamespaced, old == nil else { return }
-    let known = store.get(Catalog.namespaces, ObjectKey("", record.namespace))
-    guard let namespace = known as? Object<Namespace> else {
+    let stored = store.get(Catalog.namespaces, ObjectKey("", record.namespace))
+    guard let namespace = stored as? Object<Namespace> else {
       throw .notFound(Namespace.resource, record.namespace)
     }
     if namespace.body.status.phase == "Terminating" {

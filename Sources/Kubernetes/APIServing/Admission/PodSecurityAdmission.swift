@@ -4,14 +4,15 @@ import Resources
 import Store
 import Tree
 
-/// How much pods of a namespace may do (`pod-security.kubernetes.io/enforce`).
+/// A level of the Pod Security Standards, as in the label `pod-security.kubernetes.io/enforce`.
 enum PodSecurityLevel: String, Hashable, Sendable { case privileged, baseline, restricted }
 
-/// Refuses pods that may do more than their namespace's labels allow, or warns of them (`k8s.io/pod-security-admission`).
+/// Rejects or warns about pods that violate the level in their namespace's labels
+/// (`k8s.io/pod-security-admission`).
 enum PodSecurityAdmission {
   private static let prefix = "pod-security.kubernetes.io/"
 
-  /// A level with the version of the standard that it means.
+  /// A level and a version of the standards.
   struct Policy: Hashable, Sendable {
     let level: PodSecurityLevel
     let version: String
@@ -20,7 +21,7 @@ enum PodSecurityAdmission {
 
   /// The policy that a namespace's labels set; `mode` is enforce, warn or audit.
   private static func policy(_ mode: String, _ labels: StringMap) -> Policy? {
-    // Most namespaces have only the label with their name.
+    // Fast path: most namespaces have only the `kubernetes.io/metadata.name` label.
     guard labels.count > 1, let text = labels[prefix + mode],
       let level = PodSecurityLevel(rawValue: text), level != .privileged
     else { return nil }
@@ -84,36 +85,38 @@ enum PodSecurityAdmission {
       ? [] : ["would violate PodSecurity \(goQuoted(policy.text)): " + list(found)]
   }
 
-  /// The pods that a namespace's new level would refuse by now.
+  /// Warnings about the existing pods that violate a namespace's new `enforce` level, grouped by
+  /// their violations.
   static func warnings(
     for namespace: Object<Namespace>, before: Object<Namespace>?, _ store: Store
   ) -> [String] {
     guard let policy = policy("enforce", namespace.metadata.labels),
       policy != before.flatMap({ self.policy("enforce", $0.metadata.labels) })
     else { return [] }
-    var found: [(words: String, pod: String, others: Int)] = []
+    var found: [(reasons: String, pod: String, others: Int)] = []
     for case let pod as Object<Pod> in store.tables[Catalog.pods].sorted(namespace: namespace.name)
     {
       let violations = PodSecurityChecks(pod.spec).violations(of: policy.level)
       if violations.isEmpty { continue }
-      let words = violations.map(\.reason).joined(separator: ", ")
-      if let place = found.firstIndex(where: { $0.words == words }) {
-        found[place].others += 1
+      let reasons = violations.map(\.reason).joined(separator: ", ")
+      if let index = found.firstIndex(where: { $0.reasons == reasons }) {
+        found[index].others += 1
       } else {
-        found.append((words, pod.name, 0))
+        found.append((reasons, pod.name, 0))
       }
     }
     if found.isEmpty { return [] }
     let title =
       "existing pods in namespace \(goQuoted(namespace.name)) violate the new PodSecurity enforce level \(goQuoted(policy.text))"
     return [title]
-      + found.map { words, pod, others in
-        let more = others == 0 ? "" : " (and \(others) other pod\(others == 1 ? "" : "s"))"
-        return "\(pod)\(more): \(words)"
+      + found.map { reasons, pod, others in
+        let plural = others == 1 ? "" : "s"
+        let more = others == 0 ? "" : " (and \(others) other pod\(plural))"
+        return "\(pod)\(more): \(reasons)"
       }
   }
 
-  /// Levels and versions are words that the API server knows.
+  /// Rejects Pod Security labels that have an unknown level or a malformed version.
   static func validate(_ namespace: Object<Namespace>) throws(Status) {
     var errors = FieldErrors()
     for mode in ["enforce", "warn", "audit"] {

@@ -3,9 +3,9 @@ import Tree
 
 /// One rule of the Pod Security Standards that a pod breaks.
 struct PodSecurityViolation: Sendable {
-  /// Such as `privileged`.
+  /// The check's short name in the error, such as `privileged`.
   let reason: String
-  /// Which container must not do what.
+  /// The offending containers and fields.
   let detail: String
   /// What to set in `securityContext`, if that alone repairs it.
   var requirement: String?
@@ -15,6 +15,7 @@ struct PodSecurityViolation: Sendable {
 struct PodSecurityChecks {
   let spec: PodSpec
   private let containers: [(name: String, context: Value)]
+  /// The pod-level security context.
   private let pod: Value
 
   init(_ spec: PodSpec) {
@@ -41,15 +42,17 @@ struct PodSecurityChecks {
     [escalation, allCapabilities, volumeTypes, nonRoot, rootUser, profile]
   }
 
-  // MARK: Words
+  // MARK: Messages
 
   private func names(_ list: [String]) -> String { list.map(goQuoted).joined(separator: ", ") }
 
-  private func named(_ word: String, _ list: [String]) -> String {
-    "\(word)\(list.count == 1 ? "" : "s") \(names(list))"
+  /// Formats a noun and quoted names: `container "a"` or `containers "a", "b"`.
+  private func named(_ noun: String, _ list: [String]) -> String {
+    "\(noun)\(list.count == 1 ? "" : "s") \(names(list))"
   }
 
-  /// The containers for which something holds; nil where there are none.
+  /// The violation for the containers whose security context satisfies `breaks`, or nil if there
+  /// are none.
   private func violation(
     _ reason: String, _ detail: String, requirement: String? = nil, where breaks: (Value) -> Bool
   ) -> PodSecurityViolation? {
@@ -116,12 +119,12 @@ struct PodSecurityChecks {
       reason: "forbidden sysctls", detail: found.joined(separator: ", "))
   }
 
-  private static let usualCapabilities = [
+  private static let baselineCapabilities = [
     "AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "MKNOD",
     "NET_BIND_SERVICE", "SETFCAP", "SETGID", "SETPCAP", "SETUID", "SYS_CHROOT",
   ]
 
-  /// Capabilities that are added beyond those that are allowed, with who adds them.
+  /// The added capabilities that are not in `allowed`, and the containers that add them.
   private func added(
     beyond allowed: [String]
   ) -> (containers: [String], capabilities: [String]) {
@@ -144,22 +147,22 @@ struct PodSecurityChecks {
   }
 
   private var capabilities: PodSecurityViolation? {
-    refusal(added(beyond: Self.usualCapabilities)).map {
+    refusal(added(beyond: Self.baselineCapabilities)).map {
       PodSecurityViolation(reason: "non-default capabilities", detail: $0)
     }
   }
 
   private var seccomp: PodSecurityViolation? {
-    let words = "must not set securityContext.seccompProfile.type to \"Unconfined\""
-    func isOpen(_ context: Value) -> Bool {
+    let detail = "must not set securityContext.seccompProfile.type to \"Unconfined\""
+    func isUnconfined(_ context: Value) -> Bool {
       context["seccompProfile"]?["type"]?.string == "Unconfined"
     }
-    var found = isOpen(pod) ? ["pod"] : []
-    let bad = containers.filter { isOpen($0.context) }.map(\.name)
+    var found = isUnconfined(pod) ? ["pod"] : []
+    let bad = containers.filter { isUnconfined($0.context) }.map(\.name)
     if !bad.isEmpty { found.append(named("container", bad)) }
     if found.isEmpty { return nil }
     return PodSecurityViolation(
-      reason: "seccompProfile", detail: found.joined(separator: " and ") + " " + words)
+      reason: "seccompProfile", detail: found.joined(separator: " and ") + " " + detail)
   }
 
   // MARK: restricted
@@ -189,7 +192,7 @@ struct PodSecurityChecks {
       requirement: keeping.isEmpty || details.count > 1 ? nil : "capabilities.drop=[\"ALL\"]")
   }
 
-  private static let usualVolumes = [
+  private static let allowedVolumeTypes = [
     "configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "persistentVolumeClaim",
     "projected", "secret",
   ]
@@ -198,7 +201,7 @@ struct PodSecurityChecks {
     var found: (volumes: [String], types: [String]) = ([], [])
     for volume in spec.volumes {
       let type = volume.tree.object?.names.first { $0 != "name" } ?? ""
-      if type.isEmpty || Self.usualVolumes.contains(type) { continue }
+      if type.isEmpty || Self.allowedVolumeTypes.contains(type) { continue }
       found.volumes.append(volume.name)
       if !found.types.contains(type) { found.types.append(type) }
     }
@@ -209,8 +212,9 @@ struct PodSecurityChecks {
         + " restricted volume " + named("type", found.types))
   }
 
-  /// Containers that the pod's own setting does not speak for.
-  private func undecided(_ isSet: (Value) -> Bool) -> [String] {
+  /// The containers that lack a setting. Empty if the pod's security context provides it for all of
+  /// them.
+  private func containersLacking(_ isSet: (Value) -> Bool) -> [String] {
     if isSet(pod) { return [] }
     return containers.filter { !isSet($0.context) }.map(\.name)
   }
@@ -223,7 +227,7 @@ struct PodSecurityChecks {
         reason: reason,
         detail: named("container", bad) + " must not set securityContext.runAsNonRoot=false")
     }
-    let missing = undecided { $0["runAsNonRoot"]?.bool == true }
+    let missing = containersLacking { $0["runAsNonRoot"]?.bool == true }
     if missing.isEmpty { return nil }
     if pod["runAsNonRoot"]?.bool == false {
       return PodSecurityViolation(
@@ -246,7 +250,7 @@ struct PodSecurityChecks {
 
   private var profile: PodSecurityViolation? {
     let allowed = ["RuntimeDefault", "Localhost"]
-    let missing = undecided {
+    let missing = containersLacking {
       allowed.contains($0["seccompProfile"]?["type"]?.string ?? "")
     }
     if missing.isEmpty { return nil }

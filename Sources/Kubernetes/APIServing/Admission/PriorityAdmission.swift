@@ -3,24 +3,25 @@ import Resources
 import Store
 import Tree
 
-/// Turns the name of a pod's priority into its number (`plugin/pkg/admission/priority`).
+/// Sets a pod's priority and preemption policy from its PriorityClass
+/// (`plugin/pkg/admission/priority`).
 enum PriorityAdmission {
   static func admit(_ pod: inout Pod, _ metadata: Metadata, _ store: Store) throws(Status) {
     let found = try priorityClass(of: pod, metadata, store)
     if pod.spec.priorityClassName.isEmpty, let found { pod.spec.priorityClassName = found.name }
     let value = found?.body.value ?? 0
-    if let given = pod.spec.priority, given != value {
+    if let specified = pod.spec.priority, specified != value {
       throw .forbidden(
         Pod.resource, metadata.name,
-        "the integer value of priority (\(given)) must not be provided in pod spec; priority admission controller computed \(value) from the given PriorityClass name"
+        "the integer value of priority (\(specified)) must not be provided in pod spec; priority admission controller computed \(value) from the given PriorityClass name"
       )
     }
     pod.spec.priority = value
     let policy = found?.body.preemptionPolicy ?? "PreemptLowerPriority"
-    if let given = pod.spec.preemptionPolicy, given != policy {
+    if let specified = pod.spec.preemptionPolicy, specified != policy {
       throw .forbidden(
         Pod.resource, metadata.name,
-        "the string value of PreemptionPolicy (\(given)) must not be provided in pod spec; priority admission controller computed \(policy) from the given PriorityClass name"
+        "the string value of PreemptionPolicy (\(specified)) must not be provided in pod spec; priority admission controller computed \(policy) from the given PriorityClass name"
       )
     }
     pod.spec.preemptionPolicy = policy
@@ -42,20 +43,21 @@ enum PriorityAdmission {
     return found
   }
 
-  /// Of several classes that are the default the lowest counts.
+  /// The global default class. If there are several, the one with the lowest value wins.
   private static func defaultClass(_ store: Store) -> Object<PriorityClass>? {
     store.tables[Catalog.index(of: PriorityClass.self)].records
       .compactMap { $0 as? Object<PriorityClass> }.filter(\.body.globalDefault)
       .min { $0.body.value < $1.body.value }
   }
 
-  /// There is one default at most.
+  /// Rejects a second global default class.
   static func admit(_ new: Object<PriorityClass>, _ store: Store) throws(Status) {
-    guard new.body.globalDefault, let known = defaultClass(store), known.name != new.name else {
+    guard new.body.globalDefault, let existing = defaultClass(store), existing.name != new.name
+    else {
       return
     }
     throw .forbidden(
       PriorityClass.resource, new.name,
-      "PriorityClass \(known.name) is already marked as default. Only one default can exist")
+      "PriorityClass \(existing.name) is already marked as default. Only one default can exist")
   }
 }

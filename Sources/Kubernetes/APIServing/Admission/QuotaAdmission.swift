@@ -5,7 +5,8 @@ import Simulation
 import Store
 import Tree
 
-/// Refuses what would go beyond a quota, and writes down what is used (`plugin/pkg/admission/resourcequota`).
+/// Rejects writes that would exceed a ResourceQuota, and records the new usage in its status
+/// (`plugin/pkg/admission/resourcequota`).
 extension APIServer {
   mutating func admitQuota(
     _ record: any Record, old: (any Record)?, _ moment: Moment
@@ -20,11 +21,11 @@ extension APIServer {
     var changed: [Object<ResourceQuota>] = []
     for quota in quotas where QuotaUsage.counts(quota.spec, record) {
       if old == nil { try Self.require(quota, record) }
-      let wanted = usage.filter { quota.status.hard[$0.name] != nil && !$0.value.isZero }
-      guard !wanted.isEmpty else { continue }
+      let charged = usage.filter { quota.status.hard[$0.name] != nil && !$0.value.isZero }
+      guard !charged.isEmpty else { continue }
       var status = quota.status
       var exceeded: [String] = []
-      for (name, amount) in wanted {
+      for (name, amount) in charged {
         let sum = (status.used[name] ?? .zero) + amount
         if let hard = quota.status.hard[name], hard < sum, !amount.isNegative {
           exceeded.append(name)
@@ -32,16 +33,19 @@ extension APIServer {
         status.used[name] = sum
       }
       guard exceeded.isEmpty else {
-        let amounts = [status.hard, quota.status.used, usage].map { $0[exceeded[0]]?.text ?? "0" }
+        let name = exceeded[0]
+        let limit = status.hard[name]?.text ?? "0"
+        let used = quota.status.used[name]?.text ?? "0"
+        let needed = usage[name]?.text ?? "0"
         throw .forbidden(record.resource, record.name, Self.text(quota, usage, exceeded)).because(
           Reason(
             .command,
-            .exceeded(.field("spec.hard." + exceeded[0]), needed: amounts[2], limit: amounts[0]),
+            .exceeded(.field("spec.hard." + name), needed: needed, limit: limit),
             Text(
-              "\(quota.title) limits \(exceeded[0]) to \(amounts[0]); \(amounts[1]) is in use, and the \(record.resource.kind) needs \(amounts[2]) more",
-              "\(quota.title) 把 \(exceeded[0]) 限制为 \(amounts[0])；已用 \(amounts[1])，该 \(record.resource.kind) 还需要 \(amounts[2])"
+              "\(quota.title) limits \(name) to \(limit); \(used) is in use, and the \(record.resource.kind) needs \(needed) more",
+              "\(quota.title) 把 \(name) 限制为 \(limit)；已用 \(used)，该 \(record.resource.kind) 还需要 \(needed)"
             ), fix: Text("Ask for less, free some, or raise the quota", "减少用量、释放资源，或提高配额"),
-            evidence: [.describe(quota, shows: exceeded[0])]
+            evidence: [.describe(quota, shows: name)]
           ).owned(by: .init(quota)))
       }
       var body = quota.body
@@ -70,7 +74,7 @@ extension APIServer {
       "exceeded quota: \(quota.name), requested: \(list(usage)), used: \(list(quota.status.used)), limited: \(list(quota.status.hard))"
   }
 
-  /// Where a quota limits a resource, every container must say how much of it it wants.
+  /// Throws unless every container sets each CPU and memory request or limit that the quota tracks.
   private static func require(
     _ quota: Object<ResourceQuota>, _ record: any Record
   ) throws(Status) {

@@ -13,10 +13,10 @@ enum RuntimeClassAdmission {
     }
     if let overhead = runtime.overhead["podFixed"] { pod.spec.rest["overhead"] = overhead }
     for (key, value) in runtime.scheduling["nodeSelector"]?.object ?? Fields() {
-      if let own = pod.spec.nodeSelector[key], own != value.string {
+      if let existing = pod.spec.nodeSelector[key], existing != value.string {
         throw .forbidden(
           Pod.resource, metadata.name,
-          "conflict: runtimeClass.scheduling.nodeSelector[\(key)] = \(value.string ?? ""); pod.spec.nodeSelector[\(key)] = \(own)"
+          "conflict: runtimeClass.scheduling.nodeSelector[\(key)] = \(value.string ?? ""); pod.spec.nodeSelector[\(key)] = \(existing)"
         )
       }
       pod.spec.nodeSelector[key] = value.string

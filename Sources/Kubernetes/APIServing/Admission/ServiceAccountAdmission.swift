@@ -37,10 +37,11 @@ enum ServiceAccountAdmission {
       pod.spec.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true
     guard mounts else { return }
     guard let owner = metadata.controller else { return mountToken(&pod, &random) }
-    // Upstream draws the volume's name for each pod. Here pods of one owner have one name, so that they
-    // can share all of their spec.
-    var own = Random(seed: owner.uid.utf8.reduce(7) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 })
-    mountToken(&pod, &own)
+    // Upstream generates a random volume name for each pod. Here the name is derived from the
+    // owner's UID, so that an owner's pods can share one spec in memory.
+    var ownerRandom = Random(
+      seed: owner.uid.utf8.reduce(7) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 })
+    mountToken(&pod, &ownerRandom)
   }
 
   private static func mountToken(_ pod: inout Pod, _ random: inout Random) {

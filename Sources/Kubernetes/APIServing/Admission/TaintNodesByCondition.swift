@@ -4,7 +4,7 @@ import Resources
 enum TaintNodesByCondition {
   static func admit(_ node: inout Node) {
     let taint = Taint(key: "node.kubernetes.io/not-ready", effect: "NoSchedule")
-    let has = node.spec.taints.contains { $0.key == taint.key && $0.effect == taint.effect }
-    if !has { node.spec.taints.append(taint) }
+    let hasTaint = node.spec.taints.contains { $0.key == taint.key && $0.effect == taint.effect }
+    if !hasTaint { node.spec.taints.append(taint) }
   }
 }

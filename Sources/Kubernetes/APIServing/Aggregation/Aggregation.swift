@@ -4,19 +4,20 @@ import Simulation
 import Store
 import Tree
 
-/// Groups of the API that the API server has another server answer for, as APIServices name them (kube-aggregator).
+/// The state of the aggregation layer (kube-aggregator), through which APIServices delegate API
+/// groups to other servers. Only metrics-server is simulated.
 struct Aggregation: Sendable {
-  /// The latest figures of metrics-server.
+  /// The latest node and pod metrics from metrics-server.
   var nodes: [any Record] = []
   var pods: [any Record] = []
-  /// The places of `nodes` and `pods` in discovery; nil while metrics-server is not there to be asked.
+  /// The kind indexes of NodeMetrics and PodMetrics. Nil while metrics-server is unavailable.
   var kinds: (nodes: Int, pods: Int)?
 }
 
 extension APIServer {
   private static let metricsService = ObjectKey("", "v1beta1.metrics.k8s.io")
 
-  /// The objects of a kind that a server behind this one has; nil for kinds that lie in the store.
+  /// The objects of an aggregated kind, or nil for any other kind.
   func aggregated(_ kind: Int) -> [any Record]? {
     guard kind >= Catalog.builtIn.count, let aggregation = aggregation?.wrappedValue else {
       return nil
@@ -33,14 +34,15 @@ extension APIServer {
     return .pods(aggregation.pods.compactMap { $0 as? Object<PodMetrics> })
   }
 
-  /// Takes over what metrics-server has measured.
+  /// Stores the latest metrics from metrics-server.
   package mutating func take(_ nodes: [Object<NodeMetrics>], _ pods: [Object<PodMetrics>]) {
     if aggregation == nil { aggregation = Shared(wrappedValue: Aggregation()) }
     aggregation?.wrappedValue.nodes = nodes
     aggregation?.wrappedValue.pods = pods
   }
 
-  /// Looks again whether the server of each group can be asked, where a change may matter to that.
+  /// Updates each APIService's Available condition, and API discovery, if the written object can
+  /// affect them.
   mutating func reviewAggregation(_ record: any Record, _ moment: Moment) {
     let resource = record.resource
     guard
@@ -51,17 +53,18 @@ extension APIServer {
       guard let service = service as? Object<APIService>, service.spec["service"]?.object != nil
       else { continue }
       if aggregation == nil { aggregation = Shared(wrappedValue: Aggregation()) }
-      let (reason, message) = finding(service.spec)
+      let (reason, message) = availability(service.spec)
       set(service, reason, message, moment)
     }
     let isServed = aggregation?.wrappedValue.kinds != nil
-    let isThere =
+    let shouldServe =
       store.get(APIService.self, Self.metricsService).map { isAvailable($0) } ?? false
-    if isThere != isServed { serveMetrics(isThere) }
+    if shouldServe != isServed { serveMetrics(shouldServe) }
   }
 
-  /// Why a group's server cannot be asked, in the words of the aggregator's controller.
-  private func finding(_ spec: Value) -> (reason: String, message: String) {
+  /// The reason and message of an APIService's Available condition, as kube-aggregator reports
+  /// them. The reason is `Passed` if the service is available.
+  private func availability(_ spec: Value) -> (reason: String, message: String) {
     let name = spec["service"]?["name"]?.string ?? ""
     let namespace = spec["service"]?["namespace"]?.string ?? ""
     let key = ObjectKey(namespace, name)
@@ -69,9 +72,9 @@ extension APIServer {
     guard let service = store.get(Service.self, key) else {
       return ("ServiceNotFound", "\(title) is not present")
     }
-    let wanted = spec["service"]?["port"]?.int ?? 443
-    guard let port = service.spec.ports.first(where: { Int64($0.port) == wanted }) else {
-      return ("ServicePortError", "\(title) is not listening on port \(wanted)")
+    let portNumber = spec["service"]?["port"]?.int ?? 443
+    guard let port = service.spec.ports.first(where: { Int64($0.port) == portNumber }) else {
+      return ("ServicePortError", "\(title) is not listening on port \(portNumber)")
     }
     let subsets = store.get(Endpoints.self, key)?.body.subsets ?? []
     let backing = subsets.first { subset in
@@ -120,13 +123,14 @@ extension APIServer {
     let old = service.status["conditions"]?.array?.first
     guard old?["message"]?.string != message else { return }
     let status = reason == "Passed" ? "True" : "False"
-    let changed = old?["status"]?.string == status ? old?["lastTransitionTime"] : nil
+    let unchangedSince = old?["status"]?.string == status ? old?["lastTransitionTime"] : nil
     var body = service.body
     body.status = [
       "conditions": [
         [
           "type": "Available", "status": .string(status), "reason": .string(reason),
-          "message": .string(message), "lastTransitionTime": changed ?? Time(moment.now).tree,
+          "message": .string(message),
+          "lastTransitionTime": unchangedSince ?? Time(moment.now).tree,
         ]
       ]
     ]
@@ -136,25 +140,26 @@ extension APIServer {
   }
 
   /// Shows the kinds of `metrics.k8s.io` in discovery, or withdraws them.
-  private mutating func serveMetrics(_ isThere: Bool) {
+  private mutating func serveMetrics(_ shouldServe: Bool) {
     if let kinds = aggregation?.wrappedValue.kinds {
       for kind in [kinds.nodes, kinds.pods] {
         discovery.append(DiscoveryChange(kind: kind, isServed: false))
       }
       aggregation?.wrappedValue.kinds = nil
     }
-    guard isThere else { return }
+    guard shouldServe else { return }
     let nodes = serve(Typed<NodeMetrics>())
     let pods = serve(Typed<PodMetrics>())
     aggregation?.wrappedValue.kinds = (nodes, pods)
   }
 
+  /// Adds a kind to discovery, and returns its index.
   private mutating func serve(_ type: any KindType) -> Int {
     types.append(type)
     countsGenerations.append(false)
-    let place = store.addKind()
+    let kind = store.addKind()
     watches.addKind()
-    discovery.append(DiscoveryChange(kind: place, isServed: true))
-    return place
+    discovery.append(DiscoveryChange(kind: kind, isServed: true))
+    return kind
   }
 }

@@ -4,15 +4,17 @@ import Simulation
 import Store
 import Tree
 
-/// A kind that came to discovery, or went.
+/// The addition of a kind to API discovery, or its removal.
 package struct DiscoveryChange: Hashable, Sendable {
   package let kind: Int
   package let isServed: Bool
 }
 
-/// Kinds that definitions make: served as soon as the definition is there, withdrawn with it.
+/// Custom kinds, which are served from the creation of their CustomResourceDefinition until its
+/// deletion.
 extension APIServer {
-  /// The kinds in discovery after a number of changes, indexed as in the store; removed kinds are empty entries.
+  /// The kinds after the first `changes` entries of `discovery`, by their index in the store. A
+  /// removed kind appears as a `WithdrawnType`.
   package func kinds(after changes: Int) -> [any KindType] {
     var kinds = Array(types.prefix(Catalog.builtIn.count))
     for change in discovery.prefix(changes) {
@@ -25,7 +27,7 @@ extension APIServer {
     return kinds
   }
 
-  /// The objects of a custom kind, by its plural and group; none where it has no definition.
+  /// The objects of a kind, by its `PLURAL.GROUP`. Empty if the kind is not served.
   package func records(of name: String) -> [any Record] {
     types.indices.last { isServed($0) && types[$0].resource.groupResource == name }
       .map { store.tables[$0].sorted() } ?? []
@@ -49,6 +51,7 @@ extension APIServer {
     kind < Catalog.builtIn.count || discovery.last { $0.kind == kind }?.isServed == true
   }
 
+  /// Throws unless the request's kind, subresource and verb are served.
   func checkServed(_ request: Request) throws(Status) {
     if !isServed(request.kind), request.verb != .watch {
       throw Status(404, "NotFound", "the server could not find the requested resource")
@@ -57,7 +60,8 @@ extension APIServer {
     guard resource.has(subresource: request.subresource) else {
       throw Status(404, "NotFound", "the server could not find the requested resource")
     }
-    // Nearly every kind knows all verbs, and this is asked of every request.
+    // This runs for every request and nearly all kinds support all verbs, so compare the counts
+    // first.
     if resource.verbs.count < Resource.allVerbs.count, request.subresource.isEmpty,
       isServed(request.kind), !resource.verbs.contains(request.verb.rawValue)
     {
@@ -65,15 +69,16 @@ extension APIServer {
     }
   }
 
-  /// The place of the kind that a definition has made.
-  private func place(of definition: DefinitionSpec) -> Int? {
+  /// The index of a definition's kind, or nil if it is not served.
+  private func kindIndex(of definition: DefinitionSpec) -> Int? {
     types.indices.last { kind in
       kind >= Catalog.builtIn.count && isServed(kind)
         && types[kind].resource.groupResource == definition.names.plural + "." + definition.group
     }
   }
 
-  /// The API server's own follow-up work after an object is created.
+  /// Updates aggregation after an object is created and, for a definition, starts to serve its
+  /// kind.
   mutating func kindCreated(_ record: any Record, _ moment: Moment) {
     reviewAggregation(record, moment)
     guard let definition = record as? Object<CustomResourceDefinition> else { return }
@@ -104,9 +109,9 @@ extension APIServer {
   mutating func kindChanged(_ record: any Record, _ moment: Moment) {
     reviewAggregation(record, moment)
     if let definition = record as? Object<CustomResourceDefinition> {
-      guard let place = place(of: definition.body.spec) else { return }
-      types[place] = CustomType(CustomDefinition(definition.body.spec))
-      if definition.metadata.isBeingDeleted { return empty(definition, place, moment) }
+      guard let kind = kindIndex(of: definition.body.spec) else { return }
+      types[kind] = CustomType(CustomDefinition(definition.body.spec))
+      if definition.metadata.isBeingDeleted { return deleteObjects(definition, kind, moment) }
       var body = definition.body
       body.status.acceptedNames = body.spec.names
       body.status.storedVersions += body.spec.versions.filter(\.storage).map(\.name)
@@ -120,34 +125,34 @@ extension APIServer {
   mutating func kindDeleted(_ record: any Record, _ moment: Moment) {
     reviewAggregation(record, moment)
     if let definition = record as? Object<CustomResourceDefinition> {
-      guard let place = place(of: definition.body.spec) else { return }
-      discovery.append(DiscoveryChange(kind: place, isServed: false))
+      guard let kind = kindIndex(of: definition.body.spec) else { return }
+      discovery.append(DiscoveryChange(kind: kind, isServed: false))
     } else if record is CustomObject {
       let key = ObjectKey("", record.resource.groupResource)
       guard let definition = store.get(CustomResourceDefinition.self, key),
         definition.metadata.isBeingDeleted
       else { return }
-      finish(definition, moment)
+      finalize(definition, moment)
     }
   }
 
-  /// Deletes every object of a kind whose definition is to go.
-  private mutating func empty(
-    _ definition: Object<CustomResourceDefinition>, _ place: Int, _ moment: Moment
+  /// Deletes all custom objects of a definition that is being deleted.
+  private mutating func deleteObjects(
+    _ definition: Object<CustomResourceDefinition>, _ kind: Int, _ moment: Moment
   ) {
-    for record in store.tables[place].sorted() where !record.metadata.isBeingDeleted {
-      var request = Request(.delete, place, namespace: record.namespace, name: record.name)
+    for record in store.tables[kind].sorted() where !record.metadata.isBeingDeleted {
+      var request = Request(.delete, kind, namespace: record.namespace, name: record.name)
       request.user = .component("kube-apiserver")
       _ = try? delete(request, moment)
     }
-    finish(definition, moment)
+    finalize(definition, moment)
   }
 
-  /// Lets a definition go once none of its objects is left.
-  private mutating func finish(
+  /// Removes a definition's cleanup finalizer once none of its objects is left.
+  private mutating func finalize(
     _ definition: Object<CustomResourceDefinition>, _ moment: Moment
   ) {
-    guard let place = place(of: definition.body.spec), store.tables[place].count == 0,
+    guard let kind = kindIndex(of: definition.body.spec), store.tables[kind].count == 0,
       let current = store.get(CustomResourceDefinition.self, definition.key)
     else { return }
     var metadata = current.metadata

@@ -6,45 +6,46 @@ import Store
 import Tree
 
 extension APIServer {
-  /// Server-side apply, after structured-merge-diff's `Updater.Apply`.
+  /// Handles server-side apply, following `Updater.Apply` in structured-merge-diff.
   mutating func apply(_ request: Request, _ moment: Moment) throws(Status) -> Response {
-    guard case .tree(let given) = request.body else {
+    guard case .tree(let body) = request.body else {
       throw .badRequest("the request has no body")
     }
     let type = types[request.kind]
-    let wanted: Value = OlderVersion.converted(given)
-    try checkConfiguration(wanted, request, type.resource)
-    try checkSchema(given, request)
+    let configuration: Value = OlderVersion.converted(body)
+    try checkConfiguration(configuration, request, type.resource)
+    try checkSchema(body, request)
     var request: Request = request
     var warnings: [String] = []
     request.fieldValidation = .ignore
-    let place = FieldPlace.root(of: type)
-    let fields = FieldSet.named(by: wanted, place)
+    let schema = FieldPlace.root(of: type)
+    let fields = FieldSet.named(by: configuration, schema)
       .without(ManagedPaths.ignored(request, type.resource))
     let manager = FieldManagers.Manager(
       name: request.manager, isApply: true, apiVersion: type.resource.apiVersion,
       subresource: request.subresource)
     guard let old = read(request.kind, ObjectKey(request.namespace, request.name)) else {
-      return try createApplied(wanted, fields, manager, request, moment)
+      return try createApplied(configuration, fields, manager, request, moment)
     }
     let live = old.tree
     var managers = Self.folded(FieldManagers(old.metadata), old, type)
-    let before = managers.index(of: manager).map { managers.all[$0].fields } ?? FieldSet()
+    let previouslyApplied =
+      managers.index(of: manager).map { managers.all[$0].fields } ?? FieldSet()
     let kept = managers.fields(without: manager).union(fields)
-    let merged = FieldMerge.merge(live, wanted, place)
-    let pruned = FieldMerge.prune(merged, before, kept: kept, place) ?? .emptyObject
-    let change = FieldComparison(from: live, to: pruned, place)
+    let merged = FieldMerge.merge(live, configuration, schema)
+    let pruned = FieldMerge.prune(merged, previouslyApplied, kept: kept, schema) ?? .emptyObject
+    let change = FieldComparison(from: live, to: pruned, schema)
       .without(ManagedPaths.ignored(request, type.resource))
     let conflicts = managers.conflicts(of: manager, change.written)
     if !request.force, !conflicts.isEmpty,
-      !LastApplied.allows(conflicts, of: manager, live: old, place)
+      !LastApplied.allows(conflicts, of: manager, live: old, schema)
     {
       throw .applyConflict(conflicts)
     }
-    // An apply that changes no value leaves its manager's time alone.
-    let earlier = managers.index(of: manager).flatMap { managers.all[$0].time }
-    managers.record(manager, fields, change, at: pruned == live ? earlier : Time(moment.now))
-    let result = LastApplied.updated(pruned, from: given, live: old, manager)
+    // An apply that changes no value keeps its manager's timestamp.
+    let previousTime = managers.index(of: manager).flatMap { managers.all[$0].time }
+    managers.record(manager, fields, change, at: pruned == live ? previousTime : Time(moment.now))
+    let result = LastApplied.updated(pruned, from: body, live: old, manager)
     let decoded = try decode(result, request, &warnings)
     var metadata = decoded.metadata
     metadata.managedFields = managers.entries
@@ -70,20 +71,20 @@ extension APIServer {
   }
 
   private mutating func createApplied(
-    _ wanted: Value, _ fields: FieldSet, _ manager: FieldManagers.Manager, _ request: Request,
-    _ moment: Moment
+    _ configuration: Value, _ fields: FieldSet, _ manager: FieldManagers.Manager,
+    _ request: Request, _ moment: Moment
   ) throws(Status) -> Response {
     guard request.subresource.isEmpty else {
       throw .notFound(types[request.kind].resource, request.name)
     }
-    if let uid = wanted["metadata"]?["uid"]?.string, !uid.isEmpty {
+    if let uid = configuration["metadata"]?["uid"]?.string, !uid.isEmpty {
       throw .conflict(
         types[request.kind].resource, request.name,
         "uid mismatch: the provided object specified uid \(uid), and no existing object was found")
     }
     var managers = FieldManagers(Metadata())
     managers.record(manager, fields, FieldComparison(), at: Time(moment.now))
-    var tree = wanted
+    var tree = configuration
     tree.set("metadata", "resourceVersion", to: nil)
     var metadata = Metadata()
     metadata.managedFields = managers.entries
@@ -94,17 +95,17 @@ extension APIServer {
   }
 
   private func checkConfiguration(
-    _ wanted: Value, _ request: Request, _ resource: Resource
+    _ configuration: Value, _ request: Request, _ resource: Resource
   ) throws(Status) {
-    if wanted["metadata"]?["managedFields"]?.array?.isEmpty == false {
+    if configuration["metadata"]?["managedFields"]?.array?.isEmpty == false {
       throw .badRequest("metadata.managedFields must be nil")
     }
-    let name = wanted["metadata"]?["name"]?.string ?? ""
+    let name = configuration["metadata"]?["name"]?.string ?? ""
     if name != request.name {
       throw .badRequest(
         "the name of the object (\(name)) does not match the name on the URL (\(request.name))")
     }
-    if let version = wanted["apiVersion"]?.string, version != resource.apiVersion {
+    if let version = configuration["apiVersion"]?.string, version != resource.apiVersion {
       throw .badRequest(
         "Incorrect version specified in apply patch. Specified patch version: \(version), expected: \(resource.apiVersion)"
       )
@@ -112,19 +113,20 @@ extension APIServer {
   }
 }
 
-/// Server-side apply by kubectl may take over what the annotation of client-side apply says was its own
-/// (`LastAppliedManager`).
+/// Eases the move from client-side to server-side apply: kubectl may take over the fields that the
+/// last-applied annotation lists without a conflict (`LastAppliedManager`).
 enum LastApplied {
-  /// The object with the annotation that it had brought up to date, where kubectl applies (`LastAppliedUpdater`).
+  /// Updates the last-applied annotation if kubectl is the manager and the object already has one
+  /// (`LastAppliedUpdater`).
   static func updated(
-    _ tree: Value, from wanted: Value, live: any Record, _ manager: FieldManagers.Manager
+    _ tree: Value, from configuration: Value, live: any Record, _ manager: FieldManagers.Manager
   ) -> Value {
     guard manager.name == "kubectl", live.metadata.annotations[annotation] != nil,
       tree["metadata"]?["annotations"]?[annotation] != nil
     else { return tree }
-    var bare = wanted
+    var bare = configuration
     bare.set("metadata", "managedFields", to: nil)
-    if wanted["metadata"]?["annotations"]?[annotation] != nil {
+    if configuration["metadata"]?["annotations"]?[annotation] != nil {
       bare.set("metadata", "annotations", annotation, to: nil)
     }
     var result = tree
@@ -134,22 +136,23 @@ enum LastApplied {
 
   static let annotation = "kubectl.kubernetes.io/last-applied-configuration"
 
+  /// True if all conflicting fields still have the values that the last-applied annotation records.
   static func allows(
     _ conflicts: [(manager: FieldManagers.Manager, fields: FieldSet)],
-    of manager: FieldManagers.Manager, live: any Record, _ place: FieldPlace
+    of manager: FieldManagers.Manager, live: any Record, _ schema: FieldPlace
   ) -> Bool {
     guard manager.name == "kubectl", let text = live.metadata.annotations[annotation],
       let applied = try? Value(json: text)
     else { return false }
-    let named = FieldSet.named(by: applied, place)
-    let difference = FieldComparison(from: applied, to: live.tree, place)
-    let own = named.subtracting(difference.modified).subtracting(difference.removed)
-    return conflicts.allSatisfy { $0.fields.subtracting(own).isEmpty }
+    let named = FieldSet.named(by: applied, schema)
+    let difference = FieldComparison(from: applied, to: live.tree, schema)
+    let owned = named.subtracting(difference.modified).subtracting(difference.removed)
+    return conflicts.allSatisfy { $0.fields.subtracting(owned).isEmpty }
   }
 }
 
 extension Status {
-  /// Others manage fields that an apply would change.
+  /// The error for an apply that would change fields that other managers own.
   static func applyConflict(
     _ conflicts: [(manager: FieldManagers.Manager, fields: FieldSet)]
   ) -> Status {

@@ -5,9 +5,11 @@ import Store
 import Tree
 
 extension APIServer {
-  /// True when a request's fields are tracked at once, as for programs but not for components' typed records.
+  /// True if a request updates `managedFields` immediately, which applies only to JSON bodies from
+  /// command-line clients.
   ///
-  /// Fields that components have written are folded in when a program next writes the object.
+  /// For speed, components' writes are not tracked. `folded` attributes their fields later, when a
+  /// client next writes or shows the object.
   func isTracked(_ request: Request) -> Bool {
     guard case .process = request.client, case .tree = request.body else { return false }
     return request.subresource.isEmpty || request.subresource == "status"
@@ -15,7 +17,8 @@ extension APIServer {
       || request.subresource == "resize" && release.has(.inPlaceResize)
   }
 
-  /// The new version with the entries of `managedFields` that this write makes.
+  /// Returns the new version with `managedFields` updated for this write. Server-side apply does
+  /// that itself.
   func tracked(
     _ new: any Record, old: (any Record)?, _ request: Request, _ moment: Moment
   ) -> any Record {
@@ -23,26 +26,26 @@ extension APIServer {
       return new
     }
     let type = types[request.kind]
-    // Folding in would turn a write that changes nothing into a change.
+    // Adding the components' entries would turn a no-op write into a change.
     if let old, type.isSame(new, old) { return new }
-    let place = FieldPlace.root(of: type)
+    let schema = FieldPlace.root(of: type)
     var metadata = new.metadata
     var managers = FieldManagers(metadata)
     if let old { managers = Self.folded(managers, old, type) }
     let before = old.map(\.tree) ?? Self.blank(type)
-    let comparison = FieldComparison(from: before, to: new.tree, place)
+    let comparison = FieldComparison(from: before, to: new.tree, schema)
       .without(ManagedPaths.ignored(request, type.resource))
     let manager = FieldManagers.Manager(
       name: request.manager, isApply: false, apiVersion: type.resource.apiVersion,
       subresource: request.subresource)
-    let own = managers.index(of: manager).map { managers.all[$0].fields } ?? FieldSet()
-    let fields = own.subtracting(comparison.removed).union(comparison.written)
+    let owned = managers.index(of: manager).map { managers.all[$0].fields } ?? FieldSet()
+    let fields = owned.subtracting(comparison.removed).union(comparison.written)
     managers.record(manager, fields, comparison, at: Time(moment.now))
     metadata.managedFields = managers.entries
     return new.replacingMetadata(metadata)
   }
 
-  /// The object of a kind before anybody has written a field: what Go shows of an empty struct.
+  /// The serialization of a kind's zero value, which is the baseline for a new object's fields.
   private static func blank(_ type: any KindType) -> Value {
     (try? type.decode(.emptyObject))?.tree ?? .emptyObject
   }
@@ -54,15 +57,15 @@ extension APIServer {
     return record.replacingMetadata(metadata)
   }
 
-  /// Adds the fields that components have written since: nobody else manages them.
+  /// Attributes the fields that no manager owns to the component that normally writes them.
   static func folded(
     _ managers: FieldManagers, _ record: any Record, _ type: any KindType
   ) -> FieldManagers {
     var result = managers
-    let place = FieldPlace.root(of: type)
-    let live = FieldComparison(from: blank(type), to: record.tree, place).written
+    let schema = FieldPlace.root(of: type)
+    let live = FieldComparison(from: blank(type), to: record.tree, schema).written
       .without(ManagedPaths.identity)
-    let free = live.subtracting(managers.fields())
+    let unowned = live.subtracting(managers.fields())
     let component = ManagedPaths.component(record)
     func add(_ fields: FieldSet, subresource: String) {
       guard !fields.isEmpty else { return }
@@ -71,26 +74,27 @@ extension APIServer {
         isApply: false, apiVersion: record.resource.apiVersion,
         subresource: subresource)
       manager.time = record.metadata.creationTimestamp
-      if let place = result.index(of: manager) {
-        result.all[place].fields = result.all[place].fields.union(fields)
+      if let position = result.index(of: manager) {
+        result.all[position].fields = result.all[position].fields.union(fields)
       } else {
         manager.fields = fields
         result.all.append(manager)
       }
     }
     var status = FieldSet()
-    status["f:status"] = free["f:status"]?.withoutSelf
+    status["f:status"] = unowned["f:status"]?.withoutSelf
     // The server itself sets the first status of these.
     if record is Object<Namespace> || (record as? Object<Pod>)?.spec.nodeName.isEmpty == true {
       status = FieldSet()
     }
-    var rest = free
+    var rest = unowned
     rest["f:status"] = nil
     if !managers.isEmpty {
-      // Defaults belong to nobody; of what is left, components write only these.
+      // Unowned fields are defaults, which have no manager, except for this metadata from
+      // components.
       var metadata = FieldSet()
       for name in ["f:annotations", "f:labels", "f:finalizers", "f:ownerReferences"] {
-        metadata[name] = free["f:metadata"]?[name]
+        metadata[name] = unowned["f:metadata"]?[name]
       }
       rest = FieldSet()
       rest["f:metadata"] = metadata
@@ -106,7 +110,7 @@ extension APIServer {
   }
 }
 
-/// Paths that stand outside of what managers own.
+/// Field paths that no manager can own.
 enum ManagedPaths {
   static let identity: [[String]] =
     [["f:apiVersion"], ["f:kind"]]
@@ -115,7 +119,8 @@ enum ManagedPaths {
       "resourceVersion", "deletionTimestamp", "deletionGracePeriodSeconds",
     ].map { ["f:metadata", FieldStep.field($0)] }
 
-  /// Identity, and the half of the object that a request cannot write (`GetResetFields`).
+  /// The identity fields, plus `spec` or `status`, whichever the request cannot write
+  /// (`GetResetFields`).
   static func ignored(_ request: Request, _ resource: Resource) -> [[String]] {
     guard resource.hasStatus else { return identity }
     return identity + (request.subresource == "status" ? [["f:spec"]] : [["f:status"]])
@@ -135,13 +140,15 @@ enum ManagedPaths {
 }
 
 extension FieldSet {
-  /// The set without the place itself, but with what lies below.
+  /// The set without its root path, but with all paths below the root.
   var withoutSelf: FieldSet {
     var set = self
     set.isMember = false
     return set
   }
 
+  /// The set without these paths and their descendants, and without the root and `metadata` paths
+  /// themselves.
   func without(_ paths: [[String]]) -> FieldSet {
     var set = withoutSelf
     if var metadata = set["f:metadata"] {

@@ -22,14 +22,14 @@ struct ApplySchemaCheck {
 
   /// `isOpen` is true below an object that keeps unknown fields: there, undeclared ones are pruned without an error.
   private mutating func visit(
-    _ value: Value, _ place: FieldPlace, _ path: String, isOpen: Bool = false
+    _ value: Value, _ schema: FieldPlace, _ path: String, isOpen: Bool = false
   ) {
     func expected(_ text: String) { problems.append("\(path): expected \(text)") }
-    switch (place.shape, value) {
+    switch (schema.shape, value) {
     case (_, .null), (.string, .string), (.bytes, .string), (.bool, .bool): break
     case (.int32, .int), (.int64, .int), (.int32, .decimal), (.int64, .decimal): break
     case (.list(let inner), .array(let items)):
-      visit(items, of: inner, place, path, isOpen: isOpen)
+      visit(items, of: inner, schema, path, isOpen: isOpen)
     case (.map(let inner), .object(let members)):
       for (name, member) in members {
         visit(member, FieldPlace(shape: inner), path + "." + name, isOpen: isOpen)
@@ -56,16 +56,17 @@ struct ApplySchemaCheck {
   }
 
   private mutating func visit(
-    _ items: [Value], of shape: Shape, _ place: FieldPlace, _ path: String, isOpen: Bool
+    _ items: [Value], of shape: Shape, _ schema: FieldPlace, _ path: String, isOpen: Bool
   ) {
     var seen = Set<String>()
     for (index, item) in items.enumerated() {
-      if case .byKey = place.merging, item.object == nil {
+      if case .byKey = schema.merging, item.object == nil {
         let what: String = item.isNull ? "a null element" : "non-map elements"
         return problems.append(
           "\(path): element \(index): associative list with keys may not have \(what)")
       }
-      let step: String = place.element == nil ? "[\(index)]" : FieldStep.text(place.step(to: item))
+      let step: String =
+        schema.element == nil ? "[\(index)]" : FieldStep.text(schema.step(to: item))
       if !seen.insert(step).inserted {
         problems.append("\(path): duplicate entries for key \(step)")
       }

@@ -1,9 +1,10 @@
 import Resources
 import Tree
 
-/// Who manages which fields of one object.
+/// The parsed `managedFields` of one object.
 struct FieldManagers {
-  /// One manager's fields, by one way of writing (`managedFields` has one entry for each).
+  /// One entry of `managedFields`: the fields that a manager owns through one operation and
+  /// subresource.
   struct Manager: Hashable {
     var name: String
     var isApply: Bool
@@ -12,16 +13,17 @@ struct FieldManagers {
     var time: Time?
     var fields = FieldSet()
 
-    /// The same manager writing the same way; one that applies is the same in every version.
+    /// True if both identify the same entry. The API version matters only for updates, not for
+    /// applies.
     func isSame(_ other: Manager) -> Bool {
       name == other.name && isApply == other.isApply && subresource == other.subresource
         && (isApply || apiVersion == other.apiVersion)
     }
 
-    /// How a conflict names it.
+    /// The manager's description in a conflict message.
     var text: String {
-      let place = subresource.isEmpty ? "" : " with subresource \(quoted(subresource))"
-      return quoted(name) + place + (isApply ? "" : " using \(apiVersion)")
+      let suffix = subresource.isEmpty ? "" : " with subresource \(quoted(subresource))"
+      return quoted(name) + suffix + (isApply ? "" : " using \(apiVersion)")
     }
   }
 
@@ -43,11 +45,12 @@ struct FieldManagers {
   /// All managed fields, leaving out one manager's entry.
   func fields(without manager: Manager? = nil) -> FieldSet {
     all.reduce(FieldSet()) { union, next in
-      manager.map(next.isSame) ?? false ? union : union.union(next.fields)
+      if let manager, next.isSame(manager) { return union }
+      return union.union(next.fields)
     }
   }
 
-  /// Whose fields a write by this manager would change.
+  /// The other managers that own any of the written fields, each with those fields.
   func conflicts(of manager: Manager, _ written: FieldSet) -> [(manager: Manager, fields: FieldSet)]
   {
     all.compactMap { other in
@@ -57,19 +60,20 @@ struct FieldManagers {
     }
   }
 
-  /// Notes a write: others lose what it changed, all lose what is gone.
+  /// Records a write: the manager now owns `fields`, and other managers lose the fields that the
+  /// write changed or removed.
   mutating func record(
     _ manager: Manager, _ fields: FieldSet, _ change: FieldComparison, at time: Time?
   ) {
     for index in all.indices where !all[index].isSame(manager) {
       all[index].fields = all[index].fields.subtracting(change.written).subtracting(change.removed)
     }
-    if let place = index(of: manager) {
-      if all[place].fields != fields || all[place].apiVersion != manager.apiVersion {
-        all[place].time = time
+    if let position = index(of: manager) {
+      if all[position].fields != fields || all[position].apiVersion != manager.apiVersion {
+        all[position].time = time
       }
-      all[place].fields = fields
-      all[place].apiVersion = manager.apiVersion
+      all[position].fields = fields
+      all[position].apiVersion = manager.apiVersion
     } else {
       var new = manager
       new.time = time
@@ -79,7 +83,7 @@ struct FieldManagers {
     all.removeAll { $0.fields.isEmpty }
   }
 
-  /// The entries of `managedFields`: those that apply first, then by time and name.
+  /// The entries of `managedFields`: applies before updates, then by time and name.
   var entries: [ManagedFieldsEntry] {
     all.sorted { left, right in
       if left.isApply != right.isApply { return left.isApply }

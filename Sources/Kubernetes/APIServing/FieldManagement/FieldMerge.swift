@@ -1,11 +1,12 @@
 import Tree
 
-/// Puts a configuration over a live object, and takes out what a manager no longer wants.
+/// The two steps of server-side apply: merging a configuration into the live object, and pruning
+/// the fields that its manager no longer sets.
 enum FieldMerge {
-  static func merge(_ live: Value, _ wanted: Value, _ place: FieldPlace) -> Value {
-    if place.hasMembers, case .object(var members) = live, case .object(let changes) = wanted {
+  static func merge(_ live: Value, _ desired: Value, _ schema: FieldPlace) -> Value {
+    if schema.hasMembers, case .object(var members) = live, case .object(let changes) = desired {
       for (name, value) in changes {
-        guard let inner = place.member(name), let old = members[name] else {
+        guard let inner = schema.member(name), let old = members[name] else {
           members[name] = value
           continue
         }
@@ -13,22 +14,24 @@ enum FieldMerge {
       }
       return .object(members)
     }
-    if let inner = place.element, case .array(let items) = live, case .array(let changes) = wanted {
-      return .array(merge(items, changes, place, inner))
+    if let inner = schema.element, case .array(let items) = live, case .array(let changes) = desired
+    {
+      return .array(merge(items, changes, schema, inner))
     }
-    return wanted
+    return desired
   }
 
-  /// Merges lists: elements in both keep their position; a new one goes before its successor in `wanted`.
+  /// Merges lists. Elements that `desired` lacks keep their position, and the others follow the
+  /// order of `desired`.
   private static func merge(
-    _ live: [Value], _ wanted: [Value], _ place: FieldPlace, _ inner: FieldPlace
+    _ live: [Value], _ desired: [Value], _ schema: FieldPlace, _ inner: FieldPlace
   ) -> [Value] {
-    let liveSteps = live.map(place.step)
-    var rest = wanted.map { (step: place.step(to: $0), value: $0) }[...]
+    let liveSteps = live.map(schema.step)
+    var rest = desired.map { (step: schema.step(to: $0), value: $0) }[...]
     var result: [Value] = []
     for (step, item) in zip(liveSteps, live) {
       guard let match = rest.first(where: { $0.step == step }) else {
-        if !wanted.contains(where: { place.step(to: $0) == step }) { result.append(item) }
+        if !desired.contains(where: { schema.step(to: $0) == step }) { result.append(item) }
         continue
       }
       while let next = rest.first, next.step != step {
@@ -45,16 +48,17 @@ enum FieldMerge {
     return result + rest.map(\.value)
   }
 
-  /// Takes out what `dropped` holds and nobody in `kept` has; nil when nothing is left.
+  /// Removes the fields that are in `dropped` but not in `kept`. Returns nil if that empties a
+  /// container that is not itself kept.
   static func prune(
-    _ tree: Value, _ dropped: FieldSet, kept: FieldSet, _ place: FieldPlace
+    _ tree: Value, _ dropped: FieldSet, kept: FieldSet, _ schema: FieldPlace
   ) -> Value? {
     switch tree {
-    case .object(let members) where place.hasMembers:
+    case .object(let members) where schema.hasMembers:
       var result = Fields()
       for (name, value) in members {
         let step = FieldStep.field(name)
-        guard let inner = place.member(name), let lost = dropped[step] else {
+        guard let inner = schema.member(name), let lost = dropped[step] else {
           result[name] = value
           continue
         }
@@ -62,21 +66,21 @@ enum FieldMerge {
       }
       return result.isEmpty && !members.isEmpty && !kept.isMember ? nil : .object(result)
     case .array(let items):
-      guard let inner = place.element else { return tree }
-      let left = items.compactMap { item -> Value? in
-        let step = place.step(to: item)
+      guard let inner = schema.element else { return tree }
+      let remaining = items.compactMap { item -> Value? in
+        let step = schema.step(to: item)
         guard let lost = dropped[step] else { return item }
         return remainder(of: item, lost, kept[step] ?? FieldSet(), inner)
       }
-      return left.isEmpty && !items.isEmpty && !kept.isMember ? nil : .array(left)
+      return remaining.isEmpty && !items.isEmpty && !kept.isMember ? nil : .array(remaining)
     default: return tree
     }
   }
 
   private static func remainder(
-    of value: Value, _ lost: FieldSet, _ kept: FieldSet, _ place: FieldPlace
+    of value: Value, _ lost: FieldSet, _ kept: FieldSet, _ schema: FieldPlace
   ) -> Value? {
     if lost.isMember, kept.isEmpty { return nil }
-    return prune(value, lost, kept: kept, place)
+    return prune(value, lost, kept: kept, schema)
   }
 }

@@ -1,7 +1,8 @@
 import Resources
 import Tree
 
-/// How server-side apply sees one place of an object: as one value, as fields, or as elements.
+/// The schema at one position in an object, which decides whether server-side apply treats the
+/// value there as atomic, as separate fields, or as separate list elements.
 struct FieldPlace {
   let shape: Shape
   var merging = Merging.atomic
@@ -17,9 +18,9 @@ struct FieldPlace {
 
   /// The root of a kind: its metadata and its own fields.
   static func root(of type: any KindType) -> FieldPlace {
-    let own = type.structure
+    let structure = type.structure
     let metadata = FieldShape("metadata", Metadata.shape)
-    return FieldPlace(shape: .inline(own.name, [metadata] + own.fields))
+    return FieldPlace(shape: .inline(structure.name, [metadata] + structure.fields))
   }
 
   init(shape: Shape, merging: Merging = .atomic, isAtomic: Bool = false) {
@@ -37,7 +38,7 @@ struct FieldPlace {
     }
   }
 
-  /// Where the members of an object at this place stand; nil where it is one value.
+  /// The schema of a member. Nil if the value here is atomic or is not an object.
   func member(_ name: String) -> FieldPlace? {
     if isAtomic { return nil }
     switch shape {
@@ -50,7 +51,8 @@ struct FieldPlace {
     }
   }
 
-  /// True when the member is a struct field, which belongs to the manager that sets the fields below it.
+  /// True if the name is a declared struct field rather than a map key. Setting fields below a
+  /// struct field does not make the manager own the struct field itself.
   func isNamed(_ name: String) -> Bool {
     if case .structure(let make) = shape { return make()[name] != nil }
     return false
@@ -58,6 +60,7 @@ struct FieldPlace {
 
   var hasMembers: Bool { !isAtomic && member("") != nil }
 
+  /// The schema of a list's elements. Nil unless they are merged individually.
   var element: FieldPlace? {
     guard case .list(let inner) = shape, merging != .atomic, merging != .retainKeys else {
       return nil
@@ -66,12 +69,12 @@ struct FieldPlace {
     return FieldPlace(shape: inner, isAtomic: isAtomic)
   }
 
-  /// The step to an element of a list at this place.
+  /// The `FieldStep` that identifies an element of this list.
   func step(to element: Value) -> String {
     guard case .byKey(let keys, _) = merging else { return FieldStep.value(element) }
     var found = Fields()
     for key in keys {
-      // The one default among the keys of lists.
+      // `protocol` is the only list key that has a default.
       found[key] = element[key] ?? (key == "protocol" ? "TCP" : nil)
     }
     return FieldStep.key(found)

@@ -1,43 +1,44 @@
 import Tree
 
 extension FieldSet {
-  /// The fields that a configuration names (`ToFieldSet`): leaves, elements and members of maps.
-  static func named(by tree: Value, _ place: FieldPlace) -> FieldSet {
+  /// The fields that an applied configuration sets (`ToFieldSet`): leaves, list elements and map
+  /// entries.
+  static func named(by tree: Value, _ schema: FieldPlace) -> FieldSet {
     switch tree {
-    case .object(let members) where place.hasMembers:
+    case .object(let members) where schema.hasMembers:
       var set = FieldSet()
       for (name, value) in members {
-        guard let inner = place.member(name) else { continue }
+        guard let inner = schema.member(name) else { continue }
         var child = named(by: value, inner)
         let isBare = value.isNull || value.object?.isEmpty ?? false
-        if isBare || !place.isNamed(name) { child.isMember = true }
+        if isBare || !schema.isNamed(name) { child.isMember = true }
         set[FieldStep.field(name)] = child
       }
       return set
     case .array(let items):
-      guard let inner = place.element else { return FieldSet(isMember: true) }
+      guard let inner = schema.element else { return FieldSet(isMember: true) }
       var set = FieldSet()
       for item in items {
         var child = inner.hasMembers ? named(by: item, inner) : FieldSet()
         child.isMember = true
-        set[place.step(to: item)] = child
+        set[schema.step(to: item)] = child
       }
       return set
     default: return FieldSet(isMember: true)
     }
   }
 
-  /// Every place of a tree, the inner ones too.
-  static func all(of tree: Value, _ place: FieldPlace) -> FieldSet {
+  /// Every path in a tree, including intermediate ones.
+  static func all(of tree: Value, _ schema: FieldPlace) -> FieldSet {
     var set = FieldSet(isMember: true)
     switch tree {
     case .object(let members):
       for (name, value) in members {
-        if let inner = place.member(name) { set[FieldStep.field(name)] = all(of: value, inner) }
+        if let inner = schema.member(name) { set[FieldStep.field(name)] = all(of: value, inner) }
       }
     case .array(let items):
-      guard let inner = place.element else { break }
-      for item in items { set[place.step(to: item)] = all(of: item, inner) }
+      guard let inner = schema.element else { break }
+      for item in items { set[schema.step(to: item)] = all(of: item, inner) }
     default: break
     }
     return set
@@ -54,33 +55,33 @@ struct FieldComparison {
 
   init() {}
 
-  init(from old: Value?, to new: Value?, _ place: FieldPlace) {
+  init(from old: Value?, to new: Value?, _ schema: FieldPlace) {
     switch (old, new) {
     case (nil, nil): break
-    case (nil, let new?): added = .all(of: new, place)
-    case (let old?, nil): removed = .all(of: old, place)
-    case (let old?, let new?): compare(old, new, place)
+    case (nil, let new?): added = .all(of: new, schema)
+    case (let old?, nil): removed = .all(of: old, schema)
+    case (let old?, let new?): compare(old, new, schema)
     }
   }
 
-  private mutating func compare(_ old: Value, _ new: Value, _ place: FieldPlace) {
-    if place.hasMembers, let before = old.members, let after = new.members {
+  private mutating func compare(_ old: Value, _ new: Value, _ schema: FieldPlace) {
+    if schema.hasMembers, let before = old.members, let after = new.members {
       for name in Fields((before.names + after.names).map { ($0, .null) }).names {
-        guard let inner = place.member(name) else { continue }
-        take(FieldComparison(from: before[name], to: after[name], inner), FieldStep.field(name))
+        guard let inner = schema.member(name) else { continue }
+        insert(FieldComparison(from: before[name], to: after[name], inner), FieldStep.field(name))
       }
-    } else if let inner = place.element, let before = old.elements, let after = new.elements {
-      let earlier = Fields(before.map { (place.step(to: $0), $0) })
-      let later = Fields(after.map { (place.step(to: $0), $0) })
+    } else if let inner = schema.element, let before = old.elements, let after = new.elements {
+      let earlier = Fields(before.map { (schema.step(to: $0), $0) })
+      let later = Fields(after.map { (schema.step(to: $0), $0) })
       for step in Fields((earlier.names + later.names).map { ($0, .null) }).names {
-        take(FieldComparison(from: earlier[step], to: later[step], inner), step)
+        insert(FieldComparison(from: earlier[step], to: later[step], inner), step)
       }
     } else if old != new {
       modified.isMember = true
     }
   }
 
-  private mutating func take(_ inner: FieldComparison, _ step: String) {
+  private mutating func insert(_ inner: FieldComparison, _ step: String) {
     added[step] = inner.added
     modified[step] = inner.modified
     removed[step] = inner.removed

@@ -2,12 +2,12 @@ import Tree
 
 /// A set of paths to fields in the shape of FieldsV1 (structured-merge-diff's `fieldpath.Set`).
 ///
-/// A step is named as FieldsV1 names it: `f:` a field, `k:` a list's element by its keys, `v:` an
-/// element by its value.
+/// The set is a trie of path steps, which are named as in FieldsV1: `f:` for a field, `k:` for a
+/// list element by its keys, and `v:` for a list element by its value.
 struct FieldSet: Hashable, Sendable {
   /// True when this path itself is in the set.
   var isMember = false
-  /// In byte order.
+  /// The steps to `children`, at the same indexes, in byte order.
   private(set) var steps: [String] = []
   private(set) var children: [FieldSet] = []
 
@@ -18,18 +18,18 @@ struct FieldSet: Hashable, Sendable {
   subscript(step: String) -> FieldSet? {
     get { steps.firstIndex(of: step).map { children[$0] } }
     set {
-      let wanted = newValue.flatMap { $0.isEmpty ? nil : $0 }
-      if let place = steps.firstIndex(of: step) {
-        if let wanted {
-          children[place] = wanted
+      let child = newValue.flatMap { $0.isEmpty ? nil : $0 }
+      if let index = steps.firstIndex(of: step) {
+        if let child {
+          children[index] = child
         } else {
-          steps.remove(at: place)
-          children.remove(at: place)
+          steps.remove(at: index)
+          children.remove(at: index)
         }
-      } else if let wanted {
-        let place = steps.firstIndex { step.precedes($0) } ?? steps.count
-        steps.insert(step, at: place)
-        children.insert(wanted, at: place)
+      } else if let child {
+        let index = steps.firstIndex { step.precedes($0) } ?? steps.count
+        steps.insert(step, at: index)
+        children.insert(child, at: index)
       }
     }
   }
@@ -51,7 +51,7 @@ struct FieldSet: Hashable, Sendable {
     return result
   }
 
-  /// Without the other's paths; what lies below a path stays.
+  /// The set without the other's paths. Their descendants stay, unless the other set has them too.
   func subtracting(_ other: FieldSet) -> FieldSet {
     var result = FieldSet(isMember: isMember && !other.isMember)
     for (step, child) in zip(steps, children) {
@@ -60,7 +60,7 @@ struct FieldSet: Hashable, Sendable {
     return result
   }
 
-  /// Without a path and all that lies below it.
+  /// Removes a path and all of its descendants.
   mutating func removeAll(below path: ArraySlice<String>) {
     guard let step = path.first else { return self = FieldSet() }
     guard var child = self[step] else { return }
@@ -68,11 +68,11 @@ struct FieldSet: Hashable, Sendable {
     self[step] = child
   }
 
-  /// All paths in words, as conflicts name them: `.spec.containers[name="web"].image`.
-  func paths(below place: String = "") -> [String] {
-    var found = isMember ? [place] : []
+  /// All paths, formatted as in conflict messages: `.spec.containers[name="web"].image`.
+  func paths(below prefix: String = "") -> [String] {
+    var found = isMember ? [prefix] : []
     for (step, child) in zip(steps, children) {
-      found += child.paths(below: place + FieldStep.text(step))
+      found += child.paths(below: prefix + FieldStep.text(step))
     }
     return found
   }
@@ -97,13 +97,13 @@ extension FieldSet {
   }
 }
 
-/// The names of steps.
+/// Encodes and formats the steps of a `FieldSet`.
 enum FieldStep {
   static func field(_ name: String) -> String { "f:" + name }
   static func key(_ keys: Fields) -> String { "k:" + Value.object(keys).json() }
   static func value(_ value: Value) -> String { "v:" + value.json() }
 
-  /// A step as a path shows it.
+  /// Formats a step as part of a path: `.image`, `[name="web"]` or `[="value"]`.
   static func text(_ step: String) -> String {
     let rest = String(step.dropFirst(2))
     switch step.first {

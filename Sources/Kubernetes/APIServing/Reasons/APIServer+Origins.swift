@@ -7,7 +7,8 @@ extension APIServer {
   /// The object that configures an admission plugin, with the path of the setting if it has one.
   package typealias PluginSetting = (record: any Record, field: String?)
 
-  /// The admission plugin that fills in a field which a creation leaves out; nil for a plain default.
+  /// The admission plugin that sets a field if a new object omits it, for `why`. Nil if the value
+  /// is an ordinary default.
   package func plugin(setting field: FieldPath.Field, of record: any Record) -> (
     name: String, object: PluginSetting?
   )? {
@@ -56,7 +57,8 @@ extension APIServer {
     }
   }
 
-  /// The LimitRange that has a field's first amount as a default.
+  /// The LimitRange whose default matches the first quantity at or below a field, with the path of
+  /// that default.
   private func limitRange(setting field: FieldPath.Field, of pod: Object<Pod>) -> PluginSetting? {
     let amounts: [FieldPath.Field] = [field] + FieldPath.fields(of: field.value, at: field.path)
     guard let amount = amounts.first(where: { $0.value.object == nil }),

@@ -6,7 +6,7 @@ import Store
 import Tree
 
 extension APIServer {
-  /// Why a request was refused, or why an access review says no.
+  /// Explains why a request was rejected, or why an access review denied an action.
   package func reasons(for request: Request, _ response: Response, at now: Instant) -> [Reason] {
     let reasons: [Reason] = refusals(of: request, response, at: now)
     // The fields of an object that a controller fails to create are those of its owner's template.
@@ -29,36 +29,40 @@ extension APIServer {
     return owner.uid == reference.uid ? owner : nil
   }
 
-  /// The part of a workload's template that a quota, a LimitRange or Pod Security objects to.
+  /// Evidence that shows the part of a workload's template that a quota, a LimitRange or Pod
+  /// Security rejects.
   private func templateEvidence(for rule: Reason.Rule, in workload: any Record) -> [Evidence] {
     guard case .field(let field)? = rule.setting else { return [] }
     let parts: [Substring] = FieldPath.parts(of: field)
-    let amount: Substring? = parts.last { ["cpu", "memory"].contains($0) }
-    let name: String = amount == nil ? field : parts.contains("limits") ? "limits" : "requests"
-    guard amount != nil || ["resources", "securityContext"].contains(name) else { return [] }
+    let computeResource: Substring? = parts.last { ["cpu", "memory"].contains($0) }
+    let section: String = parts.contains("limits") ? "limits" : "requests"
+    let name: String = computeResource == nil ? field : section
+    guard computeResource != nil || ["resources", "securityContext"].contains(name) else {
+      return []
+    }
     let values: [Value] = FieldPath.matches(name, among: FieldPath.fields(of: workload.tree)).map(
       \.value)
     let shown: [String] = values.compactMap { value in
-      guard let amount else { return value == .emptyObject ? nil : value.json() }
-      return value[String(amount)].map { "\"\(amount)\":" + $0.json() }
+      guard let computeResource else { return value == .emptyObject ? nil : value.json() }
+      return value[String(computeResource)].map { "\"\(computeResource)\":" + $0.json() }
     }
     let evidence = Evidence.kubectl(
       "get \(workload.resource.word) \(workload.name) -o jsonpath='{..\(name)}'",
       in: workload.namespace, shows: shown.first ?? "")
     // Another container's value is no evidence of what this one lacks.
-    if case .missing = rule, !shown.isEmpty, let amount {
+    if case .missing = rule, !shown.isEmpty, let computeResource {
       let container: FieldPath.Field? = FieldPath.fields(of: workload.tree).first {
         ["containers", "initContainers"].contains($0.path.names.last) && $0.value.object != nil
-          && $0.value[["resources", name, String(amount)]] == nil
-          && $0.value[["resources", "limits", String(amount)]] == nil
+          && $0.value[["resources", name, String(computeResource)]] == nil
+          && $0.value[["resources", "limits", String(computeResource)]] == nil
       }
       guard let path = container?.path.text else { return [] }
       let query: String =
         "get \(workload.resource.word) \(workload.name) -o jsonpath='{.\(path).resources.\(name)}'"
-      return [Evidence.kubectl(query, in: workload.namespace).lacking(String(amount))]
+      return [Evidence.kubectl(query, in: workload.namespace).lacking(String(computeResource))]
     }
     guard shown.isEmpty else { return [evidence] }
-    return amount.map { [evidence.lacking(String($0))] } ?? []
+    return computeResource.map { [evidence.lacking(String($0))] } ?? []
   }
 
   private func refusals(of request: Request, _ response: Response, at now: Instant) -> [Reason] {
@@ -111,7 +115,7 @@ extension APIServer {
     }
   }
 
-  /// The Service that has the node port which a request asks for.
+  /// If the cause is an allocated node port, the reason that names the Service that has the port.
   private func holder(_ cause: Status.Cause) -> Reason? {
     guard case .allocatedNodePort(let port)? = cause.fact else { return nil }
     let services: [any Record] = store.tables[Catalog.index(of: Service.self)].sorted { service in
@@ -128,7 +132,8 @@ extension APIServer {
       evidence: [Evidence("kubectl get service -A", shows: ":\(port)/")])
   }
 
-  /// Why a patch does not fit its type or its object.
+  /// Explains a patch that has the wrong patch type, or whose JSON path does not exist in the
+  /// object.
   private func reason(refusing patch: Value, _ request: Request) -> Reason? {
     guard let old = store.get(request.kind, ObjectKey(request.namespace, request.name)) else {
       return nil
@@ -175,6 +180,7 @@ extension APIServer {
     return nil
   }
 
+  /// Explains a NotFound error: either the object or its namespace does not exist.
   private func absence(of name: String, for request: Request) -> [Reason] {
     var kind = request.kind
     var key = ObjectKey(request.namespace, name)
@@ -189,23 +195,25 @@ extension APIServer {
       types[kind].resource, key, among: table, for: client, .command,
       field: kind == request.kind ? nil : "metadata.namespace",
       verb: Text("asks for", "请求的是"))
-    let other: String? = table.sorted { $0.name == key.name }.first?.namespace
-    reason.fix =
-      other.map { Text("Add -n \($0) to the command", "给命令加上 -n \($0)") }
-      ?? (key.name.contains(where: \.isUppercase) && !key.name.contains(where: \.isLowercase)
-        ? Text(
-          "\(key.name) is a placeholder, so replace it with a real name",
-          "\(key.name) 是占位符，请换成实际的名称")
-        : Text("Correct the name, or create \(key.name) first", "改正名称，或先创建 \(key.name)"))
+    let otherNamespace: String? = table.sorted { $0.name == key.name }.first?.namespace
+    if let otherNamespace {
+      reason.fix = Text("Add -n \(otherNamespace) to the command", "给命令加上 -n \(otherNamespace)")
+    } else if key.name.contains(where: \.isUppercase), !key.name.contains(where: \.isLowercase) {
+      reason.fix = Text(
+        "\(key.name) is a placeholder, so replace it with a real name",
+        "\(key.name) 是占位符，请换成实际的名称")
+    } else {
+      reason.fix = Text("Correct the name, or create \(key.name) first", "改正名称，或先创建 \(key.name)")
+    }
     return [reason]
   }
 
-  /// The reason of an admission plugin that does not find what a new pod names.
+  /// The reason for a new pod that refers to a missing object in `field`.
   static func missing(
-    _ kind: Int, _ key: ObjectKey, _ pod: Metadata, _ rule: String, _ store: Store
+    _ kind: Int, _ key: ObjectKey, _ pod: Metadata, _ field: String, _ store: Store
   ) -> Reason {
-    let asker: String = pod.controller.map { "\($0.kind) \($0.name)" } ?? "Pod " + pod.name
+    let referrer: String = pod.controller.map { "\($0.kind) \($0.name)" } ?? "Pod " + pod.name
     let resource: Resource = Catalog.builtIn[kind].resource
-    return .missing(resource, key, among: store.tables[kind], for: asker, .command, field: rule)
+    return .missing(resource, key, among: store.tables[kind], for: referrer, .command, field: field)
   }
 }

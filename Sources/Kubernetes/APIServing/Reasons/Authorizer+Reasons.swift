@@ -4,52 +4,54 @@ import Resources
 import Store
 
 extension Authorizer {
-  /// The binding that comes closest to granting an action, and what differs. Empty if it is allowed.
-  func reasons(denying wanted: AccessAttributes, to user: User) -> [Reason] {
-    guard wanted.path == nil, !decide(user, wanted).isAllowed else { return [] }
-    var reason: Reason = nearestMiss(wanted, user)
+  /// Explains a denial by the binding that comes closest to granting the action. Empty if the
+  /// action is allowed.
+  func reasons(denying request: AccessAttributes, to user: User) -> [Reason] {
+    guard request.path == nil, !decide(user, request).isAllowed else { return [] }
+    var reason: Reason = nearestMiss(request, user)
     let isAccount: Bool = user.name.hasPrefix("system:serviceaccount:")
-    // --as alone would lose the groups of any other user.
+    // Suggest `kubectl auth can-i --as` only if that reproduces the user's groups.
     if isAccount || user.groups == ["system:authenticated"] {
-      reason.evidence.insert(wanted.question(for: user), at: 0)
+      reason.evidence.insert(request.canICommand(for: user), at: 0)
     }
     return [reason]
   }
 
-  private func nearestMiss(_ wanted: AccessAttributes, _ user: User) -> Reason {
+  private func nearestMiss(_ request: AccessAttributes, _ user: User) -> Reason {
     let bindings: [any Record] = all(RoleBinding.self) + all(ClusterRoleBinding.self)
-    let misses = bindings.compactMap { miss(of: $0, wanted, user) }
+    let misses = bindings.compactMap { miss(of: $0, request, user) }
     if let nearest = misses.min(by: { $0.distance < $1.distance }) { return nearest.reason }
-    let kind: String = wanted.namespace.isEmpty ? "ClusterRoleBinding" : "RoleBinding"
+    let kind: String = request.namespace.isEmpty ? "ClusterRoleBinding" : "RoleBinding"
     return Reason(
-      .command, .missing(.permission(wanted.action)),
+      .command, .missing(.permission(request.action)),
       Text(
-        "No \(kind) gives \(user.name) permission to \(wanted.action)",
-        "没有任何 \(kind) 授予 \(user.name) \(wanted.action) 的权限"),
+        "No \(kind) gives \(user.name) permission to \(request.action)",
+        "没有任何 \(kind) 授予 \(user.name) \(request.action) 的权限"),
       fix: user.name == "system:anonymous"
         ? Text(
           "Send a token in an Authorization: Bearer header", "在 Authorization: Bearer 请求头中发送令牌")
-        : Text("Bind a role with \(wanted.rule)", "绑定一个含有 \(wanted.rule) 的角色"),
-      evidence: [.kubectl("get \(kind.lowercased()) -o wide", in: wanted.namespace)])
+        : Text("Bind a role with \(request.rule)", "绑定一个含有 \(request.rule) 的角色"),
+      evidence: [.kubectl("get \(kind.lowercased()) -o wide", in: request.namespace)])
   }
 
-  /// What keeps one binding from granting an action; nil if it has nothing to do with it.
-  private func miss(of binding: any Record, _ wanted: AccessAttributes, _ user: User) -> (
+  /// Why one binding does not grant an action, with a distance that is smaller for a closer miss.
+  /// Nil if the binding is unrelated.
+  private func miss(of binding: any Record, _ request: AccessAttributes, _ user: User) -> (
     distance: Int, reason: Reason
   )? {
     guard let (kind, key, subjects) = parts(of: binding) else { return nil }
     let isBound: Bool = subjects.contains(where: Identity(user).has)
-    let isInScope: Bool = ["", wanted.namespace].contains(binding.namespace)
+    let isInScope: Bool = ["", request.namespace].contains(binding.namespace)
     guard let role = store.get(kind, key) else {
       return isBound && isInScope ? reasons(ofBinding: binding).first.map { (2, $0) } : nil
     }
     let rules =
       (role as? Object<Role>)?.body.rules ?? (role as? Object<ClusterRole>)?.body.rules ?? []
     let title: String = binding.title
-    let action: String = wanted.action
-    let scope: String = wanted.namespace
-    if !rules.contains(where: { $0.allows(wanted) }) {
-      let gaps = rules.indices.map { (index: $0, gap: rules[$0].gap(to: wanted, in: role.title)) }
+    let action: String = request.action
+    let scope: String = request.namespace
+    if !rules.contains(where: { $0.allows(request) }) {
+      let gaps = rules.indices.map { (index: $0, gap: rules[$0].gap(to: request, in: role.title)) }
       guard isBound, isInScope,
         let (index, (distance, mismatch)) = gaps.min(by: { $0.gap.distance < $1.gap.distance })
       else { return nil }
@@ -62,7 +64,7 @@ extension Authorizer {
           "\(role.title), bound by \(title), gives no permission to \(action): its nearest rule has \(field) \(found), but the request needs \(mismatch.wanted)",
           "\(title) 绑定的 \(role.title) 没有 \(action) 的权限：最接近的规则的 \(field) 是 \(found)，而请求需要 \(mismatch.wanted)"
         ),
-        fix: Text("Grant a rule with \(wanted.rule)", "授予一条含有 \(wanted.rule) 的规则"),
+        fix: Text("Grant a rule with \(request.rule)", "授予一条含有 \(request.rule) 的规则"),
         evidence: [
           .kubectl(
             "get \(binding.resource.word) \(binding.name)", in: binding.namespace,
@@ -125,7 +127,8 @@ extension Authorizer {
     return (kind, ObjectKey(role.kind == "Role" ? record.namespace : "", role.name), subjects)
   }
 
-  /// Why a binding grants nothing: its role is missing, or its only ServiceAccount.
+  /// Why a binding grants nothing: its role does not exist, or its only subject is a missing
+  /// ServiceAccount.
   package func reasons(ofBinding binding: any Record) -> [Reason] {
     guard var (kind, key, subjects) = parts(of: binding) else { return [] }
     if store.get(kind, key) != nil, subjects.map(\.kind) == ["ServiceAccount"],
@@ -151,14 +154,16 @@ extension Authorizer {
 }
 
 extension AccessAttributes {
-  fileprivate func question(for user: User) -> Evidence {
+  /// The `kubectl auth can-i` command that shows the denial.
+  fileprivate func canICommand(for user: User) -> Evidence {
     let parts: [Substring] = resource.split(separator: "/")
-    var words: [String] = ["auth can-i", verb == "*" ? "'*'" : verb]
+    var arguments: [String] = ["auth can-i", verb == "*" ? "'*'" : verb]
     let target: String = parts.prefix(1).joined() + (name.isEmpty ? "" : "/" + name)
-    words.append(target == "*" ? "'*'" : target)
-    words += parts.dropFirst().map { "--subresource=\($0)" }
-    if namespace.isEmpty { words.append("-A") }
-    return .kubectl(words.joined(separator: " ") + " --as=" + user.name, in: namespace, shows: "no")
+    arguments.append(target == "*" ? "'*'" : target)
+    arguments += parts.dropFirst().map { "--subresource=\($0)" }
+    if namespace.isEmpty { arguments.append("-A") }
+    return .kubectl(
+      arguments.joined(separator: " ") + " --as=" + user.name, in: namespace, shows: "no")
   }
 
   fileprivate var action: String { verb + " " + resource }
@@ -166,18 +171,19 @@ extension AccessAttributes {
 }
 
 extension PolicyRule {
-  /// The first field that does not cover an action. A rule for an unrelated resource is far away.
-  fileprivate func gap(to wanted: AccessAttributes, in role: String) -> (
+  /// The rule's first field that does not cover an action. The distance is the number of such
+  /// fields, plus 4 if the rule is for an unrelated resource.
+  fileprivate func gap(to request: AccessAttributes, in role: String) -> (
     distance: Int, mismatch: Mismatch
   ) {
     let gaps: [(String, [String], String)] = [
-      ("resources", resources, wanted.resource), ("apiGroups", apiGroups, wanted.group),
-      ("verbs", verbs, wanted.verb), ("resourceNames", resourceNames, wanted.name),
+      ("resources", resources, request.resource), ("apiGroups", apiGroups, request.group),
+      ("verbs", verbs, request.verb), ("resourceNames", resourceNames, request.name),
     ].filter { !$0.1.isEmpty && !$0.1.contains("*") && !$0.1.contains($0.2) }
     let isRelated: Bool = resources.contains {
-      $0 == "*" || wanted.resource.hasPrefix($0.lowercased())
+      $0 == "*" || request.resource.hasPrefix($0.lowercased())
     }
-    let (field, found, needed) = gaps.first ?? ("verbs", verbs, wanted.verb)
+    let (field, found, needed) = gaps.first ?? ("verbs", verbs, request.verb)
     // A request without a name needs a rule that is not restricted to names.
     let shown: String = field == "resourceNames" && needed.isEmpty ? "[]" : quoted(needed)
     return (

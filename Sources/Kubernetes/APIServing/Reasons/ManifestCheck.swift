@@ -3,15 +3,16 @@ import Messages
 import Resources
 import Tree
 
-/// Says what must change in a manifest that could not be decoded or did not pass validation.
+/// Explains, for `why`, what must change in a manifest that failed decoding or validation.
 package struct ManifestCheck {
-  /// A field's path, as in API errors, with a reason that is worked out only on demand.
+  /// A field's path, as in API errors, and a closure that builds its reason on demand.
   package typealias Fault = (field: String, reason: () -> Reason)
 
   let type: any KindType
   let manifest: Value
   /// The object that the manifest would replace.
   let old: (any Record)?
+  /// The minor version of the API server's release.
   let minor: Int
   private var kind: String { type.resource.kind }
   private var root: Shape { .structure { [type] in type.structure } }
@@ -50,7 +51,7 @@ package struct ManifestCheck {
       evidence: reason.evidence)
   }
 
-  /// A manifest that was exported before the object last changed.
+  /// The reason for a conflict if the manifest was exported before the object last changed.
   func outdatedCopy(of old: any Record) -> Reason? {
     let stale: String? = ["resourceVersion", "uid"].first { name in
       manifest[["metadata", name]].map { $0 != old.tree[["metadata", name]] } ?? false
@@ -66,6 +67,7 @@ package struct ManifestCheck {
         "从清单中删除 resourceVersion 和 uid，或重新导出该对象"), evidence: [.yaml(old, shows: stale + ":")])
   }
 
+  /// Explains one validation error of the object that `title` names.
   package func reason(for cause: Status.Cause, in title: String) -> Reason {
     let field: String = cause.field
     let detail = String(cause.message.split(separator: " (e.g.")[0])
@@ -112,7 +114,7 @@ package struct ManifestCheck {
       }
     default: break
     }
-    // A field's path may go on into a map, whose keys kubectl explain does not know.
+    // Cut the path at a map's key, which kubectl explain does not accept.
     var shape: Shape? = root
     let known: [String] = path.prefix { name in
       shape = name == "metadata" ? Metadata.shape : shape?.innermostStructure?[name]?.shape
@@ -142,36 +144,44 @@ package struct ManifestCheck {
       evidence: [.yaml(old, shows: old.tree[path] == nil ? "" : (path.last ?? "") + ":")])
   }
 
-  /// The first value that differs, apart from the mutable members.
-  private func difference(_ old: Value?, _ new: Value?, _ at: String, _ mutable: [String]) -> (
-    field: String, values: String
-  )? {
+  /// The first field that differs, skipping the `mutable` members, with its values as `old -> new`.
+  private func difference(
+    _ old: Value?, _ new: Value?, _ fieldPath: String, _ mutable: [String]
+  ) -> (field: String, values: String)? {
     if let members = new?.object, old?.object != nil {
       return members.names.filter { !mutable.contains($0) && !$0.hasPrefix("$") }
-        .compactMap { difference(old?[$0], members[$0], at + "." + $0, mutable) }.first
+        .compactMap { difference(old?[$0], members[$0], fieldPath + "." + $0, mutable) }.first
     } else if let list = new?.array, old?.array?.count == list.count {
-      return list.indices.compactMap { difference(old?[$0], list[$0], at + "[\($0)]", mutable) }
-        .first
+      return list.indices.compactMap {
+        difference(old?[$0], list[$0], fieldPath + "[\($0)]", mutable)
+      }.first
     }
     let texts: [String] = [old, new].map { ($0?.json() ?? "null").filter { $0 != "\"" } }
     return new == nil || texts[0] == texts[1]
-      ? nil : (at, "\(texts[0].prefix(40)) -> \(texts[1].prefix(40))")
+      ? nil : (fieldPath, "\(texts[0].prefix(40)) -> \(texts[1].prefix(40))")
   }
 
-  private func misfits(_ value: Value, _ shape: Shape, _ path: [String], _ at: String) -> [Fault] {
+  /// Checks a value against its shape. `path` holds the member names only, and `fieldPath` also has
+  /// the list indexes.
+  private func misfits(_ value: Value, _ shape: Shape, _ path: [String], _ fieldPath: String)
+    -> [Fault]
+  {
     var fix = Text("Write a value of that type", "改为该类型的值")
     let isEncoded: Bool = path.count == 2 && path[0] == (kind == "Secret" ? "data" : "binaryData")
     switch (shape, value) {
     case (.list(let inner), .array(let items)):
-      return items.enumerated().flatMap { misfits($1, inner, path, "\(at)[\($0)]") }
+      return items.enumerated().flatMap { misfits($1, inner, path, "\(fieldPath)[\($0)]") }
     case (.map(let inner), .object(let map)):
-      return map.flatMap { misfits($1, inner, path + [$0], at + "." + $0) }
+      return map.flatMap { misfits($1, inner, path + [$0], fieldPath + "." + $0) }
     case (.structure(let make), .object(let members)):
       // A patch's directives begin with a dollar sign.
       return members.filter { !$0.key.hasPrefix("$") }.flatMap { name, member -> [Fault] in
-        let field: String = at.isEmpty ? name : at + "." + name
-        return make().field(name, in: minor).map { misfits(member, $0.shape, path + [name], field) }
-          ?? [(field, { unknown(name, member, among: make().fields.map(\.name), path, at: field) })]
+        let field: String = fieldPath.isEmpty ? name : fieldPath + "." + name
+        if let declared = make().field(name, in: minor) {
+          return misfits(member, declared.shape, path + [name], field)
+        }
+        let reason = { unknown(name, member, among: make().fields.map(\.name), path, at: field) }
+        return [(field, reason)]
       }
     case (_, .string(let text)) where isEncoded && Base64.decoded(text) == nil:
       fix = Text("Encode it with base64 -w0, or use stringData", "用 base64 -w0 编码，或改用 stringData")
@@ -192,57 +202,59 @@ package struct ManifestCheck {
     let wanted: String = isEncoded ? "base64" : shape.explainType
     let found: String = value.typeName + (kind == "Secret" ? "" : " " + value.json().prefix(40))
     let reason = Reason(
-      .command, .invalid(.field(at)),
+      .command, .invalid(.field(fieldPath)),
       Text(
         "\(dotted(path)) must be \(wanted), but the manifest has the \(found)",
         "\(dotted(path)) 必须是 \(wanted)，但清单中是 \(found)"), fix: fix,
       evidence: [explain(path.dropLast(), "")])
-    return [(at, { reason })]
+    return [(fieldPath, { reason })]
   }
 
+  /// Explains an unknown field as a misplaced field or as a misspelling of one of `names`.
   private func unknown(
     _ name: String, _ value: Value, among names: [String], _ path: [String], at field: String
   ) -> Reason {
     let lower: String = name.lowercased()
     let typo: String? = Spelling.nearest(to: name, among: names.map { $0.lowercased() })
-    let home: [String]? =
-      (homes(name, value, Metadata.shape, ["metadata"]) + homes(name, value, root, []))
+    let parentPath: [String]? =
+      (parentPaths(name, value, Metadata.shape, ["metadata"]) + parentPaths(name, value, root, []))
       .filter { $0.starts(with: path) || path.starts(with: $0) || $0.last == path.last }
       .min { abs($0.count - path.count) < abs($1.count - path.count) }
-    if let home, typo.map({ Spelling.distance($0, lower) > 1 }) ?? true {
+    if let parentPath, typo.map({ Spelling.distance($0, lower) > 1 }) ?? true {
       return Reason(
         .command, .invalid(.field(field)),
         Text(
-          "\(dotted(path)) has no field \(name); that field belongs in \(dotted(home))",
-          "\(dotted(path)) 没有字段 \(name)；该字段属于 \(dotted(home))"),
+          "\(dotted(path)) has no field \(name); that field belongs in \(dotted(parentPath))",
+          "\(dotted(path)) 没有字段 \(name)；该字段属于 \(dotted(parentPath))"),
         fix: Text("Move it there, and check its indentation", "把它移到那里，并检查缩进"),
-        evidence: [explain(home, name)])
+        evidence: [explain(parentPath, name)])
     }
-    let near: [String] = names.filter {
+    let similar: [String] = names.filter {
       $0.lowercased() == typo || $0.lowercased().hasSuffix(lower)
     }
-    let list: String = (near.isEmpty ? names : near).prefix(8).joined(separator: ", ")
+    let list: String = (similar.isEmpty ? names : similar).prefix(8).joined(separator: ", ")
     return Reason(
       .command, .invalid(.field(field)),
       Text(
         "\(dotted(path)) has no field \(name); its fields include \(list)",
         "\(dotted(path)) 没有字段 \(name)；它的字段包括 \(list)"),
-      fix: near.count == 1
+      fix: similar.count == 1
         ? Text("Replace \(name) with \(list)", "把 \(name) 改为 \(list)")
         : Text("Replace or remove \(name)", "替换或删除 \(name)"),
-      evidence: [explain(path, near.first ?? "")])
+      evidence: [explain(path, similar.first ?? "")])
   }
 
   /// The paths of the structures that have a field of this name, into which the value fits.
-  private func homes(_ name: String, _ value: Value, _ shape: Shape, _ path: [String]) -> [[String]]
+  private func parentPaths(_ name: String, _ value: Value, _ shape: Shape, _ path: [String])
+    -> [[String]]
   {
     guard path.count < 8, path != ["status"], let owner = shape.innermostStructure else {
       return []
     }
-    // The containers are meant, rather than the init or ephemeral ones.
+    // Suggest `containers` rather than `initContainers` or `ephemeralContainers`.
     if path.last?.hasSuffix("Containers") == true { return [] }
     return (owner[name].flatMap { try? $0.shape.check(value) } == nil ? [] : [path])
-      + owner.fields.flatMap { homes(name, value, $0.shape, path + [$0.name]) }
+      + owner.fields.flatMap { parentPaths(name, value, $0.shape, path + [$0.name]) }
   }
 
   private func dotted(_ path: [String]) -> String { ([kind] + path).joined(separator: ".") }

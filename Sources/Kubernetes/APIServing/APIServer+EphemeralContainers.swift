@@ -3,8 +3,10 @@ import Resources
 import Store
 import Tree
 
-// `pods/ephemeralcontainers`: containers may come to a running pod there, and none may go or change.
+// The `pods/ephemeralcontainers` subresource, which `kubectl debug` uses.
 extension APIServer {
+  /// Returns the old pod with the new one's ephemeral containers. Containers may be added, but not
+  /// changed or removed.
   func debugged(_ new: any Record, old: any Record) throws(Status) -> any Record {
     guard let new = new as? Object<Pod>, let old = old as? Object<Pod> else { return old }
     var spec = old.spec
@@ -16,16 +18,16 @@ extension APIServer {
     }
     spec.rest["ephemeralContainers"] = .array(list)
     var errors = FieldErrors()
-    for given in old.spec.ephemeralContainers {
-      let now = spec.ephemeralContainers.first { $0.name == given.name }
-      if now == given { continue }
+    for existing in old.spec.ephemeralContainers {
+      let updated = spec.ephemeralContainers.first { $0.name == existing.name }
+      if updated == existing { continue }
       errors.forbidden(
         "spec.ephemeralContainers",
-        "existing ephemeral containers \(quoted(given.name)) may not be \(now == nil ? "removed" : "changed")\n"
+        "existing ephemeral containers \(quoted(existing.name)) may not be \(updated == nil ? "removed" : "changed")\n"
       )
     }
     var names = (spec.containers + spec.initContainers).map(\.name)
-    let others = names
+    let targetNames = names
     for (index, container) in spec.ephemeralContainers.enumerated() {
       let path = "spec.ephemeralContainers[\(index)]"
       if container.name.isEmpty { errors.required(path + ".name") }
@@ -33,7 +35,7 @@ extension APIServer {
       if names.contains(container.name) { errors.duplicate(path + ".name", quoted(container.name)) }
       names.append(container.name)
       if let target = spec.target(ofEphemeral: container.name), !target.isEmpty,
-        !others.contains(target)
+        !targetNames.contains(target)
       {
         errors.notFound(path + ".targetContainerName", quoted(target))
       }

@@ -2,7 +2,8 @@ import ClusterAPI
 import Resources
 import Store
 
-/// How many pods a world holds: Kubernetes has no such limit of its own, but the machine that the model runs on has.
+/// A limit on the number of pods in a world. Kubernetes has none, but it protects the real machine
+/// that runs the simulation.
 extension APIServer {
   /// The pod limit: the nodes' capacity plus 3,000 pending pods, capped somewhat above the 150,000 that Kubernetes is
   /// designed for.
@@ -20,16 +21,16 @@ extension APIServer {
   /// The warning for a workload whose desired replicas exceed the pod limit; it says how many pods will be created.
   func roomWarning(_ request: Request, _ response: Response) -> String? {
     guard !request.client.isProgramOfCluster, request.verb != .get, request.verb != .delete,
-      response.failure == nil, Self.owners.contains(request.kind)
+      response.failure == nil, Self.workloadKinds.contains(request.kind)
     else { return nil }
     let name = request.name.isEmpty ? response.record?.name ?? "" : request.name
     let record = store.get(request.kind, ObjectKey(request.namespace, name))
-    guard let wanted = Self.desiredPods(of: record), wanted > podRoom else { return nil }
+    guard let desired = Self.desiredPods(of: record), desired > podRoom else { return nil }
     return
-      "this world of kubestep holds \(podRoom) pods; of the \(wanted) that are asked for no more are made"
+      "this world of kubestep holds \(podRoom) pods; of the \(desired) that are asked for no more are made"
   }
 
-  private static let owners = [
+  private static let workloadKinds = [
     Catalog.deployments, Catalog.replicaSets, Catalog.replicationControllers,
     Catalog.statefulSets, Catalog.jobs,
   ]

@@ -22,15 +22,15 @@ public enum Catalog {
     Typed<VolumeAttachment>(),
   ]
 
-  /// Events in the newer group: another name for the same objects, which are stored as the core group's.
+  /// The `events.k8s.io` resource, an alias for the core Events, which are stored only once.
   public static let newEvents = Resource(
     "events.k8s.io", "v1", "Event", plural: "events", short: ["ev"])
 
-  /// Every resource that discovery lists, in order: the kinds, and the second name of events.
+  /// Every built-in resource that discovery lists, in order, including `newEvents`.
   public static let resources: [Resource] = {
     var list = builtIn.map(\.resource)
-    let place = list.firstIndex { $0.kind == "FlowSchema" } ?? list.endIndex
-    list.insert(newEvents, at: place)
+    let position = list.firstIndex { $0.kind == "FlowSchema" } ?? list.endIndex
+    list.insert(newEvents, at: position)
     return list
   }()
 

@@ -1,8 +1,12 @@
 import Tree
 
-/// The complaints about one object, in the words of `k8s.io/apimachinery/pkg/util/validation/field`.
+/// The validation errors of one object, in the format of
+/// `k8s.io/apimachinery/pkg/util/validation/field`.
+///
+/// The value also carries the settings that depend on the API server's release, because every
+/// validation function receives it.
 public struct FieldErrors: Sendable {
-  /// What validation knows about an error, beyond its reason.
+  /// Machine-readable detail about an error, from which `why` suggests a fix.
   public enum Fact: Hashable, Sendable {
     /// An update changes the field. `except` names the members below it that may change.
     case immutable(except: [String])
@@ -38,6 +42,7 @@ public struct FieldErrors: Sendable {
   public init() {}
   public init(showsJSON: Bool) { self.showsJSON = showsJSON }
 
+  /// Converts a value from Go's syntax to JSON, if `showsJSON` is set.
   private func converted(_ value: String) -> String {
     guard showsJSON, let node = GoNode(goSyntax: value) else { return value }
     return node.jsonLines(indent: "").joined()
@@ -62,7 +67,8 @@ public struct FieldErrors: Sendable {
     complaints.append(Complaint(field: field, reason: reason, detail: detail))
   }
 
-  /// Attaches a fact to the latest error, or to all from an index on, unless they have one.
+  /// Attaches a fact to the latest error, or to all errors from index `start` on. An error keeps a
+  /// fact that it already has.
   public mutating func note(_ fact: Fact, from start: Int? = nil) {
     for index in complaints.indices.dropFirst(start ?? max(0, complaints.count - 1)) {
       complaints[index].fact = complaints[index].fact ?? fact
@@ -73,7 +79,8 @@ public struct FieldErrors: Sendable {
     add(field, "FieldValueRequired", "Required value" + (detail.isEmpty ? "" : ": " + detail))
     if detail.isEmpty { note(.absent) }
   }
-  /// `value` as Go's `%#v` would show it: strings are passed in quotes already.
+  /// Adds an error for an invalid value. `value` is in Go's `%#v` syntax, so a string must already
+  /// be quoted.
   public mutating func invalid(_ field: String, _ value: String, _ detail: String) {
     add(field, "FieldValueInvalid", "Invalid value: \(converted(value)): \(detail)")
   }
@@ -90,11 +97,12 @@ public struct FieldErrors: Sendable {
   public mutating func duplicate(_ field: String, _ value: String) {
     add(field, "FieldValueDuplicate", "Duplicate value: \(converted(value))")
   }
-  /// The values in the order in which the server's source names them; its sets come sorted.
+  /// Adds an error for an unsupported value. `supported` is printed as given, so pass it in
+  /// upstream's order, which is sorted if upstream uses a set.
   public mutating func unsupported(_ field: String, _ value: String, _ supported: [String]) {
     unsupported(field, shown: quoted(value), supported)
   }
-  /// `value` as Go's `%#v` would show it.
+  /// Adds an error for an unsupported value that is already in Go's `%#v` syntax.
   public mutating func unsupported(_ field: String, shown value: String, _ supported: [String]) {
     let list = supported.map(quoted).joined(separator: ", ")
     add(
@@ -107,10 +115,10 @@ public struct FieldErrors: Sendable {
   public mutating func notFound(_ field: String, _ value: String) {
     add(field, "FieldValueNotFound", "Not found: " + value)
   }
-  public mutating func tooLong(_ field: String, _ most: Int) {
-    add(field, "FieldValueTooLong", "Too long: may not be more than \(most) bytes")
+  public mutating func tooLong(_ field: String, _ limit: Int) {
+    add(field, "FieldValueTooLong", "Too long: may not be more than \(limit) bytes")
   }
-  public mutating func tooMany(_ field: String, _ count: Int, _ most: Int) {
-    add(field, "FieldValueTooMany", "Too many: \(count): must have at most \(most) items")
+  public mutating func tooMany(_ field: String, _ count: Int, _ limit: Int) {
+    add(field, "FieldValueTooMany", "Too many: \(count): must have at most \(limit) items")
   }
 }

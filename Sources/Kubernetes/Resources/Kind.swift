@@ -1,33 +1,36 @@
 import Simulation
 import Tree
 
-/// A kind of API object: the struct of everything but its metadata, and what the API server does with it.
+/// A built-in kind of API object. The conforming struct holds everything but the metadata, and its
+/// methods correspond to the kind's upstream defaults, validation and registry strategy.
 public protocol Kind: Modeled {
   static var resource: Resource { get }
-  /// Fills in what the writer left out, as the API server's defaulting does.
+  /// Sets the defaults of omitted fields.
   mutating func setDefaults(_ metadata: inout Metadata)
   /// Sets the fields that the server itself writes into a new or changed object (`PrepareForCreate`,
   /// `PrepareForUpdate`).
   mutating func prepare(_ metadata: inout Metadata, old: Object<Self>?)
-  /// Reports the errors of a new or changed object, in the order in which the API server reports it.
+  /// Reports the errors of a new or changed object, in the same order as the real API server.
   func validate(_ metadata: Metadata, _ errors: inout FieldErrors)
   /// An error other than a field's type that keeps Go from decoding the object, such as invalid Base64.
   var decodingProblem: String? { get }
   /// Reports changes to immutable fields; runs after `validate` on an update.
   func validateUpdate(from old: Self, _ metadata: Metadata, _ errors: inout FieldErrors)
-  /// Takes over what a write of the main resource may not change (the status), or drops it on creation.
+  /// Restores the status, which a write to the main resource may not change. `old` is nil on
+  /// creation, which resets the status.
   mutating func keepStatus(of old: Self?)
-  /// Takes over everything that a write of the status subresource may not change.
+  /// Restores everything that a write to the status subresource may not change.
   mutating func keepSpec(of old: Self)
-  /// True when the part that `generation` counts differs.
+  /// True if the change from `old` should increase `metadata.generation`.
   func specDiffers(from old: Self) -> Bool
-  /// Fields beyond metadata.name and metadata.namespace that a field selector may name.
+  /// The value of one of the `selectableFields`, or nil for any other path.
   func selectableField(_ path: String) -> String?
+  /// The fields that a field selector may use, besides `metadata.name` and `metadata.namespace`.
   static var selectableFields: [String] { get }
-  /// How the server prints the kind in a table.
+  /// The columns of the kind's server-side table.
   static var columns: [Column<Self>] { get }
   static var nameRule: NameRule { get }
-  /// True when the server writes nothing of its own into objects of the kind: no defaults, no status.
+  /// True if the kind has no defaults and no status, so that those steps can be skipped.
   static var isPlain: Bool { get }
   /// The warning that the server sends to clients of a deprecated kind (`APILifecycleDeprecated`).
   static var deprecationWarning: String? { get }
@@ -55,7 +58,7 @@ public enum NameRule: Sendable {
   case subdomain
   case label
   case label1035
-  /// Anything that can stand in a path (RBAC).
+  /// Any valid segment of a URL path, as for RBAC objects.
   case pathSegment
 }
 
@@ -70,9 +73,9 @@ public protocol SpecStatusKind: Kind {
 extension SpecStatusKind {
   public mutating func keepStatus(of old: Self?) { status = old?.status ?? Status() }
   public mutating func keepSpec(of old: Self) {
-    let mine = status
+    let newStatus = status
     self = old
-    status = mine
+    status = newStatus
   }
   public func specDiffers(from old: Self) -> Bool { spec != old.spec }
 }
@@ -98,7 +101,7 @@ public struct Column<K: Kind>: Sendable {
   }
 }
 
-/// The AGE column: how long ago, or `<unknown>`.
+/// The time since `time`, formatted as in the AGE column, or `<unknown>`.
 public func elapsed(since time: Time?, _ now: Instant) -> String {
   guard let time else { return "<unknown>" }
   return HumanDuration.text(seconds: Int(now.unixSeconds - time.unixSeconds))

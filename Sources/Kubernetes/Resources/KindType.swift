@@ -14,14 +14,14 @@ public protocol KindType: Sendable {
   var deprecationWarning: String? { get }
   func decode(_ tree: Value) throws(DecodingFailure) -> any Record
   func withDefaults(_ record: any Record) -> any Record
-  /// A new object as it may be written: without a status of the writer's.
+  /// Prepares a new object for storage: resets its status, and sets the server's own fields.
   func preparedForCreate(_ record: any Record) -> any Record
-  /// A changed object as it may be written, and whether its generation counts up.
+  /// Prepares an updated object for storage. `bumps` is true if its generation should increase.
   func preparedForUpdate(_ record: any Record, old: any Record) -> (record: any Record, bumps: Bool)
   func preparedForStatusUpdate(_ record: any Record, old: any Record) -> any Record
   func validate(_ record: any Record, _ errors: inout FieldErrors)
   func validateUpdate(_ record: any Record, old: any Record, _ errors: inout FieldErrors)
-  /// True when two versions differ in nothing but their resourceVersion.
+  /// True if two versions differ at most in `resourceVersion` and `managedFields`.
   func isSame(_ record: any Record, _ other: any Record) -> Bool
 }
 
@@ -29,7 +29,7 @@ extension KindType {
   public var deprecationWarning: String? { nil }
 }
 
-/// The operations of one kind, found by its Swift type.
+/// The `KindType` of a built-in kind, which forwards each operation to `K`.
 public struct Typed<K: Kind>: KindType {
   public init() {}
 
@@ -58,7 +58,8 @@ public struct Typed<K: Kind>: KindType {
   }
 
   private func object(_ record: any Record) -> Object<K> {
-    // Only objects of this kind have its very resource; a cast would look up types at run time, at every request.
+    // Fast path: only objects of this kind have this `Resource` instance. A checked cast would look
+    // up type metadata on every request.
     if record.resource === K.resource { return unsafeDowncast(record, to: Object<K>.self) }
     guard let object = record as? Object<K> else {
       preconditionFailure("a \(record.resource.kind) where a \(K.resource.kind) belongs")
@@ -79,7 +80,8 @@ public struct Typed<K: Kind>: KindType {
     K.isPlain ? record : prepared(record)
   }
 
-  /// A separate function, because the kind's type metadata is looked up on entry.
+  /// Separate from `preparedForCreate`, so that plain kinds avoid the type metadata lookup on
+  /// entry.
   private func prepared(_ record: any Record) -> any Record {
     let object = object(record)
     var body = object.body

@@ -54,8 +54,8 @@ public struct ManagedFieldsEntry: Modeled {
 
 /// The metadata that every object has (`metav1.ObjectMeta`).
 ///
-/// Nearly all of it stands behind one reference, which copies share until one of them is changed: metadata is passed on
-/// far more often than it is written.
+/// Nearly all fields are in copy-on-write storage, because metadata is copied far more often than
+/// it is changed.
 public struct Metadata: Modeled {
   @usableFromInline struct Contents: Hashable, Sendable {
     @usableFromInline var name: String = ""
@@ -84,7 +84,7 @@ public struct Metadata: Modeled {
 
   private static let empty = Shared(wrappedValue: Contents())
   @usableFromInline var contents: Shared<Contents>
-  /// Apart from the rest, since every write changes it and most change nothing else.
+  /// Stored outside `contents`, because every write changes it and most change no other metadata.
   public var resourceVersion = ""
 
   @inlinable public var name: String {
@@ -115,7 +115,6 @@ public struct Metadata: Modeled {
     _read { yield contents.wrappedValue.deletionTimestamp }
     _modify { yield &contents.wrappedValue.deletionTimestamp }
   }
-  /// Seconds.
   @inlinable public var deletionGracePeriodSeconds: Int64? {
     _read { yield contents.wrappedValue.deletionGracePeriodSeconds }
     _modify { yield &contents.wrappedValue.deletionGracePeriodSeconds }
@@ -154,16 +153,16 @@ public struct Metadata: Modeled {
   }
 
   /// The owner that manages this object (`metav1.GetControllerOf`).
-  public var controller: OwnerReference? { controllerPlace.map { ownerReferences[$0] } }
-  /// The UID of that owner.
-  public var controllerUID: String? { controllerPlace.map { ownerReferences[$0].uid } }
-  /// Its kind and its name, without the rest of the reference.
+  public var controller: OwnerReference? { controllerIndex.map { ownerReferences[$0] } }
+  /// The UID of the controlling owner.
+  public var controllerUID: String? { controllerIndex.map { ownerReferences[$0].uid } }
+  /// The kind and name of the controlling owner, without a copy of the whole reference.
   public var controllerName: (kind: String, name: String)? {
-    controllerPlace.map { (ownerReferences[$0].kind, ownerReferences[$0].name) }
+    controllerIndex.map { (ownerReferences[$0].kind, ownerReferences[$0].name) }
   }
 
   // The index of the controller's reference: a search by value would copy each reference.
-  private var controllerPlace: Int? {
+  private var controllerIndex: Int? {
     ownerReferences.indices.first { ownerReferences[$0].controller == true }
   }
   public var isBeingDeleted: Bool { deletionTimestamp != nil }
@@ -171,10 +170,10 @@ public struct Metadata: Modeled {
   /// True when the two differ at most in resourceVersion and managedFields.
   func isSame(_ other: Metadata) -> Bool {
     if isIdentical(to: other) { return true }
-    var mine = self
-    mine.resourceVersion = other.resourceVersion
-    if mine.managedFields != other.managedFields { mine.managedFields = other.managedFields }
-    return mine == other
+    var copy = self
+    copy.resourceVersion = other.resourceVersion
+    if copy.managedFields != other.managedFields { copy.managedFields = other.managedFields }
+    return copy == other
   }
 
   /// True when the two share their storage, and so are equal apart from resourceVersion.

@@ -15,7 +15,9 @@ public protocol Record: AnyObject, Sendable {
   /// The whole object as the API shows it.
   var tree: Value { get }
   func replacingMetadata(_ metadata: Metadata) -> any Record
+  /// The object's row in its kind's server-side table.
   func cells(_ now: Instant) -> [String]
+  /// The value that a field selector compares, or nil if the field is not selectable.
   func field(_ path: String) -> String?
 }
 
@@ -72,7 +74,7 @@ extension Record {
   public var isBeingDeleted: Bool { metadata.isBeingDeleted }
   /// The owner that manages this object.
   public var controller: OwnerReference? { metadata.controller }
-  /// The UID of that owner.
+  /// The UID of the controlling owner.
   public var controllerUID: String? { metadata.controllerUID }
 
   /// The reference that makes this object the controller of another.
@@ -88,7 +90,7 @@ extension Record {
   }
 }
 
-/// Namespace and name: what tells objects of one kind apart at one time.
+/// A namespace and a name, which identify an object among the current objects of its kind.
 public struct ObjectKey: Hashable, Sendable, Comparable {
   public let namespace: String
   public let name: String
@@ -98,7 +100,7 @@ public struct ObjectKey: Hashable, Sendable, Comparable {
     self.name = name
   }
 
-  // Stores and caches of all components are tables by this key.
+  // A cheap hash that is the same in every process, for the store's tables and all watch caches.
   public var hash: Int {
     var hash = TextHash()
     hash.mix(name)
@@ -113,11 +115,12 @@ public struct ObjectKey: Hashable, Sendable, Comparable {
       ? left.name.precedes(right.name) : left.namespace.precedes(right.namespace)
   }
 
-  /// `namespace/name`, or the name alone outside of namespaces: a work queue's key.
+  /// `namespace/name`, or only the name for a cluster-scoped object, as in a work queue.
   public var text: String { namespace.isEmpty ? name : namespace + "/" + name }
 }
 
-// Spec and status, read in place: without a copy, and without a key path, which costs more than the read.
+// Direct accessors for spec and status. The dynamic member subscript uses a key path and makes a
+// copy, which costs more than the read itself.
 extension Object where K: SpecStatusKind {
   public var spec: K.Spec { body.spec }
   public var status: K.Status { body.status }

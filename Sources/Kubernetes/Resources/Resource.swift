@@ -1,6 +1,7 @@
-/// Names a kind of object in the API: its group, version, kind and the words that people use for it.
+/// An API resource as discovery describes it: its group, version, kind, names and verbs.
 ///
-/// A class, since every request and every object's version is asked for it: passing it on costs one reference.
+/// It is a class so that passing it costs one reference. Each built-in kind has a single instance,
+/// which code may compare with `===`.
 public final class Resource: Sendable {
   public let group: String
   public let version: String

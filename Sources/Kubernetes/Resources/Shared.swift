@@ -1,9 +1,9 @@
-/// A large part of an object, which copies of the object share until one of them changes it: it costs a pointer.
+/// A copy-on-write box, which makes copying a large value as cheap as copying a pointer.
 ///
-/// Two that share it are found equal without a look inside.
+/// Two boxes that share their storage compare equal without comparing their contents.
 @propertyWrapper
 public struct Shared<Part: Sendable>: Sendable {
-  /// Always one element: an array shares and copies by itself.
+  /// Always holds one element. The array provides the copy-on-write behavior.
   @usableFromInline var storage: ContiguousArray<Part>
 
   @inlinable public init(wrappedValue: consuming Part) {

@@ -1,6 +1,7 @@
 import Tree
 
-/// Text by text (labels, annotations, data of a ConfigMap), kept in the byte order of its keys.
+/// A map from strings to strings, such as labels or a ConfigMap's data. It is sorted by the bytes
+/// of its keys, so iteration is deterministic.
 public struct StringMap: Hashable, Sendable {
   private struct Entry: Hashable, Sendable {
     var key: String
@@ -11,7 +12,7 @@ public struct StringMap: Hashable, Sendable {
 
   public init() {}
 
-  /// Entries in any order; of two with one key the later one stays.
+  /// Takes entries in any order. For a duplicate key, the last value wins.
   public init(_ entries: some Sequence<(String, String)>) {
     for (key, value) in entries { self[key] = value }
   }
@@ -20,7 +21,7 @@ public struct StringMap: Hashable, Sendable {
 
   public var keys: [String] { entries.map(\.key) }
 
-  /// Where a key stands, or where it would go.
+  /// A key's index, or the index at which to insert it. Small maps are searched linearly.
   private func position(of key: String) -> (index: Int, found: Bool) {
     if entries.count <= 8 {
       if let index = entries.firstIndex(where: { $0.key == key }) { return (index, true) }
@@ -38,21 +39,21 @@ public struct StringMap: Hashable, Sendable {
   public subscript(key: String) -> String? {
     get {
       if entries.count <= 8 { return entries.first { $0.key == key }?.value }
-      let place = position(of: key)
-      return place.found ? entries[place.index].value : nil
+      let location = position(of: key)
+      return location.found ? entries[location.index].value : nil
     }
     set {
-      let place = position(of: key)
-      switch (place.found, newValue) {
-      case (true, let value?): entries[place.index].value = value
-      case (true, nil): entries.remove(at: place.index)
-      case (false, let value?): entries.insert(Entry(key: key, value: value), at: place.index)
+      let location = position(of: key)
+      switch (location.found, newValue) {
+      case (true, let value?): entries[location.index].value = value
+      case (true, nil): entries.remove(at: location.index)
+      case (false, let value?): entries.insert(Entry(key: key, value: value), at: location.index)
       case (false, nil): break
       }
     }
   }
 
-  /// These entries and the other's, of which the other's win.
+  /// Combines two maps. The values of `other` take precedence.
   public func merging(_ other: StringMap) -> StringMap {
     var merged = self
     for entry in other { merged[entry.key] = entry.value }

@@ -1,9 +1,10 @@
 import Messages
 import Tree
 
-/// A custom kind as its CustomResourceDefinition describes it, ready for use: the stored version alone.
+/// A parsed CustomResourceDefinition. Only one version is used: the storage version if it is
+/// served, and otherwise the first served one.
 public final class CustomDefinition: Sendable {
-  /// Where the scale subresource finds its numbers.
+  /// The field paths that the `scale` subresource reads.
   public struct ScalePaths: Sendable {
     public let specReplicas: [String]
     public let statusReplicas: [String]
@@ -37,8 +38,9 @@ public final class CustomDefinition: Sendable {
       singular: definition.names.singular, short: definition.names.shortNames,
       categories: definition.names.categories, namespaced: definition.scope != "Cluster",
       status: status, scale: scaleTree?.object != nil)
-    let usual = "\(definition.group)/\(version.name) \(definition.names.kind) is deprecated"
-    deprecationWarning = version.deprecated ? version.deprecationWarning ?? usual : nil
+    let defaultWarning =
+      "\(definition.group)/\(version.name) \(definition.names.kind) is deprecated"
+    deprecationWarning = version.deprecated ? version.deprecationWarning ?? defaultWarning : nil
     schema = CustomSchema(version.validation["openAPIV3Schema"] ?? .emptyObject)
     hasStatus = status
     scale = scaleTree.flatMap { tree in
@@ -67,12 +69,12 @@ public final class CustomDefinition: Sendable {
 
   private static func path(_ text: String) -> JSONPath? { try? JSONPath(parsing: "{\(text)}") }
 
-  /// `.spec.replicas` as names.
+  /// Splits a path such as `.spec.replicas` into member names.
   private static func names(_ path: String) -> [String] {
     path.split(separator: ".").map(String.init)
   }
 
-  /// The kind as `explain` and strict decoding know it.
+  /// The kind's structure, for `kubectl explain` and strict decoding.
   var structure: Structure {
     let text = Text(
       "A custom resource type, defined by a CustomResourceDefinition.",

@@ -75,10 +75,10 @@ public final class CustomObject: Record {
     case "metadata.name": return metadata.name
     case "metadata.namespace": return metadata.namespace
     default:
-      guard let known = definition.selectablePaths.first(where: { $0.name == path }) else {
+      guard let selectable = definition.selectablePaths.first(where: { $0.name == path }) else {
         return nil
       }
-      switch content[path: known.path] {
+      switch content[path: selectable.path] {
       case .string(let text)?: return text
       case .int(let number)?: return String(number)
       case .bool(let flag)?: return flag ? "true" : "false"
@@ -89,6 +89,6 @@ public final class CustomObject: Record {
 }
 
 extension Value {
-  /// The value at a path of member names; nil where a step is missing or there is no path.
+  /// The value at a path of member names. Nil if a member is missing or the path is empty.
   public subscript(path path: [String]) -> Value? { path.isEmpty ? nil : self[path] }
 }

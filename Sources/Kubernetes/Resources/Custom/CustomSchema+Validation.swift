@@ -2,7 +2,7 @@ import Tree
 
 /// Validates a value, with the messages of `k8s.io/kube-openapi/pkg/validation`.
 extension CustomSchema {
-  /// A value that an update leaves as `old` passes, even under a stricter schema (ratcheting, KEP-4008).
+  /// A value that equals `old` is accepted, even under a stricter schema (ratcheting, KEP-4008).
   func validate(_ value: Value, old: Value? = nil, at path: String, _ errors: inout FieldErrors) {
     if value == old { return }
     if value.isNull, tree["nullable"]?.bool == true { return }
@@ -17,7 +17,7 @@ extension CustomSchema {
     }
   }
 
-  private func place(_ path: String, _ name: String) -> String {
+  private func childPath(_ path: String, _ name: String) -> String {
     path.isEmpty ? name : path + "." + name
   }
 
@@ -68,30 +68,31 @@ extension CustomSchema {
     let properties = tree["properties"]?.object ?? Fields()
     for (name, member) in members {
       if let property = properties[name] {
-        CustomSchema(property).validate(member, old: old?[name], at: place(path, name), &errors)
+        CustomSchema(property).validate(member, old: old?[name], at: childPath(path, name), &errors)
       } else if let additional = tree["additionalProperties"], additional.object != nil {
-        CustomSchema(additional).validate(member, old: old?[name], at: place(path, name), &errors)
+        CustomSchema(additional).validate(
+          member, old: old?[name], at: childPath(path, name), &errors)
       }
     }
     for name in tree["required"]?.array?.compactMap(\.string) ?? [] where members[name] == nil {
-      errors.required(place(path, name))
+      errors.required(childPath(path, name))
     }
-    if let most = tree["maxProperties"]?.int, members.count > Int(most) {
-      errors.tooMany(path, members.count, Int(most))
+    if let maximum = tree["maxProperties"]?.int, members.count > Int(maximum) {
+      errors.tooMany(path, members.count, Int(maximum))
     }
-    if let least = tree["minProperties"]?.int, members.count < Int(least) {
+    if let minimum = tree["minProperties"]?.int, members.count < Int(minimum) {
       errors.invalid(
-        path, Int64(members.count), "\(path) in body should have at least \(least) properties")
+        path, Int64(members.count), "\(path) in body should have at least \(minimum) properties")
     }
   }
 
   private func validate(_ elements: [Value], at path: String, _ errors: inout FieldErrors) {
-    if let most = tree["maxItems"]?.int, elements.count > Int(most) {
-      errors.tooMany(path, elements.count, Int(most))
+    if let maximum = tree["maxItems"]?.int, elements.count > Int(maximum) {
+      errors.tooMany(path, elements.count, Int(maximum))
     }
-    if let least = tree["minItems"]?.int, elements.count < Int(least) {
+    if let minimum = tree["minItems"]?.int, elements.count < Int(minimum) {
       errors.invalid(
-        path, Int64(elements.count), "\(path) in body should have at least \(least) items")
+        path, Int64(elements.count), "\(path) in body should have at least \(minimum) items")
     }
     if let items = tree["items"] {
       for (index, element) in elements.enumerated() {
@@ -113,12 +114,12 @@ extension CustomSchema {
 
   private func validate(_ text: String, at path: String, _ errors: inout FieldErrors) {
     let count = text.unicodeScalars.count
-    if let most = tree["maxLength"]?.int, count > Int(most) {
-      errors.tooLong(path, Int(most))
+    if let maximum = tree["maxLength"]?.int, count > Int(maximum) {
+      errors.tooLong(path, Int(maximum))
     }
-    if let least = tree["minLength"]?.int, count < Int(least) {
+    if let minimum = tree["minLength"]?.int, count < Int(minimum) {
       errors.invalid(
-        path, string: text, "\(path) in body should be at least \(least) chars long")
+        path, string: text, "\(path) in body should be at least \(minimum) chars long")
     }
     if let pattern = tree["pattern"]?.string, let expression = try? Regex(pattern),
       (try? expression.firstMatch(in: text)) == nil
@@ -130,27 +131,28 @@ extension CustomSchema {
   private func validateNumber(_ value: Value, at path: String, _ errors: inout FieldErrors) {
     guard let number = Self.quantity(value) else { return }
     let shown = value.json()
-    if let bound = tree["minimum"], let least = Self.quantity(bound) {
+    if let bound = tree["minimum"], let minimum = Self.quantity(bound) {
       let isExclusive = tree["exclusiveMinimum"]?.bool == true
-      if number < least || isExclusive && number == least {
-        let words = isExclusive ? "greater than" : "greater than or equal to"
-        errors.invalid(path, shown, "\(path) in body should be \(words) \(bound.json())")
+      if number < minimum || isExclusive && number == minimum {
+        let relation = isExclusive ? "greater than" : "greater than or equal to"
+        errors.invalid(path, shown, "\(path) in body should be \(relation) \(bound.json())")
       }
     }
-    if let bound = tree["maximum"], let most = Self.quantity(bound) {
+    if let bound = tree["maximum"], let maximum = Self.quantity(bound) {
       let isExclusive = tree["exclusiveMaximum"]?.bool == true
-      if most < number || isExclusive && number == most {
-        let words = isExclusive ? "less than" : "less than or equal to"
-        errors.invalid(path, shown, "\(path) in body should be \(words) \(bound.json())")
+      if maximum < number || isExclusive && number == maximum {
+        let relation = isExclusive ? "less than" : "less than or equal to"
+        errors.invalid(path, shown, "\(path) in body should be \(relation) \(bound.json())")
       }
     }
-    if let factor = tree["multipleOf"]?.int, factor > 0, let whole = value.int, whole % factor != 0
+    if let factor = tree["multipleOf"]?.int, factor > 0, let integer = value.int,
+      integer % factor != 0
     {
       errors.invalid(path, shown, "\(path) in body should be a multiple of \(factor)")
     }
   }
 
-  /// A number with a fraction, exactly.
+  /// Converts a number to a `Quantity`, which compares decimals exactly.
   private static func quantity(_ value: Value) -> Quantity? {
     switch value {
     case .int(let number): Quantity(number)

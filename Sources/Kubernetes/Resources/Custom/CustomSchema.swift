@@ -1,7 +1,7 @@
 import Messages
 import Tree
 
-/// A structural schema (`apiextensions.k8s.io/v1` JSONSchemaProps): what a custom object may look like.
+/// The structural schema of a custom kind (`JSONSchemaProps` in `apiextensions.k8s.io/v1`).
 public struct CustomSchema: Sendable {
   let tree: Value
 
@@ -29,7 +29,7 @@ public struct CustomSchema: Sendable {
 
   // MARK: Pruning and defaulting
 
-  /// The value without members that the schema does not know.
+  /// The value without the members that the schema does not declare.
   func pruned(_ value: Value) -> Value {
     switch value {
     case .object(let members):
@@ -54,7 +54,7 @@ public struct CustomSchema: Sendable {
     }
   }
 
-  /// The value with the defaults of members that are missing.
+  /// The value with defaults for its missing members.
   func defaulted(_ value: Value) -> Value {
     switch value {
     case .object(let members):

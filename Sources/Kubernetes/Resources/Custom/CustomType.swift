@@ -1,7 +1,7 @@
 import Simulation
 import Tree
 
-/// The operations of a kind that a CustomResourceDefinition has made.
+/// The `KindType` of a kind that a CustomResourceDefinition defines.
 public struct CustomType: KindType {
   public var identity: ObjectIdentifier { ObjectIdentifier(Self.self) }
   public let definition: CustomDefinition
@@ -49,7 +49,7 @@ public struct CustomType: KindType {
     guard definition.hasStatus else { return record }
     var content = object(record).content
     content["status"] = nil
-    // A status that the schema has a default for is there from the beginning.
+    // Apply defaults again, so that a new object gets the schema's default status.
     return object(record).replacingContent(definition.schema.defaulted(content))
   }
 

@@ -102,7 +102,7 @@ enum SchemaRules {
     }
   }
 
-  /// The extensions that say how lists and maps merge.
+  /// Validates the extensions that control how lists and maps merge.
   private static func validateTopology(
     of schema: Value, at path: String, _ errors: inout FieldErrors
   ) {
@@ -117,12 +117,12 @@ enum SchemaRules {
     let listType: String? = schema["x-kubernetes-list-type"]?.string
     let keys: [String] = schema["x-kubernetes-list-map-keys"]?.array?.compactMap(\.string) ?? []
     if !keys.isEmpty, listType != "map" {
-      let place: String = path + ".x-kubernetes-list-type"
+      let fieldPath: String = path + ".x-kubernetes-list-type"
       let detail: String = "must be map if x-kubernetes-list-map-keys is non-empty"
       if let listType {
-        errors.invalid(place, string: listType, detail)
+        errors.invalid(fieldPath, string: listType, detail)
       } else {
-        errors.required(place, detail)
+        errors.required(fieldPath, detail)
       }
     }
     guard let listType, ["set", "map"].contains(listType), let items = schema["items"] else {
@@ -138,8 +138,10 @@ enum SchemaRules {
   private static func validateKeys(
     _ keys: [String], of items: Value, at path: String, _ errors: inout FieldErrors
   ) {
-    let place: String = path + ".x-kubernetes-list-map-keys"
-    if keys.isEmpty { errors.required(place, "must not be empty if x-kubernetes-list-type is map") }
+    let fieldPath: String = path + ".x-kubernetes-list-map-keys"
+    if keys.isEmpty {
+      errors.required(fieldPath, "must not be empty if x-kubernetes-list-type is map")
+    }
     guard items.schemaType == "object" else {
       return errors.invalid(
         path + ".items.type", string: items.schemaType,
@@ -148,7 +150,7 @@ enum SchemaRules {
     for key in keys {
       guard let property = items.schemaProperties[key] else {
         errors.invalid(
-          place, "[]string{\(keys.map(quoted).joined(separator: ", "))}",
+          fieldPath, "[]string{\(keys.map(quoted).joined(separator: ", "))}",
           "entries must all be names of item properties")
         continue
       }

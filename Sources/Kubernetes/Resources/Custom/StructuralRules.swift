@@ -2,7 +2,7 @@ import Tree
 
 /// The rules that make a definition's schema structural (apiextensions-apiserver, `pkg/apiserver/schema`).
 struct StructuralRules {
-  /// Where a schema stands, in the words of the error for a missing type.
+  /// A schema's position. The raw value completes the error message for a missing type.
   private enum Level: String {
     case root = "at the root"
     case item = "for specified array items"
@@ -30,12 +30,12 @@ struct StructuralRules {
       check(property, .field, at: "\(path).properties[\(name)]")
     }
     if let additional = schema["additionalProperties"], !additional.isNull {
-      let place: String = path + ".additionalProperties"
-      if level == .root { errors.forbidden(place, "must not be used at the root") }
+      let fieldPath: String = path + ".additionalProperties"
+      if level == .root { errors.forbidden(fieldPath, "must not be used at the root") }
       if schema.enables("x-kubernetes-embedded-resource") {
-        errors.forbidden(place, "must not be used if x-kubernetes-embedded-resource is set")
+        errors.forbidden(fieldPath, "must not be used if x-kubernetes-embedded-resource is set")
       }
-      if additional.object != nil { check(additional, .field, at: place) }
+      if additional.object != nil { check(additional, .field, at: fieldPath) }
     }
     checkType(of: schema, level, at: path)
     if level == .root || schema.enables("x-kubernetes-embedded-resource") {
@@ -69,7 +69,7 @@ struct StructuralRules {
     }
   }
 
-  /// The fields that every API object has.
+  /// Checks the declarations of `apiVersion`, `kind` and `metadata`.
   private mutating func checkResource(_ schema: Value, _ level: Level, at path: String) {
     for (name, type) in [("apiVersion", "string"), ("kind", "string"), ("metadata", "object")] {
       guard let found = schema.schemaProperties[name]?.schemaType, found != type else { continue }
@@ -104,16 +104,19 @@ struct StructuralRules {
     }
   }
 
-  /// A schema under a junctor may only validate values.
+  /// Checks a schema under a junctor (`allOf`, `anyOf`, `oneOf` or `not`), which may only constrain
+  /// values.
   private mutating func checkBranch(_ schema: Value, at path: String, allowsIntOrString: Bool) {
     checkJunctors(of: schema, at: path, allowsIntOrString: allowsIntOrString)
     if let items = schema["items"] {
       checkBranch(items, at: path + ".items", allowsIntOrString: false)
     }
     for (name, property) in schema.schemaProperties {
-      let place: String = "\(path).properties[\(name)]"
-      checkBranch(property, at: place, allowsIntOrString: false)
-      if name == "metadata" { errors.forbidden(place, "must not be specified in a nested context") }
+      let fieldPath: String = "\(path).properties[\(name)]"
+      checkBranch(property, at: fieldPath, allowsIntOrString: false)
+      if name == "metadata" {
+        errors.forbidden(fieldPath, "must not be specified in a nested context")
+      }
     }
     for (state, keys) in Self.forbiddenInBranches {
       for key in keys where schema.specifies(key) {
@@ -140,28 +143,31 @@ struct StructuralRules {
     ),
   ]
 
-  /// What the root's junctors validate must also be specified outside them.
+  /// Checks that every field that the root's junctors constrain is also declared outside them.
   private mutating func checkCompleteness(
-    of schema: Value, in specified: Value, at path: String, specifiedAt place: String
+    of schema: Value, in specified: Value, at path: String, specifiedAt specifiedPath: String
   ) {
     for (step, branch) in schema.schemaBranches {
-      checkSpecified(branch, in: specified, at: path + step, specifiedAt: place)
+      checkSpecified(branch, in: specified, at: path + step, specifiedAt: specifiedPath)
     }
   }
 
   private mutating func checkSpecified(
-    _ branch: Value, in specified: Value?, at path: String, specifiedAt place: String
+    _ branch: Value, in specified: Value?, at path: String, specifiedAt specifiedPath: String
   ) {
-    guard let specified else { return errors.required(place, "because it is defined in " + path) }
-    checkCompleteness(of: branch, in: specified, at: path, specifiedAt: place)
+    guard let specified else {
+      return errors.required(specifiedPath, "because it is defined in " + path)
+    }
+    checkCompleteness(of: branch, in: specified, at: path, specifiedAt: specifiedPath)
     if let items = branch["items"] {
       checkSpecified(
-        items, in: specified["items"], at: path + ".items", specifiedAt: place + ".items")
+        items, in: specified["items"], at: path + ".items", specifiedAt: specifiedPath + ".items")
     }
     for (name, property) in branch.schemaProperties {
       let step: String = ".properties[\(name)]"
       checkSpecified(
-        property, in: specified.schemaProperties[name], at: path + step, specifiedAt: place + step)
+        property, in: specified.schemaProperties[name], at: path + step,
+        specifiedAt: specifiedPath + step)
     }
   }
 
@@ -195,7 +201,7 @@ struct StructuralRules {
   }
 }
 
-// A value as JSONSchemaProps.
+// Accessors for a value that holds a JSONSchemaProps.
 extension Value {
   var schemaType: String { self["type"]?.string ?? "" }
   var schemaProperties: Fields { self["properties"]?.object ?? Fields() }

@@ -1,13 +1,14 @@
 import Tree
 
-/// Two versions of a struct as go-cmp shows their difference: what is alike is counted, with two fields of context.
+/// Formats the difference between two versions of a struct as go-cmp does, for errors about
+/// immutable fields. Runs of identical fields are replaced by a count.
 public enum GoDifference {
   public static func text<A: Modeled>(_ name: String, _ old: A, _ new: A) -> String {
     let report = difference(GoNode(old.tree, A.shape), GoNode(new.tree, A.shape), isTyped: true)
     return report.whole + "\n"
   }
 
-  /// Fields around a change that are shown though they are alike.
+  /// The number of identical fields that are shown on each side of a change.
   private static let context = 2
 
   // MARK: Differences
@@ -62,42 +63,45 @@ public enum GoDifference {
     }
   }
 
+  /// The report's lines for the members of a struct, list or map. `noun` names a member in the
+  /// count of identical ones.
   private static func lines(_ pairs: [Pair], _ noun: String, isTyped: Bool) -> [GoReport.Line] {
     var lines: [GoReport.Line] = []
-    var place = 0
-    while place < pairs.count {
-      var end = place
-      while end < pairs.count, pairs[end].isSame == pairs[place].isSame { end += 1 }
-      let group = pairs[place..<end]
-      if group[place].isSame {
-        lines += same(group, isFirst: place == 0, isLast: end == pairs.count, noun)
+    var start = 0
+    while start < pairs.count {
+      var end = start
+      while end < pairs.count, pairs[end].isSame == pairs[start].isSame { end += 1 }
+      let group = pairs[start..<end]
+      if group[start].isSame {
+        lines += same(group, isFirst: start == 0, isLast: end == pairs.count, noun)
       } else {
         for pair in group { lines += changed(pair, isTyped: isTyped) }
       }
-      place = end
+      start = end
     }
     return lines
   }
 
+  /// The lines for a run of identical members: the context at each end, and a count of the rest.
   private static func same(
     _ group: ArraySlice<Pair>, isFirst: Bool, isLast: Bool, _ noun: String
   ) -> [GoReport.Line] {
     let count = group.count
-    let low = isFirst ? 0 : min(context, count)
-    var high = isLast ? 0 : min(context, count - low)
-    if count - low - high == 1 { high += 1 }
+    let leading = isFirst ? 0 : min(context, count)
+    var trailing = isLast ? 0 : min(context, count - leading)
+    if count - leading - trailing == 1 { trailing += 1 }
     func line(_ pair: Pair) -> GoReport.Line {
       GoReport.Line(
         key: pair.key,
         value: pair.old.map { GoReport.identical($0) } ?? .text("nil"))
     }
-    var lines = group.prefix(low).map(line)
-    let hidden = count - low - high
+    var lines = group.prefix(leading).map(line)
+    let hidden = count - leading - trailing
     if hidden > 0 {
       let nouns = noun == "entry" ? "entries" : noun + "s"
       lines.append(.ellipsis("\(hidden) identical \(nouns)"))
     }
-    return lines + group.suffix(high).map(line)
+    return lines + group.suffix(trailing).map(line)
   }
 
   private static func changed(_ pair: Pair, isTyped: Bool) -> [GoReport.Line] {

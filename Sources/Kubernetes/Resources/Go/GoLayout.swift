@@ -1,6 +1,7 @@
 import Tree
 
-/// How the API server's own types differ from what travels: names, order and places of fields.
+/// How the API server's internal Go types differ from the JSON format, in the names, order and
+/// nesting of their fields. Validation errors print the internal types.
 enum GoLayout {
   static func package(of name: String) -> String {
     switch name {
@@ -30,15 +31,15 @@ enum GoLayout {
     return GoNode(value, field.shape, isPointer: field.isPointer)
   }
 
-  /// Texts that have a type of their own in Go.
+  /// String fields that have a named type in Go.
   private static let aliases = ["procMount": "ProcMountType"]
 
-  /// `httpGet` is `HTTPGet` in Go.
+  /// The Go name of a JSON field: `httpGet` becomes `HTTPGet`.
   static func name(_ json: String) -> String {
     if json == "metadata" { return "ObjectMeta" }
-    for (start, word) in acronyms where json.hasPrefix(start) {
+    for (start, acronym) in acronyms where json.hasPrefix(start) {
       let rest = json.dropFirst(start.count)
-      if rest.first.map(\.isUppercase) ?? true { return word + rest }
+      if rest.first.map(\.isUppercase) ?? true { return acronym + rest }
     }
     return json.prefix(1).uppercased() + json.dropFirst()
   }
@@ -50,7 +51,7 @@ enum GoLayout {
     ("uid", "UID"),
   ]
 
-  /// `core.PodSpec`: 34 fields; what the pod shares with its node stands in the security context.
+  /// The 34 fields of the internal `core.PodSpec`, in order.
   private static let podFields = [
     "volumes", "initContainers", "containers", "ephemeralContainers", "restartPolicy",
     "terminationGracePeriodSeconds", "activeDeadlineSeconds", "dnsPolicy", "nodeSelector",
@@ -60,9 +61,11 @@ enum GoLayout {
     "readinessGates", "runtimeClassName", "overhead", "enableServiceLinks",
     "topologySpreadConstraints", "os", "schedulingGates", "resourceClaims", "resources",
   ]
-  private static let shared = [
+  /// Fields of the JSON pod spec that the internal type keeps in its security context.
+  private static let namespaceFields = [
     "hostNetwork", "hostPID", "hostIPC", "shareProcessNamespace", "hostUsers",
   ]
+  /// Fields that are pointers in Go, which the schema does not record for `kept` fields.
   private static let keptPointers = [
     "setHostnameAsFQDN", "dnsConfig", "runtimeClassName", "os", "resources",
     "shareProcessNamespace", "hostUsers",
@@ -81,7 +84,7 @@ enum GoLayout {
   }
 
   private static func security(_ structure: Structure, _ value: Value?) -> GoNode {
-    var members = shared.compactMap { json -> GoNode.Member? in
+    var members = namespaceFields.compactMap { json -> GoNode.Member? in
       guard let field = structure[json] else { return nil }
       return GoNode.Member(
         key: name(json),
@@ -98,7 +101,7 @@ enum GoLayout {
       type: "*core.PodSecurityContext")
   }
 
-  /// A volume's sources are a struct of their own.
+  /// The internal `core.Volume`, which nests its sources in a `VolumeSource` struct.
   private static func volume(_ structure: Structure, _ value: Value?) -> [GoNode.Member] {
     let name = GoNode.Member(key: "Name", value: GoNode(value?["name"], .string))
     let sources = structure.fields.filter { $0.name != "name" }.map { field in
@@ -116,7 +119,7 @@ enum GoLayout {
     ]
   }
 
-  /// A value whose shape is not known: its members by name.
+  /// Converts a value without a schema. Every struct inside it gets the same type name.
   private static func plain(_ value: Value, _ type: String) -> GoNode {
     switch value {
     case .null: .none(type)

@@ -44,7 +44,7 @@ extension GoNode {
     }
   }
 
-  /// Reads a value in the syntax of `%#v`; nil for any other text, and for a pointer's address.
+  /// Parses a value in Go's `%#v` syntax. Fails for any other text, and for a pointer's address.
   init?(goSyntax: String) {
     var rest: Substring = goSyntax[...]
     guard let node = Self.read(&rest, depth: 0), rest.isEmpty else { return nil }
@@ -111,11 +111,19 @@ extension GoDifference {
     var left: Int = 0
     var right: Int = 0
     while left < before.count || right < after.count {
-      let mark: String = removed.contains(left) ? "-" : inserted.contains(right) ? "+" : " "
+      let mark: String =
+        if removed.contains(left) {
+          "-"
+        } else if inserted.contains(right) {
+          "+"
+        } else {
+          " "
+        }
       rows.append((mark, mark == "+" ? after[right] : before[left], left + 1, right + 1))
       if mark != "+" { left += 1 }
       if mark != "-" { right += 1 }
     }
+    // Each hunk has three lines of context on both sides, and hunks that touch are merged.
     var hunks: [Range<Int>] = []
     for index in rows.indices where rows[index].mark != " " {
       var start: Int = max(0, index - 3)
@@ -126,8 +134,9 @@ extension GoDifference {
     for hunk in hunks {
       let first = rows[hunk.lowerBound]
       let shown = rows[hunk]
-      let counts: [Int] = ["+", "-"].map { mark in shown.count { $0.mark != mark } }
-      text += "@@ -\(first.left),\(counts[0]) +\(first.right),\(counts[1]) @@\n"
+      let oldCount: Int = shown.count { $0.mark != "+" }
+      let newCount: Int = shown.count { $0.mark != "-" }
+      text += "@@ -\(first.left),\(oldCount) +\(first.right),\(newCount) @@\n"
       for row in shown { text += row.mark + row.text + "\n" }
     }
     return text
@@ -135,7 +144,7 @@ extension GoDifference {
 }
 
 extension FieldErrors {
-  /// A whole struct as this API server shows it.
+  /// Formats a struct for an error message, as JSON or in Go's syntax depending on the release.
   func shown(_ value: Value, _ shape: Shape) -> String {
     showsJSON ? GoNode(value, shape).jsonLines(indent: "").joined() : GoValue.text(value, shape)
   }

@@ -1,18 +1,20 @@
 import Tree
 
-/// A value of the API as a Go program holds it: what `%#v` and go-cmp print.
+/// An API value as Go's internal types represent it. Validation errors print these values with
+/// `%#v`, go-cmp or JSON.
 indirect enum GoNode: Hashable, Sendable {
   struct Member: Hashable, Sendable {
     let key: String
     let value: GoNode
   }
 
-  /// A string, number or flag as it is printed.
+  /// A string, number or Boolean in its printed form.
   case scalar(String, isZero: Bool)
-  /// A pointer, slice or map without a value, with its type.
+  /// A nil pointer, slice or map, with its type.
   case none(String)
   case pointer(GoNode, type: String)
-  /// A leaf is compared as a whole, because its type has a method for that.
+  /// A struct with its type name. go-cmp compares a leaf as a whole, because its type has an
+  /// `Equal` method.
   case structure(String, [Member], isLeaf: Bool)
   case list(String, [GoNode])
   case map(String, [Member])
@@ -28,7 +30,7 @@ indirect enum GoNode: Hashable, Sendable {
 }
 
 extension GoNode {
-  /// A value of a shape; what is missing is Go's zero value.
+  /// Converts a value of the given shape. A missing value becomes Go's zero value.
   init(_ value: Value?, _ shape: Shape, isPointer: Bool = false) {
     let present = value.flatMap { $0.isNull ? nil : $0 }
     switch shape {
@@ -106,7 +108,7 @@ extension GoNode {
     self = isPointer ? .pointer(node, type: "*" + type) : node
   }
 
-  /// A quantity's inner parts.
+  /// The internal fields of a `resource.Quantity`.
   private static func quantity(_ text: String) -> GoNode {
     let digits = text.prefix { $0 == "-" || $0.isNumber }
     let suffix = text.dropFirst(digits.count)

@@ -1,8 +1,10 @@
 import Tree
 
-/// The layout of go-cmp's reports (`cmp/report_text.go`): one line where it fits, else a line a member with aligned keys.
+/// The layout of go-cmp's reports (`cmp/report_text.go`). A value takes one line if it fits, and
+/// otherwise one line for each member, with aligned keys.
 indirect enum GoReport {
   struct Line {
+    /// `-` for a removed line, `+` for an added one, or a space.
     var mark: Character = " "
     var key = ""
     var value: GoReport
@@ -15,12 +17,14 @@ indirect enum GoReport {
   }
 
   case text(String)
+  /// A report between a prefix and a suffix, such as braces.
   case wrap(String, GoReport, String)
   case list([Line])
 
   // MARK: Values
 
-  /// A value that is alike in both versions: few members, no types, nothing that is zero.
+  /// Abbreviates a value that is the same in both versions: few members, and no type names or zero
+  /// values.
   static func identical(_ node: GoNode) -> GoReport {
     switch node {
     case .scalar(let text, _): return .text(text)
@@ -43,7 +47,8 @@ indirect enum GoReport {
     return .list(lines)
   }
 
-  /// A value that is in one version alone; the deeper, the less of it is shown.
+  /// Formats a value that only one version has. `verbosity` limits the number of members, and
+  /// decreases at each level of nesting.
   static func whole(of node: GoNode, verbosity: Int, isTyped: Bool) -> GoReport {
     let most = verbosity > 0 ? ((1 << verbosity) >> 1) << 2 : 0
     func inside(_ typed: Bool) -> (GoNode) -> GoReport {
@@ -67,14 +72,14 @@ indirect enum GoReport {
 
   // MARK: Layout
 
-  /// The blank of the marks: go-cmp draws lots, once a process, between this one and a plain space, so that nobody
-  /// relies on its output. Both are right.
+  /// The space in each line's prefix. go-cmp randomly chooses this non-breaking space or a plain
+  /// one in each process, to keep callers from relying on its output, so both are realistic.
   private static let blank = "\u{A0}"
 
   /// The report as it is printed, every line with its mark in front.
   var whole: String { Self.blank + Self.blank + compacted(" ").expanded(" ", 0) }
 
-  private static func front(_ mark: Character) -> String {
+  private static func linePrefix(_ mark: Character) -> String {
     (mark == " " ? blank : String(mark)) + blank
   }
 
@@ -83,18 +88,18 @@ indirect enum GoReport {
     switch self {
     case .text: return self
     case .wrap(let prefix, let inner, let suffix):
-      let small = inner.compacted(mark)
-      if case .text(let text) = small { return .text(prefix + text + suffix) }
-      return .wrap(prefix, small, suffix)
+      let compact = inner.compacted(mark)
+      if case .text(let text) = compact { return .text(prefix + text + suffix) }
+      return .wrap(prefix, compact, suffix)
     case .list(let lines):
-      var small = lines
+      var compact = lines
       var isWide = false
       var text: [String] = []
       for index in lines.indices {
-        let own = lines[index].mark == " " ? mark : lines[index].mark
-        small[index].value = lines[index].value.compacted(own)
+        let lineMark = lines[index].mark == " " ? mark : lines[index].mark
+        compact[index].value = lines[index].value.compacted(lineMark)
         if lines[index].mark != " " || !lines[index].comment.isEmpty { isWide = true }
-        guard case .text(let value) = small[index].value else {
+        guard case .text(let value) = compact[index].value else {
           isWide = true
           continue
         }
@@ -102,7 +107,7 @@ indirect enum GoReport {
       }
       let line = text.joined(separator: ", ")
       if mark != " ", line.utf8.count > 78 { isWide = true }
-      return isWide ? .list(small) : .text(line)
+      return isWide ? .list(compact) : .text(line)
     }
   }
 
@@ -115,21 +120,21 @@ indirect enum GoReport {
       let widths = Self.keyWidths(lines)
       var text = ""
       for (line, width) in zip(lines, widths) {
-        let own = line.mark == " " ? mark : line.mark
-        text += "\n" + Self.front(own) + String(repeating: "\t", count: depth + 1)
+        let lineMark = line.mark == " " ? mark : line.mark
+        text += "\n" + Self.linePrefix(lineMark) + String(repeating: "\t", count: depth + 1)
         if !line.key.isEmpty {
           text += line.key + ": "
           text += String(repeating: " ", count: max(0, width - line.key.unicodeScalars.count))
         }
-        text += line.value.expanded(own, depth + 1)
+        text += line.value.expanded(lineMark, depth + 1)
         if !line.isEllipsis { text += "," }
         if !line.comment.isEmpty { text += " // " + line.comment }
       }
-      return text + "\n" + Self.front(mark) + String(repeating: "\t", count: depth)
+      return text + "\n" + Self.linePrefix(mark) + String(repeating: "\t", count: depth)
     }
   }
 
-  /// Keys of neighbouring single lines are aligned.
+  /// The width of each key, which aligns the values of adjacent single-line members.
   private static func keyWidths(_ lines: [Line]) -> [Int] {
     var widths = lines.map(\.key.unicodeScalars.count)
     var start = 0

@@ -1,6 +1,6 @@
 import Tree
 
-/// A struct as Go's `%#v` shows it; pointers are addresses there, which mean nothing.
+/// Formats a struct as Go's `%#v` does. That prints pointers as addresses, which are made up here.
 public enum GoValue {
   public static func text(_ value: Value, _ shape: Shape) -> String {
     var address = 0xc0_0a1f_2000

@@ -1,6 +1,6 @@
 import Tree
 
-/// One observation in the form that newer kinds share (`metav1.Condition`).
+/// A condition in the standard form that newer kinds share (`metav1.Condition`).
 public struct StandardCondition: Modeled {
   public var type = ""
   public var status = ""
@@ -34,15 +34,15 @@ public struct StandardCondition: Modeled {
 }
 
 extension Array where Element == StandardCondition {
-  /// Sets a condition; the time of transition moves only when the status does.
+  /// Adds or replaces a condition. `lastTransitionTime` changes only if the status does.
   public mutating func set(_ condition: StandardCondition) {
-    guard let place = firstIndex(where: { $0.type == condition.type }) else {
+    guard let index = firstIndex(where: { $0.type == condition.type }) else {
       return append(condition)
     }
     var new = condition
-    if self[place].status == condition.status {
-      new.lastTransitionTime = self[place].lastTransitionTime
+    if self[index].status == condition.status {
+      new.lastTransitionTime = self[index].lastTransitionTime
     }
-    self[place] = new
+    self[index] = new
   }
 }

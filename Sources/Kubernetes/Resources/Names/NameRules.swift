@@ -167,6 +167,7 @@ extension NameRules {
     name.utf8.count > limit ? ["must be no more than \(limit) characters"] : []
   }
 
+  /// The errors for a name that would refer to the current or parent directory.
   private static func parentFolder(_ name: String) -> [String] {
     if name == "." { return ["must not be '.'"] }
     if name == ".." { return ["must not be '..'"] }
@@ -179,24 +180,24 @@ extension NameRules {
       && text.allSatisfy { isLowerAlphanumeric($0) || $0 == hyphen }
   }
 
-  /// Labels with dots between them.
+  /// True for DNS labels that are separated by dots.
   private static func isDNSSubdomain(_ text: Substring.UTF8View) -> Bool {
     withBytes(text, isDNSSubdomain)
   }
 
   private static func isDNSSubdomain(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
-    var before = UInt8(ascii: ".")
+    var previous = UInt8(ascii: ".")
     for byte in text {
       if byte == UInt8(ascii: ".") {
-        if !isLowerAlphanumeric(before) { return false }
+        if !isLowerAlphanumeric(previous) { return false }
       } else if byte == hyphen {
-        if before == UInt8(ascii: ".") { return false }
+        if previous == UInt8(ascii: ".") { return false }
       } else if !isLowerAlphanumeric(byte) {
         return false
       }
-      before = byte
+      previous = byte
     }
-    return isLowerAlphanumeric(before)
+    return isLowerAlphanumeric(previous)
   }
 
   private static func isQualified(_ text: Substring.UTF8View) -> Bool {
@@ -206,7 +207,8 @@ extension NameRules {
     }
   }
 
-  /// Hands over the bytes as they lie in memory: every name of every object is looked at.
+  /// Calls `rule` with the string's contiguous bytes, for speed: every name of every object is
+  /// checked.
   private static func withBytes(
     _ text: Substring.UTF8View, _ rule: (UnsafeBufferPointer<UInt8>) -> Bool
   ) -> Bool {

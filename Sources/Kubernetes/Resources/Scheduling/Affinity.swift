@@ -1,7 +1,7 @@
 import Messages
 import Tree
 
-/// Where a pod wants to be: which nodes, near which pods, away from which.
+/// A pod's scheduling constraints, based on the labels of nodes and of other pods.
 public struct Affinity: Modeled {
   public var nodeAffinity: NodeAffinity?
   public var podAffinity: PodAffinity?
@@ -32,7 +32,7 @@ public struct NodeAffinity: Modeled {
   }
 }
 
-/// Terms of which one must hold.
+/// Node selector terms, at least one of which must match.
 public struct NodeSelector: Modeled {
   public var nodeSelectorTerms: [NodeSelectorTerm] = []
   public var rest = Fields()
@@ -94,7 +94,8 @@ public struct PodAffinity: Modeled {
   }
 }
 
-/// Pods by label, and the node label that says what near means.
+/// Selects pods by label. Two pods are colocated if their nodes have the same value for the
+/// `topologyKey` label.
 public struct PodAffinityTerm: Modeled {
   public var labelSelector: LabelSelector?
   public var namespaces: [String] = []

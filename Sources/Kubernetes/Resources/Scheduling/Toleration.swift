@@ -1,13 +1,13 @@
 import Messages
 import Tree
 
-/// Lets a pod onto, or stay on, nodes with a taint.
+/// Allows a pod to be scheduled on, or to stay on, nodes with a matching taint.
 public struct Toleration: Modeled {
   public var key = ""
   public var `operator` = ""
   public var value = ""
   public var effect = ""
-  /// Seconds that a NoExecute taint is borne; nil for ever.
+  /// How long a NoExecute taint is tolerated before eviction. Nil means forever.
   public var tolerationSeconds: Int64?
   public var rest = Fields()
 
@@ -37,7 +37,7 @@ public struct Toleration: Modeled {
     $0.field("tolerationSeconds", \.tolerationSeconds)
   }
 
-  /// As `ToleratesTaint`.
+  /// True if this toleration matches the taint (`ToleratesTaint`).
   public func tolerates(_ taint: Taint) -> Bool {
     if !effect.isEmpty, effect != taint.effect { return false }
     if !key.isEmpty, key != taint.key { return false }

@@ -1,7 +1,8 @@
 import Simulation
 import Tree
 
-/// A value that does not fit its field, in the words of Go's `encoding/json`.
+/// The error for a value that has the wrong type for its field, with the message of Go's
+/// `encoding/json`.
 public struct DecodingFailure: Error, Hashable, Sendable {
   /// The field names from the root to the value.
   public var path: [String] = []
@@ -10,7 +11,7 @@ public struct DecodingFailure: Error, Hashable, Sendable {
   public var expected: String
   /// The Go struct that holds the field, once known.
   public var owner: String?
-  /// A message that stands alone (quantities and times have their own).
+  /// A complete message that replaces the standard one, as for an invalid quantity or time.
   public var verbatim: String?
 
   public init(found: Value, expected: Shape) {
@@ -26,17 +27,18 @@ public struct DecodingFailure: Error, Hashable, Sendable {
 
   public var message: String {
     if let verbatim { return verbatim }
-    let place =
+    let target =
       path.isEmpty ? "value" : "struct field \((owner ?? "") + "." + path.joined(separator: "."))"
-    return "json: cannot unmarshal \(found) into Go \(place) of type \(expected)"
+    return "json: cannot unmarshal \(found) into Go \(target) of type \(expected)"
   }
 }
 
-/// A type that can stand in an API object: one shape, one way in, one way out.
+/// A type that can be a field of an API object. It converts to and from a JSON tree, and has a
+/// `Shape`.
 public protocol Coded: Hashable, Sendable {
   static var shape: Shape { get }
   init(tree: Value) throws(DecodingFailure)
-  /// The value as it is written out.
+  /// The value's JSON form.
   var tree: Value { get }
   /// True when Go's `omitempty` leaves the value out.
   var isEmpty: Bool { get }
@@ -138,7 +140,7 @@ extension Array: Coded where Element: Coded {
     default: throw DecodingFailure(found: tree, expected: Self.shape)
     }
   }
-  // A key path would be made anew at each call of generic code.
+  // Use a closure, because generic code would instantiate a key path on every call.
   public var tree: Value { .array(map { $0.tree }) }
 }
 
@@ -150,7 +152,7 @@ extension StringMap: Coded {
     case .object(let fields):
       self = [:]
       for (key, value) in fields {
-        // Go's decoder names the fields of structs on the way, not the keys of maps.
+        // Go's decoder puts struct fields in an error's path, but not map keys.
         self[key] = try String(tree: value)
       }
     default: throw DecodingFailure(found: tree, expected: Self.shape)
@@ -183,36 +185,37 @@ public struct NamedValues<Element: Coded>: Coded, Sequence {
   public subscript(name: String) -> Element? {
     get { names.firstIndex(of: name).map { elements[$0] } }
     set {
-      if let place = names.firstIndex(of: name) {
+      if let index = names.firstIndex(of: name) {
         if let newValue {
-          elements[place] = newValue
+          elements[index] = newValue
         } else {
-          names.remove(at: place)
-          elements.remove(at: place)
+          names.remove(at: index)
+          elements.remove(at: index)
         }
       } else if let newValue {
-        let place = names.firstIndex { name.precedes($0) } ?? names.count
-        names.insert(name, at: place)
-        elements.insert(newValue, at: place)
+        let index = names.firstIndex { name.precedes($0) } ?? names.count
+        names.insert(name, at: index)
+        elements.insert(newValue, at: index)
       }
     }
   }
 
   public func makeIterator() -> AnyIterator<(name: String, value: Element)> {
-    var place = 0
+    var index = 0
     return AnyIterator { [self] in
-      guard place < names.count else { return nil }
-      defer { place += 1 }
-      return (names[place], elements[place])
+      guard index < names.count else { return nil }
+      defer { index += 1 }
+      return (names[index], elements[index])
     }
   }
 }
 
-/// A moment in an API object, in whole seconds as `metav1.Time` is.
+/// A timestamp in an API object, in whole seconds (`metav1.Time`).
 public struct Time: Coded, Comparable {
   public var unixSeconds: Int64
 
-  /// Times beyond the years that can be written, as of a grace period without end, are the last or the first of them.
+  /// Clamps to the years 0000 to 9999, which RFC 3339 can express. A huge grace period can exceed
+  /// them.
   public init(unixSeconds: Int64) {
     self.unixSeconds = min(max(unixSeconds, -62_167_219_200), 253_402_300_799)
   }
@@ -234,7 +237,7 @@ public struct Time: Coded, Comparable {
   public static func < (left: Time, right: Time) -> Bool { left.unixSeconds < right.unixSeconds }
 }
 
-/// A moment in microseconds (`metav1.MicroTime`), as Leases and Events have.
+/// A timestamp in microseconds (`metav1.MicroTime`), which Leases and Events use.
 public struct MicroTime: Coded {
   public var unixMicroseconds: Int64
 
@@ -253,9 +256,9 @@ public struct MicroTime: Coded {
   public var isEmpty: Bool { false }
 }
 
-/// Text in double quotes as Go's `%q` writes plain text.
+/// Quotes a string as Go's `%q` does for printable text: only quotes and backslashes are escaped.
 public func quoted(_ text: String) -> String {
-  // Nearly every text has nothing to escape.
+  // Fast path: nearly all strings have nothing to escape.
   if !text.utf8.contains(where: { $0 == UInt8(ascii: "\"") || $0 == UInt8(ascii: "\\") }) {
     return "\"" + text + "\""
   }

@@ -2,25 +2,26 @@ import Tree
 
 /// JSON with fields in the order in which Go's structs declare them, as typed clients write it.
 public enum DeclaredOrder {
-  /// On one line, or over several where an indent is given.
+  /// Serializes an object, on one line if `indent` is 0.
   public static func json(_ tree: Value, _ kind: (any KindType)?, indent: Int = 0) -> String {
     json(tree, shape(of: kind), indent: indent)
   }
 
-  /// The same for what is no object of a kind.
+  /// Serializes a value that has the given shape.
   public static func json(_ tree: Value, _ shape: Shape, indent: Int = 0) -> String {
     text(tree, shape, indent, level: 0)
   }
 
-  /// An object of a kind as a whole; without a kind, the fields that all of them have.
+  /// The shape of a whole object, including `kind`, `apiVersion` and `metadata`. Without a kind, it
+  /// has only those three.
   public static func shape(of kind: (any KindType)?) -> Shape {
-    let own = kind?.structure.fields ?? []
+    let kindFields = kind?.structure.fields ?? []
     let root = Structure(
       "", .none,
       [
         FieldShape("kind", .string), FieldShape("apiVersion", .string),
         FieldShape("metadata", Metadata.shape),
-      ] + own)
+      ] + kindFields)
     return .structure { root }
   }
 

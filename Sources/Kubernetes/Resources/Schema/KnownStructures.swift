@@ -1,9 +1,11 @@
 import Messages
 import Tree
 
-/// Structs of the API that the model keeps as trees: a line each, with its fields and their types (`[x]` is a list, `{x}` a map).
+/// The shapes of the API structs that are stored as JSON trees rather than as Swift structs, from
+/// `Data/structures.txt`. Each row has a struct's name and its `field:type` pairs, where `[x]` is a
+/// list and `{x}` a map.
 ///
-/// After the OpenAPI document of 1.32.
+/// The data follows the OpenAPI document of Kubernetes 1.32.
 private enum KnownStructures {
   private static let rows = [RowFile.Row](RowFile("structures.txt", text: EmbeddedFiles.text))
   private static let names = Set<String>(rows.map { String($0.text.prefix { $0 != " " }) })
@@ -11,12 +13,12 @@ private enum KnownStructures {
   static let all: [String: Structure] =
     rows
     .read(into: [:]) { found, row in
-      let words: [RowFile.Row] = try row.cells()
-      let fields: [FieldShape] = try words.dropFirst().map { word in
-        let parts: [RowFile.Row] = try word.cells(":", count: 2...2)
+      let cells: [RowFile.Row] = try row.cells()
+      let fields: [FieldShape] = try cells.dropFirst().map { cell in
+        let parts: [RowFile.Row] = try cell.cells(":", count: 2...2)
         return FieldShape(parts[0].text, try parts[1].value("type") { shape($0[...]) })
       }
-      found[words[0].text] = Structure(words[0].text, .none, fields)
+      found[cells[0].text] = Structure(cells[0].text, .none, fields)
     }
 
   private static func shape(_ text: Substring) -> Shape? {

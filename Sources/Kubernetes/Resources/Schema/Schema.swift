@@ -1,17 +1,19 @@
 import Messages
 import Tree
 
-// The generic functions here are compiled once. A copy for each struct and field would be a third of this module.
+// The generic functions in this file are not specialized. A copy for each struct and field would
+// make up a third of this module's code.
 
 /// One row of a schema: how a field of `Root` is read, written and described.
 public struct Field<Root>: Sendable {
   public var shape: FieldShape
-  /// The value as written out; nil where the field is left out.
+  /// Returns the field's JSON value, or nil if the field is omitted.
   let read: @Sendable (Root) -> Value?
   let write: @Sendable (inout Root, Value) throws(DecodingFailure) -> Void
 }
 
-/// The table of a struct of the API: everything that decodes, prints, merges and explains it is read from here.
+/// The table of an API struct's fields, which drives its decoding, serialization, merging and
+/// `kubectl explain`.
 public final class Schema<Root: Modeled>: Sendable {
   public let structure: Structure
   /// Same order as `structure.fields`.
@@ -32,7 +34,8 @@ public final class Schema<Root: Modeled>: Sendable {
   }
 }
 
-/// Collects the rows; a statement a field keeps the compiler fast and the table readable.
+/// Collects a schema's rows. One statement for each field, rather than one large literal, keeps
+/// compilation fast and the table readable.
 public struct SchemaBuilder<Root: Modeled> {
   fileprivate var fields: [Field<Root>] = []
   fileprivate var newer: [(field: Field<Root>, minor: Int)] = []
@@ -44,10 +47,15 @@ public struct SchemaBuilder<Root: Modeled> {
     newer += builder.fields.map { ($0, minor) }
   }
 
-  /// A field that the model acts upon.
+  /// Declares a field that is stored in a Swift property.
   ///
-  /// `always` writes it even where Go's `omitempty` would not be there to drop it.
-  /// `held` says what a property holds that the model keeps as a tree.
+  /// - Parameters:
+  ///   - held: the field's shape, if the property's type does not give it, as for a `Value`.
+  ///   - english: the description for `kubectl explain`, with `chinese` as its translation.
+  ///   - always: serializes the field even if it is empty, like a Go field without `omitempty`.
+  ///   - required: marks the field in `kubectl explain`. It is not validated here.
+  ///   - values: the allowed values, for `kubectl explain`. They are not validated here.
+  ///   - defaultText: the default, for `kubectl explain`. `setDefaults` applies the real one.
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   public mutating func field<Property: Coded>(
     _ name: String, _ path: WritableKeyPath<Root, Property> & Sendable, as held: Shape? = nil,
@@ -72,7 +80,7 @@ public struct SchemaBuilder<Root: Modeled> {
         }))
   }
 
-  /// A field that the API knows and the model keeps as it was written.
+  /// Declares a field that has no Swift property. Its JSON is type-checked and stored in `rest`.
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   public mutating func kept(
     _ name: String, _ shape: Shape, _ english: String = "", _ chinese: String = "",
@@ -91,11 +99,11 @@ public struct SchemaBuilder<Root: Modeled> {
   }
 }
 
-/// A struct of the API whose schema is a table.
+/// An API struct whose fields a `Schema` describes.
 public protocol Modeled: Coded {
   init()
   static var schema: Schema<Self> { get }
-  /// The fields that the API knows and the model does not act upon, as they were written.
+  /// The JSON of the fields that the schema declares with `kept`.
   var rest: Fields { get set }
 }
 
@@ -116,8 +124,8 @@ extension Modeled {
   private mutating func decode(_ members: Fields) throws(DecodingFailure) {
     let schema = Self.schema
     for (name, value) in members {
-      guard let place = schema.structure.place(of: name) else { continue }
-      do throws(DecodingFailure) { try schema.fields[place].write(&self, value) } catch {
+      guard let index = schema.structure.place(of: name) else { continue }
+      do throws(DecodingFailure) { try schema.fields[index].write(&self, value) } catch {
         var failure = error
         failure.path.insert(name, at: 0)
         if failure.owner == nil { failure.owner = schema.structure.name }
@@ -166,7 +174,7 @@ extension Shape {
     }
   }
 
-  /// The tree without the members that the shape does not know.
+  /// The tree without the members that the shape lacks in the release with this minor version.
   public func pruned(_ tree: Value, minor: Int) -> Value {
     switch (self, tree) {
     case (.list(let inner), .array(let items)):
@@ -198,9 +206,9 @@ extension Shape {
     case (.structure(let make), .object(let members)):
       let structure = make()
       return members.flatMap { name, value -> [String] in
-        let place = path.isEmpty ? name : path + "." + name
-        guard let field = structure.field(name, in: minor) else { return [place] }
-        return field.shape.unknownFields(in: value, at: place, minor: minor)
+        let fieldPath = path.isEmpty ? name : path + "." + name
+        guard let field = structure.field(name, in: minor) else { return [fieldPath] }
+        return field.shape.unknownFields(in: value, at: fieldPath, minor: minor)
       }
     default: return []
     }

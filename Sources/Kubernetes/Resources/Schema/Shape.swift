@@ -1,7 +1,8 @@
 import Messages
 import Tree
 
-/// The allowed form of an API value: the untyped face of a schema, for strict decoding, patches and `explain`.
+/// The type of an API value, independent of Swift types. Strict decoding, patches and
+/// `kubectl explain` use it.
 public indirect enum Shape: Sendable {
   case string, bool, int32, int64, quantity, intOrString, time, microTime, bytes
   /// Any JSON, kept as written (`runtime.RawExtension`, custom resources).
@@ -16,11 +17,12 @@ public indirect enum Shape: Sendable {
 public final class Structure: Sendable {
   /// The name of the Go type, as `explain` and error messages show it.
   public let name: String
+  /// The description for `kubectl explain`.
   public let text: Text
   public let fields: [FieldShape]
   /// True when undeclared fields are kept as they are (`x-kubernetes-preserve-unknown-fields`).
   public let isOpen: Bool
-  private let places: [String: Int]
+  private let indexes: [String: Int]
   /// Fields that releases after 1.32 added. They are found by name, after `fields`, but not listed.
   private let newer: [(field: FieldShape, minor: Int)]
 
@@ -37,13 +39,13 @@ public final class Structure: Sendable {
     self.text = text
     self.fields = fields
     self.newer = newer
-    places = Dictionary(
+    indexes = Dictionary(
       (fields + newer.map(\.field)).enumerated().map { ($1.name, $0) },
       uniquingKeysWith: { first, _ in first })
   }
 
   public subscript(name: String) -> FieldShape? {
-    places[name].map { $0 < fields.count ? fields[$0] : newer[$0 - fields.count].field }
+    indexes[name].map { $0 < fields.count ? fields[$0] : newer[$0 - fields.count].field }
   }
 
   /// A field, unless it is newer than the release with this minor version.
@@ -52,23 +54,24 @@ public final class Structure: Sendable {
     return newer.contains { $0.minor > minor && $0.field.name == name } ? nil : self[name]
   }
 
-  public func place(of name: String) -> Int? { places[name] }
+  public func place(of name: String) -> Int? { indexes[name] }
 }
 
 /// How a strategic merge patch and server-side apply treat a list or a struct.
 public enum Merging: Hashable, Sendable {
-  /// The new value takes the old one's place.
+  /// The new value replaces the old one.
   case atomic
-  /// Elements are matched by the first key; server-side apply tells them apart by all of them.
-  /// With `retainsKeys`, each element is patched as in `retainKeys`.
+  /// A list whose elements are matched by key. A strategic merge patch uses only the first key, and
+  /// server-side apply uses all of them. With `retainsKeys`, each element is patched as in
+  /// `retainKeys`.
   case byKey([String], retainsKeys: Bool = false)
-  /// A list of scalars that is united.
+  /// A list of scalars that is merged as a set union.
   case set
   /// A struct whose members are dropped unless the patch names them (`patchStrategy: retainKeys`).
   case retainKeys
 }
 
-/// One field as the outside sees it.
+/// The description of one field: its name, type, merge strategy and documentation.
 public struct FieldShape: Sendable {
   public let name: String
   public let shape: Shape
@@ -77,7 +80,7 @@ public struct FieldShape: Sendable {
   /// True when the Go field is a pointer, so that zero and missing differ.
   public var isPointer = false
   public var merging: Merging = .atomic
-  /// The values that the field may have, where it is an enumeration; of the built-in kinds in alphabetical order, as
+  /// The allowed values of an enumeration. For built-in kinds they are in alphabetical order, as
   /// kube-openapi's generator writes them.
   public var values: [String] = []
   /// The API server's default, as text, for `explain`.
@@ -98,7 +101,7 @@ extension Shape {
     if case .structure(let make) = self { make() } else { nil }
   }
 
-  /// The struct inside of lists and maps, where `explain` goes on.
+  /// The struct inside any lists and maps, whose fields `kubectl explain` shows.
   public var innermostStructure: Structure? {
     switch self {
     case .list(let inner), .map(let inner): inner.innermostStructure
@@ -106,14 +109,16 @@ extension Shape {
     }
   }
 
-  /// The same structs by the name that they have elsewhere, without the fields that they lack there.
+  /// This shape under another Go type name, without some fields. It lets one Swift struct serve for
+  /// several similar API types.
   func named(_ name: String, without missing: [String] = []) -> Shape {
     switch self {
     case .list(let inner): return .list(inner.named(name, without: missing))
     case .structure(let make):
-      let own = make()
-      let other = Structure(name, own.text, own.fields.filter { !missing.contains($0.name) })
-      return .structure { other }
+      let original = make()
+      let renamed = Structure(
+        name, original.text, original.fields.filter { !missing.contains($0.name) })
+      return .structure { renamed }
     default: return self
     }
   }
@@ -154,7 +159,7 @@ extension Shape {
     }
   }
 
-  /// An inline struct for what the model keeps but does not act upon.
+  /// A struct that is declared in place, for a field that has no Swift type of its own.
   public static func inline(_ name: String, _ fields: [FieldShape]) -> Shape {
     let structure = Structure(name, .none, fields)
     return .structure { structure }

@@ -1,6 +1,6 @@
 import Tree
 
-/// How the members of a kind are merged: the schema read as Go's struct tags would be.
+/// Gives strategic merge patches the information that upstream reads from Go struct tags.
 extension Structure: MergeShape {
   public var typeName: String { "v1." + name }
 

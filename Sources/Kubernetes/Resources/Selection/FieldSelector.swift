@@ -1,7 +1,6 @@
 import Tree
 
-/// Conditions on the few fields that the API server can select by, after k8s.io/apimachinery's fields
-/// package.
+/// A field selector, following the `fields` package of k8s.io/apimachinery.
 public struct FieldSelector: Hashable, Sendable {
   public struct Term: Hashable, Sendable {
     public var field: String
@@ -36,14 +35,14 @@ public struct FieldSelector: Hashable, Sendable {
     }
   }
 
-  /// A field that is not there has no text.
+  /// True if all terms match. `value` must return an empty string for a missing field.
   public func matches(_ value: (_ field: String) -> String) -> Bool {
     terms.allSatisfy { (value($0.field) == $0.value) != $0.isNegated }
   }
 
   public func matches(_ fields: StringMap) -> Bool { matches { fields[$0] ?? "" } }
 
-  /// The value that a field must have, when one is asked for.
+  /// The value that the selector requires a field to equal, if there is one.
   public func exactValue(of field: String) -> String? {
     terms.first { $0.field == field && !$0.isNegated }?.value
   }

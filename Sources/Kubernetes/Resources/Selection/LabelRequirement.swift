@@ -1,6 +1,6 @@
 import Tree
 
-/// Why a selector cannot be used, in the words of the API machinery.
+/// The error for an invalid selector, with the message of k8s.io/apimachinery.
 public struct SelectorError: Error, Hashable, Sendable, CustomStringConvertible {
   public var description: String
 
@@ -40,14 +40,14 @@ public struct LabelRequirement: Hashable, Sendable {
   public let operation: LabelOperator
   public let values: [String]
 
-  /// Checks nothing, as `SelectorFromSet`.
+  /// Skips validation, as `SelectorFromSet` does.
   init(unchecked key: String, _ operation: LabelOperator, _ values: [String]) {
     self.key = key
     self.operation = operation
     self.values = values
   }
 
-  /// - Throws: all that is wrong, as `labels.NewRequirement` words it.
+  /// - Throws: all validation errors, with the messages of `labels.NewRequirement`.
   public init(
     _ key: String, _ operation: LabelOperator, _ values: [String]
   ) throws(SelectorError) {
@@ -63,19 +63,19 @@ public struct LabelRequirement: Hashable, Sendable {
       }
     }
     for (index, value) in values.enumerated() {
-      let wrong = NameRules.labelValue(value)
-      guard !wrong.isEmpty else { continue }
+      let errors = NameRules.labelValue(value)
+      guard !errors.isEmpty else { continue }
       problems.append(
         "values[\(index)][\(key)]: Invalid value: \(goQuoted(value)): "
-          + wrong.joined(separator: "; "))
+          + errors.joined(separator: "; "))
     }
     guard problems.isEmpty else { throw SelectorError(Self.aggregated(problems)) }
   }
 
   static func keyProblem(_ key: String, path: String) -> String? {
-    let wrong = NameRules.qualifiedName(key)
-    return wrong.isEmpty
-      ? nil : "\(path): Invalid value: \(goQuoted(key)): \(wrong.joined(separator: "; "))"
+    let errors = NameRules.qualifiedName(key)
+    return errors.isEmpty
+      ? nil : "\(path): Invalid value: \(goQuoted(key)): \(errors.joined(separator: "; "))"
   }
 
   private var countProblem: String? {
@@ -94,7 +94,7 @@ public struct LabelRequirement: Hashable, Sendable {
     return "values: Invalid value: []string\(list): \(message)"
   }
 
-  /// As `errors.Aggregate`: one as it is, several in brackets, none twice.
+  /// Joins distinct errors as `errors.Aggregate` does, in brackets if there are several.
   private static func aggregated(_ problems: [String]) -> String {
     var distinct: [String] = []
     for problem in problems where !distinct.contains(problem) { distinct.append(problem) }

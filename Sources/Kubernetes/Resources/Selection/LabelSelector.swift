@@ -29,7 +29,7 @@ public struct LabelSelector: Modeled {
   /// True when the selector is empty and so selects everything.
   public var selectsEverything: Bool { matchLabels.isEmpty && matchExpressions.isEmpty }
 
-  /// As `metav1.LabelSelectorAsSelector`.
+  /// Validates and converts the selector (`metav1.LabelSelectorAsSelector`).
   public func selector() throws(SelectorError) -> Selector {
     var requirements: [LabelRequirement] = []
     for entry in matchLabels {
@@ -45,10 +45,10 @@ public struct LabelSelector: Modeled {
     return Selector(requirements)
   }
 
-  /// The selector ready to match with; nil when it is not a valid one.
+  /// The selector in a form that can match labels, or nil if it is invalid.
   public var requirements: Selector? { try? selector() }
 
-  /// As `metav1.FormatLabelSelector`, which tables and descriptions show.
+  /// The selector as tables and descriptions show it (`metav1.FormatLabelSelector`).
   public var formatted: String {
     guard let selector = try? selector() else { return "<error>" }
     return selector.isEmpty ? "<none>" : selector.text
@@ -56,7 +56,7 @@ public struct LabelSelector: Modeled {
 
   public var text: String { formatted }
 
-  /// As `metav1.ParseToLabelSelector`.
+  /// Parses the syntax of `kubectl -l` (`metav1.ParseToLabelSelector`).
   public init(parsing text: String) throws(SelectorError) {
     let selector: Selector
     do throws(SelectorError) {

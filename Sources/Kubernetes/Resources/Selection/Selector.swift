@@ -18,7 +18,7 @@ public struct Selector: Hashable, Sendable {
     self.requirements = requirements.sorted { $0.key.precedes($1.key) }
   }
 
-  /// Selects what has exactly these labels among its own; nothing is validated.
+  /// Selects the objects that have all of these labels. The labels are not validated.
   public init(labels: StringMap) {
     requirements = labels.map { LabelRequirement(unchecked: $0.key, .equals, [$0.value]) }
   }
@@ -36,7 +36,7 @@ public struct Selector: Hashable, Sendable {
     for term in selector?.matchExpressions ?? [] { add(term.key, term.operator, term.values) }
   }
 
-  /// After `nodeaffinity.nodeSelectorRequirementsAsSelector`.
+  /// Converts a node selector's requirements (`nodeaffinity.nodeSelectorRequirementsAsSelector`).
   public init(nodeRequirements: [NodeSelectorRequirement]) {
     requirements = []
     for term in nodeRequirements { add(term.key, term.operator, term.values) }

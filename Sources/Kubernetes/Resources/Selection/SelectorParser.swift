@@ -107,7 +107,7 @@ struct SelectorParser {
     return values.sortedByBytes()
   }
 
-  /// Identifiers up to a closing parenthesis, without doubles; one may be empty.
+  /// Parses the distinct values before a closing parenthesis. An omitted value is the empty string.
   private mutating func identifiers() throws(SelectorError) -> [String] {
     var values: [String] = []
     func insert(_ value: String) { if !values.contains(value) { values.append(value) } }
@@ -137,7 +137,8 @@ struct SelectorParser {
     }
   }
 
-  /// Upstream reads past the end only in texts that it has refused already; here the end repeats.
+  /// Returns the next token. The end token repeats; upstream reads past it only in input that it
+  /// has already rejected.
   private mutating func consume() -> (token: Token, text: String) {
     let item = items[next]
     if next < items.count - 1 { next += 1 }
@@ -168,10 +169,14 @@ struct SelectorParser {
     { position += 1 }
     let text = String(decoding: bytes[start..<position], as: UTF8.self)
     if position < bytes.count, bytes[position] == 0 { position += 1 }
-    return (text == "in" ? .inWord : text == "notin" ? .notInWord : .identifier, text)
+    switch text {
+    case "in": return (.inWord, text)
+    case "notin": return (.notInWord, text)
+    default: return (.identifier, text)
+    }
   }
 
-  /// The longest run of symbols that means something, given up at the first that does not go on.
+  /// Scans the longest run of symbol characters that forms a token.
   private mutating func symbol() -> (Token, String) {
     var found: (token: Token, text: String)?
     var end = position

@@ -1,13 +1,13 @@
 import Tree
 
-// After `validateJobSpec` in pkg/apis/batch/validation.
+// The value rules for Jobs, following `validateJobSpec` in pkg/apis/batch/validation.
 extension ValueRules {
   static let jobRules: [String: Rule] = [
     "JobSpec": { spec, errors in
       let completions: Int64? = spec["completions"].int
-      if let most = spec["maxFailedIndexes"].int, let completions, most > completions {
+      if let maxFailed = spec["maxFailedIndexes"].int, let completions, maxFailed > completions {
         errors.invalid(
-          spec["maxFailedIndexes"].path, most, "must be less than or equal to completions")
+          spec["maxFailedIndexes"].path, maxFailed, "must be less than or equal to completions")
       }
       if spec["podFailurePolicy"].isSet, spec["podReplacementPolicy"].text == "TerminatingOrFailed"
       {
@@ -72,8 +72,9 @@ extension ValueRules {
     var indexCount: Int64 = 0
     for interval in indexes.text.split(separator: ",") {
       let ends: [Substring] = interval.split(separator: "-", omittingEmptySubsequences: false)
-      if let word = ends.first(where: { Int32($0) == nil }) {
-        let problem: String = "cannot convert string to integer for index: " + quoted(String(word))
+      if let invalidEnd = ends.first(where: { Int32($0) == nil }) {
+        let problem: String =
+          "cannot convert string to integer for index: " + quoted(String(invalidEnd))
         return errors.check(indexes) { _ in ["error parsing succeededIndexes: " + problem] }
       }
       let numbers: [Int64] = ends.compactMap { Int64($0) }

@@ -1,6 +1,6 @@
 import Tree
 
-// After `ValidatePodSpec` in pkg/apis/core/validation.
+// The value rules for pods and volumes, following `ValidatePodSpec` in pkg/apis/core/validation.
 extension ValueRules {
   static let podRules: [String: Rule] = [
     "PodSpec": { spec, errors in

@@ -1,11 +1,10 @@
 import Tree
 
-/// The API server's rules for values that the model could store and run without.
+/// The API server's validation of values that the simulation does not depend on.
 ///
 /// These rules are separate from each kind's `validate`, because released world files, lessons and
-/// transcripts may break them, and must still load.
-/// `scripts/differential/validation.py` compares both
-/// sets of rules with a real API server.
+/// transcripts may break them, and must still load. `scripts/differential/validation.py` compares
+/// both sets of rules with a real API server.
 public enum ValueRules {
   typealias Rule = @Sendable (FieldValue, inout FieldErrors) -> Void
 
@@ -28,7 +27,7 @@ public enum ValueRules {
     }
   }
 
-  /// By the name of the struct that each one checks.
+  /// The rules, by the Go type name of the struct that each one checks.
   static let rules: [String: Rule] = [podRules, volumeRules, jobRules, networkRules, clusterRules]
     .reduce(into: [:]) { all, part in all.merge(part) { first, _ in first } }
 }

@@ -1,6 +1,7 @@
 import Tree
 
-/// The five fields of a schedule as sets of numbers, after robfig/cron's `SpecSchedule`.
+/// The five fields of a cron schedule, following `SpecSchedule` in robfig/cron. Each field is a bit
+/// set, in which bit N means that the value N matches.
 struct CronFields: Hashable, Sendable {
   private var minutes: UInt64 = 0
   private var hours: UInt64 = 0
@@ -8,7 +9,7 @@ struct CronFields: Hashable, Sendable {
   private var months: UInt64 = 0
   private var weekdays: UInt64 = 0
 
-  /// Set beside the numbers when a field says nothing.
+  /// An extra bit that marks a field as unrestricted (`*` or `?`).
   private static let star: UInt64 = 1 << 63
 
   init(_ spec: String) throws(CronError) {
@@ -30,18 +31,18 @@ struct CronFields: Hashable, Sendable {
     return bits
   }
 
-  /// `5`, `1-5`, `*`, each perhaps with `/step`.
+  /// Parses `5`, `1-5` or `*`, each with an optional `/step`, into a bit set.
   private static func range(_ text: String, _ bounds: CronBounds) throws(CronError) -> UInt64 {
     let parts = text.split(separator: "/", omittingEmptySubsequences: false).map { String($0) }
     let ends = parts[0].split(separator: "-", omittingEmptySubsequences: false).map { String($0) }
     var start = bounds.least
     var end = bounds.most
-    var extra = star
+    var starBit = star
     if ends[0] != "*", ends[0] != "?" {
       start = try bounds.number(ends[0])
       guard ends.count <= 2 else { throw CronError("too many hyphens: \(text)") }
       end = ends.count == 1 ? start : try bounds.number(ends[1])
-      extra = 0
+      starBit = 0
     }
     var step = 1
     switch parts.count {
@@ -49,27 +50,28 @@ struct CronFields: Hashable, Sendable {
     case 2:
       step = try CronBounds.whole(parts[1])
       if ends.count == 1 { end = bounds.most }
-      if step > 1 { extra = 0 }
+      if step > 1 { starBit = 0 }
     default: throw CronError("too many slashes: \(text)")
     }
-    func complain(_ what: String) -> CronError { CronError("\(what): \(text)") }
+    func failure(_ what: String) -> CronError { CronError("\(what): \(text)") }
     if start < bounds.least {
-      throw complain("beginning of range (\(start)) below minimum (\(bounds.least))")
+      throw failure("beginning of range (\(start)) below minimum (\(bounds.least))")
     }
     if end > bounds.most {
-      throw complain("end of range (\(end)) above maximum (\(bounds.most))")
+      throw failure("end of range (\(end)) above maximum (\(bounds.most))")
     }
     if start > end {
-      throw complain("beginning of range (\(start)) beyond end of range (\(end))")
+      throw failure("beginning of range (\(start)) beyond end of range (\(end))")
     }
-    if step == 0 { throw complain("step of range should be a positive number") }
-    return stride(from: start, through: end, by: step).reduce(extra) { $0 | 1 << UInt64($1) }
+    if step == 0 { throw failure("step of range should be a positive number") }
+    return stride(from: start, through: end, by: step).reduce(starBit) { $0 | 1 << UInt64($1) }
   }
 
+  /// The first matching Unix time after `time`, or nil if there is none within five years.
   func next(after time: Int64) -> Int64? {
     let start = CivilTime(unixSeconds: time + 1)
     var day = CivilTime(year: start.year, month: start.month, day: start.day)
-    // Only the first day is entered in its middle.
+    // The search starts partway through the first day, and at midnight on later days.
     var firstMinute = start.hour * 60 + start.minute + (start.second > 0 ? 1 : 0)
     while day.year <= start.year + 5 {
       if !has(months, day.month) {
@@ -86,7 +88,7 @@ struct CronFields: Hashable, Sendable {
     return nil
   }
 
-  /// The first minute of a day that fits.
+  /// The first matching minute of a day, counted from midnight, that is not before `first`.
   private func minute(from first: Int) -> Int? {
     var minute = first
     while minute < 24 * 60 {
@@ -101,21 +103,23 @@ struct CronFields: Hashable, Sendable {
     return nil
   }
 
-  /// When both fields name days, either is enough.
+  /// If both the day of the month and the weekday are restricted, matching either is enough.
   private func matches(_ day: CivilTime) -> Bool {
-    let fits = (has(days, day.day), has(weekdays, day.weekday))
-    let eitherIsOpen = days & Self.star != 0 || weekdays & Self.star != 0
-    return eitherIsOpen ? fits.0 && fits.1 : fits.0 || fits.1
+    let matchesDay = has(days, day.day)
+    let matchesWeekday = has(weekdays, day.weekday)
+    let eitherIsUnrestricted = days & Self.star != 0 || weekdays & Self.star != 0
+    if eitherIsUnrestricted { return matchesDay && matchesWeekday }
+    return matchesDay || matchesWeekday
   }
 
   private func has(_ set: UInt64, _ number: Int) -> Bool { set & 1 << UInt64(number) != 0 }
 }
 
-/// The numbers that a field takes, and their names.
+/// The range of a cron field's values, and their names.
 struct CronBounds {
   var least: Int
   var most: Int
-  /// From `least` on.
+  /// The names of consecutive values, starting with `least`.
   var names: [String] = []
 
   static let months = CronBounds(

@@ -12,7 +12,7 @@ public struct CronError: Error, Hashable, Sendable, CustomStringConvertible {
 public struct CronSchedule: Hashable, Sendable {
   enum Kind: Hashable, Sendable {
     case fields(CronFields)
-    /// Every so many seconds, counted from the last time.
+    /// `@every`: an interval in seconds, counted from the previous run.
     case every(Int64)
   }
 
@@ -26,7 +26,7 @@ public struct CronSchedule: Hashable, Sendable {
     if text.hasPrefix("TZ=") || text.hasPrefix("CRON_TZ="),
       let equals = text.utf8.firstIndex(of: UInt8(ascii: "="))
     {
-      // Upstream cannot cope with a zone that nothing follows.
+      // Upstream does not handle a time zone without a schedule after it.
       let space = text.utf8.firstIndex(of: UInt8(ascii: " ")) ?? text.utf8.endIndex
       let name = String(text[text.utf8.index(after: equals)..<space])
       guard let zone = TimeZoneOffsets.seconds(of: name) else {
@@ -57,7 +57,7 @@ public struct CronSchedule: Hashable, Sendable {
     }
   }
 
-  /// The first time after one, in seconds of Unix time; nil when there is none within five years.
+  /// The first scheduled Unix time after `time`, or nil if there is none within five years.
   public func next(after time: Int64) -> Int64? {
     switch kind {
     case .every(let seconds): time + seconds
@@ -65,7 +65,7 @@ public struct CronSchedule: Hashable, Sendable {
     }
   }
 
-  /// The last time after `start` and up to `end`, found without visiting the ones before it.
+  /// The last scheduled time after `start` and not after `end`, found by binary search.
   public func latest(after start: Int64, through end: Int64) -> Int64? {
     guard var latest = next(after: start), latest <= end else { return nil }
     if case .every(let seconds) = kind { return end - (end - start) % seconds }

@@ -6,11 +6,11 @@ public struct PodRank: Hashable, Sendable {
   /// `Pending`, `Unknown` or `Running`.
   public var phase: String
   public var isReady: Bool
-  /// Since when, in seconds of Unix time; nil when unknown.
+  /// When the pod became ready, in Unix time. Nil if unknown.
   public var readySince: Int64?
   /// The annotation `controller.kubernetes.io/pod-deletion-cost`.
   public var deletionCost: String?
-  /// How many Pods of the same controller stand on the same node.
+  /// The number of the same controller's pods on this pod's node.
   public var rank: Int
   /// The highest restart count of its containers.
   public var restarts: Int
@@ -35,18 +35,19 @@ public struct PodRank: Hashable, Sendable {
     self.uid = uid
   }
 
-  /// What two Pods are compared by. `uid` decides between ages of the same magnitude.
+  /// The criteria in order of precedence. `uid` breaks a tie between times of the same magnitude.
   public enum Criterion: Sendable {
     case scheduled, phase, readiness, cost, crowding, readyTime, restarts, age, uid
   }
 
   /// True when this Pod is deleted before another.
-  /// - Parameter now: seconds of Unix time: ages count by their magnitude only.
+  /// - Parameter now: the Unix time. Ages are compared only by their order of magnitude.
   public func isDeleted(before other: PodRank, now: Int64) -> Bool {
     compare(with: other, now: now)?.isFirst ?? false
   }
 
-  /// The first criterion in which the Pods differ; nil if they are equal.
+  /// The first criterion in which the pods differ, and whether this pod is deleted first. Nil if
+  /// they are equal.
   public func compare(with other: PodRank, now: Int64) -> (criterion: Criterion, isFirst: Bool)? {
     func byTime(_ criterion: Criterion, _ time: Int64?, _ otherTime: Int64?) -> (Criterion, Bool) {
       guard let time, let otherTime else { return (criterion, time == nil) }
@@ -68,7 +69,7 @@ public struct PodRank: Hashable, Sendable {
     return created == other.created ? nil : byTime(.age, created, other.created)
   }
 
-  /// The power of two of an age in nanoseconds.
+  /// The base-2 logarithm of an age in nanoseconds, rounded down.
   private static func magnitude(_ seconds: Int64) -> Int {
     guard seconds > 0 else { return -1 }
     let (nanoseconds, overflows) = seconds.multipliedReportingOverflow(by: 1_000_000_000)
@@ -83,7 +84,8 @@ public struct PodRank: Hashable, Sendable {
     }
   }
 
-  /// 0 for what is no plain 32-bit number.
+  /// The deletion cost. It is 0 unless the annotation is a 32-bit integer with no plus sign or
+  /// leading zero.
   public var cost: Int32 {
     guard let deletionCost, let first = deletionCost.utf8.first,
       first == UInt8(ascii: "-") || deletionCost == "0"

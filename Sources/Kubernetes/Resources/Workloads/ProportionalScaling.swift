@@ -18,7 +18,7 @@ public struct ProportionalScaling: Hashable, Sendable {
   ///   - size: `spec.replicas` of the ReplicaSet.
   ///   - annotation: its `deployment.kubernetes.io/max-replicas`.
   ///   - toAdd: the change to be shared, negative when scaling down.
-  ///   - added: what other ReplicaSets have got already.
+  ///   - added: the part of the change that other ReplicaSets have already received.
   public func share(
     ofSize size: Int, maxReplicasAnnotation annotation: String?, toAdd: Int, added: Int
   ) -> Int {
@@ -31,7 +31,7 @@ public struct ProportionalScaling: Hashable, Sendable {
     if deploymentReplicas == 0 { return -size }
     let before = annotation.flatMap { Int32($0) }.map { Int($0) } ?? statusReplicas
     let product = size * (deploymentReplicas + maxSurge)
-    // Go converts the infinite quotient to the least 32-bit number.
+    // Upstream divides by zero here, and Go converts the infinite quotient to the minimum Int32.
     if before == 0 { return Int(Int32(truncatingIfNeeded: Int(Int32.min) - size)) }
     return rounded(product, dividedBy: before) - size
   }

@@ -1,6 +1,6 @@
 import Tree
 
-/// `status.qosClass`, which decides who is evicted first.
+/// A pod's QoS class (`status.qosClass`), which affects the order of eviction.
 public enum QualityOfService: String, Hashable, Sendable {
   case guaranteed = "Guaranteed"
   case burstable = "Burstable"
@@ -24,7 +24,7 @@ public enum QualityOfService: String, Hashable, Sendable {
     }
   }
 
-  /// As `ComputePodQOS`, over containers and init containers.
+  /// Computes the class from a pod's containers and init containers (`ComputePodQOS`).
   public init(_ containers: [Container]) {
     let asksForAny = containers.contains {
       Self.isPositive($0.cpuRequest) || Self.isPositive($0.cpuLimit)
@@ -37,18 +37,18 @@ public enum QualityOfService: String, Hashable, Sendable {
       self = asksForAny ? .burstable : .bestEffort
       return
     }
-    let cpu = (Self.sum(containers.map(\.cpuRequest)), Self.sum(containers.map(\.cpuLimit)))
-    let memory = (
-      Self.sum(containers.map(\.memoryRequest)), Self.sum(containers.map(\.memoryLimit))
-    )
-    self = cpu.0 == cpu.1 && memory.0 == memory.1 ? .guaranteed : .burstable
+    let cpuRequest = Self.sum(containers.map(\.cpuRequest))
+    let cpuLimit = Self.sum(containers.map(\.cpuLimit))
+    let memoryRequest = Self.sum(containers.map(\.memoryRequest))
+    let memoryLimit = Self.sum(containers.map(\.memoryLimit))
+    self = cpuRequest == cpuLimit && memoryRequest == memoryLimit ? .guaranteed : .burstable
   }
 
   private static func isPositive(_ quantity: Quantity?) -> Bool {
     quantity.map { $0 > .zero } ?? false
   }
 
-  /// nil when nothing above zero is among them.
+  /// The sum of the positive quantities, or nil if there are none.
   private static func sum(_ quantities: [Quantity?]) -> Quantity? {
     quantities.reduce(nil) { sum, quantity in
       guard let quantity, quantity > .zero else { return sum }

@@ -32,8 +32,8 @@ public struct RollingArithmetic: Hashable, Sendable {
 
   /// `NewRSNewReplicas`: how large the new ReplicaSet may be now.
   /// - Parameters:
-  ///   - newReplicas: what the new ReplicaSet asks for.
-  ///   - allReplicas: what all ReplicaSets ask for together.
+  ///   - newReplicas: the new ReplicaSet's `spec.replicas`.
+  ///   - allReplicas: the sum of `spec.replicas` over all of the Deployment's ReplicaSets.
   public func newReplicaSetSize(newReplicas: Int32, allReplicas: Int32) -> Int32 {
     guard isRolling else { return replicas }
     guard allReplicas < maxReplicas else { return newReplicas }

@@ -1,14 +1,15 @@
 import Messages
 import Tree
 
-/// The zones of the IANA database with their offsets on the day that the model's time begins. Clocks are never changed.
+/// The IANA time zones, with their offsets on the day that simulated time begins. Offsets never
+/// change for daylight saving time.
 public enum TimeZoneOffsets {
   /// Seconds east of UTC; nil for an unknown name.
   public static func seconds(of name: String) -> Int64? {
     name.isEmpty || name == "Local" ? 0 : minutes[name].map { $0 * 60 }
   }
 
-  /// In byte order.
+  /// The names of all zones, in byte order.
   public static let names: [String] = minutes.keys.sortedByBytes()
 
   /// Each row has the minutes east of UTC, then names of zones.

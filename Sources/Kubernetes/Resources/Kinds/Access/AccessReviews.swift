@@ -43,7 +43,7 @@ public struct ResourceAttributes: Modeled {
   }
 }
 
-/// A verb on a path of the API server.
+/// A verb on a non-resource URL.
 public struct NonResourceAttributes: Modeled {
   public var path = ""
   public var verb = ""
@@ -71,7 +71,7 @@ public struct AccessReviewStatus: Modeled {
   }
 }
 
-/// Asks whether the asker may do something.
+/// Checks whether the current user can perform an action.
 public struct SelfSubjectAccessReview: Kind {
   public var spec = AccessReviewSpec()
   public var status = AccessReviewStatus()
@@ -95,7 +95,7 @@ public struct SelfSubjectAccessReview: Kind {
   }
 }
 
-/// Asks whether somebody may do something.
+/// Checks whether a user or group can perform an action.
 public struct SubjectAccessReview: Kind {
   public var spec = AccessReviewSpec()
   public var status = AccessReviewStatus()
@@ -113,7 +113,7 @@ public struct SubjectAccessReview: Kind {
   }
 }
 
-/// The same within one namespace.
+/// A SubjectAccessReview within one namespace.
 public struct LocalSubjectAccessReview: Kind {
   public var spec = AccessReviewSpec()
   public var status = AccessReviewStatus()
@@ -133,7 +133,7 @@ public struct LocalSubjectAccessReview: Kind {
   }
 }
 
-/// Asks for everything that the asker may do in a namespace.
+/// Lists the actions that the current user can perform in a namespace.
 public struct SelfSubjectRulesReview: Kind {
   public var spec: Value = .emptyObject
   public var status: Value = .null
@@ -153,7 +153,7 @@ public struct SelfSubjectRulesReview: Kind {
   }
 }
 
-/// Asks who the asker is.
+/// Returns the current user's identity.
 public struct SelfSubjectReview: Kind {
   public var status: Value = .null
   public var rest = Fields()
@@ -171,7 +171,7 @@ public struct SelfSubjectReview: Kind {
   }
 }
 
-/// Asks whom a token belongs to.
+/// Authenticates a bearer token.
 public struct TokenReview: Kind {
   public var spec: Value = .emptyObject
   public var status: Value = .null

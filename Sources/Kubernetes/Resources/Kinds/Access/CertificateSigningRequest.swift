@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// Asks for a certificate, which somebody must approve.
+/// A request for an X.509 certificate, which must be approved before it is signed.
 public struct CertificateSigningRequest: SpecStatusKind {
   public var spec = CertificateSigningRequestSpec()
   public var status = CertificateSigningRequestStatus()
@@ -88,10 +88,18 @@ public struct CertificateSigningRequestStatus: Modeled {
     $0.field("certificate", \.certificate)
   }
 
+  /// The CONDITION column.
   fileprivate var text: String {
     let types = conditions.map(\.type)
     guard !types.isEmpty else { return "Pending" }
-    return (types.contains("Denied") ? "Denied" : types.contains("Approved") ? "Approved" : "")
-      + (types.contains("Failed") ? ",Failed" : "") + (certificate.isEmpty ? "" : ",Issued")
+    var text = ""
+    if types.contains("Denied") {
+      text = "Denied"
+    } else if types.contains("Approved") {
+      text = "Approved"
+    }
+    if types.contains("Failed") { text += ",Failed" }
+    if !certificate.isEmpty { text += ",Issued" }
+    return text
   }
 }

@@ -61,7 +61,7 @@ public struct ClusterRole: Kind {
   }
 }
 
-/// Some verbs on some resources or paths.
+/// Allows a set of verbs on resources or non-resource URLs.
 public struct PolicyRule: Modeled {
   public var verbs: [String] = []
   public var apiGroups: [String] = []
@@ -118,7 +118,7 @@ public struct PolicyRule: Modeled {
   }
 }
 
-/// The roles whose rules are gathered in another.
+/// Selects the ClusterRoles whose rules are aggregated into this one.
 public struct AggregationRule: Modeled {
   public var clusterRoleSelectors: [LabelSelector] = []
   public var rest = Fields()

@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// What RoleBindings and ClusterRoleBindings share.
+/// The fields and behavior that RoleBindings and ClusterRoleBindings share.
 public protocol RoleGrant: Kind {
   var subjects: [Subject] { get set }
   var roleRef: RoleReference { get set }

@@ -2,7 +2,8 @@ import Messages
 import Simulation
 import Tree
 
-/// A note that a component leaves about an object; kept for an hour.
+/// A Kubernetes Event: a component's report about an object. The name sets it apart from the
+/// simulation's own events.
 @dynamicMemberLookup
 public struct ClusterEvent: Kind {
   public struct Contents: Hashable, Sendable {
@@ -21,7 +22,7 @@ public struct ClusterEvent: Kind {
 
     init() {}
 
-    fileprivate mutating func tell(
+    fileprivate mutating func setFirstOccurrence(
       about object: any Record, fieldPath: String, reason: String, message: String, type: String,
       at time: Time, from component: String, host: String
     ) {
@@ -40,7 +41,8 @@ public struct ClusterEvent: Kind {
     }
   }
 
-  /// The fields, behind one reference: events are the most numerous objects, and each is passed on several times.
+  /// The fields, behind one reference, because Events are the most numerous objects and each is
+  /// copied several times.
   private var contents: Shared<Contents>
   public var rest = Fields()
 
@@ -58,7 +60,7 @@ public struct ClusterEvent: Kind {
   ) {
     contents = Shared(wrappedValue: Contents())
     // Set in place: building the contents first and then storing them would copy them.
-    contents.wrappedValue.tell(
+    contents.wrappedValue.setFirstOccurrence(
       about: object, fieldPath: fieldPath, reason: reason, message: message, type: type, at: time,
       from: component, host: host)
   }
@@ -120,16 +122,16 @@ public struct ClusterEvent: Kind {
     Column("Subobject", wide: true) { event, _ in event.involvedObject.fieldPath },
     Column("Source", wide: true) { event, _ in event.body.sourceText },
     Column("Message") { event, _ in event.message },
-    Column("First Seen", wide: true) { event, now in elapsed(since: event.body.firstMoment, now) },
+    Column("First Seen", wide: true) { event, now in elapsed(since: event.body.firstSeen, now) },
     Column("Count", wide: true) { event, _ in String(max(1, event.body.count)) },
     Column("Name", wide: true) { event, _ in event.metadata.name },
   ]
 
-  private var firstMoment: Time? {
+  private var firstSeen: Time? {
     self.firstTimestamp ?? self.eventTime.map { Time(unixSeconds: $0.unixMicroseconds / 1_000_000) }
   }
   private func lastSeen(_ now: Instant) -> String {
-    elapsed(since: self.lastTimestamp ?? firstMoment, now)
+    elapsed(since: self.lastTimestamp ?? firstSeen, now)
   }
   private var sourceText: String {
     let component = self.source.component.isEmpty ? self.reportingComponent : self.source.component
@@ -172,7 +174,6 @@ public struct Lease: Kind {
 /// Holder and times of a Lease.
 public struct LeaseSpec: Modeled {
   public var holderIdentity: String?
-  /// Seconds.
   public var leaseDurationSeconds: Int32?
   public var acquireTime: MicroTime?
   public var renewTime: MicroTime?

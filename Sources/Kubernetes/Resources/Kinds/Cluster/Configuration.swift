@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// Settings as text, by key.
+/// Non-confidential configuration as key-value pairs.
 public struct ConfigMap: Kind {
   public var data = StringMap()
   public var binaryData = StringMap()
@@ -54,7 +54,7 @@ public struct ConfigMap: Kind {
   }
 }
 
-/// Settings that are shown to fewer people; base64 hides nothing.
+/// Sensitive data as key-value pairs. The values in `data` are Base64-encoded, not encrypted.
 public struct Secret: Kind {
   public var data = StringMap()
   public var stringData = StringMap()
@@ -99,7 +99,7 @@ public struct Secret: Kind {
     {
       errors.required("metadata.annotations[\(account)]")
     }
-    for key in Self.neededKeys(of: type, data) { errors.required("data[\(key)]") }
+    for key in Self.missingKeys(of: type, data) { errors.required("data[\(key)]") }
     if type == "kubernetes.io/dockerconfigjson", let text = data[".dockerconfigjson"] {
       let json = String(decoding: Base64.decoded(text) ?? [], as: UTF8.self)
       do throws(JSONError) { _ = try Value(json: json) } catch {
@@ -109,8 +109,8 @@ public struct Secret: Kind {
     }
   }
 
-  /// The keys that a type demands and the data lack.
-  private static func neededKeys(of type: String, _ data: StringMap) -> [String] {
+  /// The keys that a Secret's type requires and `data` lacks.
+  private static func missingKeys(of type: String, _ data: StringMap) -> [String] {
     let needed: [String] =
       switch type {
       case "kubernetes.io/tls": ["tls.crt", "tls.key"]
@@ -144,7 +144,7 @@ public struct Secret: Kind {
   }
 }
 
-/// A pod's identity towards the API server.
+/// The identity with which pods authenticate to the API server.
 public struct ServiceAccount: Kind {
   public var secrets: Value = .null
   public var imagePullSecrets: Value = .null

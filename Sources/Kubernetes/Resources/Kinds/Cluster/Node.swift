@@ -27,7 +27,8 @@ public struct Node: SpecStatusKind {
 
   public static let selectableFields = ["spec.unschedulable"]
   public func selectableField(_ path: String) -> String? {
-    path == "spec.unschedulable" ? (spec.unschedulable ? "true" : "false") : nil
+    guard path == "spec.unschedulable" else { return nil }
+    return spec.unschedulable ? "true" : "false"
   }
 
   public static let columns: [Column<Node>] = [
@@ -57,25 +58,25 @@ public struct Node: SpecStatusKind {
 
   private var statusText: String {
     let ready = status.condition("Ready")
-    let word =
+    let readiness =
       ready.map { $0.status == "True" ? "Ready" : "NotReady" } ?? "Unknown"
-    return word + (spec.unschedulable ? ",SchedulingDisabled" : "")
+    return readiness + (spec.unschedulable ? ",SchedulingDisabled" : "")
   }
 
   public func validate(_ metadata: Metadata, _ errors: inout FieldErrors) {
     for (index, taint) in spec.taints.enumerated() {
-      let place = "metadata.taints[\(index)]"
-      errors.check(taint.key, place + ".key", with: NameRules.qualifiedName)
+      let path = "metadata.taints[\(index)]"
+      errors.check(taint.key, path + ".key", with: NameRules.qualifiedName)
       if taint.effect.isEmpty {
-        errors.required(place + ".effect")
+        errors.required(path + ".effect")
       } else {
         errors.checkOneOf(
-          taint.effect, place + ".effect", "NoSchedule", "PreferNoSchedule", "NoExecute")
+          taint.effect, path + ".effect", "NoSchedule", "PreferNoSchedule", "NoExecute")
       }
       if spec.taints[..<index].contains(where: { $0.key == taint.key && $0.effect == taint.effect })
       {
         errors.duplicate(
-          place,
+          path,
           "core.Taint{Key:\(quoted(taint.key)), Value:\(quoted(taint.value)), Effect:\(quoted(taint.effect)), TimeAdded:<nil>}"
         )
       }
@@ -140,7 +141,7 @@ public struct NodeStatus: Modeled {
   public func address(_ type: String) -> String? { addresses.first { $0.type == type }?.address }
 }
 
-/// One observation about a node.
+/// A condition of a node, such as Ready or MemoryPressure.
 public struct NodeCondition: Modeled {
   public var type = ""
   public var status = ""
@@ -176,7 +177,7 @@ public struct NodeAddress: Modeled {
   }
 }
 
-/// Versions and identities of a node.
+/// A node's system information: IDs and software versions.
 public struct NodeInfo: Modeled {
   public var machineID = ""
   public var systemUUID = ""
@@ -207,7 +208,6 @@ public struct NodeInfo: Modeled {
 /// An image that is on a node.
 public struct NodeImage: Modeled {
   public var names: [String] = []
-  /// Bytes.
   public var sizeBytes: Int64 = 0
   public var rest = Fields()
   public init() {}

@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// Another way to run containers, such as in small virtual machines.
+/// A container runtime configuration that pods can select, such as one that uses lightweight VMs.
 public struct RuntimeClass: Kind {
   public var handler = ""
   public var overhead: Value = .null
@@ -38,7 +38,7 @@ public struct RuntimeClass: Kind {
   }
 }
 
-/// The health of a control plane component; an old kind that newer clusters warn about.
+/// The health of a control plane component. This kind is deprecated.
 public struct ComponentStatus: Kind {
   public var conditions: [Value] = []
   public var rest = Fields()
@@ -67,7 +67,7 @@ public struct ComponentStatus: Kind {
   ]
 }
 
-/// Gives a pod its node; what the scheduler writes.
+/// Assigns a pod to a node. The scheduler creates it.
 public struct Binding: Kind {
   public var target = ObjectReference()
   public var rest = Fields()

@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// A group and version of the API and who serves it.
+/// Registers the server for an API group and version with the aggregation layer.
 public struct APIService: Kind {
   public var spec: Value = .emptyObject
   public var status: Value = .emptyObject
@@ -32,8 +32,8 @@ public struct APIService: Kind {
         $0["type"]?.string == "Available"
       }
       guard let condition else { return "Unknown" }
-      let word = condition["status"]?.string ?? "Unknown"
-      return word == "True" ? word : "\(word) (\(condition["reason"]?.string ?? ""))"
+      let status = condition["status"]?.string ?? "Unknown"
+      return status == "True" ? status : "\(status) (\(condition["reason"]?.string ?? ""))"
     },
     .age,
   ]

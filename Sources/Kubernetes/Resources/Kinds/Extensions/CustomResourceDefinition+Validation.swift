@@ -1,6 +1,6 @@
 import Tree
 
-/// The API server's rules for definitions, after `ValidateCustomResourceDefinition`.
+/// The validation of CustomResourceDefinitions, following `ValidateCustomResourceDefinition`.
 extension CustomResourceDefinition {
   public func validate(_ metadata: Metadata, _ errors: inout FieldErrors) {
     let names = spec.names
@@ -34,22 +34,24 @@ extension CustomResourceDefinition {
       let path = "spec.versions[\(index)]"
       errors.check(version.name, path + ".name", with: NameRules.dns1035Label)
       if let schema = version.validation["openAPIV3Schema"], schema.object != nil {
-        if let place = self.path(of: "schema", shared: "validation", index, \.validation) {
+        if let fieldPath = self.path(of: "schema", shared: "validation", index, \.validation) {
           SchemaRules.validate(
-            schema, at: place + ".openAPIV3Schema",
+            schema, at: fieldPath + ".openAPIV3Schema",
             hasStatus: version.subresources["status"]?.object != nil, &errors)
         }
       } else {
         errors.required(path + ".schema.openAPIV3Schema", "schemas are required")
       }
       if let scale = version.subresources["scale"], scale.object != nil,
-        let place = self.path(of: "subresources", index, \.subresources)
+        let fieldPath = self.path(of: "subresources", index, \.subresources)
       {
-        Self.validate(scale: scale, at: place + ".scale", &errors)
+        Self.validate(scale: scale, at: fieldPath + ".scale", &errors)
       }
-      if let place = self.path(of: "additionalPrinterColumns", index, \.additionalPrinterColumns) {
+      if let fieldPath = self.path(
+        of: "additionalPrinterColumns", index, \.additionalPrinterColumns)
+      {
         for (number, column) in version.additionalPrinterColumns.enumerated() {
-          Self.validate(column, at: "\(place)[\(number)]", &errors)
+          Self.validate(column, at: "\(fieldPath)[\(number)]", &errors)
         }
       }
     }
@@ -61,8 +63,9 @@ extension CustomResourceDefinition {
     }
   }
 
-  /// The path of a version's field in errors. The server moves a field that all versions share up to the spec, and
-  /// validates it once; nil for its repetitions.
+  /// The path of a version's field in errors. If all versions have the same value, the server moves
+  /// it up to the spec, under the name `shared`, and validates it once. The result is then nil for
+  /// all but the first version.
   private func path<Field: Equatable>(
     of name: String, shared: String? = nil, _ index: Int, _ field: (DefinitionVersion) -> Field
   ) -> String? {
@@ -103,15 +106,15 @@ extension CustomResourceDefinition {
       ("specReplicasPath", [".spec"]), ("statusReplicasPath", [".status"]),
       ("labelSelectorPath", [".spec", ".status"]),
     ] {
-      let place: String = path + "." + key
+      let fieldPath: String = path + "." + key
       let value: String = scale[key]?.string ?? ""
       if value.isEmpty {
-        if key != "labelSelectorPath" { errors.required(place) }
+        if key != "labelSelectorPath" { errors.required(fieldPath) }
       } else if !value.hasPrefix(".") {
-        errors.invalid(place, string: value, relativePath)
+        errors.invalid(fieldPath, string: value, relativePath)
       } else if !roots.contains(where: { value.hasPrefix($0 + ".") }) {
         let choice: String = (roots.count > 1 ? "either " : "") + roots.joined(separator: " or ")
-        errors.invalid(place, string: value, "should be a json path under " + choice)
+        errors.invalid(fieldPath, string: value, "should be a json path under " + choice)
       }
     }
   }

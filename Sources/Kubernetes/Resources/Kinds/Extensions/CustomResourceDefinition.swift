@@ -23,7 +23,7 @@ public struct CustomResourceDefinition: SpecStatusKind {
     $0.field("status", \.status, always: true)
   }
 
-  /// Keeps the definition until its objects are gone.
+  /// The finalizer that delays the definition's deletion until its custom objects are gone.
   public static let finalizer = "customresourcecleanup.apiextensions.k8s.io"
 
   public static let columns: [Column<CustomResourceDefinition>] = [.name, .createdAt]

@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// Programs that may change objects before they are stored.
+/// Admission webhooks that can modify or reject objects.
 public struct MutatingWebhookConfiguration: Kind {
   public var webhooks: [Value] = []
   public var rest = Fields()
@@ -25,7 +25,7 @@ public struct MutatingWebhookConfiguration: Kind {
   public func specDiffers(from old: Self) -> Bool { webhooks != old.webhooks }
 }
 
-/// Programs that may refuse objects before they are stored.
+/// Admission webhooks that can reject objects.
 public struct ValidatingWebhookConfiguration: Kind {
   public var webhooks: [Value] = []
   public var rest = Fields()
@@ -48,7 +48,7 @@ public struct ValidatingWebhookConfiguration: Kind {
   public func specDiffers(from old: Self) -> Bool { webhooks != old.webhooks }
 }
 
-/// Rules, as expressions, that objects must satisfy.
+/// An admission policy that validates requests with CEL expressions.
 public struct ValidatingAdmissionPolicy: Kind {
   public var spec: Value = .emptyObject
   public var status: Value = .emptyObject
@@ -79,7 +79,7 @@ public struct ValidatingAdmissionPolicy: Kind {
   public func specDiffers(from old: Self) -> Bool { spec != old.spec }
 }
 
-/// Puts an admission policy in force.
+/// Enables a ValidatingAdmissionPolicy for a set of resources.
 public struct ValidatingAdmissionPolicyBinding: Kind {
   public var spec: Value = .emptyObject
   public var rest = Fields()

@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// The use of all programs of a node, as metrics-server measured it last. Nobody stores it.
+/// A node's latest resource usage. metrics-server serves it, and it is not stored in etcd.
 public struct NodeMetrics: Kind {
   public var timestamp: Time?
   public var window = ""

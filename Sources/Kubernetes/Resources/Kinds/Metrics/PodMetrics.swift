@@ -2,7 +2,8 @@ import Messages
 import Simulation
 import Tree
 
-/// The use of a pod's containers, as metrics-server measured it last. Nobody stores it.
+/// The latest resource usage of a pod's containers. metrics-server serves it, and it is not stored
+/// in etcd.
 public struct PodMetrics: Kind {
   public var timestamp: Time?
   public var window = ""
@@ -24,7 +25,7 @@ public struct PodMetrics: Kind {
       "containers", \.containers, "The usage of each container.", "各容器的用量。", always: true)
   }
 
-  /// The use of all containers together.
+  /// The pod's usage of a resource, summed over its containers.
   public func total(_ resource: String) -> Quantity {
     containers.reduce(Quantity.zero) { $0 + ($1.usage[resource] ?? .zero) }
   }
@@ -37,7 +38,7 @@ public struct PodMetrics: Kind {
   ]
 }
 
-/// The use of one container.
+/// The resource usage of one container.
 public struct ContainerMetrics: Modeled {
   public var name = ""
   public var usage = NamedValues<Quantity>()

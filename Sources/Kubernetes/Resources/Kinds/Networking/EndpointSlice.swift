@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// Addresses behind a Service, at most a hundred to a slice.
+/// A subset of a Service's endpoints. The controller puts at most 100 in each slice.
 public struct EndpointSlice: Kind {
   public var addressType = ""
   public var endpoints: [Endpoint] = []
@@ -38,7 +38,7 @@ public struct EndpointSlice: Kind {
     .age,
   ]
 
-  /// At most three of a list, as `listWithMoreString` writes it.
+  /// Formats up to three items and counts the rest, as `listWithMoreString` does.
   private static func text(_ items: [String]) -> String {
     let list = items.prefix(3).joined(separator: ",")
     if items.count > 3 { return "\(list) + \(items.count - 3) more..." }
@@ -67,8 +67,8 @@ public struct EndpointSlice: Kind {
     // As in Endpoints, the addresses of pods are exempt.
     for (index, endpoint) in endpoints.enumerated()
     where addressType == "IPv4" && endpoint.targetRef == nil {
-      for (place, address) in endpoint.addresses.enumerated() {
-        let path: String = "endpoints[\(index)].addresses[\(place)]"
+      for (addressIndex, address) in endpoint.addresses.enumerated() {
+        let path: String = "endpoints[\(index)].addresses[\(addressIndex)]"
         var generic = FieldErrors()
         generic.checkAddress(address, path)
         if !generic.isEmpty {
@@ -124,7 +124,7 @@ public struct EndpointConditions: Modeled {
   }
 }
 
-/// One port of the addresses of a slice.
+/// A port that all endpoints of a slice expose.
 public struct SlicePort: Modeled {
   public var name: String?
   public var `protocol`: String?

@@ -2,7 +2,7 @@ import Tree
 
 import struct Wire.IPv4Address
 
-/// The API server's rules for Ingresses, after `ValidateIngressSpec`.
+/// The validation of Ingresses, following `ValidateIngressSpec`.
 extension Ingress {
   public func validate(_ metadata: Metadata, _ errors: inout FieldErrors) {
     if spec.rules.isEmpty, spec.defaultBackend == nil {
@@ -15,9 +15,9 @@ extension Ingress {
       rule.validate(at: "spec.rules[\(index)]", &errors)
     }
     for (index, tls) in spec.tls.enumerated() {
-      for (place, host) in tls.hosts.enumerated() {
+      for (hostIndex, host) in tls.hosts.enumerated() {
         for problem in HostRules.problems(host) {
-          errors.invalid("spec.tls[\(index)].hosts[\(place)]", string: host, problem)
+          errors.invalid("spec.tls[\(index)].hosts[\(hostIndex)]", string: host, problem)
         }
       }
       if !tls.secretName.isEmpty {
@@ -42,6 +42,7 @@ enum HostRules {
     host.contains("*") ? NameRules.wildcardDNS1123Subdomain(host) : NameRules.dns1123Subdomain(host)
   }
 
+  /// True for an IPv4 address, or for anything with two or more colons, which is taken as IPv6.
   static func isAddress(_ text: String) -> Bool {
     IPv4Address(parsing: text) != nil || text.count { $0 == ":" } > 1
   }
@@ -66,29 +67,29 @@ extension IngressRule {
 }
 
 extension IngressPath {
-  func validate(at place: String, _ errors: inout FieldErrors) {
+  func validate(at fieldPath: String, _ errors: inout FieldErrors) {
     guard let pathType else {
-      return errors.required(place + ".pathType", "pathType must be specified")
+      return errors.required(fieldPath + ".pathType", "pathType must be specified")
     }
     let types = ["Exact", "ImplementationSpecific", "Prefix"]
     switch pathType {
     case "Exact", "Prefix":
       if !path.hasPrefix("/") {
-        errors.invalid(place + ".path", string: path, "must be an absolute path")
+        errors.invalid(fieldPath + ".path", string: path, "must be an absolute path")
       }
       for part in ["//", "/./", "/../", "%2f", "%2F"] where path.contains(part) {
-        errors.invalid(place + ".path", string: path, "must not contain '\(part)'")
+        errors.invalid(fieldPath + ".path", string: path, "must not contain '\(part)'")
       }
       for end in ["/..", "/."] where path.hasSuffix(end) {
-        errors.invalid(place + ".path", string: path, "cannot end with '\(end)'")
+        errors.invalid(fieldPath + ".path", string: path, "cannot end with '\(end)'")
       }
     case "ImplementationSpecific":
       if !path.isEmpty, !path.hasPrefix("/") {
-        errors.invalid(place + ".path", string: path, "must be an absolute path")
+        errors.invalid(fieldPath + ".path", string: path, "must be an absolute path")
       }
-    default: errors.unsupported(place + ".pathType", pathType, types)
+    default: errors.unsupported(fieldPath + ".pathType", pathType, types)
     }
-    backend.validate(at: place + ".backend", &errors)
+    backend.validate(at: fieldPath + ".backend", &errors)
   }
 }
 

@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// Leads HTTP requests from outside to Services, by host and path.
+/// Routes external HTTP requests to Services by host and path.
 public struct Ingress: SpecStatusKind {
   public var spec = IngressSpec()
   public var status = IngressStatus()
@@ -30,8 +30,8 @@ public struct Ingress: SpecStatusKind {
     },
     Column("Hosts") { ingress, _ in ingress.spec.hostsText },
     Column("Address") { ingress, _ in
-      let given = ingress.status.loadBalancer["ingress"]?.array ?? []
-      return given.compactMap { entry in
+      let entries = ingress.status.loadBalancer["ingress"]?.array ?? []
+      return entries.compactMap { entry in
         let ip = entry["ip"]?.string ?? ""
         return ip.isEmpty ? entry["hostname"]?.string : ip
       }.joined(separator: ",")
@@ -61,8 +61,9 @@ public struct IngressSpec: Modeled {
     let hosts = rules.map(\.host).filter { !$0.isEmpty }
     if hosts.isEmpty { return "*" }
     let list = hosts.prefix(3).joined(separator: ",")
-    return rules.drop(while: { $0.host != hosts.dropFirst(2).first }).count > 1
-      ? "\(list) + \(rules.count - 3) more..." : list
+    let thirdHost: String? = hosts.dropFirst(2).first
+    let hasMoreRules: Bool = rules.drop(while: { $0.host != thirdHost }).count > 1
+    return hasMoreRules ? "\(list) + \(rules.count - 3) more..." : list
   }
 }
 
@@ -114,7 +115,7 @@ public struct IngressTLS: Modeled {
   }
 }
 
-/// The paths of one host.
+/// The routing rule for one host.
 public struct IngressRule: Modeled {
   public var host = ""
   public var http: IngressPaths?
@@ -126,7 +127,7 @@ public struct IngressRule: Modeled {
   }
 }
 
-/// Paths and where each leads.
+/// The HTTP paths of a rule.
 public struct IngressPaths: Modeled {
   public var paths: [IngressPath] = []
   public var rest = Fields()
@@ -136,7 +137,7 @@ public struct IngressPaths: Modeled {
   }
 }
 
-/// One path and where it leads.
+/// An HTTP path and its backend.
 public struct IngressPath: Modeled {
   public var path = ""
   public var pathType: String?

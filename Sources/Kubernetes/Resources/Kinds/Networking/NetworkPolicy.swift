@@ -4,7 +4,7 @@ import Tree
 
 import struct Wire.CIDR
 
-/// Says who may talk to pods, and whom they may talk to.
+/// Controls the traffic to and from the pods that it selects.
 public struct NetworkPolicy: Kind {
   public var spec = NetworkPolicySpec()
   public var rest = Fields()
@@ -152,7 +152,7 @@ public struct NetworkPolicyPort: Modeled {
   }
 }
 
-/// The other side: pods, pods of namespaces, or a range of addresses.
+/// The source or destination in a rule: pods, namespaces, or an IP block.
 public struct NetworkPolicyPeer: Modeled {
   public var podSelector: LabelSelector?
   public var namespaceSelector: LabelSelector?
@@ -177,7 +177,7 @@ public struct NetworkPolicyPeer: Modeled {
   }
 }
 
-/// A range of addresses with holes.
+/// A CIDR range, minus the ranges in `except`.
 public struct IPBlock: Modeled {
   public var cidr = ""
   public var except: [String] = []
@@ -190,20 +190,20 @@ public struct IPBlock: Modeled {
 
   func validate(at path: String, _ errors: inout FieldErrors) {
     if cidr.isEmpty { return errors.required(path + ".cidr") }
-    // Ranges of IPv6 are taken as they are.
+    // IPv6 ranges are not validated.
     if cidr.contains(":") { return }
-    let words = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)"
+    let invalidCIDR = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)"
     guard cidr.contains("/"), let range = CIDR(parsing: cidr) else {
-      return errors.invalid(path + ".cidr", string: cidr, words)
+      return errors.invalid(path + ".cidr", string: cidr, invalidCIDR)
     }
-    for (index, hole) in except.enumerated() {
-      let place = "\(path).except[\(index)]"
-      guard hole.contains("/"), let part = CIDR(parsing: hole) else {
-        errors.invalid(place, string: hole, words)
+    for (index, exception) in except.enumerated() {
+      let exceptionPath = "\(path).except[\(index)]"
+      guard exception.contains("/"), let part = CIDR(parsing: exception) else {
+        errors.invalid(exceptionPath, string: exception, invalidCIDR)
         continue
       }
       if part.length == range.length || !range.contains(part) {
-        errors.invalid(place, string: hole, "must be a strict subset of `cidr`")
+        errors.invalid(exceptionPath, string: exception, "must be a strict subset of `cidr`")
       }
     }
   }

@@ -1,6 +1,8 @@
 import Tree
 
 extension Container {
+  /// Validates one container of `spec`. `names` collects the pod's container names, to find
+  /// duplicates.
   func validate(
     at path: String, spec: PodSpec, isInit: Bool = false, _ names: inout [String],
     _ errors: inout FieldErrors
@@ -62,17 +64,17 @@ extension Container {
   ) {
     for name in ["postStart", "preStop"] {
       guard let handler = rest["lifecycle"]?[name] else { continue }
-      let place = path + "." + name
-      errors.checkHandler(handler, ["exec", "httpGet", "tcpSocket", "sleep"], place)
+      let fieldPath = path + "." + name
+      errors.checkHandler(handler, ["exec", "httpGet", "tcpSocket", "sleep"], fieldPath)
       if let sleep = handler["sleep"] {
         let seconds = sleep["seconds"]?.int ?? 0
         if errors.allowsZeroSleep, seconds < 0 || seconds > grace {
           errors.invalid(
-            place + ".sleep", seconds,
+            fieldPath + ".sleep", seconds,
             "must be non-negative and less than terminationGracePeriodSeconds (\(grace))")
         } else if !errors.allowsZeroSleep, seconds <= 0 || seconds > grace {
           errors.invalid(
-            place + ".sleep", seconds,
+            fieldPath + ".sleep", seconds,
             "must be greater than 0 and less than terminationGracePeriodSeconds (\(grace)). Enable AllowPodLifecycleSleepActionZeroValue feature gate for zero sleep."
           )
         }
@@ -83,55 +85,56 @@ extension Container {
   private func validatePorts(at path: String, _ errors: inout FieldErrors) {
     var names: [String] = []
     for (index, port) in ports.enumerated() {
-      let place = "\(path)[\(index)]"
+      let fieldPath = "\(path)[\(index)]"
       if !port.name.isEmpty {
         let problems = NameRules.portName(port.name)
-        for problem in problems { errors.invalid(place + ".name", string: port.name, problem) }
+        for problem in problems { errors.invalid(fieldPath + ".name", string: port.name, problem) }
         if problems.isEmpty {
           if names.contains(port.name) {
-            errors.duplicate(place + ".name", quoted(port.name))
+            errors.duplicate(fieldPath + ".name", quoted(port.name))
           } else {
             names.append(port.name)
           }
         }
       }
       if port.containerPort == 0 {
-        errors.required(place + ".containerPort")
+        errors.required(fieldPath + ".containerPort")
       } else {
-        errors.checkPort(Int64(port.containerPort), place + ".containerPort")
+        errors.checkPort(Int64(port.containerPort), fieldPath + ".containerPort")
       }
-      if port.hostPort != 0 { errors.checkPort(Int64(port.hostPort), place + ".hostPort") }
-      errors.checkOneOf(port.protocol, place + ".protocol", "SCTP", "TCP", "UDP")
+      if port.hostPort != 0 { errors.checkPort(Int64(port.hostPort), fieldPath + ".hostPort") }
+      errors.checkOneOf(port.protocol, fieldPath + ".protocol", "SCTP", "TCP", "UDP")
     }
   }
 
   private func validateEnvironment(at path: String, _ errors: inout FieldErrors) {
     for (index, variable) in env.enumerated() {
-      let place = "\(path)[\(index)]"
+      let fieldPath = "\(path)[\(index)]"
       if variable.name.isEmpty {
-        errors.required(place + ".name")
+        errors.required(fieldPath + ".name")
       } else {
-        errors.check(variable.name, place + ".name", with: NameRules.relaxedEnvVarName)
+        errors.check(variable.name, fieldPath + ".name", with: NameRules.relaxedEnvVarName)
       }
     }
   }
 
   private func validateMounts(at path: String, volumes: [Volume], _ errors: inout FieldErrors) {
     for (index, mount) in volumeMounts.enumerated() {
-      let place = "\(path)[\(index)]"
-      if mount.name.isEmpty { errors.required(place + ".name") }
+      let fieldPath = "\(path)[\(index)]"
+      if mount.name.isEmpty { errors.required(fieldPath + ".name") }
       if !volumes.contains(where: { $0.name == mount.name }) {
-        errors.notFound(place + ".name", quoted(mount.name))
+        errors.notFound(fieldPath + ".name", quoted(mount.name))
       }
-      if mount.mountPath.isEmpty { errors.required(place + ".mountPath") }
+      if mount.mountPath.isEmpty { errors.required(fieldPath + ".mountPath") }
       if volumeMounts[..<index].contains(where: { $0.mountPath == mount.mountPath }) {
-        errors.invalid(place + ".mountPath", string: mount.mountPath, "must be unique")
+        errors.invalid(fieldPath + ".mountPath", string: mount.mountPath, "must be unique")
       }
       if !mount.subPath.isEmpty { errors.checkDescending(mount.subPath, path + ".subPath") }
       let rest: Value = mount.tree
       if let text = rest["subPathExpr"]?.string, !text.isEmpty, !mount.subPath.isEmpty {
         errors.invalid(
-          place + ".subPathExpr", string: text, "subPathExpr and subPath are mutually exclusive")
+          fieldPath + ".subPathExpr", string: text, "subPathExpr and subPath are mutually exclusive"
+        )
       }
       let mode = rest["mountPropagation"]?.string
       let field = path + ".mountPropagation"
@@ -147,18 +150,18 @@ extension Container {
 extension ResourceRequirements {
   public func validate(at path: String, _ errors: inout FieldErrors) {
     for (name, limit) in limits {
-      let place = "\(path).limits[\(name)]"
-      Self.validateName(name, at: place, &errors)
+      let fieldPath = "\(path).limits[\(name)]"
+      Self.validateName(name, at: fieldPath, &errors)
       if limit < Quantity.zero {
-        errors.invalid(place, string: limit.text, "must be greater than or equal to 0")
+        errors.invalid(fieldPath, string: limit.text, "must be greater than or equal to 0")
       }
     }
     validateExtended(at: path, &errors)
     for (name, request) in requests {
-      let place = "\(path).requests[\(name)]"
-      Self.validateName(name, at: place, &errors)
+      let fieldPath = "\(path).requests[\(name)]"
+      Self.validateName(name, at: fieldPath, &errors)
       if request < Quantity.zero {
-        errors.invalid(place, string: request.text, "must be greater than or equal to 0")
+        errors.invalid(fieldPath, string: request.text, "must be greater than or equal to 0")
       }
       if let limit = limits[name], limit < request {
         // The message names the resource, and the limit that is too low.
@@ -197,17 +200,17 @@ extension FieldErrors {
     guard let kind = kinds.first, let action = handler[kind] else {
       return required(path, "must specify a handler type")
     }
-    let place: String = path + "." + kind
+    let fieldPath: String = path + "." + kind
     if kind == "exec" {
-      if (action["command"]?.array ?? []).isEmpty { required(place + ".command") }
+      if (action["command"]?.array ?? []).isEmpty { required(fieldPath + ".command") }
     } else if let name = action["port"]?.string {
-      check(name, place + ".port", with: NameRules.portName)
+      check(name, fieldPath + ".port", with: NameRules.portName)
     } else if kind != "sleep" {
-      checkPort(action["port"]?.int ?? 0, place + ".port")
+      checkPort(action["port"]?.int ?? 0, fieldPath + ".port")
     }
     // An empty scheme defaults to HTTP.
     if action["scheme"] != "" {
-      checkOneOf(action["scheme"]?.string, place + ".scheme", "HTTP", "HTTPS")
+      checkOneOf(action["scheme"]?.string, fieldPath + ".scheme", "HTTP", "HTTPS")
     }
     for extra in kinds.dropFirst() {
       forbidden(path + "." + extra, "may not specify more than 1 handler type")
@@ -223,7 +226,7 @@ extension FieldErrors {
     for problem in rule(name) { invalid(path, string: name, problem) }
   }
 
-  /// The operator and the number of values in a label or node selector's expression.
+  /// Checks the operator and the number of values in a label or node selector's expression.
   mutating func checkExpression(_ operation: String, _ values: [String], _ path: String) {
     switch operation {
     case "In", "NotIn":
@@ -256,11 +259,11 @@ extension LabelSelector {
   public func validate(at path: String, _ errors: inout FieldErrors) {
     errors.checkLabels(matchLabels, path + ".matchLabels")
     for (index, requirement) in matchExpressions.enumerated() {
-      let place = "\(path).matchExpressions[\(index)]"
-      errors.checkExpression(requirement.operator, requirement.values, place)
-      errors.check(requirement.key, place + ".key", with: NameRules.qualifiedName)
-      for (place2, value) in requirement.values.enumerated() {
-        errors.check(value, "\(place).values[\(place2)]", with: NameRules.labelValue)
+      let fieldPath = "\(path).matchExpressions[\(index)]"
+      errors.checkExpression(requirement.operator, requirement.values, fieldPath)
+      errors.check(requirement.key, fieldPath + ".key", with: NameRules.qualifiedName)
+      for (valueIndex, value) in requirement.values.enumerated() {
+        errors.check(value, "\(fieldPath).values[\(valueIndex)]", with: NameRules.labelValue)
       }
     }
   }

@@ -184,13 +184,12 @@ public struct VolumeMount: Modeled {
   }
 }
 
-/// A check that the kubelet makes again and again.
+/// A health check that the kubelet runs periodically.
 public struct Probe: Modeled {
   public var exec: ExecAction?
   public var httpGet: HTTPGetAction?
   public var tcpSocket: TCPSocketAction?
   public var grpc: Value = .null
-  /// Seconds, as all the periods below.
   public var initialDelaySeconds: Int32 = 0
   public var timeoutSeconds: Int32 = 0
   public var periodSeconds: Int32 = 0

@@ -58,7 +58,8 @@ extension Pod {
     return summary
   }
 
-  /// Gives back whether an init container still holds the pod up.
+  /// Adds the init containers to the summary. Returns true if one of them is still blocking the
+  /// pod.
   private func summarizeInitContainers(_ summary: inout Summary) -> Bool {
     for (index, container) in status.initContainerStatuses.enumerated() {
       let isSidecar =

@@ -18,7 +18,8 @@ extension Pod {
     }
   }
 
-  /// A pod's spec cannot change but for images, the active deadline, gates that go and tolerations that come.
+  /// An update may only change images and the active deadline, remove scheduling gates, and add
+  /// tolerations.
   public func validateUpdate(from old: Pod, _ metadata: Metadata, _ errors: inout FieldErrors) {
     if spec.containers.count != old.spec.containers.count {
       errors.forbidden("spec.containers", "pod updates may not add or remove containers")
@@ -34,6 +35,7 @@ extension Pod {
         "only deletion is allowed, but found new scheduling gate '\(gate.name)'")
       return
     }
+    // Undo the allowed changes, to see whether anything else differs.
     var allowed = spec
     for index in allowed.containers.indices {
       allowed.containers[index].image = old.spec.containers[index].image

@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// A group of containers that share a network and live and die together on one node.
+/// A group of containers that run together on one node and share a network namespace.
 public struct Pod: SpecStatusKind {
   public var sharedSpec = Shared(wrappedValue: PodSpec())
   public var sharedStatus = Shared(wrappedValue: PodStatus())
@@ -67,8 +67,8 @@ public struct Pod: SpecStatusKind {
   }
 
   public mutating func prepare(_ metadata: inout Metadata, old: Object<Pod>?) {
-    guard old == nil, let own = spec.resources(of: metadata) else { return }
-    status.qosClass = own.qualityOfService
+    guard old == nil, let podLevel = spec.resources(of: metadata) else { return }
+    status.qosClass = podLevel.qualityOfService
   }
 
   public mutating func keepSpec(of old: Pod) {
@@ -76,7 +76,7 @@ public struct Pod: SpecStatusKind {
     rest = old.rest
   }
 
-  /// Ended for good, whatever the restart policy says.
+  /// True if the phase is Succeeded or Failed, after which no container restarts.
   public var isTerminal: Bool { status.phase == "Succeeded" || status.phase == "Failed" }
 
   public mutating func setDefaults(_ metadata: inout Metadata) {
@@ -108,6 +108,6 @@ extension PodStatus {
 }
 
 extension Object where K == Pod {
-  /// Neither ended nor being deleted (`controller.IsPodActive`).
+  /// True unless the pod has terminated or is being deleted (`controller.IsPodActive`).
   public var isActive: Bool { !body.isTerminal && !metadata.isBeingDeleted }
 }

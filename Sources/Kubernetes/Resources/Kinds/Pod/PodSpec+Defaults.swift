@@ -8,7 +8,7 @@ extension PodSpec {
     if dnsPolicy.isEmpty { dnsPolicy = "ClusterFirst" }
     if schedulerName.isEmpty { schedulerName = "default-scheduler" }
     if securityContext.isNull { securityContext = .emptyObject }
-    // The old and the new name of the account always agree.
+    // `serviceAccount` is a deprecated alias of `serviceAccountName`, so keep the two equal.
     if serviceAccountName.isEmpty { serviceAccountName = serviceAccount }
     if serviceAccount != serviceAccountName { serviceAccount = serviceAccountName }
     for index in containers.indices { containers[index].setDefaults(hostNetwork: hostNetwork) }
@@ -18,7 +18,7 @@ extension PodSpec {
     for index in volumes.indices { volumes[index].setDefaults() }
   }
 
-  /// A pod requests its limits unless it says otherwise; a template is stored as written.
+  /// Defaults each missing request to its limit. This applies to pods, but not to templates.
   public mutating func setDefaultRequests() {
     for list in [\PodSpec.containers, \PodSpec.initContainers] {
       for (index, container) in self[keyPath: list].enumerated() {
@@ -82,6 +82,7 @@ extension Probe {
 
 extension Volume {
   mutating func setDefaults() {
+    // The default mode, 420, is 0644 in octal.
     for path in [\Volume.configMap, \Volume.secret, \Volume.projected] {
       if self[keyPath: path].object != nil, self[keyPath: path]["defaultMode"] == nil {
         self[keyPath: path]["defaultMode"] = 420
@@ -129,59 +130,4 @@ extension Value {
     self["resourceFieldRef"]?.setDefault("0", at: "divisor")
     self["resourceFieldRef"]?.canonicalizeQuantity("divisor")
   }
-}
-
-/// A reference to an image, taken apart as container runtimes do.
-public struct ImageName: Hashable, Sendable {
-  /// With registry, as `docker.io/library/nginx`.
-  public let repository: String
-  public let tag: String
-  public let digest: String
-
-  public init(_ reference: String) {
-    var text = reference
-    (repository, tag, digest) = text.withUTF8 {
-      Self.parts(of: UnsafeBufferPointer(rebasing: $0[...]))
-    }
-  }
-
-  private static func parts(
-    of bytes: UnsafeBufferPointer<UInt8>
-  ) -> (repository: String, tag: String, digest: String) {
-    func text(_ range: Range<Int>) -> String { String(decoding: bytes[range], as: UTF8.self) }
-    let at = bytes.firstIndex(of: UInt8(ascii: "@")) ?? bytes.count
-    let digest = at < bytes.count ? text(at + 1..<bytes.count) : ""
-    let slash = bytes[..<at].lastIndex(of: UInt8(ascii: "/")) ?? -1
-    // A colon before the last slash is a registry's port.
-    let colon = bytes[(slash + 1)..<at].lastIndex(of: UInt8(ascii: ":")) ?? at
-    let tag = colon < at ? text(colon + 1..<at) : ""
-    let name = text(0..<colon)
-    let isDefault = tag.isEmpty && digest.isEmpty
-    let first = bytes[..<colon].firstIndex(of: UInt8(ascii: "/")) ?? colon
-    if first < colon, isRegistry(bytes[..<first]) {
-      // The official images' own names may stand behind Docker's registry.
-      if bytes[..<first].elementsEqual("docker.io".utf8),
-        !bytes[(first + 1)..<colon].contains(UInt8(ascii: "/"))
-      {
-        return ("docker.io/library/" + text(first + 1..<colon), isDefault ? "latest" : tag, digest)
-      }
-      return (name, isDefault ? "latest" : tag, digest)
-    }
-    let repository = (first < colon ? "docker.io/" : "docker.io/library/") + name
-    return (repository, isDefault ? "latest" : tag, digest)
-  }
-
-  /// True when the first part of a reference names a registry: it has a dot or a port, or is `localhost`.
-  private static func isRegistry(_ part: Slice<UnsafeBufferPointer<UInt8>>) -> Bool {
-    part.contains(UInt8(ascii: ".")) || part.contains(UInt8(ascii: ":"))
-      || part.elementsEqual("localhost".utf8)
-  }
-
-  public var isLatest: Bool { tag == "latest" }
-  /// As the runtime reports it: `docker.io/library/nginx:1.27`.
-  public var normalized: String {
-    repository + (tag.isEmpty ? "" : ":" + tag) + (digest.isEmpty ? "" : "@" + digest)
-  }
-  /// The last part of the repository: `nginx`.
-  public var shortName: String { String(repository.split(separator: "/").last ?? "") }
 }

@@ -1,8 +1,8 @@
 import Messages
 import Tree
 
-/// Containers that are added to a running pod to look around in it. Hardly any pod has one: they are kept as they were
-/// written, and read when somebody asks.
+/// Ephemeral containers, which `kubectl debug` adds to a running pod. Few pods have any, so they
+/// are stored as JSON in `rest`, and decoded on demand.
 extension PodSpec {
   public var ephemeralContainers: [Container] {
     guard let list = rest["ephemeralContainers"]?.array else { return [] }
@@ -11,8 +11,8 @@ extension PodSpec {
 
   /// The container whose processes an ephemeral container sees; nil if it sees only its own.
   public func target(ofEphemeral name: String) -> String? {
-    let own = rest["ephemeralContainers"]?.array?.first { $0["name"]?.string == name }
-    return own?["targetContainerName"]?.string
+    let entry = rest["ephemeralContainers"]?.array?.first { $0["name"]?.string == name }
+    return entry?["targetContainerName"]?.string
   }
 
   static let ephemeralContainerShape: Shape = .structure { ephemeralContainer }

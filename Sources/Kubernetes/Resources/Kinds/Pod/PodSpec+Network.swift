@@ -1,6 +1,6 @@
 import Tree
 
-/// The rules for how a pod is named and reached, after `ValidatePodSpec`.
+/// The validation of a pod's host names, DNS settings and host ports, following `ValidatePodSpec`.
 extension PodSpec {
   func validateNetwork(at path: String, _ errors: inout FieldErrors) {
     for name in ["hostname", "subdomain"] {
@@ -12,7 +12,7 @@ extension PodSpec {
     }
   }
 
-  /// A pod that takes no name server from elsewhere must bring one.
+  /// Validates `dnsConfig`, which must have a name server if `dnsPolicy` is None.
   func validateNames(at path: String, _ errors: inout FieldErrors) {
     let servers = (rest["dnsConfig"]?["nameservers"]?.array ?? []).compactMap(\.string)
     if dnsPolicy == "None" {
@@ -36,13 +36,14 @@ extension PodSpec {
     }
   }
 
-  /// Two containers cannot have one port of the node.
+  /// Checks that host ports are unique, and that they equal the container ports under
+  /// `hostNetwork`.
   func validateHostPorts(at path: String, _ errors: inout FieldErrors) {
     var taken: [String] = []
-    for (place, container) in containers.enumerated() {
+    for (containerIndex, container) in containers.enumerated() {
       for (index, port) in container.ports.enumerated() where port.hostPort != 0 {
         let key = "\(port.protocol)/\(port.hostIP)/\(port.hostPort)"
-        let field = "\(path).containers[\(place)].ports[\(index)]"
+        let field = "\(path).containers[\(containerIndex)].ports[\(index)]"
         if taken.contains(key) {
           errors.duplicate(field + ".hostPort", quoted(key))
         } else {
@@ -59,7 +60,7 @@ extension PodSpec {
 }
 
 extension FieldErrors {
-  /// `IsValidIP`.
+  /// Checks that a string is an IP address (`IsValidIP`).
   mutating func checkAddress(_ text: String, _ path: String) {
     if HostRules.isAddress(text) { return }
     invalid(path, string: text, "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)")

@@ -16,22 +16,23 @@ extension PodSpec {
     metadata.generation > 0 ? resources : nil
   }
 
-  /// The containers and sidecars together, or the largest init container with the sidecars before it
-  /// (`AggregateContainerRequests`). `defaults` stand in for requests that a container lacks.
+  /// The total requests of the containers and sidecars or, if that is greater, of the largest init
+  /// container plus the sidecars before it (`AggregateContainerRequests`). `defaults` replace
+  /// missing requests.
   public func containerRequests(defaults: NamedValues<Quantity> = NamedValues())
     -> NamedValues<Quantity>
   {
-    func asked(_ container: Container) -> NamedValues<Quantity> {
-      var asked = container.resources.requests
-      for (name, amount) in defaults where asked[name] == nil { asked[name] = amount }
-      return asked
+    func effectiveRequests(_ container: Container) -> NamedValues<Quantity> {
+      var requests = container.resources.requests
+      for (name, amount) in defaults where requests[name] == nil { requests[name] = amount }
+      return requests
     }
     var sum = NamedValues<Quantity>()
-    for container in containers { sum.add(asked(container)) }
+    for container in containers { sum.add(effectiveRequests(container)) }
     var sidecars = NamedValues<Quantity>()
-    var greediest = NamedValues<Quantity>()
+    var initPeak = NamedValues<Quantity>()
     for container in initContainers {
-      var needed = asked(container)
+      var needed = effectiveRequests(container)
       if container.restartPolicy == "Always" {
         sum.add(needed)
         sidecars.add(needed)
@@ -39,20 +40,20 @@ extension PodSpec {
       } else {
         needed.add(sidecars)
       }
-      greediest.raise(to: needed)
+      initPeak.raise(to: needed)
     }
-    sum.raise(to: greediest)
+    sum.raise(to: initPeak)
     return sum
   }
 
   /// With pod-level limits, a missing request is the containers' total, or else the limit (`defaultPodRequests`).
   public mutating func setDefaultPodRequests() {
-    guard var own = resources, !own.limits.isEmpty else { return }
+    guard var podLevel = resources, !podLevel.limits.isEmpty else { return }
     let total = containerRequests()
-    for name in ["cpu", "memory"] where own.requests[name] == nil {
-      own.requests[name] = total[name] ?? own.limits[name]
+    for name in ["cpu", "memory"] where podLevel.requests[name] == nil {
+      podLevel.requests[name] = total[name] ?? podLevel.limits[name]
     }
-    rest["resources"] = own.tree
+    rest["resources"] = podLevel.tree
   }
 
   /// This spec with the requests and limits of another version of the same pod.
@@ -67,44 +68,46 @@ extension PodSpec {
     return spec
   }
 
-  /// After `validatePodResources`.
+  /// Validates pod-level resources, following `validatePodResources`.
   public func validatePodResources(at path: String, _ errors: inout FieldErrors) {
-    guard let own = resources else { return }
+    guard let podLevel = resources else { return }
     let path: String = path + ".resources"
-    for (part, amounts) in [("limits", own.limits), ("requests", own.requests)] {
+    for (part, amounts) in [("limits", podLevel.limits), ("requests", podLevel.requests)] {
       for name in amounts.names
       where name != "cpu" && name != "memory" && !name.hasPrefix("hugepages-") {
         errors.unsupported("\(path).\(part)[\(name)]", name, ["cpu", "hugepages-", "memory"])
       }
     }
-    own.validate(at: path, &errors)
+    podLevel.validate(at: path, &errors)
     for (name, total) in containerRequests() {
-      guard let request = own.requests[name], request < total else { continue }
+      guard let request = podLevel.requests[name], request < total else { continue }
       errors.invalid(
         "\(path).requests[\(name)]", string: request.text,
         "must be greater than or equal to aggregate container requests of \(total.text)")
     }
     for (index, container) in containers.enumerated() {
       for (name, limit) in container.resources.limits {
-        guard let most = own.limits[name], most < limit else { continue }
+        guard let podLimit = podLevel.limits[name], podLimit < limit else { continue }
         errors.invalid(
           "\(path).containers[\(index)][\(name)].limits", string: limit.text,
-          "must be less than or equal to pod limits of \(most.text)")
+          "must be less than or equal to pod limits of \(podLimit.text)")
       }
     }
   }
 
-  /// After `validateResizePolicy`.
+  /// Validates each container's `resizePolicy`, following `validateResizePolicy`.
   public func validateResizePolicies(at path: String, _ errors: inout FieldErrors) {
     for (list, all) in [("containers", containers), ("initContainers", initContainers)] {
       for (index, container) in all.enumerated() {
         guard let policies = container.rest["resizePolicy"]?.array else { continue }
         let path: String = "\(path).\(list)[\(index)].resizePolicy"
         var names: Set<String> = []
-        for (place, entry) in policies.enumerated() {
+        for (policyIndex, entry) in policies.enumerated() {
           let name: String = entry["resourceName"]?.string ?? ""
           let policy: String = entry["restartPolicy"]?.string ?? ""
-          if !names.insert(name).inserted { errors.duplicate("\(path)[\(place)]", quoted(name)) }
+          if !names.insert(name).inserted {
+            errors.duplicate("\(path)[\(policyIndex)]", quoted(name))
+          }
           for (value, supported) in [
             (name, ["cpu", "memory"]), (policy, ["NotRequired", "RestartContainer"]),
           ] where !supported.contains(value) {
@@ -141,7 +144,7 @@ extension NamedValues where Element == Quantity {
   /// Takes the larger amount of each resource.
   public mutating func raise(to other: NamedValues<Quantity>) {
     for (name, amount) in other {
-      if let known = self[name], Quantity.compare(known, amount) >= 0 { continue }
+      if let current = self[name], Quantity.compare(current, amount) >= 0 { continue }
       self[name] = amount
     }
   }
@@ -151,11 +154,12 @@ extension Object where K == Pod {
   /// The pod-level resources that are in effect.
   public var podResources: ResourceRequirements? { body.spec.resources(of: metadata) }
 
-  /// Guaranteed, Burstable or BestEffort; pod-level resources decide where there are any.
+  /// The QoS class: Guaranteed, Burstable or BestEffort. Pod-level resources take precedence.
   public var qualityOfService: String {
     podResources?.qualityOfService ?? body.spec.qualityOfService
   }
 
-  /// False for a pod whose spec is still as it was created; deletion also counts as a generation.
+  /// False if the generation shows that the spec has never changed. A deletion also adds one to the
+  /// generation.
   public var mayBeResized: Bool { metadata.generation > (metadata.isBeingDeleted ? 2 : 1) }
 }

@@ -1,6 +1,6 @@
 import Tree
 
-/// The API server's rules for pods, after `pkg/apis/core/validation/validation.go`.
+/// The validation of pod specs, following `pkg/apis/core/validation/validation.go`.
 extension PodSpec {
   public func validate(at path: String, _ errors: inout FieldErrors) {
     var mountable = self
@@ -29,12 +29,12 @@ extension PodSpec {
       toleration.validate(at: "\(path).tolerations[\(index)]", &errors)
     }
     for (index, constraint) in topologySpreadConstraints.enumerated() {
-      let place = "\(path).topologySpreadConstraints[\(index)]"
+      let fieldPath = "\(path).topologySpreadConstraints[\(index)]"
       let pair = constraint.pair
       if topologySpreadConstraints[(index + 1)...].contains(where: { $0.pair == pair }) {
-        errors.duplicate(place + ".{topologyKey, whenUnsatisfiable}", quoted(pair))
+        errors.duplicate(fieldPath + ".{topologyKey, whenUnsatisfiable}", quoted(pair))
       }
-      constraint.validate(at: place, &errors)
+      constraint.validate(at: fieldPath, &errors)
     }
     affinity?.validate(at: path + ".affinity", &errors)
     for (field, name) in [
@@ -147,11 +147,11 @@ extension Affinity {
   /// The terms of pod affinity and anti-affinity, each with its field path.
   public func podTerms(at path: String) -> [(path: String, term: PodAffinityTerm)] {
     var terms: [(path: String, term: PodAffinityTerm)] = []
-    for (name, half) in [(".podAffinity", podAffinity), (".podAntiAffinity", podAntiAffinity)] {
-      terms += (half?.required ?? []).enumerated().map {
+    for (name, affinity) in [(".podAffinity", podAffinity), (".podAntiAffinity", podAntiAffinity)] {
+      terms += (affinity?.required ?? []).enumerated().map {
         ("\(path + name)\(Self.required)[\($0)]", $1)
       }
-      terms += (half?.preferred ?? []).enumerated().map {
+      terms += (affinity?.preferred ?? []).enumerated().map {
         ("\(path + name)\(Self.preferred)[\($0)].podAffinityTerm", $1.podAffinityTerm)
       }
     }
@@ -176,11 +176,13 @@ extension Affinity {
           "must be in the range 1-100")
       }
     }
-    for (place, term) in nodeTerms(at: path) { term.validate(at: place, &errors) }
-    for (place, term) in podTerms(at: path) {
-      term.labelSelector?.validate(at: place + ".labelSelector", &errors)
-      if term.topologyKey.isEmpty { errors.required(place + ".topologyKey", "can not be empty") }
-      errors.check(term.topologyKey, place + ".topologyKey", with: NameRules.qualifiedName)
+    for (fieldPath, term) in nodeTerms(at: path) { term.validate(at: fieldPath, &errors) }
+    for (fieldPath, term) in podTerms(at: path) {
+      term.labelSelector?.validate(at: fieldPath + ".labelSelector", &errors)
+      if term.topologyKey.isEmpty {
+        errors.required(fieldPath + ".topologyKey", "can not be empty")
+      }
+      errors.check(term.topologyKey, fieldPath + ".topologyKey", with: NameRules.qualifiedName)
     }
   }
 }
@@ -188,14 +190,14 @@ extension Affinity {
 extension NodeSelectorTerm {
   func validate(at path: String, _ errors: inout FieldErrors) {
     for (index, requirement) in matchExpressions.enumerated() {
-      let place = "\(path).matchExpressions[\(index)]"
+      let fieldPath = "\(path).matchExpressions[\(index)]"
       if !["Gt", "Lt"].contains(requirement.operator) {
-        errors.checkExpression(requirement.operator, requirement.values, place)
+        errors.checkExpression(requirement.operator, requirement.values, fieldPath)
       } else if requirement.values.count != 1 {
         errors.required(
-          place + ".values", "must be specified single value when `operator` is 'Lt' or 'Gt'")
+          fieldPath + ".values", "must be specified single value when `operator` is 'Lt' or 'Gt'")
       }
-      errors.check(requirement.key, place + ".key", with: NameRules.qualifiedName)
+      errors.check(requirement.key, fieldPath + ".key", with: NameRules.qualifiedName)
     }
   }
 }

@@ -30,9 +30,9 @@ public struct PodSpec: Modeled {
 
   public init() {}
 
-  /// The container of a name, of either list.
+  /// The regular, init or ephemeral container with this name.
   public func container(_ name: String) -> Container? {
-    if let place = containers.firstIndex(where: { $0.name == name }) { return containers[place] }
+    if let index = containers.firstIndex(where: { $0.name == name }) { return containers[index] }
     return initContainers.first { $0.name == name }
       ?? ephemeralContainers.first { $0.name == name }
   }
@@ -117,7 +117,7 @@ public struct PodSpec: Modeled {
   }
 }
 
-/// Holds the scheduler back until it is removed.
+/// A gate that keeps a pod from being scheduled until it is removed.
 public struct SchedulingGate: Modeled {
   public var name = ""
   public var rest = Fields()
@@ -127,7 +127,7 @@ public struct SchedulingGate: Modeled {
   }
 }
 
-/// The pod that a workload makes copies of.
+/// The template from which a workload creates its pods.
 public struct PodTemplate: Modeled {
   public var metadata = Metadata()
   public var sharedSpec = Shared(wrappedValue: PodSpec())

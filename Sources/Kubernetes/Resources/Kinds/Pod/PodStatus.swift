@@ -1,7 +1,7 @@
 import Messages
 import Tree
 
-/// One observation about a pod, such as Ready.
+/// A condition of a pod, such as Ready.
 public struct PodCondition: Modeled {
   public var type = ""
   public var status = ""
@@ -25,7 +25,7 @@ public struct PodCondition: Modeled {
   }
 }
 
-/// A container that is waiting, running or ended.
+/// A container's state: waiting, running or terminated.
 public struct ContainerState: Modeled {
   public var waiting: ContainerWaiting?
   public var running: ContainerRunning?
@@ -57,7 +57,7 @@ public struct ContainerWaiting: Modeled {
   }
 }
 
-/// Since when a container runs.
+/// The state of a running container.
 public struct ContainerRunning: Modeled {
   public var startedAt: Time?
   public var rest = Fields()
@@ -169,7 +169,8 @@ public struct PodStatus: Modeled {
   public func condition(_ type: String) -> PodCondition? { conditions.first { $0.type == type } }
   public var isReady: Bool { Self.isReady(conditions) }
 
-  /// Takes only the conditions and reads them by index: copies would cost more than the check.
+  /// True if the Ready condition is True. It reads by index, because copying each condition would
+  /// cost more than the check.
   static func isReady(_ conditions: [PodCondition]) -> Bool {
     conditions.indices.contains {
       conditions[$0].type == "Ready" && conditions[$0].status == "True"

@@ -1,6 +1,7 @@
 import Tree
 
-/// The rules for users and rights, after `ValidateSecurityContext` and `validatePodSpecSecurityContext`.
+/// The validation of security contexts, following `ValidateSecurityContext` and
+/// `validatePodSpecSecurityContext`.
 enum SecurityRules {
   static func validate(pod context: Value, at path: String, _ errors: inout FieldErrors) {
     validateUsers(context, ["fsGroup", "runAsUser", "runAsGroup"], at: path, &errors)
@@ -47,9 +48,9 @@ enum SecurityRules {
   private static func validateProfiles(
     _ context: Value, at path: String, _ errors: inout FieldErrors
   ) {
-    for (name, word) in [("seccompProfile", "seccomp"), ("appArmorProfile", "AppArmor")] {
+    for (name, label) in [("seccompProfile", "seccomp"), ("appArmorProfile", "AppArmor")] {
       guard let profile = context[name], profile.object != nil else { continue }
-      let place = path + "." + name
+      let profilePath = path + "." + name
       let type = profile["type"]?.string ?? ""
       let file = profile["localhostProfile"]?.string ?? ""
       switch type {
@@ -57,17 +58,18 @@ enum SecurityRules {
         let allowsEmpty: Bool = name == "seccompProfile" && profile["localhostProfile"] == ""
         if file.isEmpty, !allowsEmpty {
           errors.required(
-            place + ".localhostProfile", "must be set when \(word) type is Localhost")
+            profilePath + ".localhostProfile", "must be set when \(label) type is Localhost")
         }
       case "RuntimeDefault", "Unconfined":
         if !file.isEmpty {
           errors.invalid(
-            place + ".localhostProfile", string: file,
-            "can only be set when \(word) type is Localhost")
+            profilePath + ".localhostProfile", string: file,
+            "can only be set when \(label) type is Localhost")
         }
-      case "": errors.required(place + ".type", "type is required when \(name) is set")
+      case "": errors.required(profilePath + ".type", "type is required when \(name) is set")
       default:
-        errors.unsupported(place + ".type", type, ["Localhost", "RuntimeDefault", "Unconfined"])
+        errors.unsupported(
+          profilePath + ".type", type, ["Localhost", "RuntimeDefault", "Unconfined"])
       }
     }
   }

@@ -2,6 +2,7 @@ import Tree
 
 /// The shapes of security contexts.
 enum SecurityShapes {
+  /// A field that is a pointer in Go, so that unset differs from zero.
   private static func pointer(_ name: String, _ shape: Shape) -> FieldShape {
     var field = FieldShape(name, shape)
     field.isPointer = true

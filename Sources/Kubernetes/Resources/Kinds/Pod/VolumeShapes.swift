@@ -1,6 +1,6 @@
 import Tree
 
-/// Where the files of a volume, or the value of a variable, come from.
+/// The shapes of volume sources and of environment variable sources.
 enum SourceShapes {
   private static func structure(_ name: String, _ fields: [(String, Shape)]) -> Shape {
     .inline(name, fields.map { FieldShape($0.0, $0.1) })
@@ -73,10 +73,12 @@ enum SourceShapes {
       ("spec", .structure { PersistentVolumeClaimSpec.schema.structure }),
     ])
 
-  private static let (disk, readOnly) = (("fsType", Shape.string), ("readOnly", Shape.bool))
+  // Fields that many volume sources have.
+  private static let fsType = ("fsType", Shape.string)
+  private static let readOnly = ("readOnly", Shape.bool)
   private static let secret = ("secretRef", secretReference)
 
-  /// By the field's name, as `core/v1` declares them.
+  /// The shape of each volume source, by its field name, as `core/v1` declares it.
   static let volumes: [String: Shape] = [
     "hostPath": structure("HostPathVolumeSource", [("path", .string), ("type", .string)]),
     "emptyDir": structure("EmptyDirVolumeSource", [("medium", .string), ("sizeLimit", .quantity)]),
@@ -94,7 +96,7 @@ enum SourceShapes {
     "csi": structure(
       "CSIVolumeSource",
       [
-        ("driver", .string), readOnly, disk, ("volumeAttributes", .map(.string)),
+        ("driver", .string), readOnly, fsType, ("volumeAttributes", .map(.string)),
         ("nodePublishSecretRef", secretReference),
       ]),
     "ephemeral": structure("EphemeralVolumeSource", [("volumeClaimTemplate", claimTemplate)]),
@@ -104,15 +106,15 @@ enum SourceShapes {
       [("repository", .string), ("revision", .string), ("directory", .string)]),
     "gcePersistentDisk": structure(
       "GCEPersistentDiskVolumeSource",
-      [("pdName", .string), disk, ("partition", .int32), readOnly]),
+      [("pdName", .string), fsType, ("partition", .int32), readOnly]),
     "awsElasticBlockStore": structure(
       "AWSElasticBlockStoreVolumeSource",
-      [("volumeID", .string), disk, ("partition", .int32), readOnly]),
+      [("volumeID", .string), fsType, ("partition", .int32), readOnly]),
     "iscsi": structure(
       "ISCSIVolumeSource",
       [
         ("targetPortal", .string), ("iqn", .string), ("lun", .int32), ("iscsiInterface", .string),
-        disk, readOnly, ("portals", .list(.string)), ("chapAuthDiscovery", .bool),
+        fsType, readOnly, ("portals", .list(.string)), ("chapAuthDiscovery", .bool),
         ("chapAuthSession", .bool), secret, ("initiatorName", .string),
       ]),
     "glusterfs": structure(
@@ -120,13 +122,13 @@ enum SourceShapes {
     "rbd": structure(
       "RBDVolumeSource",
       [
-        ("monitors", .list(.string)), ("image", .string), disk, ("pool", .string),
+        ("monitors", .list(.string)), ("image", .string), fsType, ("pool", .string),
         ("user", .string), ("keyring", .string), secret, readOnly,
       ]),
     "flexVolume": structure(
       "FlexVolumeSource",
-      [("driver", .string), disk, secret, readOnly, ("options", .map(.string))]),
-    "cinder": structure("CinderVolumeSource", [("volumeID", .string), disk, readOnly, secret]),
+      [("driver", .string), fsType, secret, readOnly, ("options", .map(.string))]),
+    "cinder": structure("CinderVolumeSource", [("volumeID", .string), fsType, readOnly, secret]),
     "cephfs": structure(
       "CephFSVolumeSource",
       [
@@ -137,19 +139,23 @@ enum SourceShapes {
       "FlockerVolumeSource", [("datasetName", .string), ("datasetUUID", .string)]),
     "fc": structure(
       "FCVolumeSource",
-      [("targetWWNs", .list(.string)), ("lun", .int32), disk, readOnly, ("wwids", .list(.string))]),
+      [
+        ("targetWWNs", .list(.string)), ("lun", .int32), fsType, readOnly,
+        ("wwids", .list(.string)),
+      ]),
     "azureFile": structure(
       "AzureFileVolumeSource", [("secretName", .string), ("shareName", .string), readOnly]),
     "azureDisk": structure(
       "AzureDiskVolumeSource",
       [
-        ("diskName", .string), ("diskURI", .string), ("cachingMode", .string), disk, readOnly,
+        ("diskName", .string), ("diskURI", .string), ("cachingMode", .string), fsType, readOnly,
         ("kind", .string),
       ]),
     "vsphereVolume": structure(
       "VsphereVirtualDiskVolumeSource",
       [
-        ("volumePath", .string), disk, ("storagePolicyName", .string), ("storagePolicyID", .string),
+        ("volumePath", .string), fsType, ("storagePolicyName", .string),
+        ("storagePolicyID", .string),
       ]),
     "quobyte": structure(
       "QuobyteVolumeSource",
@@ -158,18 +164,18 @@ enum SourceShapes {
         ("tenant", .string),
       ]),
     "photonPersistentDisk": structure(
-      "PhotonPersistentDiskVolumeSource", [("pdID", .string), disk]),
+      "PhotonPersistentDiskVolumeSource", [("pdID", .string), fsType]),
     "portworxVolume": structure(
-      "PortworxVolumeSource", [("volumeID", .string), disk, readOnly]),
+      "PortworxVolumeSource", [("volumeID", .string), fsType, readOnly]),
     "scaleIO": structure(
       "ScaleIOVolumeSource",
       [
         ("gateway", .string), ("system", .string), secret, ("sslEnabled", .bool),
         ("protectionDomain", .string), ("storagePool", .string), ("storageMode", .string),
-        ("volumeName", .string), disk, readOnly,
+        ("volumeName", .string), fsType, readOnly,
       ]),
     "storageos": structure(
       "StorageOSVolumeSource",
-      [("volumeName", .string), ("volumeNamespace", .string), disk, readOnly, secret]),
+      [("volumeName", .string), ("volumeNamespace", .string), fsType, readOnly, secret]),
   ]
 }

@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// Which requests the API server counts as one flow, and their level.
+/// Classifies API requests and assigns them a priority level, for API Priority and Fairness.
 public struct FlowSchema: Kind {
   public var spec: Value = .emptyObject
   public var status: Value = .emptyObject
@@ -39,7 +39,7 @@ public struct FlowSchema: Kind {
   public func specDiffers(from old: Self) -> Bool { spec != old.spec }
 }
 
-/// How much of the API server's work a level may take.
+/// A priority level's share of the API server's concurrency.
 public struct PriorityLevelConfiguration: Kind {
   public var spec: Value = .emptyObject
   public var status: Value = .emptyObject

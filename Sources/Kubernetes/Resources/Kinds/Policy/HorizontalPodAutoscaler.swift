@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// Changes the size of a workload with its load.
+/// Scales a workload's replicas based on metrics.
 public struct HorizontalPodAutoscaler: SpecStatusKind {
   public var spec = AutoscalerSpec()
   public var status = AutoscalerStatus()
@@ -36,8 +36,8 @@ public struct HorizontalPodAutoscaler: SpecStatusKind {
   /// The TARGETS column: at most two metrics, as `formatHPAMetrics` writes them.
   public var targetsText: String {
     guard !spec.metrics.isEmpty else { return "<none>" }
-    let texts = spec.metrics.prefix(2).enumerated().map { place, metric in
-      let current = place < status.currentMetrics.count ? status.currentMetrics[place] : nil
+    let texts = spec.metrics.prefix(2).enumerated().map { index, metric in
+      let current = index < status.currentMetrics.count ? status.currentMetrics[index] : nil
       return metric.text(current: current)
     }
     let list = texts.joined(separator: ", ")
@@ -59,13 +59,13 @@ public struct HorizontalPodAutoscaler: SpecStatusKind {
   }
 
   public func validate(_ metadata: Metadata, _ errors: inout FieldErrors) {
-    if let least = spec.minReplicas, least < 1 {
-      errors.invalid("spec.minReplicas", Int64(least), "must be greater than or equal to 1")
+    if let minReplicas = spec.minReplicas, minReplicas < 1 {
+      errors.invalid("spec.minReplicas", Int64(minReplicas), "must be greater than or equal to 1")
     }
     if spec.maxReplicas < 1 {
       errors.invalid("spec.maxReplicas", Int64(spec.maxReplicas), "must be greater than 0")
     }
-    if let least = spec.minReplicas, spec.maxReplicas < least {
+    if let minReplicas = spec.minReplicas, spec.maxReplicas < minReplicas {
       errors.invalid(
         "spec.maxReplicas", Int64(spec.maxReplicas),
         "must be greater than or equal to `minReplicas`")
@@ -97,7 +97,7 @@ public struct AutoscalerSpec: Modeled {
   }
 }
 
-/// The workload that an autoscaler looks after.
+/// The workload that an autoscaler scales.
 public struct ScaleTarget: Modeled {
   public var kind = ""
   public var name = ""
@@ -111,7 +111,7 @@ public struct ScaleTarget: Modeled {
   }
 }
 
-/// One measure of load and the value to keep it at.
+/// A metric and its target value.
 public struct MetricSpec: Modeled {
   public var type = ""
   public var object: Value = .null
@@ -131,7 +131,8 @@ public struct MetricSpec: Modeled {
     $0.field("external", \.external, as: .known("ExternalMetricSource"))
   }
 
-  /// `cpu: 12%/80%`; what is not measured is `<unknown>`.
+  /// The current and target values for the TARGETS column, such as `cpu: 12%/80%`. A missing
+  /// measurement is `<unknown>`.
   func text(current: Value?) -> String {
     switch type {
     case "Resource": return Self.text(resource, current?["resource"], resource["name"]?.string)
@@ -173,8 +174,8 @@ public struct MetricSpec: Modeled {
       errors.unsupported(path + ".type", type, Self.types)
     } else {
       let name = type.prefix(1).lowercased() + type.dropFirst()
-      let own = sources.first { $0.0 == name }
-      if own == nil {
+      let matching = sources.first { $0.0 == name }
+      if matching == nil {
         errors.required(
           path + "." + name, "must populate information for the given metric source")
       }
@@ -183,7 +184,7 @@ public struct MetricSpec: Modeled {
           path + "." + other,
           "must populate the given metric source only")
       }
-      if let own { Self.validateTarget(own.1, at: path + "." + name, &errors) }
+      if let matching { Self.validateTarget(matching.1, at: path + "." + name, &errors) }
     }
   }
 
@@ -234,7 +235,7 @@ public struct AutoscalerStatus: Modeled {
   }
 }
 
-/// One observation about an autoscaler.
+/// A condition of an autoscaler, such as AbleToScale.
 public struct AutoscalerCondition: Modeled {
   public var type = ""
   public var status = ""

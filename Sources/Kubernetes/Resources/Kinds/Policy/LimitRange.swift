@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// Bounds and defaults for what containers, pods and claims of a namespace may ask for.
+/// Bounds and defaults for the resources of each container, pod and claim in a namespace.
 public struct LimitRange: Kind {
   public var spec = LimitRangeSpec()
   public var rest = Fields()
@@ -104,17 +104,18 @@ public struct LimitRangeItem: Modeled {
         path + ".limits",
         "either minimum or maximum storage value is required, but neither was provided")
     }
-    // Each message is reported on the field `at`, with the `shown` one of the two amounts.
+    // Reports an error on `field` if the amount named `low` exceeds the one named `high`. `shown`
+    // names the amount that the error quotes as the invalid value.
     func check(_ name: String, _ low: String, _ high: String, at field: String, shown: String) {
       let amounts = [
         "min": min[name], "max": max[name], "default": self.default[name],
         "default request": defaultRequest[name],
       ].compactMapValues { $0 }
-      guard let least = amounts[low], let most = amounts[high], most < least else { return }
+      guard let lower = amounts[low], let upper = amounts[high], upper < lower else { return }
+      let highLabel = high == "default" && low != "min" ? "default limit" : high
       errors.invalid(
-        "\(path).\(field)[\(name)]", string: (shown == low ? least : most).text,
-        "\(low) value \(least.text) is greater than \(high == "default" && low != "min" ? "default limit" : high) value \(most.text)"
-      )
+        "\(path).\(field)[\(name)]", string: (shown == low ? lower : upper).text,
+        "\(low) value \(lower.text) is greater than \(highLabel) value \(upper.text)")
     }
     var names = max.names
     for more in [min.names, self.default.names, defaultRequest.names] {
@@ -134,8 +135,8 @@ public struct LimitRangeItem: Modeled {
       if ratio < Quantity(1) {
         errors.invalid(field, string: ratio.text, "ratio \(ratio.text) is less than 1")
       }
-      if let least = min[name], let most = max[name], let widest = QuantityRatio(most, to: least),
-        let given = QuantityRatio(ratio, to: Quantity(1)), given.value > widest.value
+      if let lower = min[name], let upper = max[name], let widest = QuantityRatio(upper, to: lower),
+        let actual = QuantityRatio(ratio, to: Quantity(1)), actual.value > widest.value
       {
         errors.invalid(
           field, string: ratio.text, "ratio \(ratio.text) is greater than max/min = \(widest.text)")

@@ -2,14 +2,17 @@ import Messages
 import Simulation
 import Tree
 
-/// Objects in older versions of the API that are still served: they are kept as the newest one has them.
+/// Converts between a stored API version and an older one that is still served. The only such case
+/// is HorizontalPodAutoscaler, which is stored as `autoscaling/v2` and also served as
+/// `autoscaling/v1`.
 public enum OlderVersion {
-  /// Versions beside those of the kinds themselves.
+  /// The older API versions that are served.
   public static let served: [String] = [resource.apiVersion]
 
   public static let resource = Resource(
     "autoscaling", "v1", "HorizontalPodAutoscaler", plural: "horizontalpodautoscalers",
     short: ["hpa"], categories: ["all"], status: true)
+  /// The v1 field that corresponds to the CPU metric in v2.
   public static let share: String = "targetCPUUtilizationPercentage"
 
   public static func isOlder(_ tree: Value) -> Bool {
@@ -63,9 +66,9 @@ public enum OlderVersion {
       tree["apiVersion"] = "autoscaling/v1"
       tree["kind"] = newer["kind"]
       tree["metadata"] = newer["metadata"]
-      let wanted = newer["spec"]?["metrics"]?.array?.compactMap { cpu($0, "target") }
+      let targets = newer["spec"]?["metrics"]?.array?.compactMap { cpu($0, "target") }
       let current = newer["status"]?["currentMetrics"]?.array?.compactMap { cpu($0, "current") }
-      tree.set("spec", share, to: wanted?.first)
+      tree.set("spec", share, to: targets?.first)
       tree.set("status", "currentCPUUtilizationPercentage", to: current?.first)
       tree.set("status", "currentReplicas", to: newer["status"]?["currentReplicas"] ?? 0)
       return tree

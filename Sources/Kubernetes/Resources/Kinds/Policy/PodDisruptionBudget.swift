@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// Says how many pods of an application may be taken away at a time by eviction.
+/// Limits how many of an application's pods can be down at once because of evictions.
 public struct PodDisruptionBudget: SpecStatusKind {
   public var spec = DisruptionBudgetSpec()
   public var status = DisruptionBudgetStatus()
@@ -33,9 +33,10 @@ public struct PodDisruptionBudget: SpecStatusKind {
   ]
 
   public func validate(_ metadata: Metadata, _ errors: inout FieldErrors) {
-    if let least = spec.minAvailable, let most = spec.maxUnavailable {
+    if let minAvailable = spec.minAvailable, let maxUnavailable = spec.maxUnavailable {
       errors.invalid(
-        "spec", spec.goText(least, most), "minAvailable and maxUnavailable cannot be both set")
+        "spec", spec.goText(minAvailable, maxUnavailable),
+        "minAvailable and maxUnavailable cannot be both set")
     }
     for (name, value) in [
       ("minAvailable", spec.minAvailable), ("maxUnavailable", spec.maxUnavailable),
@@ -75,8 +76,9 @@ public struct DisruptionBudgetSpec: Modeled {
       values: ["AlwaysAllow", "IfHealthyBudget"])
   }
 
-  /// The struct as Go's `%#v` shows it: pointers are addresses there, which mean nothing.
-  fileprivate func goText(_ least: IntOrString, _ most: IntOrString) -> String {
+  /// The spec as Go's `%#v` prints it. The values appear only as pointer addresses, so the text is
+  /// constant.
+  fileprivate func goText(_ minAvailable: IntOrString, _ maxUnavailable: IntOrString) -> String {
     "policy.PodDisruptionBudgetSpec{MinAvailable:(*intstr.IntOrString)(0xc004f2c3a0), Selector:(*v1.LabelSelector)(0xc004f2c3c0), MaxUnavailable:(*intstr.IntOrString)(0xc004f2c3e0), UnhealthyPodEvictionPolicy:(*policy.UnhealthyPodEvictionPolicyType)(nil)}"
   }
 }

@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// A name for a priority: pods of a higher one may push others off a node.
+/// A named pod priority. Higher-priority pods can preempt lower-priority ones.
 public struct PriorityClass: Kind {
   public var value: Int32 = 0
   public var globalDefault = false

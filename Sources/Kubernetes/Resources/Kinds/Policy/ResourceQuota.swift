@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// The most that all objects of a namespace may use together.
+/// Limits the total resource usage and the number of objects in a namespace.
 public struct ResourceQuota: SpecStatusKind {
   public var spec = ResourceQuotaSpec()
   public var status = ResourceQuotaStatus()

@@ -1,6 +1,6 @@
 import Tree
 
-/// How fast an autoscaler may change a size, upwards and downwards.
+/// Limits on how fast an autoscaler scales up and down.
 public struct ScalingBehavior: Modeled {
   public var scaleUp: ScalingRules?
   public var scaleDown: ScalingRules?
@@ -11,7 +11,7 @@ public struct ScalingBehavior: Modeled {
     $0.field("scaleDown", \.scaleDown)
   }
 
-  /// Fills in what was left out (`GenerateHPAScaleUpRules`, `GenerateHPAScaleDownRules`).
+  /// Sets the default rules (`GenerateHPAScaleUpRules`, `GenerateHPAScaleDownRules`).
   mutating func setDefaults() {
     var up = scaleUp ?? ScalingRules()
     var down = scaleDown ?? ScalingRules()
@@ -34,7 +34,7 @@ public struct ScalingBehavior: Modeled {
   }
 }
 
-/// The rules of one direction.
+/// The rules for one direction: scaling up or scaling down.
 public struct ScalingRules: Modeled {
   public var stabilizationWindowSeconds: Int32?
   public var selectPolicy = ""
@@ -50,18 +50,18 @@ public struct ScalingRules: Modeled {
 
   fileprivate func validate(at path: String, _ errors: inout FieldErrors) {
     if let window = stabilizationWindowSeconds {
-      let place = path + ".stabilizationWindowSeconds"
+      let fieldPath = path + ".stabilizationWindowSeconds"
       if window < 0 {
-        errors.invalid(place, Int64(window), "must be greater than or equal to zero")
+        errors.invalid(fieldPath, Int64(window), "must be greater than or equal to zero")
       } else if window > 3600 {
-        errors.invalid(place, Int64(window), "must be less than or equal to 3600")
+        errors.invalid(fieldPath, Int64(window), "must be less than or equal to 3600")
       }
     }
     if !Self.choices.contains(selectPolicy) {
       errors.unsupported(path + ".selectPolicy", selectPolicy, Self.choices)
     }
-    for (place, policy) in policies.enumerated() {
-      policy.validate(at: "\(path).policies[\(place)]", &errors)
+    for (index, policy) in policies.enumerated() {
+      policy.validate(at: "\(path).policies[\(index)]", &errors)
     }
   }
 }
@@ -89,11 +89,11 @@ public struct ScalingPolicy: Modeled {
   fileprivate func validate(at path: String, _ errors: inout FieldErrors) {
     if !Self.types.contains(type) { errors.unsupported(path + ".type", type, Self.types) }
     if value <= 0 { errors.invalid(path + ".value", Int64(value), "must be greater than zero") }
-    let place = path + ".periodSeconds"
+    let fieldPath = path + ".periodSeconds"
     if periodSeconds <= 0 {
-      errors.invalid(place, Int64(periodSeconds), "must be greater than zero")
+      errors.invalid(fieldPath, Int64(periodSeconds), "must be greater than zero")
     } else if periodSeconds > 1800 {
-      errors.invalid(place, Int64(periodSeconds), "must be less than or equal to 1800")
+      errors.invalid(fieldPath, Int64(periodSeconds), "must be less than or equal to 1800")
     }
   }
 }

@@ -2,7 +2,8 @@ import Messages
 import Simulation
 import Tree
 
-/// The addresses behind a Service, in the old form (deprecated since 1.33).
+/// A Service's backend addresses, in the form that EndpointSlices supersede (deprecated since
+/// 1.33).
 public struct Endpoints: Kind {
   public var subsets: [EndpointSubset] = []
   public var rest = Fields()
@@ -25,11 +26,12 @@ public struct Endpoints: Kind {
     }
   }
 
-  /// Checks addresses written by hand. Those of pods are exempt, because some worlds put nodes on loopback addresses.
+  /// Validates manually specified addresses. Pod addresses are exempt, because some worlds put
+  /// nodes on loopback addresses.
   public func validate(_ metadata: Metadata, _ errors: inout FieldErrors) {
-    for (place, subset) in subsets.enumerated() {
+    for (subsetIndex, subset) in subsets.enumerated() {
       for (index, address) in subset.addresses.enumerated() where address.targetRef == nil {
-        let field = "subsets[\(place)].addresses[\(index)].ip"
+        let field = "subsets[\(subsetIndex)].addresses[\(index)].ip"
         if !HostRules.isAddress(address.ip) {
           errors.invalid(
             field, string: address.ip,
@@ -39,10 +41,11 @@ public struct Endpoints: Kind {
         errors.checkRoutable(address.ip, field)
       }
       if subset.addresses.isEmpty, subset.notReadyAddresses.isEmpty {
-        errors.required("subsets[\(place)]", "must specify `addresses` or `notReadyAddresses`")
+        errors.required(
+          "subsets[\(subsetIndex)]", "must specify `addresses` or `notReadyAddresses`")
       }
       for (index, port) in subset.ports.enumerated() {
-        let field = "subsets[\(place)].ports[\(index)]"
+        let field = "subsets[\(subsetIndex)].ports[\(index)]"
         if port.name.isEmpty, subset.ports.count > 1 { errors.required(field + ".name") }
         errors.checkPort(Int64(port.port), field + ".port")
         errors.checkOneOf(port.protocol, field + ".protocol", "SCTP", "TCP", "UDP")
@@ -72,12 +75,12 @@ public struct Endpoints: Kind {
         endpoint.nodeName = address.nodeName
         endpoint.targetRef = address.targetRef
         empty.addressType = address.ip.contains(":") ? "IPv6" : "IPv4"
-        let place: Int? = slices.firstIndex {
+        let sliceIndex: Int? = slices.firstIndex {
           $0.ports == empty.ports && $0.addressType == empty.addressType
             && $0.endpoints.count < 1000
         }
-        if place == nil { slices.append(empty) }
-        slices[place ?? slices.count - 1].endpoints.append(endpoint)
+        if sliceIndex == nil { slices.append(empty) }
+        slices[sliceIndex ?? slices.count - 1].endpoints.append(endpoint)
       }
     }
     return slices
@@ -162,7 +165,7 @@ public struct ObjectReference: Modeled {
 
   public init(_ object: any Record) { name(object) }
 
-  /// Names an object in its present version.
+  /// Points this reference at the current version of an object.
   mutating func name(_ object: any Record) {
     let resource = object.resource
     kind = resource.kind

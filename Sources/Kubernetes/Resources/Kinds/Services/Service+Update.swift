@@ -1,10 +1,10 @@
-// The fields that the API server clears when a Service changes its type, unless the same request changed it as well
-// (pkg/registry/core/service, dropTypeDependentFields).
+// When a Service changes its type, clears the fields that no longer apply, unless the same request
+// also changed them (`dropTypeDependentFields` in pkg/registry/core/service).
 extension Service {
   public mutating func prepare(_ metadata: inout Metadata, old: Object<Service>?) {
     guard let old = old?.spec else { return }
     let ports = old.ports.map(\.nodePort)
-    if old.isOpen, !spec.isOpen {
+    if old.hasNodePorts, !spec.hasNodePorts {
       if spec.ports.allSatisfy({ $0.nodePort == 0 || ports.contains($0.nodePort) }) {
         for index in spec.ports.indices { spec.ports[index].nodePort = 0 }
       }
@@ -28,5 +28,5 @@ extension Service {
 
 extension ServiceSpec {
   /// True when the Service's type has node ports.
-  fileprivate var isOpen: Bool { type == "NodePort" || type == "LoadBalancer" }
+  fileprivate var hasNodePorts: Bool { type == "NodePort" || type == "LoadBalancer" }
 }

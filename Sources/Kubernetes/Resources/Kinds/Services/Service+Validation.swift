@@ -1,7 +1,7 @@
 import Tree
 import Wire
 
-/// The API server's rules for Services, after `ValidateService`.
+/// The validation of Services, following `ValidateService`.
 extension Service {
   public func validate(_ metadata: Metadata, _ errors: inout FieldErrors) {
     let isHeadless = spec.clusterIP == "None"
@@ -32,7 +32,7 @@ extension Service {
       spec.type, "spec.type", "ClusterIP", "ExternalName", "LoadBalancer", "NodePort")
   }
 
-  /// How the Service is reached from outside, and from where within.
+  /// Validates session affinity, external IPs, traffic policies, IP families and source ranges.
   private func validateTraffic(_ errors: inout FieldErrors) {
     if spec.sessionAffinity == "ClientIP",
       let seconds = spec.rest["sessionAffinityConfig"]?["clientIP"]?["timeoutSeconds"]?.int,
@@ -46,11 +46,11 @@ extension Service {
       errors.checkAddress(address, "spec.externalIPs[\(index)]")
       errors.checkRoutable(address, "spec.externalIPs[\(index)]")
     }
-    let isOpen =
+    let isExternal =
       ["NodePort", "LoadBalancer"].contains(spec.type)
       || spec.type == "ClusterIP" && !spec.externalIPs.isEmpty
     if !spec.externalTrafficPolicy.isEmpty {
-      if !isOpen {
+      if !isExternal {
         errors.invalid(
           "spec.externalTrafficPolicy", string: spec.externalTrafficPolicy,
           "may only be set for externally-accessible services")
@@ -82,32 +82,32 @@ extension Service {
 
   private func validatePorts(isHeadless: Bool, _ errors: inout FieldErrors) {
     for (index, port) in spec.ports.enumerated() {
-      let place = "spec.ports[\(index)]"
+      let path = "spec.ports[\(index)]"
       if port.name.isEmpty {
-        if spec.ports.count > 1 { errors.required(place + ".name") }
+        if spec.ports.count > 1 { errors.required(path + ".name") }
       } else {
-        errors.check(port.name, place + ".name", with: NameRules.dns1123Label)
+        errors.check(port.name, path + ".name", with: NameRules.dns1123Label)
         if spec.ports[..<index].contains(where: { $0.name == port.name }) {
-          errors.duplicate(place + ".name", quoted(port.name))
+          errors.duplicate(path + ".name", quoted(port.name))
         }
       }
-      errors.checkPort(Int64(port.port), place + ".port")
-      errors.checkOneOf(port.protocol, place + ".protocol", "SCTP", "TCP", "UDP")
+      errors.checkPort(Int64(port.port), path + ".port")
+      errors.checkOneOf(port.protocol, path + ".protocol", "SCTP", "TCP", "UDP")
       switch port.targetPort {
-      case .int(let number)?: errors.checkPort(Int64(number), place + ".targetPort")
+      case .int(let number)?: errors.checkPort(Int64(number), path + ".targetPort")
       case .string(let name)?:
-        errors.check(name, place + ".targetPort", with: NameRules.portName)
+        errors.check(name, path + ".targetPort", with: NameRules.portName)
       case nil: break
       }
       if port.nodePort != 0, spec.type == "ClusterIP" {
-        errors.forbidden(place + ".nodePort", "may not be used when `type` is 'ClusterIP'")
+        errors.forbidden(path + ".nodePort", "may not be used when `type` is 'ClusterIP'")
       }
       let isRepeated = spec.ports[..<index].contains {
         $0.port == port.port && $0.protocol == port.protocol
       }
       if isRepeated {
         errors.duplicate(
-          place,
+          path,
           "core.ServicePort{Name:\"\", Protocol:\(quoted(port.protocol)), AppProtocol:(*string)(nil), Port:\(port.port), TargetPort:intstr.IntOrString{Type:0, IntVal:0, StrVal:\"\"}, NodePort:0}"
         )
       }

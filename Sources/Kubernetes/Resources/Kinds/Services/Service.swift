@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// One stable address for the pods that a selector chooses.
+/// A stable virtual IP address and DNS name for the pods that a selector matches.
 public struct Service: SpecStatusKind {
   public var spec = ServiceSpec()
   public var status = ServiceStatus()
@@ -48,16 +48,16 @@ public struct Service: SpecStatusKind {
   ]
 
   private var externalText: String {
-    let outside = spec.externalIPs
+    let externalIPs = spec.externalIPs
     switch spec.type {
     case "LoadBalancer":
-      let given = status.loadBalancer["ingress"]?.array?.compactMap {
+      let assigned = status.loadBalancer["ingress"]?.array?.compactMap {
         $0["ip"]?.string ?? $0["hostname"]?.string
       }
-      let all = outside + (given ?? [])
+      let all = externalIPs + (assigned ?? [])
       return all.isEmpty ? "<pending>" : all.joined(separator: ",")
     case "ExternalName": return spec.externalName
-    default: return outside.joined(separator: ",").orNone
+    default: return externalIPs.joined(separator: ",").orNone
     }
   }
 
@@ -139,7 +139,7 @@ public struct ServiceSpec: Modeled {
   }
 }
 
-/// One port of a Service and where it leads.
+/// A port of a Service, and the target port to which it forwards.
 public struct ServicePort: Modeled {
   public var name = ""
   public var `protocol` = ""

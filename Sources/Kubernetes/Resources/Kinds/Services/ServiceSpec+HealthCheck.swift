@@ -1,7 +1,8 @@
 import Tree
 
 extension ServiceSpec {
-  /// The port on which nodes say whether they have endpoints; nil where every node takes everything.
+  /// The `healthCheckNodePort`, on which each node tells a load balancer whether it has local
+  /// endpoints. Nil if the Service needs none.
   public var healthCheckPort: UInt16? {
     guard needsHealthCheck else { return nil }
     return rest["healthCheckNodePort"]?.int.flatMap { UInt16(exactly: $0) }

@@ -67,7 +67,7 @@ public struct CSINode: Kind {
   ]
 }
 
-/// How much room a storage driver has in one place.
+/// The available capacity of a StorageClass in one topology segment.
 public struct CSIStorageCapacity: Kind {
   public var nodeTopology: LabelSelector?
   public var storageClassName = ""

@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// A piece of storage that somebody provides for claims.
+/// A piece of cluster storage that a PersistentVolumeClaim can bind to.
 public struct PersistentVolume: SpecStatusKind {
   public var spec = PersistentVolumeSpec()
   public var status = PersistentVolumeStatus()
@@ -23,7 +23,7 @@ public struct PersistentVolume: SpecStatusKind {
     $0.field("status", \.status, always: true)
   }
 
-  /// Keeps a volume that a claim is bound to.
+  /// The finalizer that delays a volume's deletion while a claim is bound to it.
   public static let finalizer = "kubernetes.io/pv-protection"
 
   public static let columns: [Column<PersistentVolume>] = [
@@ -175,7 +175,7 @@ public struct PersistentVolumeSpec: Modeled {
     $0.kept("volumeAttributesClassName", .string)
   }
 
-  /// Where the storage is.
+  /// The volume source fields that are set. A valid volume has exactly one.
   var source: Fields {
     var fields = Fields()
     if !hostPath.isNull { fields["hostPath"] = hostPath }

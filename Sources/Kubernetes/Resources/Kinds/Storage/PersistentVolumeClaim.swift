@@ -23,7 +23,7 @@ public struct PersistentVolumeClaim: SpecStatusKind {
     $0.field("status", \.status, always: true)
   }
 
-  /// Keeps a claim that a pod still uses.
+  /// The finalizer that delays a claim's deletion while a pod uses it.
   public static let finalizer = "kubernetes.io/pvc-protection"
 
   public static let columns: [Column<PersistentVolumeClaim>] = [
@@ -76,6 +76,7 @@ public struct PersistentVolumeClaim: SpecStatusKind {
   public func validateUpdate(
     from old: PersistentVolumeClaim, _ metadata: Metadata, _ errors: inout FieldErrors
   ) {
+    // Undo the allowed changes, to see whether anything else differs.
     var allowed = spec
     allowed.resources.requests = old.spec.resources.requests
     if old.spec.volumeName.isEmpty, old.status.phase == "Pending" {
@@ -105,7 +106,7 @@ public struct PersistentVolumeClaim: SpecStatusKind {
   }
 }
 
-/// How a volume may be mounted, in the short words of tables.
+/// The access modes of volumes, and their abbreviations in tables.
 public enum AccessModes {
   public static let all = [
     "ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod",
@@ -192,7 +193,7 @@ public struct PersistentVolumeClaimStatus: Modeled {
   }
 }
 
-/// How large a volume is asked for.
+/// The storage size that a claim requests.
 public struct VolumeResourceRequirements: Modeled {
   public var limits = NamedValues<Quantity>()
   public var requests = NamedValues<Quantity>()

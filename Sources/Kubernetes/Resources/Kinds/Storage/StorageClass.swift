@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// A kind of storage and the program that makes volumes of it.
+/// A class of storage, and the provisioner that creates its volumes.
 public struct StorageClass: Kind {
   public var provisioner = ""
   public var parameters = StringMap()

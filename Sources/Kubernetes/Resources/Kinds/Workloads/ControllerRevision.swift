@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// An old or new template of a DaemonSet or StatefulSet, kept for going back.
+/// A snapshot of a DaemonSet's or StatefulSet's pod template, for updates and rollbacks.
 public struct ControllerRevision: Kind {
   public var data: Value = .null
   public var revision: Int64 = 0

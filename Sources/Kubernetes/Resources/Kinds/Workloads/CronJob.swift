@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// Makes a Job whenever its schedule says so.
+/// Creates Jobs on a repeating schedule.
 public struct CronJob: SpecStatusKind {
   public var spec = CronJobSpec()
   public var status = CronJobStatus()
@@ -120,7 +120,7 @@ public struct CronJobSpec: Modeled {
   }
 }
 
-/// The Job that a CronJob makes.
+/// The template from which a CronJob creates its Jobs.
 public struct JobTemplate: Modeled {
   public var metadata = Metadata()
   public var spec = JobSpec()

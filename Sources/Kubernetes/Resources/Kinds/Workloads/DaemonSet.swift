@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// Keeps one copy of a pod on every node that will have it.
+/// Runs one pod on every eligible node.
 public struct DaemonSet: SpecStatusKind {
   public var spec = DaemonSetSpec()
   public var status = DaemonSetStatus()
@@ -36,7 +36,7 @@ public struct DaemonSet: SpecStatusKind {
     Column("Selector", wide: true) { set, _ in set.spec.selector.cell },
   ]
 
-  /// Counts the changes of the template; older clients read it.
+  /// The annotation that counts changes to the template, for older clients.
   public static let templateGeneration = "deprecated.daemonset.template.generation"
 
   public mutating func setDefaults(_ metadata: inout Metadata) {
@@ -98,7 +98,7 @@ public struct DaemonSetSpec: Modeled {
   }
 }
 
-/// How pods of an old template give way to new ones.
+/// The strategy for replacing a DaemonSet's pods when its template changes.
 public struct DaemonSetUpdateStrategy: Modeled {
   public var type = ""
   public var rollingUpdate: DaemonSetRollingUpdate?

@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// Rolls a ReplicaSet over into the next when its template changes, and can go back.
+/// Manages ReplicaSets to provide rolling updates and rollbacks.
 public struct Deployment: SpecStatusKind {
   public var spec = DeploymentSpec()
   public var status = DeploymentStatus()
@@ -95,7 +95,7 @@ public struct DeploymentSpec: Modeled {
   }
 }
 
-/// How old pods give way to new ones.
+/// The strategy for replacing a Deployment's pods when its template changes.
 public struct DeploymentStrategy: Modeled {
   public var type = ""
   public var rollingUpdate: RollingUpdate?
@@ -123,7 +123,7 @@ public struct DeploymentStrategy: Modeled {
   }
 }
 
-/// How many pods may be missing or too many during a rolling update.
+/// How many pods may be unavailable, and how many extra pods may exist, during a rolling update.
 public struct RollingUpdate: Modeled {
   public var maxUnavailable: IntOrString?
   public var maxSurge: IntOrString?
@@ -167,6 +167,7 @@ extension IntOrString {
     }
   }
 
+  /// Checks that the value is a non-negative integer or a percentage.
   func validate(at path: String, _ errors: inout FieldErrors) {
     switch self {
     case .int(let number):

@@ -1,6 +1,6 @@
 import Tree
 
-/// The API server's rules for Jobs, after `validateJobSpec` and `ValidateJobSpecUpdate`.
+/// The validation of Jobs, following `validateJobSpec` and `ValidateJobSpecUpdate`.
 extension JobSpec {
   public func validate(at path: String, _ errors: inout FieldErrors) {
     errors.checkNotNegative(parallelism.map(Int64.init), path + ".parallelism")
@@ -19,7 +19,7 @@ extension JobSpec {
         path + ".template.spec.restartPolicy", string: "OnFailure",
         "only \"Never\" is supported when podFailurePolicy is specified")
     case "OnFailure", "Never": break
-    // A policy that was not given has become Always by then.
+    // Defaulting has already turned an omitted policy into Always.
     case "Always", "":
       errors.required(
         path + ".template.spec.restartPolicy", "valid values: \"OnFailure\", \"Never\"")
@@ -55,7 +55,8 @@ extension JobSpec {
 }
 
 extension Job {
-  /// An exported Job still carries the UID of the original, so it cannot be created again as it is.
+  /// Checks that the generated labels and selector match the Job's name and UID. An exported Job
+  /// fails this check, because it still has the original's UID.
   func validateGeneratedLabels(_ metadata: Metadata, _ errors: inout FieldErrors) {
     let labels = spec.template.metadata.labels
     func text(_ map: StringMap) -> String {
@@ -69,12 +70,12 @@ extension Job {
     for (key, value) in expected where labels[key] != nil && labels[key] != value {
       errors.invalid("spec.template.metadata.labels[\(key)]", text(labels), "must be '\(value)'")
     }
-    guard let wanted = spec.selector?.matchLabels,
-      !wanted.allSatisfy({ pair in expected.contains { $0 == (pair.key, pair.value) } })
+    guard let matchLabels = spec.selector?.matchLabels,
+      !matchLabels.allSatisfy({ pair in expected.contains { $0 == (pair.key, pair.value) } })
     else { return }
     errors.invalid(
       "spec.selector",
-      "v1.LabelSelector{MatchLabels:\(text(wanted)), MatchExpressions:[]v1.LabelSelectorRequirement(nil)}",
+      "v1.LabelSelector{MatchLabels:\(text(matchLabels)), MatchExpressions:[]v1.LabelSelectorRequirement(nil)}",
       "`selector` not auto-generated")
   }
 
@@ -89,7 +90,7 @@ extension Job {
     WorkloadRules.keepSelector(spec.selector, old.spec.selector, &errors)
     var allowed = spec.template
     if old.spec.suspend == true, old.status.startTime == nil {
-      // Where the pods of a Job that has not begun may run can still be changed (KEP-2926).
+      // The scheduling constraints of a suspended Job that has never started may change (KEP-2926).
       allowed.metadata.labels = old.spec.template.metadata.labels
       allowed.metadata.annotations = old.spec.template.metadata.annotations
       allowed.spec.nodeSelector = old.spec.template.spec.nodeSelector

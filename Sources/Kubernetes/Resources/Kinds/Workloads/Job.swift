@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// Runs pods until a number of them has ended well.
+/// Runs pods until a given number of them complete successfully.
 public struct Job: SpecStatusKind {
   public var spec = JobSpec()
   public var status = JobStatus()
@@ -35,7 +35,7 @@ public struct Job: SpecStatusKind {
     if metadata.labels.isEmpty { metadata.labels = spec.template.metadata.labels }
   }
 
-  /// Makes the selector and the labels that it finds, from the object's own UID.
+  /// Generates a new Job's selector and template labels from its name and UID.
   public mutating func prepare(_ metadata: inout Metadata, old: Object<Job>?) {
     guard old == nil, spec.manualSelector != true else { return }
     var labels = spec.template.metadata.labels
@@ -160,7 +160,7 @@ public struct UncountedPods: Modeled {
   }
 }
 
-/// One observation about a Job.
+/// A condition of a Job, such as Complete or Failed.
 public struct JobCondition: Modeled {
   public var type = ""
   public var status = ""

@@ -1,7 +1,7 @@
 import Messages
 import Tree
 
-/// Keeps a number of copies of a pod running; chooses them by a set-based selector.
+/// Keeps a given number of identical pods running.
 public struct ReplicaSet: SpecStatusKind {
   public var spec = ReplicaSetSpec()
   public var status = ReplicaSetStatus()
@@ -96,7 +96,7 @@ public struct ReplicaSetStatus: Modeled {
   }
 }
 
-/// One observation about a workload.
+/// A condition of a workload. Namespaces and CertificateSigningRequests use this type too.
 public struct WorkloadCondition: Modeled {
   public var type = ""
   public var status = ""

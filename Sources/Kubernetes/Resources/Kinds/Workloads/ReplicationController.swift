@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// The older way to keep copies of a pod running; its selector knows equality only.
+/// The predecessor of ReplicaSet, which supports only equality-based selectors.
 public struct ReplicationController: SpecStatusKind {
   public var spec = ReplicationControllerSpec()
   public var status = ReplicaSetStatus()

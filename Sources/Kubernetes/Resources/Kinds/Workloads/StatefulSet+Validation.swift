@@ -1,6 +1,6 @@
 import Tree
 
-/// The API server's rules for StatefulSets, after `ValidateStatefulSetSpec`.
+/// The validation of StatefulSets, following `ValidateStatefulSetSpec`.
 extension StatefulSet {
   public func validate(_ metadata: Metadata, _ errors: inout FieldErrors) {
     switch spec.podManagementPolicy {
@@ -29,7 +29,8 @@ extension StatefulSet {
     WorkloadRules.requireAlways(spec.template, "StatefulSet", &errors)
   }
 
-  /// The checks of newer releases. In older ones, such mistakes surface only when the controller creates pods and claims.
+  /// Validates the pod and claim templates, which only newer releases do. In older ones, such
+  /// mistakes surface when the controller creates pods and claims.
   public func validateTemplates(_ errors: inout FieldErrors) {
     var template: PodTemplate = spec.template
     var claims: [Volume] = []
@@ -81,6 +82,7 @@ extension StatefulSet {
   public func validateUpdate(
     from old: StatefulSet, _ metadata: Metadata, _ errors: inout FieldErrors
   ) {
+    // Undo the allowed changes, to see whether anything else differs.
     var allowed = spec
     allowed.replicas = old.spec.replicas
     allowed.template = old.spec.template

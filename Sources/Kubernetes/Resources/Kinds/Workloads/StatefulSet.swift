@@ -2,7 +2,7 @@ import Messages
 import Simulation
 import Tree
 
-/// Keeps pods with lasting names and storage: db-0, db-1, and so on.
+/// Runs pods that have stable names, such as db-0 and db-1, and their own storage.
 public struct StatefulSet: SpecStatusKind {
   public var spec = StatefulSetSpec()
   public var status = StatefulSetStatus()
@@ -87,7 +87,7 @@ public struct StatefulSetSpec: Modeled {
   }
 }
 
-/// A claim that a StatefulSet makes for each of its pods.
+/// The template of a claim that a StatefulSet creates for each of its pods.
 public struct ClaimTemplate: Modeled {
   public var apiVersion = ""
   public var kind = ""
@@ -114,7 +114,7 @@ public struct ClaimTemplate: Modeled {
   }
 }
 
-/// How pods of an old template give way to new ones.
+/// The strategy for replacing a StatefulSet's pods when its template changes.
 public struct StatefulSetUpdateStrategy: Modeled {
   public var type = ""
   public var rollingUpdate: StatefulSetRollingUpdate?
@@ -126,7 +126,8 @@ public struct StatefulSetUpdateStrategy: Modeled {
   }
 }
 
-/// Which pods of a StatefulSet an update reaches.
+/// The parameters of a rolling update. Only pods with an ordinal of at least `partition` are
+/// updated.
 public struct StatefulSetRollingUpdate: Modeled {
   public var partition: Int32?
   public var maxUnavailable: IntOrString?
@@ -152,7 +153,7 @@ public struct ClaimRetentionPolicy: Modeled {
   }
 }
 
-/// Where a StatefulSet's numbers start.
+/// The first ordinal of a StatefulSet's pods.
 public struct StatefulSetOrdinals: Modeled {
   public var start: Int32 = 0
   public var rest = Fields()

@@ -2,7 +2,8 @@ import Tree
 
 /// Validation rules shared by workloads with a selector and a template.
 public enum WorkloadRules {
-  /// The rules of `ValidatePodTemplateSpecForReplicaSet` and its like.
+  /// Validates a selector and its template, following `ValidatePodTemplateSpecForReplicaSet` and
+  /// its counterparts. `requireAlways` demands `restartPolicy: Always`.
   public static func validate(
     _ selector: LabelSelector?, _ template: PodTemplate, _ errors: inout FieldErrors,
     requireAlways: Bool
@@ -50,7 +51,8 @@ public enum WorkloadRules {
     if requireAlways { Self.requireAlways(template, kind, &errors) }
   }
 
-  /// Pods that a controller keeps running must be restarted for ever.
+  /// Checks that a long-running workload's pods have `restartPolicy: Always` and no active
+  /// deadline.
   static func requireAlways(
     _ template: PodTemplate, _ kind: String, _ errors: inout FieldErrors
   ) {
@@ -65,7 +67,7 @@ public enum WorkloadRules {
     }
   }
 
-  /// A selector of apps/v1 never changes.
+  /// Reports a change to the selector, which is immutable.
   public static func keepSelector(
     _ new: LabelSelector?, _ old: LabelSelector?, _ errors: inout FieldErrors
   ) {

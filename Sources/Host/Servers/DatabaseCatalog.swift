@@ -1,4 +1,4 @@
-/// What a client asked a database for in vain.
+/// The reason that a database rejected a client's request.
 package enum DatabaseRefusal: Hashable, Sendable {
   case login(user: String, password: String)
   case database(String)
@@ -9,7 +9,7 @@ package enum DatabaseRefusal: Hashable, Sendable {
   case protectedMode
 }
 
-/// What a database server holds now, to compare with a refusal.
+/// A database server's current accounts, databases and tables, to compare with a refusal.
 package struct DatabaseCatalog: Sendable {
   package enum Product: String, Sendable {
     case postgres = "PostgreSQL"
@@ -18,6 +18,7 @@ package struct DatabaseCatalog: Sendable {
   }
 
   package let product: Product
+  /// The data directory.
   package let folder: String
   package let accounts: [(user: String, password: String)]
   package var databases: [String] = []

@@ -1,13 +1,14 @@
 import Files
 import Messages
 
-/// What made a program give up, as the code that failed reports it. `why` diagnoses from this, not from the log.
+/// The failure that made a program exit, as reported by the code that failed. The `why` command
+/// diagnoses from this value, not from the log.
 package indirect enum FailedCall: Hashable, Sendable {
   /// Reading an absolute path.
   case open(String, FileProblem, FileUser = .root)
   /// Creating, changing or removing an absolute path.
   case write(String, FileProblem, FileUser)
-  /// Starting a program, by the name that it was given.
+  /// Starting a program, with the name as the caller wrote it.
   case exec(String, FileProblem)
   /// Mounting a volume at a path.
   case mount(String, FileProblem)
@@ -15,10 +16,11 @@ package indirect enum FailedCall: Hashable, Sendable {
   case bind(UInt16)
   /// A lookup or a connection. The container's latest request has the address and the error.
   case request
+  /// Importing a Python or Node.js module.
   case module(String, isPython: Bool)
   /// Reading a variable that is unset or empty.
   case variable(String)
-  /// Parsing a text as a number.
+  /// Parsing a string as a number.
   case number(String)
   /// An error in a configuration file or a script, with the content that the file had.
   case source(file: String, line: Int?, error: String, FileNode.Content?)
@@ -50,11 +52,16 @@ extension ServerHost {
     failure = .source(file: path, line: line, error: error, files.entry(at: path)?.node.content)
   }
 
-  /// Records that a path is not a file that the server can reach.
+  /// Records a missing or inaccessible file as the reason for the exit that follows.
   mutating func miss(_ path: String) {
     let problem: FileProblem =
-      files.isDenied(path)
-      ? .denied : files.entry(at: path)?.isFolder == true ? .isFolder : .missing
+      if files.isDenied(path) {
+        .denied
+      } else if files.entry(at: path)?.isFolder == true {
+        .isFolder
+      } else {
+        .missing
+      }
     failure = .open(path, problem, files.user)
   }
 }

@@ -7,7 +7,7 @@ package struct FileSearch: Sendable {
   package let kind: Kind
   /// The files and directories that it opens. The last is the usual place for a user's file.
   package let places: [String]
-  /// True for a path that seems meant for it.
+  /// True if a path looks like a file of this kind, even when it is in the wrong place.
   package let wants: @Sendable (String) -> Bool
 
   static func pages(in roots: [String]) -> FileSearch {

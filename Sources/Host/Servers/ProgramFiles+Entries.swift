@@ -24,19 +24,19 @@ extension ProgramFiles {
     return ServerFile(node: found.node, isPermitted: user.may(.read, found.node))
   }
 
-  /// True when a folder on the way to a path keeps the user out.
+  /// True if the user lacks permission to traverse a directory in the path.
   func isDenied(_ path: String) -> Bool {
     do { _ = try view.find(path, disks, as: user) } catch { return error == .denied }
     return false
   }
 
-  /// The files as another account sees them; nil leaves them as they are.
+  /// Returns the files with the permissions of `account`, or of the current user if it is nil.
   func seen(by account: FileUser?) -> ProgramFiles {
     var files = self
     files.user = account ?? user
     return files
   }
 
-  /// The names in a folder, in byte order; none where it cannot be listed.
+  /// The names in a folder in byte order; empty if the folder cannot be listed.
   func list(_ folder: String) -> [String] { (try? names(in: folder)) ?? [] }
 }

@@ -1,16 +1,18 @@
 import Files
 import TLS
 
-/// A program that waits for connections: nginx, redis-server. The value is all of its memory.
+/// A simulated program that accepts connections, such as nginx or redis-server. The value holds all
+/// of the program's state.
 ///
-/// Each function is straight-line code over the host. Where it waits for another machine's answer it is run again from
-/// its beginning, with the answers that it has had; its changes count once it has come to its end.
+/// Each method is sequential code that does its I/O through a `ServerHost`. A method that needs a
+/// response from another machine throws `ServerHalt.waiting`. It is later run again from the
+/// beginning, with the responses received so far. Its changes take effect only when it finishes.
 package protocol Server: Sendable {
-  /// Starts: reads arguments, variables and files, and opens its ports. What it cannot start with, it logs, and throws
-  /// its exit status.
+  /// Reads the arguments, environment and files, and opens the ports. If the server cannot start,
+  /// it logs the error and throws its exit code.
   init(_ host: inout ServerHost) throws(ServerHalt)
 
-  /// Answers what a connection has brought.
+  /// Handles the bytes received on a connection.
   mutating func answer(
     _ request: ServerRequest, _ host: inout ServerHost
   ) throws(ServerHalt) -> ServerAnswer
@@ -20,28 +22,29 @@ package protocol Server: Sendable {
     _ hello: ClientHello, on port: UInt16, _ host: inout ServerHost
   ) -> TLSHandshakeReply
 
-  /// Takes a signal by its name (`TERM`, `HUP`); one that ends it throws the exit status.
+  /// Handles a signal, such as `TERM` or `HUP`. Throws the exit code if the signal ends the
+  /// program.
   mutating func receive(signal: String, _ host: inout ServerHost) throws(ServerHalt)
 
-  /// When the program has work of its own again; nil if it only waits for connections.
+  /// The program's next timer; nil if it only waits for connections.
   var alarm: ServerAlarm? { get }
 
-  /// Does that work.
+  /// Runs the work that is due when `alarm` fires.
   mutating func wake(_ host: inout ServerHost) throws(ServerHalt)
 
-  /// The command lines of its processes as `ps` shows them, the first one first: `nginx: master process nginx`.
+  /// The command lines that `ps` shows, main process first: `nginx: master process nginx`.
   func titles(_ arguments: [String]) -> [String]
 
-  /// The addresses that it found for names when it started, and that the real program would keep.
+  /// The DNS results from startup that the real program would keep using.
   var resolvedNames: [String: [String]] { get }
 
-  /// The account that it has changed to; nil where it runs as its container's user.
+  /// The account that the server switched to; nil if it runs as its container's user.
   var account: FileUser? { get }
 
   /// The number of times that its workers were replaced.
   var workerGeneration: Int { get }
 
-  /// The user that its further processes run as when the first one is root.
+  /// The UID of the worker processes when the main process runs as root.
   var workerUser: Int64 { get }
 
   /// True when a request can change the server's later responses: true for redis, false for nginx.
@@ -56,10 +59,11 @@ package protocol Server: Sendable {
   /// True when the cluster itself depends on this program, which acts on the API server's objects.
   static var servesCluster: Bool { get }
 
-  /// True for a part of BusyBox, which every image built on that has; other servers are in the images that run them.
+  /// True for a BusyBox applet, which is in every image based on BusyBox. Other servers are only in
+  /// the images that run them.
   static var isApplet: Bool { get }
 
-  /// Further names by which its image starts it.
+  /// Other command names with which its image starts the server.
   static var aliases: [String] { get }
 
   /// The bytes of memory that the server uses when idle.
@@ -108,6 +112,7 @@ package struct HealthProbe: Sendable {
 package struct ServerAlarm: Sendable {
   /// Unix time in microseconds.
   package let time: Int64
+  /// True if the program has not been woken before.
   package let isFirst: Bool
   /// True if the program is not expected to end by itself.
   package let isPeriodic: Bool
@@ -119,17 +124,17 @@ package protocol TimedServer: Server {
   mutating func catchUp(_ host: inout ServerHost)
 }
 
-/// Why a server's function stops before its end.
+/// The reason that a server's method stopped early.
 package enum ServerHalt: Error, Hashable, Sendable {
-  /// The program ends with a status.
+  /// The program exits with this code.
   case exit(Int32)
-  /// It waits for an answer, and is run again when that is there.
+  /// The method needs a response from another machine, and runs again when it arrives.
   case waiting
 }
 
-/// The bytes of a connection that were not answered yet.
+/// The bytes received on a connection that the server has not yet responded to.
 package struct ServerRequest: Hashable, Sendable {
-  /// The same for all that comes over one connection.
+  /// Identifies the connection.
   package let connection: UInt64
   package let port: UInt16
   /// The address of the client.
@@ -138,7 +143,7 @@ package struct ServerRequest: Hashable, Sendable {
   /// The TLS session, if the connection is encrypted.
   package let session: SecureSession?
 
-  /// The port of the client: another one for each connection.
+  /// The client's ephemeral port, derived from the connection's ID.
   var peerPort: Int { 32_768 + Int(connection % 28_000) }
 
   package init(
@@ -154,8 +159,8 @@ package struct ServerRequest: Hashable, Sendable {
 }
 
 package enum ServerAnswer: Hashable, Sendable {
-  /// Bytes for the client; the connection may end behind them.
+  /// The response, and whether the server then closes the connection.
   case bytes([UInt8], closes: Bool)
-  /// The request is not whole: the same bytes come again, with those that follow.
+  /// The request is incomplete. The server is called again with these bytes and those that follow.
   case more
 }

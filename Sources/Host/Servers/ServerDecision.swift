@@ -4,14 +4,14 @@ package struct ServerDecision: Sendable {
   package internal(set) var proxy: ProxyDecision?
 }
 
-/// Why a server did not give a client what it asked for.
+/// The reason that a server rejected or failed a request.
 package enum ServerRefusal: Hashable, Sendable {
   /// `index` is the page that would serve `path`, if that is a directory.
   case missingFile(path: String, index: String = "")
   case unreadableFile(path: String, user: Int64)
-  /// An application has no handler for it.
+  /// The application has no handler for the request. `known` lists its routes.
   case route(method: String, path: String, known: [String])
-  /// Static files do not take this method.
+  /// The HTTP method is not allowed for static files.
   case method(String)
   /// An error that the application did not catch.
   case exception(FailedCall)
@@ -21,7 +21,7 @@ package enum ServerRefusal: Hashable, Sendable {
   case database(DatabaseRefusal)
 }
 
-/// A directive and its place.
+/// A configuration directive with its source location.
 package struct ConfigurationLine: Hashable, Sendable {
   package let name: String, arguments: [String], file: String, line: Int
 

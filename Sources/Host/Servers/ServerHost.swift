@@ -3,21 +3,22 @@ import Messages
 import Tree
 import Wire
 
-/// The container that a server runs in, as far as the server can see and change it.
+/// A server's interface to its container for the duration of one call. It holds the inputs, such as
+/// arguments and files, and collects the effects, such as log output and open ports.
 package struct ServerHost: Sendable {
-  /// The words that it was started with; the first is its own name.
+  /// The command line, starting with the program's name.
   package let arguments: [String]
   /// The environment variables, available only at start; a server must keep those that it needs later.
   package let variables: [String: String]
   package let hostName: String
   /// The container's address.
   package let address: String
-  /// The folder that it was started in.
+  /// The working directory.
   package let folder: String
-  /// The number of the user that it runs as; 0 is root.
+  /// The UID that the server runs as.
   package var user: Int64 { files.user.user }
   package let time: Timestamp
-  /// The tag of the image that it comes from: `v1.32.13`.
+  /// The image's tag, such as `v1.32.13`.
   package let release: String
   package internal(set) var files: ProgramFiles
   /// The ports that it listens on.
@@ -26,9 +27,10 @@ package struct ServerHost: Sendable {
   package var bindings: [SocketAddress] = []
   /// Ports on which another program of the pod listens.
   private let portsInUse: [UInt16]
-  /// True when the image's entrypoint script starts the server, and no `command` of a pod in its place.
+  /// True if the image's entrypoint script starts the server; false if a pod's `command` replaces
+  /// the script.
   package var isFromScript = false
-  /// True when the server is PID 1 of its container. Set only while it takes a signal.
+  /// True if the server is PID 1 of its container. Set only while it handles a signal.
   package var isFirstProcess: Bool = false
   /// False while an older transcript replays: a server then starts at once and checks fewer settings.
   package var isRealistic: Bool = true
@@ -39,7 +41,8 @@ package struct ServerHost: Sendable {
   /// How long the server takes to open its ports, and how many log entries it writes before that.
   package private(set) var initialization: (seconds: Int64, logCount: Int)?
   package private(set) var isDetached = false
-  /// Signals for the program of its own name that runs in the container already (`nginx -s reload`), and for no other.
+  /// Signals to send to the instance of the same program that is already running in the container,
+  /// as `nginx -s reload` does.
   package private(set) var signals: [String] = []
   /// The server's output in this call, in order: its container's log.
   package private(set) var log: [LogPiece] = []
@@ -50,15 +53,16 @@ package struct ServerHost: Sendable {
   package internal(set) var ignoredVariable: String?
   /// The configuration or code that the server has loaded in this call, and does not read again by itself.
   package private(set) var loaded: [(path: String, content: FileNode.Content)] = []
-  /// What it did with the request of this call.
+  /// How the server handled the request of this call.
   package internal(set) var decision = ServerDecision()
   /// The processor time that it has used in this call, in microseconds.
   package private(set) var work: Int64 = 0
-  /// How many microseconds it has waited in vain before it ended.
+  /// The microseconds that the server waited for a timeout before it exited.
   package private(set) var waited: Int64 = 0
-  /// Answers of other machines that are known already, in the order of the questions.
+  /// The responses received so far from other machines, in request order.
   private let answers: [UpstreamResponse]
-  private var asked = 0
+  /// The number of `answers` that this run has consumed.
+  private var responsesUsed = 0
   /// The request to another machine that the server is waiting on.
   package private(set) var question: UpstreamRequest?
 
@@ -92,12 +96,12 @@ package struct ServerHost: Sendable {
     self.answers = answers
   }
 
-  /// Prints lines, each with a newline, to standard output or standard error.
+  /// Writes to standard output or standard error.
   package mutating func print(_ text: String, terminator: String = "\n", isError: Bool = false) {
     log.append(LogPiece(text: text + terminator, isError: isError))
   }
 
-  /// Has the tutor show a note, which is not part of the log. Nil reports nothing.
+  /// Reports a limitation, which the tutor shows as a note outside the log. Nil is ignored.
   package mutating func report(_ limitation: Limitation?) {
     if let limitation { limitations.append(limitation) }
   }
@@ -110,16 +114,16 @@ package struct ServerHost: Sendable {
   /// The time at which the next log entry appears.
   var logDate: HTTPDate { HTTPDate(time.seconds + (initialization?.seconds ?? 0)) }
 
-  /// Computes for a while.
+  /// Adds CPU time to this call, up to a total of 10 minutes.
   package mutating func compute(microseconds: Int64) {
     work = min(work + microseconds, 600_000_000)
   }
 
-  /// Waits for something that does not come, and will end for that.
+  /// Records a timeout that passes before the server exits.
   package mutating func wait(microseconds: Int64) { waited = microseconds }
 
-  /// Opens a port, of TCP and UDP alike; the server is reached there until it ends. False where another program of the
-  /// pod has it: "98: Address already in use".
+  /// Listens on a TCP and UDP port. Returns false if another program in the pod uses the port
+  /// (EADDRINUSE).
   package mutating func listen(_ port: UInt16, on address: String = "0.0.0.0") -> Bool {
     listen(at: SocketAddress(Self.isLoopback(address) ? .loopback : .any, port))
   }
@@ -140,8 +144,8 @@ package struct ServerHost: Sendable {
   /// Listens on exactly one address, or returns the error of Go's `net.Listen`.
   package mutating func bind(_ local: SocketAddress) -> String? {
     let failure: String = "listen tcp \(local): bind: "
-    if let own = IPv4Address(parsing: address), !local.address.isLoopback,
-      ![.any, own].contains(local.address)
+    if let containerAddress = IPv4Address(parsing: address), !local.address.isLoopback,
+      ![.any, containerAddress].contains(local.address)
     {
       self.failure = .rejected("\(local.address) is not a local address")
       return failure + "cannot assign requested address"
@@ -155,7 +159,7 @@ package struct ServerHost: Sendable {
     address.hasPrefix("127.") || address == "localhost" || address == "::1" || address == "[::1]"
   }
 
-  /// Opens a port, or ends with a message where another program of the pod has it.
+  /// Listens on a port, or prints `message` and exits if the port is in use.
   mutating func open(
     _ port: UInt16, on address: String = "0.0.0.0", _ message: String, status: Int32 = 1
   ) throws(ServerHalt) {
@@ -165,7 +169,7 @@ package struct ServerHost: Sendable {
     throw .exit(status)
   }
 
-  /// Ends with a message unless a setting is an integer.
+  /// Prints `message` and exits unless `text` is an integer.
   mutating func requireNumber(_ text: String, status: Int32, _ message: String) throws(ServerHalt) {
     guard isRealistic, Int(text) == nil else { return }
     failure = .number(text)
@@ -173,19 +177,20 @@ package struct ServerHost: Sendable {
     throw .exit(status)
   }
 
-  /// Closes a port.
   package mutating func close(_ port: UInt16) {
     ports.removeAll { $0 == port }
     bindings.removeAll { $0.port == port }
   }
 
-  /// Goes on in the background (`daemon on`): who started it does not wait for it. A container ends with that.
+  /// Moves to the background (`daemon on`), so the caller stops waiting. If the server is a
+  /// container's main process, the container exits.
   package mutating func detach() { isDetached = true }
 
-  /// Sends a signal to the server of the same program that runs in the container already.
+  /// Sends a signal to the instance of this program that is already running in the container.
   package mutating func send(signal: String) { signals.append(signal) }
 
-  /// Takes a signal as an interpreter without a SIGTERM handler does. The kernel drops that one for PID 1.
+  /// Handles a signal like an interpreter without a SIGTERM handler. The kernel drops an unhandled
+  /// SIGTERM for PID 1.
   func takeUnhandled(_ signal: String) throws(ServerHalt) {
     if signal == "TERM", !isFirstProcess { throw .exit(143) }
     if signal == "INT" || signal == "QUIT" { throw .exit(0) }
@@ -209,8 +214,9 @@ package struct ServerHost: Sendable {
     try files.makeFolder(path)
   }
 
-  /// The part of an image's script that runs as root: it gives the data folder to an account and goes on as that (`gosu`).
-  /// Nil where the server stays who it is.
+  /// Simulates the part of an entrypoint script that runs as root: it makes an account the owner of
+  /// the data folder and switches to that account, as `gosu` does. Returns nil if the user does not
+  /// change.
   mutating func stepDown(to name: String, owning folder: String) -> FileUser? {
     guard isFromScript, files.user.has(.setuid), var account = files.account(name) else {
       return nil
@@ -224,23 +230,25 @@ package struct ServerHost: Sendable {
 
   // MARK: Other machines
 
-  /// Sends bytes to another server, encrypted or not, and waits for all that it answers.
+  /// Sends bytes to another server, optionally over TLS, and waits for the complete response.
   package mutating func ask(
     _ host: String, _ port: UInt16, _ bytes: [UInt8], isSecure: Bool = false
   ) throws(ServerHalt) -> UpstreamResponse {
-    try put(.connection(host: host, port: port, bytes, isSecure: isSecure))
+    try exchange(.connection(host: host, port: port, bytes, isSecure: isSecure))
   }
 
-  /// The addresses of a name, as the container's resolver finds them; none where it is unknown.
+  /// Resolves a name with the container's resolver. The result is empty for an unknown name.
   package mutating func resolve(_ name: String) throws(ServerHalt) -> [String] {
-    if case .addresses(let found) = try put(.name(name)) { return found }
+    if case .addresses(let found) = try exchange(.name(name)) { return found }
     return []
   }
 
-  private mutating func put(_ question: UpstreamRequest) throws(ServerHalt) -> UpstreamResponse {
-    if answers.indices.contains(asked) {
-      asked += 1
-      return answers[asked - 1]
+  /// Returns the next recorded response, or records the request and throws `.waiting`.
+  private mutating func exchange(_ question: UpstreamRequest) throws(ServerHalt) -> UpstreamResponse
+  {
+    if answers.indices.contains(responsesUsed) {
+      responsesUsed += 1
+      return answers[responsesUsed - 1]
     }
     self.question = question
     throw .waiting
@@ -256,13 +264,13 @@ package enum UpstreamRequest: Hashable, Sendable {
 package enum UpstreamResponse: Hashable, Sendable {
   case bytes([UInt8])
   case addresses([String])
-  /// Nothing listens there.
+  /// The connection was refused.
   case refused
-  /// No packet comes back.
+  /// The connection timed out.
   case unreachable
   case unknownName
-  /// It does not speak TLS.
+  /// The peer does not support TLS.
   case notSecure
-  /// The server has so many connections open that it gets no other one.
+  /// The calling server has reached its limit of open connections.
   case noRoom
 }

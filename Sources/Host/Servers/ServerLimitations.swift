@@ -1,7 +1,7 @@
 import Getopt
 import Messages
 
-/// What the small interpreters and the database servers lack.
+/// Notes about features that the script interpreters, databases and other servers do not simulate.
 package enum ServerLimitations {
   package static let tables: [LimitationTable] = [
     httpd, languages, interpreters, sql, privileges, systemTables, options, settings, redisCommands,

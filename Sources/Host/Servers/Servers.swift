@@ -1,4 +1,4 @@
-/// The servers that a container can run, by the names of their programs: a new one is a line here and a file.
+/// The registry of servers that a container can run, by program name.
 package enum Servers {
   private static let all: [(name: String, type: any Server.Type)] = [
     ("agnhost", Agnhost.self), ("apache2-foreground", Apache.self),
@@ -19,14 +19,16 @@ package enum Servers {
     ("whoami", Whoami.self),
   ]
 
-  /// The server behind a program's name or path (`nginx`, `/usr/sbin/nginx`).
+  /// Finds the server for a program's name or path, such as `nginx` or `/usr/sbin/nginx`.
   package static func find(_ program: String) -> (any Server.Type)? {
     let name = program.utf8.lastIndex(of: UInt8(ascii: "/")).map {
       program[program.utf8.index(after: $0)...]
     }
-    let plain: Substring = name ?? program[...]
-    if plain.hasPrefix("python3."), Int(plain.dropFirst(8)) != nil { return PythonServer.self }
-    return all.first { $0.name == plain || $0.name == program }?.type
+    let baseName: Substring = name ?? program[...]
+    if baseName.hasPrefix("python3."), Int(baseName.dropFirst(8)) != nil {
+      return PythonServer.self
+    }
+    return all.first { $0.name == baseName || $0.name == program }?.type
   }
 
   package static func isNode(_ program: String) -> Bool { find(program) == NodeServer.self }

@@ -5,8 +5,9 @@ import TLS
 import Tree
 import Wire
 
-/// A program of the control plane as its container has it: it reads its flags and the files that they name, opens its ports and
-/// says how it is. What it does for the cluster is the world's own.
+/// The container process of etcd, kube-apiserver, kube-controller-manager or kube-scheduler. It
+/// validates its flags and the files that they name, opens its ports, logs and serves health
+/// checks. The component's work for the cluster is simulated elsewhere, by `World`.
 package struct ClusterProgram: HTTPHandler {
   package func opensFiles(at seconds: Int64) -> Bool { false }
 
@@ -44,39 +45,40 @@ package struct ClusterProgram: HTTPHandler {
     ]
     guard let name, programs.contains(name) else { throw .exit(127) }
     let table: FlagTable = FlagTables.controlPlane[name]
-    let given: [String] = host.arguments.dropFirst().filter { $0.hasPrefix("-") }.map { word in
+    let flagNames: [String] = host.arguments.dropFirst().filter { $0.hasPrefix("-") }.map { word in
       String(word.drop { $0 == "-" }.prefix { $0 != "=" })
     }
-    if let unknown = given.first(where: { !table.contains("--" + $0) }) {
-      // etcd reads its flags as Go's own library does, the others as kubectl does.
-      let isPlain = name == "etcd"
+    if let unknown = flagNames.first(where: { !table.contains("--" + $0) }) {
+      // etcd uses Go's flag package and the others use pflag, so the errors differ.
+      let isEtcd = name == "etcd"
       host.print(
-        isPlain
+        isEtcd
           ? "flag provided but not defined: -\(unknown)" : "Error: unknown flag: --\(unknown)",
         isError: true)
       host.failure = .rejected(flag: "--" + unknown, "unknown flag")
-      throw .exit(isPlain ? 2 : 1)
+      throw .exit(isEtcd ? 2 : 1)
     }
-    let switches: [String] = given.filter { table["--" + $0]?.value == nil }
+    let switches: [String] = flagNames.filter { table["--" + $0]?.value == nil }
     let options = LongOptions(host.arguments, flags: switches)
     if options["version"] != nil {
       host.print(name == "etcd" ? "etcd Version: \(host.release)" : "Kubernetes \(host.release)")
       throw .exit(0)
     }
-    for limitation in ComponentLimitations.limitations(of: name, given, options) {
+    for limitation in ComponentLimitations.limitations(of: name, flagNames, options) {
       host.report(limitation)
     }
     switch name {
-    case "kube-apiserver": etcdEndpoint = try Self.startServer(options, &host)
+    case "kube-apiserver": etcdEndpoint = try Self.startAPIServer(options, &host)
     case "etcd":
-      etcd = try Self.startStore(options, &host)
+      etcd = try Self.startEtcd(options, &host)
       etcdAuthority = options["trusted-ca-file"] ?? ""
-    default: try startClient(name, options, file, &host)
+    default: try startSchedulerOrControllerManager(name, options, file, &host)
     }
   }
 
-  /// The path that stands for etcd's gRPC service; its answer stands for the certificate that a client is shown.
-  private static let storePath = "/etcdserverpb.KV"
+  /// A request for this path simulates a call to etcd's gRPC service. The response names etcd's CA
+  /// file, in place of the certificate that a real client would verify.
+  private static let etcdPath = "/etcdserverpb.KV"
 
   package mutating func greet(_ hello: ClientHello, on port: UInt16, _ host: inout ServerHost)
     -> TLSHandshakeReply
@@ -104,8 +106,8 @@ package struct ClusterProgram: HTTPHandler {
     return switch request.path {
     case let path where Self.healthPaths.contains(path): HTTPResponse(200, "ok")
     case "/health": HTTPResponse(200, "{\"health\":\"true\",\"reason\":\"\"}")
-    case Self.storePath where etcd?.clients.contains(where: { $0.port == call.port }) == true:
-      HTTPResponse(200, Self.storePath + etcdAuthority)
+    case Self.etcdPath where etcd?.clients.contains(where: { $0.port == call.port }) == true:
+      HTTPResponse(200, Self.etcdPath + etcdAuthority)
     default: HTTPResponse(404, "404 page not found\n")
     }
   }
@@ -114,8 +116,9 @@ package struct ClusterProgram: HTTPHandler {
 // MARK: - The API server
 
 extension ClusterProgram {
-  /// Its files in the order in which they are read, with what is said before the reason why one cannot be.
-  private static let serverFiles: [(flag: String, words: @Sendable (String) -> String)] = [
+  /// The API server's file flags, in the order in which it reads them. `errorPrefix` takes the path
+  /// and returns the start of the message for an unreadable file.
+  private static let serverFiles: [(flag: String, errorPrefix: @Sendable (String) -> String)] = [
     ("tls-cert-file", { _ in "" }), ("tls-private-key-file", { _ in "" }),
     ("etcd-cafile", { _ in "" }), ("etcd-certfile", { _ in "" }), ("etcd-keyfile", { _ in "" }),
     ("client-ca-file", { _ in "" }), ("requestheader-client-ca-file", { _ in "" }),
@@ -139,7 +142,7 @@ extension ClusterProgram {
     ),
   ]
 
-  private static func startServer(
+  private static func startAPIServer(
     _ options: LongOptions, _ host: inout ServerHost
   ) throws(ServerHalt) -> SocketAddress? {
     let address = options["advertise-address"] ?? host.address
@@ -160,39 +163,41 @@ extension ClusterProgram {
     }
     host.log("I", "server.go:147", "Version: \(host.release)")
     host.logSettings("server.go:149")
-    for (flag, words) in serverFiles {
+    for (flag, errorPrefix) in serverFiles {
       guard let path = options[flag], let problem = host.problem(with: path) else { continue }
-      try host.fail(words(path) + problem)
+      try host.fail(errorPrefix(path) + problem)
     }
-    let endpoint: SocketAddress? = try reachStore(options, &host)
+    let endpoint: SocketAddress? = try connectToEtcd(options, &host)
     try host.serve(options, port: 6443)
     return endpoint
   }
 
-  /// Tries each address of the store for twenty seconds; one that answers is enough.
-  private static func reachStore(
+  /// Returns the first entry of `--etcd-servers` that accepts a connection. If none does, the API
+  /// server exits after a timeout of 20 seconds.
+  private static func connectToEtcd(
     _ options: LongOptions, _ host: inout ServerHost
   ) throws(ServerHalt) -> SocketAddress? {
     var failure: FailedCall = .request
-    var refused: [(place: String, reason: String)] = []
+    var refused: [(endpoint: String, reason: String)] = []
     for address in options.list("etcd-servers") {
-      let place = String(address.split(separator: "/").last ?? "")
-      let parts = place.split(separator: ":")
+      let endpoint = String(address.split(separator: "/").last ?? "")
+      let parts = endpoint.split(separator: ":")
       let port = parts.count > 1 ? UInt16(parts[1]) ?? 0 : 2379
-      let request = HTTPRequest("GET", storePath, version: "HTTP/1.0").bytes
+      let request = HTTPRequest("GET", etcdPath, version: "HTTP/1.0").bytes
       guard case .bytes(let bytes) = try host.ask(String(parts.first ?? ""), port, request),
         let authority = String(decoding: bytes, as: UTF8.self).split(
-          separator: storePath, omittingEmptySubsequences: false
+          separator: etcdPath, omittingEmptySubsequences: false
         ).dropFirst().first
       else {
         refused.append(
-          (place, "Error while dialing: dial tcp \(place): connect: connection refused"))
+          (endpoint, "Error while dialing: dial tcp \(endpoint): connect: connection refused"))
         continue
       }
-      // kubeadm's files each hold another certificate; one from elsewhere is taken for a copy of the right one.
+      // Each of kubeadm's files holds a different certificate. A file in another directory is
+      // assumed to be a copy of the correct one.
       let trusted = options["etcd-cafile"] ?? ""
       if authority.isEmpty || trusted == authority || !trusted.hasPrefix("/etc/kubernetes/pki/") {
-        return SocketAddress(parsing: place, defaultPort: port)
+        return SocketAddress(parsing: endpoint, defaultPort: port)
       }
       failure = .setting(
         .flag("--etcd-cafile"),
@@ -202,14 +207,14 @@ extension ClusterProgram {
         fix: Text("Set --etcd-cafile=\(authority)", "改为 --etcd-cafile=\(authority)"))
       refused.append(
         (
-          place,
+          endpoint,
           "authentication handshake failed: tls: failed to verify certificate: x509: certificate signed by unknown authority"
         ))
     }
-    for (place, reason) in refused {
+    for (endpoint, reason) in refused {
       host.log(
         "W", "logging.go:55",
-        "[core] [Channel #1 SubChannel #2]grpc: addrConn.createTransport failed to connect to {Addr: \(goQuoted(place)), ServerName: \(goQuoted(place)), }. Err: connection error: desc = \"transport: \(reason)\""
+        "[core] [Channel #1 SubChannel #2]grpc: addrConn.createTransport failed to connect to {Addr: \(goQuoted(endpoint)), ServerName: \(goQuoted(endpoint)), }. Err: connection error: desc = \"transport: \(reason)\""
       )
     }
     host.failure = failure
@@ -224,16 +229,17 @@ extension ClusterProgram {
 // MARK: - The scheduler and the controller manager
 
 extension ClusterProgram {
-  /// Further files, with what is said before the reason why one cannot be read.
-  private static let controllerFiles: [(flag: String, words: @Sendable (String) -> String)] = [
-    ("tls-cert-file", { _ in "" }), ("tls-private-key-file", { _ in "" }),
-    (
-      "service-account-private-key-file",
-      { _ in "error reading key for service account token controller: " }
-    ),
-    ("root-ca-file", { "error parsing root-ca-file at \($0): " }),
-    ("cluster-signing-cert-file", signerProblem), ("cluster-signing-key-file", signerProblem),
-  ]
+  /// The file flags of the scheduler and the controller manager, in the form of `serverFiles`.
+  private static let controllerFiles: [(flag: String, errorPrefix: @Sendable (String) -> String)] =
+    [
+      ("tls-cert-file", { _ in "" }), ("tls-private-key-file", { _ in "" }),
+      (
+        "service-account-private-key-file",
+        { _ in "error reading key for service account token controller: " }
+      ),
+      ("root-ca-file", { "error parsing root-ca-file at \($0): " }),
+      ("cluster-signing-cert-file", signerProblem), ("cluster-signing-key-file", signerProblem),
+    ]
 
   @Sendable
   private static func signerProblem(_ path: String) -> String {
@@ -245,10 +251,10 @@ extension ClusterProgram {
     _ options: LongOptions, _ file: ConfigurationFile?, _ host: inout ServerHost
   ) throws(ServerHalt) -> String? {
     var kubeconfig = options["kubeconfig"]
-    if case .valid(let tree, let path, let given) = file {
+    if case .valid(let tree, let path, let fileDurations) = file {
       configuration = tree
       kubeconfig = path
-      durations = given
+      durations = fileDurations
     }
     // The leader election flags override the file.
     try durations.read(options, &host)
@@ -277,7 +283,7 @@ extension ClusterProgram {
     return kubeconfig
   }
 
-  private mutating func startClient(
+  private mutating func startSchedulerOrControllerManager(
     _ name: String, _ options: LongOptions, _ file: ConfigurationFile?, _ host: inout ServerHost
   ) throws(ServerHalt) {
     let isScheduler = name == "kube-scheduler"
@@ -289,16 +295,16 @@ extension ClusterProgram {
       guard let path = options[kind + "-kubeconfig"],
         let problem = host.problem(with: path, verb: "stat")
       else { continue }
-      let words = "failed to get delegated \(kind) kubeconfig: "
-      try host.fail(words + words + problem)
+      let errorPrefix = "failed to get delegated \(kind) kubeconfig: "
+      try host.fail(errorPrefix + errorPrefix + problem)
     }
     for flag in ["client-ca-file", "requestheader-client-ca-file"] {
       guard let path = options[flag], let problem = host.problem(with: path) else { continue }
       try host.fail("unable to load client CA provider: " + problem)
     }
-    for (flag, words) in Self.controllerFiles {
+    for (flag, errorPrefix) in Self.controllerFiles {
       guard let path = options[flag], let problem = host.problem(with: path) else { continue }
-      try host.fail(words(path) + problem)
+      try host.fail(errorPrefix(path) + problem)
     }
     if isScheduler {
       host.log(
@@ -324,10 +330,10 @@ extension ClusterProgram {
   }
 }
 
-// MARK: - The store
+// MARK: - etcd
 
 extension ClusterProgram {
-  private static func startStore(
+  private static func startEtcd(
     _ options: LongOptions, _ host: inout ServerHost
   ) throws(ServerHalt) -> EtcdListeners {
     for flag in [
@@ -345,33 +351,34 @@ extension ClusterProgram {
 // MARK: - Output of the programs
 
 extension ServerHost {
-  fileprivate mutating func log(_ level: String, _ place: String, _ text: String) {
+  /// Writes a line in klog's format. `caller` is a source location such as `server.go:147`.
+  fileprivate mutating func log(_ level: String, _ caller: String, _ text: String) {
     let now = Timestamp(microseconds: time.microseconds + waited)
-    print("\(level)\(now.klogText)       1 \(place)] \(text)", isError: true)
+    print("\(level)\(now.klogText)       1 \(caller)] \(text)", isError: true)
   }
 
-  fileprivate mutating func logSettings(_ place: String) {
-    log("I", place, "\"Golang settings\" GOGC=\"\" GOMAXPROCS=\"\" GOTRACEBACK=\"\"")
+  fileprivate mutating func logSettings(_ caller: String) {
+    log("I", caller, "\"Golang settings\" GOGC=\"\" GOMAXPROCS=\"\" GOTRACEBACK=\"\"")
   }
 
   mutating func logJSON(
-    _ level: String, _ place: String, _ text: String, _ more: KeyValuePairs<String, String>
+    _ level: String, _ caller: String, _ text: String, _ more: KeyValuePairs<String, String>
   ) {
     let fields =
-      [("level", level), ("ts", time.microText), ("caller", place), ("msg", text)]
+      [("level", level), ("ts", time.microText), ("caller", caller), ("msg", text)]
       + more.map { ($0.key, $0.value) }
     let list = fields.map { "\(goQuoted($0.0)):\(goQuoted($0.1))" }.joined(separator: ",")
     print("{\(list)}", isError: true)
   }
 
-  /// Ends as the components of Kubernetes do (`cli.Run`).
+  /// Logs the error and exits as Kubernetes components do (`cli.Run`).
   fileprivate mutating func fail(_ reason: String) throws(ServerHalt) {
     log("E", "run.go:72", "\"command failed\" err=\(goQuoted(reason))")
     failure = failure ?? .rejected(reason)
     throw .exit(1)
   }
 
-  /// Why a file cannot be read, in Go's words; nil where it can.
+  /// Returns Go's error message if the file cannot be read, and records the failure.
   fileprivate mutating func problem(with path: String, verb: String = "open") -> String? {
     do throws(FileProblem) {
       _ = try read(path)
@@ -383,9 +390,9 @@ extension ServerHost {
   }
 
   fileprivate mutating func integer<Number: FixedWidthInteger>(
-    _ flag: String, _ options: LongOptions, default standard: Number
+    _ flag: String, _ options: LongOptions, default defaultValue: Number
   ) throws(ServerHalt) -> Number {
-    guard let text = options[flag] else { return standard }
+    guard let text = options[flag] else { return defaultValue }
     guard let number = Number(text) else {
       print(
         "Error: invalid argument \(goQuoted(text)) for \"--\(flag)\" flag: strconv.ParseInt: parsing \(goQuoted(text)): invalid syntax",
@@ -397,9 +404,9 @@ extension ServerHost {
   }
 
   fileprivate mutating func serve(
-    _ options: LongOptions, port standard: UInt16
+    _ options: LongOptions, port defaultValue: UInt16
   ) throws(ServerHalt) {
-    let port = try integer("secure-port", options, default: standard)
+    let port = try integer("secure-port", options, default: defaultValue)
     let text: String = options["bind-address"].flatMap { $0.isEmpty ? nil : $0 } ?? "0.0.0.0"
     guard let address = IPv4Address(binding: text) else {
       print(

@@ -36,7 +36,8 @@ package enum ComponentLimitations {
     }
   }
 
-  /// Flags whose kubeadm value the model has built in.
+  /// Flags that need no note when they have kubeadm's value, because the simulation behaves as that
+  /// value specifies.
   private static let assumed: [String: String] = [
     "allocate-node-cidrs": "true", "allow-privileged": "true", "authorization-mode": "Node,RBAC",
     "client-cert-auth": "true", "cluster-signing-cert-file": "/etc/kubernetes/pki/ca.crt",

@@ -30,7 +30,8 @@ package struct CoreDNS: Server {
   package static var remembers: Bool { true }
   package func opensFiles(at seconds: Int64) -> Bool { isReloadDue(at: seconds) }
 
-  /// Stands in for the Corefile of a pod that has none, so that a lesson can add cluster DNS with one Deployment.
+  /// The Corefile for a pod that has none, so that a lesson can add cluster DNS with one
+  /// Deployment.
   private static let clusterDefault: String = """
     .:53 {
       health
@@ -55,12 +56,12 @@ package struct CoreDNS: Server {
       host.print(version)
       throw .exit(0)
     }
-    let given = words.drop { $0 != "-conf" }.dropFirst().first
-    path = given ?? "Corefile"
+    let configuredPath = words.drop { $0 != "-conf" }.dropFirst().first
+    path = configuredPath ?? "Corefile"
     checkedAt = host.time.seconds
     if let found = try? host.read(FilePath.absolute(path, in: host.folder)) {
       text = found
-    } else if given == nil {
+    } else if configuredPath == nil {
       let isInCluster = host.variables["KUBERNETES_SERVICE_HOST"] != nil
       text = isInCluster ? Self.clusterDefault : ".:53 {\nwhoami\nlog\n}"
     } else {
@@ -96,12 +97,12 @@ package struct CoreDNS: Server {
       let forward = server.forwards.first {
         Corefile.zone(of: server.zone, among: [$0.zone]) != nil
       }
-      let own = forward?.upstreams.first { address, port in
+      let selfUpstream = forward?.upstreams.first { address, port in
         port == server.port
           && (address.hasPrefix("127.") || [host.address, Self.serviceAddress].contains(address))
       }
-      guard let own else { continue }
-      let source = own.address.hasPrefix("127.") ? "127.0.0.1" : host.address
+      guard let selfUpstream else { continue }
+      let source = selfUpstream.address.hasPrefix("127.") ? "127.0.0.1" : host.address
       let suffix = server.zone.isEmpty ? "" : server.zone + "."
       host.print(
         "[FATAL] plugin/loop: Loop (\(source):55953 -> :\(server.port)) detected for zone \"\(server.zone).\", see https://coredns.io/plugins/loop#troubleshooting. Query: \"HINFO 4547991504243258144.3688648895315093531.\(suffix)\""
@@ -121,7 +122,7 @@ package struct CoreDNS: Server {
   /// The ClusterIP of the kube-dns Service.
   package static let serviceAddress: String = "10.96.0.10"
 
-  /// True when the `reload` plugin is due to look at the file. Any request makes it do so.
+  /// True if the `reload` plugin is due to check the file. The check runs on the next request.
   package func isReloadDue(at seconds: Int64) -> Bool {
     corefile.reloadSeconds.map { seconds - checkedAt >= $0 } ?? false
   }

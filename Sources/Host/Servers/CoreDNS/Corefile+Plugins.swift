@@ -20,9 +20,9 @@ extension Corefile {
     case "log":
       server.logsQueries = true
       if directive.arguments.contains(where: { $0 != "." }) { noteOption("log", "NAMES FORMAT") }
-    case "health": addPage("/health", port: 8080, directive)
-    case "ready": addPage("/ready", port: 8181, directive)
-    case "prometheus": addPage("/metrics", port: 9153, directive)
+    case "health": addEndpoint("/health", port: 8080, directive)
+    case "ready": addEndpoint("/ready", port: 8181, directive)
+    case "prometheus": addEndpoint("/metrics", port: 9153, directive)
     case "reload":
       reloadSeconds = max(2, directive.arguments.first.map(NginxExchange.seconds) ?? 30)
     case "cache": return server.cache = try cache(directive, server)
@@ -54,9 +54,11 @@ extension Corefile {
     noteOption(plugin, option.name)
   }
 
-  private mutating func addPage(_ path: String, port: UInt16, _ directive: CorefileDirective) {
-    let given = directive.arguments.first?.split(separator: ":").last.flatMap { UInt16($0) }
-    pages.append((given ?? port, path))
+  private mutating func addEndpoint(_ path: String, port: UInt16, _ directive: CorefileDirective) {
+    let configuredPort = directive.arguments.first?.split(separator: ":").last.flatMap {
+      UInt16($0)
+    }
+    pages.append((configuredPort ?? port, path))
   }
 
   private func zones(_ words: some Collection<String>, or fallback: String) -> [String] {

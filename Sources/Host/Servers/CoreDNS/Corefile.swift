@@ -69,7 +69,7 @@ package struct Corefile: Sendable {
   var reloadSeconds: Int64?
   var limitations: [Limitation] = []
 
-  /// - Parameter read: the text of a file in the container, or nil if it does not exist.
+  /// - Parameter read: Returns the text of a file in the container, or nil if it does not exist.
   init(_ text: String, path: String, read: (String) -> String?) throws(CorefileError) {
     var parser = CorefileParser(text, path: path)
     for block in try parser.serverBlocks() {
@@ -111,7 +111,7 @@ package struct Corefile: Sendable {
       .max { $0.count < $1.count }
   }
 
-  /// A name in lowercase and without its trailing dot; a CIDR stands for its reverse zone.
+  /// Normalizes a zone to lowercase without a trailing dot. A CIDR becomes its reverse zone.
   static func zone(_ word: String) -> String {
     let parts = word.split(separator: "/")
     if parts.count == 2, let length = Int(parts[1]), length >= 0, isAddress(parts[0]) {
@@ -125,6 +125,7 @@ package struct Corefile: Sendable {
     IPv4Address(parsing: word, as: .strict) != nil
   }
 
+  /// Records a limitation for a plugin that is not simulated.
   mutating func note(_ name: String, shownAs shown: String? = nil) {
     if let found = CorefileLimitations.plugins[name, shownAs: shown] { limitations.append(found) }
   }

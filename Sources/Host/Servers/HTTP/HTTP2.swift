@@ -1,6 +1,6 @@
 import TLS
 
-// The same requests and answers in HTTP/2, where both sides have agreed upon it.
+// Converts requests and responses for connections that negotiated HTTP/2.
 extension HTTPRequest {
   static func readHTTP2(_ bytes: [UInt8]) -> Reading {
     guard let message = HTTP2Message(bytes) else { return .incomplete }
@@ -19,10 +19,10 @@ extension HTTPRequest {
 }
 
 extension HTTPResponse {
-  /// Headers that speak of the connection have no place there.
+  /// Encodes the response without the connection-specific headers, which HTTP/2 forbids.
   func http2Bytes(toHead: Bool) -> [UInt8] {
-    let left = ["connection", "keep-alive", "transfer-encoding"]
-    let lines = headers.lines.filter { !left.contains($0.name.lowercased()) }
+    let forbidden = ["connection", "keep-alive", "transfer-encoding"]
+    let lines = headers.lines.filter { !forbidden.contains($0.name.lowercased()) }
     return HTTP2Message(
       [(":status", "\(status)")] + lines.map { ($0.name, $0.value) }, body: toHead ? [] : body
     ).bytes

@@ -1,8 +1,8 @@
 import Tree
 
-/// Moments as web servers write them.
+/// A time in UTC, with the formats that servers use in headers, logs and directory listings.
 package struct HTTPDate: Hashable, Sendable {
-  /// Since 1970.
+  /// Unix time.
   package let seconds: Int64
   private let time: CivilTime
 
@@ -14,24 +14,30 @@ package struct HTTPDate: Hashable, Sendable {
   private var month: String { time.monthName }
   private var weekday: String { time.weekdayName }
   private var clock: String { time.clock }
-  private func two(_ number: Int) -> String { CivilTime.twoDigits(number) }
+  private func twoDigits(_ number: Int) -> String { CivilTime.twoDigits(number) }
 
   /// `Thu, 17 Dec 2026 09:05:00 GMT`
-  package var header: String { "\(weekday), \(two(time.day)) \(month) \(time.year) \(clock) GMT" }
+  package var header: String {
+    "\(weekday), \(twoDigits(time.day)) \(month) \(time.year) \(clock) GMT"
+  }
   /// `17/Dec/2026:09:05:00 +0000`
-  package var log: String { "\(two(time.day))/\(month)/\(time.year):\(clock) +0000" }
+  package var log: String { "\(twoDigits(time.day))/\(month)/\(time.year):\(clock) +0000" }
   /// `17-Dec-2026 09:05`
-  package var listing: String { "\(two(time.day))-\(month)-\(time.year) \(clock.prefix(5))" }
+  package var listing: String { "\(twoDigits(time.day))-\(month)-\(time.year) \(clock.prefix(5))" }
   /// `2026/12/17 09:05:00`
-  package var slashed: String { "\(time.year)/\(two(time.month))/\(two(time.day)) \(clock)" }
+  package var slashed: String {
+    "\(time.year)/\(twoDigits(time.month))/\(twoDigits(time.day)) \(clock)"
+  }
   /// `2026-12-17 09:05:00`
-  package var dashed: String { "\(time.year)-\(two(time.month))-\(two(time.day)) \(clock)" }
+  package var dashed: String {
+    "\(time.year)-\(twoDigits(time.month))-\(twoDigits(time.day)) \(clock)"
+  }
   /// `17 Dec 2026 09:05:00`
-  package var spaced: String { "\(two(time.day)) \(month) \(time.year) \(clock)" }
+  package var spaced: String { "\(twoDigits(time.day)) \(month) \(time.year) \(clock)" }
   /// `Thu Dec 17 09:05:00 2026`
-  package var unix: String { "\(weekday) \(month) \(two(time.day)) \(clock) \(time.year)" }
+  package var unix: String { "\(weekday) \(month) \(twoDigits(time.day)) \(clock) \(time.year)" }
 
-  /// Reads a date of a header; nil where it is none.
+  /// Parses a date in the format of `header`; nil if it is invalid.
   package static func parse(_ text: String) -> HTTPDate? {
     let words = text.split(separator: " ")
     guard words.count == 6, let day = Int(words[1]), let year = Int(words[3]),

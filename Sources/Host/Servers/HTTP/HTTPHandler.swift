@@ -1,4 +1,5 @@
-/// A server that answers each HTTP request by itself.
+/// A server that handles parsed HTTP requests. The default implementation does the framing for
+/// HTTP/1 and HTTP/2.
 package protocol HTTPHandler: Server {
   mutating func answer(
     to request: HTTPRequest, _ call: ServerRequest, _ host: inout ServerHost
@@ -14,27 +15,29 @@ extension HTTPHandler {
     case .incomplete: return .more
     case .malformed:
       return .bytes(HTTPResponse(400, "400 Bad Request\n").bytes(), closes: true)
-    case .request(let asked, _):
-      var answer = try self.answer(to: asked, request, &host)
+    case .request(let parsed, _):
+      var response = try self.answer(to: parsed, request, &host)
       if isHTTP2 {
-        answer.headers["Content-Length"] = "\(answer.body.count)"
-        return .bytes(answer.http2Bytes(toHead: asked.method == "HEAD"), closes: false)
+        response.headers["Content-Length"] = "\(response.body.count)"
+        return .bytes(response.http2Bytes(toHead: parsed.method == "HEAD"), closes: false)
       }
-      if answer.headers["Content-Length"] == nil, answer.headers["Transfer-Encoding"] == nil,
-        answer.status != 304
+      if response.headers["Content-Length"] == nil, response.headers["Transfer-Encoding"] == nil,
+        response.status != 304
       {
-        answer.headers.add("Content-Length", "\(answer.body.count)")
+        response.headers.add("Content-Length", "\(response.body.count)")
       }
-      let wanted = asked.headers["Connection"]?.lowercased() ?? ""
-      let closes = answer.closes || asked.version != "HTTP/1.1" || wanted == "close"
-      if closes, answer.headers["Connection"] == nil { answer.headers.add("Connection", "close") }
-      return .bytes(answer.bytes(toHead: asked.method == "HEAD"), closes: closes)
+      let connectionHeader = parsed.headers["Connection"]?.lowercased() ?? ""
+      let closes = response.closes || parsed.version != "HTTP/1.1" || connectionHeader == "close"
+      if closes, response.headers["Connection"] == nil {
+        response.headers.add("Connection", "close")
+      }
+      return .bytes(response.bytes(toHead: parsed.method == "HEAD"), closes: closes)
     }
   }
 }
 
 extension HTTPResponse {
-  /// A text with its type.
+  /// Creates a response with a text body and a Content-Type header.
   package init(_ status: Int, _ text: String, type: String = "text/plain; charset=utf-8") {
     self.init(status, headers: HTTPHeaders([("Content-Type", type)]), body: Array(text.utf8))
   }
@@ -45,7 +48,7 @@ extension HTTPRequest {
   package var path: String { target.prefixed(upTo: "?") }
   package var query: String { String(target.drop { $0 != "?" }.dropFirst()) }
 
-  /// The pairs of the query, decoded.
+  /// The decoded query parameters.
   package var queryItems: [(name: String, value: String)] {
     query.split(separator: "&").map { pair in
       let parts = pair.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)

@@ -1,22 +1,23 @@
 import Wire
 
-/// The path of a request: decoded, and with its dots and doubled slashes resolved.
+/// Percent-encoding and normalization of request paths.
 package enum URLPath {
-  /// Path and query of a target; the path decoded and normalised as nginx does. Nil where it leaves the root.
+  /// Splits a request target into its path and query. The path is decoded and normalized as nginx
+  /// does. Returns nil if `..` leads above the root.
   package static func parse(_ target: String) -> (String, String)? {
     let url = URLParts(target)
     let raw: String = url.path.isEmpty ? "/" : url.path
     let query: String = url.query ?? ""
-    guard let path = normalised(decoded(raw)) else { return nil }
+    guard let path = normalized(decoded(raw)) else { return nil }
     return (path, query)
   }
 
-  private static func normalised(_ path: String) -> String? {
+  private static func normalized(_ path: String) -> String? {
     guard path.contains("/.") || path.contains("//") else { return path }
     var parts: [Substring] = []
     let pieces = path.split(separator: "/", omittingEmptySubsequences: false).dropFirst()
-    for (place, piece) in pieces.enumerated() {
-      let isLast = place == pieces.count - 1
+    for (index, piece) in pieces.enumerated() {
+      let isLast = index == pieces.count - 1
       switch piece {
       case ".": if isLast { parts.append("") }
       case "..":
@@ -30,28 +31,28 @@ package enum URLPath {
     return "/" + parts.joined(separator: "/")
   }
 
-  /// Replaces `%41` by its byte.
+  /// Decodes percent escapes such as `%41`.
   package static func decoded(_ text: String) -> String {
     guard text.utf8.contains(UInt8(ascii: "%")) else { return text }
     var result: [UInt8] = []
     let bytes = Array(text.utf8)
-    var place = 0
-    while place < bytes.count {
-      if bytes[place] == UInt8(ascii: "%"), place + 2 < bytes.count,
+    var index = 0
+    while index < bytes.count {
+      if bytes[index] == UInt8(ascii: "%"), index + 2 < bytes.count,
         let value = UInt8(
-          String(decoding: bytes[(place + 1)...(place + 2)], as: UTF8.self), radix: 16)
+          String(decoding: bytes[(index + 1)...(index + 2)], as: UTF8.self), radix: 16)
       {
         result.append(value)
-        place += 3
+        index += 3
       } else {
-        result.append(bytes[place])
-        place += 1
+        result.append(bytes[index])
+        index += 1
       }
     }
     return String(decoding: result, as: UTF8.self)
   }
 
-  /// Escapes what may not stand in a URL, as nginx does in links and redirects.
+  /// Percent-encodes the bytes that nginx escapes in links and redirects.
   package static func encoded(_ text: String) -> String {
     var result = ""
     for byte in text.utf8 {
@@ -67,6 +68,7 @@ package enum URLPath {
 }
 
 extension String {
+  /// The text before the first `mark`, or the whole string if there is none.
   func prefixed(upTo mark: Character) -> String {
     firstIndex(of: mark).map { String(self[..<$0]) } ?? self
   }

@@ -1,7 +1,7 @@
 import Tree
 
-/// The databases and users of a MySQL server, and the statements that concern them; those about tables are the small
-/// engine's.
+/// The databases and users of a MySQL server. It runs the statements that manage them, and passes
+/// statements about tables to `SQLDatabase`.
 struct MySQLData: Hashable, Sendable {
   struct User: Hashable, Sendable {
     let name: String
@@ -15,7 +15,7 @@ struct MySQLData: Hashable, Sendable {
     let now: String
   }
 
-  private static let own = ["information_schema", "mysql", "performance_schema", "sys"]
+  private static let systemDatabases = ["information_schema", "mysql", "performance_schema", "sys"]
   var users: [User] = []
   var databases: [String] = []
   private(set) var tables = SQLDatabase()
@@ -27,19 +27,22 @@ struct MySQLData: Hashable, Sendable {
     self.identity = identity
   }
 
-  func has(_ database: String) -> Bool { (databases + Self.own).contains(database) }
+  func has(_ database: String) -> Bool { (databases + Self.systemDatabases).contains(database) }
 
-  /// True unless root asks, or the image's own user stays within its database.
-  func dependsOnPrivileges(_ question: MySQLMessage.Question) -> Bool {
-    let words: [SQLWord] = SQLWord.read(question.text, isMySQL: true) ?? []
-    if question.user == "root" { return false }
-    let own: String? = users.dropFirst().first?.name == question.user ? databases.first : nil
+  /// True if a real server's result could depend on privileges, which are not simulated. That is
+  /// never so for root, or for the image's user within its own database.
+  func dependsOnPrivileges(_ query: MySQLMessage.Question) -> Bool {
+    let words: [SQLWord] = SQLWord.read(query.text, isMySQL: true) ?? []
+    if query.user == "root" { return false }
+    let userDatabase: String? = users.dropFirst().first?.name == query.user ? databases.first : nil
     let keywords: [Substring] =
       "database databases flush global grant grants revoke schema schemas user".split(
         separator: " ")
-    return !question.database.isEmpty && question.database != own
+    return !query.database.isEmpty && query.database != userDatabase
       || zip([.sign(";")] + words, words).contains { before, word in
-        guard case .name(let name) = word, name.prefixed(upTo: ".") != own else { return false }
+        guard case .name(let name) = word, name.prefixed(upTo: ".") != userDatabase else {
+          return false
+        }
         return before == .name("use") || has(name.prefixed(upTo: "."))
           || keywords.contains(name[...])
       }
@@ -53,7 +56,7 @@ struct MySQLData: Hashable, Sendable {
     }
     var reader = SQLReader(words)
     do throws(SQLProblem) {
-      if let result = try runOwn(&reader, words, &session) { return result }
+      if let result = try runAdministrative(&reader, words, &session) { return result }
       let facts = SQLDatabase.Facts(
         user: session.user, database: session.database, version: server, now: session.now,
         isMySQL: true,
@@ -70,8 +73,8 @@ struct MySQLData: Hashable, Sendable {
     }
   }
 
-  /// Statements about databases, users and what there is; nil for all others.
-  private mutating func runOwn(
+  /// Runs a statement about databases, users or the schema. Returns nil for any other statement.
+  private mutating func runAdministrative(
     _ reader: inout SQLReader, _ words: [SQLWord], _ session: inout Session
   ) throws(SQLProblem) -> SQLDatabase.Result? {
     if reader.takes("use") {
@@ -88,16 +91,16 @@ struct MySQLData: Hashable, Sendable {
       return SQLDatabase.Result(tag: "CREATE DATABASE 1")
     }
     if reader.takes("drop", "database") || reader.takes("drop", "schema") {
-      let mayMiss = reader.takes("if", "exists")
+      let mayBeMissing = reader.takes("if", "exists")
       let name = try reader.name()
-      guard databases.contains(name) || mayMiss else { throw SQLProblem(name, code: "1008") }
+      guard databases.contains(name) || mayBeMissing else { throw SQLProblem(name, code: "1008") }
       let count = tables.remove(prefix: name + ".")
       databases.removeAll { $0 == name }
       if session.database == name { session.database = "" }
       return SQLDatabase.Result(tag: "DROP DATABASE \(count)")
     }
     if reader.takes("show", "databases") || reader.takes("show", "schemas") {
-      return Self.list("Database", (databases + Self.own).sortedByBytes())
+      return Self.list("Database", (databases + Self.systemDatabases).sortedByBytes())
     }
     if reader.takes("show", "tables") {
       let name = reader.takes("from") || reader.takes("in") ? try reader.name() : session.database
@@ -141,7 +144,8 @@ struct MySQLData: Hashable, Sendable {
       tag: "SELECT \(rows.count)")
   }
 
-  /// `CREATE USER 'app'@'%' IDENTIFIED BY 'word'`; what a user may do is not looked at.
+  /// Runs statements such as `CREATE USER 'app'@'%' IDENTIFIED BY 'secret'`. Privileges are
+  /// ignored.
   private mutating func runForUsers(_ words: [SQLWord]) throws(SQLProblem) -> SQLDatabase.Result? {
     let texts = words.map { $0.text.lowercased() }
     guard texts.count > 1 else { return nil }
@@ -152,14 +156,14 @@ struct MySQLData: Hashable, Sendable {
     let skipped = texts.dropFirst(2).prefix { ["if", "not", "exists"].contains($0) }.count
     guard words.count > 2 + skipped else { return nil }
     let name = words[2 + skipped].text
-    let place = users.firstIndex { $0.name == name }
+    let index = users.firstIndex { $0.name == name }
     if texts[0] == "drop" {
       users.removeAll { $0.name == name }
     } else {
       let password = texts.firstIndex(of: "by").map { words[min($0 + 1, words.count - 1)].text }
-      if let place {
+      if let index {
         guard texts[0] == "alter" || skipped > 0 else { throw SQLProblem(name, code: "1396") }
-        if texts[0] == "alter" { users[place].password = password ?? users[place].password }
+        if texts[0] == "alter" { users[index].password = password ?? users[index].password }
       } else {
         users.append(User(name: name, password: password ?? ""))
       }
@@ -167,7 +171,7 @@ struct MySQLData: Hashable, Sendable {
     return SQLDatabase.Result(tag: "OK 0")
   }
 
-  /// Columns that have no name of their own are called by what was typed: `NOW()`.
+  /// Names each computed column after its expression as typed, such as `NOW()`.
   private static func rename(_ result: inout SQLDatabase.Result, as statement: String) {
     let words = statement.split(whereSeparator: \.isWhitespace)
     guard result.rows.count == 1, words.first?.lowercased() == "select" else { return }
@@ -175,24 +179,24 @@ struct MySQLData: Hashable, Sendable {
     let text = words[1..<(end ?? words.count)].joined(separator: " ")
     let items = text.split(separator: ",").map { String($0).trimmed }
     guard items.count == result.columns.count else { return }
-    for (place, item) in items.enumerated()
+    for (index, item) in items.enumerated()
     where item.contains("(") || item.contains("@") || end == nil {
       guard !item.lowercased().contains(" as ") else { continue }
-      let column = result.columns[place]
-      result.columns[place] = SQLDatabase.Column(
+      let column = result.columns[index]
+      result.columns[index] = SQLDatabase.Column(
         name: item.filter { $0 != "'" }, type: column.type)
     }
   }
 
   // MARK: On disk
 
-  /// All of it as the statements that make it.
+  /// The SQL statements that recreate all databases, users and tables.
   var dump: String {
     let names = databases.map { "CREATE DATABASE `\($0)`;\n" }
-    let people = users.map { user in
+    let accounts = users.map { user in
       "CREATE USER '\(user.name)' IDENTIFIED BY '\(user.password.replacing("'", with: "''"))';\n"
     }
-    return (names + people).joined() + tables.dump
+    return (names + accounts).joined() + tables.dump
   }
 
   mutating func restore(_ dump: String) {
@@ -209,7 +213,7 @@ struct MySQLData: Hashable, Sendable {
   }
 }
 
-/// Why a statement fails, as MySQL says it: its own number and the SQLSTATE.
+/// A failed statement, with MySQL's error number and SQLSTATE.
 struct MySQLProblem: Error, Hashable, Sendable {
   let number: Int
   let state: String
@@ -229,7 +233,7 @@ struct MySQLProblem: Error, Hashable, Sendable {
     )
   }
 
-  /// The small engine speaks as postgres does.
+  /// Translates an error of `SQLDatabase`, which uses PostgreSQL's codes and messages.
   init(_ problem: SQLProblem, statement: String, database: String) {
     let name: String = problem.name ?? problem.text
     switch problem.code {
@@ -251,9 +255,9 @@ struct MySQLProblem: Error, Hashable, Sendable {
     case "1396": self.init(1396, "HY000", "Operation CREATE USER failed for '\(name)'@'%'")
     case "0A000": self.init(1235, "42000", problem.text)
     default:
-      let isOfWord = problem.name != nil
+      let hasToken = problem.name != nil
       let rest = statement.firstRange(of: name).map { String(statement[$0.lowerBound...]) } ?? name
-      self = .syntax(near: isOfWord ? rest : "")
+      self = .syntax(near: hasToken ? rest : "")
     }
   }
 }

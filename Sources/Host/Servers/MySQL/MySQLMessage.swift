@@ -1,6 +1,6 @@
 /// Packets of MySQL's protocol: a three-byte length, a sequence number, and the payload.
 package enum MySQLMessage {
-  /// Who a client is, and the statements that it sends.
+  /// A client's login and the statements that it sends.
   package struct Question: Hashable, Sendable {
     package let user: String
     package let password: String
@@ -14,7 +14,7 @@ package enum MySQLMessage {
       self.text = text
     }
 
-    /// Nil where the bytes are no whole question.
+    /// Returns nil unless the bytes hold both a login packet and a query packet.
     init?(_ bytes: [UInt8]) {
       guard let (hello, more) = MySQLMessage.packet(bytes[...]), hello.count > 32,
         let (query, _) = MySQLMessage.packet(more), query.first == 3
@@ -29,7 +29,8 @@ package enum MySQLMessage {
       text = String(decoding: query.dropFirst(), as: UTF8.self)
     }
 
-    /// The answer to a greeting with the plain password (`mysql_clear_password`), and the statements (COM_QUERY).
+    /// The handshake response with a plaintext password (`mysql_clear_password`), followed by the
+    /// statements (COM_QUERY).
     package var bytes: [UInt8] {
       let head: [UInt8] = [0x8D, 0xA2, 0x0B, 0, 0, 0, 0, 1, 0x21] + Array(repeating: 0, count: 23)
       let names: [UInt8] = [user, password, database].flatMap { Array($0.utf8) + [0] }
@@ -46,15 +47,16 @@ package enum MySQLMessage {
 
   // MARK: Writing
 
+  /// Encodes a little-endian integer of `count` bytes.
   private static func number(_ value: Int, _ count: Int) -> [UInt8] {
     (0..<count).map { UInt8(truncatingIfNeeded: value >> (8 * $0)) }
   }
 
-  private static func packet(_ order: Int, _ body: [UInt8]) -> [UInt8] {
-    number(body.count, 3) + [UInt8(truncatingIfNeeded: order)] + body
+  private static func packet(_ sequence: Int, _ body: [UInt8]) -> [UInt8] {
+    number(body.count, 3) + [UInt8(truncatingIfNeeded: sequence)] + body
   }
 
-  /// A text behind its length.
+  /// Encodes a length-prefixed string.
   private static func text(_ text: String) -> [UInt8] {
     let bytes = Array(text.utf8)
     return (bytes.count < 251 ? number(bytes.count, 1) : [0xFD] + number(bytes.count, 3)) + bytes
@@ -64,6 +66,9 @@ package enum MySQLMessage {
     packet(0, [10] + Array(version.utf8) + [0] + Array(repeating: 0, count: 44))
   }
 
+  /// Encodes each result as an error packet (0xFF), an OK packet (0) or a result set. In a result
+  /// set, 0xFE ends the columns and the rows, 0xFB is NULL, and the types 3 and 253 are integer and
+  /// string.
   static func answer(_ results: [Result<SQLDatabase.Result, MySQLProblem>]) -> [UInt8] {
     results.flatMap { result -> [UInt8] in
       switch result {

@@ -1,9 +1,9 @@
 import TLS
 
-/// The certificate that ingress-nginx makes for itself, for hosts without one of their own.
+/// The default certificate of ingress-nginx, for hosts that have no certificate.
 ///
-/// A real controller makes another one at each start. Here it is the same everywhere, and valid from the world's first day:
-/// so it is made once, when somebody wants to see it.
+/// A real controller generates a new one at each start. This one is a constant, valid from the
+/// first day of simulated time, so it is generated only once and on first use.
 package enum FakeCertificate {
   /// Certificate and key in one file.
   package static let text: String = {

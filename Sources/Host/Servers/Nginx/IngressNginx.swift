@@ -2,7 +2,8 @@ import Files
 import TLS
 import Tree
 
-/// The ingress-nginx controller: nginx with the configuration that its Ingresses make, always the newest.
+/// The nginx in an ingress-nginx pod. Before each request, it loads the latest configuration that
+/// the controller generated from the Ingresses.
 package struct IngressNginx: Server {
   private static let path = "/etc/nginx/nginx.conf"
   private static let version = "1.27.1"
@@ -29,8 +30,8 @@ package struct IngressNginx: Server {
   package mutating func answer(
     _ request: ServerRequest, _ host: inout ServerHost
   ) throws(ServerHalt) -> ServerAnswer {
-    // Probes have a port of their own.
     reload(&host)
+    // Port 10254 serves the health probes.
     if request.port == 10254 { return .bytes(HTTPResponse(200, "ok").bytes(), closes: true) }
     guard var running = nginx else { return .bytes([], closes: true) }
     let answer = try running.answer(request, &host)
@@ -43,18 +44,18 @@ package struct IngressNginx: Server {
   ) -> TLSHandshakeReply {
     reload(&host)
     guard var server = nginx?.server(for: hello, on: port, at: host.address) else { return .open }
-    // A renewed Secret is shown at once: its file has the same name, so nothing is reloaded.
+    // A renewed Secret keeps its file name and causes no reload, so read the certificate each time.
     try? server.loadIdentity(host.files)
     return server.greeting
   }
 
-  /// Takes over a new configuration, and says what the controller has found wrong while it wrote that.
+  /// Loads the configuration if it has changed, and logs the controller's new warnings in it.
   private mutating func reload(_ host: inout ServerHost) {
-    let now = (try? host.read(Self.path)) ?? ""
-    guard now != text || nginx == nil else { return }
-    let known = Self.comments(in: text)
-    text = now
-    for line in Self.comments(in: now) where !known.contains(line) {
+    let current = (try? host.read(Self.path)) ?? ""
+    guard current != text || nginx == nil else { return }
+    let oldComments = Self.comments(in: text)
+    text = current
+    for line in Self.comments(in: current) where !oldComments.contains(line) {
       guard let mark = line.firstRange(of: Self.warning) else { continue }
       host.print(Self.stamp(host.time) + String(line[mark.upperBound...]), isError: true)
     }
@@ -70,14 +71,15 @@ package struct IngressNginx: Server {
     text[...].parts(between: "\n").filter { $0.utf8.contains(UInt8(ascii: "#")) }
   }
 
-  /// The beginning of those comments in the configuration that the controller also logs.
+  /// The prefix of a configuration comment that the controller also logs as a warning.
   package static let warning = "# W: "
 
   /// `W0101 00:00:25.000000       7 controller.go:1413] `, as klog begins a warning.
   private static func stamp(_ time: Timestamp) -> String {
     let day = CivilTime(unixSeconds: time.seconds)
-    func two(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }
-    return "W\(two(day.month))\(two(day.day)) \(two(day.hour)):\(two(day.minute)):"
-      + "\(two(day.second)).000000       7 controller.go:1413] "
+    func twoDigits(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }
+    return
+      "W\(twoDigits(day.month))\(twoDigits(day.day)) \(twoDigits(day.hour)):\(twoDigits(day.minute)):"
+      + "\(twoDigits(day.second)).000000       7 controller.go:1413] "
   }
 }

@@ -10,7 +10,7 @@ struct Nginx: Server {
   private var balance = NginxBalance()
   /// When it read its configuration, in microseconds.
   private(set) var configuredAt: Int64 = 0
-  /// The account of the `user` directive, where the master is root.
+  /// The workers' account from the `user` directive; nil unless the master process is root.
   private var worker: FileUser?
   private(set) var workerGeneration = 0
   private(set) var resolvedNames: [String: [String]] = [:]
@@ -23,7 +23,8 @@ struct Nginx: Server {
     version = host.variables["NGINX_VERSION"] ?? "1.27.5"
     let options = try NginxOptions(&host, version)
     let path = options.configuration
-    // The words of the image's own line, which its script begins. An nginx from a package has no script.
+    // Run the entrypoint script for the image's default command. An nginx that was installed from a
+    // package has no script.
     if host.arguments == ["nginx", "-g", "daemon off;"],
       host.files.entry(at: "/usr/sbin/nginx") == nil
         || host.files.entry(at: "/docker-entrypoint.sh") != nil
@@ -43,7 +44,7 @@ struct Nginx: Server {
       }
       throw Self.refuse(error, path, options, &host)
     }
-    for warning in configuration.warnings { Self.say(warning, options, &host) }
+    for warning in configuration.warnings { Self.report(warning, options, &host) }
     for (name, problem) in configuration.hosts {
       resolvedNames[name] = try host.resolve(name)
       guard resolvedNames[name] == [] else { continue }
@@ -72,8 +73,8 @@ struct Nginx: Server {
         continue
       }
       let problem = NginxProblem("bind() to \(listen.place) failed (98: Address already in use)")
-      for _ in 0..<5 { Self.say(problem, options, &host) }
-      Self.say(NginxProblem("still could not bind()"), options, &host)
+      for _ in 0..<5 { Self.report(problem, options, &host) }
+      Self.report(NginxProblem("still could not bind()"), options, &host)
       host.failure = .bind(port)
       throw .exit(1)
     }
@@ -113,13 +114,13 @@ struct Nginx: Server {
     } catch {
       let problem = NginxProblem(
         "mkdir() \"/var/cache/nginx/client_temp\" failed (\(error.rawValue): \(error.text))")
-      say(problem, options, &host)
+      report(problem, options, &host)
       host.failure = .write("/var/cache/nginx/client_temp", error, host.files.user)
       throw .exit(1)
     }
     let pid = configuration.main.first { $0.name == "pid" }?.arguments.first ?? "/run/nginx.pid"
     do throws(FileProblem) { try host.write(pid, "1\n") } catch {
-      say(
+      report(
         NginxProblem("open() \"\(pid)\" failed (\(error.rawValue): \(error.text))"), options, &host)
       host.failure = .write(pid, error, host.files.user)
       throw .exit(1)
@@ -129,15 +130,16 @@ struct Nginx: Server {
   private static func refuse(
     _ problem: NginxProblem, _ path: String, _ options: NginxOptions, _ host: inout ServerHost
   ) -> ServerHalt {
-    say(problem, options, &host)
+    report(problem, options, &host)
     if options.isTest {
       host.print("nginx: configuration file \(path) test failed", isError: true)
     }
     return .exit(1)
   }
 
-  /// A start's problem goes to standard error and, unless it only tests, to the error log, which is that too.
-  private static func say(
+  /// Prints a startup problem to standard error. Unless nginx is only testing the configuration, it
+  /// also goes to the error log, which is standard error too.
+  private static func report(
     _ problem: NginxProblem, _ options: NginxOptions, _ host: inout ServerHost
   ) {
     if !options.isTest {
@@ -155,7 +157,7 @@ struct Nginx: Server {
     host.log("\(HTTPDate(host.time.seconds).slashed) [notice] 1#1: \(text)\n", to: log[0])
   }
 
-  /// Without the directive it is the image's user `nginx`.
+  /// Finds the workers' account, which defaults to the image's user `nginx`.
   private mutating func findWorker(_ host: ServerHost) {
     let name = configuration.main.first { $0.name == "user" }?.arguments.first ?? "nginx"
     worker = host.user == 0 ? host.files.account(name) : nil
@@ -173,7 +175,7 @@ struct Nginx: Server {
     server(for: hello, on: port, at: host.address)?.greeting ?? .open
   }
 
-  /// The server that answers a client who begins to encrypt; nil on a port that does not encrypt.
+  /// Selects the server block for a TLS handshake by SNI; nil if the port does not use TLS.
   func server(for hello: ClientHello, on port: UInt16, at address: String) -> NginxServer? {
     guard configuration.listens.contains(where: { $0.port == Int(port) && $0.isSecure }) else {
       return nil
@@ -185,12 +187,12 @@ struct Nginx: Server {
   mutating func answer(
     _ request: ServerRequest, _ host: inout ServerHost
   ) throws(ServerHalt) -> ServerAnswer {
-    let asked: HTTPRequest
-    let isNew = request.session?.application == "h2"
-    switch isNew ? HTTPRequest.readHTTP2(request.bytes) : HTTPRequest.read(request.bytes) {
+    let parsed: HTTPRequest
+    let isHTTP2 = request.session?.application == "h2"
+    switch isHTTP2 ? HTTPRequest.readHTTP2(request.bytes) : HTTPRequest.read(request.bytes) {
     case .incomplete: return .more
-    case .malformed: asked = .malformed
-    case .request(let read, _): asked = read
+    case .malformed: parsed = .malformed
+    case .request(let read, _): parsed = read
     }
     var connection = NginxConnection(
       client: request.peer, clientPort: request.peerPort,
@@ -199,7 +201,7 @@ struct Nginx: Server {
     connection.version = request.session?.version.name ?? ""
     connection.number = balance.connections + 1
     var exchange = NginxExchange(
-      asked, on: connection, configuration, balance, now: host.time.seconds,
+      parsed, on: connection, configuration, balance, now: host.time.seconds,
       machineName: host.hostName, version: version,
       requestID: Self.requestID(
         "\(host.hostName) \(host.time.seconds) \(connection.number) \(request.connection)"))
@@ -218,15 +220,15 @@ struct Nginx: Server {
     host.decision.proxy = ProxyDecision(exchange, configuredAt: configuredAt)
     if response.status >= 300 { host.decision.refusal = exchange.cause }
     for line in exchange.logLines() { host.log(line.text, to: line.path) }
-    // 444 is no answer: the connection closes.
+    // Status 444 closes the connection without a response.
     if response.status == 444 { return .bytes([], closes: true) }
-    let isToHead = asked.method == "HEAD"
+    let isHead = parsed.method == "HEAD"
     return .bytes(
-      isNew ? response.http2Bytes(toHead: isToHead) : response.bytes(toHead: isToHead),
+      isHTTP2 ? response.http2Bytes(toHead: isHead) : response.bytes(toHead: isHead),
       closes: response.closes)
   }
 
-  /// `$request_id`: 32 digits that no other request has.
+  /// Derives `$request_id`, 32 hex digits, from a string that is unique to the request.
   private static func requestID(_ text: String) -> String {
     MD5.hash(Array(text.utf8)).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
   }
@@ -259,7 +261,7 @@ struct Nginx: Server {
         findWorker(host)
         workerGeneration += 1
       } catch {
-        // A configuration that is no good changes nothing.
+        // A failed reload keeps the old configuration.
         host.print(
           "\(HTTPDate(host.time.seconds).slashed) \(error.line(process: 1))", isError: true)
       }
@@ -276,7 +278,7 @@ struct Nginx: Server {
 }
 
 extension NginxProblem {
-  /// As the error log has it, with the number of the process.
+  /// The problem in the error log's format, which includes the PID.
   func line(process: Int) -> String {
     (isWarning ? "[warn] " : "[emerg] ") + "\(process)#\(process): " + text
   }

@@ -1,7 +1,8 @@
 import Files
 import Tree
 
-/// The entrypoint script of nginx's images: it fills templates with the variables before it runs nginx.
+/// The entrypoint script of the nginx image, which substitutes environment variables into templates
+/// before it starts nginx.
 enum NginxEntrypoint {
   private static let name = "/docker-entrypoint.sh"
   private static let folder = "/docker-entrypoint.d/"
@@ -20,7 +21,7 @@ enum NginxEntrypoint {
       host.print(
         "20-envsubst-on-templates.sh: Running envsubst on \(source) to \(target)")
       var text = host.files.entry(at: source)?.text ?? ""
-      // Only what is set is replaced: nginx has variables of its own.
+      // Only variables that are set are replaced, which leaves nginx's own variables intact.
       for variable in host.variables.keys.sortedByBytes() {
         text = text.replacing("${\(variable)}", with: host.variables[variable] ?? "")
       }

@@ -9,7 +9,7 @@ struct NginxOptions {
   private(set) var showsConfiguration = false
   private(set) var isQuiet = false
 
-  /// Reads the words; those that only tell something, or send a signal, end the program.
+  /// Parses the arguments. Options that print information or send a signal exit the program.
   init(_ host: inout ServerHost, _ version: String) throws(ServerHalt) {
     var words = host.arguments.dropFirst()
     while let word = words.popFirst() {
@@ -70,7 +70,7 @@ struct NginxOptions {
     host.send(signal: signal)
   }
 
-  /// `-T`: every file that was read.
+  /// Prints every configuration file, for `-T`.
   func show(_ path: String, _ host: inout ServerHost) {
     var parser = NginxParser(host.files)
     _ = try? parser.parse(path)
@@ -87,20 +87,21 @@ struct NginxOptions {
 }
 
 extension ServerHost {
-  /// Writes a line to a log file; the images' logs are links to the container's output.
+  /// Appends a line to a log file. In the images, the log files are links to the container's
+  /// output.
   mutating func log(_ line: String, to path: String) {
     let text = String(line.last == "\n" ? line.dropLast() : line[...])
-    var place = path
+    var destination = path
     if let found = try? files.view.find(path, files.disks, as: .root, followsLast: false),
       let target = found.node.target
     {
-      place = target
+      destination = target
     }
-    switch place {
+    switch destination {
     case "/dev/stdout": print(text)
     case "/dev/stderr", "stderr": print(text, isError: true)
     case "/dev/null", "off": break
-    default: try? write(place, ((try? read(place)) ?? "") + line)
+    default: try? write(destination, ((try? read(destination)) ?? "") + line)
     }
   }
 }

@@ -2,12 +2,13 @@ import Files
 import Messages
 import Tree
 
-/// PostgreSQL behind the script of its image: it wants a password, keeps its tables in `PGDATA`, and speaks version 3 of
-/// its protocol.
+/// PostgreSQL, together with the entrypoint script of its image. The first start requires a
+/// password. The server stores its tables in `PGDATA` and speaks version 3 of the wire protocol.
 struct Postgres: DatabaseServer {
   private var database = SQLDatabase()
   private let folder: String
   private var user: String
+  /// The name of the database (`POSTGRES_DB`).
   private var name: String
   private var password: String
   private var trustsAll: Bool
@@ -56,7 +57,7 @@ struct Postgres: DatabaseServer {
     }
     if host.files.entry(at: folder + "/PG_VERSION") == nil {
       try refuseOlderLayout(&host)
-      try initialise(&host)
+      try initializeDatabase(&host)
     } else {
       host.print(
         "\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n")
@@ -64,12 +65,12 @@ struct Postgres: DatabaseServer {
       try restore(&host)
     }
     let (address, port) = Self.listenAddress(&host)
-    say("starting PostgreSQL \(version) on x86_64-pc-linux-gnu, 64-bit", &host)
+    log("starting PostgreSQL \(version) on x86_64-pc-linux-gnu, 64-bit", &host)
     try host.open(
       port, on: address,
       "LOG:  could not bind IPv4 address \"\(address)\": Address already in use")
-    say("listening on IPv4 address \"\(address)\", port \(port)", &host)
-    say("database system is ready to accept connections", &host)
+    log("listening on IPv4 address \"\(address)\", port \(port)", &host)
+    log("database system is ready to accept connections", &host)
   }
 
   /// `17`, or `9.6` before version 10.
@@ -122,10 +123,10 @@ struct Postgres: DatabaseServer {
     while let word = words.popFirst() {
       let value: String = word.count == 2 ? words.popFirst() ?? "" : String(word.dropFirst(2))
       let setting: String = ["-p": "port=", "-h": "listen_addresses="][word, default: ""] + value
-      let given = String(setting.drop { $0 != "=" }.dropFirst())
+      let settingValue = String(setting.drop { $0 != "=" }.dropFirst())
       switch setting.prefixed(upTo: "=") {
-      case "port": port = UInt16(given) ?? port
-      case "listen_addresses": if ServerHost.isLoopback(given) { address = "127.0.0.1" }
+      case "port": port = UInt16(settingValue) ?? port
+      case "listen_addresses": if ServerHost.isLoopback(settingValue) { address = "127.0.0.1" }
       case let name:
         host.report(ServerLimitations.setting("postgres " + (word == "-c" ? "-c " + name : word)))
       }
@@ -165,7 +166,7 @@ struct Postgres: DatabaseServer {
     password = stored[3]
   }
 
-  private mutating func initialise(_ host: inout ServerHost) throws(ServerHalt) {
+  private mutating func initializeDatabase(_ host: inout ServerHost) throws(ServerHalt) {
     guard !password.isEmpty || trustsAll else {
       host.print(Self.needsPassword, isError: true)
       host.failure = .variable("POSTGRES_PASSWORD")
@@ -253,7 +254,7 @@ struct Postgres: DatabaseServer {
            https://www.postgresql.org/docs/current/auth-trust.html
     """
 
-  private func say(_ text: String, _ host: inout ServerHost) {
+  private func log(_ text: String, _ host: inout ServerHost) {
     host.print("\(host.logDate.dashed).000 UTC [1] LOG:  \(text)", isError: true)
   }
 
@@ -274,15 +275,18 @@ struct Postgres: DatabaseServer {
         let pairs = body.dropFirst(4).split(separator: 0).map {
           String(decoding: $0, as: UTF8.self)
         }
-        guard let place = pairs.firstIndex(of: "user"), pairs.count > place + 1 else {
+        // A first message without a user is an SSL request, which `N` declines.
+        guard let userIndex = pairs.firstIndex(of: "user"), pairs.count > userIndex + 1 else {
           return .bytes([UInt8(ascii: "N")], closes: false)
         }
         let isTrusted = trustsAll || request.peer.hasPrefix("127.")
-        let asked = pairs[place + 1]
-        let wanted: String =
-          pairs.dropFirst(place + 2).drop { $0 != "database" }.dropFirst().first ?? asked
-        sessions[request.connection] = (asked, wanted, false)
+        let requestedUser = pairs[userIndex + 1]
+        let requestedDatabase: String =
+          pairs.dropFirst(userIndex + 2).drop { $0 != "database" }.dropFirst().first
+          ?? requestedUser
+        sessions[request.connection] = (requestedUser, requestedDatabase, false)
         if !isTrusted {
+          // AuthenticationCleartextPassword.
           out.add("R", [0, 0, 0, 3])
         } else if !admit(request.connection, password: nil, &out, &host) {
           return .bytes(out.bytes, closes: true)
@@ -292,8 +296,8 @@ struct Postgres: DatabaseServer {
       guard let session = sessions[request.connection] else { break }
       switch kind {
       case UInt8(ascii: "p") where !session.isAdmitted:
-        let given = String(decoding: body.dropLast(), as: UTF8.self)
-        guard admit(request.connection, password: given, &out, &host) else {
+        let suppliedPassword = String(decoding: body.dropLast(), as: UTF8.self)
+        guard admit(request.connection, password: suppliedPassword, &out, &host) else {
           return .bytes(out.bytes, closes: true)
         }
       case UInt8(ascii: "Q") where session.isAdmitted:
@@ -310,12 +314,12 @@ struct Postgres: DatabaseServer {
 
   /// Completes a login, or logs and reports why it fails. The password is nil for a trusted client.
   private mutating func admit(
-    _ connection: UInt64, password given: String?, _ out: inout PostgresMessages,
+    _ connection: UInt64, password suppliedPassword: String?, _ out: inout PostgresMessages,
     _ host: inout ServerHost
   ) -> Bool {
     guard let session = sessions.removeValue(forKey: connection) else { return false }
     var problem: SQLProblem?
-    if given != nil, given != password || session.user != user {
+    if suppliedPassword != nil, suppliedPassword != password || session.user != user {
       problem = SQLProblem(
         "password authentication failed for user \"\(session.user)\"", code: "28P01")
     } else if session.user != user {
@@ -324,17 +328,18 @@ struct Postgres: DatabaseServer {
       problem = SQLProblem("database \"\(session.database)\" does not exist", code: "3D000")
     }
     if let problem {
-      let login: DatabaseRefusal = .login(user: session.user, password: given ?? "")
+      let login: DatabaseRefusal = .login(user: session.user, password: suppliedPassword ?? "")
       host.refuse(.database(problem.code == "3D000" ? .database(session.database) : login))
       let start: String = "\(HTTPDate(host.time.seconds).dashed).000 UTC [60] "
       host.print(start + "FATAL:  " + problem.text, isError: true)
-      if given != nil, session.user != user {
+      if suppliedPassword != nil, session.user != user {
         host.print(start + "DETAIL:  Role \"\(session.user)\" does not exist.", isError: true)
       }
       out.fail(problem, "FATAL")
       return false
     }
     sessions[connection] = (session.user, session.database, true)
+    // AuthenticationOk, ParameterStatus and ReadyForQuery.
     out.add("R", [0, 0, 0, 0])
     out.add("S", Array("server_version\0\(version)\0".utf8))
     out.add("Z", [UInt8(ascii: "I")])
@@ -344,11 +349,11 @@ struct Postgres: DatabaseServer {
   /// Returns false if a statement has failed.
   @discardableResult
   private mutating func query(
-    _ text: String, _ asked: String, _ out: inout PostgresMessages, _ host: inout ServerHost
+    _ text: String, _ requestedUser: String, _ out: inout PostgresMessages, _ host: inout ServerHost
   ) -> Bool {
     var hasSucceeded: Bool = true
     let facts = SQLDatabase.Facts(
-      user: asked, database: name,
+      user: requestedUser, database: name,
       version: "PostgreSQL \(version) on x86_64-pc-linux-gnu, compiled by gcc 12.2.0, 64-bit",
       now: HTTPDate(host.time.seconds).dashed + "+00")
     let before = database
@@ -382,98 +387,13 @@ struct Postgres: DatabaseServer {
   mutating func receive(signal: String, _ host: inout ServerHost) throws(ServerHalt) {
     let words = ["TERM": "smart", "INT": "fast", "QUIT": "immediate"]
     guard let word = words[signal] else { return }
-    say("received \(word) shutdown request", &host)
-    say("database system is shut down", &host)
+    log("received \(word) shutdown request", &host)
+    log("database system is shut down", &host)
     throw .exit(0)
   }
 }
 
 extension String {
+  /// The text before the first line break.
   var trimmingNewlines: String { String(self[...].utf8.prefix { $0 != 10 && $0 != 13 }) ?? self }
-}
-
-/// Messages of PostgreSQL's protocol.
-package struct PostgresMessages: Sendable {
-  package private(set) var bytes: [UInt8] = []
-
-  package init() {}
-
-  private static func number(_ value: Int, _ count: Int) -> [UInt8] {
-    (0..<count).reversed().map { UInt8(truncatingIfNeeded: value >> (8 * $0)) }
-  }
-
-  package mutating func add(_ kind: Unicode.Scalar, _ body: [UInt8]) {
-    bytes.append(UInt8(truncatingIfNeeded: kind.value))
-    bytes += Self.number(body.count + 4, 4) + body
-  }
-
-  /// The first message of a client.
-  package mutating func begin(user: String, database: String) {
-    let body = Self.number(196_608, 4) + Array("user\0\(user)\0database\0\(database)\0\0".utf8)
-    bytes += Self.number(body.count + 4, 4) + body
-  }
-
-  /// The names of a row's columns, and whether each holds numbers.
-  package static func columns(_ body: ArraySlice<UInt8>) -> ([String], [Bool]) {
-    var names: [String] = []
-    var numbers: [Bool] = []
-    var rest: ArraySlice<UInt8> = body.dropFirst(2)
-    while let end = rest.firstIndex(of: 0), rest.distance(from: end, to: rest.endIndex) > 18 {
-      names.append(String(decoding: rest[..<end], as: UTF8.self))
-      numbers.append(rest[end + 10] == 23)
-      rest = rest[(end + 19)...]
-    }
-    return (names, numbers)
-  }
-
-  /// The texts of a row; an empty one for NULL.
-  package static func row(_ body: ArraySlice<UInt8>) -> [String] {
-    var cells: [String] = []
-    var rest: ArraySlice<UInt8> = body.dropFirst(2)
-    while rest.count >= 4 {
-      let length = rest.prefix(4).reduce(0) { $0 << 8 | Int($1) }
-      rest = rest.dropFirst(4)
-      let count = length == 0xFFFF_FFFF ? 0 : min(length, rest.count)
-      cells.append(String(decoding: rest.prefix(count), as: UTF8.self))
-      rest = rest.dropFirst(count)
-    }
-    return cells
-  }
-
-  mutating func add(_ result: SQLDatabase.Result) {
-    if !result.columns.isEmpty {
-      var body = Self.number(result.columns.count, 2)
-      for column in result.columns {
-        // Numbers stand on the right: their type tells.
-        let type = column.isNumber ? 23 : 25
-        body += Array(column.name.utf8) + [0] + Self.number(0, 6) + Self.number(type, 4)
-        body += Self.number(-1, 2) + Self.number(-1, 4) + Self.number(0, 2)
-      }
-      add("T", body)
-      for row in result.rows {
-        var body = Self.number(row.count, 2)
-        for value in row {
-          body += value.map { Self.number($0.utf8.count, 4) + Array($0.utf8) } ?? Self.number(-1, 4)
-        }
-        add("D", body)
-      }
-    }
-    add("C", Array(result.tag.utf8) + [0])
-  }
-
-  mutating func fail(_ problem: SQLProblem, _ severity: String) {
-    add("E", Array("S\(severity)\0C\(problem.code)\0M\(problem.text)\0\0".utf8))
-  }
-
-  /// One message; the first of a connection has no kind.
-  package static func read(
-    _ bytes: ArraySlice<UInt8>, isFirst: Bool = false
-  ) -> (kind: UInt8, body: ArraySlice<UInt8>, rest: ArraySlice<UInt8>)? {
-    let head = isFirst ? 0 : 1
-    guard bytes.count >= head + 4, let kind = bytes.first else { return nil }
-    let length = bytes.dropFirst(head).prefix(4).reduce(0) { $0 << 8 | Int($1) }
-    guard length >= 4, bytes.count >= head + length else { return nil }
-    let body = bytes.dropFirst(head + 4).prefix(length - 4)
-    return (isFirst ? 0 : kind, body, bytes.dropFirst(head + length))
-  }
 }

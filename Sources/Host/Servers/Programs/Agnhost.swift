@@ -2,13 +2,14 @@ import Getopt
 import Messages
 import Tree
 
-/// agnhost, the program of Kubernetes' own tests: `netexec`, `serve-hostname`, `pause`, `liveness` and others.
+/// agnhost, the program of Kubernetes' end-to-end tests, with subcommands such as `netexec`,
+/// `serve-hostname`, `pause` and `liveness`.
 struct Agnhost: HTTPHandler {
-  private enum Work: Hashable {
+  private enum Mode: Hashable {
     case network, hostName(closes: Bool), nothing, liveness, porter(String)
   }
 
-  private let work: Work
+  private let mode: Mode
   private let start: Int64
 
   static var remembers: Bool { true }
@@ -17,8 +18,8 @@ struct Agnhost: HTTPHandler {
     start = host.time.seconds
     let options = LongOptions(host.arguments, flags: ["tcp", "udp", "http", "close"])
     let command = options.operands.first ?? "help"
-    func port(_ name: String, _ usual: UInt16) -> UInt16 {
-      options[name].flatMap { UInt16($0) } ?? usual
+    func port(_ name: String, _ defaultPort: UInt16) -> UInt16 {
+      options[name].flatMap { UInt16($0) } ?? defaultPort
     }
     for name in ["udp", "tcp", "udp-port", "sctp-port"]
     where ![nil, "false", "-1"].contains(options[name]) {
@@ -26,26 +27,26 @@ struct Agnhost: HTTPHandler {
     }
     switch command {
     case "netexec":
-      work = .network
-      let web = port("http-port", 8080)
-      let datagrams = port("udp-port", 8081)
-      try host.open(web, "listen tcp :\(web): bind: address already in use")
-      _ = host.listen(datagrams)
-      host.print("Started HTTP server on port \(web)", isError: true)
-      host.print("Started UDP server on port  \(datagrams)", isError: true)
+      mode = .network
+      let httpPort = port("http-port", 8080)
+      let udpPort = port("udp-port", 8081)
+      try host.open(httpPort, "listen tcp :\(httpPort): bind: address already in use")
+      _ = host.listen(udpPort)
+      host.print("Started HTTP server on port \(httpPort)", isError: true)
+      host.print("Started UDP server on port  \(udpPort)", isError: true)
     case "serve-hostname":
-      work = .hostName(closes: options["close"] == "true")
+      mode = .hostName(closes: options["close"] == "true")
       let number = port("port", 9376)
       try host.open(number, "listen tcp :\(number): bind: address already in use")
       host.print("Serving on port \(number).", isError: true)
     case "pause":
-      work = .nothing
+      mode = .nothing
       host.print("Paused")
     case "liveness":
-      work = .liveness
+      mode = .liveness
       try host.open(8080, "listen tcp :8080: bind: address already in use")
     case "porter":
-      work = .porter(host.variables["SERVE_PORT_80"] ?? "")
+      mode = .porter(host.variables["SERVE_PORT_80"] ?? "")
       for name in host.variables.keys.sortedByBytes() where name.hasPrefix("SERVE_PORT_") {
         if let number = UInt16(name.dropFirst(11)) { _ = host.listen(number) }
       }
@@ -70,7 +71,7 @@ struct Agnhost: HTTPHandler {
   mutating func answer(
     to request: HTTPRequest, _ call: ServerRequest, _ host: inout ServerHost
   ) throws(ServerHalt) -> HTTPResponse {
-    switch work {
+    switch mode {
     case .hostName(let closes):
       var answer = HTTPResponse(200, host.hostName)
       answer.closes = closes
@@ -116,7 +117,7 @@ struct Agnhost: HTTPHandler {
     }
   }
 
-  /// Asks another server for its host name and reports the response.
+  /// Serves `/dial`, which sends requests to another server and reports its responses as JSON.
   private func dial(
     _ item: (String) -> String?, _ host: inout ServerHost
   ) throws(ServerHalt) -> HTTPResponse {

@@ -2,7 +2,7 @@ import Files
 import Messages
 import Tree
 
-/// Apache httpd: the files of its folder, and what PHP pages print.
+/// Apache httpd. It serves static files, simple PHP pages and WordPress's installation pages.
 struct Apache: HTTPHandler {
   private var address: String = "0.0.0.0"
   private var port: UInt16 = 80
@@ -14,7 +14,7 @@ struct Apache: HTTPHandler {
 
   private let configurationPath: String
   private var pidFile = "logs/httpd.pid"
-  /// The account of the `User` directive, where the first process is root.
+  /// The workers' account from the `User` directive; nil unless the main process is root.
   private var worker: FileUser?
   private(set) var workerGeneration = 0
 
@@ -48,12 +48,12 @@ struct Apache: HTTPHandler {
       port, on: address,
       "(98)Address already in use: AH00072: make_sock: could not bind to address 0.0.0.0:\(port)\nno listening sockets available, shutting down\nAH00015: Unable to open logs"
     )
-    let moment = Self.moment(host.time.seconds)
+    let time = Self.logTime(host.time.seconds)
     let pidPath = FilePath.absolute(pidFile, in: prefix)
     do throws(FileProblem) {
       if host.files.entry(at: prefix + "/logs") != nil { try host.write(pidPath, "1\n") }
     } catch {
-      let start = "\(moment) [core:error] [pid 1:tid 1]"
+      let start = "\(time) [core:error] [pid 1:tid 1]"
       host.print(
         "\(start) (\(error.rawValue))\(error.text): AH00099: could not create \(pidPath)\n\(start) AH00100: httpd: could not log pid to file \(pidPath)",
         isError: true)
@@ -61,14 +61,15 @@ struct Apache: HTTPHandler {
       throw .exit(1)
     }
     host.print(
-      "\(moment) [mpm_event:notice] [pid 1:tid 1] AH00489: Apache/\(version) (\(system)) configured -- resuming normal operations",
+      "\(time) [mpm_event:notice] [pid 1:tid 1] AH00489: Apache/\(version) (\(system)) configured -- resuming normal operations",
       isError: true)
     host.print(
-      "\(moment) [core:notice] [pid 1:tid 1] AH00094: Command line: 'httpd -D FOREGROUND'",
+      "\(time) [core:notice] [pid 1:tid 1] AH00094: Command line: 'httpd -D FOREGROUND'",
       isError: true)
   }
 
-  /// Directives of the image's own configuration, which change nothing that the model shows.
+  /// Directives in the image's default configuration, which need no note because they have no
+  /// visible effect.
   private static let assumedDirectives: [String] = [
     "<directory", "allowoverride", "customlog", "errorlog", "group", "loadmodule", "loglevel",
     "options", "serveradmin", "servername", "serverroot", "user",
@@ -93,7 +94,7 @@ struct Apache: HTTPHandler {
     }
   }
 
-  /// `-t` and `-k`, which start no server.
+  /// Handles `-t` and `-k`, which exit without starting a server.
   private func control(_ host: inout ServerHost) throws(ServerHalt) {
     switch host.arguments.last {
     case "-t", "configtest":
@@ -129,7 +130,7 @@ struct Apache: HTTPHandler {
     Array(repeating: (system == "Debian" ? "apache2" : "httpd") + " -DFOREGROUND", count: 2)
   }
 
-  private static func moment(_ seconds: Int64) -> String {
+  private static func logTime(_ seconds: Int64) -> String {
     let text = HTTPDate(seconds).unix
     return "[\(text.dropLast(5)).000000\(text.suffix(5))]"
   }
@@ -139,8 +140,8 @@ struct Apache: HTTPHandler {
   ) throws(ServerHalt) -> HTTPResponse {
     let now = HTTPDate(host.time.seconds)
     host.files = host.files.seen(by: worker)
-    let own = try wordPress?.answer(to: request, &host)
-    var answer = own ?? page(of: request, &host)
+    let wordPressResponse = try wordPress?.answer(to: request, &host)
+    var answer = wordPressResponse ?? page(of: request, &host)
     var headers = HTTPHeaders([
       ("Date", now.header), ("Server", "Apache/\(version) (\(system))"),
     ])
@@ -168,17 +169,17 @@ struct Apache: HTTPHandler {
         400, "Bad Request",
         "Your browser sent a request that this server could not understand.<br />")
     }
-    let place = FilePath.absolute(root + path, in: "/")
-    guard let entry = host.files.entry(at: place), entry.isFolder || !path.hasSuffix("/") else {
-      host.refuse(file: place)
-      if host.files.isDenied(place) { return Self.forbidden }
+    let filePath = FilePath.absolute(root + path, in: "/")
+    guard let entry = host.files.entry(at: filePath), entry.isFolder || !path.hasSuffix("/") else {
+      host.refuse(file: filePath)
+      if host.files.isDenied(filePath) { return Self.forbidden }
       return Self.error(404, "Not Found", "The requested URL was not found on this server.")
     }
     guard entry.isReadable else {
-      host.refuse(file: place)
+      host.refuse(file: filePath)
       return Self.forbidden
     }
-    if !entry.isFolder { return file(entry, place, &host) }
+    if !entry.isFolder { return file(entry, filePath, &host) }
     guard path.hasSuffix("/") else {
       let target = "http://\(request.headers["Host"] ?? host.address)\(path)/"
       var answer = Self.error(
@@ -187,18 +188,18 @@ struct Apache: HTTPHandler {
       return answer
     }
     for name in indexes {
-      if let found = host.files.entry(at: place + "/" + name), !found.isFolder {
-        if !found.isReadable { host.refuse(file: place + "/" + name) }
-        return found.isReadable ? file(found, place + "/" + name, &host) : Self.forbidden
+      if let found = host.files.entry(at: filePath + "/" + name), !found.isFolder {
+        if !found.isReadable { host.refuse(file: filePath + "/" + name) }
+        return found.isReadable ? file(found, filePath + "/" + name, &host) : Self.forbidden
       }
     }
     guard system == "Unix" else {
-      host.refuse(.missingFile(path: place + "/", index: indexes.first ?? ""))
+      host.refuse(.missingFile(path: filePath + "/", index: indexes.first ?? ""))
       return Self.forbidden
     }
     let parent = path == "/" ? "" : "<li><a href=\"/\"> Parent Directory</a></li>\n"
-    let items = host.files.list(place).map { name in
-      let isFolder = host.files.entry(at: place + "/" + name)?.isFolder ?? false
+    let items = host.files.list(filePath).map { name in
+      let isFolder = host.files.entry(at: filePath + "/" + name)?.isFolder ?? false
       let shown = name + (isFolder ? "/" : "")
       return "<li><a href=\"\(URLPath.encoded(shown))\"> \(shown)</a></li>\n"
     }
@@ -244,7 +245,8 @@ struct Apache: HTTPHandler {
   }
 }
 
-/// The output of simple PHP pages: their plain text, and the texts of `echo`.
+/// Approximates simple PHP pages: it outputs the text outside the PHP tags and the string literals
+/// of `echo`.
 enum PHP {
   /// The CPU time of a page in microseconds; sixteen loop iterations take one microsecond.
   static func work(of page: String) -> Int64 {
@@ -286,8 +288,8 @@ enum PHP {
   private static func printed(by code: String, _ host: ServerHost) -> String {
     var result = ""
     for statement in SQLDatabase.statements(code) {
-      guard let place = statement.firstRange(of: "echo ") else { continue }
-      var rest = statement[place.upperBound...]
+      guard let echo = statement.firstRange(of: "echo ") else { continue }
+      var rest = statement[echo.upperBound...]
       while let first = rest.first {
         if first == "'" || first == "\"" {
           let text = String(rest.dropFirst().prefix { $0 != first })

@@ -2,7 +2,7 @@ import Files
 import Tree
 import Wire
 
-/// httpd of BusyBox: the files of a folder.
+/// BusyBox's httpd, which serves the files in a folder.
 struct BusyboxHTTPD: HTTPHandler {
   private var root: String
   private var verbosity = 0
@@ -22,13 +22,13 @@ struct BusyboxHTTPD: HTTPHandler {
     }
     root = host.folder
     var address = "80"
-    var staysInFront = false
+    var isForeground = false
     var words = host.arguments.dropFirst()
     while let word = words.popFirst() {
       var letters = word.hasPrefix("-") ? word.dropFirst() : ""
       while let letter = letters.popFirst() {
         switch letter {
-        case "f": staysInFront = true
+        case "f": isForeground = true
         case "v": verbosity += 1
         case "p", "h":
           let value = letters.isEmpty ? words.popFirst() ?? "" : String(letters)
@@ -52,7 +52,7 @@ struct BusyboxHTTPD: HTTPHandler {
       throw fail("bad address '\(address)'")
     }
     try host.open(port, on: address.prefixed(upTo: ":"), "httpd: bind: Address already in use")
-    if !staysInFront { host.detach() }
+    if !isForeground { host.detach() }
   }
 
   func answer(
@@ -77,16 +77,16 @@ struct BusyboxHTTPD: HTTPHandler {
     guard let path = URLPath.parse(request.target)?.0 else {
       return Self.error(400, "Unsupported method")
     }
-    let place = root + path + (path.hasSuffix("/") ? "index.html" : "")
-    guard let entry = host.files.entry(at: place), entry.isReadable else {
-      host.refuse(file: FilePath.absolute(place, in: "/"))
+    let filePath = root + path + (path.hasSuffix("/") ? "index.html" : "")
+    guard let entry = host.files.entry(at: filePath), entry.isReadable else {
+      host.refuse(file: FilePath.absolute(filePath, in: "/"))
       return Self.error(404, "The requested URL was not found")
     }
     if entry.isFolder {
       return HTTPResponse(302, reason: "Found", headers: HTTPHeaders([("Location", path + "/")]))
     }
     var answer = HTTPResponse(200, body: entry.bytes)
-    if let type = MediaType.of(place) { answer.headers.add("Content-type", type) }
+    if let type = MediaType.of(filePath) { answer.headers.add("Content-type", type) }
     answer.headers.add("Accept-Ranges", "bytes")
     answer.headers.add("Last-Modified", HTTPDate(entry.modified).header)
     answer.headers.add(

@@ -1,6 +1,6 @@
 import Tree
 
-/// registry.k8s.io/echoserver: tells all of a request and of its own pod.
+/// registry.k8s.io/echoserver, which responds with the details of the request and of its pod.
 struct EchoServer: HTTPHandler {
   private let pod: [(String, String)]
 
@@ -19,7 +19,7 @@ struct EchoServer: HTTPHandler {
   ) throws(ServerHalt) -> HTTPResponse {
     let headers = request.headers.lines.map { "\t\($0.name.lowercased())=\($0.value)" }
       .sortedByBytes().joined(separator: "\n")
-    let own =
+    let podInformation =
       pod.isEmpty
       ? "\t-no pod information available-" : pod.map { "\t\($0): \($1)" }.joined(separator: "\n")
     let authority = request.headers["Host"] ?? ""
@@ -29,7 +29,7 @@ struct EchoServer: HTTPHandler {
       Hostname: \(host.hostName)
 
       Pod Information:
-      \(own)
+      \(podInformation)
 
       Server values:
       \tserver_version=nginx: 1.13.3 - lua: 10008

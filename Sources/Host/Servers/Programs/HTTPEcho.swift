@@ -1,7 +1,7 @@
 import Getopt
 import Tree
 
-/// hashicorp/http-echo: answers every request with the text that it was started with.
+/// hashicorp/http-echo, which responds to every request with the text of its `-text` option.
 struct HTTPEcho: HTTPHandler {
   private let text: String
   private let status: Int
@@ -18,13 +18,14 @@ struct HTTPEcho: HTTPHandler {
       host.failure = .rejected("-text is required")
       throw .exit(127)
     }
-    let place = options["listen"] ?? ":5678"
-    let port = place.split(separator: ":").last.flatMap { UInt16($0) } ?? 5678
+    let listenAddress = options["listen"] ?? ":5678"
+    let port = listenAddress.split(separator: ":").last.flatMap { UInt16($0) } ?? 5678
     self.text = text
     status = options["status-code"].flatMap { Int($0) } ?? 200
-    try host.open(port, "listen tcp \(place): bind: address already in use")
+    try host.open(port, "listen tcp \(listenAddress): bind: address already in use")
     host.print(
-      "\(HTTPDate(host.time.seconds).slashed) [INFO] server is listening on \(place)", isError: true
+      "\(HTTPDate(host.time.seconds).slashed) [INFO] server is listening on \(listenAddress)",
+      isError: true
     )
   }
 

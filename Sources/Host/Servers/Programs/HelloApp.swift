@@ -1,6 +1,6 @@
 import Tree
 
-/// Google's hello-app: its version and its host's name.
+/// Google's hello-app, which responds with its version and host name.
 struct HelloApp: HTTPHandler {
   private let version: String
 

@@ -1,4 +1,4 @@
-/// The program of the image hello-world: it says that all went well, and ends.
+/// The program of the hello-world image, which prints a greeting and exits.
 struct HelloWorld: Server {
   init(_ host: inout ServerHost) throws(ServerHalt) {
     host.print(EmbeddedFiles["hello-world.txt"])

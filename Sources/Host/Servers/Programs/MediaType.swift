@@ -1,9 +1,11 @@
-/// The type of a file by its name's ending, as servers without a table of their own have it.
+/// MIME types by file extension, for servers that have no configurable table.
 enum MediaType {
   static func of(_ path: String) -> String? {
     let name = path.split(separator: "/").last ?? ""
-    guard name.contains("."), let ending = name.split(separator: ".").last else { return nil }
-    return types[ending.lowercased()]
+    guard name.contains("."), let fileExtension = name.split(separator: ".").last else {
+      return nil
+    }
+    return types[fileExtension.lowercased()]
   }
 
   private static let types = [

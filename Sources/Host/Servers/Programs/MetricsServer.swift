@@ -1,10 +1,12 @@
 import Getopt
 import Tree
 
-/// metrics-server: has what kubelets measure, and is ready once there is something to serve.
+/// The metrics-server process. It becomes ready once it has scraped enough samples from the
+/// kubelets.
 package struct MetricsServer: HTTPHandler {
-  /// True where it takes the certificates that kubelets sign themselves (`--kubelet-insecure-tls`).
+  /// True if it accepts the kubelets' self-signed certificates (`--kubelet-insecure-tls`).
   package let trustsAnyKubelet: Bool
+  /// The number of consecutive scrapes that returned metrics.
   package private(set) var looks = 0
 
   package static var remembers: Bool { true }
@@ -38,11 +40,11 @@ package struct MetricsServer: HTTPHandler {
       isError: true)
   }
 
-  /// A line of its log, as klog writes them: level, day, time, thread, place.
+  /// Formats a log line as klog does. `caller` is a source location such as `server.go:191`.
   package static func line(
-    _ level: String, _ place: String, _ text: String, _ time: Timestamp
+    _ level: String, _ caller: String, _ text: String, _ time: Timestamp
   ) -> String {
-    "\(level)\(time.klogText)       1 \(place)] \(text)"
+    "\(level)\(time.klogText)       1 \(caller)] \(text)"
   }
 
   /// Records a scrape of all kubelets, successful or not.

@@ -2,14 +2,15 @@ import Files
 import Messages
 import Tree
 
-/// mysqld and mariadbd behind the scripts of their images: they want a password, and keep databases with tables, a folder
-/// each.
+/// mysqld and mariadbd, together with the entrypoint scripts of their images. The first start
+/// requires a password setting. Each database has a folder, but all data is stored as SQL
+/// statements in `ibdata1`.
 struct MySQL: DatabaseServer, LockingServer {
   static var remembers: Bool { true }
 
   static let dataFolder: String = "/var/lib/mysql"
-  /// InnoDB tries once a second.
-  private static let mostLockAttempts: Int = 100
+  /// InnoDB retries the lock once a second, up to this many times.
+  private static let maximumLockAttempts: Int = 100
   private var data: MySQLData
   private let version: String
   let memory: Int64
@@ -47,7 +48,7 @@ struct MySQL: DatabaseServer, LockingServer {
     bindAddress = settings["bind-address"] ?? "0.0.0.0"
     data = MySQLData(server: version, identity: settings["server-id"].flatMap { Int($0) } ?? 1)
     if host.files.entry(at: Self.dataFolder + "/mysql") == nil {
-      try initialise(prefix, &host)
+      try initializeDatabase(prefix, &host)
     } else {
       isRestored = true
       restore(host)
@@ -79,7 +80,7 @@ struct MySQL: DatabaseServer, LockingServer {
       "\(Self.timestamp(host)) 1 [ERROR] \(source) Unable to lock ./ibdata1 error: 11",
       isError: true)
     lockAttempts += 1
-    guard lockAttempts <= Self.mostLockAttempts else {
+    guard lockAttempts <= Self.maximumLockAttempts else {
       host.print("\(Self.timestamp(host)) 0 [ERROR] [MY-010119] [Server] Aborting", isError: true)
       host.failure = .setting(
         .file(Self.dataFolder),
@@ -116,19 +117,21 @@ struct MySQL: DatabaseServer, LockingServer {
     return (version.hasPrefix("5.7") ? 200 : 400) << 20
   }
 
-  private mutating func initialise(_ prefix: String, _ host: inout ServerHost) throws(ServerHalt) {
+  private mutating func initializeDatabase(_ prefix: String, _ host: inout ServerHost)
+    throws(ServerHalt)
+  {
     let brands = isMaria ? ["MARIADB_", "MYSQL_"] : ["MYSQL_"]
     func setting(_ name: String) -> String? {
-      let own = brands.compactMap { host.variables[$0 + name] }.first { !$0.isEmpty }
+      let value = brands.compactMap { host.variables[$0 + name] }.first { !$0.isEmpty }
       let file = brands.compactMap { host.variables[$0 + name + "_FILE"] }.first
-      return own ?? file.flatMap { try? host.read($0) }?.trimmingNewlines
+      return value ?? file.flatMap { try? host.read($0) }?.trimmingNewlines
     }
-    let others = [
+    let passwordAlternatives = [
       "ROOT_PASSWORD_HASH", "ALLOW_EMPTY_PASSWORD", "ALLOW_EMPTY_ROOT_PASSWORD",
       "RANDOM_ROOT_PASSWORD",
     ]
     let password = setting("ROOT_PASSWORD")
-    guard password != nil || others.contains(where: { setting($0) != nil }) else {
+    guard password != nil || passwordAlternatives.contains(where: { setting($0) != nil }) else {
       host.print(
         "\(prefix) [ERROR] [Entrypoint]: Database is uninitialized and password option is not specified\n"
           + (isMaria
@@ -176,7 +179,7 @@ struct MySQL: DatabaseServer, LockingServer {
     do throws(FileProblem) {
       try host.makeFolder(Self.dataFolder)
       try host.makeFolder(Self.dataFolder + "/mysql")
-      try keep(since: MySQLData(server: version, identity: 1), &host)
+      try persist(since: MySQLData(server: version, identity: 1), &host)
     } catch {
       host.print(
         "\(prefix) [ERROR] [Server] mysqld: Can't create directory '/var/lib/mysql/' (OS errno \(error.rawValue) - \(error.text))",
@@ -207,8 +210,8 @@ struct MySQL: DatabaseServer, LockingServer {
     return settings
   }
 
-  /// Writes what has changed to the disk: a folder for each database, and all that they hold.
-  private func keep(since old: MySQLData, _ host: inout ServerHost) throws(FileProblem) {
+  /// If the data has changed, creates a folder for each new database and rewrites `ibdata1`.
+  private func persist(since old: MySQLData, _ host: inout ServerHost) throws(FileProblem) {
     guard data != old else { return }
     for name in data.databases where host.files.entry(at: "\(Self.dataFolder)/\(name)") == nil {
       try host.makeFolder("\(Self.dataFolder)/\(name)")
@@ -218,33 +221,33 @@ struct MySQL: DatabaseServer, LockingServer {
 
   // MARK: Protocol
 
-  /// A client says in one message who it is and what it asks, and gets all answers at once.
+  /// Handles a login and its statements, which arrive together, and returns all results at once.
   mutating func answer(
     _ request: ServerRequest, _ host: inout ServerHost
   ) throws(ServerHalt) -> ServerAnswer {
-    guard let question = MySQLMessage.Question(request.bytes) else {
+    guard let query = MySQLMessage.Question(request.bytes) else {
       // A client that only checks whether the server is up gets the greeting.
       return .bytes(MySQLMessage.greeting(version), closes: true)
     }
     let isLocal = request.peer.hasPrefix("127.") || request.peer == host.address
-    let user = data.users.first { $0.name == question.user }
-    guard let user, user.password == question.password else {
-      host.refuse(.database(.login(user: question.user, password: question.password)))
+    let user = data.users.first { $0.name == query.user }
+    guard let user, user.password == query.password else {
+      host.refuse(.database(.login(user: query.user, password: query.password)))
       let peer = isLocal ? "localhost" : request.peer
       let problem = MySQLProblem(
         1045, "28000",
-        "Access denied for user '\(question.user)'@'\(peer)' (using password: \(question.password.isEmpty ? "NO" : "YES"))"
+        "Access denied for user '\(query.user)'@'\(peer)' (using password: \(query.password.isEmpty ? "NO" : "YES"))"
       )
       return .bytes(MySQLMessage.answer([.failure(problem)]), closes: true)
     }
     host.files = host.files.seen(by: account)
     let before = data
     var results: [Result<SQLDatabase.Result, MySQLProblem>] = []
-    let place = isLocal ? "localhost" : "%"
+    let accountHost = isLocal ? "localhost" : "%"
     var session = MySQLData.Session(
-      user: "\(user.name)@\(place)", database: question.database,
+      user: "\(user.name)@\(accountHost)", database: query.database,
       now: HTTPDate(host.time.seconds).dashed)
-    if data.dependsOnPrivileges(question) {
+    if data.dependsOnPrivileges(query) {
       host.report(ServerLimitations.privileges["the privileges of a database user"])
     }
     if !session.database.isEmpty, !data.has(session.database) {
@@ -252,7 +255,7 @@ struct MySQL: DatabaseServer, LockingServer {
       let problem = MySQLProblem(1049, "42000", "Unknown database '\(session.database)'")
       return .bytes(MySQLMessage.answer([.failure(problem)]), closes: true)
     }
-    for statement in SQLDatabase.statements(question.text) {
+    for statement in SQLDatabase.statements(query.text) {
       do throws(MySQLProblem) {
         results.append(.success(try data.run(statement, &session)))
       } catch {
@@ -262,10 +265,10 @@ struct MySQL: DatabaseServer, LockingServer {
         break
       }
     }
-    if data.tables.tables.isEmpty, question.text.lowercased().hasPrefix("show") {
+    if data.tables.tables.isEmpty, query.text.lowercased().hasPrefix("show") {
       host.refuse(.database(.noData))
     }
-    do throws(FileProblem) { try keep(since: before, &host) } catch {
+    do throws(FileProblem) { try persist(since: before, &host) } catch {
       results = [
         .failure(MySQLProblem(1030, "HY000", "Got error \(error.rawValue) from storage engine"))
       ]

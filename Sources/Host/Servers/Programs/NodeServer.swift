@@ -2,7 +2,7 @@ import Files
 import Tree
 import Wire
 
-/// node with a user's script.
+/// The `node` command, which runs a user's script.
 struct NodeServer: HTTPHandler {
   private var script: ScriptServer
 
@@ -24,29 +24,30 @@ struct NodeServer: HTTPHandler {
     where !["-e", "--eval", "--watch"].contains(word) {
       host.report(ServerLimitations.option("node " + word.prefixed(upTo: "=")))
     }
-    if let place = words.firstIndex(of: "-e") ?? words.firstIndex(of: "--eval") {
-      let code = words.indices.contains(place + 1) ? words[place + 1] : ""
+    if let index = words.firstIndex(of: "-e") ?? words.firstIndex(of: "--eval") {
+      let code = words.indices.contains(index + 1) ? words[index + 1] : ""
       script = try ScriptServer(.javaScript, "[eval]", code: code, &host)
       return
     }
     guard let path = words.first(where: { !$0.hasPrefix("-") }) else {
-      // Without a script it reads one from its standard input, which is at its end.
+      // Without a script, node reads one from standard input, which is empty here.
       throw .exit(0)
     }
-    var place = FilePath.absolute(path, in: host.folder)
-    if host.files.entry(at: place)?.isFolder != false {
-      place =
-        [place + ".js", place + "/index.js"].first { host.files.entry(at: $0) != nil } ?? place
+    var scriptPath = FilePath.absolute(path, in: host.folder)
+    if host.files.entry(at: scriptPath)?.isFolder != false {
+      scriptPath =
+        [scriptPath + ".js", scriptPath + "/index.js"].first { host.files.entry(at: $0) != nil }
+        ?? scriptPath
     }
-    guard host.files.entry(at: place)?.isFolder == false else {
+    guard host.files.entry(at: scriptPath)?.isFolder == false else {
       host.print(
-        "node:internal/modules/cjs/loader:1228\n  throw err;\n  ^\n\nError: Cannot find module '\(place)'\n\nNode.js v\(version)",
+        "node:internal/modules/cjs/loader:1228\n  throw err;\n  ^\n\nError: Cannot find module '\(scriptPath)'\n\nNode.js v\(version)",
         isError: true)
-      host.miss(place)
+      host.miss(scriptPath)
       throw .exit(1)
     }
     script = try ScriptServer(
-      .javaScript, place, isWatching: words.contains("--watch"), &host)
+      .javaScript, scriptPath, isWatching: words.contains("--watch"), &host)
   }
 
   var alarm: ServerAlarm? { script.alarm }

@@ -1,4 +1,4 @@
-/// A program that only waits: the pause image's.
+/// The program of the pause image, which only waits for a signal.
 struct Pause: Server {
   var memory: Int64 { 1 << 19 }
 

@@ -3,7 +3,7 @@ import Getopt
 import Tree
 import Wire
 
-/// `python3 -m http.server`: the files of a folder.
+/// `python3 -m http.server`, which serves the files in a folder.
 struct PythonFolder {
   let folder: String
   private let version: String
@@ -29,10 +29,10 @@ struct PythonFolder {
     var answer = page(of: request, &host)
     answer.version = "HTTP/1.0"
     answer.closes = true
-    let own = HTTPHeaders([
+    let standardHeaders = HTTPHeaders([
       ("Server", "SimpleHTTP/0.6 Python/\(version)"), ("Date", now.header),
     ])
-    answer.headers = own + answer.headers
+    answer.headers = standardHeaders + answer.headers
     if answer.status == 404 {
       host.print(
         "\(call.peer) - - [\(now.log.dropLast(6))] code 404, message File not found", isError: true)
@@ -51,22 +51,22 @@ struct PythonFolder {
         501, "Unsupported method ('\(request.method)')", "Server does not support this operation.")
     }
     let path = URLPath.parse(request.target)?.0 ?? "/"
-    let place = FilePath.absolute(folder + path, in: "/")
-    guard let entry = files.entry(at: place), entry.isFolder || !path.hasSuffix("/") else {
-      host.refuse(file: place)
+    let filePath = FilePath.absolute(folder + path, in: "/")
+    guard let entry = files.entry(at: filePath), entry.isFolder || !path.hasSuffix("/") else {
+      host.refuse(file: filePath)
       return Self.error(404, "File not found", "Nothing matches the given URI.")
     }
-    if !entry.isFolder { return Self.file(entry, place) }
+    if !entry.isFolder { return Self.file(entry, filePath) }
     guard path.hasSuffix("/") else {
       var answer = HTTPResponse(301, reason: "Moved Permanently")
       answer.headers.add("Location", path + "/")
       return answer
     }
     for name in ["index.html", "index.htm"] {
-      let index = (place == "/" ? "" : place) + "/" + name
+      let index = (filePath == "/" ? "" : filePath) + "/" + name
       if let entry = files.entry(at: index), !entry.isFolder { return Self.file(entry, index) }
     }
-    let names = files.list(place)
+    let names = files.list(filePath)
     let title = "Directory listing for \(path)"
     var text = """
       <!DOCTYPE HTML>
@@ -82,7 +82,8 @@ struct PythonFolder {
 
       """
     for name in names {
-      let isFolder = files.entry(at: (place == "/" ? "" : place) + "/" + name)?.isFolder ?? false
+      let isFolder =
+        files.entry(at: (filePath == "/" ? "" : filePath) + "/" + name)?.isFolder ?? false
       let shown = name + (isFolder ? "/" : "")
       text += "<li><a href=\"\(URLPath.encoded(shown))\">\(shown)</a></li>\n"
     }

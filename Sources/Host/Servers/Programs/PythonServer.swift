@@ -4,14 +4,15 @@ import Messages
 import Tree
 import Wire
 
-/// python3 with a user's script, or with a module that serves: `http.server`, `flask`, `uvicorn`, `gunicorn`.
+/// The `python3` command. It runs a user's script or a server module: `http.server`, `flask`,
+/// `uvicorn` or `gunicorn`.
 struct PythonServer: HTTPHandler {
-  private enum Work {
+  private enum Mode {
     case folder(PythonFolder)
     case script(ScriptServer)
   }
 
-  private var work: Work
+  private var mode: Mode
   private let version: String
 
   static var remembers: Bool { true }
@@ -36,33 +37,34 @@ struct PythonServer: HTTPHandler {
       host.print("Python \(version)")
       throw .exit(0)
     }
-    // Without a script it reads one from its standard input, which is at its end.
+    // Without a script, Python reads one from standard input, which is empty here.
     guard let first = words.first else { throw .exit(0) }
     if first == "-c" {
-      work = .script(
+      mode = .script(
         try ScriptServer(.python, "<string>", code: words.dropFirst().first ?? "", &host))
       return
     }
     if first == "-m" {
       let module = words.dropFirst().first ?? ""
       if module == "http.server" {
-        work = .folder(try PythonFolder(Array(words.dropFirst(2)), version, &host))
+        mode = .folder(try PythonFolder(Array(words.dropFirst(2)), version, &host))
         return
       }
-      work = .script(try Self.start(module, Array(words.dropFirst(2)), &host))
+      mode = .script(try Self.start(module, Array(words.dropFirst(2)), &host))
       return
     }
-    let place = FilePath.absolute(first, in: host.folder)
-    guard host.files.entry(at: place)?.isFolder == false else {
+    let scriptPath = FilePath.absolute(first, in: host.folder)
+    guard host.files.entry(at: scriptPath)?.isFolder == false else {
       host.print(
-        "python3: can't open file '\(place)': [Errno 2] No such file or directory", isError: true)
-      host.miss(place)
+        "python3: can't open file '\(scriptPath)': [Errno 2] No such file or directory",
+        isError: true)
+      host.miss(scriptPath)
       throw .exit(2)
     }
-    work = .script(try ScriptServer(.python, place, &host))
+    mode = .script(try ScriptServer(.python, scriptPath, &host))
   }
 
-  /// An application that a server of its own looks for: `uvicorn main:app`, `flask run`.
+  /// Loads an application and serves it, as `uvicorn main:app` or `flask run` does.
   private static func start(
     _ module: String, _ words: [String], _ host: inout ServerHost
   ) throws(ServerHalt) -> ScriptServer {
@@ -79,8 +81,8 @@ struct PythonServer: HTTPHandler {
     }
     let options = LongOptions([module] + words, flags: ["debug", "reload", "no-debug"])
     let variables = host.variables
-    func option(_ names: [String], _ variable: String, _ usual: String) -> String {
-      names.compactMap { options[$0] }.first ?? variables[variable] ?? usual
+    func option(_ names: [String], _ variable: String, _ fallback: String) -> String {
+      names.compactMap { options[$0] }.first ?? variables[variable] ?? fallback
     }
     let isFlask = module == "flask"
     let target =
@@ -99,24 +101,26 @@ struct PythonServer: HTTPHandler {
       host.miss(path)
       throw .exit(isFlask ? 2 : 1)
     }
-    var bound = option(["bind", "b"], "", "")
-    if bound.isEmpty {
-      bound =
+    var bindAddress = option(["bind", "b"], "", "")
+    if bindAddress.isEmpty {
+      bindAddress =
         option(["host", "h"], "FLASK_RUN_HOST", "127.0.0.1") + ":"
         + option(["port", "p"], "FLASK_RUN_PORT", isFlask ? "5000" : "8000")
     }
-    let address = bound.prefixed(upTo: ":")
-    if bound.contains(":"), !["unix", "fd", "tcp"].contains(address) {
-      let given = String(bound.split(separator: ":", omittingEmptySubsequences: false).last ?? "")
+    let address = bindAddress.prefixed(upTo: ":")
+    if bindAddress.contains(":"), !["unix", "fd", "tcp"].contains(address) {
+      let portText = String(
+        bindAddress.split(separator: ":", omittingEmptySubsequences: false).last ?? "")
       let isGunicorn: Bool = module == "gunicorn"
+      let shortFlag: String = isFlask ? " / '-p'" : ""
       try host.requireNumber(
-        given, status: isGunicorn ? 1 : 2,
+        portText, status: isGunicorn ? 1 : 2,
         isGunicorn
-          ? "Error: '\(given)' is not a valid port number."
-          : "Error: Invalid value for '--port'\(isFlask ? " / '-p'" : ""): '\(given)' is not a valid integer."
+          ? "Error: '\(portText)' is not a valid port number."
+          : "Error: Invalid value for '--port'\(shortFlag): '\(portText)' is not a valid integer."
       )
     }
-    let port = Int(bound.split(separator: ":").last ?? "") ?? 8000
+    let port = Int(bindAddress.split(separator: ":").last ?? "") ?? 8000
     let isDebugging = options["debug"] == "true" || variables["FLASK_DEBUG"] == "1"
     let isWatching = isDebugging || options["reload"] == "true"
     return try ScriptServer(.python, path, isWatching: isWatching, &host) {
@@ -135,16 +139,16 @@ struct PythonServer: HTTPHandler {
     }
   }
 
-  var alarm: ServerAlarm? { if case .script(let script) = work { script.alarm } else { nil } }
+  var alarm: ServerAlarm? { if case .script(let script) = mode { script.alarm } else { nil } }
 
   mutating func wake(_ host: inout ServerHost) throws(ServerHalt) {
-    guard case .script(var script) = work else { return }
+    guard case .script(var script) = mode else { return }
     try script.wake(&host)
-    work = .script(script)
+    mode = .script(script)
   }
 
   func receive(signal: String, _ host: inout ServerHost) throws(ServerHalt) {
-    guard case .script(let script) = work else { return try host.takeUnhandled(signal) }
+    guard case .script(let script) = mode else { return try host.takeUnhandled(signal) }
     try script.receive(signal: signal, &host)
   }
 
@@ -152,16 +156,16 @@ struct PythonServer: HTTPHandler {
     to request: HTTPRequest, _ call: ServerRequest, _ host: inout ServerHost
   ) throws(ServerHalt) -> HTTPResponse {
     let now = HTTPDate(host.time.seconds)
-    switch work {
+    switch mode {
     case .folder(let folder): return folder.answer(to: request, call, &host)
     case .script(var script):
       var answer = try script.answer(to: request, call, &host)
-      work = .script(script)
+      mode = .script(script)
       let isFlask = script.framework(on: call.port) == "flask"
-      let own = HTTPHeaders([
+      let standardHeaders = HTTPHeaders([
         ("Server", isFlask ? "Werkzeug/3.1.3 Python/\(version)" : "uvicorn"), ("Date", now.header),
       ])
-      answer.headers = own + answer.headers
+      answer.headers = standardHeaders + answer.headers
       answer.closes = isFlask
       host.print(
         isFlask
@@ -175,6 +179,6 @@ struct PythonServer: HTTPHandler {
 
 extension PythonServer: FileReadingServer {
   var fileSearches: [FileSearch] {
-    if case .folder(let server) = work { [.pages(in: [server.folder])] } else { [] }
+    if case .folder(let server) = mode { [.pages(in: [server.folder])] } else { [] }
   }
 }

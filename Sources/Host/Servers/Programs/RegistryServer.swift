@@ -1,6 +1,7 @@
 import Tree
 
-/// registry of the distribution project: it tells by HTTP which images have been pushed to it.
+/// The Distribution project's registry. It serves the HTTP API that lists the pushed repositories
+/// and tags.
 struct RegistryServer: HTTPHandler {
   private static let repositories = "/var/lib/registry/docker/registry/v2/repositories"
 
@@ -41,7 +42,8 @@ struct RegistryServer: HTTPHandler {
     return HTTPResponse(200, answer.json() + "\n", type: "application/json")
   }
 
-  /// Names may have several parts: a folder with manifests is a repository.
+  /// Lists the repositories recursively, because a name can contain slashes. A folder with
+  /// manifests is a repository.
   private static func find(below name: String, _ host: ServerHost) -> [String] {
     guard name.utf8.count < 256 else { return [] }
     let names = (try? host.names(in: name.isEmpty ? repositories : repositories + "/" + name)) ?? []

@@ -1,4 +1,5 @@
-/// A program that makes volumes for claims; it serves nobody over the network.
+/// The process of a volume provisioner. It serves no requests, and the provisioning is simulated
+/// elsewhere.
 package struct StorageProvisioner: Server {
   package static var servesCluster: Bool { true }
   package var memory: Int64 { 9 << 20 }

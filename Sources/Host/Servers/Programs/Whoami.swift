@@ -1,7 +1,7 @@
 import Getopt
 import Tree
 
-/// traefik/whoami: tells who it is and what it was asked.
+/// traefik/whoami, which responds with its host name, its addresses and the request.
 struct Whoami: HTTPHandler {
   private let name: String
 
@@ -26,7 +26,7 @@ struct Whoami: HTTPHandler {
       "\(request.method) \(request.target) \(request.version)",
       "Host: \(request.headers["Host"] ?? "")",
     ]
-    // Go keeps headers by name, in order.
+    // Go writes headers sorted by name.
     lines += request.headers.lines.filter { !$0.name.isSameHeader(as: "Host") }
       .map { "\($0.name): \($0.value)" }.sortedByBytes()
     return HTTPResponse(200, lines.joined(separator: "\n") + "\n\n")

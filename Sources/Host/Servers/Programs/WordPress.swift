@@ -35,7 +35,7 @@ struct WordPress: Sendable {
       || host.variables.keys.contains { $0.hasPrefix("WORDPRESS_") }
   }
 
-  /// Nil for what Apache answers by itself.
+  /// Returns nil for a path that Apache serves without WordPress.
   func answer(to request: HTTPRequest, _ host: inout ServerHost) throws(ServerHalt) -> HTTPResponse?
   {
     let path: String = request.path

@@ -1,15 +1,16 @@
 import Patterns
 import Tree
 
-// The commands, by the kind of value that they work on.
+// Command dispatch, and the commands for the server, strings and keys. Each group's function
+// returns nil for a command outside the group. `now` is Unix time in milliseconds.
 extension Redis {
   static let wrongType = RedisReply.error(
     "WRONGTYPE Operation against a key holding the wrong kind of value")
   static let notNumber = RedisReply.error("ERR value is not an integer or out of range")
   private static let syntax = RedisReply.error("ERR syntax error")
 
-  /// The least number of words behind a command's name; nil for a name that there is not.
-  private static let leastWords: [String: Int] = [
+  /// The minimum number of arguments of each supported command.
+  private static let minimumArguments: [String: Int] = [
     "PING": 0, "ECHO": 1, "SELECT": 1, "DBSIZE": 0, "FLUSHALL": 0, "FLUSHDB": 0, "INFO": 0,
     "CONFIG": 1, "COMMAND": 0, "CLIENT": 1, "TIME": 0, "ROLE": 0, "HELLO": 0, "DEBUG": 1,
     "SET": 2, "GET": 1, "GETSET": 2, "GETDEL": 1, "SETNX": 2, "SETEX": 3, "PSETEX": 3, "MSET": 2,
@@ -22,45 +23,47 @@ extension Redis {
     "ZADD": 3, "ZREM": 2, "ZSCORE": 2, "ZCARD": 1, "ZRANGE": 3, "ZINCRBY": 3,
   ]
 
-  /// The commands that refuse words beyond those that they need.
-  private static let takeNoMore: Set<String> = [
+  /// The commands that reject extra arguments.
+  private static let fixedArity: Set<String> = [
     "GET", "INCR", "DECR", "STRLEN", "INCRBY", "DECRBY", "APPEND",
   ]
 
-  mutating func run(_ name: String, _ words: [String], now: Int64) -> RedisReply {
-    guard let least = Self.leastWords[name] else {
-      let rest = words.map { "'\($0)' " }.joined()
+  mutating func run(_ name: String, _ arguments: [String], now: Int64) -> RedisReply {
+    guard let minimum = Self.minimumArguments[name] else {
+      let rest = arguments.map { "'\($0)' " }.joined()
       return .error("ERR unknown command '\(name)', with args beginning with: \(rest)")
     }
-    guard words.count == least || words.count > least && !Self.takeNoMore.contains(name) else {
+    guard arguments.count == minimum || arguments.count > minimum && !Self.fixedArity.contains(name)
+    else {
       return .error("ERR wrong number of arguments for '\(name.lowercased())' command")
     }
-    return server(name, words, now) ?? texts(name, words, now) ?? anyKey(name, words, now)
-      ?? lists(name, words) ?? hashes(name, words) ?? sets(name, words) ?? .ok
+    return server(name, arguments, now) ?? texts(name, arguments, now) ?? anyKey(
+      name, arguments, now)
+      ?? lists(name, arguments) ?? hashes(name, arguments) ?? sets(name, arguments) ?? .ok
   }
 
-  private func server(_ name: String, _ words: [String], _ now: Int64) -> RedisReply? {
+  private func server(_ name: String, _ arguments: [String], _ now: Int64) -> RedisReply? {
     switch name {
-    case "PING": words.isEmpty ? .simple("PONG") : .text(words[0])
-    case "ECHO": .text(words[0])
+    case "PING": arguments.isEmpty ? .simple("PONG") : .text(arguments[0])
+    case "ECHO": .text(arguments[0])
     case "DBSIZE": .number(Int64(keys.count))
     case "TIME": .texts(["\(now / 1000)", "\(now % 1000 * 1000)"])
     case "ROLE": .list([.text("master"), .number(0), .list([])])
     case "COMMAND": .list([])
     case "HELLO": .texts(["server", "redis", "version", version])
-    case "INFO": .text(information(words, now))
+    case "INFO": .text(information(arguments, now))
     default: nil
     }
   }
 
   /// The sections of INFO with these names, or all of them.
   private func information(_ names: [String], _ now: Int64) -> String {
-    let wanted: [String] = names.map { $0.lowercased() }
-    if wanted.isEmpty || wanted.contains(where: ["all", "default", "everything"].contains) {
+    let sections: [String] = names.map { $0.lowercased() }
+    if sections.isEmpty || sections.contains(where: ["all", "default", "everything"].contains) {
       return information(now)
     }
     return information(now).split(separator: "# ").filter { section in
-      wanted.contains(section.prefix { $0.isLetter }.lowercased())
+      sections.contains(section.prefix { $0.isLetter }.lowercased())
     }.map { "# " + $0 }.joined()
   }
 
@@ -98,10 +101,10 @@ extension Redis {
     """
   }
 
-  // MARK: Texts
+  // MARK: Strings
 
-  private mutating func texts(_ name: String, _ words: [String], _ now: Int64) -> RedisReply? {
-    let key = words.first ?? ""
+  private mutating func texts(_ name: String, _ arguments: [String], _ now: Int64) -> RedisReply? {
+    let key = arguments.first ?? ""
     func text() -> String? { if case .text(let text)? = keys[key] { text } else { nil } }
     if ["GET", "GETSET", "GETDEL", "INCR", "DECR", "INCRBY", "DECRBY", "APPEND", "STRLEN"].contains(
       name),
@@ -110,40 +113,41 @@ extension Redis {
       return Self.wrongType
     }
     switch name {
-    case "SET": return set(words, now)
+    case "SET": return set(arguments, now)
     case "SETNX":
       if keys[key] != nil { return .number(0) }
-      keys[key] = .text(words[1])
+      keys[key] = .text(arguments[1])
       return .number(1)
     case "SETEX", "PSETEX":
-      guard let time = Int64(words[1]), time > 0, time < 1 << 40 else {
+      guard let time = Int64(arguments[1]), time > 0, time < 1 << 40 else {
         return .error("ERR invalid expire time in '\(name.lowercased())' command")
       }
-      keys[key] = .text(words[2])
+      keys[key] = .text(arguments[2])
       ends[key] = now + time * (name == "SETEX" ? 1000 : 1)
       return .ok
     case "GET": return .text(text())
     case "GETSET", "GETDEL":
       let old = text()
-      keys[key] = name == "GETSET" ? .text(words[1]) : nil
+      keys[key] = name == "GETSET" ? .text(arguments[1]) : nil
       ends[key] = nil
       return .text(old)
     case "MSET":
-      guard words.count.isMultiple(of: 2) else {
+      guard arguments.count.isMultiple(of: 2) else {
         return .error("ERR wrong number of arguments for 'mset' command")
       }
-      for place in stride(from: 0, to: words.count, by: 2) {
-        keys[words[place]] = .text(words[place + 1])
+      for index in stride(from: 0, to: arguments.count, by: 2) {
+        keys[arguments[index]] = .text(arguments[index + 1])
       }
       return .ok
     case "MGET":
       return .list(
-        words.map { word in
+        arguments.map { word in
           if case .text(let text)? = keys[word] { return .text(text) }
           return .text(nil)
         })
     case "INCR", "DECR", "INCRBY", "DECRBY":
-      guard let old = Int64(text() ?? "0"), let step = words.count > 1 ? Int64(words[1]) : 1,
+      guard let old = Int64(text() ?? "0"),
+        let step = arguments.count > 1 ? Int64(arguments[1]) : 1,
         step != Int64.min
       else { return Self.notNumber }
       let (new, hasOverflown) = old.addingReportingOverflow(name.hasPrefix("I") ? step : -step)
@@ -151,7 +155,7 @@ extension Redis {
       keys[key] = .text("\(new)")
       return .number(new)
     case "APPEND":
-      let new = (text() ?? "") + words[1]
+      let new = (text() ?? "") + arguments[1]
       keys[key] = .text(new)
       return .number(Int64(new.utf8.count))
     case "STRLEN": return .number(Int64(text()?.utf8.count ?? 0))
@@ -159,93 +163,96 @@ extension Redis {
     }
   }
 
-  private mutating func set(_ words: [String], _ now: Int64) -> RedisReply {
-    let key = words[0]
-    var options = words.dropFirst(2)
-    var end: Int64? = nil
-    var keepsEnd: Bool = false
-    var givesOld: Bool = false
+  private mutating func set(_ arguments: [String], _ now: Int64) -> RedisReply {
+    let key = arguments[0]
+    var options = arguments.dropFirst(2)
+    var expiry: Int64? = nil
+    var keepsTTL: Bool = false
+    var returnsOld: Bool = false
     var old: String?
     if case .text(let text)? = keys[key] { old = text }
     while let option = options.popFirst()?.uppercased() {
       switch option {
       case "NX": if keys[key] != nil { return .text(nil) }
       case "XX": if keys[key] == nil { return .text(nil) }
-      case "KEEPTTL": keepsEnd = true
-      case "GET": givesOld = true
+      case "KEEPTTL": keepsTTL = true
+      case "GET": returnsOld = true
       case "EX", "PX":
         guard let time = options.popFirst().flatMap({ Int64($0) }) else { return Self.notNumber }
         guard time > 0, time < 1 << 40 else {
           return .error("ERR invalid expire time in 'set' command")
         }
-        end = now + time * (option == "EX" ? 1000 : 1)
+        expiry = now + time * (option == "EX" ? 1000 : 1)
       default: return Self.syntax
       }
     }
-    keys[key] = .text(words[1])
-    if !keepsEnd { ends[key] = end }
-    return givesOld ? .text(old) : .ok
+    keys[key] = .text(arguments[1])
+    if !keepsTTL { ends[key] = expiry }
+    return returnsOld ? .text(old) : .ok
   }
 
   // MARK: Any key
 
-  private mutating func anyKey(_ name: String, _ words: [String], _ now: Int64) -> RedisReply? {
-    let key = words.first ?? ""
+  private mutating func anyKey(_ name: String, _ arguments: [String], _ now: Int64) -> RedisReply? {
+    let key = arguments.first ?? ""
     switch name {
     case "DEL", "UNLINK":
-      let found = words.filter { keys[$0] != nil }
-      for word in words {
+      let found = arguments.filter { keys[$0] != nil }
+      for word in arguments {
         keys[word] = nil
         ends[word] = nil
       }
       return .number(Int64(found.count))
-    case "EXISTS": return .number(Int64(words.count { keys[$0] != nil }))
+    case "EXISTS": return .number(Int64(arguments.count { keys[$0] != nil }))
     case "TYPE": return .simple(keys[key]?.type ?? "none")
     case "KEYS":
       let pattern = Glob(key)
       return .texts(keys.keys.sortedByBytes().filter { pattern.matches($0) })
     case "SCAN":
-      let place = words.firstIndex { $0.uppercased() == "MATCH" }
-      let pattern = Glob(place.flatMap { words.count > $0 + 1 ? words[$0 + 1] : nil } ?? "*")
+      let index = arguments.firstIndex { $0.uppercased() == "MATCH" }
+      let pattern = Glob(
+        index.flatMap { arguments.count > $0 + 1 ? arguments[$0 + 1] : nil } ?? "*")
       return .list([.text("0"), .texts(keys.keys.sortedByBytes().filter { pattern.matches($0) })])
     case "RENAME":
       guard let value = keys[key] else { return .error("ERR no such key") }
-      let end = ends[key]
+      let expiry = ends[key]
       keys[key] = nil
       ends[key] = nil
-      keys[words[1]] = value
-      ends[words[1]] = end
+      keys[arguments[1]] = value
+      ends[arguments[1]] = expiry
       return .ok
     case "FLUSHALL", "FLUSHDB":
       keys = [:]
       ends = [:]
       return .ok
     case "EXPIRE", "PEXPIRE", "EXPIREAT", "PEXPIREAT":
-      guard let time = Int64(words[1]), time.magnitude < 1 << 50 else { return Self.notNumber }
+      guard let time = Int64(arguments[1]), time.magnitude < 1 << 50 else { return Self.notNumber }
       guard keys[key] != nil else { return .number(0) }
       let factor: Int64 = name.hasPrefix("P") ? 1 : 1000
       ends[key] = (name.hasSuffix("AT") ? 0 : now) + time * factor
       return .number(1)
     case "TTL", "PTTL":
       guard keys[key] != nil else { return .number(-2) }
-      guard let end = ends[key] else { return .number(-1) }
-      return .number(name == "TTL" ? (end - now + 500) / 1000 : end - now)
+      guard let expiry = ends[key] else { return .number(-1) }
+      return .number(name == "TTL" ? (expiry - now + 500) / 1000 : expiry - now)
     case "PERSIST":
-      let hadEnd = ends[key] != nil
+      let hadExpiry = ends[key] != nil
       ends[key] = nil
-      return .number(hadEnd ? 1 : 0)
+      return .number(hadExpiry ? 1 : 0)
     case "CONFIG":
-      guard words.count > 1 else { return Self.syntax }
+      guard arguments.count > 1 else { return Self.syntax }
       if key.uppercased() == "GET" {
-        let pattern = Glob(words[1].lowercased())
+        let pattern = Glob(arguments[1].lowercased())
         return .texts(
           settings.keys.sortedByBytes().filter { pattern.matches($0) }
             .flatMap { [$0, settings[$0] ?? ""] })
       }
-      guard key.uppercased() == "SET", words.count > 2, settings[words[1]] != nil else {
-        return .error("ERR Unknown option or number of arguments for CONFIG SET - '\(words[1])'")
+      guard key.uppercased() == "SET", arguments.count > 2, settings[arguments[1]] != nil else {
+        return .error(
+          "ERR Unknown option or number of arguments for CONFIG SET - '\(arguments[1])'")
       }
-      settings[words[1]] = words[1] == "maxmemory" ? Self.bytes(words[2]) ?? "0" : words[2]
+      settings[arguments[1]] =
+        arguments[1] == "maxmemory" ? Self.bytes(arguments[2]) ?? "0" : arguments[2]
       return .ok
     default: return nil
     }

@@ -10,7 +10,8 @@ extension Redis: TimedServer {
 
   var isAppendOnly: Bool { settings["appendonly"]?.lowercased() == "yes" }
 
-  /// A snapshot is due when one of these has both its time and its number of changes.
+  /// The `save` rules. A snapshot is due when both the time and the change count of one rule are
+  /// reached.
   var savePoints: [(seconds: Int64, changes: Int64)] {
     let numbers: [Int64] = (settings["save"] ?? "").split(separator: " ").compactMap { Int64($0) }
     return stride(from: 1, to: numbers.count, by: 2).map { (numbers[$0 - 1], numbers[$0]) }
@@ -33,6 +34,7 @@ extension Redis: TimedServer {
     version.split(separator: ".").compactMap { Int($0) }.lexicographicallyPrecedes(release)
   }
 
+  /// The commands that recreate all keys, encoded in RESP.
   private var commands: String {
     var text: String = ""
     for key in keys.keys.sortedByBytes() {

@@ -2,7 +2,8 @@ import Files
 import Messages
 import Tree
 
-/// redis-server: keys in memory, with snapshots and an append-only file.
+/// redis-server. This file has the configuration and the protocol. The commands are in `+Commands`
+/// and `+Collections`, and snapshots and the append-only file are in `+Persistence`.
 struct Redis: DatabaseServer, Server {
   var keys: [String: RedisValue] = [:]
   /// The expiry times of keys, in milliseconds since 1970.
@@ -24,8 +25,8 @@ struct Redis: DatabaseServer, Server {
   var lastChange: Int64 = 0
   /// False until a `save` directive replaces the defaults. Further ones add to it.
   private var hasOwnSavePoints: Bool = false
-  /// Connections that have given the password.
-  private var admitted: Set<UInt64> = []
+  /// The connections that have authenticated.
+  private var authenticated: Set<UInt64> = []
 
   static var remembers: Bool { true }
   var memory: Int64 { 10 << 20 }
@@ -91,6 +92,7 @@ struct Redis: DatabaseServer, Server {
 
   func titles(_ arguments: [String]) -> [String] { ["\(arguments[0]) *:\(settings["port"] ?? "")"] }
 
+  /// Logs a line. `mark` is the level: `*` for a notice or `#` for a warning.
   static func say(_ text: String, _ mark: String, _ host: inout ServerHost) {
     host.print("1:M \(HTTPDate(host.time.seconds).spaced).000 \(mark) \(text)")
   }
@@ -107,17 +109,17 @@ struct Redis: DatabaseServer, Server {
       host.failure = .open(FilePath.absolute(path, in: host.folder), error, host.files.user)
       throw .exit(1)
     }
-    for (place, line) in text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+    for (index, line) in text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
       .enumerated()
     {
       let words = line.split(whereSeparator: { $0 == " " || $0 == "\t" }).map(String.init)
       guard let name = words.first, !name.hasPrefix("#") else { continue }
-      try set(name, words.dropFirst().joined(separator: " "), "line \(place + 1)", &host)
+      try set(name, words.dropFirst().joined(separator: " "), "line \(index + 1)", &host)
     }
   }
 
   private mutating func set(
-    _ name: String, _ value: String, _ place: String, _ host: inout ServerHost
+    _ name: String, _ value: String, _ location: String, _ host: inout ServerHost
   ) throws(ServerHalt) {
     let name = name.lowercased()
     let value =
@@ -126,11 +128,11 @@ struct Redis: DatabaseServer, Server {
     let limitation = ServerLimitations.redisSettings[name]
     if !["", "no"].contains(value) { host.report(limitation) }
     guard
-      settings[name] != nil || limitation != nil || Self.others.contains(name)
-        || Self.families.contains(where: { name.hasPrefix($0) })
+      settings[name] != nil || limitation != nil || Self.ignoredSettings.contains(name)
+        || Self.ignoredPrefixes.contains(where: { name.hasPrefix($0) })
     else {
       host.print(
-        "\n*** FATAL CONFIG FILE ERROR (Redis \(version)) ***\nReading the configuration file, at \(place)\n>>> '\(name) \(value)'\nBad directive or wrong number of arguments"
+        "\n*** FATAL CONFIG FILE ERROR (Redis \(version)) ***\nReading the configuration file, at \(location)\n>>> '\(name) \(value)'\nBad directive or wrong number of arguments"
       )
       host.failure = .setting(
         .arguments, Text("gives Redis the unknown directive \(name)", "向 Redis 传入了未知的配置项 \(name)"),
@@ -147,7 +149,7 @@ struct Redis: DatabaseServer, Server {
       let folder: String = FilePath.absolute(value, in: settings[name] ?? "/")
       guard host.files.entry(at: folder)?.isFolder == true else {
         host.print(
-          "\n*** FATAL CONFIG FILE ERROR (Redis \(version)) ***\nReading the configuration file, at \(place)\n>>> 'dir \(value)'\nNo such file or directory"
+          "\n*** FATAL CONFIG FILE ERROR (Redis \(version)) ***\nReading the configuration file, at \(location)\n>>> 'dir \(value)'\nNo such file or directory"
         )
         host.miss(folder)
         throw .exit(1)
@@ -157,8 +159,8 @@ struct Redis: DatabaseServer, Server {
     }
   }
 
-  /// Settings that are taken and change nothing here.
-  private static let others: Set<String> = [
+  /// Settings that are accepted and have no simulated effect.
+  private static let ignoredSettings: Set<String> = [
     "protected-mode", "daemonize", "pidfile", "always-show-logo", "stop-writes-on-bgsave-error",
     "masterauth", "masteruser",
     "no-appendfsync-on-rewrite", "hz", "dynamic-hz", "maxmemory-samples", "notify-keyspace-events",
@@ -166,15 +168,15 @@ struct Redis: DatabaseServer, Server {
     "jemalloc-bg-thread", "unixsocketperm", "lua-time-limit", "ignore-warnings",
   ]
 
-  /// The prefixes of further such settings.
-  private static let families: [String] = [
+  /// The prefixes of other such settings.
+  private static let ignoredPrefixes: [String] = [
     "acl", "active", "aof-", "auto-aof-", "client-", "cluster-", "enable-", "hash-max-", "hll-",
     "io-threads", "latency-", "lazyfree-", "lfu-", "list-", "min-replicas-", "oom-score-", "rdb",
     "repl-", "replica-", "set-max-", "slave-", "slowlog-", "stream-node-", "syslog-", "tcp-",
     "tls-", "zset-max-",
   ]
 
-  /// `2mb` in bytes.
+  /// Converts a size such as `2mb` to bytes.
   static func bytes(_ text: String) -> String? {
     let digits = text.prefix { $0.isNumber }
     let units = [
@@ -243,10 +245,10 @@ struct Redis: DatabaseServer, Server {
       guard words.last == password else {
         return .error("WRONGPASS invalid username-password pair or user is disabled.")
       }
-      admitted.insert(request.connection)
+      authenticated.insert(request.connection)
       return .ok
     }
-    if !password.isEmpty, !admitted.contains(request.connection), name != "HELLO" {
+    if !password.isEmpty, !authenticated.contains(request.connection), name != "HELLO" {
       host.refuse(.database(.login(user: "default", password: "")))
       return .error("NOAUTH Authentication required.")
     }

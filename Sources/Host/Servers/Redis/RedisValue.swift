@@ -7,7 +7,7 @@ enum RedisValue: Hashable, Sendable {
   /// Members with their scores.
   case sorted([String: Int64])
 
-  /// As `TYPE` names it.
+  /// The name that the `TYPE` command returns.
   var type: String {
     switch self {
     case .text: "string"
@@ -29,13 +29,13 @@ enum RedisValue: Hashable, Sendable {
   }
 }
 
-/// An answer of the protocol RESP2.
+/// A value in the RESP2 protocol. A request is encoded as a list of strings.
 package indirect enum RedisReply: Hashable, Sendable {
-  /// `OK`
+  /// A simple string, such as `OK`.
   case simple(String)
   case error(String)
   case number(Int64)
-  /// Nil for a key that is not there.
+  /// A bulk string; nil for a missing key.
   case text(String?)
   case list([RedisReply])
 
@@ -56,7 +56,7 @@ package indirect enum RedisReply: Hashable, Sendable {
   static let ok = RedisReply.simple("OK")
   static func texts(_ texts: [String]) -> RedisReply { .list(texts.map { .text($0) }) }
 
-  /// Reads one answer from the beginning of some bytes; nil while some are missing.
+  /// Decodes one value from the start of `bytes`; nil if it is incomplete.
   package static func read(
     _ bytes: ArraySlice<UInt8>, depth: Int = 0
   ) -> (RedisReply, rest: ArraySlice<UInt8>)? {

@@ -1,6 +1,7 @@
 import Tree
 
-/// Tables, and the simplest statements on them.
+/// A small in-memory SQL engine, shared by PostgreSQL and MySQL. It runs the simplest forms of each
+/// statement, stores every value as a string, and reports errors as PostgreSQL does.
 struct SQLDatabase: Hashable, Sendable {
   struct Column: Hashable, Sendable {
     let name: String
@@ -9,10 +10,23 @@ struct SQLDatabase: Hashable, Sendable {
     var size = ""
     var isKey = false
     var isRequired = false
-    /// Gets the next number where a row gives none (`serial`, `AUTO_INCREMENT`).
+    /// True if a row without a value gets the next number (`serial`, `AUTO_INCREMENT`).
     var isSerial = false
     var isNumber: Bool {
       ["int", "integer", "bigint", "smallint", "serial", "bigserial", "numeric"].contains(type)
+    }
+
+    /// The column as written in `CREATE TABLE`.
+    fileprivate var definition: String {
+      var text: String = "\"\(name)\" \(type)"
+      if !size.isEmpty { text += "(\(size))" }
+      if isKey {
+        text += " PRIMARY KEY"
+      } else if isRequired {
+        text += " NOT NULL"
+      }
+      if isSerial, !type.hasSuffix("serial") { text += " AUTO_INCREMENT" }
+      return text
     }
   }
 
@@ -23,7 +37,7 @@ struct SQLDatabase: Hashable, Sendable {
     var nextNumber = 1
   }
 
-  /// Rows with the names of their columns, or a tag alone.
+  /// A statement's result. `tag` is PostgreSQL's command tag, such as `INSERT 0 1`.
   struct Result: Hashable, Sendable {
     var columns: [Column] = []
     var rows: [[String?]] = []
@@ -32,7 +46,7 @@ struct SQLDatabase: Hashable, Sendable {
 
   private(set) var tables: [Table] = []
 
-  /// PostgreSQL's tables about its databases and their tables.
+  /// Builds the system catalogs `pg_database` and `pg_tables`.
   func catalogue(_ facts: Facts) -> SQLDatabase {
     func table(_ name: String, _ columns: [String], _ rows: [[String?]]) -> Table {
       Table(name: name, columns: columns.map { Column(name: $0, type: "text") }, rows: rows)
@@ -56,7 +70,7 @@ struct SQLDatabase: Hashable, Sendable {
     let version: String
     let now: String
     var isMySQL = false
-    /// Further values that statements can query, keyed by their text: `@@server_id`.
+    /// Other values that statements can select, keyed by expression, such as `@@server_id`.
     var others: [String: String] = [:]
   }
 
@@ -108,9 +122,9 @@ struct SQLDatabase: Hashable, Sendable {
       if Self.constraints.contains(name) || reader.hasSchemas && Self.indexes.contains(name) {
         let named = Self.rest(of: &reader)
         guard name == "primary" else { continue }
-        for place in columns.indices where named.contains(.name(columns[place].name)) {
-          columns[place].isKey = true
-          columns[place].isRequired = true
+        for index in columns.indices where named.contains(.name(columns[index].name)) {
+          columns[index].isKey = true
+          columns[index].isRequired = true
         }
         continue
       }
@@ -122,7 +136,7 @@ struct SQLDatabase: Hashable, Sendable {
         }
         try reader.expect(")")
       }
-      // Other constraints are taken and not looked at.
+      // Other column constraints are accepted and ignored.
       let words = Self.rest(of: &reader)
       column.isKey = words.contains(.name("primary"))
       column.isRequired = column.isKey || words.contains(.name("not"))
@@ -145,7 +159,7 @@ struct SQLDatabase: Hashable, Sendable {
   /// Keywords that begin a constraint only in MySQL; elsewhere they are ordinary names.
   private static let indexes = ["key", "index"]
 
-  /// Takes the words up to the next comma or bracket of this level.
+  /// Consumes the tokens up to the next comma or closing parenthesis at this nesting level.
   static func rest(of reader: inout SQLReader) -> [SQLWord] {
     var words: [SQLWord] = []
     var depth: Int = 0
@@ -159,35 +173,35 @@ struct SQLDatabase: Hashable, Sendable {
   }
 
   private mutating func drop(_ reader: inout SQLReader) throws(SQLProblem) -> Result {
-    let mayMiss = reader.takes("if", "exists")
+    let mayBeMissing = reader.takes("if", "exists")
     let name = try reader.table()
-    guard let place = tables.firstIndex(where: { $0.name == name }) else {
-      if mayMiss { return Result(tag: "DROP TABLE") }
+    guard let index = tables.firstIndex(where: { $0.name == name }) else {
+      if mayBeMissing { return Result(tag: "DROP TABLE") }
       throw SQLProblem("table \"\(name)\" does not exist", code: "42P01", name: name)
     }
-    tables.remove(at: place)
+    tables.remove(at: index)
     return Result(tag: "DROP TABLE")
   }
 
   func place(of name: String) throws(SQLProblem) -> Int {
-    guard let place = tables.firstIndex(where: { $0.name == name }) else {
+    guard let index = tables.firstIndex(where: { $0.name == name }) else {
       throw SQLProblem("relation \"\(name)\" does not exist", code: "42P01", name: name)
     }
-    return place
+    return index
   }
 
   func column(_ name: String, of table: Table) throws(SQLProblem) -> Int {
-    guard let place = table.columns.firstIndex(where: { $0.name == name }) else {
+    guard let index = table.columns.firstIndex(where: { $0.name == name }) else {
       throw SQLProblem("column \"\(name)\" does not exist", code: "42703", name: name)
     }
-    return place
+    return index
   }
 
   // MARK: Rows
 
   private mutating func insert(_ reader: inout SQLReader) throws(SQLProblem) -> Result {
-    let place = try place(of: try reader.table())
-    var table = tables[place]
+    let index = try place(of: try reader.table())
+    var table = tables[index]
     var targets = Array(table.columns.indices)
     if reader.takes("(") {
       targets = []
@@ -220,37 +234,37 @@ struct SQLDatabase: Hashable, Sendable {
       table.rows.append(row)
       count += 1
     } while reader.takes(",")
-    tables[place] = table
+    tables[index] = table
     return Result(tag: "INSERT 0 \(count)")
   }
 
   private mutating func update(_ reader: inout SQLReader) throws(SQLProblem) -> Result {
-    let place = try place(of: try reader.table())
+    let index = try place(of: try reader.table())
     try reader.expect("set")
     var changes: [(Int, String?)] = []
     repeat {
-      let target = try column(try reader.name(), of: tables[place])
+      let target = try column(try reader.name(), of: tables[index])
       try reader.expect("=")
       changes.append((target, try reader.value()))
     } while reader.takes(",")
-    let condition = try condition(&reader, tables[place])
+    let condition = try condition(&reader, tables[index])
     var count = 0
-    for row in tables[place].rows.indices where condition(tables[place].rows[row]) {
-      for (target, value) in changes { tables[place].rows[row][target] = value }
+    for row in tables[index].rows.indices where condition(tables[index].rows[row]) {
+      for (target, value) in changes { tables[index].rows[row][target] = value }
       count += 1
     }
     return Result(tag: "UPDATE \(count)")
   }
 
   private mutating func delete(_ reader: inout SQLReader) throws(SQLProblem) -> Result {
-    let place = try place(of: try reader.table())
-    let condition = try condition(&reader, tables[place])
-    let before = tables[place].rows.count
-    tables[place].rows.removeAll(where: condition)
-    return Result(tag: "DELETE \(before - tables[place].rows.count)")
+    let index = try place(of: try reader.table())
+    let condition = try condition(&reader, tables[index])
+    let before = tables[index].rows.count
+    tables[index].rows.removeAll(where: condition)
+    return Result(tag: "DELETE \(before - tables[index].rows.count)")
   }
 
-  /// `WHERE a = 1 AND b <> 'x'`.
+  /// Parses an optional clause such as `WHERE a = 1 AND b <> 'x'` into a predicate on rows.
   func condition(
     _ reader: inout SQLReader, _ table: Table
   ) throws(SQLProblem) -> ([String?]) -> Bool {
@@ -264,9 +278,9 @@ struct SQLDatabase: Hashable, Sendable {
       } while reader.takes("and")
     }
     return { row in
-      tests.allSatisfy { target, sign, wanted in
-        guard let value = row[target], let wanted else { return false }
-        return Self.holds(value, sign, wanted)
+      tests.allSatisfy { target, sign, operand in
+        guard let value = row[target], let operand else { return false }
+        return Self.holds(value, sign, operand)
       }
     }
   }
@@ -274,14 +288,14 @@ struct SQLDatabase: Hashable, Sendable {
   static func holds(_ left: String, _ sign: String, _ right: String) -> Bool {
     if sign == "like" {
       let core = right.filter { $0 != "%" }
-      return right.hasPrefix("%")
-        ? (right.hasSuffix("%") ? left.contains(core) : left.hasSuffix(core))
-        : right.hasSuffix("%") ? left.hasPrefix(core) : left == right
+      return switch (right.hasPrefix("%"), right.hasSuffix("%")) {
+      case (true, true): left.contains(core)
+      case (true, false): left.hasSuffix(core)
+      case (false, true): left.hasPrefix(core)
+      case (false, false): left == right
+      }
     }
-    let order =
-      if let one = Int(left), let other = Int(right) {
-        one < other ? -1 : one > other ? 1 : 0
-      } else { left == right ? 0 : left.precedes(right) ? -1 : 1 }
+    let order: Int = compare(left, right)
     return switch sign {
     case "=": order == 0
     case "<>", "!=": order != 0
@@ -292,7 +306,17 @@ struct SQLDatabase: Hashable, Sendable {
     }
   }
 
-  /// Drops all tables whose names begin so, and counts them.
+  /// Returns -1, 0 or 1. Two integers compare numerically, and other values compare as strings.
+  private static func compare(_ left: String, _ right: String) -> Int {
+    if let leftNumber = Int(left), let rightNumber = Int(right) {
+      if leftNumber == rightNumber { return 0 }
+      return leftNumber < rightNumber ? -1 : 1
+    }
+    if left == right { return 0 }
+    return left.precedes(right) ? -1 : 1
+  }
+
+  /// Drops the tables whose names start with `prefix`, and returns their number.
   mutating func remove(prefix: String) -> Int {
     let before = tables.count
     tables.removeAll { $0.name.hasPrefix(prefix) }
@@ -301,14 +325,10 @@ struct SQLDatabase: Hashable, Sendable {
 
   // MARK: On disk
 
-  /// All tables as the statements that make them.
+  /// The SQL statements that recreate all tables.
   var dump: String {
     tables.map { table in
-      let columns = table.columns.map { column in
-        "\"\(column.name)\" \(column.type)" + (column.size.isEmpty ? "" : "(\(column.size))")
-          + (column.isKey ? " PRIMARY KEY" : column.isRequired ? " NOT NULL" : "")
-          + (column.isSerial && !column.type.hasSuffix("serial") ? " AUTO_INCREMENT" : "")
-      }.joined(separator: ", ")
+      let columns = table.columns.map(\.definition).joined(separator: ", ")
       let rows = table.rows.map { row in
         "INSERT INTO \"\(table.name)\" VALUES ("
           + row.map { $0.map { "'\($0.replacing("'", with: "''"))'" } ?? "NULL" }.joined(
@@ -322,10 +342,10 @@ struct SQLDatabase: Hashable, Sendable {
   mutating func restore(_ dump: String) {
     let facts = Facts(user: "", database: "", version: "", now: "")
     for statement in Self.statements(dump) { _ = try? run(statement, facts) }
-    for place in tables.indices { tables[place].nextNumber = tables[place].rows.count + 1 }
+    for index in tables.indices { tables[index].nextNumber = tables[index].rows.count + 1 }
   }
 
-  /// The statements of a text: what stands between semicolons outside of quotes.
+  /// Splits a script at the semicolons that are outside quotes.
   static func statements(_ text: String) -> [String] {
     var result: [String] = []
     var current: String = ""

@@ -1,4 +1,4 @@
-/// Words of a SQL statement.
+/// A token of a SQL statement.
 enum SQLWord: Hashable, Sendable {
   /// A keyword or a name, in lower case unless it was quoted.
   case name(String)
@@ -6,7 +6,8 @@ enum SQLWord: Hashable, Sendable {
   case number(String)
   case sign(String)
 
-  /// - Parameter isMySQL: names stand in backticks, and what stands in double quotes is a text.
+  /// Splits a statement into tokens. Returns nil if a quote is not closed.
+  /// - Parameter isMySQL: True if double quotes delimit a string instead of an identifier.
   static func read(_ statement: String, isMySQL: Bool = false) -> [SQLWord]? {
     var words: [SQLWord] = []
     var rest = statement.unicodeScalars[...]
@@ -19,7 +20,7 @@ enum SQLWord: Hashable, Sendable {
         while true {
           guard let next = rest.popFirst() else { return nil }
           if next == first {
-            // A doubled quote stands for a single quote character.
+            // A doubled quote is an escaped quote character.
             guard rest.first == first else { break }
             rest.removeFirst()
           }
@@ -51,7 +52,7 @@ enum SQLWord: Hashable, Sendable {
     return words
   }
 
-  /// As an error message repeats it.
+  /// The token's text, without quotes.
   var text: String {
     switch self {
     case .name(let text), .text(let text), .number(let text), .sign(let text): text
@@ -59,7 +60,7 @@ enum SQLWord: Hashable, Sendable {
   }
 }
 
-/// Why a statement fails, as postgres says it, with its SQLSTATE.
+/// A failed statement, with PostgreSQL's message and SQLSTATE.
 struct SQLProblem: Error, Hashable, Sendable {
   let code: String
   let text: String
@@ -74,7 +75,7 @@ struct SQLProblem: Error, Hashable, Sendable {
   }
 }
 
-/// Takes words one after the other.
+/// A cursor over the tokens of a statement.
 struct SQLReader {
   private(set) var rest: ArraySlice<SQLWord>
   /// The default database for unqualified table names; nil if there is only one database.
@@ -90,6 +91,7 @@ struct SQLReader {
 
   var isAtEnd: Bool { rest.isEmpty }
 
+  /// Consumes these keywords or operators if they come next, in this order.
   mutating func takes(_ words: String...) -> Bool {
     guard rest.count >= words.count,
       zip(rest, words).allSatisfy({ $0 == .name($1) || $0 == .sign($1) })
@@ -114,7 +116,7 @@ struct SQLReader {
     return name.hasPrefix("public.") ? String(name.dropFirst(7)) : name
   }
 
-  /// The name of a table, with its database where there are several.
+  /// Reads a table name, and qualifies it with the default database if there is one.
   mutating func table() throws(SQLProblem) -> String {
     var name = try name()
     if takes(".") { name += "." + (try self.name()) }

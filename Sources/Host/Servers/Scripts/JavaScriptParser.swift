@@ -6,20 +6,21 @@ extension ScriptParser {
     return statements
   }
 
-  /// `x => …` and `(a, b) => …`, with `async` or without; nil where something else comes.
+  /// Parses an arrow function, which may be `async`. Returns nil, and consumes nothing, if there
+  /// is none.
   mutating func arrow() throws(ScriptProblem) -> ScriptExpression? {
     guard language == .javaScript else { return nil }
-    let shift = isWord("async") ? 1 : 0
-    let start = ahead(shift)
-    if start.kind == .name, ahead(shift + 1).text == "=>", ahead(shift + 1).kind == .sign {
-      for _ in 0..<shift { skip() }
+    let offset = isWord("async") ? 1 : 0
+    let start = ahead(offset)
+    if start.kind == .name, ahead(offset + 1).text == "=>", ahead(offset + 1).kind == .sign {
+      for _ in 0..<offset { skip() }
       let parameter = ScriptTarget.name(try name())
       skip()
       return .function(try arrowBody([parameter]))
     }
     guard start.kind == .sign, start.text == "(" else { return nil }
     var open = 0
-    var end = shift
+    var end = offset
     while ahead(end).kind != .end {
       if ahead(end).kind == .sign {
         if ahead(end).text == "(" { open += 1 }
@@ -29,7 +30,7 @@ extension ScriptParser {
       end += 1
     }
     guard ahead(end + 1).kind == .sign, ahead(end + 1).text == "=>" else { return nil }
-    for _ in 0...shift { skip() }
+    for _ in 0...offset { skip() }
     let parameters = try parameters()
     try expect("=>")
     return .function(try arrowBody(parameters))
@@ -45,7 +46,7 @@ extension ScriptParser {
       name: "", parameters: parameters, body: [.give(try expression())])
   }
 
-  /// A function's parameters, up to the closing bracket; the opening one is taken.
+  /// Parses parameters up to `)`. The opening parenthesis is already consumed.
   private mutating func parameters() throws(ScriptProblem) -> [ScriptTarget] {
     var all: [ScriptTarget] = []
     while !takes(")") {
@@ -55,7 +56,7 @@ extension ScriptParser {
     return all
   }
 
-  /// A name, or the shape of what is taken apart.
+  /// Parses a name or a destructuring pattern, with an optional default value.
   private mutating func pattern() throws(ScriptProblem) -> ScriptTarget {
     try enter()
     defer { leave() }
@@ -65,10 +66,10 @@ extension ScriptParser {
       var members: [(key: String, target: ScriptTarget)] = []
       while !takes("}") {
         let key = try name()
-        var own = ScriptTarget.name(key)
-        if takes(":") { own = try pattern() }
-        if takes("=") { own = .preset(own, try expression()) }
-        members.append((key, own))
+        var binding = ScriptTarget.name(key)
+        if takes(":") { binding = try pattern() }
+        if takes("=") { binding = .preset(binding, try expression()) }
+        members.append((key, binding))
         if !isSign("}") { try expect(",") }
       }
       target = .record(members)
@@ -86,9 +87,9 @@ extension ScriptParser {
     return target
   }
 
-  /// A function behind its word.
-  mutating func function(named given: String = "") throws(ScriptProblem) -> ScriptFunction {
-    let name = next.kind == .name ? try name() : given
+  /// Parses a function after the `function` keyword, or a method after its name.
+  mutating func function(named defaultName: String = "") throws(ScriptProblem) -> ScriptFunction {
+    let name = next.kind == .name ? try name() : defaultName
     try expect("(")
     return ScriptFunction(name: name, parameters: try parameters(), body: try block())
   }
@@ -170,10 +171,10 @@ extension ScriptParser {
     repeat {
       var target = try pattern()
       var value: ScriptExpression?
-      // `pattern` reads `= value` as a preset; here it is the value.
-      if case .preset(let own, let given) = target {
-        target = own
-        value = given
+      // `pattern` parses `= value` as a default, but here it is the initializer.
+      if case .preset(let variable, let initializer) = target {
+        target = variable
+        value = initializer
       }
       all.append(.declare(target, value, line: line))
     } while takes(",")
@@ -192,8 +193,8 @@ extension ScriptParser {
         try expect(")")
         return .each(target, in: list, ofKeys: word == "in", try block())
       }
-      guard case .preset(let own, let value) = target else { throw problem() }
-      start = [.declare(own, value, line: line)]
+      guard case .preset(let variable, let value) = target else { throw problem() }
+      start = [.declare(variable, value, line: line)]
       if takes(",") { start += try declarations(line) }
     } else if !isSign(";") {
       start = [.expression(try expression(), line: line)]
@@ -220,7 +221,7 @@ extension ScriptParser {
     return .attempt(body, catches, finally: takes("finally") ? try block() : [])
   }
 
-  /// `export` before a declaration, a value or names in brackets: it puts them into `exports`.
+  /// Translates `export` to assignments to `exports`.
   private mutating func exporting(_ line: Int) throws(ScriptProblem) -> [ScriptStatement] {
     func export(_ value: ScriptExpression, as name: String) -> ScriptStatement {
       .expression(.assign(.member(.name("exports"), name), "=", value), line: line)
@@ -233,8 +234,8 @@ extension ScriptParser {
     if takes("{") {
       var all: [ScriptStatement] = []
       while !takes("}") {
-        let own = try name()
-        all.append(export(.name(own), as: takes("as") ? try name() : own))
+        let localName = try name()
+        all.append(export(.name(localName), as: takes("as") ? try name() : localName))
         if !isSign("}") { try expect(",") }
       }
       if isWord("from") { throw unknown("'export … from'") }
@@ -253,10 +254,10 @@ extension ScriptParser {
       }
   }
 
-  /// `import x from 'y'` and its like, as `require` would have it.
+  /// Translates `import` to calls of `require`.
   private mutating func importing(_ line: Int) throws(ScriptProblem) -> [ScriptStatement] {
     var targets: [ScriptTarget] = []
-    var preset: ScriptTarget?
+    var defaultImport: ScriptTarget?
     while !isWord("from"), next.kind != .text {
       if takes("*") {
         try expect("as")
@@ -271,7 +272,7 @@ extension ScriptParser {
         }
         targets.append(.record(members))
       } else {
-        preset = .name(try name())
+        defaultImport = .name(try name())
       }
       _ = takes(",")
     }
@@ -282,8 +283,8 @@ extension ScriptParser {
     _ = takes(";")
     let call = ScriptExpression.call(.name("require"), [file])
     var all: [ScriptStatement] = targets.map { .declare($0, call, line: line) }
-    if let preset {
-      all.append(.declare(preset, .call(.name("__default__"), [file]), line: line))
+    if let defaultImport {
+      all.append(.declare(defaultImport, .call(.name("__default__"), [file]), line: line))
     }
     return all.isEmpty ? [.expression(call, line: line)] : all
   }

@@ -22,7 +22,7 @@ extension ScriptParser {
     skip()
   }
 
-  /// The body behind a colon: a line, or an indented block.
+  /// Parses a colon and the line or indented block that follows it.
   private mutating func body() throws(ScriptProblem) -> [ScriptStatement] {
     try expect(":")
     guard next.kind == .lineEnd else { return try pythonStatement() }
@@ -203,10 +203,10 @@ extension ScriptParser {
     var all: [ScriptStatement] = []
     repeat {
       let module = try dotted()
-      let own = takes("as") ? try name() : nil
-      // `import a.b` brings `a`, and `b` in it.
-      let first = own == nil ? module.prefixed(upTo: ".") : module
-      all.append(.declare(.name(own ?? first), load(first), line: line))
+      let alias = takes("as") ? try name() : nil
+      // `import a.b` binds only `a`, and `b` is reached as its member.
+      let first = alias == nil ? module.prefixed(upTo: ".") : module
+      all.append(.declare(.name(alias ?? first), load(first), line: line))
     } while takes(",")
     return all
   }
@@ -219,9 +219,9 @@ extension ScriptParser {
     repeat {
       if hasBrackets, isSign(")") { break }
       let name = try name()
-      let own = takes("as") ? try self.name() : name
+      let alias = takes("as") ? try self.name() : name
       all.append(
-        .declare(.name(own), .member(load(module), name, isOptional: false), line: line))
+        .declare(.name(alias), .member(load(module), name, isOptional: false), line: line))
     } while takes(",")
     if hasBrackets { try expect(")") }
     return all

@@ -1,11 +1,11 @@
 /// The step count of one run of a script, shared by all code that works for the run.
 ///
-/// Texts grow without a statement more: `a += a` doubles one, and a list that holds another one twice is written out twice.
-/// So what is written counts too.
+/// The size of values is charged too, because few statements can produce huge values: `a += a`
+/// doubles a string, and a list that contains another list twice prints it twice.
 final class ScriptEffort {
   private(set) var steps = 0
   static let most = 100_000
-  /// Letters that are written, or parts that are gone over, for a step.
+  /// The number of bytes or elements processed that count as one step.
   private static let partsPerStep = 100
   static let mostParts = most * partsPerStep
 
@@ -15,13 +15,13 @@ final class ScriptEffort {
 
   func step() { steps += 1 }
 
-  /// The same where a value is written out part by part; false where nothing more may be written.
+  /// Counts one step of formatting a value. Returns false once the limit is reached.
   func takeStep() -> Bool {
     if !isSpent { steps += 1 }
     return !isSpent
   }
 
-  /// Letters or places of a value that are made or gone over.
+  /// Charges for creating or scanning `count` bytes or elements.
   func spend(parts count: Int) {
     parts += min(count, Self.mostParts)
     steps += parts / Self.partsPerStep

@@ -1,4 +1,3 @@
-/// A word of a script.
 struct ScriptToken: Sendable {
   enum Kind: Hashable, Sendable {
     case name, number, text, template, sign, lineEnd, indent, dedent, end
@@ -6,21 +5,22 @@ struct ScriptToken: Sendable {
 
   let kind: Kind
   let text: String
-  /// A template's texts and codes by turns, a text first.
+  /// A template's literal text and embedded code, alternating and starting with text.
   var parts: [String] = []
   let line: Int
-  /// True for the first word of a line.
+  /// True for the first token on a line.
   var isFirst = false
 }
 
-/// Cuts a script into words; where the language is told by indentation, that becomes words too.
+/// Splits a script into tokens. For Python, it also emits tokens for line ends and changes of
+/// indentation.
 struct ScriptLexer {
   private let language: ScriptLanguage
   private var rest: ArraySlice<Unicode.Scalar>
   private var line = 1
   private var tokens: [ScriptToken] = []
   private var indents = [0]
-  /// Open brackets, within which lines do not end.
+  /// The number of open brackets. Python ignores line breaks inside brackets.
   private var depth = 0
   private var isFirst = true
 
@@ -40,7 +40,7 @@ struct ScriptLexer {
     rest = Array(normalized.unicodeScalars)[...]
   }
 
-  private static let signs = [
+  private static let longOperators = [
     "===", "!==", "**=", "...", "//=", "=>", "==", "!=", "<=", ">=", "&&", "||", "??", "?.", "++",
     "--", "+=", "-=", "*=", "/=", "%=", "**", "->", ":=",
   ].map { Array($0.unicodeScalars) }
@@ -83,7 +83,7 @@ struct ScriptLexer {
       case "'", "\"": try text(first, isRaw: false, isTemplate: false)
       case "`" where language == .javaScript: try text(first, isRaw: false, isTemplate: true)
       case "0"..."9": number()
-      case let letter where Self.isLetter(letter): try word()
+      case let letter where Self.isLetter(letter): try identifier()
       default: try sign()
       }
     }
@@ -98,7 +98,7 @@ struct ScriptLexer {
     scalar.properties.isAlphabetic || scalar == "_" || scalar == "$"
   }
 
-  /// The indentation of the next line that says anything.
+  /// Skips blank lines and comments, and emits indent or dedent tokens for the next line of code.
   private mutating func indent() throws(ScriptProblem) {
     while true {
       let blank = rest.prefix { $0 == " " || $0 == "\t" }
@@ -155,12 +155,12 @@ struct ScriptLexer {
     add(.number, text)
   }
 
-  private mutating func word() throws(ScriptProblem) {
+  private mutating func identifier() throws(ScriptProblem) {
     let letters = rest.prefix { Self.isLetter($0) || ("0"..."9").contains($0) }
     var text = ""
     text.unicodeScalars.append(contentsOf: letters)
     let after = rest.dropFirst(letters.count)
-    // f"…", r'…' and their like.
+    // A string prefix, as in f"…" or r'…'.
     if language == .python, letters.count <= 2, let quote = after.first,
       quote == "'" || quote == "\"", text.lowercased().allSatisfy({ "frbu".contains($0) })
     {
@@ -181,8 +181,8 @@ struct ScriptLexer {
     _ quote: Unicode.Scalar, isRaw: Bool, isTemplate: Bool
   ) throws(ScriptProblem) {
     let start = line
-    let isLong = language == .python && rest.prefix(3).elementsEqual([quote, quote, quote])
-    rest = rest.dropFirst(isLong ? 3 : 1)
+    let isTripleQuoted = language == .python && rest.prefix(3).elementsEqual([quote, quote, quote])
+    rest = rest.dropFirst(isTripleQuoted ? 3 : 1)
     var parts = [String]()
     var current = ""
     while true {
@@ -190,14 +190,14 @@ struct ScriptLexer {
         throw ScriptProblem(line: start, name: "SyntaxError", text: "unterminated string literal")
       }
       if next == quote {
-        if !isLong { break }
+        if !isTripleQuoted { break }
         if rest.prefix(2).elementsEqual([quote, quote]) {
           rest = rest.dropFirst(2)
           break
         }
       }
       if next == "\n" {
-        guard isLong || quote == "`" else {
+        guard isTripleQuoted || quote == "`" else {
           throw ScriptProblem(line: start, name: "SyntaxError", text: "unterminated string literal")
         }
         line += 1
@@ -220,12 +220,12 @@ struct ScriptLexer {
           current.unicodeScalars.append(scalar)
           continue
         }
-        let known: [Unicode.Scalar: String] = [
+        let escapes: [Unicode.Scalar: String] = [
           "n": "\n", "t": "\t", "r": "\r", "b": "\u{8}", "f": "\u{C}", "v": "\u{B}", "\n": "",
           "\\": "\\", "'": "'", "\"": "\"",
         ]
         // Python keeps the backslash of an unknown escape sequence.
-        current += known[letter] ?? (language == .python ? "\\" : "") + String(letter)
+        current += escapes[letter] ?? (language == .python ? "\\" : "") + String(letter)
         continue
       }
       let opens = language == .python ? next == "{" : next == "$" && rest.first == "{"
@@ -247,7 +247,7 @@ struct ScriptLexer {
     if isTemplate { add(.template, "", parts: parts + [current]) } else { add(.text, current) }
   }
 
-  /// The code up to the bracket that closes it.
+  /// Reads the code embedded in a template, up to the matching `}`.
   private mutating func code() throws(ScriptProblem) -> String {
     var text = ""
     var open = 1
@@ -261,8 +261,8 @@ struct ScriptLexer {
   }
 
   private mutating func sign() throws(ScriptProblem) {
-    let long = Self.signs.first { rest.starts(with: $0) }
-    // Python's `//` is a sign, in JavaScript a comment.
+    let long = Self.longOperators.first { rest.starts(with: $0) }
+    // `//` is an operator in Python, but starts a comment in JavaScript.
     let isFloor = language == .python && rest.starts(with: ["/", "/"])
     let count = isFloor && long == nil ? 2 : long?.count ?? 1
     var text = ""

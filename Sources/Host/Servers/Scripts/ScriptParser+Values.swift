@@ -1,4 +1,4 @@
-// Single values: names, numbers, texts, templates, and what stands in brackets.
+// Primary expressions: names, literals, templates and bracketed expressions.
 extension ScriptParser {
   mutating func primary() throws(ScriptProblem) -> ScriptExpression {
     let token = next

@@ -1,14 +1,15 @@
-/// Reads expressions; statements are each language's own.
+/// A recursive-descent parser for Python and JavaScript. This file parses the expressions, which
+/// the languages share. `PythonParser.swift` and `JavaScriptParser.swift` parse the statements.
 struct ScriptParser {
   let language: ScriptLanguage
   private let tokens: [ScriptToken]
-  private var place = 0
+  private var position = 0
   /// The nesting depth of expressions, operators and statements, which is limited.
   private var depth = 0
   /// JavaScript's declarations so far, by the scope that they belong to.
   var declarationCounts: (block: Int, function: Int) = (0, 0)
-  private static let mostLevels = 120
-  /// Terms of one sum, or steps of one way into a value: each stands within the next.
+  private static let maximumDepth = 120
+  /// The limit on a chain of operators, member accesses or calls. Each link deepens the tree.
   static let mostTerms = 100
 
   /// The statements of a whole script.
@@ -24,19 +25,19 @@ struct ScriptParser {
     self.language = language
   }
 
-  // MARK: Words
+  // MARK: Tokens
 
-  var next: ScriptToken { tokens[min(place, tokens.count - 1)] }
-  func ahead(_ count: Int) -> ScriptToken { tokens[min(place + count, tokens.count - 1)] }
+  var next: ScriptToken { tokens[min(position, tokens.count - 1)] }
+  func ahead(_ count: Int) -> ScriptToken { tokens[min(position + count, tokens.count - 1)] }
   var line: Int { next.line }
 
-  mutating func skip() { place += 1 }
-  mutating func goBack() { place -= 1 }
+  mutating func skip() { position += 1 }
+  mutating func goBack() { position -= 1 }
 
   func isSign(_ text: String) -> Bool { next.kind == .sign && next.text == text }
   func isWord(_ text: String) -> Bool { next.kind == .name && next.text == text }
 
-  /// Takes a sign or a word if it comes next.
+  /// Consumes the next token if it is this operator or keyword.
   mutating func takes(_ text: String) -> Bool {
     guard isSign(text) || isWord(text) else { return false }
     skip()
@@ -50,10 +51,11 @@ struct ScriptParser {
   mutating func name() throws(ScriptProblem) -> String {
     guard next.kind == .name else { throw problem() }
     skip()
-    return tokens[place - 1].text
+    return tokens[position - 1].text
   }
 
-  /// A syntax error only if the whole language has no such code; otherwise, a limit of this parser.
+  /// The error for an unexpected token. It is a syntax error only if the real language also rejects
+  /// the code. Otherwise, it reports the syntax as not simulated.
   func problem() -> ScriptProblem {
     let keywords: Set<Substring> = Set(
       """
@@ -68,7 +70,7 @@ struct ScriptParser {
       $0 + (["(": 1, "[": 1, "{": 1, ")": -1, "]": -1, "}": -1][$1.text] ?? 0)
     }
     let isAtEnd: Bool = next.kind == .end || next.kind == .lineEnd
-    let followsOperand: Bool = place > 0 && !next.isFirst && isOperand(ahead(-1))
+    let followsOperand: Bool = position > 0 && !next.isFirst && isOperand(ahead(-1))
     guard openBrackets != 0 || isAtEnd || next.kind == .indent || followsOperand && isOperand(next)
     else { return unknown("the syntax at '\(next.text)'") }
     let what = isAtEnd ? "end of input" : "token '\(next.text)'"
@@ -85,7 +87,7 @@ struct ScriptParser {
 
   /// Called on entering a construct that can nest; `leave` is called at its end.
   mutating func enter(_ levels: Int = 1) throws(ScriptProblem) {
-    guard depth < Self.mostLevels else { throw unknown("code that is nested so deeply") }
+    guard depth < Self.maximumDepth else { throw unknown("code that is nested so deeply") }
     depth += levels
   }
 
@@ -119,7 +121,7 @@ struct ScriptParser {
     return left
   }
 
-  /// An expression that stands in a text of its own: the code in a template.
+  /// Parses the code embedded in a template.
   func expression(in code: String, line: Int) throws(ScriptProblem) -> ScriptExpression {
     let text = String(code.drop(while: \.isWhitespace))
     var inner = ScriptParser(try ScriptLexer.read(text, language, line: line), language)
@@ -131,7 +133,7 @@ struct ScriptParser {
     return .call(.value(.library("format")), [ScriptArgument(value: value)])
   }
 
-  /// The left side of an assignment, which was read as an expression.
+  /// Converts an expression to the target of an assignment.
   func target(_ expression: ScriptExpression) throws(ScriptProblem) -> ScriptTarget {
     switch expression {
     case .name(let name): return .name(name)
@@ -145,7 +147,8 @@ struct ScriptParser {
     }
   }
 
-  private static let levels: [ScriptLanguage: [String: Int]] = [
+  /// The binary operators. A higher number binds more tightly.
+  private static let precedences: [ScriptLanguage: [String: Int]] = [
     .javaScript: [
       "??": 1, "||": 2, "&&": 3, "==": 5, "!=": 5, "===": 5, "!==": 5, "<": 6, ">": 6, "<=": 6,
       ">=": 6, "in": 6, "instanceof": 6, "+": 7, "-": 7, "*": 8, "/": 8, "%": 8, "**": 9,
@@ -156,8 +159,8 @@ struct ScriptParser {
     ],
   ]
 
-  private mutating func binary(_ lowest: Int) throws(ScriptProblem) -> ScriptExpression {
-    if language == .python, lowest <= 4, takes("not") {
+  private mutating func binary(_ minimumLevel: Int) throws(ScriptProblem) -> ScriptExpression {
+    if language == .python, minimumLevel <= 4, takes("not") {
       try enter()
       defer { leave() }
       return .unary("not", try binary(4))
@@ -167,7 +170,7 @@ struct ScriptParser {
     /// The right operand of the latest comparison in Python.
     var compared: ScriptExpression?
     while next.kind == .sign || next.kind == .name,
-      let level = Self.levels[language]?[next.text], level >= lowest
+      let level = Self.precedences[language]?[next.text], level >= minimumLevel
     {
       terms += 1
       guard terms < Self.mostTerms else { throw unknown("so many terms in a row") }
@@ -202,7 +205,7 @@ struct ScriptParser {
       guard sign.count == 2 else { return .unary(sign, operand) }
       return .assign(try target(operand), sign == "++" ? "+=" : "-=", .value(.number(1)))
     }
-    // Nothing waits here: an answer is there when it is asked for.
+    // `await` has no effect, because a promise is represented by its value.
     if takes("await") || language == .javaScript && takes("void") { return try unary() }
     if language == .javaScript, takes("typeof") { return .unary("typeof", try unary()) }
     if isWord("yield") || language == .javaScript && isWord("delete") {
@@ -229,7 +232,7 @@ struct ScriptParser {
       } else if language == .javaScript, isSign("++") || isSign("--"), !next.isFirst {
         let sign = next.text == "++" ? "+=" : "-="
         skip()
-        // The value before, which is what counts in `i++`.
+        // `i++` evaluates to the old value, so undo the increment in the result.
         let change = ScriptExpression.assign(try target(value), sign, .value(.number(1)))
         return .binary(sign == "+=" ? "-" : "+", change, .value(.number(1)))
       } else {
@@ -253,7 +256,7 @@ struct ScriptParser {
     return .index(value, start ?? .value(.nothing))
   }
 
-  /// The values between two brackets, of which the first is taken.
+  /// Parses comma-separated values up to `end`. The opening bracket is already consumed.
   mutating func arguments(until end: String) throws(ScriptProblem) -> [ScriptArgument] {
     var items: [ScriptArgument] = []
     while !takes(end) {

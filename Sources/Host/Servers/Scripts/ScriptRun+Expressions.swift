@@ -1,6 +1,6 @@
 import Files
 
-// The values of expressions.
+// Evaluates expressions.
 extension ScriptRun {
   mutating func evaluate(
     _ expression: ScriptExpression, _ scope: Int
@@ -36,8 +36,8 @@ extension ScriptRun {
         let found = try evaluate(value, scope)
         if let key {
           fields[text(try evaluate(key, scope))] = found
-        } else if let other = object(found) {
-          for name in other.fields.names { fields[name] = other.fields[name] }
+        } else if let spread = object(found) {
+          for name in spread.fields.names { fields[name] = spread.fields[name] }
         }
       }
       return record(fields)
@@ -53,7 +53,7 @@ extension ScriptRun {
       let first = try start.map { item throws(ScriptStop) in try evaluate(item, scope) }
       let last = try end.map { item throws(ScriptStop) in try evaluate(item, scope) }
       return slice(value, first ?? .nothing, last ?? .nothing)
-    case .call(let callee, let given): return try call(callee, given, scope)
+    case .call(let callee, let argumentList): return try call(callee, argumentList, scope)
     case .unary(let sign, let operand): return try unary(sign, operand, scope)
     case .binary(let sign, let left, let right): return try binary(sign, left, right, scope)
     case .choice(let condition, let yes, let otherwise):
@@ -95,17 +95,17 @@ extension ScriptRun {
   }
 
   mutating func arguments(
-    _ given: [ScriptArgument], _ scope: Int
+    _ argumentList: [ScriptArgument], _ scope: Int
   ) throws(ScriptStop) -> ScriptArguments {
     var result = ScriptArguments()
-    for item in given {
+    for item in argumentList {
       let value = try evaluate(item.value, scope)
       if let name = item.name {
         result.named[name] = value
-      } else if item.isSpread, language == .python, let other = object(value),
-        other.kind == "record"
+      } else if item.isSpread, language == .python, let spread = object(value),
+        spread.kind == "record"
       {
-        for name in other.fields.names { result.named[name] = other.fields[name] }
+        for name in spread.fields.names { result.named[name] = spread.fields[name] }
       } else if item.isSpread {
         let items = try items(of: value)
         try spend(parts: items.count)
@@ -118,13 +118,14 @@ extension ScriptRun {
   }
 
   private mutating func call(
-    _ callee: ScriptExpression, _ given: [ScriptArgument], _ scope: Int
+    _ callee: ScriptExpression, _ argumentList: [ScriptArgument], _ scope: Int
   ) throws(ScriptStop) -> ScriptValue {
-    // Nothing waits here, so a promise is its value, and `catch` takes the error of what stands before it.
+    // A promise is represented by its value. `then` calls its handler at once, and `catch` handles
+    // an error thrown by the expression before it.
     if language == .javaScript, case .member(let before, let name, _) = callee,
       ["then", "catch", "finally"].contains(name)
     {
-      let handlers = try arguments(given, scope)
+      let handlers = try arguments(argumentList, scope)
       do throws(ScriptStop) {
         let value = try evaluate(before, scope)
         if name == "catch" { return value }
@@ -138,7 +139,7 @@ extension ScriptRun {
       }
     }
     let value = try evaluate(callee, scope)
-    return try call(value, try arguments(given, scope))
+    return try call(value, try arguments(argumentList, scope))
   }
 
   private mutating func unary(
@@ -188,8 +189,8 @@ extension ScriptRun {
     case "!=", "!==", "is not": return .flag(!equals(left, right))
     case "in", "not in":
       let isIn: Bool
-      if case .text(let whole) = right {
-        isIn = whole.contains(text(left))
+      if case .text(let haystack) = right {
+        isIn = haystack.contains(text(left))
       } else {
         let object = object(right)
         isIn =
@@ -200,29 +201,29 @@ extension ScriptRun {
       return .flag(isIn == (sign == "in"))
     default: break
     }
-    if case .number(let one) = left, case .number(let other) = right {
-      return try calculate(sign, one, other)
+    if case .number(let lhs) = left, case .number(let rhs) = right {
+      return try calculate(sign, lhs, rhs)
     }
-    if case .text(let one) = left, case .text(let other) = right {
+    if case .text(let lhs) = left, case .text(let rhs) = right {
       switch sign {
-      case "+": return .text(one + other)
-      case "<": return .flag(one.utf8.lexicographicallyPrecedes(other.utf8))
-      case ">": return .flag(other.utf8.lexicographicallyPrecedes(one.utf8))
-      case "<=": return .flag(!other.utf8.lexicographicallyPrecedes(one.utf8))
-      case ">=": return .flag(!one.utf8.lexicographicallyPrecedes(other.utf8))
+      case "+": return .text(lhs + rhs)
+      case "<": return .flag(lhs.utf8.lexicographicallyPrecedes(rhs.utf8))
+      case ">": return .flag(rhs.utf8.lexicographicallyPrecedes(lhs.utf8))
+      case "<=": return .flag(!rhs.utf8.lexicographicallyPrecedes(lhs.utf8))
+      case ">=": return .flag(!lhs.utf8.lexicographicallyPrecedes(rhs.utf8))
       default: break
       }
     }
-    if language == .python, let one = object(left), let other = object(right), one.kind == "list",
-      other.kind == "list"
+    if language == .python, let lhs = object(left), let rhs = object(right), lhs.kind == "list",
+      rhs.kind == "list"
     {
-      if sign == "+" { return list(one.items + other.items) }
+      if sign == "+" { return list(lhs.items + rhs.items) }
       // The first items that differ decide.
       if sign == "<" {
-        for (item, another) in zip(one.items, other.items) where !equals(item, another) {
-          return try calculate(sign, item, another)
+        for (leftItem, rightItem) in zip(lhs.items, rhs.items) where !equals(leftItem, rightItem) {
+          return try calculate(sign, leftItem, rightItem)
         }
-        return .flag(one.items.count < other.items.count)
+        return .flag(lhs.items.count < rhs.items.count)
       }
     }
     if sign == "%", language == .python, case .text(let format) = left {
@@ -267,10 +268,11 @@ extension ScriptRun {
     switch sign {
     case "+", "-", "*":
       let (result, overflows): (Int64, Bool) =
-        sign == "*"
-        ? left.multipliedReportingOverflow(by: right)
-        : sign == "+"
-          ? left.addingReportingOverflow(right) : left.subtractingReportingOverflow(right)
+        switch sign {
+        case "*": left.multipliedReportingOverflow(by: right)
+        case "+": left.addingReportingOverflow(right)
+        default: left.subtractingReportingOverflow(right)
+        }
       guard !overflows else { throw .unknown("numbers of more than 64 bits") }
       return .number(result)
     case "<": return .flag(left < right)

@@ -1,8 +1,9 @@
 import Files
 
-// Modules: those of the language, packages that were installed, and files of the script's own.
+// Imports standard modules, installed packages and the script's own files.
 extension ScriptRun {
-  /// Modules that come with the language. Of many the model knows only the name: it says so where one is used.
+  /// The standard modules. Many are not implemented: they can be imported, and using them reports a
+  /// limitation.
   private static let standard: [ScriptLanguage: Set<String>] = [
     .javaScript: [
       "assert", "buffer", "child_process", "cluster", "crypto", "dns", "events", "fs", "http",
@@ -25,33 +26,33 @@ extension ScriptRun {
       "types", "unittest", "warnings", "wsgiref", "xml", "zipfile", "zlib", "zoneinfo",
     ],
   ]
-  /// Packages of others whose work the model knows; they have to be installed.
+  /// The simulated third-party packages, which must be installed before they can be imported.
   private static let packages: [ScriptLanguage: [String]] = [
     .javaScript: ["express", "redis", "uuid", "dotenv", "cors", "body-parser", "morgan"],
     .python: ["flask", "redis", "fastapi", "dotenv", "uvicorn"],
   ]
 
-  mutating func load(_ given: String) throws(ScriptStop) -> ScriptValue {
-    let name = given.hasPrefix("node:") ? String(given.dropFirst(5)) : given
-    let here = find("__dirname", from: globals).map { text($0) } ?? host.folder
+  mutating func load(_ specifier: String) throws(ScriptStop) -> ScriptValue {
+    let name = specifier.hasPrefix("node:") ? String(specifier.dropFirst(5)) : specifier
+    let directory = find("__dirname", from: globals).map { text($0) } ?? host.folder
     if language == .python {
-      let path = FilePath.absolute(name.replacing(".", with: "/") + ".py", in: here)
+      let path = FilePath.absolute(name.replacing(".", with: "/") + ".py", in: directory)
       if host.files.entry(at: path) != nil { return try loadFile(path) }
     } else if name.hasPrefix(".") || name.hasPrefix("/") {
-      let path = FilePath.absolute(name, in: here)
-      for ending in ["", ".js", ".json", "/index.js"] {
-        guard let entry = host.files.entry(at: path + ending), !entry.isFolder else { continue }
-        if ending == ".json" || path.hasSuffix(".json") { return try parseJSON(entry.text) }
-        return try loadFile(path + ending)
+      let path = FilePath.absolute(name, in: directory)
+      for suffix in ["", ".js", ".json", "/index.js"] {
+        guard let entry = host.files.entry(at: path + suffix), !entry.isFolder else { continue }
+        if suffix == ".json" || path.hasSuffix(".json") { return try parseJSON(entry.text) }
+        return try loadFile(path + suffix)
       }
       throw error(
         "Error", "Cannot find module '\(name)'",
         .open(FilePath.split(path).name.contains(".") ? path : path + ".js", .missing))
     }
     // `fs/promises` and `os.path` are parts of `fs` and `os`.
-    let whole = name.replacing("/", with: ".")
-    if Self.standard[language]?.contains(whole.prefixed(upTo: ".")) == true {
-      return .library(whole)
+    let dottedName = name.replacing("/", with: ".")
+    if Self.standard[language]?.contains(dottedName.prefixed(upTo: ".")) == true {
+      return .library(dottedName)
     }
     guard
       language == .python
@@ -60,7 +61,7 @@ extension ScriptRun {
       throw language == .python
         ? error("ModuleNotFoundError", "No module named '\(name)'", .module(name, isPython: true))
         : error(
-          "Error", "Cannot find module '\(name)'\nRequire stack:\n- \(here)",
+          "Error", "Cannot find module '\(name)'\nRequire stack:\n- \(directory)",
           .module(name, isPython: false))
     }
     guard Self.packages[language]?.contains(name) == true else {
@@ -73,24 +74,24 @@ extension ScriptRun {
 
   /// The folder of a package that the running file can require.
   func nodePackage(_ name: String) -> String? {
-    var here: String = find("__dirname", from: globals).map { text($0) } ?? host.folder
+    var directory: String = find("__dirname", from: globals).map { text($0) } ?? host.folder
     while true {
-      let path: String = here + "/node_modules/" + name
+      let path: String = directory + "/node_modules/" + name
       if host.files.entry(at: path) != nil { return path }
-      if here.isEmpty { return nil }
-      here = FilePath.split(here).folder
+      if directory.isEmpty { return nil }
+      directory = FilePath.split(directory).folder
     }
   }
 
   /// Runs a module's file once; later imports get the cached exports.
   mutating func loadFile(_ path: String) throws(ScriptStop) -> ScriptValue {
-    if let known = memory.modules.first(where: { $0.name == path }) {
-      return exports(of: known.value)
+    if let cached = memory.modules.first(where: { $0.name == path }) {
+      return exports(of: cached.value)
     }
     return try execute(try read(path), path)
   }
 
-  /// Runs a text as the file at a path.
+  /// Runs `source` as the module at `path`, and returns its exports.
   mutating func execute(_ source: String, _ path: String) throws(ScriptStop) -> ScriptValue {
     let code: [ScriptStatement]
     do throws(ScriptProblem) { code = try ScriptParser.parse(source, language) } catch {
@@ -100,9 +101,9 @@ extension ScriptRun {
       throw self.error(name, error.text)
     }
     if source.contains("null") { memory.hasNull = true }
-    let outside = globals
+    let outerGlobals = globals
     globals = memory.add(ScriptObject(kind: "scope"))
-    defer { globals = outside }
+    defer { globals = outerGlobals }
     let empty = record(ScriptFields())
     let module = record(ScriptFields(["exports": empty]))
     memory[globals].fields = ScriptFields([
@@ -123,7 +124,7 @@ extension ScriptRun {
   }
 }
 
-/// Where packages of others lie once they are installed.
+/// The location of installed third-party packages.
 package enum ScriptPackages {
   package static let pythonFolder = "/usr/local/lib/python3/site-packages"
 }

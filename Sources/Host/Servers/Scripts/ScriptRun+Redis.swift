@@ -1,10 +1,11 @@
 import Tree
 import Wire
 
-// Clients of redis, for both languages: each command is a question to another machine.
+// The redis-py and node-redis clients. Each command uses a new connection. A client's fields that
+// start with `#` are internal state.
 extension ScriptRun {
   mutating func redisLibrary(
-    _ name: String, _ given: ScriptArguments
+    _ name: String, _ args: ScriptArguments
   ) throws(ScriptStop) -> ScriptValue? {
     guard
       [
@@ -16,7 +17,7 @@ extension ScriptRun {
     var server = "localhost"
     var port = "6379"
     var password = ""
-    func take(_ text: String) {
+    func applyURL(_ text: String) {
       let url = URLParts(text)
       server = url.host
       port = url.port ?? port
@@ -28,15 +29,19 @@ extension ScriptRun {
     let major: Int = manifest?["version"]?.string.flatMap { Int($0.prefixed(upTo: ".")) } ?? 5
     let isModern: Bool = language == .javaScript && major >= 4
     let options: ScriptFields =
-      (isModern ? [given[0]] : given.values).compactMap { object($0) }.last?.fields ?? given.named
+      (isModern ? [args[0]] : args.values).compactMap { object($0) }.last?.fields ?? args.named
     let socket: ScriptFields? =
       isModern ? options["socket"].flatMap { object($0) }?.fields : options
-    var address: [ScriptValue] = isModern ? [] : given.values.prefix(2).filter { object($0) == nil }
+    var address: [ScriptValue] = isModern ? [] : args.values.prefix(2).filter { object($0) == nil }
     if language == .javaScript, address.count == 2 { address.reverse() }
     for (value, role) in zip(address, ["host", "port"]) where value != .nothing {
-      if role == "port" || Int(text(value)) != nil { port = text(value) } else { take(text(value)) }
+      if role == "port" || Int(text(value)) != nil {
+        port = text(value)
+      } else {
+        applyURL(text(value))
+      }
     }
-    if case .text(let url)? = options["url"] { take(url) }
+    if case .text(let url)? = options["url"] { applyURL(url) }
     if case .text(let text)? = socket?["host"] { server = text }
     if let value = socket?["port"], value != .nothing { port = text(value) }
     if case .text(let text)? = options["password"] { password = text }
@@ -52,21 +57,22 @@ extension ScriptRun {
 
   /// Before version 4, node-redis connects by itself once the script has set its listeners.
   mutating func connectRedisClients() throws(ScriptStop) {
-    for place in memory.objects.indices where memory[place].fields["#legacy"] == .flag(true) {
-      try connect(place)
+    for client in memory.objects.indices where memory[client].fields["#legacy"] == .flag(true) {
+      try connect(client)
     }
   }
 
-  private mutating func connect(_ place: Int) throws(ScriptStop) {
-    let fields: ScriptFields = memory[place].fields
-    do throws(ScriptStop) { _ = try send(["PING"], place) } catch {
+  private mutating func connect(_ client: Int) throws(ScriptStop) {
+    let fields: ScriptFields = memory[client].fields
+    do throws(ScriptStop) { _ = try send(["PING"], client) } catch {
       guard case .raised(let problem) = error else { throw error }
       if let listener = fields["#on error"] {
         _ = try call(listener, ScriptArguments([problem]))
       } else if ServerHost.isLoopback(text(fields["host"] ?? .nothing)) {
         throw error
       }
-      // Scripts start in no time here, so a server that starts along with this one must not end it.
+      // Simulated scripts start instantly, so a Redis server that starts at the same time may not
+      // be listening yet. That must not end the script.
       return host.report(ServerLimitations.interpreters["a failed connection of the redis package"])
     }
     for case let listener? in [fields["#on connect"], fields["#on ready"]] {
@@ -75,39 +81,40 @@ extension ScriptRun {
   }
 
   mutating func redisMethod(
-    _ place: Int, _ name: String, _ given: ScriptArguments
+    _ client: Int, _ name: String, _ args: ScriptArguments
   ) throws(ScriptStop) -> ScriptValue {
-    let fields: ScriptFields = memory[place].fields
+    let fields: ScriptFields = memory[client].fields
     switch name {
-    case "on", "once": memory[place].fields["#on " + text(given[0])] = given[1]
+    case "on", "once": memory[client].fields["#on " + text(args[0])] = args[1]
     case "connect":
       if fields["#legacy"] == .flag(true) {
         throw error("TypeError", "client.connect is not a function")
       }
-      memory[place].fields["isOpen"] = .flag(true)
-      try connect(place)
+      memory[client].fields["isOpen"] = .flag(true)
+      try connect(client)
     case "quit", "disconnect", "close", "end", "destroy": break
     default:
       guard fields["isOpen"] == .flag(true) else { throw error("Error", "The client is closed") }
-      let words: [String] = try command(name, given)
-      guard fields["#callbacks"] == .flag(true) else { return try send(words, place) }
+      let words: [String] = try command(name, args)
+      guard fields["#callbacks"] == .flag(true) else { return try send(words, client) }
       var results: [ScriptValue]
-      do throws(ScriptStop) { results = [.nothing, try send(words, place)] } catch {
+      do throws(ScriptStop) { results = [.nothing, try send(words, client)] } catch {
         guard case .raised(let problem) = error else { throw error }
         results = [problem]
       }
-      if let callback = given.values.last, object(callback)?.code != nil {
+      if let callback = args.values.last, object(callback)?.code != nil {
         _ = try call(callback, ScriptArguments(results))
       }
       return .flag(true)
     }
-    return .object(place)
+    return .object(client)
   }
 
-  /// The words of a command. Lists and options are flattened, and callbacks left out.
-  private func command(_ name: String, _ given: ScriptArguments) throws(ScriptStop) -> [String] {
-    if let option = given.named.names.first { throw .unknown("the Redis option '\(option)'") }
-    let words: [String] = given.values.flatMap { value -> [String] in
+  /// Builds a Redis command from a method call, flattening lists and options and omitting
+  /// callbacks.
+  private func command(_ name: String, _ args: ScriptArguments) throws(ScriptStop) -> [String] {
+    if let option = args.named.names.first { throw .unknown("the Redis option '\(option)'") }
+    let words: [String] = args.values.flatMap { value -> [String] in
       guard let object = object(value) else { return [decoded(value)] }
       return object.items.map(decoded)
         + zip(object.fields.names, object.fields.values).flatMap {
@@ -116,18 +123,19 @@ extension ScriptRun {
     }
     if language == .python, name == "keys", words.isEmpty { return ["KEYS", "*"] }
     let hasAmount: Bool = language == .python && ["incr", "decr"].contains(name) && words.count > 1
-    return [name == "delete" ? "DEL" : name.uppercased() + (hasAmount ? "BY" : "")] + words
+    if name == "delete" { return ["DEL"] + words }
+    return [name.uppercased() + (hasAmount ? "BY" : "")] + words
   }
 
-  private mutating func send(_ words: [String], _ place: Int) throws(ScriptStop) -> ScriptValue {
-    let isBytes: Bool = memory[place].fields["#bytes"] == .flag(true)
+  private mutating func send(_ words: [String], _ client: Int) throws(ScriptStop) -> ScriptValue {
+    let isBytes: Bool = memory[client].fields["#bytes"] == .flag(true)
     if words[0] == "HGETALL" { throw .unknown("'hgetall'") }
-    let password: String = memory[place].fields["password"].map { text($0) } ?? ""
+    let password: String = memory[client].fields["password"].map { text($0) } ?? ""
     let login: [[String]] = password.isEmpty ? [] : [["AUTH", password]]
     // An exchange ends when the server closes the connection, which Redis does only on QUIT.
     let command: String = (login + [words, ["QUIT"]]).map { RedisReply.texts($0).wire }.joined()
-    let server = memory[place].fields["host"].map { text($0) } ?? ""
-    let port = memory[place].fields["port"].map { text($0) } ?? ""
+    let server = memory[client].fields["host"].map { text($0) } ?? ""
+    let port = memory[client].fields["port"].map { text($0) } ?? ""
     let answer: UpstreamResponse
     do throws(ServerHalt) {
       answer = try host.ask(server, UInt16(port) ?? 6379, Array(command.utf8))
@@ -148,11 +156,12 @@ extension ScriptRun {
           ? "Error -2 connecting to \(server):\(port). Name or service not known."
           : "getaddrinfo ENOTFOUND \(server)", .request)
     case .refused, .unreachable, .notSecure, .noRoom:
+      let address: String = server == "localhost" ? "127.0.0.1" : server
       throw error(
         isPython ? "ConnectionError" : "Error",
         isPython
           ? "Error 111 connecting to \(server):\(port). Connection refused."
-          : "connect ECONNREFUSED \(server == "localhost" ? "127.0.0.1" : server):\(port)", .request
+          : "connect ECONNREFUSED \(address):\(port)", .request
       )
     }
   }

@@ -1,20 +1,20 @@
 import Files
 import Tree
 
-// A request on its way through the routes of an application.
+// Routes an HTTP request to an application's handlers.
 extension ScriptRun {
-  /// The answer of an application: what it made, or the page that its framework has for failures.
+  /// Returns the application's response, or its framework's error page.
   mutating func respond(
-    _ app: Int, to asked: HTTPRequest, from peer: String
+    _ app: Int, to httpRequest: HTTPRequest, from peer: String
   ) throws(ScriptStop) -> HTTPResponse {
-    let answer = record(
+    let reply = record(
       ScriptFields([
         "status": .number(200), "body": .text(""), "headers": record(ScriptFields()),
         "isDone": .flag(false),
       ]), kind: "response")
-    // A framework refuses a body that is no JSON before the script sees it.
+    // A framework rejects invalid JSON before the handler runs.
     do throws(ScriptStop) {
-      request = try makeRequest(asked, peer, readsJSON: memory[app].kind != "http")
+      request = try makeRequest(httpRequest, peer, readsJSON: memory[app].kind != "http")
     } catch {
       guard case .raised(let problem) = error else { throw error }
       return HTTPResponse(
@@ -26,8 +26,10 @@ extension ScriptRun {
           : Self.nodePage(text(problem)), type: "text/html; charset=utf-8")
     }
     do throws(ScriptStop) {
-      if language == .python { return try answerOfFunction(app, asked) }
-      if try pass(memory[app].items, asked, asked.path, answer) { return response(answer) }
+      if language == .python { return try callViewFunction(app, httpRequest) }
+      if try dispatch(memory[app].items, httpRequest, httpRequest.path, reply) {
+        return response(reply)
+      }
     } catch {
       guard case .raised(let problem) = error else { throw error }
       host.print(traceback(problem), isError: true)
@@ -43,18 +45,19 @@ extension ScriptRun {
         : HTTPResponse(
           500, Self.nodePage(text(problem)), type: "text/html; charset=utf-8")
     }
-    refuseRoute(app, asked)
+    refuseRoute(app, httpRequest)
     return HTTPResponse(
-      404, Self.nodePage("Cannot \(asked.method) \(asked.path)"), type: "text/html; charset=utf-8")
+      404, Self.nodePage("Cannot \(httpRequest.method) \(httpRequest.path)"),
+      type: "text/html; charset=utf-8")
   }
 
-  private mutating func refuseRoute(_ app: Int, _ asked: HTTPRequest) {
+  private mutating func refuseRoute(_ app: Int, _ httpRequest: HTTPRequest) {
     let known: [String] = memory[app].items.compactMap { item in
       guard let method = object(item)?.fields["method"], let path = object(item)?.fields["path"]
       else { return nil }
       return ["", "use"].contains(text(method)) ? nil : text(method) + " " + text(path)
     }
-    host.refuse(.route(method: asked.method, path: asked.path, known: known))
+    host.refuse(.route(method: httpRequest.method, path: httpRequest.path, known: known))
   }
 
   private static func nodePage(_ text: String) -> String {
@@ -76,13 +79,13 @@ extension ScriptRun {
   }
 
   private mutating func makeRequest(
-    _ asked: HTTPRequest, _ peer: String, readsJSON: Bool
+    _ httpRequest: HTTPRequest, _ peer: String, readsJSON: Bool
   ) throws(ScriptStop) -> ScriptValue {
     var query = ScriptFields()
     var headers = ScriptFields()
-    for (name, value) in asked.queryItems { query[name] = .text(value) }
-    for line in asked.headers.lines { headers[line.name.lowercased()] = .text(line.value) }
-    let body = String(decoding: asked.body, as: UTF8.self)
+    for (name, value) in httpRequest.queryItems { query[name] = .text(value) }
+    for line in httpRequest.headers.lines { headers[line.name.lowercased()] = .text(line.value) }
+    let body = String(decoding: httpRequest.body, as: UTF8.self)
     var parsed = ScriptValue.nothing
     var form = ScriptFields()
     if headers["content-type"].map({ text($0).contains("json") }) ?? false {
@@ -99,8 +102,9 @@ extension ScriptRun {
     let fields = record(form)
     return record(
       ScriptFields([
-        "method": .text(asked.method), "url": .text(asked.target),
-        "originalUrl": .text(asked.target), "path": .text(asked.path), "query": arguments,
+        "method": .text(httpRequest.method), "url": .text(httpRequest.target),
+        "originalUrl": .text(httpRequest.target), "path": .text(httpRequest.path),
+        "query": arguments,
         "args": arguments, "headers": record(headers, kind: "headers"),
         "params": record(ScriptFields()),
         "body": parsed == .nothing ? fields : parsed, "json": parsed, "form": fields,
@@ -109,20 +113,24 @@ extension ScriptRun {
       ]), kind: "request")
   }
 
-  /// The parts of a path that a pattern leaves open; nil where it does not fit.
+  /// Matches a path against a route pattern. Returns the path parameters, or nil if it does not
+  /// match.
   private func match(_ pattern: String, _ path: String, isPrefix: Bool) -> ScriptFields? {
-    let wanted = pattern.split(separator: "/")
-    let found = path.split(separator: "/")
-    guard wanted.count == found.count || isPrefix && wanted.count <= found.count else { return nil }
+    let patternSegments = pattern.split(separator: "/")
+    let pathSegments = path.split(separator: "/")
+    guard
+      patternSegments.count == pathSegments.count
+        || isPrefix && patternSegments.count <= pathSegments.count
+    else { return nil }
     var fields = ScriptFields()
-    for (part, own) in zip(wanted, found) {
+    for (part, segment) in zip(patternSegments, pathSegments) {
       if part == "*" { continue }
       if let first = part.first, ":<{".contains(first) {
         let name = part.dropFirst().filter { $0 != ">" && $0 != "}" }.split(separator: ":").last
-        let text = URLPath.decoded(String(own))
+        let text = URLPath.decoded(String(segment))
         fields[String(name ?? "")] =
           part.hasPrefix("<int:") ? Int64(text).map { .number($0) } ?? .text(text) : .text(text)
-      } else if part != own {
+      } else if part != segment {
         return nil
       }
     }
@@ -131,23 +139,23 @@ extension ScriptRun {
 
   // MARK: Node
 
-  /// Gives a request to one handler after the other; true when one has answered.
-  private mutating func pass(
-    _ routes: [ScriptValue], _ asked: HTTPRequest, _ path: String, _ answer: ScriptValue
+  /// Calls the matching handlers in order. Returns true if one of them ended the request.
+  private mutating func dispatch(
+    _ routes: [ScriptValue], _ httpRequest: HTTPRequest, _ path: String, _ reply: ScriptValue
   ) throws(ScriptStop) -> Bool {
     for item in routes {
-      guard let route = object(item), let own = route.fields["path"],
-        let way = route.fields["method"]
+      guard let route = object(item), let routePath = route.fields["path"],
+        let routeMethod = route.fields["method"]
       else { continue }
-      let pattern = text(own)
-      let method = text(way)
+      let pattern = text(routePath)
+      let method = text(routeMethod)
       let isUse = method == "use"
-      let head = asked.method == "HEAD" ? "GET" : asked.method
-      guard method.isEmpty || isUse || method == head,
+      let effectiveMethod = httpRequest.method == "HEAD" ? "GET" : httpRequest.method
+      guard method.isEmpty || isUse || method == effectiveMethod,
         let fields = pattern.isEmpty
           ? ScriptFields() : match(pattern, path, isPrefix: isUse)
       else { continue }
-      if case .object(let place) = request { memory[place].fields["params"] = record(fields) }
+      if case .object(let id) = request { memory[id].fields["params"] = record(fields) }
       let rest =
         isUse
         ? "/"
@@ -155,71 +163,72 @@ extension ScriptRun {
             separator: "/") : path
       for handler in route.items {
         if let inner = object(handler), inner.kind == "router" || inner.kind == "express" {
-          if try pass(inner.items, asked, rest, answer) { return true }
+          if try dispatch(inner.items, httpRequest, rest, reply) { return true }
           continue
         }
         if let inner = object(handler), inner.kind == "static" {
-          if sendFile(inner.fields["folder"].map { text($0) } ?? "", rest, answer) { return true }
+          if sendFile(inner.fields["folder"].map { text($0) } ?? "", rest, reply) { return true }
           continue
         }
         let next = record(ScriptFields(), kind: "next")
-        _ = try call(handler, ScriptArguments([request, answer, .method(next, "next")]))
-        if isTrue(object(answer)?.fields["isDone"] ?? .nothing) { return true }
+        _ = try call(handler, ScriptArguments([request, reply, .method(next, "next")]))
+        if isTrue(object(reply)?.fields["isDone"] ?? .nothing) { return true }
         let isPassedOn = handler == .library("next") || object(next)?.fields["called"] != nil
-        // Nobody will answer any more.
+        // The handler neither responded nor called `next`, so no later handler runs.
         if !isPassedOn { return true }
       }
     }
     return false
   }
 
-  private mutating func sendFile(_ folder: String, _ path: String, _ answer: ScriptValue) -> Bool {
-    guard case .object(let place) = answer else { return false }
+  private mutating func sendFile(_ folder: String, _ path: String, _ reply: ScriptValue) -> Bool {
+    guard case .object(let id) = reply else { return false }
     let root = FilePath.absolute(folder, in: host.folder)
-    var whole = FilePath.absolute(root + path, in: "/")
-    guard FilePath.isWithin(whole, root) else { return false }
-    if host.files.entry(at: whole)?.isFolder == true { whole += "/index.html" }
-    guard let file = host.files.entry(at: whole), !file.isFolder else { return false }
-    memory[place].fields["body"] = .text(file.text)
-    memory[place].fields["headers"] = record(
-      ScriptFields(["Content-Type": .text(MediaType.of(whole) ?? "application/octet-stream")]))
-    memory[place].fields["isDone"] = .flag(true)
+    var filePath = FilePath.absolute(root + path, in: "/")
+    guard FilePath.isWithin(filePath, root) else { return false }
+    if host.files.entry(at: filePath)?.isFolder == true { filePath += "/index.html" }
+    guard let file = host.files.entry(at: filePath), !file.isFolder else { return false }
+    memory[id].fields["body"] = .text(file.text)
+    memory[id].fields["headers"] = record(
+      ScriptFields(["Content-Type": .text(MediaType.of(filePath) ?? "application/octet-stream")]))
+    memory[id].fields["isDone"] = .flag(true)
     return true
   }
 
   private func response(_ value: ScriptValue) -> HTTPResponse {
-    guard let answer = object(value) else { return HTTPResponse(500) }
+    guard let reply = object(value) else { return HTTPResponse(500) }
     let status: Int =
-      if case .number(let number)? = answer.fields["status"] { Int(clamping: number) } else { 200 }
+      if case .number(let number)? = reply.fields["status"] { Int(clamping: number) } else { 200 }
     var result = HTTPResponse(
-      status, body: Array((answer.fields["body"].map { text($0) } ?? "").utf8))
-    let headers = answer.fields["headers"].flatMap { object($0) }?.fields ?? ScriptFields()
+      status, body: Array((reply.fields["body"].map { text($0) } ?? "").utf8))
+    let headers = reply.fields["headers"].flatMap { object($0) }?.fields ?? ScriptFields()
     for name in headers.names { result.headers.add(name, text(headers[name] ?? .nothing)) }
     return result
   }
 
   // MARK: Python
 
-  /// The answer is the value that the function of a route gives back.
-  private mutating func answerOfFunction(
-    _ app: Int, _ asked: HTTPRequest
+  /// Calls the matching Flask or FastAPI view function, and converts its result to a response.
+  private mutating func callViewFunction(
+    _ app: Int, _ httpRequest: HTTPRequest
   ) throws(ScriptStop) -> HTTPResponse {
     let isFlask = memory[app].kind == "flask"
     var knowsPath = false
     for item in memory[app].items {
       guard let route = object(item), let handler = route.items.first,
-        let fields = match(text(route.fields["path"] ?? .nothing), asked.path, isPrefix: false)
+        let fields = match(
+          text(route.fields["path"] ?? .nothing), httpRequest.path, isPrefix: false)
       else { continue }
       knowsPath = true
-      let head = asked.method == "HEAD" ? "GET" : asked.method
+      let effectiveMethod = httpRequest.method == "HEAD" ? "GET" : httpRequest.method
       guard
         text(route.fields["method"] ?? .nothing).split(separator: " ").contains(where: {
-          $0 == head
+          $0 == effectiveMethod
         })
       else { continue }
-      var given = ScriptArguments()
-      given.named = fields
-      var result = try call(handler, given)
+      var args = ScriptArguments()
+      args.named = fields
+      var result = try call(handler, args)
       var status: Int?
       if let pair = object(result), pair.kind == "list", isFlask, pair.items.count > 1,
         case .number(let number) = pair.items[1]
@@ -227,11 +236,11 @@ extension ScriptRun {
         result = pair.items[0]
         status = Int(clamping: number)
       }
-      var answer: HTTPResponse
+      var reply: HTTPResponse
       if object(result)?.kind == "response" {
-        answer = response(result)
+        reply = response(result)
       } else if ["str", "bytes"].contains(kind(of: result)), isFlask {
-        answer = HTTPResponse(200, decoded(result), type: "text/html; charset=utf-8")
+        reply = HTTPResponse(200, decoded(result), type: "text/html; charset=utf-8")
       } else if result == .nothing, isFlask {
         throw error(
           "TypeError",
@@ -239,12 +248,12 @@ extension ScriptRun {
         )
       } else {
         if isFlask { result = try serializable(result) }
-        answer = HTTPResponse(200, json(result) + (isFlask ? "\n" : ""), type: "application/json")
+        reply = HTTPResponse(200, json(result) + (isFlask ? "\n" : ""), type: "application/json")
       }
-      answer.status = status ?? answer.status
-      return answer
+      reply.status = status ?? reply.status
+      return reply
     }
-    refuseRoute(app, asked)
+    refuseRoute(app, httpRequest)
     if !isFlask {
       return HTTPResponse(
         knowsPath ? 405 : 404, "{\"detail\":\"\(knowsPath ? "Method Not Allowed" : "Not Found")\"}",

@@ -1,6 +1,6 @@
 import Tree
 
-// How values look, and what belongs to them.
+// Truth, equality, formatting, JSON, indexing and member access.
 extension ScriptRun {
   func isTrue(_ value: ScriptValue) -> Bool {
     switch value {
@@ -9,10 +9,10 @@ extension ScriptRun {
     case .number(let number): return number != 0
     case .decimal(let text): return text.contains { ("1"..."9").contains($0) }
     case .text(let text), .bytes(let text): return !text.isEmpty
-    case .object(let place):
+    case .object(let id):
       // An empty list is false in Python, and true in JavaScript.
       guard language == .python else { return true }
-      let object = memory[place]
+      let object = memory[id]
       return object.kind != "list" && object.kind != "record"
         || !object.items.isEmpty || !object.fields.names.isEmpty
     default: return true
@@ -21,15 +21,15 @@ extension ScriptRun {
 
   func equals(_ left: ScriptValue, _ right: ScriptValue) -> Bool {
     if left == right { return true }
-    if language == .python, let one = object(left), let other = object(right),
-      one.kind == other.kind, one.kind == "list" || one.kind == "record"
+    if language == .python, let lhs = object(left), let rhs = object(right),
+      lhs.kind == rhs.kind, lhs.kind == "list" || lhs.kind == "record"
     {
       return inspect(left) == inspect(right)
     }
     return false
   }
 
-  /// The name of a value's type, as `typeof` and Python's messages have it.
+  /// The name of a value's type, as in `typeof` and Python's error messages.
   func kind(of value: ScriptValue) -> String {
     let isPython = language == .python
     return switch value {
@@ -39,43 +39,42 @@ extension ScriptRun {
     case .decimal: isPython ? "float" : "number"
     case .text: isPython ? "str" : "string"
     case .bytes: "bytes"
-    case .object(let place):
-      isPython
-        ? ["record": "dict"][memory[place].kind] ?? memory[place].kind
-        : memory[place].kind == "function" ? "function" : "object"
+    case .object(let id) where isPython: memory[id].kind == "record" ? "dict" : memory[id].kind
+    case .object(let id): memory[id].kind == "function" ? "function" : "object"
     default: "function"
     }
   }
 
-  /// As `str()` and templates have it.
+  /// Converts a value to a string, as `str()` and templates do.
   func text(_ value: ScriptValue) -> String {
     switch value {
     case .text(let text): return text
-    case .object(let place) where memory[place].kind == "error":
-      let error = memory[place]
+    case .object(let id) where memory[id].kind == "error":
+      let error = memory[id]
       let message = error.fields["message"].map { text($0) } ?? ""
       return language == .python
         ? message : "\(error.fields["name"].map { text($0) } ?? "Error"): \(message)"
-    case .object(let place) where language == .javaScript:
+    case .object(let id) where language == .javaScript:
       guard effort.takeStep() else { return "" }
-      return memory[place].kind == "list"
-        ? memory[place].items.map { text($0) }.joined(separator: ",") : "[object Object]"
+      return memory[id].kind == "list"
+        ? memory[id].items.map { text($0) }.joined(separator: ",") : "[object Object]"
     default: return inspect(value)
     }
   }
 
-  /// The same, but `bytes` give their content.
+  /// Like `text(_:)`, but returns the content of a `bytes` value.
   func decoded(_ value: ScriptValue) -> String {
     if case .bytes(let content) = value { content } else { text(value) }
   }
 
-  /// As `console.log` and `repr()` show it.
+  /// Formats a value as `console.log` and `repr()` do.
   func inspect(_ value: ScriptValue, depth: Int = 0) -> String {
     let isPython = language == .python
     guard effort.takeStep() else { return "" }
     switch value {
     case .nothing: return isPython ? "None" : "undefined"
-    case .flag(let flag): return isPython ? (flag ? "True" : "False") : "\(flag)"
+    case .flag(let flag) where isPython: return flag ? "True" : "False"
+    case .flag(let flag): return "\(flag)"
     case .number(let number): return "\(number)"
     case .decimal(let text): return text
     case .text(let text):
@@ -84,8 +83,8 @@ extension ScriptRun {
     case .bytes(let text): return "b" + inspect(.text(text))
     case .library(let name), .method(_, let name):
       return isPython ? "<\(name)>" : "[Function: \(name)]"
-    case .object(let place):
-      let object = memory[place]
+    case .object(let id):
+      let object = memory[id]
       guard depth < 4 else { return isPython ? "..." : "[Object]" }
       if object.kind == "list" {
         let items = object.items.map { inspect($0, depth: depth + 1) }.joined(separator: ", ")
@@ -94,7 +93,8 @@ extension ScriptRun {
       }
       if object.kind == "function" {
         let name = object.code?.name ?? ""
-        return isPython ? "<function \(name)>" : "[Function: \(name.isEmpty ? "anonymous" : name)]"
+        if isPython { return "<function \(name)>" }
+        return "[Function: \(name.isEmpty ? "anonymous" : name)]"
       }
       if object.kind == "error" { return text(value) }
       let members = zip(object.fields.names, object.fields.values).map { name, value in
@@ -119,9 +119,11 @@ extension ScriptRun {
     return value
   }
 
-  /// `spaced` puts blanks behind commas and colons, as Python's `json.dumps` does.
+  /// Encodes a value as JSON. `spaced` adds a space after commas and colons, as Python's
+  /// `json.dumps` does.
   func json(_ value: ScriptValue, spaced: Bool = false, depth: Int = 0) -> String {
-    let (comma, colon) = spaced ? (", ", ": ") : (",", ":")
+    let comma = spaced ? ", " : ","
+    let colon = spaced ? ": " : ":"
     guard effort.takeStep() else { return "" }
     switch value {
     case .nothing, .library, .method: return "null"
@@ -131,8 +133,8 @@ extension ScriptRun {
     case .text(let text), .bytes(let text):
       effort.spend(parts: text.utf8.count)
       return Value.string(text).json()
-    case .object(let place):
-      let object = memory[place]
+    case .object(let id):
+      let object = memory[id]
       guard depth < 20 else { return "null" }
       if object.kind == "list" {
         return "["
@@ -177,7 +179,7 @@ extension ScriptRun {
     return value(of: OrderedJSON(valid: &rest))
   }
 
-  // MARK: Parts
+  // MARK: Elements and members
 
   mutating func items(of value: ScriptValue) throws(ScriptStop) -> [ScriptValue] {
     switch value {
@@ -187,8 +189,8 @@ extension ScriptRun {
     case .bytes(let text):
       try spend(parts: text.utf8.count)
       return text.utf8.map { .number(Int64($0)) }
-    case .object(let place):
-      let object = memory[place]
+    case .object(let id):
+      let object = memory[id]
       if object.kind == "file" {
         return try items(of: try callMethod(value, "readlines", ScriptArguments()))
       }
@@ -214,8 +216,8 @@ extension ScriptRun {
       if case .text = value { items = try self.items(of: value) }
       if let object = object(value), object.kind == "list" { items = object.items }
       if let items {
-        let place = number < 0 ? items.count + Int(clamping: number) : Int(clamping: number)
-        if items.indices.contains(place) { return items[place] }
+        let index = number < 0 ? items.count + Int(clamping: number) : Int(clamping: number)
+        if items.indices.contains(index) { return items[index] }
         if language == .python { throw error("IndexError", "list index out of range") }
         return .nothing
       }
@@ -227,7 +229,7 @@ extension ScriptRun {
       "KeyError", inspect(key), object(value)?.isEnvironment == true ? .variable(text(key)) : nil)
   }
 
-  /// Names of headers are the same in capitals and small letters.
+  /// Looks up a field. Header names are case-insensitive.
   func field(_ name: String, of object: ScriptObject) -> ScriptValue? {
     object.fields[object.kind == "headers" ? name.lowercased() : name]
   }
@@ -241,13 +243,13 @@ extension ScriptRun {
     } else {
       items = object(value)?.items ?? []
     }
-    func place(_ value: ScriptValue, _ usual: Int) -> Int {
-      guard case .number(let number) = value else { return usual }
-      let whole = Int(clamping: number)
-      return min(items.count, max(0, whole < 0 ? items.count + whole : whole))
+    func clampedIndex(_ value: ScriptValue, _ fallback: Int) -> Int {
+      guard case .number(let number) = value else { return fallback }
+      let index = Int(clamping: number)
+      return min(items.count, max(0, index < 0 ? items.count + index : index))
     }
-    let first = place(start, 0)
-    let last = place(end, items.count)
+    let first = clampedIndex(start, 0)
+    let last = clampedIndex(end, items.count)
     let part = first < last ? Array(items[first..<last]) : []
     if case .text = value { return .text(part.map { text($0) }.joined()) }
     return list(part)
@@ -263,8 +265,8 @@ extension ScriptRun {
           ? "'NoneType' object has no attribute '\(name)'"
           : "Cannot read properties of undefined (reading '\(name)')")
     case .text(let text) where name == "length": return .number(Int64(text.utf16.count))
-    case .object(let place):
-      let object = memory[place]
+    case .object(let id):
+      let object = memory[id]
       if object.kind == "list", name == "length" { return .number(Int64(object.items.count)) }
       if let found = object.fields[name] { return found }
       if ["record", "scope", "headers"].contains(object.kind), language == .javaScript,

@@ -1,4 +1,5 @@
-/// The work that remains when a Python script sleeps. Each statement around the call adds its own rest.
+/// The continuation of a Python script that sleeps. As the sleep unwinds, each enclosing statement
+/// adds its remaining work to `rest`.
 struct ScriptSuspension: Sendable {
   /// Unix time in microseconds.
   let until: Int64
@@ -20,50 +21,51 @@ struct ScriptTimer: Sendable {
 
 // Python's `time.sleep` and the timers of Node.js.
 extension ScriptRun {
-  /// Runs a call that is a whole statement. Only such calls can sleep, because no value waits for them.
-  mutating func run(call callee: ScriptValue, _ given: ScriptArguments) throws(ScriptStop) {
+  /// Runs a call that is a whole statement. Only such a call can sleep, because no expression needs
+  /// its result.
+  mutating func run(call callee: ScriptValue, _ args: ScriptArguments) throws(ScriptStop) {
     if callee == .library("time.sleep"), canWait, expressionDepth == 0,
-      let delay = microseconds(given[0], unit: 1_000_000)
+      let delay = microseconds(args[0], unit: 1_000_000)
     {
       throw .sleeping(ScriptSuspension(until: host.time.microseconds + delay))
     }
-    let isOwn: Bool = object(callee)?.code != nil
-    if !isOwn { expressionDepth += 1 }
-    defer { if !isOwn { expressionDepth -= 1 } }
-    _ = try call(callee, given)
+    let isScriptFunction: Bool = object(callee)?.code != nil
+    if !isScriptFunction { expressionDepth += 1 }
+    defer { if !isScriptFunction { expressionDepth -= 1 } }
+    _ = try call(callee, args)
   }
 
-  /// Adds the rest of an enclosing statement to a sleep, and leaves other stops as they are.
+  /// If `stop` is a sleep, lets `wrap` add the rest of an enclosing statement to it.
   func suspending(_ stop: ScriptStop, _ wrap: (inout ScriptSuspension) -> Void) -> ScriptStop {
     guard case .sleeping(var suspension) = stop else { return stop }
     wrap(&suspension)
     return .sleeping(suspension)
   }
 
-  /// Nil for a call that has nothing to do with time.
-  mutating func timerLibrary(_ name: String, _ given: ScriptArguments) throws(ScriptStop)
+  /// Calls a sleep or timer function. Returns nil if `name` is not one.
+  mutating func timerLibrary(_ name: String, _ args: ScriptArguments) throws(ScriptStop)
     -> ScriptValue?
   {
     switch name {
     case "clearTimeout", "clearInterval":
-      memory.timers.removeAll { .number($0.id) == given[0] }
+      memory.timers.removeAll { .number($0.id) == args[0] }
       return .nothing
     case "setTimeout" where canWait, "setInterval" where canWait:
       try spend(parts: memory.timers.count)
-      let delay: Int64 = microseconds(given[1], unit: 1_000) ?? 1_000
+      let delay: Int64 = microseconds(args[1], unit: 1_000) ?? 1_000
       memory.timerCount += 1
       memory.timers.append(
         ScriptTimer(
           id: memory.timerCount, due: host.time.microseconds + delay,
           interval: name == "setInterval" ? delay : nil,
-          call: [given[0]] + given.values.dropFirst(2)))
+          call: [args[0]] + args.values.dropFirst(2)))
       return .number(memory.timerCount)
     case "setInterval": throw .unknown("timers that repeat")
     case "time.sleep", "setTimeout":
       host.report(
         ServerLimitations.interpreters["this delay", shownAs: "the delay of \(name) here"])
       if name == "time.sleep" { return .nothing }
-      return try call(given[0], ScriptArguments(Array(given.values.dropFirst(2))))
+      return try call(args[0], ScriptArguments(Array(args.values.dropFirst(2))))
     default: return nil
     }
   }

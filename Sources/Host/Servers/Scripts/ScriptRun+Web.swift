@@ -1,10 +1,11 @@
 import Files
 import Tree
 
-// Web frameworks: node's http, express, Flask and FastAPI. Each is a list of routes, and an answer that a function makes.
+// The APIs of Node.js's http, Express, Flask and FastAPI. An application is an object whose `items`
+// are its routes. These functions return nil for a name that they do not implement.
 extension ScriptRun {
   mutating func webLibrary(
-    _ name: String, _ given: ScriptArguments
+    _ name: String, _ args: ScriptArguments
   ) throws(ScriptStop) -> ScriptValue? {
     switch name {
     case "express", "express.Router", "flask.Flask", "fastapi.FastAPI", "flask.Blueprint":
@@ -12,28 +13,28 @@ extension ScriptRun {
       return .object(memory.add(ScriptObject(kind: name == "express.Router" ? "router" : kind)))
     case "http.createServer":
       let server = memory.add(ScriptObject(kind: "http"))
-      memory[server].items = [route("", "", [given[0]])]
+      memory[server].items = [route("", "", [args[0]])]
       return .object(server)
     case "express.static":
-      return record(ScriptFields(["folder": .text(text(given[0]))]), kind: "static")
-    // Every request has been read as these would read it.
+      return record(ScriptFields(["folder": .text(text(args[0]))]), kind: "static")
+    // This middleware only passes the request on, because every body is already parsed.
     case "express.json", "express.urlencoded", "cors", "morgan", "body-parser.json",
       "body-parser.urlencoded":
       return .library("next")
     case "next": return .nothing
     case "flask.jsonify":
-      let value: ScriptValue = given.values.isEmpty ? record(given.named) : given[0]
+      let value: ScriptValue = args.values.isEmpty ? record(args.named) : args[0]
       return page(200, json(try serializable(value)) + "\n", "application/json")
     case "flask.redirect":
-      let answer = page(302, "", "text/html; charset=utf-8")
-      setHeader(answer, "Location", text(given[0]))
-      return answer
+      let response = page(302, "", "text/html; charset=utf-8")
+      setHeader(response, "Location", text(args[0]))
+      return response
     case "flask.render_template", "flask.render_template_string":
       var source =
-        name.hasSuffix("string") ? text(given[0]) : try read("templates/" + text(given[0]))
-      for key in given.named.names {
+        name.hasSuffix("string") ? text(args[0]) : try read("templates/" + text(args[0]))
+      for key in args.named.names {
         for form in ["{{ \(key) }}", "{{\(key)}}"] {
-          source = source.replacing(form, with: text(given.named[key] ?? .nothing))
+          source = source.replacing(form, with: text(args.named[key] ?? .nothing))
         }
       }
       guard !source.contains("{%") else { throw .unknown("conditions and loops in templates") }
@@ -61,79 +62,79 @@ extension ScriptRun {
       ]), kind: "response")
   }
 
-  private mutating func setHeader(_ answer: ScriptValue, _ name: String, _ value: String) {
-    guard case .object(let headers)? = object(answer)?.fields["headers"] else { return }
+  private mutating func setHeader(_ response: ScriptValue, _ name: String, _ value: String) {
+    guard case .object(let headers)? = object(response)?.fields["headers"] else { return }
     for old in memory[headers].fields.names where old.lowercased() == name.lowercased() {
       memory[headers].fields[old] = nil
     }
     memory[headers].fields[name] = .text(value)
   }
 
-  // MARK: Functions of what libraries have made
+  // MARK: Methods of library objects
 
   mutating func webMethod(
-    _ place: Int, _ name: String, _ given: ScriptArguments
+    _ id: Int, _ name: String, _ args: ScriptArguments
   ) throws(ScriptStop) -> ScriptValue? {
-    switch memory[place].kind {
-    case "redis": return try redisMethod(place, name, given)
-    case "response": return try responseMethod(place, name, given)
+    switch memory[id].kind {
+    case "redis": return try redisMethod(id, name, args)
+    case "response": return try responseMethod(id, name, args)
     case "next":
-      memory[place].fields["called"] = .flag(true)
+      memory[id].fields["called"] = .flag(true)
       return .nothing
     case "route":
-      // A decorator takes the function and gives it back.
-      memory[place].items = [given[0]]
-      return given[0]
-    case "file": return try fileMethod(place, name, given)
-    case "request": return try requestMethod(place, name, given)
+      // A route used as a decorator stores the function as its handler and returns it.
+      memory[id].items = [args[0]]
+      return args[0]
+    case "file": return try fileMethod(id, name, args)
+    case "request": return try requestMethod(id, name, args)
     case "http", "express", "router", "flask", "fastapi": break
     default: return nil
     }
-    let value = ScriptValue.object(place)
+    let value = ScriptValue.object(id)
     switch name {
     case "listen":
-      guard case .number(let number) = try port(given[0]) else {
-        throw .unknown("listening on '\(text(given[0]))'")
+      guard case .number(let number) = try port(args[0]) else {
+        throw .unknown("listening on '\(text(args[0]))'")
       }
-      try serve(place, text(given[1]), Int(number))
-      for handler in given.values where object(handler)?.kind == "function" {
+      try serve(id, text(args[1]), Int(number))
+      for handler in args.values where object(handler)?.kind == "function" {
         _ = try call(handler, ScriptArguments())
       }
       return value
     case "run":
-      let address = (given["host"] ?? given.values.first).map { text($0) } ?? "127.0.0.1"
-      let number = try port(given["port"] ?? given.values.dropFirst().first ?? .number(5000))
+      let address = (args["host"] ?? args.values.first).map { text($0) } ?? "127.0.0.1"
+      let number = try port(args["port"] ?? args.values.dropFirst().first ?? .number(5000))
       guard case .number(let port) = number else { return nil }
       try runFlask(
-        place, address, Int(port), isDebugging: given["debug"].map { isTrue($0) } ?? false)
+        id, address, Int(port), isDebugging: args["debug"].map { isTrue($0) } ?? false)
       return .nothing
     case "use":
-      let isPath = if case .text = given[0] { true } else { false }
-      let path = isPath ? text(given[0]) : ""
-      let own = route("use", path, Array(given.values.dropFirst(isPath ? 1 : 0)))
-      memory[place].items.append(own)
+      let isPath = if case .text = args[0] { true } else { false }
+      let path = isPath ? text(args[0]) : ""
+      let newRoute = route("use", path, Array(args.values.dropFirst(isPath ? 1 : 0)))
+      memory[id].items.append(newRoute)
       return value
     case "route" where language == .javaScript: return nil
     case "get", "post", "put", "patch", "delete", "all", "route":
-      if memory[place].kind == "express", name == "get", given.values.count == 1 { return .nothing }
+      if memory[id].kind == "express", name == "get", args.values.count == 1 { return .nothing }
       var methods = [name == "all" || name == "route" ? "" : name.uppercased()]
       if name == "route" {
         methods =
-          try given["methods"].map { value throws(ScriptStop) in
+          try args["methods"].map { value throws(ScriptStop) in
             try items(of: value).map { text($0) }
           } ?? ["GET"]
       }
-      let own = route(
-        methods.joined(separator: " "), text(given[0]), Array(given.values.dropFirst()))
-      memory[place].items.append(own)
-      // In Python the function follows.
-      return language == .python ? .method(own, "take") : value
+      let newRoute = route(
+        methods.joined(separator: " "), text(args[0]), Array(args.values.dropFirst()))
+      memory[id].items.append(newRoute)
+      // Python returns a decorator, which receives the handler.
+      return language == .python ? .method(newRoute, "take") : value
     case "register_blueprint":
-      let prefix = given["url_prefix"].map { text($0) } ?? ""
-      for item in object(given[0])?.items ?? [] {
+      let prefix = args["url_prefix"].map { text($0) } ?? ""
+      for item in object(args[0])?.items ?? [] {
         guard let route = object(item) else { continue }
         let path = prefix + text(route.fields["path"] ?? .nothing)
-        memory[place].items.append(
+        memory[id].items.append(
           self.route(text(route.fields["method"] ?? .nothing), path, route.items))
       }
       return .nothing
@@ -143,21 +144,21 @@ extension ScriptRun {
   }
 
   private mutating func requestMethod(
-    _ place: Int, _ name: String, _ given: ScriptArguments
+    _ id: Int, _ name: String, _ args: ScriptArguments
   ) throws(ScriptStop) -> ScriptValue? {
-    let fields = memory[place].fields
+    let fields = memory[id].fields
     switch name {
     case "get_json": return fields["json"]
     case "get", "header":
-      return fields["headers"].flatMap { object($0) }.flatMap { field(text(given[0]), of: $0) }
+      return fields["headers"].flatMap { object($0) }.flatMap { field(text(args[0]), of: $0) }
         ?? .nothing
     case "on":
-      // The whole body has come already.
-      let event = text(given[0])
+      // The whole body has already arrived, so the listener is called at once.
+      let event = text(args[0])
       let body = fields["data"] ?? .nothing
-      if event == "data", isTrue(body) { _ = try call(given[1], ScriptArguments([body])) }
-      if event == "end" { _ = try call(given[1], ScriptArguments()) }
-      return .object(place)
+      if event == "data", isTrue(body) { _ = try call(args[1], ScriptArguments([body])) }
+      if event == "end" { _ = try call(args[1], ScriptArguments()) }
+      return .object(id)
     default: return nil
     }
   }
@@ -177,7 +178,7 @@ extension ScriptRun {
     memory.listeners.append((number, app))
   }
 
-  /// Flask's own server, with what it says.
+  /// Starts Flask's development server and prints its banner.
   mutating func runFlask(
     _ app: Int, _ address: String, _ port: Int, isDebugging: Bool
   ) throws(ScriptStop) {
@@ -199,9 +200,9 @@ extension ScriptRun {
   }
 
   private mutating func fileMethod(
-    _ place: Int, _ name: String, _ given: ScriptArguments
+    _ id: Int, _ name: String, _ args: ScriptArguments
   ) throws(ScriptStop) -> ScriptValue? {
-    let path = memory[place].fields["path"].map { text($0) } ?? ""
+    let path = memory[id].fields["path"].map { text($0) } ?? ""
     switch name {
     case "read": return .text(try read(path))
     case "readlines":
@@ -211,66 +212,66 @@ extension ScriptRun {
       return list(texts.filter { !$0.isEmpty }.map { .text($0) })
     case "write":
       let old = (try? host.read(FilePath.absolute(path, in: host.folder))) ?? ""
-      try write(path, old + decoded(given[0]))
+      try write(path, old + decoded(args[0]))
       return .nothing
     case "close", "flush": return .nothing
     default: return nil
     }
   }
 
-  // MARK: Answers of node
+  // MARK: Node.js responses
 
   private mutating func responseMethod(
-    _ place: Int, _ name: String, _ given: ScriptArguments
+    _ id: Int, _ name: String, _ args: ScriptArguments
   ) throws(ScriptStop) -> ScriptValue? {
-    let answer = ScriptValue.object(place)
+    let response = ScriptValue.object(id)
     func add(_ run: inout ScriptRun, _ text: String) {
-      let old = run.memory[place].fields["body"].map { run.text($0) } ?? ""
-      run.memory[place].fields["body"] = .text(old + text)
+      let old = run.memory[id].fields["body"].map { run.text($0) } ?? ""
+      run.memory[id].fields["body"] = .text(old + text)
     }
     switch name {
     case "status", "writeHead", "sendStatus":
-      memory[place].fields["status"] = given[0]
-      if let headers = object(given[given.values.count - 1]), name == "writeHead" {
+      memory[id].fields["status"] = args[0]
+      if let headers = object(args[args.values.count - 1]), name == "writeHead" {
         for key in headers.fields.names {
-          setHeader(answer, key, text(headers.fields[key] ?? .nothing))
+          setHeader(response, key, text(headers.fields[key] ?? .nothing))
         }
       }
-      if name == "sendStatus", case .number(let status) = given[0] {
+      if name == "sendStatus", case .number(let status) = args[0] {
         add(&self, HTTPStatus.reason(of: Int(clamping: status)))
-        memory[place].fields["isDone"] = .flag(true)
+        memory[id].fields["isDone"] = .flag(true)
       }
     case "set", "header", "setHeader", "type", "append":
       if name == "type" {
-        setHeader(answer, "Content-Type", text(given[0]))
+        setHeader(response, "Content-Type", text(args[0]))
       } else {
-        setHeader(answer, text(given[0]), text(given[1]))
+        setHeader(response, text(args[0]), text(args[1]))
       }
-    case "write": add(&self, text(given[0]))
+    case "write": add(&self, text(args[0]))
     case "end":
-      if !given.values.isEmpty { add(&self, text(given[0])) }
-      memory[place].fields["isDone"] = .flag(true)
+      if !args.values.isEmpty { add(&self, text(args[0])) }
+      memory[id].fields["isDone"] = .flag(true)
     case "send", "json":
-      let isText = if case .text = given[0] { name == "send" } else { false }
-      let old = object(memory[place].fields["headers"] ?? .nothing)?.fields.names ?? []
+      let isText = if case .text = args[0] { name == "send" } else { false }
+      let old = object(memory[id].fields["headers"] ?? .nothing)?.fields.names ?? []
       if !old.contains(where: { $0.lowercased() == "content-type" }) {
         setHeader(
-          answer, "Content-Type",
+          response, "Content-Type",
           isText ? "text/html; charset=utf-8" : "application/json; charset=utf-8")
       }
-      add(&self, isText ? text(given[0]) : json(given[0]))
-      memory[place].fields["isDone"] = .flag(true)
+      add(&self, isText ? text(args[0]) : json(args[0]))
+      memory[id].fields["isDone"] = .flag(true)
     case "sendFile":
-      let path = text(given[0])
-      setHeader(answer, "Content-Type", MediaType.of(path) ?? "application/octet-stream")
+      let path = text(args[0])
+      setHeader(response, "Content-Type", MediaType.of(path) ?? "application/octet-stream")
       add(&self, try read(path))
-      memory[place].fields["isDone"] = .flag(true)
+      memory[id].fields["isDone"] = .flag(true)
     case "redirect":
-      memory[place].fields["status"] = .number(302)
-      setHeader(answer, "Location", text(given[given.values.count - 1]))
-      memory[place].fields["isDone"] = .flag(true)
+      memory[id].fields["status"] = .number(302)
+      setHeader(response, "Location", text(args[args.values.count - 1]))
+      memory[id].fields["isDone"] = .flag(true)
     default: return nil
     }
-    return answer
+    return response
   }
 }

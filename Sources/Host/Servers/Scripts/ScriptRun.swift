@@ -1,26 +1,41 @@
 import Files
 
-/// Runs a script's code in a host.
+/// A tree-walking interpreter for a subset of Python and JavaScript. One value lasts for one call
+/// into the script, such as startup, a request or a timer. `ScriptServer` keeps `memory` between
+/// calls.
+///
+/// Objects and scopes are indices into `memory`. All work is counted in `effort`, so a script stops
+/// at the same point on every machine. A feature that is not simulated throws a `ScriptStop` that
+/// the script cannot catch, and is reported as a limitation rather than as the script's error.
+///
+/// This file has variables, statements and calls. The extensions are:
+/// - The language: `+Expressions` (operators), `+Values` (truth, formatting, JSON and indexing) and
+///   `+Methods` (methods of strings, lists and dictionaries).
+/// - Libraries: `+Modules` (imports), `+Libraries` (built-ins and the standard library), `+Waiting`
+///   (sleep and timers) and `+Redis` (Redis clients).
+/// - Web applications: `+Web` (the APIs of Node.js's http, Express, Flask and FastAPI) and
+///   `+Requests` (routing a request to their handlers).
 struct ScriptRun {
   let language: ScriptLanguage
   var memory: ScriptMemory
   var host: ServerHost
-  /// The scope of the file that runs.
+  /// The scope of the current module.
   var globals = 0
-  /// The step count and the call depth; both are limited.
   let effort = ScriptEffort()
+  /// The call depth, which is limited.
   var depth = 0
-  /// The number of expressions that wait for the running code's result.
+  /// The number of enclosing expressions that need the running code's result. A script can sleep
+  /// only when this is 0.
   var expressionDepth: Int = 0
   /// False where simulated time cannot pass, such as during a request.
   var canWait: Bool = false
-  /// The line that is at work.
+  /// The current line, for error messages.
   var line = 1
   /// The file that could not be parsed.
   var failedFile: String?
   /// The variable of the latest `getenv`, if it was not set.
   var unsetVariable: String?
-  /// The request that is being answered.
+  /// The request being handled.
   var request = ScriptValue.nothing
   /// The error that is being handled: a bare `raise` throws it again.
   private(set) var caught = ScriptValue.nothing
@@ -31,12 +46,13 @@ struct ScriptRun {
     self.host = host
   }
 
+  /// Where control goes after a statement.
   enum Flow {
     case next, leave, again
     case give(ScriptValue)
   }
 
-  // MARK: Making things
+  // MARK: Allocation
 
   mutating func list(_ items: [ScriptValue], isTuple: Bool = false) -> ScriptValue {
     .object(
@@ -55,7 +71,8 @@ struct ScriptRun {
       .object(memory.add(ScriptObject(kind: "error", fields: fields, failure: failure))))
   }
 
-  /// The call behind an error that the script has not caught, or else the error itself.
+  /// The failed operation that caused an uncaught error, or else the error with its source
+  /// location.
   func failure(of raised: ScriptValue) -> FailedCall {
     let error: ScriptObject? = object(raised)
     if let failure = error?.failure { return failure }
@@ -69,16 +86,16 @@ struct ScriptRun {
   }
 
   func object(_ value: ScriptValue) -> ScriptObject? {
-    if case .object(let place) = value { memory[place] } else { nil }
+    if case .object(let id) = value { memory[id] } else { nil }
   }
 
   // MARK: Names
 
   func find(_ name: String, from scope: Int) -> ScriptValue? {
-    var place: Int? = scope
-    while let here = place {
+    var current: Int? = scope
+    while let here = current {
       if let value = memory[here].fields[name] { return value }
-      place = memory[here].parent
+      current = memory[here].parent
     }
     return nil
   }
@@ -95,21 +112,23 @@ struct ScriptRun {
       let isShared = memory[scope].shared.contains(name)
       return memory[isShared ? root(of: scope) : scope].fields[name] = value
     }
-    var place: Int = scope
-    while memory[place].fields[name] == nil, let parent = memory[place].parent { place = parent }
-    if memory[place].constants.contains(name) {
+    var owner: Int = scope
+    while memory[owner].fields[name] == nil, let parent = memory[owner].parent { owner = parent }
+    if memory[owner].constants.contains(name) {
       throw error("TypeError", "Assignment to constant variable.")
     }
-    memory[place].fields[name] = value
+    memory[owner].fields[name] = value
   }
 
-  /// The scope of the file that a scope belongs to.
+  /// The module scope that encloses a scope.
   func root(of scope: Int) -> Int {
-    var place = scope
-    while let parent = memory[place].parent { place = parent }
-    return place
+    var current = scope
+    while let parent = memory[current].parent { current = parent }
+    return current
   }
 
+  /// Assigns a value to a target, destructuring it if necessary. `isNew` declares the names in
+  /// `scope`.
   mutating func put(
     _ value: ScriptValue, into target: ScriptTarget, _ scope: Int, isNew: Bool = false
   ) throws(ScriptStop) {
@@ -119,29 +138,29 @@ struct ScriptRun {
     case .member(let object, let name):
       let owner: ScriptValue = try evaluate(object, scope)
       if case .library(let module) = owner { throw .unknown("setting '\(module).\(name)'") }
-      guard case .object(let place) = owner else {
+      guard case .object(let id) = owner else {
         throw error("TypeError", "Cannot set properties of undefined (setting '\(name)')")
       }
-      memory[place].fields[name] = value
+      memory[id].fields[name] = value
     case .index(let object, let key):
-      guard case .object(let place) = try evaluate(object, scope) else {
+      guard case .object(let id) = try evaluate(object, scope) else {
         throw error("TypeError", "object does not support item assignment")
       }
       let key = try evaluate(key, scope)
-      if memory[place].kind == "list", case .number(let number) = key {
-        let index = number < 0 ? memory[place].items.count + Int(number) : Int(clamping: number)
-        guard index >= 0, index <= memory[place].items.count else {
+      if memory[id].kind == "list", case .number(let number) = key {
+        let index = number < 0 ? memory[id].items.count + Int(number) : Int(clamping: number)
+        guard index >= 0, index <= memory[id].items.count else {
           throw error("IndexError", "list assignment index out of range")
         }
-        if index == memory[place].items.count {
-          memory[place].items.append(value)
+        if index == memory[id].items.count {
+          memory[id].items.append(value)
         } else {
-          memory[place].items[index] = value
+          memory[id].items[index] = value
         }
       } else {
-        // Names are looked for one by one.
-        try spend(parts: memory[place].fields.names.count)
-        memory[place].fields[text(key)] = value
+        // Field lookup is a linear search.
+        try spend(parts: memory[id].fields.names.count)
+        memory[id].fields[text(key)] = value
       }
     case .list(let targets):
       let items = try items(of: value)
@@ -187,16 +206,18 @@ struct ScriptRun {
   func spend(making value: ScriptValue) throws(ScriptStop) {
     switch value {
     case .text(let text): try spend(parts: text.utf8.count)
-    case .object(let place) where memory[place].kind == "list":
-      try spend(parts: memory[place].items.count)
+    case .object(let id) where memory[id].kind == "list":
+      try spend(parts: memory[id].items.count)
     default: return
     }
   }
 
   mutating func run(_ body: [ScriptStatement], _ scope: Int) throws(ScriptStop) -> Flow {
     // JavaScript can call a function above its declaration.
-    for case .define(let function, _, _) in language == .javaScript ? body : [] {
-      declare(function.name, closure(function, scope), in: scope)
+    if language == .javaScript {
+      for case .define(let function, _, _) in body {
+        declare(function.name, closure(function, scope), in: scope)
+      }
     }
     for (index, statement) in body.enumerated() {
       if language == .javaScript, case .define = statement { continue }
@@ -215,10 +236,10 @@ struct ScriptRun {
   ) throws(ScriptStop) -> Flow {
     try step()
     switch statement {
-    case .expression(.call(let callee, let given), let line) where language == .python:
+    case .expression(.call(let callee, let argumentList), let line) where language == .python:
       self.line = line
       let function: ScriptValue = try evaluate(callee, scope)
-      try run(call: function, try arguments(given, scope))
+      try run(call: function, try arguments(argumentList, scope))
     case .expression(let value, let line):
       self.line = line
       _ = try evaluate(value, scope)
@@ -230,8 +251,8 @@ struct ScriptRun {
       self.line = line
       var value = closure(function, scope)
       for decorator in decorators.reversed() {
-        let change = try evaluate(decorator, scope)
-        value = try call(change, ScriptArguments([value]))
+        let decorate = try evaluate(decorator, scope)
+        value = try call(decorate, ScriptArguments([value]))
       }
       declare(function.name, value, in: scope)
     case .choice(let cases, let otherwise):
@@ -241,7 +262,7 @@ struct ScriptRun {
       return try run(otherwise, scope)
     case .loop(let condition, let body):
       while isTrue(try evaluate(condition, scope)) {
-        if let flow = try pass(body, scope, of: statement) { return flow }
+        if let flow = try iterate(body, scope, of: statement) { return flow }
       }
     case .each(let target, let list, let ofKeys, let body):
       let value = try evaluate(list, scope)
@@ -250,25 +271,25 @@ struct ScriptRun {
     case .eachValue(let target, var items, let body):
       while let item = items.popFirst() {
         try put(item, into: target, scope, isNew: true)
-        if let flow = try pass(body, scope, of: .eachValue(target, items, body)) { return flow }
+        if let flow = try iterate(body, scope, of: .eachValue(target, items, body)) { return flow }
       }
     case .resumedLoop(let rest, let loop):
-      if let flow = try pass(rest, scope, of: loop) { return flow }
+      if let flow = try iterate(rest, scope, of: loop) { return flow }
       return try run(loop, scope)
-    case .resumedCall(let rest, let own): _ = try run(function: rest, own)
+    case .resumedCall(let rest, let callScope): _ = try run(function: rest, callScope)
     case .block(let body):
       return try run(body, memory.add(ScriptObject(kind: "scope", parent: scope)))
     case .freeze(let names): memory[scope].constants += names
-    case .count(let start, let condition, let change, let body):
+    case .count(let start, let condition, let update, let body):
       _ = try run(start, scope)
       while try condition.map({ value throws(ScriptStop) in isTrue(try evaluate(value, scope)) })
         ?? true
       {
-        if let flow = try pass(body, scope, of: statement) { return flow }
-        if let change { _ = try evaluate(change, scope) }
+        if let flow = try iterate(body, scope, of: statement) { return flow }
+        if let update { _ = try evaluate(update, scope) }
       }
-    case .attempt(let body, let catches, let last):
-      return try attempt(body, catches, last, scope)
+    case .attempt(let body, let catches, let finallyBody):
+      return try attempt(body, catches, finallyBody, scope)
     case .raise(let value, let line):
       self.line = line
       guard let value else { throw .raised(caught) }
@@ -286,9 +307,9 @@ struct ScriptRun {
     return .next
   }
 
-  /// Runs one iteration of a loop; returns the flow that ends the loop, or nil to continue.
-  /// - Parameter loop: the statement that runs the further iterations.
-  private mutating func pass(
+  /// Runs one iteration of a loop. Returns the flow that ends the loop, or nil to continue.
+  /// - Parameter loop: The statement that runs the remaining iterations after a sleep.
+  private mutating func iterate(
     _ body: [ScriptStatement], _ scope: Int, of loop: ScriptStatement
   ) throws(ScriptStop) -> Flow? {
     try step()
@@ -308,27 +329,30 @@ struct ScriptRun {
   }
 
   private mutating func attempt(
-    _ body: [ScriptStatement], _ catches: [ScriptCatch], _ last: [ScriptStatement], _ scope: Int
+    _ body: [ScriptStatement], _ catches: [ScriptCatch], _ finallyBody: [ScriptStatement],
+    _ scope: Int
   ) throws(ScriptStop) -> Flow {
     var outcome: Result<Flow, ScriptStop>
     do throws(ScriptStop) { outcome = .success(try run(body, scope)) } catch {
       outcome = .failure(
-        suspending(error) { $0.rest = [.attempt($0.rest, catches, finally: last)] })
+        suspending(error) { $0.rest = [.attempt($0.rest, catches, finally: finallyBody)] })
       if case .raised(let value) = error,
-        let fitting = catches.first(where: { takes(value, $0.kinds) })
+        let catchClause = catches.first(where: { isCaught(value, by: $0.kinds) })
       {
         let outer = caught
         caught = value
         defer { caught = outer }
         do throws(ScriptStop) {
-          if let name = fitting.name { try put(value, into: name, scope, isNew: true) }
-          outcome = .success(try run(fitting.body, scope))
+          if let name = catchClause.name { try put(value, into: name, scope, isNew: true) }
+          outcome = .success(try run(catchClause.body, scope))
         } catch {
           // The rest of the handler catches the error again, so that a bare `raise` still has it.
           outcome = .failure(
             suspending(error) {
               let handler = ScriptCatch(kinds: [], name: nil, body: $0.rest)
-              $0.rest = [.attempt([.raise(.value(value), line: line)], [handler], finally: last)]
+              $0.rest = [
+                .attempt([.raise(.value(value), line: line)], [handler], finally: finallyBody)
+              ]
               $0.roots.append(value)
             })
         }
@@ -338,15 +362,15 @@ struct ScriptRun {
     case .failure(.host), .failure(.sleeping): return try outcome.get()
     default: break
     }
-    // A sleep would lose the outcome.
+    // Prevent `finally` from sleeping, because a suspension would lose the outcome.
     expressionDepth += 1
     defer { expressionDepth -= 1 }
-    let end = try run(last, scope)
+    let end = try run(finallyBody, scope)
     if case .next = end { return try outcome.get() }
     return end
   }
 
-  private func takes(_ value: ScriptValue, _ kinds: [String]) -> Bool {
+  private func isCaught(_ value: ScriptValue, by kinds: [String]) -> Bool {
     let name = object(value)?.fields["name"].map { text($0) } ?? ""
     let parents: [String] =
       switch name {
@@ -386,13 +410,13 @@ struct ScriptRun {
     switch callee {
     case .library(let name): return try callLibrary(name, arguments)
     case .method(let value, let name): return try callMethod(value, name, arguments)
-    case .object(let place):
-      if memory[place].kind == "router" { return try callMethod(callee, "handle", arguments) }
-      guard let function = memory[place].code else { break }
+    case .object(let id):
+      if memory[id].kind == "router" { return try callMethod(callee, "handle", arguments) }
+      guard let function = memory[id].code else { break }
       guard depth < 40 else { throw .unknown("calls that are nested so deeply") }
       depth += 1
       defer { depth -= 1 }
-      let scope = memory.add(ScriptObject(kind: "scope", parent: memory[place].parent))
+      let scope = memory.add(ScriptObject(kind: "scope", parent: memory[id].parent))
       var values: ArraySlice<ScriptValue> = arguments.values[...]
       var named: ScriptFields = arguments.named
       for target in function.parameters {

@@ -1,25 +1,26 @@
 import Files
 import Tree
 
-/// A user's script that waits for connections or sleeps: its memory, and how it is run.
+/// A running Python or Node.js script, which serves requests or sleeps. Each call creates a
+/// `ScriptRun` over the saved memory.
 struct ScriptServer: Sendable {
-  /// The work that follows when the file has run: `flask run` lets its application listen.
+  /// Runs after the main file. For example, `flask run` starts the application's listener here.
   typealias Finish = @Sendable (inout ScriptRun) throws(ScriptStop) -> Void
 
   private let language: ScriptLanguage
   private var memory: ScriptMemory
   private let file: String
   private let finish: Finish
-  /// The texts that it was started from, where it begins anew when they change.
+  /// In auto-reload mode, the source files as they were loaded. A change restarts the script.
   private var watched: [(path: String, text: String)] = []
   private let canWait: Bool
   private var wakeCount: Int = 0
 
   /// A loop that may never end counts as periodic work after this many iterations.
-  private static let patience: Int = 10
+  private static let periodicThreshold: Int = 10
 
-  /// Runs a script until it ends or sleeps. One that then waits for nothing has done its work.
-  /// - Parameter variables: its environment, where the host has none any more.
+  /// Runs a script until it ends or sleeps. It exits with 0 if it has no listeners or timers left.
+  /// - Parameter variables: The environment for a restart, when the host no longer provides it.
   init(
     _ language: ScriptLanguage, _ file: String, code: String? = nil, isWatching: Bool = false,
     variables: [String: String]? = nil, _ host: inout ServerHost,
@@ -48,7 +49,7 @@ struct ScriptServer: Sendable {
       memory.suspension?.isEndless ?? memory.timers.contains { $0.interval != nil }
     return ServerAlarm(
       time: time, isFirst: wakeCount == 0,
-      isPeriodic: isEndless && wakeCount >= Self.patience || !memory.listeners.isEmpty)
+      isPeriodic: isEndless && wakeCount >= Self.periodicThreshold || !memory.listeners.isEmpty)
   }
 
   mutating func wake(_ host: inout ServerHost) throws(ServerHalt) {
@@ -63,7 +64,7 @@ struct ScriptServer: Sendable {
     }
   }
 
-  /// Does a part of the main script's work, and exits if nothing is left to wait for.
+  /// Runs `work` as part of the main script, and exits if nothing is left to wait for.
   private mutating func advance(
     _ host: inout ServerHost, _ work: (inout ScriptRun) throws(ScriptStop) -> Void
   ) throws(ServerHalt) {
@@ -80,7 +81,7 @@ struct ScriptServer: Sendable {
     reportBuffering(&host)
   }
 
-  /// Without a terminal, Python holds back what a long-running script prints.
+  /// Notes that real Python would buffer this long-running script's output without a terminal.
   private func reportBuffering(_ host: inout ServerHost) {
     guard let suspension = memory.suspension, memory.hasBufferedOutput,
       suspension.isEndless || suspension.until - host.time.microseconds > 10_000_000,
@@ -96,7 +97,7 @@ struct ScriptServer: Sendable {
     return run
   }
 
-  /// Says why a script stops, as its interpreter does.
+  /// Prints the error as the real interpreter does, and converts it to a `ServerHalt`.
   private static func end(
     _ stop: ScriptStop, _ run: inout ScriptRun, _ host: inout ServerHost
   ) -> ServerHalt {
@@ -129,7 +130,7 @@ struct ScriptServer: Sendable {
     throw .exit(0)
   }
 
-  /// The framework that answers on a port: `express`, `flask`.
+  /// The framework that serves a port, such as `express` or `flask`.
   func framework(on port: UInt16) -> String {
     memory.listeners.first { $0.port == port }.map { memory[$0.object].kind } ?? ""
   }

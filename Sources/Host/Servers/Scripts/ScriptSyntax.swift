@@ -1,11 +1,11 @@
-/// An expression of a script. JavaScript and Python come to the same few forms.
+/// An expression in the syntax tree that JavaScript and Python share.
 indirect enum ScriptExpression: Sendable {
   case value(ScriptValue)
   case name(String)
-  /// A text with values in it.
+  /// An f-string or a template literal.
   case template([ScriptExpression])
   case list([ScriptArgument], isTuple: Bool = false)
-  /// Members; one without a name brings all members of another object.
+  /// A dictionary or object literal. A member without a key spreads another object.
   case record([(key: ScriptExpression?, value: ScriptExpression)])
   case function(ScriptFunction)
   case member(ScriptExpression, String, isOptional: Bool)
@@ -20,7 +20,7 @@ indirect enum ScriptExpression: Sendable {
   /// `[f(x) for x in y if z]`.
   case each(ScriptExpression, ScriptTarget, in: ScriptExpression, where: ScriptExpression?)
 
-  /// True when the expression makes a new text or list, which may be longer than its inputs.
+  /// True if the expression can create a string or list that is longer than its inputs.
   var isMaking: Bool {
     switch self {
     case .template, .list, .slice, .call, .binary, .each: true
@@ -46,7 +46,8 @@ indirect enum ScriptTarget: Sendable {
   case record([(key: String, target: ScriptTarget)])
   /// A target with a default value.
   case preset(ScriptTarget, ScriptExpression)
-  /// All that is left of a list. Nested, it is `**name`: the remaining keyword arguments.
+  /// `*name` or `...name`: the remaining items. When nested, it is `**name`: the remaining keyword
+  /// arguments.
   case rest(ScriptTarget)
 }
 
@@ -59,36 +60,39 @@ struct ScriptFunction: Sendable {
 
 indirect enum ScriptStatement: Sendable {
   case expression(ScriptExpression, line: Int)
-  /// Puts a new name into the scope.
+  /// Declares a variable in the current scope.
   case declare(ScriptTarget, ScriptExpression?, line: Int)
   case define(ScriptFunction, decorators: [ScriptExpression], line: Int)
   case choice(
     [(condition: ScriptExpression, body: [ScriptStatement])], otherwise: [ScriptStatement])
   case loop(ScriptExpression, [ScriptStatement])
+  /// A loop over a collection. `ofKeys` is true for JavaScript's `for … in`.
   case each(ScriptTarget, in: ScriptExpression, ofKeys: Bool, [ScriptStatement])
+  /// A C-style `for` loop: initializers, condition, update and body.
   case count([ScriptStatement], ScriptExpression?, ScriptExpression?, [ScriptStatement])
   case attempt([ScriptStatement], [ScriptCatch], finally: [ScriptStatement])
   case raise(ScriptExpression?, line: Int)
   case give(ScriptExpression?)
   case leave
   case goOn
-  /// Names that mean those of the whole file (`global`).
+  /// `global` or `nonlocal`: assignments to these names go to the module's scope.
   case share([String])
   /// Makes names that were just declared constant.
   case freeze([String])
   /// A block with a scope of its own.
   case block([ScriptStatement])
 
-  // What remains of a statement after a sleep.
+  // The parser never produces the following cases. They hold the rest of a statement that a sleep
+  // interrupted.
 
   case eachValue(ScriptTarget, ArraySlice<ScriptValue>, [ScriptStatement])
-  /// The rest of an iteration, and the loop's further ones.
+  /// The rest of the current iteration, followed by the remaining iterations.
   case resumedLoop([ScriptStatement], then: ScriptStatement)
   case resumedCall([ScriptStatement], scope: Int)
 }
 
 struct ScriptCatch: Sendable {
-  /// The kinds of errors that it takes; empty for all.
+  /// The error classes to catch; empty to catch all.
   let kinds: [String]
   let name: ScriptTarget?
   let body: [ScriptStatement]
@@ -96,7 +100,7 @@ struct ScriptCatch: Sendable {
 
 enum ScriptLanguage: Hashable, Sendable { case javaScript, python }
 
-/// A mistake in a script, or something in it that the model does not know.
+/// A syntax error, or a construct that is not simulated.
 struct ScriptProblem: Error, Hashable {
   let line: Int
   /// The error's class; nil if `text` names a construct that is not simulated.

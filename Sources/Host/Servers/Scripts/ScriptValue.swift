@@ -4,19 +4,19 @@ indirect enum ScriptValue: Hashable, Sendable {
   case nothing
   case flag(Bool)
   case number(Int64)
-  /// As it was written: the model shows it and does not calculate with it.
+  /// A floating-point number, kept as text. It can be printed but not used in arithmetic.
   case decimal(String)
   case text(String)
   /// Python's `bytes`, as UTF-8.
   case bytes(String)
   case object(Int)
-  /// A function or module that the language brings, by name: `os.getenv`.
+  /// A built-in or library function or module, such as `os.getenv`.
   case library(String)
-  /// A function of a value that the language brings: `name.upper`.
+  /// A built-in method bound to its receiver, such as `name.upper`.
   case method(ScriptValue, String)
 }
 
-/// Names with values in the order in which they came.
+/// A dictionary that keeps its insertion order.
 struct ScriptFields: Sendable {
   private(set) var names: [String] = []
   private(set) var values: [ScriptValue] = []
@@ -29,10 +29,10 @@ struct ScriptFields: Sendable {
     get { names.firstIndex(of: name).map { values[$0] } }
     set {
       switch (names.firstIndex(of: name), newValue) {
-      case (let place?, let value?): values[place] = value
-      case (let place?, nil):
-        names.remove(at: place)
-        values.remove(at: place)
+      case (let index?, let value?): values[index] = value
+      case (let index?, nil):
+        names.remove(at: index)
+        values.remove(at: index)
       case (nil, let value?):
         names.append(name)
         values.append(value)
@@ -49,102 +49,103 @@ struct ScriptArguments {
 
   init(_ values: [ScriptValue] = []) { self.values = values }
 
-  subscript(place: Int) -> ScriptValue { values.indices.contains(place) ? values[place] : .nothing }
+  subscript(index: Int) -> ScriptValue { values.indices.contains(index) ? values[index] : .nothing }
   subscript(name: String) -> ScriptValue? { named[name] }
 }
 
-/// Something in a script's memory.
+/// An object on a script's heap.
 struct ScriptObject: Sendable {
-  /// `list`, `record`, `scope`, `function`, or what a library has made: `express`.
+  /// `list`, `record`, `scope`, `function`, or a library's type, such as `express`.
   var kind: String
   var items: [ScriptValue] = []
   var fields = ScriptFields()
-  /// A function's code; the scope around it is `parent`, as for a scope.
+  /// The code, if the object is a function.
   var code: ScriptFunction?
+  /// The enclosing scope of a function or a scope.
   var parent: Int?
-  /// Names of a scope that mean those of the file.
+  /// The names that a scope has declared `global` or `nonlocal`.
   var shared: [String] = []
   /// The names of a scope that cannot be assigned.
   var constants: [String] = []
   /// True for a list that Python calls a tuple.
   var isTuple: Bool = false
-  /// The call behind an error.
+  /// For an error, the failed operation that caused it.
   var failure: FailedCall?
   /// True for `os.environ` and `process.env`.
   var isEnvironment: Bool = false
 }
 
-/// All that a script has: its objects, and what it has told its host to do.
+/// A script's state between runs: its heap, modules, listeners and timers.
 struct ScriptMemory: Sendable {
-  /// The environment that the script was started with; a host has it only then.
+  /// A copy of the environment, because `ServerHost` provides it only at startup.
   var variables: [String: String] = [:]
   private(set) var objects: [ScriptObject?] = []
   private var free: [Int] = []
   /// Modules that were loaded, by path or name.
   var modules: [(name: String, value: ScriptValue)] = []
-  /// What takes SIGTERM.
+  /// How the script handles SIGTERM.
   enum Termination: Sendable { case defaultAction, framework, handler }
   var termination: Termination = .defaultAction
-  /// Which object answers on a port.
+  /// The application object that serves each port.
   var listeners: [(port: UInt16, object: Int)] = []
   var suspension: ScriptSuspension?
   var timers: [ScriptTimer] = []
   var timerCount: Int64 = 0
-  /// True once JavaScript has met `null`, which the model does not tell from `undefined`.
+  /// True once a script has used `null`, which the interpreter treats as `undefined`.
   var hasNull: Bool = false
   /// True once Python has printed without flushing.
   var hasBufferedOutput: Bool = false
 
   mutating func add(_ object: ScriptObject) -> Int {
-    guard let place = free.popLast() else {
+    guard let index = free.popLast() else {
       objects.append(object)
       return objects.count - 1
     }
-    objects[place] = object
-    return place
+    objects[index] = object
+    return index
   }
 
-  subscript(place: Int) -> ScriptObject {
-    get { objects[place] ?? ScriptObject(kind: "record") }
+  subscript(index: Int) -> ScriptObject {
+    get { objects[index] ?? ScriptObject(kind: "record") }
     _modify {
       // The object is taken out while it is changed: a second reference would force a copy at each change.
-      var object = objects[place] ?? ScriptObject(kind: "record")
-      objects[place] = nil
-      defer { objects[place] = object }
+      var object = objects[index] ?? ScriptObject(kind: "record")
+      objects[index] = nil
+      defer { objects[index] = object }
       yield &object
     }
   }
 
-  /// Frees unreachable objects: the scopes of requests that were answered.
+  /// Frees unreachable objects, such as the scopes of finished requests.
   mutating func clean() {
     let roots: [ScriptValue] = (suspension?.roots ?? []) + timers.flatMap(\.call)
     var isKept = [Bool](repeating: false, count: objects.count)
-    var open = roots + modules.map(\.value) + listeners.map { .object($0.object) }
-    while let value = open.popLast() {
+    var pending = roots + modules.map(\.value) + listeners.map { .object($0.object) }
+    while let value = pending.popLast() {
       switch value {
-      case .method(let inner, _): open.append(inner)
-      case .object(let place) where !isKept[place]:
-        isKept[place] = true
-        guard let object = objects[place] else { continue }
-        open += object.items + object.fields.values
-        if let parent = object.parent { open.append(.object(parent)) }
+      case .method(let inner, _): pending.append(inner)
+      case .object(let index) where !isKept[index]:
+        isKept[index] = true
+        guard let object = objects[index] else { continue }
+        pending += object.items + object.fields.values
+        if let parent = object.parent { pending.append(.object(parent)) }
       default: continue
       }
     }
-    for place in objects.indices where !isKept[place] && objects[place] != nil {
-      objects[place] = nil
-      free.append(place)
+    for index in objects.indices where !isKept[index] && objects[index] != nil {
+      objects[index] = nil
+      free.append(index)
     }
   }
 }
 
-/// Why a script stops where it is.
+/// The reason that execution unwinds.
 enum ScriptStop: Error {
   /// An error that the script can catch: an object with `name` and `message`.
   case raised(ScriptValue)
-  /// The host's own: the script ends, or waits.
+  /// The script exits, or waits for another machine.
   case host(ServerHalt)
-  /// Something that the model does not know.
+  /// A feature that is not simulated.
   case unknown(String)
   case sleeping(ScriptSuspension)
 }

@@ -1,18 +1,20 @@
-/// How far each upstream's round has come, kept from request to request.
+/// The load-balancing state of each upstream, which persists between requests.
 package struct NginxBalance: Sendable {
-  /// Connections so far, as the error log counts them.
+  /// The number of connections so far, used for the connection numbers in the error log.
   package internal(set) var connections = 0
   private var weights: [String: [Int]] = [:]
 
   package init() {}
 
-  /// The backends in the order in which they are tried (`ngx_http_upstream_get_peer`): each gains its weight, the
-  /// heaviest is taken and loses the sum.
+  /// Returns the backends in the order in which to try them (`ngx_http_upstream_get_peer`).
+  ///
+  /// Unless the upstream hashes, this is smooth weighted round-robin: each backend's current weight
+  /// grows by its weight, and the highest is chosen and reduced by the total weight.
   mutating func order(of upstream: NginxUpstream, client: String, key: String) -> [String] {
     let usable = upstream.backends.filter { !$0.isDown }
-    let main = usable.filter { !$0.isBackup }
+    let primaries = usable.filter { !$0.isBackup }
     let backups = usable.filter(\.isBackup).map(\.address)
-    guard !main.isEmpty else { return backups }
+    guard !primaries.isEmpty else { return backups }
     if upstream.hashesAddress || upstream.hashKey != nil {
       var hash: UInt32 = 89
       if upstream.hashesAddress {
@@ -23,22 +25,22 @@ package struct NginxBalance: Sendable {
       } else {
         for byte in key.utf8 { hash = hash &* 31 &+ UInt32(byte) }
       }
-      var left = Int(hash) % main.map(\.weight).reduce(0, +)
-      let first = main.firstIndex { backend in
-        left -= backend.weight
-        return left < 0
+      var remaining = Int(hash) % primaries.map(\.weight).reduce(0, +)
+      let first = primaries.firstIndex { backend in
+        remaining -= backend.weight
+        return remaining < 0
       }
       let start = first ?? 0
-      return (main[start...] + main[..<start]).map(\.address) + backups
+      return (primaries[start...] + primaries[..<start]).map(\.address) + backups
     }
     var current = weights[upstream.name] ?? []
-    if current.count != main.count { current = main.map { _ in 0 } }
-    for place in main.indices { current[place] += main[place].weight }
+    if current.count != primaries.count { current = primaries.map { _ in 0 } }
+    for index in primaries.indices { current[index] += primaries[index].weight }
     var best = 0
-    for place in main.indices where current[place] > current[best] { best = place }
-    current[best] -= main.map(\.weight).reduce(0, +)
+    for index in primaries.indices where current[index] > current[best] { best = index }
+    current[best] -= primaries.map(\.weight).reduce(0, +)
     weights[upstream.name] = current
-    let rest = main.indices.filter { $0 != best }.map { main[$0].address }
-    return [main[best].address] + rest + backups
+    let rest = primaries.indices.filter { $0 != best }.map { primaries[$0].address }
+    return [primaries[best].address] + rest + backups
   }
 }

@@ -1,17 +1,18 @@
-/// The connection that a request came on.
+/// The client connection on which a request arrived.
 package struct NginxConnection: Hashable, Sendable {
   package var client: String
   package var clientPort: Int
-  /// The address and port that it reached.
+  /// The local address that the client connected to.
   package var address: String
   package var port: Int
   package var isSecure: Bool
-  /// The name that the client asked for when it began to encrypt.
+  /// The server name from the TLS handshake (SNI).
   package var serverName: String
-  /// `TLSv1.3`; empty in the open.
+  /// The TLS version, such as `TLSv1.3`; empty without TLS.
   package var version = ""
-  /// Requests on it so far, this one included.
+  /// The number of requests on this connection, including the current one.
   package var requests = 1
+  /// The connection's serial number (`$connection`).
   package var number = 1
 
   package init(

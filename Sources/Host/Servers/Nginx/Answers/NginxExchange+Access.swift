@@ -7,7 +7,7 @@ import struct Wire.IPv4Address
 
 // Access control for a location: methods, addresses, passwords.
 extension NginxExchange {
-  /// The status with which a request is refused; nil where it may pass.
+  /// Returns the status with which to reject the request; nil if access is allowed.
   mutating func refusal(_ files: ProgramFiles) -> Int? {
     if let limit = location?.settings["limit_except"].first {
       let allowed = limit.arguments + (limit.arguments.contains("GET") ? ["HEAD"] : [])
@@ -48,9 +48,9 @@ extension NginxExchange {
 
   private mutating func passwordRefusal(_ files: ProgramFiles) -> Int? {
     guard let realm = settings.first("auth_basic"), realm != "off" else { return nil }
-    let code = request.headers["Authorization"]?.after("Basic ") ?? ""
-    let given = String(decoding: Base64.decoded(code) ?? [], as: UTF8.self)
-    let parts = given.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
+    let encoded = request.headers["Authorization"]?.after("Basic ") ?? ""
+    let credentials = String(decoding: Base64.decoded(encoded) ?? [], as: UTF8.self)
+    let parts = credentials.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
     guard parts.count == 2, let name = parts.first.map(String.init) else {
       return 401
     }
@@ -74,15 +74,15 @@ extension NginxExchange {
   }
 }
 
-/// Passwords as `htpasswd` writes them.
+/// Verifies passwords against `htpasswd` entries.
 enum Password {
   /// True when a password matches the stored entry; of the hashed forms, only Apache's MD5 forms are supported.
-  static func matches(_ password: String, _ written: String) -> Bool {
-    if let plain = written.after("{PLAIN}") { return plain == password }
-    let parts = written.split(separator: "$", omittingEmptySubsequences: false).map(String.init)
+  static func matches(_ password: String, _ stored: String) -> Bool {
+    if let plain = stored.after("{PLAIN}") { return plain == password }
+    let parts = stored.split(separator: "$", omittingEmptySubsequences: false).map(String.init)
     guard parts.count == 4, parts[1] == "apr1" || parts[1] == "1" else {
-      return written == password
+      return stored == password
     }
-    return MD5.crypt(password, salt: parts[2], magic: "$\(parts[1])$") == written
+    return MD5.crypt(password, salt: parts[2], magic: "$\(parts[1])$") == stored
   }
 }

@@ -1,7 +1,9 @@
-// The pages of errors and redirects (`ngx_http_special_response.c`).
+// Error and redirect pages (`ngx_http_special_response.c`).
 extension NginxExchange {
+  /// Follows a matching `error_page` directive, or else builds nginx's default page for a status.
   mutating func special(_ status: Int) -> Verdict {
-    (errorStatus, ownStatus) = (status, ownStatus ?? status)
+    errorStatus = status
+    ownStatus = ownStatus ?? status
     if [400, 413, 414, 494, 495, 496, 497, 500, 501].contains(status) { mustClose = true }
     if !hasErrorPage, changesLeft >= 0 {
       for page in settings["error_page"] {
@@ -11,43 +13,50 @@ extension NginxExchange {
           replacement = sign == "=" ? nil : Int(sign.dropFirst())
           codes = codes.dropLast()
         }
-        guard codes.contains(String(status)), let goal = page.arguments.last else { continue }
+        guard codes.contains(String(status)), let destination = page.arguments.last else {
+          continue
+        }
         if !settings.isOn("recursive_error_pages") { hasErrorPage = true }
-        return send(text(goal), replacement, isGiven: codes.count < page.arguments.count - 1)
+        return redirectToErrorPage(
+          text(destination), replacement, hasOverride: codes.count < page.arguments.count - 1)
       }
       if !settings.isOn("recursive_error_pages") { hasErrorPage = true }
     }
-    var answer = HTTPResponse(Self.visible(status))
-    if let page = Self.title(of: status) {
+    var page = HTTPResponse(Self.visible(status))
+    if let title = Self.title(of: status) {
       let isBare = status == 201 || status == 204
       if !isBare {
-        answer.body = Array(pageText(page).utf8)
-        answer.headers.add("Content-Type", "text/html")
+        page.body = Array(pageText(title).utf8)
+        page.headers.add("Content-Type", "text/html")
       }
     }
     if let redirection, (301...308).contains(status) {
-      answer.headers.add("Location", redirection)
+      page.headers.add("Location", redirection)
       ownsRedirection = true
     }
     if status == 401, let realm = settings.first("auth_basic") {
-      answer.headers.add("WWW-Authenticate", "Basic realm=\"\(text(realm))\"")
+      page.headers.add("WWW-Authenticate", "Basic realm=\"\(text(realm))\"")
     }
     errorStatus = Self.visible(status)
-    return .respond(answer)
+    return .respond(page)
   }
 
-  /// Leads to an error's own page, with its own status unless another is given.
-  private mutating func send(_ goal: String, _ replacement: Int?, isGiven: Bool) -> Verdict {
+  /// Redirects to the target of an `error_page` directive.
+  /// - Parameter replacement: The response's status; nil to use the status of the target page.
+  /// - Parameter hasOverride: True if the directive has an `=` argument.
+  private mutating func redirectToErrorPage(
+    _ destination: String, _ replacement: Int?, hasOverride: Bool
+  ) -> Verdict {
     errorStatus = replacement
-    if goal.hasPrefix("@") { return .named(goal) }
-    if goal.hasPrefix("/") {
+    if destination.hasPrefix("@") { return .named(destination) }
+    if destination.hasPrefix("/") {
       if method != "HEAD" { method = "GET" }
-      let parts = goal.split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
+      let parts = destination.split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
       return .redirect(path: String(parts[0]), query: parts.count > 1 ? String(parts[1]) : "")
     }
     let redirects = [301, 302, 303, 307, 308]
-    let status = isGiven && redirects.contains(replacement ?? 0) ? replacement ?? 302 : 302
-    redirection = goal
+    let status = hasOverride && redirects.contains(replacement ?? 0) ? replacement ?? 302 : 302
+    redirection = destination
     hasErrorPage = true
     return .status(status)
   }
@@ -58,7 +67,7 @@ extension NginxExchange {
       "<html>\r\n<head><title>\(title)</title></head>\r\n<body>\r\n<center><h1>\(Self.heading[title] ?? title)</h1></center>\r\n\(Self.explanation[title] ?? "")<hr><center>\(signature)</center>\r\n</body>\r\n</html>\r\n"
   }
 
-  /// nginx's own numbers are shown as 400.
+  /// The status that the client sees. nginx's internal codes 494 to 497 become 400.
   private static func visible(_ status: Int) -> Int { (494...497).contains(status) ? 400 : status }
 
   private static let heading = [
@@ -84,17 +93,17 @@ extension NginxExchange {
   }
 
   /// A redirect's target as an absolute URL, unless configured otherwise.
-  func absolute(_ place: String) -> String {
-    guard place.hasPrefix("/"), settings.isOn("absolute_redirect", byDefault: true) else {
-      return place
+  func absolute(_ url: String) -> String {
+    guard url.hasPrefix("/"), settings.isOn("absolute_redirect", byDefault: true) else {
+      return url
     }
     let scheme = connection.isSecure ? "https" : "http"
-    let usual = connection.isSecure ? 443 : 80
+    let defaultPort = connection.isSecure ? 443 : 80
     let usesName = settings.isOn("server_name_in_redirect") || host.isEmpty
     let name = usesName ? server?.name ?? "" : host
     let port =
-      connection.port == usual || !settings.isOn("port_in_redirect", byDefault: true)
+      connection.port == defaultPort || !settings.isOn("port_in_redirect", byDefault: true)
       ? "" : ":\(connection.port)"
-    return "\(scheme)://\(name)\(port)\(place)"
+    return "\(scheme)://\(name)\(port)\(url)"
   }
 }

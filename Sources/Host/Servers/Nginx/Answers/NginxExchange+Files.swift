@@ -2,7 +2,7 @@ import Files
 
 // Static content: `try_files`, index pages, listings, files.
 extension NginxExchange {
-  /// The file behind a path, by `root` or `alias`.
+  /// Maps a request path to a file path through `root` or `alias`.
   func filePath(of path: String) -> String {
     guard let alias = settings.first("alias") else {
       return NginxParser.path(text(settings.first("root") ?? "html"), from: "/etc/nginx") + path
@@ -17,17 +17,19 @@ extension NginxExchange {
     }
     for word in words.dropLast() {
       let candidate = text(word)
-      // The slash that the configuration writes counts, not one that came with the path.
+      // Only a trailing slash in the directive asks for a folder, not one that comes from a
+      // variable.
       let wantsFolder = word.hasSuffix("/")
-      var place = candidate
+      var uri = candidate
       if settings.first("alias") != nil, let name = location?.name, !candidate.hasPrefix(name) {
-        place = name + candidate
+        uri = name + candidate
       }
-      let file = filePath(of: place.hasPrefix("/") ? place : "/" + place)
+      let file = filePath(of: uri.hasPrefix("/") ? uri : "/" + uri)
       let entry = files.entry(at: wantsFolder ? String(file.dropLast()) : file)
       guard let entry, entry.isFolder == wantsFolder else { continue }
-      // A folder is then redirected to, or looked into, as its request has it.
-      path = wantsFolder ? String(place.dropLast()) : place
+      // The directive's slash is dropped, so the request's own path decides between a redirect and
+      // an index page.
+      path = wantsFolder ? String(uri.dropLast()) : uri
       return nil
     }
     if let status = last.after("=").flatMap({ Int($0) }) {
@@ -35,13 +37,13 @@ extension NginxExchange {
       return .status(status)
     }
     rewriter = settings["try_files"].first
-    let goal = text(last)
-    if goal.hasPrefix("@") { return .named(goal) }
-    let parts = goal.split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
+    let fallback = text(last)
+    if fallback.hasPrefix("@") { return .named(fallback) }
+    let parts = fallback.split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
     return .redirect(path: String(parts[0]), query: parts.count > 1 ? String(parts[1]) : "")
   }
 
-  /// The content that the location serves: a backend, its own page, or a file.
+  /// The content phase: proxies the request, or serves a script, a status page or a file.
   mutating func content(_ files: ProgramFiles) -> Verdict {
     if let pass = settings["proxy_pass"].first?.arguments.first {
       passer = settings["proxy_pass"].first
@@ -100,12 +102,12 @@ extension NginxExchange {
   }
 
   private mutating func file(_ files: ProgramFiles) -> Verdict {
-    let place = filePath(of: path)
-    guard let entry = files.entry(at: place) else {
-      if files.isDenied(place) { return deny("open() \"\(place)\" failed", place, files) }
-      refuse(.missingFile(path: place))
+    let fullPath = filePath(of: path)
+    guard let entry = files.entry(at: fullPath) else {
+      if files.isDenied(fullPath) { return deny("open() \"\(fullPath)\" failed", fullPath, files) }
+      refuse(.missingFile(path: fullPath))
       if settings.isOn("log_not_found", byDefault: true) {
-        note("error", "open() \"\(place)\" failed (2: No such file or directory)")
+        note("error", "open() \"\(fullPath)\" failed (2: No such file or directory)")
       }
       return .status(404)
     }
@@ -113,7 +115,7 @@ extension NginxExchange {
       redirection = URLPath.encoded(path) + "/" + (query.isEmpty ? "" : "?" + query)
       return .status(301)
     }
-    guard entry.isReadable else { return deny("open() \"\(place)\" failed", place, files) }
+    guard entry.isReadable else { return deny("open() \"\(fullPath)\" failed", fullPath, files) }
     if method == "POST" { return refuseMethod() }
     var answer = HTTPResponse(200, body: entry.bytes)
     answer.headers.add("Content-Type", contentType(of: path))
@@ -139,22 +141,23 @@ extension NginxExchange {
     return .status(403)
   }
 
-  /// The type by the name's ending.
+  /// The MIME type for a path's extension.
   func contentType(of path: String) -> String {
     let name = path.split(separator: "/").last ?? ""
-    let ending = name.contains(".") ? name.split(separator: ".").last.map { $0.lowercased() } : nil
-    if let ending {
+    let fileExtension =
+      name.contains(".") ? name.split(separator: ".").last.map { $0.lowercased() } : nil
+    if let fileExtension {
       let types = settings["types"].flatMap(\.block)
       if types.isEmpty {
-        let usual = ["html": "text/html", "gif": "image/gif", "jpg": "image/jpeg"]
-        if settings["types"].isEmpty, let type = usual[ending] { return type }
+        let defaultTypes = ["html": "text/html", "gif": "image/gif", "jpg": "image/jpeg"]
+        if settings["types"].isEmpty, let type = defaultTypes[fileExtension] { return type }
       }
-      if let type = types.last(where: { $0.arguments.contains(ending) }) { return type.name }
+      if let type = types.last(where: { $0.arguments.contains(fileExtension) }) { return type.name }
     }
     return settings.first("default_type") ?? "text/plain"
   }
 
-  /// The page of a folder with `autoindex on`.
+  /// The directory listing for `autoindex on`.
   private func listing(of folder: String, _ files: ProgramFiles) -> HTTPResponse {
     let all = files.list(folder).filter { !$0.hasPrefix(".") }
       .compactMap { name in files.entry(at: folder + "/" + name).map { (name, $0) } }
@@ -166,7 +169,10 @@ extension NginxExchange {
       let length = name.utf8.count
       let shown = length > 50 ? String(name.prefix(47)) : name
       text += "<a href=\"\(URLPath.encoded(name))\(slash)\">\(escaped(shown))"
-      text += length > 50 ? "..&gt;</a>" : (length < 50 ? slash : "") + "</a>"
+      // nginx fits the name and its slash in a column of 50 bytes.
+      if length > 50 { text += "..&gt;" }
+      if length < 50 { text += slash }
+      text += "</a>"
       text += String(repeating: " ", count: max(0, 50 - length - (length < 50 ? slash.count : 0)))
       let size = entry.isFolder ? "-" : "\(entry.node.size)"
       text += " \(HTTPDate(entry.modified).listing) "

@@ -1,6 +1,6 @@
 import Files
 
-// The output filters of a response: conditions, ranges, added headers.
+// The output filters: conditional requests, byte ranges and response headers.
 extension NginxExchange {
   mutating func filtered(_ answer: HTTPResponse, _ files: ProgramFiles) -> HTTPResponse {
     var answer = answer
@@ -9,23 +9,23 @@ extension NginxExchange {
       answer.reason = HTTPStatus.reason(of: errorStatus)
     }
     if answer.status == 200, upstreamResponse == nil || answer.headers["Last-Modified"] != nil {
-      condition(&answer)
+      applyPreconditions(&answer)
     }
     response = answer
     var extra = addedHeaders(answer)
-    if answer.status == 200 { cut(&answer, &extra) }
-    return dressed(answer, extra)
+    if answer.status == 200 { applyRange(&answer, &extra) }
+    return withFinalHeaders(answer, extra)
   }
 
-  /// The head in nginx's order.
-  private func dressed(_ answer: HTTPResponse, _ extra: HTTPHeaders) -> HTTPResponse {
+  /// Returns the response with its final headers, in the order in which nginx sends them.
+  private func withFinalHeaders(_ answer: HTTPResponse, _ extra: HTTPHeaders) -> HTTPResponse {
     var result = answer
-    let given = answer.headers
+    let original = answer.headers
     var headers = HTTPHeaders()
     headers.add("Server", settings.first("server_tokens") == "off" ? "nginx" : "nginx/\(version)")
     headers.add("Date", HTTPDate(now).header)
     let hasBody = answer.status != 204 && answer.status != 304
-    if hasBody, let type = given["Content-Type"] {
+    if hasBody, let type = original["Content-Type"] {
       let charset = settings.first("charset") ?? "off"
       let isText = type.hasPrefix("text/") || type == "application/javascript"
       headers.add(
@@ -34,39 +34,43 @@ extension NginxExchange {
           ? "\(type); charset=\(charset)" : type
       )
     }
-    let isChunked = given["Transfer-Encoding"] != nil && request.version == "HTTP/1.1"
-    if hasBody, given["Transfer-Encoding"] == nil {
-      headers.add("Content-Length", given["Content-Length"] ?? "\(answer.body.count)")
+    let isChunked = original["Transfer-Encoding"] != nil && request.version == "HTTP/1.1"
+    if hasBody, original["Transfer-Encoding"] == nil {
+      headers.add("Content-Length", original["Content-Length"] ?? "\(answer.body.count)")
     }
-    if let date = given["Last-Modified"], [200, 206, 304].contains(answer.status) {
+    if let date = original["Last-Modified"], [200, 206, 304].contains(answer.status) {
       headers.add("Last-Modified", date)
     }
-    let place = given["Location"].flatMap { ownsRedirection && $0.hasPrefix("/") ? $0 : nil }
-    if let place { headers.add("Location", absolute(place)) }
+    let relativeLocation = original["Location"].flatMap {
+      ownsRedirection && $0.hasPrefix("/") ? $0 : nil
+    }
+    if let relativeLocation { headers.add("Location", absolute(relativeLocation)) }
     if hasBody, isChunked {
       headers.add("Transfer-Encoding", "chunked")
       if method != "HEAD" { result.body = Self.chunked(answer.body) }
     }
-    let wanted = request.headers["Connection"]?.lowercased() ?? ""
-    let isKept =
-      request.version == "HTTP/2.0"
-      || (request.version == "HTTP/1.1" ? !wanted.contains("close") : wanted.contains("keep-alive"))
-        && !mustClose && settings.first("keepalive_timeout").map { $0 != "0" } ?? true
-        && (isChunked || given["Transfer-Encoding"] == nil)
-    headers.add("Connection", isKept ? "keep-alive" : "close")
-    let done = [
+    let connectionHeader = request.headers["Connection"]?.lowercased() ?? ""
+    let clientKeepsAlive: Bool =
+      request.version == "HTTP/1.1"
+      ? !connectionHeader.contains("close") : connectionHeader.contains("keep-alive")
+    let serverKeepsAlive: Bool = !mustClose && settings.first("keepalive_timeout") != "0"
+    let isDelimited: Bool = isChunked || original["Transfer-Encoding"] == nil
+    let keepsAlive: Bool =
+      request.version == "HTTP/2.0" || (clientKeepsAlive && serverKeepsAlive && isDelimited)
+    headers.add("Connection", keepsAlive ? "keep-alive" : "close")
+    let handled = [
       "server", "date", "content-type", "content-length", "last-modified", "transfer-encoding",
-      "connection", "accept-ranges", place == nil ? "" : "location",
+      "connection", "accept-ranges", relativeLocation == nil ? "" : "location",
     ]
-    for line in given.lines where !done.contains(line.name.lowercased()) {
+    for line in original.lines where !handled.contains(line.name.lowercased()) {
       headers.add(line.name, line.value)
     }
     for line in extra.lines { headers.add(line.name, line.value) }
-    if answer.status == 200, let ranges = given["Accept-Ranges"] {
+    if answer.status == 200, let ranges = original["Accept-Ranges"] {
       headers.add("Accept-Ranges", ranges)
     }
     result.headers = headers
-    result.closes = !isKept
+    result.closes = !keepsAlive
     return result
   }
 
@@ -75,21 +79,24 @@ extension NginxExchange {
     return Array("\(String(body.count, radix: 16))\r\n".utf8) + body + Array("\r\n0\r\n\r\n".utf8)
   }
 
-  private mutating func condition(_ answer: inout HTTPResponse) {
+  /// Applies If-Match, If-None-Match and If-Modified-Since.
+  private mutating func applyPreconditions(_ answer: inout HTTPResponse) {
     let tag = answer.headers["ETag"]
     let date = answer.headers["Last-Modified"]
-    if let wanted = request.headers["If-Match"], wanted != "*", wanted != tag {
+    if let requiredTag = request.headers["If-Match"], requiredTag != "*", requiredTag != tag {
       return replace(&answer, by: 412)
     }
     var isSame: Bool?
-    if let known = request.headers["If-None-Match"] {
-      let tags = known.split(separator: ",").map { String($0).trimmingSpaces.withoutWeakness }
-      isSame = known == "*" || tag.map { tags.contains($0.withoutWeakness) } ?? false
+    if let cachedTags = request.headers["If-None-Match"] {
+      let tags = cachedTags.split(separator: ",").map { String($0).trimmingSpaces.withoutWeakness }
+      isSame = cachedTags == "*" || tag.map { tags.contains($0.withoutWeakness) } ?? false
     } else if let since = request.headers["If-Modified-Since"] {
       let before = settings.first("if_modified_since") == "before"
       let isOff = settings.first("if_modified_since") == "off"
-      if let date, let then = HTTPDate.parse(since), let changed = HTTPDate.parse(date), !isOff {
-        isSame = before ? changed.seconds <= then.seconds : changed.seconds == then.seconds
+      if let date, let sinceDate = HTTPDate.parse(since), let changed = HTTPDate.parse(date), !isOff
+      {
+        isSame =
+          before ? changed.seconds <= sinceDate.seconds : changed.seconds == sinceDate.seconds
       }
     }
     guard isSame == true else { return }
@@ -105,7 +112,7 @@ extension NginxExchange {
     if case .respond(let page) = special(status) { answer = page }
   }
 
-  /// `add_header`, `expires`.
+  /// The headers from the `add_header` and `expires` directives.
   private func addedHeaders(_ answer: HTTPResponse) -> HTTPHeaders {
     var headers = HTTPHeaders()
     let isGood = [200, 201, 204, 206, 301, 302, 303, 304, 307, 308].contains(answer.status)
@@ -130,7 +137,7 @@ extension NginxExchange {
     return headers
   }
 
-  /// `30d`, `1h30m`, `-1` in seconds.
+  /// Converts an nginx time such as `30d`, `1h30m` or `-1` to seconds.
   static func seconds(_ text: String) -> Int64 {
     let units: [Character: Int64] = [
       "s": 1, "m": 60, "h": 3600, "d": 86_400, "w": 604_800, "M": 2_592_000, "y": 31_536_000,
@@ -148,8 +155,8 @@ extension NginxExchange {
     return (sum + number) * (text.hasPrefix("-") ? -1 : 1)
   }
 
-  /// Answers a part of a file where one is asked for.
-  private mutating func cut(_ answer: inout HTTPResponse, _ extra: inout HTTPHeaders) {
+  /// Applies a Range header. A request for several ranges gets the whole file.
+  private mutating func applyRange(_ answer: inout HTTPResponse, _ extra: inout HTTPHeaders) {
     guard answer.headers["Accept-Ranges"] != nil,
       let range = request.headers["Range"]?.after("bytes="), !range.contains(",")
     else { return }
@@ -171,5 +178,6 @@ extension NginxExchange {
 }
 
 extension String {
+  /// An entity tag without its weak-validator prefix.
   fileprivate var withoutWeakness: String { after("W/") ?? self }
 }

@@ -1,6 +1,6 @@
 import Files
 
-/// A request that nginx passes on.
+/// A request that nginx proxies to a backend.
 package struct NginxForward: Hashable, Sendable {
   /// A name or an address.
   package let host: String
@@ -15,17 +15,17 @@ package enum NginxBackendAnswer: Hashable, Sendable {
   /// `111: Connection refused`, `113: No route to host`.
   case unreachable(String)
   case timeout(whileConnecting: Bool)
-  /// The connection closed before an answer.
+  /// The connection closed before a response.
   case closed
-  /// The name has no address.
+  /// The host name does not resolve.
   case unknownHost
-  /// The backend does not speak TLS.
+  /// The backend does not support TLS.
   case notSecure
-  /// All `worker_connections` are in use: it passes requests on to itself.
+  /// All `worker_connections` are in use, because nginx proxies requests to itself.
   case noConnection
 }
 
-// Backends: which one, with which request, and what its answer becomes.
+// Proxying: selects a backend, builds its request and converts its response.
 extension NginxExchange {
   mutating func forward(to pass: String) -> Verdict {
     guard let url = NginxURL(text(pass)) else {
@@ -42,7 +42,7 @@ extension NginxExchange {
     return next(url, isFixed: !pass.contains("$"))
   }
 
-  /// The next backend that has not been tried.
+  /// Forwards to the next untried backend. `isFixed` is false if `proxy_pass` contains variables.
   private mutating func next(_ url: NginxURL, isFixed: Bool = true) -> Verdict {
     guard !candidates.isEmpty else {
       if tried.isEmpty { note("error", "no live upstreams while connecting to upstream") }
@@ -50,21 +50,23 @@ extension NginxExchange {
     }
     let address = candidates.removeFirst()
     if address.hasPrefix("unix:") { return ask(socket: address, url, isFixed) }
-    guard let place = NginxURL("http://" + address) else { return .status(502) }
+    guard let backendURL = NginxURL("http://" + address) else { return .status(502) }
     tried.append(address)
     let forward = NginxForward(
-      host: place.host, port: place.port ?? (url.isSecure ? 443 : 80), isSecure: url.isSecure,
-      request: passed(url, isFixed))
+      host: backendURL.host, port: backendURL.port ?? (url.isSecure ? 443 : 80),
+      isSecure: url.isSecure,
+      request: backendRequest(url, isFixed))
     forwarded = forward
     return .forward(forward)
   }
 
-  /// Passes a request on to a server of the same configuration, which listens on a socket.
+  /// Proxies to a server block of the same configuration that listens on a Unix socket.
   private mutating func ask(socket: String, _ url: NginxURL, _ isFixed: Bool) -> Verdict {
-    guard sockets < Self.mostSockets else { return noConnection("upstream: \"\(socket)\"") }
+    guard sockets < Self.maximumSockets else { return noConnection("upstream: \"\(socket)\"") }
     tried.append(socket)
     var inner = NginxExchange(
-      passed(url, isFixed), on: NginxConnection(client: "unix:", address: socket), configuration,
+      backendRequest(url, isFixed), on: NginxConnection(client: "unix:", address: socket),
+      configuration,
       now: now, machineName: machineName, version: version)
     inner.sockets = sockets + 1
     guard configuration.servers.contains(where: { $0.listens.contains { $0.address == socket } }),
@@ -76,16 +78,17 @@ extension NginxExchange {
     return received(response, url)
   }
 
-  private mutating func noConnection(_ place: String) -> Verdict {
+  private mutating func noConnection(_ upstreamField: String) -> Verdict {
     let text = "1024 worker_connections are not enough while connecting to upstream"
-    note("alert", text + "\u{0}" + place)
+    note("alert", text + "\u{0}" + upstreamField)
     return .status(500)
   }
 
-  /// Sockets that lead to the same nginx, one behind the other.
-  private static let mostSockets = 20
+  /// The limit on nested proxying through Unix sockets of the same nginx.
+  private static let maximumSockets = 20
 
-  private func passed(_ url: NginxURL, _ isFixed: Bool) -> HTTPRequest {
+  /// Builds the request for the backend.
+  private func backendRequest(_ url: NginxURL, _ isFixed: Bool) -> HTTPRequest {
     let tail = query.isEmpty ? "" : "?" + query
     var line = request.target
     if !url.path.isEmpty, !isFixed {
@@ -98,31 +101,33 @@ extension NginxExchange {
     }
     let version = settings.first("proxy_http_version") ?? "1.0"
     var result = HTTPRequest(method, line, version: "HTTP/\(version)", body: request.body)
-    let own = settings["proxy_set_header"]
-    let names = own.compactMap { $0.arguments.first?.lowercased() }
+    let overrides = settings["proxy_set_header"]
+    let names = overrides.compactMap { $0.arguments.first?.lowercased() }
     if !names.contains("host") { result.headers.add("Host", url.authority) }
     if !names.contains("connection") { result.headers.add("Connection", "close") }
-    for directive in own where directive.arguments.count > 1 {
+    for directive in overrides where directive.arguments.count > 1 {
       let value = text(directive.arguments[1])
       if !value.isEmpty { result.headers.add(directive.arguments[0], value) }
     }
     if !request.body.isEmpty { result.headers.add("Content-Length", "\(request.body.count)") }
-    let left = [
+    let dropped = [
       "host", "connection", "keep-alive", "transfer-encoding", "te", "expect", "upgrade",
       "content-length",
     ]
     for line in request.headers.lines {
       let name = line.name.lowercased()
-      if !left.contains(name), !names.contains(name) { result.headers.add(line.name, line.value) }
+      if !dropped.contains(name), !names.contains(name) {
+        result.headers.add(line.name, line.value)
+      }
     }
     return result
   }
 
-  /// Takes in what a backend answered.
+  /// Handles a backend's response or failure, which may lead to the next backend.
   mutating func take(_ answer: NginxBackendAnswer) -> Verdict {
     guard let url = target, let forwarded else { return .status(502) }
     let scheme = url.isSecure ? "https" : "http"
-    let place =
+    let upstreamField =
       "upstream: \"\(scheme)://\(forwarded.host):\(forwarded.port)\(forwarded.request.target)\""
     let problem: (text: String, status: Int)
     switch answer {
@@ -144,9 +149,9 @@ extension NginxExchange {
     case .unknownHost:
       note("error", "\(forwarded.host) could not be resolved (3: Host not found)")
       return .status(502)
-    case .noConnection: return noConnection(place)
+    case .noConnection: return noConnection(upstreamField)
     }
-    note("error", problem.text + "\u{0}" + place)
+    note("error", problem.text + "\u{0}" + upstreamField)
     if !candidates.isEmpty { return next(url) }
     return .status(problem.status)
   }
@@ -174,26 +179,26 @@ extension NginxExchange {
     } else {
       answer.headers["Transfer-Encoding"] = nil
     }
-    if let place = answer.headers["Location"] {
-      let new = redirected(place, url)
-      ownsRedirection = new != place
+    if let redirectURL = answer.headers["Location"] {
+      let new = redirected(redirectURL, url)
+      ownsRedirection = new != redirectURL
       answer.headers["Location"] = new
     }
     return .respond(answer)
   }
 
   /// `proxy_redirect`: rewrites the backend's redirect target to a URL that the client can reach.
-  private func redirected(_ place: String, _ url: NginxURL) -> String {
+  private func redirected(_ redirectURL: String, _ url: NginxURL) -> String {
     let rules = settings["proxy_redirect"].map(\.arguments)
-    if rules.contains(["off"]) { return place }
+    if rules.contains(["off"]) { return redirectURL }
     for rule in rules where rule.count == 2 {
-      if let rest = place.after(text(rule[0])) { return text(rule[1]) + rest }
+      if let rest = redirectURL.after(text(rule[0])) { return text(rule[1]) + rest }
     }
-    // By default the URL of `proxy_pass` stands for the location.
+    // By default, the location's name replaces the URL of `proxy_pass`.
     guard rules.isEmpty || rules.contains(["default"]), !url.path.isEmpty, let location else {
-      return place
+      return redirectURL
     }
     let base = "\(url.isSecure ? "https" : "http")://\(url.authority)\(url.path)"
-    return place.after(base).map { location.name + $0 } ?? place
+    return redirectURL.after(base).map { location.name + $0 } ?? redirectURL
   }
 }

@@ -1,9 +1,10 @@
 import Files
 import Patterns
 
-// `set`, `if`, `rewrite`, `return`, `break`: one after the other, as they stand.
+// The rewrite phase: runs `set`, `if`, `rewrite`, `return` and `break` in configuration order.
 extension NginxExchange {
-  /// Runs the steps of a place; nil where the request simply goes on.
+  /// Runs the rewrite directives of a server block or a location. Returns nil if the request
+  /// continues to the next phase.
   mutating func rewrite(
     _ steps: [NginxDirective], inLocation: Bool, _ files: ProgramFiles
   ) -> Verdict? {
@@ -18,6 +19,7 @@ extension NginxExchange {
     return hasChanged && inLocation ? .search : nil
   }
 
+  /// How a list of rewrite directives ended early.
   private enum End {
     case stop
     case verdict(Verdict)
@@ -52,6 +54,7 @@ extension NginxExchange {
     return nil
   }
 
+  /// Runs a `return` directive.
   private mutating func answer(_ arguments: [String]) -> Verdict {
     let first = arguments.first ?? ""
     guard let status = Int(first) else {
@@ -83,12 +86,13 @@ extension NginxExchange {
     let isURL = ["http://", "https://", "$scheme"].contains { replacement.hasPrefix($0) }
     let result = text(replacement)
     if isURL || flag == "redirect" || flag == "permanent" {
-      let extra = keepsQuery && !query.isEmpty ? (result.contains("?") ? "&" : "?") + query : ""
+      let separator = result.contains("?") ? "&" : "?"
+      let extra = keepsQuery && !query.isEmpty ? separator + query : ""
       redirection = result + extra
       refuse(by: step)
       return .verdict(.status(flag == "permanent" ? 301 : 302))
     }
-    // A question mark that a variable brings is part of the path.
+    // Split before expanding variables, because a `?` in a variable's value is part of the path.
     let parts = replacement.split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
     let newPath = text(String(parts.first ?? ""))
     if parts.count > 1 {
@@ -111,7 +115,7 @@ extension NginxExchange {
     return flag == "last" ? .stop : nil
   }
 
-  /// The condition of an `if`.
+  /// Evaluates the condition of an `if`.
   private mutating func holds(_ words: [String], _ files: ProgramFiles) -> Bool {
     var words = words
     if words.first == "(" { words.removeFirst() } else { words[0].removeFirst() }

@@ -2,18 +2,19 @@ import Files
 import Patterns
 import Tree
 
-// Scripts of the njs module. The one that there is comes with NGINX Gateway Fabric: it chooses among the rules of a path
-// by method, headers and parameters, which a `location` cannot (`internal/controller/nginx/modules/src/httpmatches.js`).
+// The only simulated njs script is from NGINX Gateway Fabric
+// (`internal/controller/nginx/modules/src/httpmatches.js`). It selects one of a path's rules by
+// method, headers and query parameters, which a `location` cannot do.
 extension NginxExchange {
   mutating func run(_ script: String, _ files: ProgramFiles) -> Verdict {
     guard script == "httpmatches.redirect" else {
       note("error", "js: the model has no script \"\(script)\"")
       return .status(500)
     }
-    // js_preload_object matches from /etc/nginx/conf.d/matches.json;
+    // The rules come from `js_preload_object matches from /etc/nginx/conf.d/matches.json;`.
     let lists = settings["js_preload_object"].first { $0.arguments.first == "matches" }
     guard let path = lists?.arguments.last, let text = files.entry(at: path)?.text,
-      let choices = (try? Value(json: text))?[value("match_key")]?.array
+      let rules = (try? Value(json: text))?[value("match_key")]?.array
     else {
       note(
         "error",
@@ -21,35 +22,38 @@ extension NginxExchange {
       )
       return .status(500)
     }
-    guard let choice = choices.first(where: fits), let goal = choice["redirectPath"]?.string else {
+    guard let rule = rules.first(where: matches), let redirectPath = rule["redirectPath"]?.string
+    else {
       return .status(404)
     }
-    return .redirect(path: goal, query: query)
+    return .redirect(path: redirectPath, query: query)
   }
 
-  /// True where the request meets every condition of an entry.
-  private func fits(_ choice: Value) -> Bool {
-    if choice["any"]?.bool == true { return true }
-    if let wanted = choice["method"]?.string, wanted != method { return false }
-    for case .string(let text) in choice["headers"]?.array ?? [] {
+  /// True if the request meets every condition of a rule.
+  private func matches(_ rule: Value) -> Bool {
+    if rule["any"]?.bool == true { return true }
+    if let required = rule["method"]?.string, required != method { return false }
+    for case .string(let text) in rule["headers"]?.array ?? [] {
       let parts = text.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
-      guard parts.count == 3, let given = request.headers[parts[0]],
-        given.split(separator: ",").contains(where: { Self.fits(String($0), parts[1], parts[2]) })
+      guard parts.count == 3, let header = request.headers[parts[0]],
+        header.split(separator: ",").contains(where: {
+          Self.matches(String($0), parts[1], parts[2])
+        })
       else { return false }
     }
-    for case .string(let text) in choice["params"]?.array ?? [] {
+    for case .string(let text) in rule["params"]?.array ?? [] {
       let parts = text.split(separator: "=", maxSplits: 2, omittingEmptySubsequences: false)
         .map(String.init)
       guard parts.count == 3,
         query.split(separator: "&").contains(where: { $0.hasPrefix(parts[0] + "=") }),
-        Self.fits(value("arg_" + parts[0]), parts[1], parts[2])
+        Self.matches(value("arg_" + parts[0]), parts[1], parts[2])
       else { return false }
     }
     return true
   }
 
-  private static func fits(_ text: String, _ type: String, _ wanted: String) -> Bool {
-    if type == "Exact" { return text == wanted }
-    return (try? Regex(wanted, .perl))?.captures(in: text) != nil
+  private static func matches(_ text: String, _ type: String, _ pattern: String) -> Bool {
+    if type == "Exact" { return text == pattern }
+    return (try? Regex(pattern, .perl))?.captures(in: text) != nil
   }
 }

@@ -1,6 +1,11 @@
 import Files
 
-/// One request on its way through nginx: the phases that it passes, what was decided and why.
+/// The processing of one request by nginx. Each phase returns a `Verdict` that names the next
+/// phase, until there is a response or a request for a backend. The exchange also records which
+/// directives decided the result, for the `why` command.
+///
+/// The extensions, in phase order: `+Routing` (server and location), `+Rewrite`, `+Access`, content
+/// (`+Files`, `+Proxy`, `+Scripts`), `+Errors` and `+Headers` (output filters).
 package struct NginxExchange: Sendable {
   let configuration: NginxConfiguration
   package let request: HTTPRequest
@@ -11,11 +16,11 @@ package struct NginxExchange: Sendable {
   let version: String
   let requestID: String
 
-  /// The present path and query, which rewrites and internal redirects change.
+  /// The current path and query, which rewrites and internal redirects change.
   var path = "/"
   var query = ""
   var method: String
-  /// The host that was asked for, without its port, in lower case.
+  /// The requested host, without its port, in lowercase.
   var host = ""
   var user = ""
   var server: NginxServer?
@@ -26,25 +31,28 @@ package struct NginxExchange: Sendable {
   var variables: [String: String] = [:]
 
   var isInternal = false
-  /// The status of an error whose page is being made; zero where the page's own status counts.
+  /// The status to send with the error page; nil to keep the page's own status.
   var errorStatus: Int?
   /// The first error or redirect that nginx itself chose.
   var ownStatus: Int?
+  /// True once `error_page` must not apply again.
   var hasErrorPage = false
+  /// The remaining budget of rewrites and internal redirects, which stops cycles.
   var changesLeft = 10
   var redirection: String?
   /// True when the redirect target comes from nginx, which makes it an absolute URL, and not from a backend.
   var ownsRedirection = true
-  /// True when an error on the way ends the connection.
+  /// True if an error requires closing the connection.
   var mustClose = false
 
-  /// Where it was passed on to, and where that may still go.
+  /// The URL of `proxy_pass`.
   var target: NginxURL?
+  /// The backend addresses that have not been tried.
   var candidates: [String] = []
   var tried: [String] = []
   var forwarded: NginxForward?
   var upstreamResponse: HTTPResponse?
-  /// How many sockets of the same nginx it has come through.
+  /// The number of Unix sockets of the same nginx that the request has passed through.
   var sockets = 0
   var balance: NginxBalance
 
@@ -55,7 +63,7 @@ package struct NginxExchange: Sendable {
   /// The directives that last changed the path, passed the request on, and mapped it to a file.
   var rewriter: NginxDirective?, passer: NginxDirective?
   private(set) var root: NginxDirective?
-  /// Lines for the error log, without their beginning.
+  /// Messages for the error log. A NUL in `text` separates the message from its `upstream:` field.
   var errors: [(level: String, text: String)] = []
 
   package init(
@@ -75,7 +83,7 @@ package struct NginxExchange: Sendable {
     settings = configuration.settings
   }
 
-  /// nginx's next step: it answers, or asks a backend first.
+  /// The result of running the phases: a response, or a request to send to a backend first.
   package enum Step: Sendable {
     case answer(HTTPResponse)
     case forward(NginxForward)
@@ -85,13 +93,13 @@ package struct NginxExchange: Sendable {
   enum Verdict {
     /// Run the phases of the server.
     case start
-    /// Look for the location of the present path.
+    /// Find the location for the current path.
     case search
-    /// Run the phases of the present location.
+    /// Run the phases of the current location.
     case enter
     case redirect(path: String, query: String)
     case named(String)
-    /// An error, or a redirect to `redirection`: its page is still to be made.
+    /// An error, or a redirect to `redirection`, whose page still has to be built.
     case status(Int)
     case respond(HTTPResponse)
     case forward(NginxForward)
@@ -101,7 +109,7 @@ package struct NginxExchange: Sendable {
     run(receive(), files)
   }
 
-  /// Goes on with what a backend answered.
+  /// Continues with the result of a proxied request.
   package mutating func resume(_ answer: NginxBackendAnswer, _ files: ProgramFiles) -> Step {
     run(take(answer), files)
   }
@@ -112,7 +120,7 @@ package struct NginxExchange: Sendable {
       switch verdict {
       case .start: verdict = passServer(files)
       case .search: verdict = findLocation()
-      case .enter: verdict = passLocation(files)
+      case .enter: verdict = runLocationPhases(files)
       case .redirect(let newPath, let newQuery):
         guard spendChange("internally redirecting to \"\(newPath)\"") else {
           verdict = .status(500)
@@ -133,15 +141,15 @@ package struct NginxExchange: Sendable {
         verdict = .enter
       case .status(let status): verdict = special(status)
       case .respond(let answer):
-        let whole = filtered(answer, files)
-        response = whole
-        return .answer(whole)
+        let finished = filtered(answer, files)
+        response = finished
+        return .answer(finished)
       case .forward(let forward): return .forward(forward)
       }
     }
   }
 
-  /// Counts a change of the path; false where there were too many.
+  /// Counts a change of the path. Returns false, and logs a cycle, if there have been too many.
   mutating func spendChange(_ purpose: String) -> Bool {
     changesLeft -= 1
     if changesLeft >= 0 { return true }
@@ -151,7 +159,7 @@ package struct NginxExchange: Sendable {
     return false
   }
 
-  /// The name behind `proxy_pass`: an upstream's, or a machine's.
+  /// The host of `proxy_pass`: an upstream's name or a host name.
   package var backend: String? { target?.host }
 
   /// Records why the request itself fails. What happens to its error page does not count.
@@ -172,11 +180,11 @@ package struct NginxExchange: Sendable {
     settings = found.settings
   }
 
-  /// The phases of a location, up to its content.
-  private mutating func passLocation(_ files: ProgramFiles) -> Verdict {
+  /// Runs a location's phases: rewrite, access, `try_files` and content.
+  private mutating func runLocationPhases(_ files: ProgramFiles) -> Verdict {
     let before = path
     if let location, let verdict = rewrite(location.steps, inLocation: true, files) {
-      if case .search = verdict {} else { return verdict }
+      guard case .search = verdict else { return verdict }
       guard spendChange("processing \"\(before)\"") else { return .status(500) }
       return .search
     }
@@ -185,7 +193,7 @@ package struct NginxExchange: Sendable {
     return content(files)
   }
 
-  /// The phases before a location is known.
+  /// Runs the server block's rewrite phase, before a location is selected.
   mutating func passServer(_ files: ProgramFiles) -> Verdict {
     settings = server?.settings ?? configuration.settings
     location = nil

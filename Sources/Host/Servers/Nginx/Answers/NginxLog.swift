@@ -18,18 +18,18 @@ extension NginxExchange {
   private func errorLines() -> [LogLine] {
     let setting = settings["error_log"].first?.arguments ?? ["/var/log/nginx/error.log", "error"]
     let levels = ["debug", "info", "notice", "warn", "error", "crit", "alert", "emerg"]
-    let least = levels.firstIndex(of: setting.count > 1 ? setting[1] : "error") ?? 4
+    let minimumLevel = levels.firstIndex(of: setting.count > 1 ? setting[1] : "error") ?? 4
     return errors.compactMap { level, text in
-      guard (levels.firstIndex(of: level) ?? 0) >= least, let path = setting.first else {
+      guard (levels.firstIndex(of: level) ?? 0) >= minimumLevel, let path = setting.first else {
         return nil
       }
       let parts = text.split(separator: "\u{0}", omittingEmptySubsequences: false)
       let upstream = parts.count > 1 ? ", \(parts[1])" : ""
-      let wanted = request.headers["Host"].map { ", host: \"\($0)\"" } ?? ""
+      let hostField = request.headers["Host"].map { ", host: \"\($0)\"" } ?? ""
       return LogLine(
         path: path,
         text:
-          "\(HTTPDate(now).slashed) [\(level)] 29#29: *\(connection.number) \(parts[0]), client: \(connection.client), server: \(server?.name ?? ""), request: \"\(value("request"))\"\(upstream)\(wanted)\n"
+          "\(HTTPDate(now).slashed) [\(level)] 29#29: *\(connection.number) \(parts[0]), client: \(connection.client), server: \(server?.name ?? ""), request: \"\(value("request"))\"\(upstream)\(hostField)\n"
       )
     }
   }
@@ -43,7 +43,7 @@ extension NginxExchange {
       if condition == "" || condition == "0" { return nil }
       let name = words.count > 1 && !words[1].contains("=") ? words[1] : "combined"
       let format = configuration.formats[name] ?? NginxConfiguration.combined
-      // Empty variables are shown as a dash.
+      // An empty variable is logged as a dash.
       let line = NginxTemplate(format).parts.map { part -> String in
         switch part {
         case .text(let text): return text

@@ -1,4 +1,4 @@
-/// A text with `$variables`.
+/// A directive's argument, split into literal text and `$variables`.
 struct NginxTemplate: Sendable {
   enum Part: Hashable, Sendable {
     case text(String)
@@ -21,7 +21,7 @@ struct NginxTemplate: Sendable {
       }
       let isBraced = rest.first == "{"
       if isBraced { rest.removeFirst() }
-      // A group of an expression has one digit.
+      // A reference to a capture group has exactly one digit.
       let isNumber = rest.first.map { ("1"..."9").contains($0) } ?? false
       let name = isNumber ? rest.prefix(1) : rest.prefix { Self.isLetter($0) }
       guard !name.isEmpty else {

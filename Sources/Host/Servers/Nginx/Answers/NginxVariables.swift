@@ -1,8 +1,9 @@
-/// The variables that nginx itself has.
+/// The names of nginx's built-in variables.
 enum NginxVariables {
-  static func isKnown(_ name: String, _ own: Set<String>) -> Bool {
+  static func isKnown(_ name: String, _ defined: Set<String>) -> Bool {
     if name.utf8.count == 1, let digit = name.utf8.first, (48...57).contains(digit) { return true }
-    return names.contains(name) || own.contains(name) || prefixes.contains { name.hasPrefix($0) }
+    return names.contains(name) || defined.contains(name)
+      || prefixes.contains { name.hasPrefix($0) }
   }
 
   private static let prefixes = [
@@ -15,7 +16,7 @@ enum NginxVariables {
 }
 
 extension NginxExchange {
-  /// A template's text for this request.
+  /// Expands the variables in a template for this request.
   func text(_ template: String) -> String {
     guard template.utf8.contains(UInt8(ascii: "$")) else { return template }
     return NginxTemplate(template).parts.map { part in
@@ -26,14 +27,14 @@ extension NginxExchange {
     }.joined()
   }
 
-  /// A variable's value; empty where it has none.
+  /// A variable's value; empty if it is not set.
   func value(_ name: String) -> String {
     if let digit = Int(name), name.utf8.count == 1 {
       return captures.indices.contains(digit) ? captures[digit] : ""
     }
-    if let own = variables[name] { return own }
+    if let defined = variables[name] { return defined }
     if let map = configuration.maps[name] {
-      // A map that leads back to itself finds nothing there.
+      // Set the variable to empty first, so that a map that refers to itself terminates.
       var inside = self
       inside.variables[name] = ""
       let (template, found) = map.value(of: inside.text(map.source))

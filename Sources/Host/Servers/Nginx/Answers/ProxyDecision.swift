@@ -1,4 +1,5 @@
-/// What nginx did with a request. It keeps the exchange, and derives each fact only when asked.
+/// How nginx handled a request, for the `why` command. Each fact is derived from the saved exchange
+/// on demand.
 package final class ProxyDecision: Sendable {
   package enum Match: Sendable { case exact, prefix, expression }
 
@@ -74,7 +75,8 @@ package final class ProxyDecision: Sendable {
   /// The addresses that it tried, in order.
   package var tried: [String] { run.tried }
 
-  /// The port that the client asked for and nginx's own, if nginx put the latter in a redirect.
+  /// The port that the client requested and nginx's listening port, if a redirect wrongly uses the
+  /// latter.
   package var replacedPort: (asked: Int, own: Int)? {
     guard let relative = run.redirection, let redirection, redirection != relative,
       let asked = headers["Host"]?.split(separator: ":").dropFirst().last.flatMap({ Int($0) }),
@@ -83,7 +85,7 @@ package final class ProxyDecision: Sendable {
     return (asked, run.connection.port)
   }
 
-  /// True if a server is an nginx that has read its configuration again since.
+  /// True if `server` is an nginx that has reloaded its configuration since this request.
   package func isOutdated(by server: any Server) -> Bool {
     (server as? Nginx).map { $0.configuredAt != configuredAt } ?? false
   }

@@ -13,7 +13,7 @@ package struct NginxConfiguration: Sendable {
   let settings: NginxSettings
   /// The files that it was read from.
   let files: [String]
-  /// Names of machines that must have an address when nginx starts, with what it says where one has none.
+  /// The host names that must resolve when nginx starts, each with the error to report otherwise.
   package let hosts: [(name: String, problem: NginxProblem)]
 
   /// Reads the file at a path and all that it includes.
@@ -57,7 +57,7 @@ package struct NginxConfiguration: Sendable {
     }
     warnings = try Self.conflicts(among: servers)
     try NginxReview.review(http, formats, maps, files)
-    for place in servers.indices { try servers[place].loadIdentity(files) }
+    for index in servers.indices { try servers[index].loadIdentity(files) }
     self.servers = servers
     hosts = try NginxReview.hosts(http, upstreams)
   }
@@ -72,7 +72,8 @@ package struct NginxConfiguration: Sendable {
     }
   }
 
-  /// Two default servers at one address are refused; a name that two servers have is the first one's.
+  /// Throws if an address has two default servers. Returns a warning for each duplicate server
+  /// name, which stays with the first server.
   private static func conflicts(among servers: [NginxServer]) throws(NginxProblem) -> [NginxProblem]
   {
     var warnings: [NginxProblem] = []
@@ -84,7 +85,7 @@ package struct NginxConfiguration: Sendable {
           throw NginxProblem(
             "a duplicate default server for \(listen.place)", in: listen.file, line: listen.line)
         }
-        // Names matter only where there is a choice.
+        // Names are validated only if several servers share the address.
         let others = servers.count { $0.listens.contains { $0.place == listen.place } }
         if others > 1, let bad = server.names.first(where: { !$0.isValid }) {
           throw NginxProblem(
@@ -102,15 +103,16 @@ package struct NginxConfiguration: Sendable {
   }
 }
 
-/// A variable whose value follows from another's.
+/// A variable that `map`, `geo` or `split_clients` derives from another value.
 struct NginxMap: Sendable {
   let name: String
   let source: String
-  private var texts: [String: String] = [:]
+  private var exactMatches: [String: String] = [:]
   private var patterns: [(Regex, String)] = []
   private var fallback = ""
   private let matchesHosts: Bool
-  /// The values of `split_clients`, each with the end of its part of all hashes; zero for the rest.
+  /// The buckets of `split_clients`. `end` is the exclusive upper bound of a bucket's hashes, or
+  /// zero for the `*` bucket.
   private var shares: [(end: UInt32, value: String)] = []
 
   init(_ directive: NginxDirective) throws(NginxProblem) {
@@ -139,7 +141,7 @@ struct NginxMap: Sendable {
         }
       } else {
         let key = pair.name.hasPrefix("\\") ? String(pair.name.dropFirst()) : pair.name
-        texts[key.lowercased()] = value
+        exactMatches[key.lowercased()] = value
       }
     }
   }
@@ -152,7 +154,7 @@ struct NginxMap: Sendable {
         shares.append((0, value))
         continue
       }
-      // Percent with two digits behind the point.
+      // A percentage has up to two decimal places, and is summed in hundredths.
       let parts = pair.name.dropLast().split(separator: ".", omittingEmptySubsequences: false)
       let fraction = ((parts.count > 1 ? String(parts[1]) : "") + "00").prefix(2)
       guard pair.name.hasSuffix("%"), parts.count < 3, let whole = UInt64(parts.first ?? ""),
@@ -164,19 +166,20 @@ struct NginxMap: Sendable {
     }
   }
 
-  /// The value's template, with the groups of an expression that led to it.
+  /// Returns the template that `text` maps to, with the capture groups if a regular expression
+  /// matched.
   func value(of text: String) -> (String, captures: [String]) {
     if !shares.isEmpty {
       let hash = MurmurHash.of(Array(text.utf8))
       return (shares.first { $0.end == 0 || hash < $0.end }?.value ?? "", [])
     }
     let key = text.lowercased()
-    if let value = texts[key] { return (value, []) }
+    if let value = exactMatches[key] { return (value, []) }
     if matchesHosts {
       var rest = key[...]
       while let dot = rest.firstIndex(of: ".") {
         rest = rest[dot...]
-        if let value = texts["*" + rest] ?? texts[String(rest)] { return (value, []) }
+        if let value = exactMatches["*" + rest] ?? exactMatches[String(rest)] { return (value, []) }
         rest = rest.dropFirst()
       }
     }

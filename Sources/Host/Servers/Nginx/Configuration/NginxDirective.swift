@@ -17,7 +17,7 @@ package struct NginxDirective: Sendable {
   func all(_ name: String) -> [NginxDirective] { block.filter { $0.name == name } }
 }
 
-/// The blocks that a directive may stand in.
+/// A set of configuration contexts, which determine where a directive is allowed.
 struct NginxContext: OptionSet, Hashable, Sendable {
   let rawValue: Int
 
@@ -33,10 +33,10 @@ struct NginxContext: OptionSet, Hashable, Sendable {
   static let stream = Self(rawValue: 512)
   static let streamServer = Self(rawValue: 1024)
   static let streamUpstream = Self(rawValue: 2048)
-  /// Blocks that hold pairs of their own: `map`, `types`, `geo`, `split_clients`.
+  /// A block that holds key-value pairs instead of directives, such as `map`, `types` or `geo`.
   static let pairs = Self(rawValue: 4096)
 
-  /// The context within a block.
+  /// The context inside the block of the directive `name`; nil if that directive has no block.
   func inside(_ name: String) -> NginxContext? {
     switch name {
     case "events": .events

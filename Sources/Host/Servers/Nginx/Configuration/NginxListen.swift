@@ -35,7 +35,12 @@ package struct NginxListen: Hashable, Sendable {
         port = Int(text) ?? 0
       } else {
         if parts.count > 1 { port = Int(parts[1]) ?? 0 }
-        address = parts[0] == "*" ? "0.0.0.0" : parts[0] == "localhost" ? "127.0.0.1" : parts[0]
+        address =
+          switch parts[0] {
+          case "*": "0.0.0.0"
+          case "localhost": "127.0.0.1"
+          default: parts[0]
+          }
         guard IPv4Address(parsing: address) != nil else {
           throw bad("host not found")
         }

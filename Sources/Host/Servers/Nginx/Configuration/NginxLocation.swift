@@ -4,20 +4,22 @@ import Patterns
 package struct NginxSettings: Sendable {
   private var table: [String: [NginxDirective]] = [:]
 
-  /// Directives that hold only in their own block.
-  private static let own: Set<String> = [
+  /// Directives that nested blocks do not inherit.
+  private static let uninherited: Set<String> = [
     "server", "location", "if", "limit_except", "return", "rewrite", "set", "break", "proxy_pass",
     "fastcgi_pass", "uwsgi_pass", "scgi_pass", "grpc_pass", "memcached_pass", "try_files", "listen",
     "server_name", "upstream", "map", "geo", "split_clients", "log_format", "stub_status",
     "empty_gif", "js_content", "internal",
   ]
 
+  /// Returns the settings inside a nested block. `kept` names directives to inherit as an
+  /// exception.
   func within(_ block: [NginxDirective], keeping kept: Set<String> = []) -> NginxSettings {
     var result = self
-    for name in Self.own where !kept.contains(name) { result.table[name] = nil }
+    for name in Self.uninherited where !kept.contains(name) { result.table[name] = nil }
     var seen: Set<String> = []
     for directive in block {
-      // `root` and `alias` take each other's place.
+      // `root` and `alias` override each other.
       if directive.name == "root" { result.table["alias"] = nil }
       if directive.name == "alias" { result.table["root"] = nil }
       if seen.insert(directive.name).inserted { result.table[directive.name] = nil }
@@ -37,7 +39,7 @@ package struct NginxSettings: Sendable {
 package struct NginxLocation: Sendable {
   enum Kind: Sendable {
     case exact, prefix
-    /// `^~`: expressions are not tried behind it.
+    /// `^~`: a prefix that takes precedence over regular expressions.
     case firm
     case expression(Regex)
     case named
@@ -45,7 +47,7 @@ package struct NginxLocation: Sendable {
 
   let kind: Kind
   package let name: String
-  /// As it stands in the configuration: `location ^~ /images/`.
+  /// The directive as written, such as `location ^~ /images/`.
   package let text: String
   package let file: String
   package let line: Int
@@ -62,7 +64,7 @@ package struct NginxLocation: Sendable {
   ) throws(NginxProblem) {
     var arguments = directive.arguments
     if arguments.count == 1, let only = arguments.first {
-      // The modifier may stand without a space before the path.
+      // The space between the modifier and the path is optional.
       for modifier in ["~*", "^~", "=", "~"] where only.hasPrefix(modifier) {
         arguments = [modifier, String(only.dropFirst(modifier.count))]
         break
@@ -102,13 +104,13 @@ package struct NginxLocation: Sendable {
     text = (["location"] + directive.arguments).joined(separator: " ")
     file = directive.file
     line = directive.line
-    let own = settings.within(directive.block)
-    self.settings = own
+    let innerSettings = settings.within(directive.block)
+    self.settings = innerSettings
     steps = directive.block.filter { Self.stepNames.contains($0.name) }
-    children = try Self.all(in: directive.block, own, inside: kind, named: name)
+    children = try Self.all(in: directive.block, innerSettings, inside: kind, named: name)
   }
 
-  /// The locations of a block, of which no two may be the same.
+  /// Parses the locations of a block, and rejects duplicates.
   static func all(
     in block: [NginxDirective], _ settings: NginxSettings, inside parent: Kind? = nil,
     named parentName: String = ""

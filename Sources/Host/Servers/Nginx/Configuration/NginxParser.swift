@@ -1,7 +1,7 @@
 import Files
 import Patterns
 
-/// Reads a configuration with what it includes, and checks each directive's place and arguments.
+/// Parses a configuration and its includes, and checks each directive's context and arguments.
 struct NginxParser {
   let files: ProgramFiles
   /// The files that were read, in order.
@@ -98,12 +98,12 @@ struct NginxParser {
     return directives
   }
 
-  /// A path of a configuration: relative ones lie beside the main file.
+  /// Resolves a path from the configuration against `folder`.
   static func path(_ path: String, from folder: String) -> String {
     path.hasPrefix("/") ? path : folder + "/" + path
   }
 
-  /// The files that a pattern names, in byte order; a hidden one only where the pattern says so.
+  /// Expands a glob, in byte order. A hidden file matches only a pattern that starts with a dot.
   private func matches(_ pattern: String) -> [String] {
     var found = [""]
     for part in pattern.split(separator: "/") {
@@ -112,7 +112,7 @@ struct NginxParser {
         guard pattern.isPattern else { return [folder + "/" + part] }
         return files.list(folder.isEmpty ? "/" : folder)
           .filter { name in
-            (name.hasPrefix(".") ? part.hasPrefix(".") : true)
+            (!name.hasPrefix(".") || part.hasPrefix("."))
               && pattern.matches(name)
           }
           .map { folder + "/" + $0 }
@@ -161,7 +161,7 @@ struct NginxParser {
     return !Self.repeatable.contains(name)
   }
 
-  /// Directives with one argument that add to those before them.
+  /// Directives with one argument that may appear more than once in a block.
   private static let repeatable = [
     "allow", "deny", "env", "load_module", "mirror", "set_real_ip_from", "ssl_certificate",
     "ssl_certificate_key", "proxy_hide_header", "proxy_pass_header", "fastcgi_hide_header",

@@ -1,10 +1,10 @@
-/// Why nginx refuses a configuration, or what it warns of: `[emerg] unknown directive "x" in FILE:LINE`.
+/// A configuration error or warning, such as `[emerg] unknown directive "x" in FILE:LINE`.
 package struct NginxProblem: Error, Hashable, Sendable {
   package let text: String
   package let isWarning: Bool
   /// True when the syntax was valid and the problem was found after parsing.
   package var isLate = false
-  /// The text without its place.
+  /// The text without the file and line.
   let message: String
   let file: String?
   let lineNumber: Int?
@@ -12,8 +12,8 @@ package struct NginxProblem: Error, Hashable, Sendable {
   private(set) var unreadable: String?
 
   init(_ text: String, in file: String? = nil, line: Int? = nil, isWarning: Bool = false) {
-    let place = file.map { " in \($0)" + (line.map { ":\($0)" } ?? "") } ?? ""
-    self.text = text + place
+    let location = file.map { " in \($0)" + (line.map { ":\($0)" } ?? "") } ?? ""
+    self.text = text + location
     self.isWarning = isWarning
     self.file = file
     message = text
@@ -26,6 +26,6 @@ package struct NginxProblem: Error, Hashable, Sendable {
     return problem
   }
 
-  /// With its level, as `nginx -t` prints it behind its name.
+  /// The text with its severity, as `nginx -t` prints it after `nginx: `.
   package var line: String { (isWarning ? "[warn] " : "[emerg] ") + text }
 }

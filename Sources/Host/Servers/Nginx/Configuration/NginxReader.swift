@@ -1,8 +1,8 @@
-/// Takes a configuration file apart into words (`ngx_conf_read_token`).
+/// Splits a configuration file into tokens (`ngx_conf_read_token`).
 struct NginxReader {
   let file: String
   private let bytes: [UInt8]
-  private var place = 0
+  private var position = 0
   private(set) var line = 1
 
   init(_ text: [UInt8], file: String) {
@@ -10,7 +10,7 @@ struct NginxReader {
     self.file = file
   }
 
-  /// The end of a run of words.
+  /// The token that ends a directive's words: `;`, `{`, `}` or the end of the file.
   enum End: Hashable { case semicolon, opening, closing, file }
 
   private func problem(_ text: String) -> NginxProblem {
@@ -20,14 +20,14 @@ struct NginxReader {
   /// The next words up to `;`, `{`, `}` or the end.
   mutating func words() throws(NginxProblem) -> (words: [String], end: End) {
     var words: [String] = []
-    while place < bytes.count {
-      let byte = bytes[place]
-      place += 1
+    while position < bytes.count {
+      let byte = bytes[position]
+      position += 1
       switch byte {
       case 10: line += 1
       case 32, 9, 13: continue
       case UInt8(ascii: "#"):
-        while place < bytes.count, bytes[place] != 10 { place += 1 }
+        while position < bytes.count, bytes[position] != 10 { position += 1 }
       case UInt8(ascii: ";"), UInt8(ascii: "{"):
         let isEnd = byte == UInt8(ascii: ";")
         if words.isEmpty { throw problem("unexpected \"\(isEnd ? ";" : "{")\"") }
@@ -37,7 +37,7 @@ struct NginxReader {
         return ([], .closing)
       case UInt8(ascii: "\""), UInt8(ascii: "'"): words.append(try quoted(byte))
       default:
-        place -= 1
+        position -= 1
         words.append(plain())
       }
     }
@@ -45,28 +45,28 @@ struct NginxReader {
     return ([], .file)
   }
 
-  private mutating func quoted(_ mark: UInt8) throws(NginxProblem) -> String {
-    let start = place
+  private mutating func quoted(_ quote: UInt8) throws(NginxProblem) -> String {
+    let start = position
     let firstLine = line
-    while place < bytes.count, bytes[place] != mark {
-      if bytes[place] == 10 { line += 1 }
-      place += bytes[place] == UInt8(ascii: "\\") ? 2 : 1
+    while position < bytes.count, bytes[position] != quote {
+      if bytes[position] == 10 { line += 1 }
+      position += bytes[position] == UInt8(ascii: "\\") ? 2 : 1
     }
-    guard place < bytes.count else {
-      // The buffer of 4096 bytes is full before the end of a long file is reached.
+    guard position < bytes.count else {
+      // nginx's 4096-byte buffer fills before it reaches the end of a long file.
       if bytes.count - start > 4095 {
         line = firstLine
         throw problem(
-          "too long parameter, probably missing terminating \"\(Character(Unicode.Scalar(mark)))\" character"
+          "too long parameter, probably missing terminating \"\(Character(Unicode.Scalar(quote)))\" character"
         )
       }
       throw problem("unexpected end of file, expecting \";\" or \"}\"")
     }
-    let word = unescaped(bytes[start..<place])
-    place += 1
-    guard place < bytes.count else { return word }
-    let next = bytes[place]
-    // A parenthesis behind the quote is a word of its own: `if ($a = "b")`.
+    let word = unescaped(bytes[start..<position])
+    position += 1
+    guard position < bytes.count else { return word }
+    let next = bytes[position]
+    // A `)` may follow the quote directly, and becomes a separate word: `if ($a = "b")`.
     if ![32, 9, 13, 10, UInt8(ascii: ";"), UInt8(ascii: "{"), UInt8(ascii: ")")].contains(next) {
       throw problem("unexpected \"\(Character(Unicode.Scalar(next)))\"")
     }
@@ -74,50 +74,50 @@ struct NginxReader {
   }
 
   private mutating func plain() -> String {
-    let start = place
+    let start = position
     var isVariable = false
-    while place < bytes.count {
-      let byte = bytes[place]
+    while position < bytes.count {
+      let byte = bytes[position]
       if byte == UInt8(ascii: "{"), isVariable {
-        place += 1
+        position += 1
         continue
       }
       isVariable = byte == UInt8(ascii: "$")
       if byte == UInt8(ascii: "\\") {
-        place += 2
+        position += 2
         continue
       }
       if [32, 9, 13, 10, UInt8(ascii: ";"), UInt8(ascii: "{")].contains(byte) { break }
-      place += 1
+      position += 1
     }
-    place = min(place, bytes.count)
-    return unescaped(bytes[start..<place])
+    position = min(position, bytes.count)
+    return unescaped(bytes[start..<position])
   }
 
   private func unescaped(_ word: ArraySlice<UInt8>) -> String {
     var result: [UInt8] = []
-    var place = word.startIndex
-    while place < word.endIndex {
-      if word[place] == UInt8(ascii: "\\"), place + 1 < word.endIndex {
-        switch word[place + 1] {
-        case UInt8(ascii: "\""), UInt8(ascii: "'"), UInt8(ascii: "\\"): place += 1
+    var position = word.startIndex
+    while position < word.endIndex {
+      if word[position] == UInt8(ascii: "\\"), position + 1 < word.endIndex {
+        switch word[position + 1] {
+        case UInt8(ascii: "\""), UInt8(ascii: "'"), UInt8(ascii: "\\"): position += 1
         case UInt8(ascii: "t"):
           result.append(9)
-          place += 2
+          position += 2
           continue
         case UInt8(ascii: "r"):
           result.append(13)
-          place += 2
+          position += 2
           continue
         case UInt8(ascii: "n"):
           result.append(10)
-          place += 2
+          position += 2
           continue
         default: break
         }
       }
-      result.append(word[place])
-      place += 1
+      result.append(word[position])
+      position += 1
     }
     return String(decoding: result, as: UTF8.self)
   }

@@ -1,6 +1,5 @@
 import Files
 import Patterns
-import Wire
 
 import struct Wire.IPv4Address
 
@@ -19,7 +18,7 @@ enum NginxReview {
     _ block: [NginxDirective], inExpression: Bool, _ formats: [String: String],
     _ known: Set<String>, _ files: ProgramFiles
   ) throws(NginxProblem) {
-    for (place, directive) in block.enumerated() {
+    for (index, directive) in block.enumerated() {
       let first = directive.arguments.first ?? ""
       switch directive.name {
       case "access_log" where directive.arguments.count > 1:
@@ -28,7 +27,7 @@ enum NginxReview {
           throw directive.problem("unknown log format \"\(format)\"")
         }
       case "root", "alias":
-        let earlier = block[..<place].last { $0.name == "root" || $0.name == "alias" }
+        let earlier = block[..<index].last { $0.name == "root" || $0.name == "alias" }
         if let earlier {
           throw directive.problem(
             earlier.name == directive.name
@@ -119,7 +118,7 @@ enum NginxReview {
     }
   }
 
-  /// The variables that a configuration makes itself.
+  /// Collects the variables that the configuration defines with `set` or named capture groups.
   private static func collectVariables(_ block: [NginxDirective], _ known: inout Set<String>) {
     for directive in block {
       if directive.name == "set" || directive.name == "auth_request_set",
@@ -137,7 +136,7 @@ enum NginxReview {
     }
   }
 
-  /// Machines' names that must be found when nginx starts.
+  /// The host names that must resolve when nginx starts, each with the error to report otherwise.
   static func hosts(
     _ http: [NginxDirective], _ upstreams: [NginxUpstream]
   ) throws(NginxProblem) -> [(name: String, problem: NginxProblem)] {
@@ -172,30 +171,9 @@ enum NginxReview {
 }
 
 extension String {
-  /// An expression of `location`, `server_name` or `map` without its mark.
+  /// A pattern from `location`, `server_name` or `map` without its `~` or `~*` prefix.
   fileprivate var strippingTilde: String {
-    hasPrefix("~*") ? String(dropFirst(2)) : hasPrefix("~") ? String(dropFirst()) : self
+    if hasPrefix("~*") { return String(dropFirst(2)) }
+    return hasPrefix("~") ? String(dropFirst()) : self
   }
-}
-
-/// The URL of `proxy_pass`.
-package struct NginxURL: Hashable, Sendable {
-  package let isSecure: Bool
-  package let host: String
-  /// As it was written; nil where it is the scheme's own.
-  package let port: Int?
-  /// From the first slash on; empty where there is none.
-  package let path: String
-
-  package init?(_ text: String) {
-    let url = URLParts(text)
-    guard url.isHTTP else { return nil }
-    isSecure = url.scheme == "https"
-    host = url.host
-    port = url.port.flatMap { Int($0) }
-    path = url.target
-  }
-
-  /// Host and port as `Host` and `$proxy_host` have them.
-  package var authority: String { host + (port.map { ":\($0)" } ?? "") }
 }

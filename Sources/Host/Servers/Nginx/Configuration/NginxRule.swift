@@ -1,16 +1,16 @@
 import Messages
 import Tree
 
-/// Where a directive may stand and how many arguments it takes (the `ngx_command_t` tables of nginx 1.29).
+/// A directive's allowed contexts and arguments, from the `ngx_command_t` tables of nginx 1.29.
 struct NginxRule: Sendable {
   enum Form: Hashable, Sendable { case plain, flag, block }
 
   let contexts: NginxContext
   let form: Form
-  /// The numbers of arguments that it takes.
+  /// The allowed numbers of arguments.
   let counts: ClosedRange<Int>
 
-  /// The rules of a name: one for each kind of place.
+  /// The rules for a directive. It has several if its syntax differs between contexts.
   static func rules(of name: String) -> [NginxRule] { table[name] ?? [] }
 
   static var names: [String] { table.keys.sorted { $0.precedes($1) } }
@@ -24,11 +24,12 @@ struct NginxRule: Sendable {
     }
   }()
 
-  /// Reads `http server / flag 1`.
+  /// Parses a heading of `nginx-directives.txt`, such as `http server / flag 1`.
   private init(_ heading: RowFile.Row) throws {
     let parts: [RowFile.Row] = try heading.cells("/", count: 2...2)
     contexts = try parts[0].cells().reduce(into: []) { contexts, word in
-      contexts.insert(try word.value("context") { name in Self.places.first { $0.0 == name }?.1 })
+      contexts.insert(
+        try word.value("context") { name in Self.contextsByName.first { $0.0 == name }?.1 })
     }
     let words: [RowFile.Row] = try parts[1].cells(count: 1...2)
     form =
@@ -41,7 +42,7 @@ struct NginxRule: Sendable {
     counts = numbers[0]...(range.text.hasSuffix("+") ? Int.max : numbers[numbers.count - 1])
   }
 
-  private static let places: [(Substring, NginxContext)] = [
+  private static let contextsByName: [(Substring, NginxContext)] = [
     ("main", .main), ("events", .events), ("http", .http), ("server", .server),
     ("location", .location), ("upstream", .upstream), ("ifInServer", .ifInServer),
     ("ifInLocation", .ifInLocation), ("limitExcept", .limitExcept), ("stream", .stream),

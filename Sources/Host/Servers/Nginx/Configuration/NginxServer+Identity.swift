@@ -9,23 +9,23 @@ extension NginxServer {
       greeting = .alert(SecureAlert.unrecognizedName)
       return
     }
-    guard let first = settings.first("ssl_certificate") else { return }
-    let certificate = NginxParser.path(first, from: "/etc/nginx")
-    guard let second = settings.first("ssl_certificate_key") else {
+    guard let certificateSetting = settings.first("ssl_certificate") else { return }
+    let certificate = NginxParser.path(certificateSetting, from: "/etc/nginx")
+    guard let keySetting = settings.first("ssl_certificate_key") else {
       throw NginxProblem("no \"ssl_certificate_key\" is defined for certificate \"\(certificate)\"")
     }
-    let key = NginxParser.path(second, from: "/etc/nginx")
-    // nginx reads paths with variables when a client connects; that is not modelled.
+    let key = NginxParser.path(keySetting, from: "/etc/nginx")
+    // nginx loads a path with variables when a client connects, which is not simulated.
     if certificate.contains("$") || key.contains("$") { return }
     let text = files.entry(at: certificate)?.text ?? ""
     let secret = files.entry(at: key)?.text ?? ""
     do throws(KeyPair.Problem) {
-      let isNew = settings.isOn("http2") || listens.contains { $0.speaksHTTP2 }
+      let offersHTTP2 = settings.isOn("http2") || listens.contains { $0.speaksHTTP2 }
       let names = settings["ssl_protocols"].last?.arguments ?? ["TLSv1.2", "TLSv1.3"]
       greeting = .identity(
         SecureIdentity(
           try KeyPair(certificate: text, key: secret),
-          protocols: isNew ? ["h2", "http/1.1"] : ["http/1.1"],
+          protocols: offersHTTP2 ? ["h2", "http/1.1"] : ["http/1.1"],
           versions: [SecureVersion.tls12, .tls13].filter { names.contains($0.name) }))
     } catch {
       if Certificate.all(in: text)?.isEmpty ?? true {

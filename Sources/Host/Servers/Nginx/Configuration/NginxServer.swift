@@ -10,13 +10,13 @@ package struct NginxServer: Sendable {
   let locations: [NginxLocation]
   package let file: String
   package let line: Int
-  /// Its answer to a client that begins to encrypt: a certificate, or an alert.
+  /// The reply to a TLS ClientHello: a certificate or an alert.
   package internal(set) var greeting = TLSHandshakeReply.open
 
   /// A name of `server_name`.
   package struct Name: Sendable {
     package let text: String
-    /// Set where the name is an expression.
+    /// Set if the name is a regular expression.
     let expression: Regex?
 
     /// True for a regular expression, a plain name, or a name with a wildcard at its beginning or end.
@@ -27,7 +27,8 @@ package struct NginxServer: Sendable {
           && (stars == 0 || stars == 1 && (text.hasPrefix("*.") || text.hasSuffix(".*")))
     }
 
-    /// How a host's name fits, best first: exact, `*.a.b`, `a.*`, expression; nil where it does not.
+    /// Ranks a match with `host`: 0 for exact, 1 for `*.a.b`, 2 for `a.*` and 3 for a regular
+    /// expression. A longer `length` breaks ties. Returns nil if the name does not match.
     func rank(of host: String) -> (Int, length: Int)? {
       if let expression { return expression.captures(in: host) == nil ? nil : (3, 0) }
       if text == host { return (0, 0) }
@@ -46,7 +47,7 @@ package struct NginxServer: Sendable {
     }
   }
 
-  /// The name that the server goes by in logs and redirects.
+  /// The primary name, used in logs and redirects.
   package var name: String { names.first { $0.expression == nil }?.text ?? names.first?.text ?? "" }
 
   init(_ directive: NginxDirective, in settings: NginxSettings) throws(NginxProblem) {
@@ -92,12 +93,12 @@ package struct NginxServer: Sendable {
   }
 }
 
-/// Backends under one name.
+/// An `upstream` block: a named group of backends.
 package struct NginxUpstream: Sendable {
   package let name: String
   package let backends: [Backend]
   package let hashesAddress: Bool
-  /// The text whose value chooses a backend.
+  /// The argument of `hash`, whose expanded value selects a backend.
   package let hashKey: String?
 
   package struct Backend: Hashable, Sendable {

@@ -24,12 +24,12 @@ extension SQLDatabase {
     var rows = table.rows.filter(condition)
     if reader.takes("order", "by") {
       let target = try column(try reader.name(), of: table)
-      let isFalling = reader.takes("desc")
-      if !isFalling { _ = reader.takes("asc") }
-      rows = rows.sorted { one, other in
-        let left = one[target] ?? ""
-        let right = other[target] ?? ""
-        return left != right && Self.holds(left, isFalling ? ">" : "<", right)
+      let isDescending = reader.takes("desc")
+      if !isDescending { _ = reader.takes("asc") }
+      rows = rows.sorted { lhs, rhs in
+        let left = lhs[target] ?? ""
+        let right = rhs[target] ?? ""
+        return left != right && Self.holds(left, isDescending ? ">" : "<", right)
       }
     }
     if reader.takes("limit"), let count = try reader.value().flatMap({ Int($0) }) {
@@ -55,7 +55,7 @@ extension SQLDatabase {
       rows: rows.map { row in targets.map { row[$0] } }, tag: "SELECT \(rows.count)")
   }
 
-  /// `SELECT 1, version()`: without a table.
+  /// Evaluates a `SELECT` without a table, such as `SELECT 1, version()`.
   private func constants(_ items: [[SQLWord]], _ facts: Facts) throws(SQLProblem) -> Result {
     var columns: [Column] = []
     var row: [String?] = []
@@ -66,30 +66,30 @@ extension SQLDatabase {
         label = words.last?.text
         words.removeLast(2)
       }
-      let known: (String, String, String)
+      let constant: (name: String, type: String, value: String)
       switch words.map(\.text).joined() {
-      case "version()": known = ("version", "text", facts.version)
-      case "now()", "current_timestamp": known = ("now", "timestamptz", facts.now)
-      case "current_user", "user": known = ("current_user", "name", facts.user)
-      case "current_database()": known = ("current_database", "name", facts.database)
+      case "version()": constant = ("version", "text", facts.version)
+      case "now()", "current_timestamp": constant = ("now", "timestamptz", facts.now)
+      case "current_user", "user": constant = ("current_user", "name", facts.user)
+      case "current_database()": constant = ("current_database", "name", facts.database)
       case let text where facts.others[text] != nil:
         let value = facts.others[text] ?? ""
-        known = (text, Int(value) == nil ? "text" : "integer", value)
+        constant = (text, Int(value) == nil ? "text" : "integer", value)
       default:
         if words.count == 1, case .number(let text) = words[0] {
-          known = ("?column?", "integer", text)
+          constant = ("?column?", "integer", text)
         } else if words.count == 1, case .text(let text) = words[0] {
-          known = ("?column?", "text", text)
+          constant = ("?column?", "text", text)
         } else if words.count == 3, let left = Int(words[0].text), let right = Int(words[2].text),
           let value = Self.calculate(left, words[1].text, right)
         {
-          known = ("?column?", "integer", "\(value)")
+          constant = ("?column?", "integer", "\(value)")
         } else {
           throw SQLProblem(Self.plain, code: "0A000")
         }
       }
-      columns.append(Column(name: label ?? known.0, type: known.1))
-      row.append(known.2)
+      columns.append(Column(name: label ?? constant.name, type: constant.type))
+      row.append(constant.value)
     }
     return Result(columns: columns, rows: [row], tag: "SELECT 1")
   }

@@ -1,13 +1,13 @@
-// Which server and which location answer.
+// Selects the server block and the location for a request.
 extension NginxExchange {
-  /// Reads the first line and the host, and chooses the server.
+  /// Validates the request line and the Host header, and selects the server block.
   mutating func receive() -> Verdict {
     let name = request.headers["Host"] ?? ""
     host = Self.hostName(name)
-    choose()
+    selectServer()
     if request == .malformed { return .status(400) }
-    let isPlain = server?.listens.contains { $0.isSecure && $0.port == connection.port } ?? false
-    if isPlain, !connection.isSecure { return .status(497) }
+    let isTLSPort = server?.listens.contains { $0.isSecure && $0.port == connection.port } ?? false
+    if isTLSPort, !connection.isSecure { return .status(497) }
     if request.version == "HTTP/1.1", request.headers["Host"] == nil {
       note(
         "info",
@@ -17,7 +17,8 @@ extension NginxExchange {
     guard let (path, query) = URLPath.parse(request.target), path.hasPrefix("/") else {
       return .status(400)
     }
-    (self.path, self.query) = (path, query)
+    self.path = path
+    self.query = query
     return .start
   }
 
@@ -27,7 +28,7 @@ extension NginxExchange {
     return name.hasSuffix(".") ? String(name.dropLast()) : name
   }
 
-  private mutating func choose() {
+  private mutating func selectServer() {
     guard
       let (chosen, match) = configuration.server(
         named: host, at: connection.address, connection.port)
@@ -40,7 +41,7 @@ extension NginxExchange {
     }
   }
 
-  /// Keeps the groups of an expression for `$1` and by name.
+  /// Stores a regular expression's capture groups for `$1` and for named variables.
   mutating func keep(_ found: [String], _ names: [(name: String, group: Int)]) {
     captures = found
     for (name, group) in names where found.indices.contains(group) {
@@ -78,7 +79,7 @@ extension NginxExchange {
     return .enter
   }
 
-  /// `10m`, `512k` in bytes.
+  /// Converts an nginx size such as `10m` or `512k` to bytes.
   static func size(_ text: String) -> Int? {
     let factors: [Character: Int] = ["k": 1 << 10, "m": 1 << 20, "g": 1 << 30]
     guard let last = text.lowercased().last else { return nil }
@@ -86,7 +87,8 @@ extension NginxExchange {
     return Int(text.dropLast()).map { $0.multipliedReportingOverflow(by: factor).partialValue }
   }
 
-  /// The exact location, or the longest beginning unless an expression fits behind it.
+  /// Returns the exact match if there is one. Otherwise, the first matching regular expression wins
+  /// over the longest prefix, unless that prefix has the `^~` modifier.
   private mutating func find(in locations: [NginxLocation]) -> NginxLocation? {
     var longest: NginxLocation?
     for location in locations {
@@ -101,16 +103,16 @@ extension NginxExchange {
       default: break
       }
     }
-    var isFirm = false
+    var skipsExpressions = false
     if let longest {
-      if case .firm = longest.kind { isFirm = true }
+      if case .firm = longest.kind { skipsExpressions = true }
       if let inner = find(in: longest.children) {
         if case .expression = inner.kind { return inner }
-        if isFirm { return inner }
+        if skipsExpressions { return inner }
         return expression(in: locations) ?? inner
       }
     }
-    if !isFirm, let found = expression(in: locations) { return found }
+    if !skipsExpressions, let found = expression(in: locations) { return found }
     return longest
   }
 

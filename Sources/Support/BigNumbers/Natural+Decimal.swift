@@ -1,6 +1,6 @@
 /// Decimal conversion and scaling.
 extension Natural {
-  /// 10¹⁸, the largest round factor that is used within one word.
+  /// 10¹⁸, so that one word operation handles 18 decimal digits.
   private static let group: UInt64 = 1_000_000_000_000_000_000
 
   /// Reads ASCII decimal digits.

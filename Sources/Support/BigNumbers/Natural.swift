@@ -1,4 +1,5 @@
-/// A whole number of any size that is not negative, in words of 64 bits, the lowest first.
+/// An arbitrary-precision unsigned integer, stored as 64-bit words with the least significant first
+/// and no leading zeros.
 public struct Natural: Comparable, Hashable, Sendable {
   public private(set) var words: [UInt64]
 
@@ -9,7 +10,7 @@ public struct Natural: Comparable, Hashable, Sendable {
 
   public init(_ word: UInt64) { self.init(words: [word]) }
 
-  /// From bytes, the highest first.
+  /// Decodes big-endian bytes.
   public init(_ bytes: some BidirectionalCollection<UInt8>) {
     var words: [UInt64] = []
     var word: UInt64 = 0
@@ -37,7 +38,7 @@ public struct Natural: Comparable, Hashable, Sendable {
     self.init(words: words)
   }
 
-  /// The highest first, without zeros before them.
+  /// The big-endian bytes, without leading zeros.
   public var bytes: [UInt8] {
     let all = words.reversed().flatMap { word in
       (0..<8).map { UInt8(truncatingIfNeeded: word >> UInt64(56 - 8 * $0)) }
@@ -45,38 +46,38 @@ public struct Natural: Comparable, Hashable, Sendable {
     return Array(all.drop { $0 == 0 })
   }
 
-  /// With zeros before them, up to a length.
+  /// The big-endian bytes, padded with leading zeros to `length`.
   public func bytes(_ length: Int) -> [UInt8] {
-    let own = bytes
-    return Array(repeating: 0, count: max(0, length - own.count)) + own
+    let unpadded = bytes
+    return Array(repeating: 0, count: max(0, length - unpadded.count)) + unpadded
   }
 
   public var isZero: Bool { words.isEmpty }
   public var isOdd: Bool { (words.first ?? 0) & 1 == 1 }
   public var bitCount: Int { words.count * 64 - (words.last?.leadingZeroBitCount ?? 0) }
-  public func bit(_ place: Int) -> Bool {
-    place / 64 < words.count && words[place / 64] >> UInt64(place % 64) & 1 == 1
+  public func bit(_ index: Int) -> Bool {
+    index / 64 < words.count && words[index / 64] >> UInt64(index % 64) & 1 == 1
   }
 
   public static func power(ofTwo exponent: Int) -> Natural {
     Natural(words: Array(repeating: 0, count: exponent / 64) + [1 << UInt64(exponent % 64)])
   }
 
-  /// Without its lowest bits.
-  private func shifted(down places: Int) -> Natural {
-    let kept = words.dropFirst(places / 64)
-    let shift = UInt64(places % 64)
+  /// Shifts right by a number of bits.
+  private func shifted(down bits: Int) -> Natural {
+    let kept = words.dropFirst(bits / 64)
+    let shift = UInt64(bits % 64)
     return Natural(
-      words: kept.indices.map { place in
-        let above = place + 1 < words.count ? words[place + 1] : 0
-        return words[place] >> shift | above << (64 - shift)
+      words: kept.indices.map { index in
+        let above = index + 1 < words.count ? words[index + 1] : 0
+        return words[index] >> shift | above << (64 - shift)
       })
   }
 
   public static func < (left: Natural, right: Natural) -> Bool {
     if left.words.count != right.words.count { return left.words.count < right.words.count }
-    for place in left.words.indices.reversed() where left.words[place] != right.words[place] {
-      return left.words[place] < right.words[place]
+    for index in left.words.indices.reversed() where left.words[index] != right.words[index] {
+      return left.words[index] < right.words[index]
     }
     return false
   }
@@ -84,26 +85,26 @@ public struct Natural: Comparable, Hashable, Sendable {
   public static func + (left: Natural, right: Natural) -> Natural {
     var sum: [UInt64] = []
     var carry: Bool = false
-    for place in 0..<max(left.words.count, right.words.count) {
-      let first = place < left.words.count ? left.words[place] : 0
-      let second = place < right.words.count ? right.words[place] : 0
-      let (half, over) = first.addingReportingOverflow(second)
-      let (whole, more) = half.addingReportingOverflow(carry ? 1 : 0)
-      sum.append(whole)
+    for index in 0..<max(left.words.count, right.words.count) {
+      let first = index < left.words.count ? left.words[index] : 0
+      let second = index < right.words.count ? right.words[index] : 0
+      let (partial, over) = first.addingReportingOverflow(second)
+      let (total, more) = partial.addingReportingOverflow(carry ? 1 : 0)
+      sum.append(total)
       carry = over || more
     }
     return Natural(words: sum + (carry ? [1] : []))
   }
 
-  /// The left one must not be smaller.
+  /// `left` must not be less than `right`.
   public static func - (left: Natural, right: Natural) -> Natural {
     var difference = left.words
     var borrow = false
-    for place in difference.indices {
-      let second = place < right.words.count ? right.words[place] : 0
-      let (half, under) = difference[place].subtractingReportingOverflow(second)
-      let (whole, more) = half.subtractingReportingOverflow(borrow ? 1 : 0)
-      difference[place] = whole
+    for index in difference.indices {
+      let second = index < right.words.count ? right.words[index] : 0
+      let (partial, under) = difference[index].subtractingReportingOverflow(second)
+      let (total, more) = partial.subtractingReportingOverflow(borrow ? 1 : 0)
+      difference[index] = total
       borrow = under || more
     }
     return Natural(words: difference)
@@ -111,16 +112,16 @@ public struct Natural: Comparable, Hashable, Sendable {
 
   public static func * (left: Natural, right: Natural) -> Natural {
     var product = [UInt64](repeating: 0, count: left.words.count + right.words.count)
-    for (place, factor) in left.words.enumerated() {
+    for (index, factor) in left.words.enumerated() {
       var carry: UInt64 = 0
       for (other, word) in right.words.enumerated() {
         let (high, low) = factor.multipliedFullWidth(by: word)
-        let (half, over) = low.addingReportingOverflow(product[place + other])
-        let (whole, more) = half.addingReportingOverflow(carry)
-        product[place + other] = whole
+        let (partial, over) = low.addingReportingOverflow(product[index + other])
+        let (total, more) = partial.addingReportingOverflow(carry)
+        product[index + other] = total
         carry = high &+ (over ? 1 : 0) &+ (more ? 1 : 0)
       }
-      product[place + right.words.count] = carry
+      product[index + right.words.count] = carry
     }
     return Natural(words: product)
   }
@@ -135,8 +136,8 @@ public struct Natural: Comparable, Hashable, Sendable {
   /// Divides in place and returns the remainder.
   public mutating func divide(by word: UInt64) -> UInt64 {
     var remainder: UInt64 = 0
-    for place in words.indices.reversed() {
-      (words[place], remainder) = word.dividingFullWidth((remainder, words[place]))
+    for index in words.indices.reversed() {
+      (words[index], remainder) = word.dividingFullWidth((remainder, words[index]))
     }
     if words.last == 0 { words.removeLast() }
     return remainder
@@ -144,10 +145,11 @@ public struct Natural: Comparable, Hashable, Sendable {
 
   public mutating func multiply(by factor: UInt64, adding addend: UInt64 = 0) {
     var carry = addend
-    for place in words.indices {
-      let (high, low) = words[place].multipliedFullWidth(by: factor)
+    for index in words.indices {
+      let (high, low) = words[index].multipliedFullWidth(by: factor)
       let (sum, overflow) = low.addingReportingOverflow(carry)
-      (words[place], carry) = (sum, high &+ (overflow ? 1 : 0))
+      words[index] = sum
+      carry = high &+ (overflow ? 1 : 0)
     }
     if carry > 0 { words.append(carry) }
     while words.last == 0 { words.removeLast() }
@@ -156,12 +158,12 @@ public struct Natural: Comparable, Hashable, Sendable {
   /// The remainder of a division.
   public static func % (left: Natural, right: Natural) -> Natural {
     if right.words.count == 1 { return Natural(left.divided(by: right.words[0]).1) }
-    // So many of the highest bits are less than the divisor.
+    // Long division. Skip the leading bits, whose value is certainly less than the divisor.
     let start = max(0, left.bitCount - max(0, right.bitCount - 1))
     var rest = left.shifted(down: start)
-    for place in (0..<start).reversed() {
+    for index in (0..<start).reversed() {
       rest = rest + rest
-      if left.bit(place) { rest = rest + Natural(1) }
+      if left.bit(index) { rest = rest + Natural(1) }
       if !(rest < right) { rest = rest - right }
     }
     return rest

@@ -1,0 +1,3 @@
+// BigNumbers provides arbitrary-precision unsigned integers (`Natural`) and modular exponentiation
+// (`Modulus`), for resource quantities and for the keys of simulated TLS. The operations do not run
+// in constant time, so they must not protect real secrets.

@@ -59,7 +59,13 @@ package struct Arguments: Sendable {
       return report("unrecognized option '--\(name)'")
     }
     let value: String? =
-      parts.count > 1 ? String(parts[1]) : values.contains(letter) ? rest.popFirst() : ""
+      if parts.count > 1 {
+        String(parts[1])
+      } else if values.contains(letter) {
+        rest.popFirst()
+      } else {
+        ""
+      }
     guard let value else { return report("option '--\(name)' requires an argument") }
     options.append((letter, value))
   }

@@ -1,16 +1,16 @@
 import Messages
 
-/// The flags, subcommands or settings of one real command. They tell a mistake from something that
-/// is not simulated, and say what the real one does.
+/// The flags, subcommands or settings of one real command. The table distinguishes a typo from a
+/// real flag that is not simulated, and describes what the real flag does.
 package struct FlagTable: Sendable {
   package struct Flag: Sendable {
     /// Its names as they are typed, such as `-a` and `--all`.
     package let names: [String]
     /// The type of its value, which is empty for text. Nil if it takes no value.
     package let value: String?
-    /// True if the simulated command runs without it.
+    /// True if the simulated command accepts the flag and ignores it.
     package let isIgnored: Bool
-    /// A sentence about what the real one does.
+    /// A sentence that says what the real flag does.
     package let description: Text?
   }
 

@@ -65,7 +65,7 @@ package struct FlagTables: Sendable {
       let full: [String] = name.hasPrefix("--") ? table.completions(of: name) : []
       let aliases: [String] = table[full.count == 1 ? full[0] : name]?.names ?? []
       for table in (count > 0 ? [table, self[words[0] + " *"]] : []) + [self["*"]] {
-        // A name that is listed comes before any pattern.
+        // An exact name takes precedence over a pattern.
         let listed: [Text] = (names + aliases).compactMap { table[$0]?.description }
         if let found = listed.first ?? table.description(of: names[0]) { return found }
       }
